@@ -5,18 +5,19 @@ import {
   buildNotebook,
   evaluateCell,
   PAXOS_SOLUTIONS,
-  STAGES,
   STORE_SOLUTIONS,
+  STORE_STAGES,
+  type Stage,
+  WARM_UPS,
 } from '../../test/assignments/paxos-lab/answers.ts';
-import { DESIGNS } from '../../test/assignments/paxos-lab/leader-mistakes.ts';
+import { COMPACTING_DESIGNS } from '../../test/assignments/paxos-lab/compacting-designs.ts';
+import { DESIGNS, type Design } from '../../test/assignments/paxos-lab/leader-mistakes.ts';
 import { MISTAKES } from '../../test/assignments/paxos-lab/mistakes.ts';
 import { gradeLab } from './grade-lab.ts';
 
-function timeStage(stage: number, cell: string) {
+function timeStage(stage: Stage, cell: string) {
   const before = process.cpuUsage();
-  const { verdict, property, witness } = library.check[STAGES[stage - 1] as (typeof STAGES)[number]](
-    evaluateCell(cell, library),
-  );
+  const { verdict, property, witness } = library.check[stage](evaluateCell(cell, library));
   const { user, system } = process.cpuUsage(before);
   return {
     stage,
@@ -27,30 +28,38 @@ function timeStage(stage: number, cell: string) {
   };
 }
 
+/** Returns the result of the first stage that fails, or else of the last. */
+function findFailure([stage, ...later]: readonly Stage[], cell: string): ReturnType<typeof timeStage> {
+  const result = timeStage(stage as Stage, cell);
+  return result.verdict === 'right' && later.length > 0 ? findFailure(later, cell) : result;
+}
+
+const BEFORE_COMPACTION = STORE_STAGES.slice(0, -1);
+
 /** Each design must pass, and each of its mistakes must fail, with whichever property the check meets first. */
-function benchLeaders(): void {
-  for (const { name, solution, edits, mistakes, missed = [] } of DESIGNS) {
-    const correct = timeStage(5, buildCell(solution, edits));
+function benchDesigns(designs: readonly Design[], stages: readonly Stage[]): void {
+  for (const { name, solution, edits, mistakes, missed = [] } of designs) {
+    const correct = stages.map((stage) => timeStage(stage, buildCell(solution, edits)));
     const results = Object.entries(mistakes).map(([mistake, more]) => ({
       mistake,
-      ...timeStage(5, buildCell(solution, [...edits, ...more])),
+      ...findFailure(stages, buildCell(solution, [...edits, ...more])),
     }));
     const caught = results.filter(({ verdict }) => verdict === 'wrong');
-    console.log(
-      `${name}: ${correct.verdict} in ${correct['CPU s']} CPU s; ${caught.length} of ${results.length} mistakes fail.`,
-    );
-    console.table(results, ['mistake', 'verdict', 'property', 'moves', 'CPU s']);
+    console.log(`${name}: ${caught.length} of ${results.length} mistakes fail.`);
+    console.table([...correct, ...results], ['mistake', 'stage', 'verdict', 'property', 'moves', 'CPU s']);
     const isExpected = results.every((result) => caught.includes(result) !== missed.includes(result.mistake));
-    if (correct.verdict !== 'right' || !isExpected) process.exitCode = 1;
+    if (correct.some(({ verdict }) => verdict !== 'right') || !isExpected) process.exitCode = 1;
   }
 }
 
 export function benchPaxosLab(): void {
   const solutions = [
     ...PAXOS_SOLUTIONS.flatMap((name) =>
-      [1, 2, 3, 4].map((stage) => ({ name, ...timeStage(stage, buildCell(name)) })),
+      WARM_UPS.map((stage) => ({ name, ...timeStage(stage, buildCell(name)) })),
     ),
-    ...STORE_SOLUTIONS.map((name) => ({ name, ...timeStage(5, buildCell(name)) })),
+    ...STORE_SOLUTIONS.flatMap((name) =>
+      BEFORE_COMPACTION.map((stage) => ({ name, ...timeStage(stage, buildCell(name)) })),
+    ),
   ];
   console.table(solutions, ['name', 'stage', 'verdict', 'CPU s']);
   const mistakes = MISTAKES.map(({ name, stage, property, solution, edits }) => {
@@ -60,10 +69,11 @@ export function benchPaxosLab(): void {
   console.table(mistakes);
   if (solutions.some(({ verdict }) => verdict !== 'right') || mistakes.some(({ caught }) => !caught))
     process.exitCode = 1;
-  benchLeaders();
-  for (const [i, store] of [...STORE_SOLUTIONS, 'raft-store' as const].entries()) {
+  benchDesigns(DESIGNS, BEFORE_COMPACTION);
+  benchDesigns(COMPACTING_DESIGNS, STORE_STAGES.toReversed());
+  for (const [i, { name, solution, edits }] of COMPACTING_DESIGNS.entries()) {
     const paxos = PAXOS_SOLUTIONS[i % PAXOS_SOLUTIONS.length] as (typeof PAXOS_SOLUTIONS)[number];
-    console.log(`Grading ${paxos} and ${store}:`);
-    gradeLab('lab-1-paxos.ipynb', buildNotebook(buildCell(paxos), buildCell(store)));
+    console.log(`Grading ${paxos} and ${name}:`);
+    gradeLab('lab-1-paxos.ipynb', buildNotebook(buildCell(paxos), buildCell(solution, edits)));
   }
 }

@@ -19,8 +19,14 @@ import { repairAcceptor } from './paxos-algorithm/repair-acceptor.js';
 import { roundsFor } from './paxos-algorithm/rounds-needed.js';
 import { breakTwoReports } from './paxos-idea/break-two-reports.js';
 import { mustPropose } from './paxos-idea/name-the-proposal.js';
-import { paxosBasic, paxosLiveness, paxosRecovery, paxosSafety } from './paxos-lab/consensus-stages.js';
-import { paxosReport, paxosStore } from './paxos-lab/store-stage.js';
+import {
+  storeCompaction,
+  storeExperiment,
+  storeFailover,
+  storePartitions,
+  storeRecovery,
+} from './paxos-lab/store-stage.js';
+import { warmUpBasic, warmUpLiveness, warmUpRecovery, warmUpSafety } from './paxos-lab/warm-ups.js';
 import { stillDuelling } from './paxos-leaders/duelling-leaders-probability.js';
 import { nextRound } from './paxos-leaders/next-round-number.js';
 import { breakSingleCounter } from './paxos-rounds/break-single-counter.js';
@@ -29,6 +35,7 @@ import { decidedValue } from './paxos-rounds/decided-value.js';
 import { safeQuorums } from './paxos-rounds/flexible-quorums.js';
 import { noOpArgument, takeOver } from './replicated-log/log-takeover.js';
 import { steadyMessages } from './replicated-log/stable-leader-message-count.js';
+import { paxosReport } from './retired/paxos-lab-stages.js';
 import { RETIRED } from './retired/retired-assignments.js';
 import { breakEarlyStopping } from './signatures-and-synchrony/break-early-stopping.js';
 import { repairedKing } from './signatures-and-synchrony/repair-phase-king.js';
@@ -129,15 +136,21 @@ const CURRENT = {
   /** The rule of a view change. */
   isJustified,
   /** Paxos with one proposer. */
-  paxosBasic,
+  warmUpBasic,
   /** Paxos with competing proposers. */
-  paxosSafety,
+  warmUpSafety,
   /** Paxos with restarts. */
-  paxosRecovery,
+  warmUpRecovery,
   /** Termination of Paxos. */
-  paxosLiveness,
-  /** A replicated key-value store. */
-  paxosStore,
+  warmUpLiveness,
+  /** A key-value store that survives a crash. */
+  storeFailover,
+  /** The store on an asynchronous network. */
+  storePartitions,
+  /** The store with restarts. */
+  storeRecovery,
+  /** The store with a bounded state. */
+  storeCompaction,
   /** A traitor that splits a majority vote. */
   splitVote,
   /** The oral messages algorithm OM(1). */
@@ -169,6 +182,7 @@ export const BUILT_IN_WRITTEN: readonly WrittenAnswer[] = [
   broadcastRing,
   toleranceReport,
   staleCertificate,
+  storeExperiment,
   paxosReport,
   ...BYZANTINE_LAB_WRITTEN,
 ];

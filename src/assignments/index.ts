@@ -13,6 +13,7 @@ export type {
   WrittenAnswer,
 } from './authoring/definition.js';
 export { type VerifyOptions, verify } from './authoring/verify.js';
+export { type StoreClusterOptions, storeCluster } from './paxos-lab/store-cluster.js';
 export {
   type FaultIdea,
   type ProblemFamily,

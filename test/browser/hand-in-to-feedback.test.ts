@@ -97,11 +97,11 @@ test('a lab is submitted, marked, resubmitted and marked again, and the Moodle e
     join(folder, 'worksheet.csv'),
     WORKSHEET.replace('Monday, 3 February 2020, 9:45', 'Tuesday, 4 February 2020, 9:45'),
   );
-  expect(await grade()).toContain('Bob Kahn to L1.6 in lab-1-paxos has changed');
+  expect(await grade()).toContain('Bob Kahn to L1.5 (store-experiment) in lab-1-paxos has changed');
   expect(listGrades()).toEqual(['3.5', '']);
   expect(await findPoints(page, 'Bob Kahn').inputValue()).toBe('');
   expect(await findCard(page, 'Bob Kahn').textContent()).toMatch(
-    /Each phase.*Earlier mark: 0 of 4.*Try again/s,
+    /Each phase.*Earlier mark: 0 of 6.*Try again/s,
   );
   await enterMark(page, 'Bob Kahn', '4', 'Much better.');
   await saveMarks();

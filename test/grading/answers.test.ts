@@ -1,8 +1,8 @@
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
+import { listHomes } from '../../src/assignments/editions/editions.js';
 import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
-import { listAssignments } from '../../src/grading/find-assignments.js';
 import type { CellGrade } from '../../src/grading/grade.js';
 import { check } from '../../src/notebook/check-assignments.js';
 import { right } from './correct-answers.js';
@@ -14,8 +14,7 @@ const withoutPoints = ['survives'];
 
 /** The solutions of the labs and of 9b.2 are long, and are checked in their own tests. */
 const isLong = (name: string): boolean =>
-  name === 'repairedKing' ||
-  listAssignments().some((one) => one.name === name && one.assignment.startsWith('L'));
+  name === 'repairedKing' || listHomes(name).some((notebook) => notebook.startsWith('lab-'));
 
 test('the fixtures contain a correct answer for every graded assignment, except the labs and 9b.2', () => {
   expect(Object.keys(right).sort()).toEqual(

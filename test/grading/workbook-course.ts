@@ -8,16 +8,16 @@ import { findCheckCalls } from '../../src/grading/find-assignments.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { ARGUMENTS, buildCell as buildByzantineCell } from '../assignments/byzantine-lab/answers.js';
 import { buildCell as buildPaxosCell } from '../assignments/paxos-lab/answers.js';
+import { PER_SLOT } from '../assignments/paxos-lab/compacting-designs.js';
 import { applyEdits } from '../assignments/shared/edit-cell.js';
 import { DRAFT, REPAIRS } from '../assignments/signatures-and-synchrony/phase-king-repairs.js';
 import { called } from '../cli/run-cli.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
 import { right } from './correct-answers.js';
 
-/** The answers to stubs that do not call their check, by cell id. */
+/** The answers to stubs that do not call their check, by cell id. The warm-ups of lab 1 have no points, and stay unanswered. */
 const ANSWERS_BY_ID: Record<string, string> = {
-  'my-paxos': buildPaxosCell('classic-paxos'),
-  'my-store': buildPaxosCell('multi-paxos-store'),
+  'my-store': buildPaxosCell('per-slot-store', PER_SLOT),
 };
 
 const ANSWERS_BY_CHECK: Record<string, string> = {

@@ -8,16 +8,16 @@ const { expectFullPoints } = setUpWorkbookCourse();
 const getFeedback = (grades: readonly CourseGrade[], id: string): string | undefined =>
   grades.find(({ assignment }) => assignment === id)?.html;
 
-/** Lab 1 takes about five minutes of CPU time in the sandbox on a slow machine, which may also be busy. */
+/** Lab 1 takes minutes of CPU time in the sandbox on a slow machine, which may also be busy. */
 const LAB = { timeout: 6 * PATIENCE };
 
 test(
-  'the solution to lab 1 earns full points within the sandbox limits, and the feedback says which searches were exhaustive',
+  'the solution to lab 1 earns full points within the sandbox limits, and the feedback says that its runs are a sample',
   LAB,
   async () => {
     const grades = await expectFullPoints('whole', ['lab-1-paxos.ipynb']);
-    for (const id of ['L1.2', 'L1.4', 'L1.5']) expect(getFeedback(grades, id)).toContain('not exhaustive');
-    expect(getFeedback(grades, 'L1.2')).toContain('an exhaustive search');
+    for (const id of ['L1.1', 'L1.2', 'L1.3', 'L1.4'])
+      expect(getFeedback(grades, id)).toContain('not exhaustive');
   },
 );
 

@@ -74,9 +74,9 @@ it("an answers-only report keeps a written answer's plots with their captions, a
     expect.stringMatching(/^Figure L1\.3\. Mean cost/),
   ]);
   expect(texts('tr')).toEqual(
-    expect.arrayContaining(['L1.6awaits the teacher? of 4', 'Totalup to 4 more from the teacher0 of 25']),
+    expect.arrayContaining(['L1.5awaits the teacher? of 6', 'Totalup to 6 more from the teacher0 of 25']),
   );
-  expect((await openReport(lab.cells, { answers: true })).texts('tr')).toContain('L1.6not started0 of 4');
+  expect((await openReport(lab.cells, { answers: true })).texts('tr')).toContain('L1.5not started0 of 6');
 });
 
 it.each([

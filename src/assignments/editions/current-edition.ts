@@ -111,12 +111,15 @@ export const CURRENT_EDITION: Edition = {
   '10-practice': {},
 
   'lab-1-paxos': {
-    paxosBasic: 'L1.1',
-    paxosSafety: 'L1.2',
-    paxosRecovery: 'L1.3',
-    paxosLiveness: 'L1.4',
-    paxosStore: 'L1.5',
-    'paxos-report': 'L1.6',
+    warmUpBasic: null,
+    warmUpSafety: null,
+    warmUpRecovery: null,
+    warmUpLiveness: null,
+    storeFailover: 'L1.1',
+    storePartitions: 'L1.2',
+    storeRecovery: 'L1.3',
+    storeCompaction: 'L1.4',
+    'store-experiment': 'L1.5',
   },
 
   'lab-2-byzantine': {

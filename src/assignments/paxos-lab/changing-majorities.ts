@@ -6,7 +6,14 @@ import type { AnyRole } from '../../model/role.js';
 import type { Finding } from '../shared/feedback.js';
 import { Nemesis, type Plan } from './nemesis.js';
 import { findViolation, Schedule } from './schedule.js';
-import { buildStore, RESTARTS, type Scripts } from './store-system.js';
+import {
+  addHistory,
+  buildStore,
+  countAnswers,
+  describeRuns,
+  RESTARTS,
+  type Scripts,
+} from './store-system.js';
 
 /**
  * Runs that aim at one kind of mistake. A mistake needs several choices to coincide, so each family varies only a few. That
@@ -151,28 +158,54 @@ const FIRST_EFFORT = 2000;
 /** The effort of a step that is already cached. */
 const CACHED_STEP = 0.1;
 
-function drawPlan({ choices }: Family, random: Random): Plan {
-  const drawn = Object.entries(choices).map(([name, values]) => [name, random.pick<unknown>(values)]);
-  return { ...DEFAULT_PLAN, ...Object.fromEntries(drawn) };
+/** The part of the runs that a stage checks. */
+interface Selection {
+  /** Selects the plans with restarts, or those without, with their share of the effort. Default: all plans. */
+  readonly restarts?: boolean;
+  /** Whether to stop after the first pass. */
+  readonly isBrief?: boolean;
+}
+
+function drawPlan({ choices }: Family, random: Random, restarts?: boolean): Plan {
+  for (;;) {
+    const drawn = Object.entries(choices).map(([name, values]) => [name, random.pick<unknown>(values)]);
+    const plan: Plan = { ...DEFAULT_PLAN, ...Object.fromEntries(drawn) };
+    const mayRestart = plan.followerRestart > 0 || plan.otherRestart > 0;
+    if (restarts === undefined || restarts === mayRestart) return plan;
+  }
+}
+
+/** Returns the share of a family's plans that are selected. */
+function computeShare({ choices }: Family, restarts?: boolean): number {
+  if (restarts === undefined) return 1;
+  const getShareOfZeros = (values: readonly number[] = [0]): number =>
+    values.filter((value) => value === 0).length / values.length;
+  const without = getShareOfZeros(choices.followerRestart) * getShareOfZeros(choices.otherRestart);
+  return restarts ? 1 - without : without;
 }
 
 /** Checks linearizability in the runs of every family, and shrinks the first run that violates it. */
-export function checkChangingMajorities(answer: AnyRole): Finding {
-  let total = 0;
-  for (const isFirstPass of [true, false]) {
+export function checkChangingMajorities(answer: AnyRole, { restarts, isBrief }: Selection = {}): Finding {
+  let [total, answered] = [0, 0];
+  for (const isFirstPass of isBrief ? [true] : [true, false]) {
     for (const [name, family] of Object.entries(FAMILIES)) {
       const cache = new TransitionCache(buildStore(answer, family.scripts));
       const random = new Random(name);
-      const effort = isFirstPass ? FIRST_EFFORT : family.effort;
+      const effort = (isFirstPass ? FIRST_EFFORT : family.effort) * computeShare(family, restarts);
       for (let steps = 0; cache.misses + CACHED_STEP * steps < effort; total++) {
         const schedule = new Schedule(cache, random.restart(total));
-        const nemesis = new Nemesis(schedule, random, drawPlan(family, random));
+        const nemesis = new Nemesis(schedule, random, drawPlan(family, random, restarts));
         const finding = findViolation(schedule, () => nemesis.play(), [linearizable], RESTARTS);
-        if (finding !== null) return finding;
+        if (finding !== null) return addHistory(finding);
         steps += schedule.steps;
+        if (countAnswers(schedule.execution.end()) > 0) answered += 1;
       }
     }
   }
-  const message = `Checked ${linearizable.name} in ${total.toLocaleString('en')} runs, which is not exhaustive.`;
-  return { verdict: 'right', message };
+  if (answered > 0) return { verdict: 'right', message: describeRuns(total, answered) };
+  return {
+    verdict: 'not checked',
+    message:
+      'No client got an answer in the runs in which two servers work alone, so they say nothing about linearizability.',
+  };
 }

@@ -21,7 +21,7 @@ import {
 } from './consensus-system.js';
 import { findViolation, Schedule, type Sent } from './schedule.js';
 
-/** What a stage allows besides loss, duplication and reordering. */
+/** What a warm-up allows besides loss, duplication and reordering. */
 export interface Model {
   readonly repeatsRequests: boolean;
   readonly restarts: boolean;

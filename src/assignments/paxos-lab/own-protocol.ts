@@ -11,11 +11,20 @@ const listFields = (state: unknown): string =>
     .sort()
     .join();
 
+const getInitialState = ({ start }: AnyRole): object =>
+  normalizeStep(start({ id: 0, nodes: 3, input: null }))[0] as object;
+
 /** The fields of the library's Paxos proposer, replicated log and Raft. Its acceptor is too small to be recognized. */
 function listLibraryShapes(): string[] {
   const roles: AnyRole[] = [replicatedLog({ timeout: 1 }), raftNode()];
-  const states = roles.map(({ start }) => normalizeStep(start({ id: 0, nodes: 3, input: null }))[0]);
-  return [startOfRound(1), ...states].map(listFields);
+  return [startOfRound(1), ...roles.map(getInitialState)].map(listFields);
+}
+
+/** Whether a role has all the handlers and fields of the library's Raft, to which a store would have to add its own. */
+function extendsRaft({ on = {} }: AnyRole, state: object): boolean {
+  const raft: AnyRole = raftNode();
+  const includes = (whole: object, part: object): boolean => Object.keys(part).every((key) => key in whole);
+  return includes(on, raft.on ?? {}) && includes(state, getInitialState(raft));
 }
 
 /**
@@ -34,7 +43,9 @@ export function checkOwnProtocol(
   const isBorrowed = (value: unknown): boolean =>
     typeof value === 'object' &&
     value !== null &&
-    (shapes.includes(listFields(value)) || Object.values(value).some(isBorrowed));
+    (shapes.includes(listFields(value)) ||
+      extendsRaft(answer, value) ||
+      Object.values(value).some(isBorrowed));
   const { events } = run(build(answer), { limits: { events: 50 } });
   if (events.some(({ after }) => isBorrowed(after)))
     return "Your role contains the state of one of the library's protocols, which earns no points. Write the protocol yourself, with a state of your own.";

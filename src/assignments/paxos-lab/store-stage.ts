@@ -1,239 +1,85 @@
-/* Stages 5 and 6 of lab 1. */
-import { fuzz } from '../../engines/fuzz/fuzz.js';
-import type { FuzzOptions } from '../../engines/fuzz/options.js';
-import { linearizable } from '../../engines/linearizability/instrument-system.js';
-import { Random } from '../../engines/state-space/random.js';
-import { TransitionCache } from '../../engines/state-space/transition-cache.js';
+/* The graded stages of lab 1. The notebook states every model and limit that these checks rely on. */
 import type { AnyRole } from '../../model/role.js';
 import { assignment, writtenAnswer } from '../authoring/assignment.js';
-import { verify } from '../authoring/verify.js';
-import type { Finding } from '../shared/feedback.js';
 import { checkChangingMajorities } from './changing-majorities.js';
-import { LOSSY } from './consensus-system.js';
-import { checkOwnProtocol } from './own-protocol.js';
-import { PROGRESS_BOUND } from './progress-checks.js';
-import { findViolation, Schedule, type Sent } from './schedule.js';
+import { checkFailover, checkLoneServers, checkRollingOutages } from './outages.js';
 import {
-  buildStore,
-  CLIENTS,
-  countAnswers,
-  describeHistory,
-  markClientMessage,
-  RESTARTS,
-  requireAnswers,
-  type Scripts,
-  SERVERS,
-  startClients,
-} from './store-system.js';
+  checkCompetingServers,
+  checkEmptyValues,
+  checkOneServerDown,
+  checkOwnStore,
+  checkRestarts,
+} from './store-checks.js';
 
-/* Scripted runs in which servers compete for slots. They suit stores that start a ballot when they receive a call. */
+/** Every stage starts with these, so that a store that depends on one server earns nothing. */
+const listBasicChecks = (rounds: number) => ({
+  'own protocol': checkOwnStore,
+  failover: (answer: AnyRole) => checkFailover(answer, rounds),
+  'no majority up': checkLoneServers,
+});
 
-const ROUND_TRIPS = 4;
-/** These limits keep a schedule short even if the answer floods the network or never replies. */
-const MAX_BURST = 10;
-const MAX_MOVES = 30;
-
-type Link = readonly [from: number, to: number];
-
-const listInFlight = ({ messages }: Schedule, [from, to]: Link): Sent[] =>
-  messages.filter((sent) => !sent.wasDelivered && sent.from === from && sent.to === to);
-
-const countReplies = ({ execution }: Schedule): number => countAnswers(execution.end());
-
-/** Replies to clients arrive at once. */
-function deliverReplies(schedule: Schedule): void {
-  schedule.flush(0, ({ to }) => to === CLIENTS);
-}
-
-function deliver(schedule: Schedule, messages: readonly Sent[]): void {
-  for (const message of messages) {
-    schedule.deliver(message);
-    deliverReplies(schedule);
-  }
-}
-
-/** Delivers the messages that are now in flight on a link. */
-function flush(schedule: Schedule, link: Link): void {
-  deliver(schedule, listInFlight(schedule, link).slice(0, MAX_BURST));
-}
-
-/** Delivers the newest message on a link, and then everything in the other direction. */
-function makeRoundTrip(schedule: Schedule, [from, to]: Link): void {
-  deliver(schedule, listInFlight(schedule, [from, to]).slice(-1));
-  flush(schedule, [to, from]);
-}
-
-/** Lets two servers work alone until a client gets an answer. The first one's timers fire in turn when nothing is in flight. */
-function serve(schedule: Schedule, [server, peer]: Link): void {
-  const answers = countReplies(schedule);
-  for (let i = 0, timeouts = 0; i < MAX_MOVES && countReplies(schedule) === answers; i++) {
-    const [message] = [...listInFlight(schedule, [peer, server]), ...listInFlight(schedule, [server, peer])];
-    if (message !== undefined) schedule.deliver(message);
-    else {
-      const timers = schedule.listTimers(server);
-      const timer = timers[timeouts++ % timers.length];
-      if (timer === undefined) return;
-      schedule.fire(timer);
-    }
-    deliverReplies(schedule);
-  }
-}
-
-const DUEL: Scripts = [[[0, 'append', 'k', 'a']], [[2, 'append', 'k', 'c']]];
-const DUEL_LINKS: readonly Link[] = [
-  [0, 1],
-  [0, 2],
-  [2, 0],
-  [2, 1],
-];
-
-/** Servers 0 and 2 compete for one slot, and server 1 restarts after each round trip. Then each finishes with server 1. */
-function playDuel(schedule: Schedule, index: number): void {
-  for (const server of [0, 2]) flush(schedule, [CLIENTS, server]);
-  for (let trip = 0; trip < ROUND_TRIPS; trip++) {
-    const link = DUEL_LINKS[Math.floor(index / DUEL_LINKS.length ** trip) % DUEL_LINKS.length] as Link;
-    makeRoundTrip(schedule, link);
-    if (link[1] === 1) schedule.restart(1);
-  }
-  for (const server of [0, 2]) if (countReplies(schedule) < DUEL.length) serve(schedule, [server, 1]);
-}
-
-const TWO_SLOTS: Scripts = [
-  [
-    [0, 'append', 'k', 'a'],
-    [0, 'append', 'k', 'b'],
-  ],
-  [[2, 'append', 'k', 'c']],
-];
-
-/** Server 2's replies for the first slot reach server 0 while it fills the second. Then the others go on without it. */
-function playLateReplies(schedule: Schedule, roundTrips: number): void {
-  flush(schedule, [CLIENTS, 0]);
-  serve(schedule, [0, 1]);
-  for (const peer of [1, 2]) flush(schedule, [0, peer]);
-  flush(schedule, [CLIENTS, 0]);
-  for (let trip = 0; trip < roundTrips; trip++) makeRoundTrip(schedule, [0, 1]);
-  flush(schedule, [2, 0]);
-  flush(schedule, [CLIENTS, 2]);
-  serve(schedule, [2, 1]);
-}
-
-const FAMILIES = [
-  { scripts: TWO_SLOTS, play: playLateReplies, count: ROUND_TRIPS },
-  { scripts: DUEL, play: playDuel, count: DUEL_LINKS.length ** ROUND_TRIPS },
-];
-
-/** Checks linearizability in every scripted schedule, and shrinks the first run that violates it. */
-function checkSchedules(answer: AnyRole): Finding {
-  let total = 0;
-  for (const { scripts, play, count } of FAMILIES) {
-    const cache = new TransitionCache(buildStore(answer, scripts));
-    const random = new Random('competing servers');
-    for (let index = 0; index < count; index++) {
-      const schedule = new Schedule(cache, random.restart(total++));
-      const script = (): void => {
-        startClients(schedule);
-        play(schedule, index);
-      };
-      const finding = findViolation(schedule, script, [linearizable], RESTARTS);
-      if (finding !== null) return finding;
-    }
-  }
-  return { verdict: 'right', message: `Checked ${linearizable.name} in ${total} scripted runs.` };
-}
-
-const NAMES = [...SERVERS.map((id) => `server ${id}`), 'clients'];
-
-const TWO_KEYS: Scripts = [
-  [
-    [0, 'put', 'k', 'a'],
-    [1, 'append', 'm', 'b'],
-    [2, 'get', 'k'],
-  ],
-  [
-    [2, 'append', 'k', 'c'],
-    [0, 'put', 'k', 'd'],
-    [1, 'get', 'm'],
-  ],
-];
-
-const RACING_WRITES: Scripts = [
-  [
-    [0, 'append', 'k', 'a'],
-    [2, 'append', 'k', 'b'],
-  ],
-  [
-    [1, 'append', 'k', 'c'],
-    [0, 'append', 'k', 'd'],
-  ],
-];
-
-/** The empty string as a result, as a new value, and as a value that is overwritten. */
-const EMPTY_VALUES: Scripts = [
-  [
-    [0, 'get', 'k'],
-    [1, 'put', 'k', 'a'],
-    [2, 'put', 'k', ''],
-    [0, 'get', 'k'],
-  ],
-  [
-    [2, 'put', 'k', ''],
-    [1, 'append', 'k', 'c'],
-    [0, 'append', 'm', ''],
-  ],
-];
-
-type Options = Pick<FuzzOptions, 'faults' | 'limits'>;
-
-function search(answer: AnyRole, scripts: Scripts, options: Options): Finding {
-  const finding = verify(buildStore(answer, scripts), {
-    ...options,
-    engine: fuzz,
-    failFast: true,
-    bound: PROGRESS_BOUND,
-    properties: [linearizable, requireAnswers(scripts)],
-  });
-  return addHistory(finding);
-}
-
-function addHistory(finding: Finding): Finding {
-  return finding.run
-    ? {
-        ...finding,
-        message: `${finding.message} ${describeHistory(finding.run)}`,
-        names: NAMES,
-        diagram: { marks: markClientMessage },
-      }
-    : finding;
-}
-
-export const paxosStore = assignment<AnyRole>({
-  name: 'paxosStore',
-  points: 6,
-  checks: {
-    'own protocol': (answer) => checkOwnProtocol(answer, 'Call', (own) => buildStore(own, TWO_KEYS)),
-    'competing servers': (answer) => addHistory(checkSchedules(answer)),
-    'one server down': (answer) =>
-      search(answer, TWO_KEYS, {
-        faults: { ...LOSSY, crash: { nodes: SERVERS, atMost: 1 } },
-        limits: { steps: 20_000 },
-      }),
-    'empty values': (answer) => search(answer, EMPTY_VALUES, { faults: LOSSY, limits: { steps: 5000 } }),
-    'changing majorities': (answer) => addHistory(checkChangingMajorities(answer)),
-    restarts: (answer) => search(answer, RACING_WRITES, { faults: RESTARTS, limits: { steps: 30_000 } }),
-  },
+export const storeFailover = assignment<AnyRole>({
+  name: 'storeFailover',
+  points: 3,
+  checks: listBasicChecks(8),
   hints: [
-    'Run one instance of your Paxos for each slot of the log: add a slot number to every message, and keep one acceptor state per slot.',
-    'Propose a command for the first slot whose value you do not know. If another command wins that slot, try the next. Apply the slots in order.',
-    'With a leader, find the first result that a later leader contradicts. Why could that server be elected, and what did a restart erase? In Raft, compare last terms before lengths, and commit by counting only entries of the current term.',
-    'A server cannot know that its copy is current, even if it was the leader a moment ago. Put reads into the log too.',
+    'Follow one call through your design: who proposes it, in which slot, who executes it, and who replies? Then let each of those servers crash.',
+    'Two servers may propose different commands for one slot. What happens to the command that loses?',
     'A retried command can be chosen in two slots. How can every server recognize the second one, and what is its client still waiting for?',
   ],
 });
 
-export const paxosReport = writtenAnswer({
-  id: 'paxos-report',
+export const storePartitions = assignment<AnyRole>({
+  name: 'storePartitions',
+  points: 6,
+  checks: {
+    ...listBasicChecks(1),
+    'competing servers': (answer) => checkCompetingServers(answer, false),
+    'changing majorities': (answer) => checkChangingMajorities(answer, { restarts: false }),
+    'one server down': checkOneServerDown,
+    'empty values': checkEmptyValues,
+  },
+  hints: [
+    'If a call is never answered, find the server that could answer it. Which message is it waiting for, and who would send that again?',
+    'If two results contradict each other, find the slot on which two servers disagree. Did every reply that was counted belong to that slot and round?',
+    'A server may have been cut off without noticing. What does it know about its copy when a get arrives?',
+  ],
+});
+
+export const storeRecovery = assignment<AnyRole>({
+  name: 'storeRecovery',
   points: 4,
+  checks: {
+    ...listBasicChecks(1),
+    'competing servers': (answer) => checkCompetingServers(answer, true),
+    'changing majorities': (answer) => checkChangingMajorities(answer, { restarts: true }),
+    restarts: checkRestarts,
+  },
+  hints: [
+    'Compare the state of a server before its crash and after its restart. What had it told the others that it no longer knows?',
+    'Some fields make sense only together. Do the data, the position in the log and the record of executed calls still agree after a restart?',
+    'A crash cancels all timers. Does a stored field say that the server is waiting for one?',
+  ],
+});
+
+export const storeCompaction = assignment<AnyRole>({
+  name: 'storeCompaction',
+  points: 6,
+  checks: {
+    ...listBasicChecks(1),
+    'changing majorities': (answer) => checkChangingMajorities(answer, { isBrief: true }),
+    'rolling outages': checkRollingOutages,
+  },
+  hints: [
+    'List every field that grows with the number of calls. For each, ask who might still need its old entries, and what would serve them as well.',
+    'An acceptor has discarded a slot, and a server that is behind asks about it. What would that server conclude from an empty report?',
+    'A server that installs a snapshot must behave as if it had executed those slots. What if a retried call arrives next, or an older snapshot, or a crash?',
+  ],
+});
+
+export const storeExperiment = writtenAnswer({
+  id: 'store-experiment',
+  points: 6,
   rubric:
-    'Both plots show the own protocol for 3, 5 and 7 nodes, and the text quotes values from them (1). Derives the message count without loss from the protocol (1). Explains a difference from the library by a design choice, such as timeouts or how nodes learn (1). Explains how the number of nodes changes the success rate at high loss (1).',
+    "States a hypothesis about a design choice in the student's own store, and the result that would refute it (1). The code compares that store with a control that differs only in this choice (1). A count or a drawn run shows that the situation in question occurred (1). Reports a plot with trials, seed and intervals, quotes values, and says whether both stores stayed linearizable (1). Explains the size of the effect, or its absence, from the protocol's messages or timeouts (1). Repeats the comparison with another workload, network or fault, and limits the conclusion accordingly (1). A refuted hypothesis earns the same points. The notebook's example, alone or beside the unchanged store, earns none.",
 });

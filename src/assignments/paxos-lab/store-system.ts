@@ -11,8 +11,9 @@ import { type Action, cancelTimer, listOtherNodes, send, setTimer } from '../../
 import { uniform } from '../../model/network.js';
 import { type AnyRole, restartRole, role, type Self, type Step, wrapHandlers } from '../../model/role.js';
 import type { SequentialObject } from '../../model/sequential-object.js';
-import { type End, type System, system } from '../../model/system.js';
+import { type End, type System, type SystemOptions, system } from '../../model/system.js';
 import { formatList } from '../../util/format-text.js';
+import type { Finding } from '../shared/feedback.js';
 import { LOSSY } from './consensus-system.js';
 import type { Schedule, Sent } from './schedule.js';
 
@@ -21,7 +22,11 @@ export const SERVERS = [0, 1, 2];
 export const CLIENTS = SERVERS.length;
 export const RESTARTS = { ...LOSSY, crash: { nodes: SERVERS, atMost: MAX_BUDGET }, recover: MAX_BUDGET };
 
+export const DELAY = uniform(1, 5);
+
 const RETRY_MS = 200;
+/** Feedback lists only the end of a longer history. */
+const MAX_LISTED_EVENTS = 20;
 
 interface Operation {
   readonly op: 'get' | 'put' | 'append';
@@ -60,14 +65,33 @@ const cell: SequentialObject<string, Operation> = {
 };
 const STORE = perKey(cell, ({ key }) => key);
 
+/** Appends reveal lost and repeated calls, and the put keeps the values short. */
+const CYCLE = ['append', 'append', 'get', 'append', 'append', 'append', 'put'] as const;
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+
+/** Creates scripts of any length. Only a client's first and last call use the key m, whose value must outlive the log. */
+export const createScripts = (clients: number, calls: number): Scripts =>
+  Array.from({ length: clients }, (_, client) =>
+    Array.from({ length: calls }, (_, i): ScriptedCall => {
+      const op = CYCLE[i % CYCLE.length] as Operation['op'];
+      const value = op === 'get' ? '' : LETTERS.charAt((i * clients + client) % LETTERS.length);
+      return [(client + i) % SERVERS.length, op, i === 0 || i === calls - 1 ? 'm' : 'k', value];
+    }),
+  );
+
 /** Runs the answer on three servers, with one client for each script. The clients are merged into the last node. */
-export function buildStore(answer: AnyRole, scripts: Scripts): System {
+export function buildStore(
+  answer: AnyRole,
+  scripts: Scripts,
+  conditions: Pick<SystemOptions<never, unknown>, 'network' | 'faults' | 'until'> = {},
+): System<'linearizable'> {
   const server = hideClients(answer);
   const plain = system({
     name: 'your store',
     nodes: SERVERS.length + scripts.length,
     role: (id) => (id < CLIENTS ? server : createClient(scripts[id - CLIENTS] ?? [])),
-    network: { delay: uniform(1, 5) },
+    ...conditions,
+    network: { delay: DELAY, ...conditions.network },
   });
   return observed(plain, {
     clients: scripts.map((_, i) => CLIENTS + i),
@@ -122,21 +146,39 @@ const formatOperation = ({ op, key, value }: Operation): string =>
   `${op}(${key}${op === 'get' ? '' : `, '${value}'`})`;
 
 /** Labels the arrival of a call or a reply, whose arrow has no room for its contents. */
-export function markClientMessage({ node, from, message }: RunEvent): string | null {
+function markClientMessage({ node, from, message }: RunEvent): string | null {
   const { command, result } = (message ?? {}) as { command?: Operation; result?: string };
   if (node === CLIENTS) return result === undefined ? null : `gets '${result}'`;
   return from === CLIENTS && command !== undefined ? formatOperation(command) : null;
 }
 
+const NAMES = [...SERVERS.map((id) => `server ${id}`), 'clients'];
+
+/** Adds what the clients saw to a finding that has a run. */
+export function addHistory(finding: Finding): Finding {
+  return finding.run
+    ? {
+        ...finding,
+        message: `${finding.message} ${describeHistory(finding.run)}`,
+        names: NAMES,
+        diagram: { marks: markClientMessage },
+      }
+    : finding;
+}
+
+export const describeRuns = (total: number, answered: number): string =>
+  `Checked linearizable in ${total.toLocaleString('en')} scripted runs, which is not exhaustive. A client got an answer in ${answered.toLocaleString('en')} of them.`;
+
 /** Describes what the clients saw, in order. */
-export function describeHistory({ end }: Run): string {
+function describeHistory({ end }: Run): string {
   const calls = listCalls(end);
   const events = calls.flatMap(({ client, operation, answer, called, answered }) => [
     { time: called, text: `client ${client} calls ${formatOperation(operation)}` },
     ...(answered === null ? [] : [{ time: answered, text: `client ${client} receives '${answer}'` }]),
   ]);
-  return `History: ${events
+  return `${events.length > MAX_LISTED_EVENTS ? 'End of the history' : 'History'}: ${events
     .sort((a, b) => a.time - b.time)
+    .slice(-MAX_LISTED_EVENTS)
     .map(({ text }) => text)
     .join('; ')}.${describeConflict(calls)}`;
 }
@@ -153,7 +195,7 @@ function describeConflict(calls: ReturnType<typeof listCalls>): string {
   const results = findSmallConflict(history).map(
     ({ node, operation, answer }) => `'${answer}' for client ${node}'s ${formatOperation(operation)}`,
   );
-  if (results.length === 0) return '';
+  if (results.length === 0 || results.length > MAX_LISTED_EVENTS) return '';
   return ` No order of the calls that respects their times gives ${formatList(results)}.`;
 }
 
@@ -167,7 +209,7 @@ function findSmallConflict(history: readonly TimedCall<Operation>[]): TimedCall<
   }
 }
 
-/** Makes `self.nodes` and `broadcast` cover only the servers, so that quorums are counted as in the earlier stages. */
+/** Makes `self.nodes` and `broadcast` cover only the servers, so that quorums are counted as in the warm-up. */
 function hideClients(answer: AnyRole): AnyRole {
   const call = (self: Self, handler: (self: Self) => Step<unknown, unknown>) => {
     const amongServers = { ...self, nodes: SERVERS.length };

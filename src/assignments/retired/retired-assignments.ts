@@ -16,6 +16,7 @@ import { cutRole } from './messages-across-a-cut.js';
 import { nodesFor } from './nodes-needed.js';
 import { nonTrivial } from './non-triviality.js';
 import { folded } from './order-tree-majorities.js';
+import { paxosBasic, paxosLiveness, paxosRecovery, paxosSafety, paxosStore } from './paxos-lab-stages.js';
 import { recoveryLines } from './recovery-line.js';
 import { ringMessages } from './ring-election-messages.js';
 import { lastClocks } from './stamp-vector-clocks.js';
@@ -61,6 +62,16 @@ export const RETIRED = {
   acceptor: acceptorHandlers,
   /** Retired. The loss rate above which more nodes do harm. */
   harmsFrom,
+  /** Retired. Paxos with one proposer. */
+  paxosBasic,
+  /** Retired. Paxos with competing proposers. */
+  paxosSafety,
+  /** Retired. Paxos with restarts. */
+  paxosRecovery,
+  /** Retired. Termination of Paxos. */
+  paxosLiveness,
+  /** Retired. A replicated key-value store. */
+  paxosStore,
   /** Retired. The probability that a live node is suspected. */
   wronglySuspected,
   /** Retired. An adaptive failure detector. */

@@ -24,6 +24,13 @@ testRefusals('assignments', {
       /`ideas` .* is empty/,
     ],
   ],
+  storeCluster: [
+    [() => call.storeCluster(3), /server .* 3/],
+    [() => call.storeCluster({ start }, { loss: 0.1 }), /loss/],
+    [() => call.storeCluster({ start }, { clients: 0 }), /`clients` .* 0/],
+    [() => call.storeCluster({ start }, { calls: 1.5 }), /`calls` .* 1.5/],
+    [() => call.storeCluster({ start }, { network: 0.1 }), /`network` .* 0.1/],
+  ],
   verify: [
     [() => call.verify(3, {}), /3/],
     [() => call.verify(talk, { properties: [] }), /one property/],

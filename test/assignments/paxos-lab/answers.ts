@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { applyEdits, type Edit, evaluateAfter } from '../shared/edit-cell.ts';
 
-/** The checks of stages 1 to 5. */
-export const STAGES = ['paxosBasic', 'paxosSafety', 'paxosRecovery', 'paxosLiveness', 'paxosStore'] as const;
+export const WARM_UPS = ['warmUpBasic', 'warmUpSafety', 'warmUpRecovery', 'warmUpLiveness'] as const;
+export const STORE_STAGES = ['storeFailover', 'storePartitions', 'storeRecovery', 'storeCompaction'] as const;
+export type Stage = (typeof WARM_UPS | typeof STORE_STAGES)[number];
 
 export const PAXOS_SOLUTIONS = [
   'classic-paxos',
@@ -14,7 +15,12 @@ export const PAXOS_SOLUTIONS = [
 ] as const;
 export const STORE_SOLUTIONS = ['multi-paxos-store', 'per-slot-store', 'elected-leader-store'] as const;
 
-type LeaderSolution = 'raft-store' | 'stable-leader-store' | 'viewstamped-store' | 'ticking-raft-store';
+type LeaderSolution =
+  | 'snapshot-store'
+  | 'raft-store'
+  | 'stable-leader-store'
+  | 'viewstamped-store'
+  | 'ticking-raft-store';
 
 export type Solution = (typeof PAXOS_SOLUTIONS | typeof STORE_SOLUTIONS)[number] | LeaderSolution;
 export type { Edit };

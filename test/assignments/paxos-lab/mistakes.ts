@@ -1,16 +1,16 @@
-import type { Edit, Solution } from './answers.ts';
+import type { Edit, Solution, Stage } from './answers.ts';
 import { TIMER_DESIGNS } from './timer-designs.ts';
 
 export interface Mistake {
   readonly name: string;
-  /** The first stage that it fails, and the property that it violates there. */
-  readonly stage: number;
+  /** A warm-up or stage that it fails, and the property that it violates there. */
+  readonly stage: Stage;
   readonly property: string;
   readonly solution: Solution;
   readonly edits: readonly Edit[];
 }
 
-const group = (stage: number, property: string, solution: Solution, all: Record<string, Edit[]>): Mistake[] =>
+const group = (stage: Stage, property: string, solution: Solution, all: Record<string, Edit[]>): Mistake[] =>
   Object.entries(all).map(([name, edits]) => ({ name, stage, property, solution, edits }));
 
 const STABLE = 'stable: ({ promised, accepted, ballot }) => ({ promised, accepted, ballot })';
@@ -24,7 +24,7 @@ const readLocally = (condition: string): Edit => [
 ];
 
 export const MISTAKES: readonly Mistake[] = [
-  ...group(1, 'termination', 'classic-paxos', {
+  ...group('warmUpBasic', 'termination', 'classic-paxos', {
     'waits for every acceptor': [['votes.length > self.nodes / 2', 'votes.length === self.nodes']],
     'does not announce the decision': [["cancelTimer('retry'), announce]", "cancelTimer('retry')]"]],
     'rejects the ballot that it promised': [['me.promised > ballot', 'me.promised >= ballot']],
@@ -32,16 +32,16 @@ export const MISTAKES: readonly Mistake[] = [
       ['votes.length > self.nodes / 2', 'votes.length > self.nodes / 2 && votes.includes(0)'],
     ],
   }),
-  ...group(1, 'quorum', 'classic-paxos', {
+  ...group('warmUpBasic', 'quorum', 'classic-paxos', {
     'takes three nodes for a majority of any cluster': [
       ['votes.length > self.nodes / 2', 'votes.length > Math.min(2, self.nodes / 2)'],
     ],
     'takes half for a majority': [['votes.length > self.nodes / 2', 'votes.length >= self.nodes / 2']],
   }),
-  ...group(1, 'validity', 'classic-paxos', {
+  ...group('warmUpBasic', 'validity', 'classic-paxos', {
     'proposes a constant': [['prepare({ ...me, value }, self)', "prepare({ ...me, value: 'x' }, self)"]],
   }),
-  ...group(2, 'agreement', 'classic-paxos', {
+  ...group('warmUpSafety', 'agreement', 'classic-paxos', {
     'accepts without raising the promise': [['promised: ballot, accepted: { ballot', 'accepted: { ballot']],
     'counts a stale promise': [["me.phase !== 'prepare' || ballot !== me.ballot", "me.phase !== 'prepare'"]],
     'counts a stale acceptance': [["me.phase !== 'accept' || ballot !== me.ballot", "me.phase !== 'accept'"]],
@@ -72,7 +72,7 @@ export const MISTAKES: readonly Mistake[] = [
       ["phase: 'prepare', highest: 0, votes: []", "phase: 'prepare', highest: 0"],
     ],
   }),
-  ...group(2, 'agreement', 'composed-paxos', {
+  ...group('warmUpSafety', 'agreement', 'composed-paxos', {
     'accepts without raising the promise (composed)': [
       ['{ floor: n, vote: { n, v } }', '{ ...me, vote: { n, v } }'],
     ],
@@ -83,12 +83,12 @@ export const MISTAKES: readonly Mistake[] = [
     ],
     'proposes twice in one ballot': [['{ ...me, replies: null }', '{ ...me, replies }']],
   }),
-  ...group(1, 'termination', 'classic-paxos', {
+  ...group('warmUpBasic', 'termination', 'classic-paxos', {
     'ignores a request for the empty string': [
       ["(me.phase === 'done' ? me : prepare", "(me.phase === 'done' || !value ? me : prepare"],
     ],
   }),
-  ...group(3, 'agreement', 'classic-paxos', {
+  ...group('warmUpRecovery', 'agreement', 'classic-paxos', {
     'does not store an accepted empty string': [forget('accepted: accepted?.value ? accepted : null')],
     'stores nothing': [[STABLE, 'stable: () => blank']],
     'forgets its promise': [forget('promised: 0')],
@@ -99,19 +99,19 @@ export const MISTAKES: readonly Mistake[] = [
       ['ballot < me.promised', 'ballot <= me.promised'],
     ],
   }),
-  ...group(3, 'agreement', 'composed-paxos', {
+  ...group('warmUpRecovery', 'agreement', 'composed-paxos', {
     'reuses a ballot after a restart (composed)': [['stable: (me) => me.count', 'stable: () => 0']],
     'forgets its promise (composed)': [
       ['stable: (me) => me,', 'stable: (me) => ({ ...me, floor: me.vote?.n ?? [0, 0] }),'],
     ],
   }),
   ...Object.entries(TIMER_DESIGNS).flatMap(([design, edits]) =>
-    group(3, 'agreement', 'timer-paxos', {
+    group('warmUpRecovery', 'agreement', 'timer-paxos', {
       [`${design}, and forgets its promise`]: [...edits, ["['promised', 'accepted']", "['accepted']"]],
       [`${design}, and forgets its attempts`]: [...edits, ["stable: ['attempts'],", '']],
     }),
   ),
-  ...group(4, 'termination', 'classic-paxos', {
+  ...group('warmUpLiveness', 'termination', 'classic-paxos', {
     'never retries': [[`${TIMER},`, '']],
     'never lengthens its timeout': [['10 * 2 ** me.tries', '10']],
     'gives up after three ballots': [
@@ -124,10 +124,10 @@ export const MISTAKES: readonly Mistake[] = [
       ["return [me, send(from, { type: 'Decide', value: me.value })]", 'return me'],
     ],
   }),
-  ...group(4, 'prompt retry', 'classic-paxos', {
+  ...group('warmUpLiveness', 'prompt retry', 'classic-paxos', {
     'always waits ten seconds': [['10 * 2 ** me.tries', '10_000']],
   }),
-  ...group(5, 'linearizable', 'multi-paxos-store', {
+  ...group('storePartitions', 'linearizable', 'multi-paxos-store', {
     'reads from a stale leader': [
       readLocally("command.op === 'get' && me.role === 'leader' && me.applied >= me.proposed.length"),
     ],
@@ -137,10 +137,9 @@ export const MISTAKES: readonly Mistake[] = [
       ['(acks[applied]?.length ?? 0) > self.nodes / 2', 'applied < me.proposed.length'],
     ],
     'overwrites the slots of earlier leaders': [['merged[slot]?.command ?? null', 'null']],
-    'forgets its log': [['=> ({ promised, slots })', '=> ({ promised, slots: {} })']],
     'remembers only the latest client': [['last: { ...machine.last, [client]', 'last: { [client]']],
   }),
-  ...group(5, 'linearizable', 'elected-leader-store', {
+  ...group('storePartitions', 'linearizable', 'elected-leader-store', {
     'reads from a stale elected leader': [
       [
         'const at = me.log',
@@ -148,19 +147,13 @@ export const MISTAKES: readonly Mistake[] = [
       ],
     ],
   }),
-  ...group(5, 'linearizable', 'per-slot-store', {
-    'forgets the promises of its slots': [
-      [
-        'stable: (me) => ({ ...me,',
-        'stable: (me) => ({ ...me, instances: Object.fromEntries(Object.entries(me.instances).map(([slot, { vote }]) => [slot, { promised: vote?.ballot ?? 0, vote }])),',
-      ],
-    ],
+  ...group('storePartitions', 'linearizable', 'per-slot-store', {
     "accepts without raising the slot's promise": [
       ['promised: ballot, vote: {', 'promised: me.instances[slot]?.promised ?? 0, vote: {'],
     ],
     'counts a reply for an earlier slot': [['advance({ ...me, log }', 'advance({ ...me, log, ballot: 0 }']],
   }),
-  ...group(5, 'every call is answered', 'multi-paxos-store', {
+  ...group('storePartitions', 'every call is answered', 'multi-paxos-store', {
     'ignores a retry of an applied call': [
       [CALL, 'if (isApplied(me.machine, command)) return me;'],
       ['if (command !== null) replies', 'if (command !== null && machine !== before) replies'],
@@ -177,5 +170,16 @@ export const MISTAKES: readonly Mistake[] = [
       ],
     ],
     'serves only from server 0': [[CALL, `if (self.id !== 0) return me; ${CALL}`]],
+  }),
+  ...group('storeRecovery', 'linearizable', 'multi-paxos-store', {
+    'forgets its log': [['=> ({ promised, slots })', '=> ({ promised, slots: {} })']],
+  }),
+  ...group('storeRecovery', 'linearizable', 'per-slot-store', {
+    'forgets the promises of its slots': [
+      [
+        'stable: (me) => ({ ...me,',
+        'stable: (me) => ({ ...me, instances: Object.fromEntries(Object.entries(me.instances).map(([slot, { vote }]) => [slot, { promised: vote?.ballot ?? 0, vote }])),',
+      ],
+    ],
   }),
 ];

@@ -1,23 +1,35 @@
 /*
- * A quick subset. test/grading/workbook-course.test.ts grades one solution to each stage, and `npm run bench -- labs` runs
+ * A quick subset. test/grading/workbook-labs.test.ts grades one solution to each stage, and `npm run bench -- labs` runs
  * every solution and every mistake.
  */
 import { expect, test } from 'vitest';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import * as library from '../../../src/index.js';
 import { gradeSources } from '../../grading/grade-sources.js';
-import { buildCell, evaluateCell, PAXOS_SOLUTIONS, STAGES } from './answers.js';
+import { buildCell, evaluateCell, PAXOS_SOLUTIONS, STORE_STAGES, type Stage, WARM_UPS } from './answers.js';
 import { MISTAKES } from './mistakes.js';
 
 const { check, replay } = library;
 
-const checkStage = (stage: number, cell: string) =>
-  check[STAGES[stage - 1] as (typeof STAGES)[number]](evaluateCell(cell, library));
+const checkStage = (stage: Stage | 'paxosBasic', cell: string) => check[stage](evaluateCell(cell, library));
 
 const importAll = `import { decide, paxosNode, raftNode, role, send, todo, together } from 'quorumlab';\n`;
 
-test.each(PAXOS_SOLUTIONS)('the reference solution "%s" passes stage 1 of the lab', (name) => {
-  expect(checkStage(1, buildCell(name))).toMatchObject({ verdict: 'right', points: 3 });
+test.each(PAXOS_SOLUTIONS)('the reference solution "%s" passes the first warm-up', (name) => {
+  expect(checkStage('warmUpBasic', buildCell(name))).toMatchObject({ verdict: 'right', of: 0 });
+});
+
+test('a solution passes the warm-up on safety, whose feedback says which searches were exhaustive', () => {
+  const { verdict, details } = checkStage('warmUpSafety', buildCell('classic-paxos'));
+  expect(verdict).toBe('right');
+  for (const extent of ['an exhaustive search', 'not exhaustive']) expect(details?.join()).toContain(extent);
+});
+
+test('the stages of the earlier edition keep their points', () => {
+  const stages = ['paxosBasic', 'paxosSafety', 'paxosRecovery', 'paxosLiveness', 'paxosStore'] as const;
+  const stub = evaluateCell(answerWith('todo()'), library);
+  expect(stages.map((stage) => check[stage](stub).of)).toEqual([3, 5, 3, 4, 6]);
+  expect(checkStage('paxosBasic', buildCell('classic-paxos')).points).toBe(3);
 });
 
 test('the edits that inject each test bug change the source of its reference solution', () => {
@@ -44,30 +56,27 @@ const QUICK = [
   'counts a reply for an earlier slot',
 ];
 
-test.each(QUICK)(
-  'a solution with the bug "%s" earns no points, and gets a replayable counterexample',
-  (name) => {
-    const { stage, property, solution, edits } = MISTAKES.find(
-      (one) => one.name === name,
-    ) as (typeof MISTAKES)[number];
-    const feedback = checkStage(stage, buildCell(solution, edits));
-    expect(feedback).toMatchObject({ points: 0, property });
-    const witness = feedback.witness as NonNullable<typeof feedback.witness>;
-    expect(witness.property.holds(replay(witness.system, witness.moves).end, witness.system)).toBe(false);
-    expect(() => feedback.play()).not.toThrow();
-    if (property === 'linearizable')
-      expect(feedback.message).toMatch(/No order of the calls .* gives '.*' for client/);
-  },
-);
+test.each(QUICK)('a solution with the bug "%s" fails, and gets a replayable counterexample', (name) => {
+  const { stage, property, solution, edits } = MISTAKES.find(
+    (one) => one.name === name,
+  ) as (typeof MISTAKES)[number];
+  const feedback = checkStage(stage, buildCell(solution, edits));
+  expect(feedback).toMatchObject({ points: 0, property });
+  const witness = feedback.witness as NonNullable<typeof feedback.witness>;
+  expect(witness.property.holds(replay(witness.system, witness.moves).end, witness.system)).toBe(false);
+  expect(() => feedback.play()).not.toThrow();
+  if (property === 'linearizable')
+    expect(feedback.message).toMatch(/No order of the calls .* gives '.*' for client/);
+});
 
 const answerWith = (result: string): string =>
   `${importAll}const myPaxos = role({ start: () => ({}), on: { Request: (me, { value }) => ${result}, Call: (me) => ${result.includes('todo') ? result : 'me'} } });`;
 
-test.each([1, 2, 3, 4, 5])(
-  'lab stage %i awards no points for a stub, an idle node or a node that decides alone',
+test.each([...WARM_UPS, ...STORE_STAGES])(
+  '%s does not pass a stub, an idle node or a node that decides alone',
   (stage) => {
     expect(checkStage(stage, answerWith('todo()'))).toMatchObject({ verdict: 'not started', points: 0 });
-    for (const result of stage < 5 ? ['me', '[me, decide(value)]'] : ['me'])
+    for (const result of stage.startsWith('warmUp') ? ['me', '[me, decide(value)]'] : ['me'])
       expect(checkStage(stage, answerWith(result))).toMatchObject({ verdict: 'wrong', points: 0 });
   },
 );
@@ -77,20 +86,20 @@ const adapter = role({ start: () => ({}), on: { Request: (me, { value }, _, { id
 const myPaxos = together({ adapter, inner: paxosNode({ timeout: 10 }) });`;
 
 test("every lab stage detects a submission that wraps the library's own Paxos or Raft", () => {
-  for (const stage of [1, 2, 3, 4])
-    expect(checkStage(stage, WRAPPED).message).toContain("library's protocols");
-  expect(checkStage(5, WRAPPED.replace('paxosNode({ timeout: 10 })', 'raftNode()')).message).toContain(
-    "library's protocols",
-  );
+  for (const stage of WARM_UPS) expect(checkStage(stage, WRAPPED).message).toContain("library's protocols");
+  for (const stage of STORE_STAGES)
+    expect(checkStage(stage, WRAPPED.replace('paxosNode({ timeout: 10 })', 'raftNode()')).message).toContain(
+      "library's protocols",
+    );
 });
 
 test('the grader returns the same verdicts as the notebook check', async () => {
   const grader = { grade: (job: Parameters<typeof runNotebook>[0]) => runNotebook(job) };
   for (const cell of [buildCell('classic-paxos'), WRAPPED]) {
-    const { verdict, points, message } = checkStage(1, cell);
+    const { verdict, points, message } = checkStage('paxosBasic', cell);
     const grades = await gradeSources([cell, 'check.paxosBasic(myPaxos);'], {}, grader);
     // The other stages go to the teacher, because their checks are missing.
-    const first = grades.filter(({ assignment }) => assignment === 'L1.1');
+    const first = grades.filter(({ id }) => id === 'paxosBasic');
     expect(first).toMatchObject([{ verdict, points, message }]);
   }
 });

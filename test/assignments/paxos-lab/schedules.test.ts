@@ -1,19 +1,19 @@
 /* Single checks of the stages, without the searches that precede them. `npm run bench -- labs` runs whole stages. */
 import { expect, test } from 'vitest';
+import { storePartitions, storeRecovery } from '../../../src/assignments/paxos-lab/store-stage.js';
 import {
-  paxosBasic,
-  paxosLiveness,
-  paxosRecovery,
-  paxosSafety,
-} from '../../../src/assignments/paxos-lab/consensus-stages.js';
-import { paxosStore } from '../../../src/assignments/paxos-lab/store-stage.js';
+  warmUpBasic,
+  warmUpLiveness,
+  warmUpRecovery,
+  warmUpSafety,
+} from '../../../src/assignments/paxos-lab/warm-ups.js';
 import type { Finding, Witness } from '../../../src/assignments/shared/feedback.js';
 import * as library from '../../../src/index.js';
 import { buildCell, type Edit, evaluateCell } from './answers.js';
 import { DESIGNS, type Design } from './leader-mistakes.js';
 import { MISTAKES, type Mistake } from './mistakes.js';
 
-function runCheck({ definition }: typeof paxosStore, name: string, cell: string): Finding {
+function runCheck({ definition }: typeof storePartitions, name: string, cell: string): Finding {
   const checks = definition.checks as Record<string, (answer: unknown) => Finding>;
   return checks[name]?.(evaluateCell(cell, library)) as Finding;
 }
@@ -28,18 +28,18 @@ function expectViolation(finding: Finding, property: string): void {
 }
 
 test.each([
-  ['numbers its ballots for three nodes', paxosSafety, 'larger clusters'],
-  ['starts each round from a timer, and forgets its promise', paxosRecovery, 'two clients and a restart'],
-  ['starts each round from a timer, and forgets its attempts', paxosRecovery, 'one client and a restart'],
-  ['polls for a request, and forgets its promise', paxosRecovery, 'interrupted ballots'],
-  ['greets the others before it leads, and forgets its attempts', paxosRecovery, 'interrupted ballots'],
-  ['starts phase 2 from a timer, and forgets its promise', paxosRecovery, 'interrupted ballots'],
-  ['accepts without raising the promise', paxosLiveness, 'interrupted ballots'],
-  ['takes three nodes for a majority of any cluster', paxosBasic, 'a minority retries'],
-  ['ignores a request for the empty string', paxosBasic, 'one request'],
-  ['prefers its own value to the empty string', paxosSafety, 'an empty value'],
-  ['does not store an accepted empty string', paxosRecovery, 'an empty value and a restart'],
-  ['takes an empty result for no result', paxosStore, 'empty values'],
+  ['numbers its ballots for three nodes', warmUpSafety, 'larger clusters'],
+  ['starts each round from a timer, and forgets its promise', warmUpRecovery, 'two clients and a restart'],
+  ['starts each round from a timer, and forgets its attempts', warmUpRecovery, 'one client and a restart'],
+  ['polls for a request, and forgets its promise', warmUpRecovery, 'interrupted ballots'],
+  ['greets the others before it leads, and forgets its attempts', warmUpRecovery, 'interrupted ballots'],
+  ['starts phase 2 from a timer, and forgets its promise', warmUpRecovery, 'interrupted ballots'],
+  ['accepts without raising the promise', warmUpLiveness, 'interrupted ballots'],
+  ['takes three nodes for a majority of any cluster', warmUpBasic, 'a minority retries'],
+  ['ignores a request for the empty string', warmUpBasic, 'one request'],
+  ['prefers its own value to the empty string', warmUpSafety, 'an empty value'],
+  ['does not store an accepted empty string', warmUpRecovery, 'an empty value and a restart'],
+  ['takes an empty result for no result', storePartitions, 'empty values'],
 ] as const)('the lab finds a counterexample for a solution that %s', (name, stage, check) => {
   const { solution, edits, property } = MISTAKES.find((one) => one.name === name) as Mistake;
   expectViolation(runCheck(stage, check, buildCell(solution, edits)), property);
@@ -50,7 +50,7 @@ test.each(['two requests', 'three nodes', 'interrupted ballots', 'larger cluster
   (name) => {
     const idle =
       "import { role } from 'quorumlab'; const myPaxos = role({ start: () => ({}), on: { Request: (me) => me } });";
-    expect(runCheck(paxosSafety, name, idle).verdict).toBe('not checked');
+    expect(runCheck(warmUpSafety, name, idle).verdict).toBe('not checked');
   },
 );
 
@@ -58,7 +58,7 @@ test.each([
   ['classic-paxos', 'Your timers were left out.'],
   ['timer-paxos', 'Timers that you set while sending were left out.'],
 ] as const)('an exhaustive search of %s says which timers it left out', (solution, note) => {
-  const { message } = runCheck(paxosSafety, 'two requests', buildCell(solution));
+  const { message } = runCheck(warmUpSafety, 'two requests', buildCell(solution));
   expect(message).toContain('an exhaustive search');
   expect(message).toContain(note);
 });
@@ -72,7 +72,8 @@ test.each([
 ])('the lab finds a non-linearizable run of a store based on %s that %s', (name, mistake) => {
   const { solution, edits, mistakes } = DESIGNS.find((one) => one.name === name) as Design;
   const cell = buildCell(solution, [...edits, ...(mistakes[mistake] as Edit[])]);
-  expectViolation(runCheck(paxosStore, 'changing majorities', cell), 'linearizable');
+  const stage = mistake.startsWith('does not store') ? storeRecovery : storePartitions;
+  expectViolation(runCheck(stage, 'changing majorities', cell), 'linearizable');
 });
 
 test('a handler exception that occurs only after a leader change is reported with the steps that led to it', () => {
@@ -82,7 +83,9 @@ test('a handler exception that occurs only after a leader change is reported wit
       'if (isNew && prev < me.log.length) throw new Error("conflict"); if (isNew) me.log',
     ],
   ]);
-  expect(() => runCheck(paxosStore, 'changing majorities', cell)).toThrow(/on Append.*conflict.*election/s);
+  expect(() => runCheck(storePartitions, 'changing majorities', cell)).toThrow(
+    /on Append.*conflict.*election/s,
+  );
 });
 
 test('the edits that inject each test bug change the source of its store implementation', () => {
@@ -103,6 +106,6 @@ test('the scripted ballots judge a Paxos that sends heartbeats while it waits to
   const right = buildCell('timer-paxos', heartbeats);
   const wrong = buildCell('timer-paxos', [...heartbeats, ['if (round < me.promised) return;', '']]);
   for (const name of ['larger clusters', 'interrupted ballots'])
-    expect(runCheck(paxosSafety, name, right).verdict).toBe('right');
-  expectViolation(runCheck(paxosSafety, 'larger clusters', wrong), 'agreement');
+    expect(runCheck(warmUpSafety, name, right).verdict).toBe('right');
+  expectViolation(runCheck(warmUpSafety, 'larger clusters', wrong), 'agreement');
 });

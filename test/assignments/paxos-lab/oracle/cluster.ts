@@ -175,12 +175,17 @@ export class Cluster {
           this.handle(packet.to, packet.event);
         }
       }
-      if (restarts && chance(restart)) {
-        const id = world.pick(group);
-        this.deadlines[id]!.clear();
-        this.handle(id, world.intern({ kind: 'recover' }));
-      }
+      if (restarts && chance(restart)) this.restart(world.pick(group));
     }
+  }
+
+  restart(id: number): void {
+    this.deadlines[id]!.clear();
+    this.handle(id, this.world.intern({ kind: 'recover' }));
+  }
+
+  getState(id: number): unknown {
+    return this.states[id]!.value;
   }
 
   /** Loses none, some or all of the messages in flight. */

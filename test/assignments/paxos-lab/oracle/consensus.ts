@@ -1,4 +1,4 @@
-/* The statements of stages 1 to 4, tested in random runs. Each function throws at the first violation. */
+/* The statements of the warm-ups, tested in random runs. Each function throws at the first violation. */
 import assert from 'node:assert';
 import type { AnyRole } from 'quorumlab';
 import { Cluster, World } from './cluster.ts';

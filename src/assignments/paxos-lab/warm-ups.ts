@@ -1,4 +1,4 @@
-/* Stages 1 to 4 of lab 1. The notebook states every model and limit that these checks rely on. */
+/* The warm-ups of lab 1: Paxos for one value. The notebook states every model and limit that these checks rely on. */
 
 import { termination } from '../../engines/state-space/properties.js';
 import type { AnyRole } from '../../model/role.js';
@@ -54,13 +54,13 @@ const healWithMinorityDown = (scenario: Scenario, low: number, high: number): Pr
 
 const safety = (search: SafetySearch) => (answer: AnyRole) => checkSafety(answer, search);
 
-/** Stages 2 to 4 each require safety among competing proposers, in their own models. */
+/** Warm-ups 2 to 4 each require safety among competing proposers, in their own models. */
 const listBallotChecks = (model: Model) => ({
   'interrupted ballots': (answer: AnyRole) => checkInterruptedBallots(answer, model),
   'larger clusters': (answer: AnyRole) => checkDuels(answer, model),
 });
 
-/** Every stage starts with these, so that doing nothing, deciding a constant or trusting one node earns nothing. */
+/** Every warm-up starts with these, so that doing nothing, deciding a constant or trusting one node fails. */
 const BASIC_CHECKS = {
   'own protocol': (answer: AnyRole) =>
     checkOwnProtocol(answer, 'Request', (own) => buildSystem(own, requestEverywhere(3))),
@@ -77,9 +77,9 @@ const BASIC_CHECKS = {
   'a minority retries': checkMinorities,
 };
 
-export const paxosBasic = assignment<AnyRole>({
-  name: 'paxosBasic',
-  points: 3,
+export const warmUpBasic = assignment<AnyRole>({
+  name: 'warmUpBasic',
+  points: 0,
   checks: BASIC_CHECKS,
   mistakes: [
     {
@@ -94,9 +94,9 @@ export const paxosBasic = assignment<AnyRole>({
   ],
 });
 
-export const paxosSafety = assignment<AnyRole>({
-  name: 'paxosSafety',
-  points: 5,
+export const warmUpSafety = assignment<AnyRole>({
+  name: 'warmUpSafety',
+  points: 0,
   checks: {
     ...BASIC_CHECKS,
     ...listBallotChecks({ repeatsRequests: true, restarts: false }),
@@ -123,9 +123,9 @@ export const paxosSafety = assignment<AnyRole>({
   ],
 });
 
-export const paxosRecovery = assignment<AnyRole>({
-  name: 'paxosRecovery',
-  points: 3,
+export const warmUpRecovery = assignment<AnyRole>({
+  name: 'warmUpRecovery',
+  points: 0,
   checks: {
     ...BASIC_CHECKS,
     ...listBallotChecks({ repeatsRequests: true, restarts: true }),
@@ -165,9 +165,9 @@ export const paxosRecovery = assignment<AnyRole>({
   ],
 });
 
-export const paxosLiveness = assignment<AnyRole>({
-  name: 'paxosLiveness',
-  points: 4,
+export const warmUpLiveness = assignment<AnyRole>({
+  name: 'warmUpLiveness',
+  points: 0,
   checks: {
     ...BASIC_CHECKS,
     ...listBallotChecks({ repeatsRequests: false, restarts: false }),
