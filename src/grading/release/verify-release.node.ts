@@ -1,5 +1,6 @@
 import { isBuiltIn } from '../../assignments/catalog.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
+import { splitStatements } from '../../syntax/typescript-statements.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type CourseChecks, findAssignments, listAssignments } from '../find-assignments.js';
 import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
@@ -69,12 +70,27 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
 
 const MARK_IT = 'Put the solution between BEGIN SOLUTION and END SOLUTION.';
 
+/** Matches a check whose first argument is a variable, and captures that. */
+const CHECKED_VARIABLE = /\bcheck\s*\.\s*\w+\s*\(\s*([\w$]+)\s*[,)]/g;
+
+/** Whether a cell has a todo(), or checks only variables from cells that have one. The stages of a lab share a stub. */
+function hasStub(code: string, earlier: readonly string[]): boolean {
+  const hasTodo = (source = ''): boolean => /\btodo\(/.test(source);
+  if (hasTodo(code)) return true;
+  const declaring = Array.from(code.matchAll(CHECKED_VARIABLE), ([, name = '']) =>
+    [...earlier, code].findLast((source) =>
+      splitStatements(source).some(({ declares }) => declares.includes(name)),
+    ),
+  );
+  return declaring.length > 0 && declaring.every(hasTodo);
+}
+
 /** Warns of built-in assignments whose stub has been filled in. */
 function warnOfAnswers(file: string, notebook: Notebook, course: CourseChecks): string[] {
   const numbered = findChecked(notebook, course);
-  const filled = notebook.cells
-    .flatMap((cell) => (cell.cell_type === 'code' ? [getSource(cell)] : []))
-    .flatMap((code) => (/\btodo\(/.test(code) ? [] : findAssignments(code, course)))
+  const sources = notebook.cells.flatMap((cell) => (cell.cell_type === 'code' ? [getSource(cell)] : []));
+  const filled = sources
+    .flatMap((code, i) => (hasStub(code, sources.slice(0, i)) ? [] : findAssignments(code, course)))
     .map((one) => (numbered.find(({ id }) => id === one.id) ?? one).assignment);
   return filled.length === 0
     ? []
