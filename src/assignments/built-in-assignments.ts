@@ -4,8 +4,10 @@ import { chain } from './asynchronous-consensus/flood-set-crash-chain.js';
 import type { WrittenAnswer } from './authoring/definition.js';
 import { splitSix } from './byzantine-failures/split-six-generals.js';
 import { oralTrace } from './byzantine-failures/trace-oral-messages.js';
-import { oralMany, oralOne } from './byzantine-lab/oral-messages.js';
-import { reliableBroadcast } from './byzantine-lab/reliable-broadcast.js';
+import { fastPath } from './byzantine-lab/fast-path.js';
+import { gradecast, multivaluedAgreement } from './byzantine-lab/gradecast.js';
+import { warmUpOral } from './byzantine-lab/oral-messages.js';
+import { warmUpBroadcast } from './byzantine-lab/reliable-broadcast.js';
 import { splitVote } from './byzantine-lab/split-vote.js';
 import { breakThresholds } from './byzantine-without-clocks/break-thresholds.js';
 import { quorumSize } from './byzantine-without-clocks/mixed-fault-quorums.js';
@@ -153,12 +155,16 @@ const CURRENT = {
   storeCompaction,
   /** A traitor that splits a majority vote. */
   splitVote,
-  /** The oral messages algorithm OM(1). */
-  oralOne,
-  /** OM(m). */
-  oralMany,
+  /** The oral messages algorithm OM(m). */
+  warmUpOral,
   /** Reliable broadcast. */
-  reliableBroadcast,
+  warmUpBroadcast,
+  /** The rules of gradecast. */
+  gradecast,
+  /** Agreement on three values from binary agreement. */
+  multivaluedAgreement,
+  /** A decision after one exchange of votes. */
+  fastPath,
 };
 
 /**

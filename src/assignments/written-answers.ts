@@ -92,6 +92,19 @@ export const staleCertificate = writtenAnswer({
 /** The Byzantine lab's questions for the teacher. */
 export const BYZANTINE_LAB_WRITTEN = [
   writtenAnswer({
+    id: 'rule-proofs',
+    points: 5,
+    rubric:
+      'Loyal nodes support at most one value, since two echo quorums share a loyal node; a positive grade needs a loyal supporter, which gives consistency (1). Two nodes count within k of each other, so grade 2 at one implies grade 1 at all; the n - k loyal nodes reach every threshold alone, which gives validity (1). A vote for 1 implies more than k loyal supporters, so every node chooses their value (1). Fast path: the votes of a node are the loyal inputs with at most k replaced, which changes a lead by at most 2k; so a lead above 4k at one node is a positive lead at all (1). A loyal lead above 6k is above 4k at every node (1). Accept any sound proof of other rules.',
+  }),
+  writtenAnswer({
+    id: 'fast-path-experiment',
+    points: 5,
+    rubric:
+      'Asks a question, with a reasoned prediction that the experiment could refute (1). Own code runs the own rule, varies one parameter, and states the trials and the seed (1). A control differs in one respect, and shows that the measurement can detect the effect (1). A figure with intervals has a caption that states the finding with numbers from it (1). Explains the result by the rule, repeats it with another seed or size, and says what sampling against this traitor cannot show (1).',
+  }),
+  // The remaining questions are retired.
+  writtenAnswer({
     id: 'broadcast-thresholds',
     points: 3,
     rubric:

@@ -25,7 +25,7 @@ test('the fixtures contain a correct answer for every graded assignment, except 
 });
 
 // workbook-course.test.ts grades the answers to the notebooks' assignments.
-test.each(Object.keys(RETIRED))(
+test.each(Object.keys(RETIRED).filter((name) => !isLong(name)))(
   'a correct answer to the retired assignment %s earns full points',
   async (name) => {
     const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import { type CourseGrade, gradeCourse } from '../../dist/grading/grade-course.node.js';
 import { findCheckCalls } from '../../src/grading/find-assignments.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
-import { ARGUMENTS, buildCell as buildByzantineCell } from '../assignments/byzantine-lab/answers.js';
+import { buildAnswers as buildByzantineAnswers } from '../assignments/byzantine-lab/answers.js';
 import { buildCell as buildPaxosCell } from '../assignments/paxos-lab/answers.js';
 import { PER_SLOT } from '../assignments/paxos-lab/compacting-designs.js';
 import { applyEdits } from '../assignments/shared/edit-cell.js';
@@ -23,12 +23,7 @@ const ANSWERS_BY_ID: Record<string, string> = {
 const ANSWERS_BY_CHECK: Record<string, string> = {
   ...right,
   repairedKing: `${applyEdits(DRAFT, Object.values(REPAIRS))}\nconst repairedKing = draftKing;\ncheck.repairedKing(repairedKing);`,
-  ...Object.fromEntries(
-    Object.entries(ARGUMENTS).map(([name, argument]) => [
-      name,
-      `${buildByzantineCell('frugal')}\ncheck.${name}(${argument});`,
-    ]),
-  ),
+  ...buildByzantineAnswers('frugal'),
 };
 
 function answerCell(cell: Cell): string {

@@ -22,10 +22,10 @@ test(
 );
 
 test(
-  'the solution to lab 2 earns full points within the sandbox limits, and the feedback says what was only fuzzed',
+  'the solution to lab 2 earns full points within the sandbox limits, and the feedback says what was searched',
   LAB,
   async () => {
     const grades = await expectFullPoints('whole', ['lab-2-byzantine.ipynb']);
-    expect(getFeedback(grades, 'L2.4')).toContain('only fuzzed');
+    for (const id of ['L2.2', 'L2.3', 'L2.4']) expect(getFeedback(grades, id)).toContain('exhaustive search');
   },
 );

@@ -84,8 +84,7 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
     ]);
     expect(captions.map(([, number]) => number)).toEqual(captions.map(() => chapter));
     expect(captions.map(([, , number]) => Number(number))).toEqual(captions.map((_, i) => i + 1));
-    // Lab 2 draws five of its figures only once it is solved.
-    expect(captions.length).toBe(plots.length + (chapter === 'L2' ? 5 : 0));
+    expect(captions.length).toBe(plots.length);
   });
 
   test('gives each figure a unique name', () => {

@@ -2,7 +2,7 @@ import type { RunMessage } from '../../engines/run-record.js';
 import { type Run, run } from '../../engines/simulate/run.js';
 import { always, eventually, type Property } from '../../engines/state-space/properties.js';
 import { Random } from '../../engines/state-space/random.js';
-import { type AnyRole, checkRole } from '../../model/role.js';
+import type { AnyRole } from '../../model/role.js';
 import { type End, type System, system } from '../../model/system.js';
 import { ordersSent } from '../../protocols/byzantine/relay-paths.js';
 import { listNodes } from '../../util/collections.js';
@@ -243,7 +243,7 @@ function checkPlans(
 
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
-const checkOneTraitor = (general: AnyRole): Finding =>
+export const checkOneTraitor = (general: AnyRole): Finding =>
   checkPlans(
     general,
     1,
@@ -258,13 +258,6 @@ const checkOneTraitor = (general: AnyRole): Finding =>
       `Checked IC1, IC2 and termination exhaustively for the values and silences of one traitor among 4 nodes (${all} runs). Forgeries and larger systems were only sampled (${sum(sampled)} runs).`,
   );
 
-/** OM(1), as one role for the commander and the lieutenants. */
-export const oralOne = assignment<AnyRole>({
-  name: 'oralOne',
-  points: 4,
-  checks: (answer) => checkOneTraitor(checkRole('Your general', answer)),
-});
-
 const checkDepth =
   (depth: number, plans: readonly Plan[]) =>
   (answer: unknown): Finding =>
@@ -276,9 +269,9 @@ const checkDepth =
     );
 
 /** OM(m), as a function from m to a role. */
-export const oralMany = assignment<(depth: number) => AnyRole>({
-  name: 'oralMany',
-  points: 5,
+export const warmUpOral = assignment<(depth: number) => AnyRole>({
+  name: 'warmUpOral',
+  points: 0,
   checks: {
     'OM(1)': (answer) => checkOneTraitor(createRole(answer, 1, 'myGeneral(m)')),
     'OM(0)': checkDepth(0, [[3, () => VALUES.map((order) => ({ order, traitors: [], lies: [] }))]]),

@@ -260,36 +260,35 @@ const hasRepeat = (messages: readonly RunMessage[]): boolean =>
   new Set(messages.map(({ from, to, message }) => JSON.stringify([from, to, message]))).size <
   messages.length;
 
+export const BROADCAST_CHECKS = {
+  'n = 3k + 1': checkScenarios(
+    [
+      ...[1, 2, 3].map((traitor) => ({ nodes: 4, traitors: [traitor], value: traitor - 1 })),
+      { nodes: 4, traitors: 1, steps: 70_000 },
+      ...listThresholdAttacks(4, 1),
+      ...listThresholdAttacks(7, 2),
+      { nodes: 7, traitors: 2, steps: 40_000 },
+    ],
+    'No property was violated. Every delivery order was searched for 4 nodes and a silent traitor. Lying traitors were only fuzzed and scripted, with 4 and 7 nodes.',
+  ),
+  'more nodes': checkScenarios(
+    [
+      ...listThresholdAttacks(5, 1),
+      ...listThresholdAttacks(6, 1),
+      ...listThresholdAttacks(8, 2),
+      { nodes: 5, traitors: 1, steps: 30_000 },
+      { nodes: 6, traitors: 1, steps: 20_000 },
+      { nodes: 8, traitors: 2, steps: 20_000 },
+    ],
+    'With 5, 6 and 8 nodes, traitors were only fuzzed and scripted.',
+  ),
+};
+
 /** Asynchronous reliable broadcast, as a function from the number of traitors to a role. */
-export const reliableBroadcast = assignment<(traitors: number) => AnyRole>({
-  name: 'reliableBroadcast',
-  points: 6,
-  checks: {
-    'n = 3k + 1': {
-      points: 4,
-      run: checkScenarios(
-        [
-          ...[1, 2, 3].map((traitor) => ({ nodes: 4, traitors: [traitor], value: traitor - 1 })),
-          { nodes: 4, traitors: 1, steps: 70_000 },
-          ...listThresholdAttacks(4, 1),
-          ...listThresholdAttacks(7, 2),
-          { nodes: 7, traitors: 2, steps: 40_000 },
-        ],
-        'No property was violated. Every delivery order was searched for 4 nodes and a silent traitor. Lying traitors were only fuzzed and scripted, with 4 and 7 nodes.',
-      ),
-    },
-    'more nodes': checkScenarios(
-      [
-        ...listThresholdAttacks(5, 1),
-        ...listThresholdAttacks(6, 1),
-        ...listThresholdAttacks(8, 2),
-        { nodes: 5, traitors: 1, steps: 30_000 },
-        { nodes: 6, traitors: 1, steps: 20_000 },
-        { nodes: 8, traitors: 2, steps: 20_000 },
-      ],
-      'With 5, 6 and 8 nodes, traitors were only fuzzed and scripted.',
-    ),
-  },
+export const warmUpBroadcast = assignment<(traitors: number) => AnyRole>({
+  name: 'warmUpBroadcast',
+  points: 0,
+  checks: BROADCAST_CHECKS,
   mistakes: [
     {
       when: (_, failure) =>

@@ -124,11 +124,12 @@ export const CURRENT_EDITION: Edition = {
 
   'lab-2-byzantine': {
     splitVote: 'L2.1',
-    oralOne: 'L2.2',
-    oralMany: 'L2.3',
-    reliableBroadcast: 'L2.4',
-    'broadcast-thresholds': 'L2.5',
-    'broadcast-tolerance': 'L2.6',
-    'broadcast-under-loss': 'L2.7',
+    warmUpOral: null,
+    warmUpBroadcast: null,
+    gradecast: 'L2.2',
+    multivaluedAgreement: 'L2.3',
+    fastPath: 'L2.4',
+    'rule-proofs': 'L2.5',
+    'fast-path-experiment': 'L2.6',
   },
 };

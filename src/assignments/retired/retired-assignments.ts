@@ -5,6 +5,7 @@ import { allAgree } from './agreement-probability.js';
 import { bothAttack } from './attack-probability.js';
 import { harmsFrom } from './break-even-loss-rate.js';
 import { breakThree } from './break-three-generals.js';
+import { oralMany, oralOne, reliableBroadcast } from './byzantine-lab-stages.js';
 import { proposal } from './choose-proposal.js';
 import { wronglySuspected } from './false-suspicion-probability.js';
 import { accepts } from './fencing-tokens.js';
@@ -80,6 +81,12 @@ export const RETIRED = {
   folded,
   /** Retired. The vote of a lieutenant. */
   orderVote,
+  /** Retired. OM(1). */
+  oralOne,
+  /** Retired. OM(m), with points. */
+  oralMany,
+  /** Retired. Reliable broadcast, with points. */
+  reliableBroadcast,
   /** Retired. A traitor among three generals. */
   breakThree,
   /** Retired. The number of nodes for a required reliability. */

@@ -1,14 +1,16 @@
 /* Answers to the Byzantine lab, as the text of a cell. A mistake is a solution with a few edits. */
 import { readFileSync } from 'node:fs';
 import { applyEdits, type Edit, evaluateAfter } from '../shared/edit-cell.ts';
+import { RULE_CELLS } from './rule-designs.ts';
 
-/** The argument of each stage's check. */
+/** The argument of each check that takes a role. The warm-ups have the same checks as their retired versions. */
 export const ARGUMENTS = {
   splitVote: 'myTraitor',
   oralOne: 'myGeneral(1)',
   oralMany: 'myGeneral',
   reliableBroadcast: 'myBroadcast',
 };
+const WARM_UPS: Record<string, string> = { warmUpOral: 'myGeneral', warmUpBroadcast: 'myBroadcast' };
 export const SOLUTIONS = ['textbook', 'eager', 'frugal'] as const;
 
 export type Stage = keyof typeof ARGUMENTS;
@@ -25,16 +27,22 @@ export function buildCell(solution: Solution, edits: readonly Edit[] = []): stri
 export const evaluateCell = (cell: string, library: object, stage: Stage): never =>
   evaluateAfter(cell, library, ARGUMENTS[stage]);
 
-/** Returns the lab's notebook with the solution in place of the first stub, and without outputs. */
+/** Returns the cells that answer the stages with points, by check. */
+export const buildAnswers = (solution: Solution): Record<string, string> => ({
+  splitVote: `${buildCell(solution)}\ncheck.splitVote(myTraitor);`,
+  ...RULE_CELLS,
+});
+
+/** Returns the lab's notebook with the solution in place of the stubs, and without outputs. */
 export function buildNotebook(solution: Solution): object {
   const file = new URL('../../../notebooks/lab-2-byzantine.ipynb', import.meta.url);
   const notebook = JSON.parse(readFileSync(file, 'utf8'));
   for (const cell of notebook.cells) {
     if (cell.cell_type !== 'code') continue;
     cell.outputs = [];
-    const stage = /^check\.(\w+)/m.exec([cell.source].flat().join(''))?.[1] as Stage | undefined;
+    const stage = /^check\.(\w+)/m.exec([cell.source].flat().join(''))?.[1];
     if (stage === undefined) continue;
-    cell.source = `${stage === 'splitVote' ? buildCell(solution) : ''}check.${stage}(${ARGUMENTS[stage]});`;
+    cell.source = buildAnswers(solution)[stage] ?? `check.${stage}(${WARM_UPS[stage]});`;
   }
   return notebook;
 }

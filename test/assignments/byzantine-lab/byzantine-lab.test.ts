@@ -1,5 +1,5 @@
 /*
- * A quick subset. test/grading/workbook-course.test.ts grades one solution to each stage, and `npm run bench -- labs` runs
+ * A quick subset. test/grading/workbook-labs.test.ts grades the stages with points, and `npm run bench -- labs` runs
  * every solution and every mistake.
  */
 import { expect, test } from 'vitest';
@@ -11,9 +11,16 @@ const { brachaNode, check, decide, oralGeneral, replay, role, setTimer, silent, 
 
 const checkStage = (stage: Stage, cell: string) => check[stage](evaluateCell(cell, library, stage));
 
-test.each(SOLUTIONS)('the reference solution "%s" passes lab stages L2.1 and L2.2', (name) => {
+test.each(SOLUTIONS)('the reference solution "%s" splits the vote and implements OM(1)', (name) => {
   expect(checkStage('splitVote', buildCell(name))).toMatchObject({ verdict: 'right', points: 3 });
   expect(checkStage('oralOne', buildCell(name))).toMatchObject({ verdict: 'right', points: 4 });
+});
+
+test.each([
+  ['oralMany', 5],
+  ['reliableBroadcast', 6],
+] as const)('a right answer to %s in a released copy keeps its %i points', (stage, points) => {
+  expect(checkStage(stage, buildCell('frugal'))).toMatchObject({ verdict: 'right', points });
 });
 
 test('the edits that inject each test bug change the source of its reference solution', () => {
