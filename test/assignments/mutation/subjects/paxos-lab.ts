@@ -80,5 +80,9 @@ export const subjects: Subject[] = [
     designs: buildCells(COMPACTING_DESIGNS),
     oracle: judgeBy(requireFailover, requireCompaction, (role) => requireStore(role, true)),
     sample: 0,
+    known: {
+      'A leader that ships its state 77:10 term < me.term || me.votedFor !== null → (term < me.term)':
+        "A server votes twice in a term. The check has a counterexample, which the oracle's random runs miss.",
+    },
   },
 ];
