@@ -154,6 +154,12 @@ const cases: readonly Case[] = [
 
   // Limits.
   [
+    'a right answer whose calls together exhaust the steps',
+    ['check.bothAttack((m, l) => { for (let i = 0; i < 5e5; i++); return (1 - l) ** m; });'],
+    'by hand',
+    'could not finish',
+  ],
+  [
     '600 MB of data',
     [`const all = Array.from({ length: 600 }, () => new Uint8Array(1e6)); ${RIGHT}`],
     'stopped',

@@ -65,9 +65,14 @@ export function judgeAnswer(
       );
     }
   }
-  const { feedback, points, limit, unavailable } = result;
+  const { feedback, points, limit, unavailable, calls } = result;
   const { id, assignment, verdict, of, message, hidden } = feedback;
   if (unavailable !== null) return flag(`Your answer needs ${unavailable}, which the grader does not have.`);
+  // All calls share one budget, so a long search can exhaust it on an answer that is right.
+  if (limit === 'steps' && calls > 1)
+    return flag(
+      "The check could not finish within the grader's limit on steps. Your code may be slow, or have an infinite loop.",
+    );
   if (limit !== null)
     return { grade: { id, assignment, verdict: 'stopped', points, of, message: LIMITS[limit] } };
   if (points > 0) {
