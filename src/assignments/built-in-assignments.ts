@@ -1,9 +1,9 @@
 import { coinArgument, roundOutcomes } from './asynchronous-consensus/ben-or-outcomes.js';
-import { crashArgument, valencesOf } from './asynchronous-consensus/classify-valence.js';
+import { crashArgument } from './asynchronous-consensus/classify-valence.js';
 import { chain } from './asynchronous-consensus/flood-set-crash-chain.js';
 import type { WrittenAnswer } from './authoring/definition.js';
 import { splitSix } from './byzantine-failures/split-six-generals.js';
-import { oralTrace } from './byzantine-failures/trace-oral-messages.js';
+import { oralVotes } from './byzantine-failures/trace-oral-messages.js';
 import { fastPath } from './byzantine-lab/fast-path.js';
 import { gradecast, multivaluedAgreement } from './byzantine-lab/gradecast.js';
 import { warmUpOral } from './byzantine-lab/oral-messages.js';
@@ -13,14 +13,11 @@ import { breakThresholds } from './byzantine-without-clocks/break-thresholds.js'
 import { quorumSize } from './byzantine-without-clocks/mixed-fault-quorums.js';
 import { isJustified } from './byzantine-without-clocks/view-change-rule.js';
 import { arrivalOrder } from './consensus-problem/break-write-fencing.js';
-import { afterAsking } from './consensus-problem/cooperative-termination.js';
-import { linearizations } from './consensus-problem/judge-histories.js';
+import { historyWitnesses } from './consensus-problem/judge-histories.js';
 import { breakRelayVote } from './fault-tolerance/break-the-relay-vote.js';
-import { candidate } from './fault-tolerance/design-a-consensus-protocol.js';
-import { repairAcceptor } from './paxos-algorithm/repair-acceptor.js';
-import { roundsFor } from './paxos-algorithm/rounds-needed.js';
+import { brokenLink } from './fault-tolerance/design-a-consensus-protocol.js';
+import { phaseSuccess } from './paxos-algorithm/repeated-requests.js';
 import { breakTwoReports } from './paxos-idea/break-two-reports.js';
-import { mustPropose } from './paxos-idea/name-the-proposal.js';
 import {
   storeCompaction,
   storeExperiment,
@@ -32,14 +29,13 @@ import { warmUpBasic, warmUpLiveness, warmUpRecovery, warmUpSafety } from './pax
 import { stillDuelling } from './paxos-leaders/duelling-leaders-probability.js';
 import { nextRound } from './paxos-leaders/next-round-number.js';
 import { breakSingleCounter } from './paxos-rounds/break-single-counter.js';
-import { oneValue } from './paxos-rounds/consistency-property.js';
 import { decidedValue } from './paxos-rounds/decided-value.js';
-import { safeQuorums } from './paxos-rounds/flexible-quorums.js';
-import { noOpArgument, takeOver } from './replicated-log/log-takeover.js';
+import { PRACTICE } from './practice-exercises.js';
+import { noOpArgument } from './replicated-log/log-takeover.js';
 import { steadyMessages } from './replicated-log/stable-leader-message-count.js';
 import { paxosReport } from './retired/paxos-lab-stages.js';
 import { RETIRED } from './retired/retired-assignments.js';
-import { breakEarlyStopping } from './signatures-and-synchrony/break-early-stopping.js';
+import { splitEarlyStopping } from './signatures-and-synchrony/break-early-stopping.js';
 import { repairedKing } from './signatures-and-synchrony/repair-phase-king.js';
 import { allRecorded } from './snapshots/completion-probability.js';
 import { recordedSnapshot } from './snapshots/trace-markers.js';
@@ -77,34 +73,24 @@ const CURRENT = {
   allRecorded,
   /** The snapshot that the marker rule records in a run. */
   recordedSnapshot,
-  /** What an uncertain participant may conclude from the others. */
-  afterAsking,
   /** A schedule that breaks a store that fences only writes. */
   arrivalOrder,
-  /** Linearizations of four histories. */
-  linearizations,
-  /** A consensus protocol that tolerates one lost message. */
-  candidate,
+  /** A linearization or the conflicting reads of four histories. */
+  historyWitnesses,
+  /** A consensus protocol that tolerates a broken link. */
+  brokenLink,
   /** The lost messages that break a vote in two rounds. */
   breakRelayVote,
   /** An attack plan with six messages. */
   plan,
   /** Two runs that a general cannot distinguish. */
   indistinguishableRuns,
-  /** What a leader proposes in five situations. */
-  mustPropose,
   /** A run that breaks a leader that wants two reports. */
   breakTwoReports,
-  /** The number of rounds for a required probability. */
-  roundsFor,
-  /** The repair of an acceptor that answers retransmissions. */
-  repairAcceptor,
-  /** Consistency as a property. */
-  oneValue,
+  /** The probability that a phase with repeated requests succeeds. */
+  phaseSuccess,
   /** The decided value, from Accept messages. */
   decidedValue,
-  /** Flexible quorums. */
-  safeQuorums,
   /** A run that breaks an acceptor with a single round number. */
   breakSingleCounter,
   /** The probability that two leaders are still duelling. */
@@ -113,22 +99,18 @@ const CURRENT = {
   nextRound,
   /** The message count with a stable leader. */
   steadyMessages,
-  /** The proposals of a new Multi-Paxos leader. */
-  takeOver,
   /** Two crashes that break FloodSet. */
   chain,
-  /** The valence of configurations. */
-  valencesOf,
   /** The outcomes of a round of Ben-Or's protocol. */
   roundOutcomes,
-  /** A lieutenant's results in OM(2). */
-  oralTrace,
+  /** A lieutenant's votes in OM(2). */
+  oralVotes,
   /** An attack on OM(2) among six generals. */
   splitSix,
   /** The attack that the ring construction yields. */
   ringAttack,
   /** An attack on signed broadcast that stops early. */
-  breakEarlyStopping,
+  splitEarlyStopping,
   /** A repaired phase king for n > 3k. */
   repairedKing,
   /** Quorums for traitors and crashes. */
@@ -171,7 +153,11 @@ const CURRENT = {
  * The workbook's assignments that have a check, by name. `survives` selects one of three, so the catalog adds it.
  * The type is spelled out because the declaration of a spread would lose the comments that editors show.
  */
-export const BUILT_IN: typeof CURRENT & typeof RETIRED = { ...CURRENT, ...RETIRED };
+export const BUILT_IN: typeof CURRENT & typeof PRACTICE & typeof RETIRED = {
+  ...CURRENT,
+  ...PRACTICE,
+  ...RETIRED,
+};
 
 /** The workbook's questions that the teacher grades. */
 export const BUILT_IN_WRITTEN: readonly WrittenAnswer[] = [

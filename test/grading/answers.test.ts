@@ -1,6 +1,7 @@
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
 import { listHomes } from '../../src/assignments/editions/editions.js';
+import { PRACTICE } from '../../src/assignments/practice-exercises.js';
 import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
 import type { CellGrade } from '../../src/grading/grade.js';
@@ -9,8 +10,8 @@ import { right } from './correct-answers.js';
 import { gradeSources } from './grade-sources.js';
 import { hostile } from './hostile-answers.js';
 
-/** Open-ended assignments, which have no points. */
-const withoutPoints = ['survives'];
+/** Open-ended assignments and practice exercises, which have no points. */
+const withoutPoints = ['survives', ...Object.keys(PRACTICE)];
 
 /** The solutions of the labs and of 9b.2 are long, and are checked in their own tests. */
 const isLong = (name: string): boolean =>
@@ -79,6 +80,9 @@ const TABULATED_CHECKS = [
   'nonTrivial',
   'nextRound',
   'steadyMessages',
+  'phaseSuccess',
+  'quorumSize',
+  'roundOutcomes',
 ];
 
 test.each(TABULATED_CHECKS)(

@@ -106,7 +106,7 @@ test('each check reports a stub as not started, with its exercise number and max
   ).toEqual([
     ['3.1', 'not started', 2],
     ['3.2', 'not started', 3],
-    ['3.1', 'not started', 5],
+    ['3.3', 'not started', 5],
     ['4.1', 'not started', 2],
     ['4.2', 'not started', 3],
     ['4.1', 'not started', 5],

@@ -53,10 +53,15 @@ describe('running a notebook on the site', () => {
 
 // These tests share one page and depend on their order.
 describe('a student', () => {
-  const answerCell = chapter.cells.findIndex(({ source }) => source.includes('check.mustPropose('));
-  // In each situation, the value of the highest reported round.
-  const PROPOSALS = "['juice', 'water', 'wait', 'water', 'coffee']";
-  const ANSWER = chapter.cells[answerCell]!.source.replace('todo()', PROPOSALS);
+  const answerCell = chapter.cells.findIndex(({ source }) => source.includes('check.breakTwoReports('));
+  // Two complete rounds, whose majorities share only C.
+  const SCRIPT = `[${['A, C, D', 'B, C, E'].flatMap((quorum, i) => [
+    `'leader ${i + 1} -> ${quorum}: Collect'`,
+    `'${quorum} -> leader ${i + 1}: Last'`,
+    `'leader ${i + 1} -> ${quorum}: Begin'`,
+    `'${quorum} -> leader ${i + 1}: Accept'`,
+  ])}]`;
+  const ANSWER = chapter.cells[answerCell]!.source.replace('todo()', SCRIPT);
   const model = 'jupyterapp.shell.currentWidget.content.model';
   const getSources = () =>
     page.evaluate<string[]>(`${model}.sharedModel.cells.map((cell) => cell.getSource())`);
@@ -135,7 +140,7 @@ describe('a student', () => {
     const { name, bytes } = await exportAs(page, 'Notebook (ipynb)');
     const grades = gradeSubmission(name, bytes);
     expect(grades.filter(({ points }) => points > 0)).toMatchObject([
-      { student: 'ada', id: 'mustPropose', points: 3, verdict: 'right' },
+      { student: 'ada', id: 'breakTwoReports', points: 4, verdict: 'right' },
     ]);
     expect(grades.length).toBeGreaterThan(1);
   });
@@ -155,7 +160,7 @@ describe('a student', () => {
     await expect.poll(getSources).not.toContain(ANSWER);
     expect((await getSources())[0]).toMatch(/ corrected$/);
     const backups = (await list('notebooks/backups')).filter((path) => path.includes('05-paxos-idea'));
-    expect(await read(backups.sort().at(-1)!)).toContain(PROPOSALS);
+    expect(await read(backups.sort().at(-1)!)).toContain(SCRIPT);
   });
 });
 

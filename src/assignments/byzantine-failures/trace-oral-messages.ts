@@ -33,8 +33,14 @@ const RESULT_MISTAKES: readonly Mistake<(receive: Receive) => number[]>[] = [
   },
 ];
 
-/** Draws a run in which the commander and one lieutenant send random bits, and no known mistake goes unnoticed. */
-function drawRun(draw: (below: number) => number): Receive {
+function exposesMistakes(receive: Receive): boolean {
+  // A lie is drawn when it is first read, so the released cases depend on reading the results first.
+  const results = listResults(receive).join();
+  return RESULT_MISTAKES.every(({ rule }) => rule(receive).join() !== results);
+}
+
+/** Draws a run in which the commander and one lieutenant send random bits. */
+function drawRun(draw: (below: number) => number, isWanted = exposesMistakes): Receive {
   for (;;) {
     const traitors = [0, OTHERS[draw(OTHERS.length)]];
     const lies = new Map<string, number>();
@@ -44,14 +50,13 @@ function drawRun(draw: (below: number) => number): Receive {
       if (!lies.has(key)) lies.set(key, draw(2));
       return lies.get(key) as number;
     });
-    const results = listResults(receive).join();
-    if (RESULT_MISTAKES.every(({ rule }) => rule(receive).join() !== results)) return receive;
+    if (isWanted(receive)) return receive;
   }
 }
 
-function drawDefaultRun(): Receive {
-  const random = createRandom('9.7');
-  return drawRun((below) => Math.floor(below * random()));
+function drawDefaultRun(seed: string, isWanted = exposesMistakes): Receive {
+  const random = createRandom(seed);
+  return drawRun((below) => Math.floor(below * random()), isWanted);
 }
 
 const describeRun = (receive: Receive): Task => ({
@@ -106,12 +111,62 @@ export const oralTrace = assignment({
   points: 2,
   checks: (answer: () => OralTrace, name?: string) =>
     checkStudentCase<Receive>('9.7', name, {
-      usual: drawDefaultRun(),
+      usual: drawDefaultRun('9.7'),
       own: drawRun,
       task: describeRun,
       finding: (receive) => {
         requireFunction(answer, 'myTrace()');
         return checkTrace(requireTrace(answer()), receive);
+      },
+    }),
+});
+
+/** The number of votes to attack behind each of lieutenant 1's results, and its decision. */
+export interface OralVotes {
+  readonly attackVotes: readonly number[];
+  readonly decision: number;
+}
+
+const countAttackVotes = (receive: Receive): number[] =>
+  OTHERS.map((other) => listVotes(NODES, receive, 1, [0, other]).filter((vote) => vote === 1).length);
+
+/** Whether a direct vote to attack breaks a tie, so that leaving it out changes a result. */
+const needsDirectVote = (receive: Receive): boolean =>
+  countAttackVotes(receive).some((count, i) => count === 3 && receive([0, OTHERS[i] as number], 1) === 1);
+
+function checkVotes(answer: unknown, receive: Receive): Finding {
+  const { attackVotes, decision } = (answer ?? {}) as Partial<OralVotes>;
+  const isList = Array.isArray(attackVotes) && attackVotes.length === OTHERS.length;
+  if (!isList || ![...attackVotes].every(Number.isInteger) || (decision !== 0 && decision !== 1)) {
+    throw new AnswerError(
+      `The check needs five counts and a decision of 0 or 1, such as { attackVotes: [2, 2, 2, 2, 2], decision: 0 }, but got ${formatValue(answer)}.`,
+    );
+  }
+  if (attackVotes.join() === countAttackVotes(receive).join())
+    return checkTrace({ results: listResults(receive), decision }, receive);
+  return {
+    verdict: 'wrong',
+    message:
+      'At least one count is wrong. Each result has five votes: the orders whose paths start in the same way, from rounds 2 and 3.',
+  };
+}
+
+/**
+ * Like the retired {@link oralTrace}, but asks for the votes, since five bits can be guessed.
+ *
+ * @param name the student's name, which selects the case
+ */
+export const oralVotes = assignment({
+  name: 'oralVotes',
+  points: 2,
+  checks: (answer: () => OralVotes, name?: string) =>
+    checkStudentCase<Receive>('oralVotes', name, {
+      usual: drawDefaultRun('oralVotes', needsDirectVote),
+      own: (draw) => drawRun(draw, needsDirectVote),
+      task: describeRun,
+      finding: (receive) => {
+        requireFunction(answer, 'myVotes()');
+        return checkVotes(answer(), receive);
       },
     }),
 });

@@ -2,6 +2,7 @@ import { formatValue } from '../../util/argument-checks.js';
 import { listNodes } from '../../util/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, requireFunction } from '../shared/feedback.js';
+import { addStudentQuestions } from '../shared/per-student-questions.js';
 
 type QuorumSize = (nodes: number, traitors: number, crashes: number) => number | null;
 
@@ -19,19 +20,27 @@ function findFault(size: number | null, nodes: number, traitors: number, crashes
   return isSafe(size - 1) ? 'but a smaller quorum is safe too' : null;
 }
 
+const SYSTEMS = [0, 1, 2, 3].flatMap((crashes) =>
+  [1, 2, 3, 0].flatMap((traitors) =>
+    listNodes(MAX_NODES + 1)
+      .slice(traitors + crashes + 1)
+      .map((nodes) => [nodes, traitors, crashes] as const),
+  ),
+);
+
 function checkSizes(answer: QuorumSize): string | true {
   requireFunction(answer, 'quorumSize(nodes, traitors, crashes)');
-  for (const crashes of [0, 1, 2, 3]) {
-    for (const traitors of [1, 2, 3, 0]) {
-      for (const nodes of listNodes(MAX_NODES + 1).slice(traitors + crashes + 1)) {
-        const size = answer(nodes, traitors, crashes);
-        const call = `quorumSize(${nodes}, ${traitors}, ${crashes}) returns ${formatValue(size)}`;
-        if (size !== null && !Number.isInteger(size))
-          throw new AnswerError(`${call}. Return a whole number of nodes, or null.`);
-        const fault = findFault(size, nodes, traitors, crashes);
-        if (fault !== null) return `${call}, ${fault}.`;
-      }
-    }
+  const systems = addStudentQuestions(
+    SYSTEMS,
+    (draw) => [MAX_NODES + 1 + draw(20), draw(7), draw(7)] as const,
+  );
+  for (const [nodes, traitors, crashes] of systems) {
+    const size = answer(nodes, traitors, crashes);
+    const call = `quorumSize(${nodes}, ${traitors}, ${crashes}) returns ${formatValue(size)}`;
+    if (size !== null && !Number.isInteger(size))
+      throw new AnswerError(`${call}. Return a whole number of nodes, or null.`);
+    const fault = findFault(size, nodes, traitors, crashes);
+    if (fault !== null) return `${call}, ${fault}.`;
   }
   return true;
 }

@@ -2,8 +2,15 @@ import type { TimedCall } from '../../engines/linearizability/history.js';
 import { linearize } from '../../engines/linearizability/linearize.js';
 import type { SequentialObject } from '../../model/sequential-object.js';
 import { assignment } from '../authoring/assignment.js';
-import { type Finding, ignoreRejection, requireFunction, wrongResult } from '../shared/feedback.js';
+import {
+  type Finding,
+  ignoreRejection,
+  requireFunction,
+  type Task,
+  wrongResult,
+} from '../shared/feedback.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
+import { createRandom } from '../shared/per-student-questions.js';
 
 /** An operation on a register, with the value that it writes or returns. Times are in ms. */
 interface Operation {
@@ -120,9 +127,10 @@ const hasConflictingReads = (history: History): boolean =>
   !isLinearizable(history) &&
   history.every((kept) => isLinearizable(history.filter((one) => one.kind === 'write' || one === kept)));
 
-function drawCase(draw: (below: number) => number): History[] {
+function drawCase(draw: (below: number) => number, linearizable = 2): History[] {
   const histories: History[] = [];
-  for (const isWanted of [needsReordering, needsReordering, hasConflictingReads, hasConflictingReads]) {
+  for (const i of DEFAULT_CASE.keys()) {
+    const isWanted = i < linearizable ? needsReordering : hasConflictingReads;
     let history = drawHistory(draw);
     while (!isWanted(history)) history = drawHistory(draw);
     histories.splice(draw(histories.length + 1), 0, history);
@@ -174,6 +182,21 @@ function checkOrders(answer: () => unknown, histories: readonly History[]): Find
   return { ...first, share: Math.min(correct.length, 2 * orders) / histories.length };
 }
 
+const describeHistories = (histories: readonly History[]): Task => ({
+  text: 'each column is a history. The times of each call and its response are in ms.',
+  given: [...LETTERS].map((letter, row) => ({
+    operation: letter,
+    ...Object.fromEntries(
+      histories.map((history, i) => [`history ${i + 1}`, formatOperation(history[row] as Operation)]),
+    ),
+  })),
+});
+
+const HINTS = [
+  'Draw each operation as a bar on a time axis. Only bars that do not overlap have a fixed order.',
+  'The two writes can take effect in only two orders. Try each: every read must then fall into the period in which the register holds its value.',
+];
+
 /**
  * A linearization of each of four histories of a register, if it has one.
  *
@@ -186,19 +209,59 @@ export const linearizations = assignment({
     checkStudentCase('2b.1', name, {
       usual: DEFAULT_CASE,
       own: drawCase,
-      task: (histories) => ({
-        text: 'each column is a history. The times of each call and its response are in ms.',
-        given: [...LETTERS].map((letter, row) => ({
-          operation: letter,
-          ...Object.fromEntries(
-            histories.map((history, i) => [`history ${i + 1}`, formatOperation(history[row] as Operation)]),
-          ),
-        })),
-      }),
+      task: describeHistories,
       finding: (histories) => checkOrders(answer, histories),
     }),
-  hints: [
-    'Draw each operation as a bar on a time axis. Only bars that do not overlap have a fixed order.',
-    'The two writes can take effect in only two orders. Try each: every read must then fall into the period in which the register holds its value.',
-  ],
+  hints: HINTS,
+});
+
+/** Whether the letters are a linearization, or reads that conflict and of which none can be left out. */
+function isWitness(history: History, letters: string): boolean {
+  const named = [...letters].map((letter) => history[LETTERS.indexOf(letter)] as Operation);
+  if (named.length === history.length) return findViolation(named) === null;
+  const conflict = (reads: readonly Operation[]): boolean =>
+    !isLinearizable(history.filter((one) => one.kind === 'write' || reads.includes(one)));
+  return conflict(named) && named.every((_, i) => !conflict(named.toSpliced(i, 1)));
+}
+
+const hasDistinctLetters = (given: unknown): boolean =>
+  typeof given === 'string' && /^[a-e]+$/.test(given) && new Set(given).size === given.length;
+
+function checkWitnesses(answer: () => unknown, histories: readonly History[]): Finding {
+  requireFunction(answer, 'witnesses()');
+  const given = ignoreRejection(answer());
+  if (!Array.isArray(given) || given.length !== histories.length || ![...given].every(hasDistinctLetters)) {
+    const expected = "four strings, each an order such as 'badce' or conflicting reads such as 'ce'";
+    throw wrongResult('witnesses()', expected, given);
+  }
+  if (histories.every((history, i) => isWitness(history, given[i])))
+    return { verdict: 'right', message: 'Each order is valid, and each set of reads rules out every order.' };
+  // Partial credit, or the place of a fault, would let a student guess one history at a time.
+  return {
+    verdict: 'wrong',
+    message:
+      'At least one answer is wrong. In an order, each read must return the latest write, and no operation may come before one that responded before it was called. Conflicting reads must rule out both orders of the writes, and each of them must be needed for that.',
+  };
+}
+
+const drawMixedCase = (draw: (below: number) => number): History[] => drawCase(draw, 1 + draw(3));
+
+/**
+ * A linearization of each of four histories, or the reads that rule one out.
+ *
+ * @param name the student's name, which selects the case
+ */
+export const historyWitnesses = assignment({
+  name: 'historyWitnesses',
+  points: 4,
+  checks: (answer: () => readonly string[], name?: string) => {
+    const random = createRandom('historyWitnesses');
+    return checkStudentCase('historyWitnesses', name, {
+      usual: drawMixedCase((below) => Math.floor(below * random())),
+      own: drawMixedCase,
+      task: describeHistories,
+      finding: (histories) => checkWitnesses(answer, histories),
+    });
+  },
+  hints: HINTS,
 });

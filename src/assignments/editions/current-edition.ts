@@ -17,18 +17,19 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '02-consensus-problem': {
-    afterAsking: '2.1',
-    arrivalOrder: '2.2',
-    'unstored-decision': '2.3',
+    arrivalOrder: '2.1',
+    'unstored-decision': '2.2',
+    practiceAsking: null,
   },
 
   '02b-replication': {
-    linearizations: '2b.1',
+    historyWitnesses: '2b.1',
     'local-reads': '2b.2',
+    practiceHistories: null,
   },
 
   '03-fault-tolerance': {
-    candidate: '3.1',
+    brokenLink: '3.1',
     breakRelayVote: '3.2',
     'classify-properties': '3.3',
   },
@@ -41,23 +42,22 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '05-paxos-idea': {
-    mustPropose: '5.1',
-    breakTwoReports: '5.2',
-    'conflicting-reports': '5.3',
+    breakTwoReports: '5.1',
+    'conflicting-reports': '5.2',
+    practiceProposals: null,
   },
 
   '06-paxos-algorithm': {
-    roundsFor: '6.1',
-    repairAcceptor: '6.2',
-    'cluster-size': '6.3',
+    phaseSuccess: '6.1',
+    'cluster-size': '6.2',
   },
 
   '07-paxos-rounds': {
-    oneValue: '7.1',
-    decidedValue: '7.2',
-    safeQuorums: '7.3',
-    breakSingleCounter: '7.4',
-    'skip-first-phase': '7.5',
+    decidedValue: '7.1',
+    breakSingleCounter: '7.2',
+    'skip-first-phase': '7.3',
+    practiceInvariant: null,
+    practiceQuorums: null,
   },
 
   '07b-paxos-leaders': {
@@ -66,14 +66,14 @@ export const CURRENT_EDITION: Edition = {
   },
   '07c-replicated-log': {
     steadyMessages: '7c.1',
-    takeOver: '7c.2',
-    'no-op-argument': '7c.3',
+    'no-op-argument': '7c.2',
+    practiceTakeover: null,
   },
 
   '08-asynchronous-consensus': {
     chain: '8.1',
-    valencesOf: '8.2',
-    'crash-argument': '8.3',
+    'crash-argument': '8.2',
+    practiceValences: null,
   },
 
   '08b-circumventing-flp': {
@@ -83,7 +83,7 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '09-byzantine-failures': {
-    oralTrace: '9.1',
+    oralVotes: '9.1',
     splitSix: '9.2',
   },
 
@@ -94,7 +94,7 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '09b-signatures-and-synchrony': {
-    breakEarlyStopping: '9b.1',
+    splitEarlyStopping: '9b.1',
     repairedKing: '9b.2',
   },
 

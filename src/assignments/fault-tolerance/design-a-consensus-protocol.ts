@@ -1,5 +1,7 @@
 import { type Run, run } from '../../engines/simulate/run.js';
-import { always, decisionsIn } from '../../engines/state-space/properties.js';
+import type { Move } from '../../engines/state-space/moves.js';
+import { always, decisionsIn, termination } from '../../engines/state-space/properties.js';
+import { replay } from '../../engines/state-space/replay.js';
 import {
   ALL_CLAIMS,
   type Claim,
@@ -29,19 +31,84 @@ const NAMES = ['A', 'B', 'C'];
 export const candidate = assignment({
   name: 'candidate',
   points: 5,
-  checks: (answer: AnyRole, others: readonly Judgement[] = []) => {
-    const role = checkRole('Your candidate', answer);
-    checkDecidesBit(role);
-    const earlier = others.filter(({ candidate }) => candidate !== YOURS);
-    const shown =
-      earlier.length > 0 ? ALL_CLAIMS.filter((one) => earlier.some(({ claim }) => claim === one)) : claims;
-    const judged = judge({ [YOURS]: role }, { claims: [...shown, ...claims, 'validity'] });
-    return {
-      ...toFinding(role, judged),
-      judged: [...earlier, ...judged.filter(({ claim }) => shown.some((one) => one === claim))],
-    };
-  },
+  checks: (answer: AnyRole, others: readonly Judgement[] = []) => judgeAnswer(answer, others, toFinding),
 });
+
+/** Like the retired {@link candidate}, but it must be valid, and terminate if one link loses every message. */
+export const brokenLink = assignment({
+  name: 'brokenLink',
+  points: 5,
+  checks: (answer: AnyRole, others: readonly Judgement[] = []) =>
+    judgeAnswer(answer, others, (role, judged) => {
+      const found = toFinding(role, judged);
+      if (found.verdict !== 'right' && found.verdict !== 'not checked') return found;
+      const invalid = findInvalid(judged);
+      if (invalid !== undefined) {
+        const message =
+          "Your candidate violates validity: in this run it decides a value that is no node's input.";
+        return { verdict: 'wrong', message, ...getEvidence(invalid) };
+      }
+      const failure = checkBrokenLinks(role);
+      if (failure?.verdict === 'wrong') return failure;
+      if (found.verdict === 'not checked') return found;
+      return (
+        failure ?? { ...found, message: `Every node decides, whichever link is broken. ${found.message}` }
+      );
+    }),
+});
+
+function judgeAnswer(answer: AnyRole, others: readonly Judgement[], conclude: typeof toFinding): Finding {
+  const role = checkRole('Your candidate', answer);
+  checkDecidesBit(role);
+  const earlier = others.filter(({ candidate }) => candidate !== YOURS);
+  const shown =
+    earlier.length > 0 ? ALL_CLAIMS.filter((one) => earlier.some(({ claim }) => claim === one)) : claims;
+  const judged = judge({ [YOURS]: role }, { claims: [...shown, ...claims, 'validity'] });
+  return {
+    ...conclude(role, judged),
+    judged: [...earlier, ...judged.filter(({ claim }) => shown.some((one) => one === claim))],
+  };
+}
+
+const findInvalid = (judged: readonly Judgement[]): Judgement | undefined =>
+  judged.find(({ claim, verdict }) => claim === 'validity' && verdict === 'violated');
+
+/** The limit for one broken link and one input vector. */
+const MAX_LINK_STATES = 10_000;
+
+/** Checks termination with each link broken. Safety needs no new search, since a broken link looks like a slow one. */
+function checkBrokenLinks(role: AnyRole): Finding | undefined {
+  let unfinished: Finding | undefined;
+  for (const third of [2, 1, 0]) {
+    const isBroken = (from: number, to: number): boolean => from !== to && from !== third && to !== third;
+    const found = verify(createSystems(ignoreMessages(role, isBroken)), {
+      properties: [termination],
+      limits: { states: MAX_LINK_STATES },
+    });
+    if (found.verdict === 'not checked') unfinished = found;
+    if (found.witness === undefined) continue;
+    const { system: three, moves } = found.witness;
+    const showLoss = (one: Move): Move =>
+      one.move === 'deliver' && isBroken(one.from, one.to) ? { ...one, move: 'lose' } : one;
+    return {
+      verdict: 'wrong',
+      message: `Every message between ${formatList(NAMES.toSpliced(third, 1))} is lost, and at least one node never decides.`,
+      run: replay(three, moves.map(showLoss)),
+      names: NAMES.map((name, id) => `${name}, bit ${three.inputs[id]}`),
+    };
+  }
+  return unfinished;
+}
+
+function ignoreMessages(role: AnyRole, isIgnored: (from: number, to: number) => boolean): AnyRole {
+  const on = { ...role.on };
+  for (const [type, handle] of Object.entries(on)) {
+    if (handle !== undefined)
+      on[type] = (state, message, from, self) =>
+        isIgnored(from, self.id) ? [state] : handle(state, message, from, self);
+  }
+  return { ...role, on };
+}
 
 function toFinding(role: AnyRole, judged: readonly Judgement[]): Finding {
   const judgementOf = (claim: Claim, fault: Fault) =>
@@ -64,7 +131,7 @@ function toFinding(role: AnyRole, judged: readonly Judgement[]): Finding {
         'Your candidate has too many states to explore. The search found no violation before it stopped, so the candidate may be right. To get a verdict, send only a few messages in any run, and avoid counters that keep growing.',
     };
   }
-  const invalid = judged.find(({ claim, verdict }) => claim === 'validity' && verdict === 'violated');
+  const invalid = findInvalid(judged);
   if (invalid !== undefined) {
     // Validity implies that every decision is a bit, but non-triviality does not.
     const bits = verify(createSystems(role), { properties: [decidesBits], names: NAMES });

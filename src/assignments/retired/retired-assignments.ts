@@ -1,3 +1,13 @@
+import { valencesOf } from '../asynchronous-consensus/classify-valence.js';
+import { oralTrace } from '../byzantine-failures/trace-oral-messages.js';
+import { afterAsking } from '../consensus-problem/cooperative-termination.js';
+import { linearizations } from '../consensus-problem/judge-histories.js';
+import { candidate } from '../fault-tolerance/design-a-consensus-protocol.js';
+import { mustPropose } from '../paxos-idea/name-the-proposal.js';
+import { oneValue } from '../paxos-rounds/consistency-property.js';
+import { safeQuorums } from '../paxos-rounds/flexible-quorums.js';
+import { takeOver } from '../replicated-log/log-takeover.js';
+import { breakEarlyStopping } from '../signatures-and-synchrony/break-early-stopping.js';
 import { acceptorHandlers } from './acceptor-handlers.js';
 import { acknowledge } from './acknowledgement-handler.js';
 import { learning } from './adaptive-failure-detector.js';
@@ -19,7 +29,9 @@ import { nonTrivial } from './non-triviality.js';
 import { folded } from './order-tree-majorities.js';
 import { paxosBasic, paxosLiveness, paxosRecovery, paxosSafety, paxosStore } from './paxos-lab-stages.js';
 import { recoveryLines } from './recovery-line.js';
+import { repairAcceptor } from './repair-acceptor.js';
 import { ringMessages } from './ring-election-messages.js';
+import { roundsFor } from './rounds-needed.js';
 import { lastClocks } from './stamp-vector-clocks.js';
 import { mayStop } from './tolerated-crashes.js';
 import { onTimeout } from './two-phase-commit-timeouts.js';
@@ -77,6 +89,30 @@ export const RETIRED = {
   wronglySuspected,
   /** Retired. An adaptive failure detector. */
   learning,
+  /** Retired. What an uncertain participant may conclude from the others. */
+  afterAsking,
+  /** Retired. Linearizations of four histories. */
+  linearizations,
+  /** Retired. A consensus protocol that tolerates one lost message. */
+  candidate,
+  /** Retired. What a leader proposes in five situations. */
+  mustPropose,
+  /** Retired. The number of rounds for a required probability. */
+  roundsFor,
+  /** Retired. The repair of an acceptor that answers retransmissions. */
+  repairAcceptor,
+  /** Retired. Consistency as a property. */
+  oneValue,
+  /** Retired. Flexible quorums. */
+  safeQuorums,
+  /** Retired. The proposals of a new Multi-Paxos leader. */
+  takeOver,
+  /** Retired. The valence of configurations. */
+  valencesOf,
+  /** Retired. A lieutenant's results in OM(2). */
+  oralTrace,
+  /** Retired. An attack on signed broadcast that stops early. */
+  breakEarlyStopping,
   /** Retired. Majorities in a tree of orders. */
   folded,
   /** Retired. The vote of a lieutenant. */

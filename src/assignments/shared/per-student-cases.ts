@@ -8,6 +8,7 @@ export const PER_STUDENT_CHECKS = [
   'lastClocks',
   'recoveryLines',
   'linearizations',
+  'historyWitnesses',
   'breakRelayVote',
   'indistinguishableRuns',
   'mustPropose',
@@ -18,6 +19,7 @@ export const PER_STUDENT_CHECKS = [
   'valencesOf',
   'folded',
   'oralTrace',
+  'oralVotes',
 ] as const;
 
 /** The text that a student replaces with their name. */

@@ -144,3 +144,19 @@ export const breakEarlyStopping = assignment<() => readonly SentChain[]>({
     return checkAttack(requireChains(answer()));
   },
 });
+
+/** Like the retired {@link breakEarlyStopping}, but the notebook's late order with one more signer earns only a point. */
+export const splitEarlyStopping = assignment<() => readonly SentChain[]>({
+  name: 'splitEarlyStopping',
+  points: 3,
+  checks: (answer) => {
+    requireFunction(answer, 'myChains()');
+    const chains = requireChains(answer());
+    const found = checkAttack(chains);
+    const early = chains.filter(({ round, signers }) => round === 1 && findFlaw(signers, round) === null);
+    const omitted = LOYAL.find((node) => !early.some(({ to }) => to === node));
+    if (found.verdict !== 'right' || omitted === undefined) return found;
+    const message = `${found.message} That violates IC1, but lieutenant ${omitted} accepts no order in round 1.`;
+    return { ...found, verdict: 'wrong', share: 1 / 3, message };
+  },
+});

@@ -30,6 +30,7 @@ const BUDGET = 6;
 /** Enough for six messages and their timers. */
 const MAX_EVENTS = 1000;
 const LOSS = 0.2;
+const HEAVY_LOSS = 0.7;
 const REQUIRED_RATE = 0.99;
 
 /** Not a failure, because the first edition of the task does not ask for a deterministic plan. */
@@ -68,10 +69,7 @@ export const plan = assignment({
         return checkDecidesAttack(one) ?? reportMistake(describeFailureWithoutLoss(one), one);
       runs.push(one);
     }
-    const rate = runs
-      .filter(({ outcomes: { both } }) => both)
-      .map((one) => LOSS ** countLost(one) * (1 - LOSS) ** (one.messages.length - countLost(one)))
-      .reduce((sum, chance) => sum + chance, 0);
+    const rate = computeProbability(runs, 'both', LOSS);
     const share = `At 20% loss both attack in ${formatPercent(rate, 2)} of runs`;
     if (rate < REQUIRED_RATE - 1e-12) {
       const failed = runs.find(({ outcomes: { both } }) => !both) as PlanRun;
@@ -86,9 +84,11 @@ export const plan = assignment({
     const broken = runs.find(({ outcomes: { alone } }) => alone);
     if (broken === undefined) return { verdict: 'right', message: right };
     const losses = countLost(broken);
+    const formatRisk = (loss: number): string =>
+      `${formatPercent(computeProbability(runs, 'alone', loss), 2)} at ${formatPercent(loss, 0)} loss`;
     return {
       verdict: 'right',
-      message: `${right} But with ${losses} lost ${losses === 1 ? 'message' : 'messages'} one general attacks alone. No plan is completely safe.`,
+      message: `${right} But with ${losses} lost ${losses === 1 ? 'message' : 'messages'} one general attacks alone. The risk of that is ${formatRisk(LOSS)} and ${formatRisk(HEAVY_LOSS)}. No plan is completely safe.`,
       run: broken,
       names: NAMES,
     };
@@ -98,6 +98,12 @@ export const plan = assignment({
 type PlanRun = Run<keyof typeof outcomes>;
 
 const countLost = ({ messages }: Run): number => messages.filter(({ lost }) => lost).length;
+
+const computeProbability = (runs: readonly PlanRun[], outcome: keyof typeof outcomes, loss: number): number =>
+  runs
+    .filter((one) => one.outcomes[outcome])
+    .map((one) => loss ** countLost(one) * (1 - loss) ** (one.messages.length - countLost(one)))
+    .reduce((sum, chance) => sum + chance, 0);
 
 const findAttacker = ({ end }: Run): string | undefined =>
   NAMES[end.nodes.findIndex(({ decided }) => decided === 'attack')];

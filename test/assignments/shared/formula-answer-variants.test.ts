@@ -1,4 +1,3 @@
-import { roundsFor } from '../../../src/assignments/paxos-algorithm/rounds-needed.js';
 import { allAgree } from '../../../src/assignments/retired/agreement-probability.js';
 import { bothAttack } from '../../../src/assignments/retired/attack-probability.js';
 import { harmsFrom } from '../../../src/assignments/retired/break-even-loss-rate.js';
@@ -7,6 +6,7 @@ import { accepts } from '../../../src/assignments/retired/fencing-tokens.js';
 import { isQuorum } from '../../../src/assignments/retired/majority-quorum.js';
 import { neverArrives } from '../../../src/assignments/retired/message-loss-probability.js';
 import { nonTrivial } from '../../../src/assignments/retired/non-triviality.js';
+import { roundsFor } from '../../../src/assignments/retired/rounds-needed.js';
 import { mayStop } from '../../../src/assignments/retired/tolerated-crashes.js';
 import { allRecorded } from '../../../src/assignments/snapshots/completion-probability.js';
 import { type Answers, tryAnswers } from './try-answers.js';

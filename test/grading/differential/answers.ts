@@ -27,6 +27,11 @@ const hinted: { readonly [check: string]: string } = {
 /** For each check, a replacement that makes its answer in `right` wrong. */
 const mistakes: { readonly [check: string]: readonly [from: string, to: string] } = {
   oralTrace: ['results: [', 'results: [0, '],
+  oralVotes: ['[3, 1', '[2, 1'],
+  historyWitnesses: ["'ae'", "'ce'"],
+  brokenLink: ['3 - node.id', '0'],
+  phaseSuccess: ['heard > nodes', 'heard >= nodes'],
+  splitEarlyStopping: ['[0, 4]', '[4, 0]'],
   splitSix: ['order: 1', 'order: 0'],
   ringAttack: ['second: [0, 0]', 'second: [1, 1]'],
   breakEarlyStopping: ['[0, 4]', '[4, 0]'],

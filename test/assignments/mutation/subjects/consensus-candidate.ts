@@ -14,11 +14,14 @@ interface World {
   /** The packets as sorted JSON, so that equal worlds have equal text. */
   readonly inFlight: readonly string[];
   readonly mayLose: boolean;
+  /** If present, the link between the other two nodes is broken. */
+  readonly hub?: number;
 }
 
 function advance(role: AnyRole, world: World, id: number, input: Input): World {
   const [next, sent] = takeStep(role, world.processes[id]!, input);
-  const inFlight = [...world.inFlight, ...sent.map((packet) => JSON.stringify(packet))].sort();
+  const carried = sent.filter(({ from, to }) => world.hub === undefined || [from, to].includes(world.hub));
+  const inFlight = [...world.inFlight, ...carried.map((packet) => JSON.stringify(packet))].sort();
   return { ...world, processes: world.processes.with(id, next), inFlight };
 }
 
@@ -38,17 +41,23 @@ function listSuccessors(role: AnyRole, world: World): World[] {
  * Tries every schedule with at most one loss. Crashes need no search: for safety, a crashed node is only a slow one.
  * Termination is judged where a run ends, so a livelock would show up as a disagreement with the check.
  */
-function judgeCandidate(role: AnyRole): true | string | null {
+function judgeCandidate(
+  role: AnyRole,
+  needsValidity = false,
+  faults: Pick<World, 'mayLose' | 'hub'> = { mayLose: true },
+): true | string | null {
   const decidedAnywhere = new Set<unknown>();
   for (const inputs of ['011', '101', '110', '100', '010', '001', '000', '111']) {
     const processes = [...inputs].map((bit, id) => createProcess(id, 3, Number(bit)));
-    let first: World = { processes, inFlight: [], mayLose: true };
+    let first: World = { processes, inFlight: [], ...faults };
     for (const id of processes.keys()) first = advance(role, first, id, 'start');
     const verdict = searchStates(
       first,
       (world) => {
         const values = new Set(world.processes.flatMap(({ decisions }) => decisions));
         if (values.size > 1) return `It violates agreement for ${inputs}.`;
+        if (needsValidity && [...values].some((value) => !inputs.includes(String(value))))
+          return `It violates validity for ${inputs}.`;
         for (const value of values) decidedAnywhere.add(value);
         const successors = listSuccessors(role, world);
         const isBlocked =
@@ -63,7 +72,45 @@ function judgeCandidate(role: AnyRole): true | string | null {
   return decided === '[0,1]' || `Over all inputs, it decides ${decided}.`;
 }
 
+function judgeWithBrokenLinks(role: AnyRole): true | string | null {
+  for (const faults of [{ mayLose: true }, ...[0, 1, 2].map((hub) => ({ mayLose: false, hub }))]) {
+    const verdict = judgeCandidate(role, true, faults);
+    if (verdict !== true) return verdict;
+  }
+  return true;
+}
+
+const RELAY = `const answer = machine({
+  state: () => ({}),
+  start(me, node) { if (node.id === 0) node.toEveryone({ type: 'Vote', bit: node.input }); },
+  on: {
+    Vote(me, vote, from, node) {
+      node.decide(vote.bit);
+      if (from === 0 && node.id !== 0) node.send(3 - node.id, vote);
+    },
+  },
+});`;
+
 export const subjects: Subject[] = [
+  {
+    id: 'brokenLink',
+    designs: {
+      'followers relay': RELAY,
+      'everybody floods once': `const answer = machine({
+        state: ({ id }) => ({ hasSent: id === 2 }),
+        start(me, node) { if (me.hasSent) node.toEveryone({ type: 'Vote', bit: node.input }); },
+        on: {
+          Vote(me, vote, from, node) {
+            node.decide(vote.bit);
+            if (!me.hasSent) node.broadcast(vote);
+            me.hasSent = true;
+          },
+        },
+      });`,
+    },
+    oracle: judgeWithBrokenLinks,
+    sample: 6,
+  },
   {
     id: 'candidate',
     designs: {
@@ -76,16 +123,7 @@ export const subjects: Subject[] = [
         },
         on: { Vote(me, { bit }, from, node) { node.decide(bit); } },
       });`,
-      'followers relay': `const answer = machine({
-        state: () => ({}),
-        start(me, node) { if (node.id === 0) node.toEveryone({ type: 'Vote', bit: node.input }); },
-        on: {
-          Vote(me, vote, from, node) {
-            node.decide(vote.bit);
-            if (from === 0 && node.id !== 0) node.send(3 - node.id, vote);
-          },
-        },
-      });`,
+      'followers relay': RELAY,
       'leader resends once': `const answer = machine({
         state: () => ({ silent: [1, 2] }),
         start(me, node) {

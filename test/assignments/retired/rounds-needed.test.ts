@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { roundsFor } from '../../../src/assignments/paxos-algorithm/rounds-needed.js';
+import { roundsFor } from '../../../src/assignments/retired/rounds-needed.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 
 const check = (answer: unknown) => roundsFor(answer as never);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { repairAcceptor } from '../../../src/assignments/paxos-algorithm/repair-acceptor.js';
+import { repairAcceptor } from '../../../src/assignments/retired/repair-acceptor.js';
 import { machine } from '../../../src/model/machine.js';
 import {
   Accept,
