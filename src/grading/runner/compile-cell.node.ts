@@ -89,11 +89,11 @@ const listImports = ({ source, specifiers }: ImportDeclaration): CellImport[] =>
     return { specifier: String(source.value), imported, local: one.local.name };
   });
 
-/** `check.candidate(mine, judged)` only displays `judged`, which takes the notebook's longest search to compute. */
+/** `check.brokenLink(mine, judged)` only displays `judged`, which takes the notebook's longest search to compute. */
 function findDisplayArguments(node: SyntaxNode): SyntaxNode[] {
   if (node.type !== 'CallExpression') return [];
   const { object, property } = node.callee as { object?: SyntaxNode; property?: SyntaxNode };
-  if (object?.name !== 'check' || property?.name !== 'candidate') return [];
+  if (object?.name !== 'check' || !['brokenLink', 'candidate'].includes(String(property?.name))) return [];
   return (node.arguments as SyntaxNode[]).slice(1).filter(({ type }) => type === 'Identifier');
 }
 
