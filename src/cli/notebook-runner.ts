@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -35,12 +35,26 @@ export interface ExecutedNotebook {
   readonly failed: CommandError | null;
 }
 
-/** Reads a notebook file. Throws an ArgumentError if it is missing or invalid. */
+/** Leaves room for dozens of pasted photos. A larger notebook usually has the output of a loop that prints. */
+const MAX_NOTEBOOK_BYTES = 100e6;
+
+/** @param name the subject of the error */
+function checkSize(path: string, name: string): void {
+  const { size } = statSync(path);
+  if (size <= MAX_NOTEBOOK_BYTES) return;
+  throw new ArgumentError(
+    `${name} is too large: it has ${Math.ceil(size / 1e6)} MB, and the limit is ${MAX_NOTEBOOK_BYTES / 1e6} MB. Clear its longest outputs, print less, or use smaller images.`,
+  );
+}
+
+/** Reads a notebook file. Throws an ArgumentError if it is missing, invalid or too large. */
 export function readNotebook(path: string): Notebook {
   let text: string;
   try {
+    checkSize(path, `'${path}'`);
     text = decodeTextFile(readFileSync(path));
   } catch (error) {
+    if (error instanceof ArgumentError) throw error;
     if (error instanceof TypeError)
       throw new ArgumentError(`'${path}' is not a notebook: it is not a text file. Name an .ipynb file.`);
     const { code, message } = error as NodeJS.ErrnoException;
@@ -77,6 +91,7 @@ export async function executeNotebook(path: string): Promise<ExecutedNotebook> {
     const lastError = await runPython(program, [script, path, target], (cell, of) =>
       line.draw(`${path}: cell ${cell} of ${of}`),
     );
+    if (existsSync(target)) checkSize(target, `With its new outputs, '${path}'`);
     let result: Result;
     try {
       result = JSON.parse(readFileSync(target, 'utf8')) as Result;

@@ -16,17 +16,20 @@ const PAGE_COLUMNS = 94;
  */
 export function formatOutput(output: string, context: CellContext, { isError = false } = {}): Block[] {
   const style = isError ? { color: COLORS.error } : {};
-  const lines = output.split('\n').map(applyControls).join('\n').trimEnd().split('\n');
+  const { kept, skippedLines, skippedCharacters } = skipMiddle(output);
+  const lines = kept.split('\n').map(applyControls).join('\n').trimEnd().split('\n');
   const text = lines.join('\n');
-  if (text === '') return [];
+  if (text === '' && skippedLines === 0) return [];
   const toLines = (part: string): Text[][] => {
     const expanded = part.split('\n').map((line) => expandTabs(line, TAB_SIZE));
     return (context.web || isError ? expanded : splitWideTables(expanded, context)).map((line) =>
       typeof line !== 'string' ? [line] : line ? [createText(line, style)] : [],
     );
   };
-  if (lines.length <= MAX_LINES && text.length <= MAX_CHARACTERS)
+  if (lines.length <= MAX_LINES && text.length <= MAX_CHARACTERS) {
+    if (skippedLines > 0) warnOfGap(`${skippedLines} lines`, context);
     return [{ type: 'output', lines: toLines(text) }];
+  }
 
   const head = lines
     .slice(0, MAX_LINES / 2)
@@ -39,12 +42,27 @@ export function formatOutput(output: string, context: CellContext, { isError = f
   const gap = text.slice(head.length, -tail.length);
   const amount =
     gap.startsWith('\n') && gap.endsWith('\n')
-      ? `${gap.split('\n').length - 2} lines`
-      : `${gap.length} characters`;
-  context.warn(`${amount} in the middle of a long output are left out. Print less to see all of it.`);
+      ? `${gap.split('\n').length - 2 + skippedLines} lines`
+      : `${gap.length + skippedCharacters} characters`;
+  warnOfGap(amount, context);
   return [
     { type: 'output', lines: [...toLines(head), [createNote(`${amount} left out`)], ...toLines(tail)] },
   ];
+}
+
+const warnOfGap = (amount: string, context: CellContext): void =>
+  context.warn(`${amount} in the middle of a long output are left out. Print less to see all of it.`);
+
+/** The characters at each end of an output that are interpreted. Control sequences may shrink them to far fewer. */
+const MAX_INTERPRETED = 500_000;
+
+/** Interpreting an output takes many times its size in memory, so the middle of a huge one is only counted. */
+function skipMiddle(output: string): { kept: string; skippedLines: number; skippedCharacters: number } {
+  const [from, to] = [MAX_INTERPRETED, output.length - MAX_INTERPRETED];
+  if (to <= from) return { kept: output, skippedLines: 0, skippedCharacters: 0 };
+  let skippedLines = 0;
+  for (let at = from; at < to; at++) if (output[at] === '\n') skippedLines += 1;
+  return { kept: output.slice(0, from) + output.slice(to), skippedLines, skippedCharacters: to - from };
 }
 
 /** The escape sequences that erase the rest of the line, or with a 2, all of it. */

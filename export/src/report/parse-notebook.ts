@@ -38,8 +38,7 @@ export const asArray = (value: unknown): readonly unknown[] => (Array.isArray(va
 
 /** Jupyter stores text as one string or as a list of lines. */
 export const asText = (value: unknown): string =>
-  [value]
-    .flat()
+  (Array.isArray(value) ? value : [value])
     .filter((line) => typeof line === 'string' || typeof line === 'number')
     .join('')
     .replaceAll('\r\n', '\n');

@@ -211,6 +211,8 @@ it.each([
 
 it.each([
   ['a long output', code('', stream('line\n'.repeat(1000))), '800 lines left out'],
+  ['a huge output', code('', stream('line\n'.repeat(300_000))), '299800 lines left out'],
+  ['a huge line', code('', stream('x'.repeat(1_500_000))), '1480000 characters left out'],
   ['a long line', code('', stream('x'.repeat(50_000))), '30000 characters left out'],
   ['a long table', markdown(`| h |\n|-|\n${'| 1 |\n'.repeat(510)}`), '10 more rows'],
   ['an error', code('', { output_type: 'error', ename: 'Oops', evalue: 'bad' }), 'Oops: bad'],

@@ -1,4 +1,4 @@
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
@@ -109,4 +109,12 @@ it.each([
     stderr: expect.stringContaining(reason),
   });
   expect(read(folder, 'a.pdf')).toBe('earlier');
+});
+
+it('report refuses a notebook over 100 MB before parsing it', async () => {
+  const folder = folderWith({ 'a.ipynb': '' });
+  truncateSync(join(folder, 'a.ipynb'), 101e6);
+  const { code, stderr } = await called(['report', 'a.ipynb'], folder);
+  expect(code).not.toBe(0);
+  expect(stderr).toMatch(/101 MB, and the limit is 100 MB\. Clear/);
 });
