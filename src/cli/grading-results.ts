@@ -3,6 +3,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { formatCount, formatQuantity } from '../figures/core/format-text.js';
+import { formatChange, STILL_SHOWN } from '../grading/gradebook/changed-grades.js';
 import { type ClassPageOptions, renderClassPage } from '../grading/gradebook/class-page.js';
 import type { ClassResults } from '../grading/gradebook/grade-class.node.js';
 import {
@@ -102,6 +103,13 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
     `${out}: ${formatCount(grades.length)} grades for ${formatQuantity(students.length, 'student')}\n`,
   );
   for (const warning of warnings) print(warning);
+  if (gradebook.changes.length > 0) {
+    print(
+      `Grades that were final and have changed: ${formatCount(gradebook.changes.length)}. ${STILL_SHOWN}`,
+    );
+    // In full, because the next run replaces the list on the class page.
+    printList(gradebook.changes.map(formatChange), undefined);
+  }
   const skipped = gradebook.files.filter(({ status }) => status === 'not graded');
   if (skipped.length > 0) {
     print(`Files that were not graded: ${formatCount(skipped.length)}.`);

@@ -2,6 +2,7 @@ import { checkInteger, checkOptionNames, formatValue } from '../util/argument-ch
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
 import type { GradingOptions } from './grade.js';
+import { formatChange } from './gradebook/changed-grades.js';
 import { type CourseGrade, toCourseGrade } from './gradebook/gradebook.js';
 import type { Grader } from './grader-pool.node.js';
 import type { Deadlines } from './settings/deadlines.js';
@@ -61,7 +62,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   const { deadlines = null, ownCases = false, onWarning = console.warn } = options;
   // Loaded on demand: `quorumlab/parallel` is mostly used for sampling.
   const { gradeClass } = await import('./gradebook/grade-class.node.js');
-  const { grades, files, warnings, recordAnswers } = await gradeClass(expandIfText(folder), {
+  const { grades, files, changes, warnings, recordAnswers } = await gradeClass(expandIfText(folder), {
     ...options,
     ...Object.fromEntries(PATH_OPTIONS.map((name) => [name, expandIfText(options[name])])),
     deadlines,
@@ -71,6 +72,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   for (const { path, status, reason } of files)
     if (status === 'not graded') onWarning(`${path} was not graded. ${reason}`);
   for (const warning of warnings) onWarning(warning);
+  for (const change of changes) onWarning(`A grade has changed. ${formatChange(change)}`);
   await recordAnswers(onWarning);
   return grades.map(toCourseGrade);
 }

@@ -49,7 +49,9 @@ export const recordHandout = ({ name, cells, released }: Handout): string =>
     ...new Set([...recordCells([...cells, ...released]), ...recordUnfinished(released)]),
   ].join(' ');
 
-let workbook: readonly string[] | undefined;
+const parseRecord = (line: string): Set<string> => new Set(line.split(' ').slice(1));
+
+let workbook: readonly Set<string>[] | undefined;
 
 /**
  * Compares a submission with the handouts.
@@ -61,9 +63,9 @@ export function compareWithHandouts(
   cells: readonly FileCell[],
   course: readonly string[],
 ): { readonly isHandout: readonly boolean[]; readonly stubs: readonly Stub[] } {
-  workbook ??= readFileSync(WORKBOOK_RECORD, 'utf8').split(/\r?\n/);
+  workbook ??= readFileSync(WORKBOOK_RECORD, 'utf8').split(/\r?\n/).map(parseRecord);
   const fingerprints = cells.map(({ source }) => fingerprintCell(source));
-  const records = [...course, ...workbook].map((line) => new Set(line.split(' ').slice(1)));
+  const records = [...course.map(parseRecord), ...workbook];
   const counts = records.map((record) => fingerprints.filter((one) => record.has(one)).length);
   const most = Math.max(...counts);
   const entries = most === 0 ? [] : [...(records[counts.indexOf(most)] as Set<string>)];

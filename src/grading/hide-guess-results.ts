@@ -9,7 +9,7 @@ import {
 import { type Cell, getSource, type Notebook } from '../jupyter/notebook.js';
 
 const GUESS = '**Guess.**';
-const GUESS_MARK = '// yours';
+export const GUESS_MARK = '// yours';
 const EMPTY_GUESS = /= null;\s*\/\/ yours/;
 
 /**

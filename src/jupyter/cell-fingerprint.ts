@@ -15,6 +15,9 @@ const fingerprintText = (type: string, text: string): string =>
 export const fingerprintCell = (cell: Cell): string =>
   fingerprintText(cell.cell_type, [cell.source].flat().join(''));
 
+export const fingerprintFileCell = ({ isCode, source }: FileCell): string =>
+  fingerprintText(isCode ? 'code' : 'markdown', source);
+
 const isValidId = (id: unknown): id is string => typeof id === 'string' && /^[\w-]{1,64}$/.test(id);
 
 /** Gives each cell whose id is missing, invalid or `taken` a new one that depends only on its content. */

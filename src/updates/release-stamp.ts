@@ -33,7 +33,7 @@ export interface Base {
   readonly isExact: boolean;
 }
 
-export function readStamp({ metadata }: Notebook): Stamp | undefined {
+export function readStamp({ metadata }: Pick<Notebook, 'metadata'>): Stamp | undefined {
   const stamp = metadata?.quorumlab_release as Stamp | null | undefined;
   const isValid =
     typeof stamp?.version === 'string' &&
@@ -102,6 +102,10 @@ type Entry = readonly [id: string, fingerprint: string];
 
 const parseEntries = (text: string): Entry[] =>
   Array.from(text.matchAll(/(\S+):(\S*)/g), ([, id = '', fingerprint = '']) => [id, fingerprint]);
+
+/** Returns the fingerprint that each cell of a copy had when it was handed out, by id. */
+export const getReleasedCells = (stamp: Stamp | undefined): Map<string, string> =>
+  new Map(parseEntries(stamp?.originCells ?? stamp?.cells ?? ''));
 
 function createBase(entries: readonly Entry[], isExact: boolean): Base {
   const cells = new Map<string, string[]>();

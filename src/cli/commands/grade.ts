@@ -176,7 +176,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   const cache = isCourse ? join(dirname(out), `.${basename(out)}.cache`) : undefined;
   const line = createProgressLine();
   const options: ClassOptions = {
-    ...{ workers, journal, cache, students: flags.students, overrides: flags.overrides },
+    ...{ workers, journal, cache, out, students: flags.students, overrides: flags.overrides },
     exclude: [...outputs, ...(feedback ? [feedback] : [])],
     notebooks: flags.notebook,
     needsWorksheet: moodle !== undefined,

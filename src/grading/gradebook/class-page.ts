@@ -5,8 +5,9 @@ import { groupBy } from '../../util/collections.js';
 import { AnswerCards } from '../marking/answer-cards.js';
 import { css, script } from '../marking/marking-bundle.js';
 import type { PageData } from '../marking/page-data.js';
+import { formatChange, STILL_SHOWN } from './changed-grades.js';
 import { type CourseGrade, type Gradebook, groupByAssignment } from './gradebook.js';
-import { renderCode, renderPage } from './html-page.js';
+import { renderCode, renderList, renderPage } from './html-page.js';
 import { findSimilarAnswers } from './similar-answers.js';
 
 export interface ClassPageOptions extends Pick<PageData, 'course' | 'run' | 'overrides'> {
@@ -16,7 +17,7 @@ export interface ClassPageOptions extends Pick<PageData, 'course' | 'run' | 'ove
   readonly linkStudent: (student: string) => string | undefined;
 }
 
-/** Renders the teacher's page: first what awaits the teacher, then what was not graded, then the common mistakes. */
+/** Renders the teacher's page: the changed grades, what awaits the teacher, what was not graded, and the common mistakes. */
 export function renderClassPage(gradebook: Gradebook, options: ClassPageOptions): string {
   const { grades, students, files } = gradebook;
   const graded = files.filter(({ status }) => status === 'graded').length;
@@ -27,6 +28,7 @@ export function renderClassPage(gradebook: Gradebook, options: ClassPageOptions)
   const sections = [
     `<p>${formatQuantity(students.length, 'student')}, ${formatQuantity(graded, 'notebook')} graded.${renderProblemLink(gradebook)}</p>`,
     isMarkable && renderToolbar(options),
+    renderChanges(gradebook),
     marking,
     renderProblems(gradebook),
     renderMistakes(grades),
@@ -39,6 +41,11 @@ export function renderClassPage(gradebook: Gradebook, options: ClassPageOptions)
     scriptHash: btoa(String.fromCharCode(...sha256(new TextEncoder().encode(script)))),
   });
 }
+
+const renderChanges = ({ changes }: Gradebook): string =>
+  changes.length === 0
+    ? ''
+    : `<h2>Changed grades (${changes.length})</h2>\n<p>These were final. ${STILL_SHOWN}</p>\n${renderList(changes.map(formatChange))}`;
 
 function renderToolbar({ overrides, overridesPath }: ClassPageOptions): string {
   const name = escapeMarkup(overrides.name);

@@ -1,15 +1,18 @@
-import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { formatAssignment } from '../../assignments/editions/editions.js';
+import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
 import { readCourseChecks } from '../course-checks.node.js';
-import { NO_COURSE } from '../find-assignments.js';
+import { listAssignments, NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
 import { recordHandout } from '../handout-cells.node.js';
 import { allowForTeammates, createCopyMatcher } from '../individual/match-copies.node.js';
+import { createGivenFileTest, listHandoutCells } from '../marking/handed-out.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
+import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
 import { adoptHandoutPoints } from '../release/adopt-points.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
 import { readCourseSettings } from '../settings/course-settings.node.js';
@@ -24,6 +27,7 @@ import { linkWorksheet } from '../submissions/moodle-assignments.node.js';
 import { readRoster } from '../submissions/roster.node.js';
 import { type ClassSurvey, surveyClass } from '../submissions/survey-class.node.js';
 import { hasMoved } from '../submissions/workbook-editions.js';
+import { compareGrades, parseEarlierGrades, type RecordedGrade } from './changed-grades.js';
 import { checkWorksheets } from './fill-worksheet.node.js';
 import { type FileResult, gradeFiles } from './grade-files.node.js';
 import { awaitsMark, compareNames, type FileReport, type Gradebook, type GradebookRow } from './gradebook.js';
@@ -52,6 +56,8 @@ export interface ClassOptions {
   readonly needsWorksheet?: boolean;
   /** Default: `overrides.csv` next to `course.json`, if it exists. */
   readonly overrides?: string | undefined;
+  /** The file that the grades will replace. Without an overrides file, the record of earlier runs is beside it. */
+  readonly out?: string | undefined;
   /** Paths that are not submissions. */
   readonly exclude?: readonly string[];
   readonly onProgress?: ((done: number, of: number) => void) | undefined;
@@ -59,8 +65,8 @@ export interface ClassOptions {
 
 export interface ClassResults extends Gradebook {
   /**
-   * Records that the teacher has seen these answers, so that a mark typed from now on is for them. Call it only once the
-   * results are written: after a failure or an interrupt, the teacher still reads the previous ones.
+   * Records that the teacher has seen these answers and grades, so that a mark typed from now on is for them. Call it
+   * only once the results are written: after a failure or an interrupt, the teacher still reads the previous ones.
    */
   readonly recordAnswers: (warn: Warn) => Promise<void>;
 }
@@ -94,13 +100,18 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   if (home !== undefined && course !== defined) handouts = await readCourseHandouts(home, course);
 
   const usual = home === undefined ? undefined : join(home, 'overrides.csv');
-  const recordPath = [options.overrides, usual].filter((path) => path !== undefined).map(locateMarkRecord)[0];
+  const { out } = options;
+  const hidden = out && join(dirname(out), `.${basename(out)}`);
+  const recordPath = [options.overrides, usual, hidden]
+    .filter((path) => path !== undefined)
+    .map(locateMarkRecord)[0];
   const found = await surveyClass(folder, {
     notebooks: options.notebooks,
     course,
     handouts,
     roster,
     due: [...(deadlines?.due.keys() ?? [])],
+    isGiven: createGivenFileTest(home),
     exclude: [
       ...(options.exclude ?? []),
       ...[options.journal, options.overrides, recordPath, ...rosterPaths].filter(
@@ -145,9 +156,11 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   );
   const journal = new Journal(options.journal, options.cache);
   if (selection !== undefined) journal.keepCached();
+  const earlierCells = new Set(record.history.handoutCells);
   const results = await gradeFiles(notebooks, {
     course,
     handouts: handouts.map(recordHandout),
+    earlierCells,
     ownCases,
     listMembers: (file) =>
       survey.students.flatMap(({ name, uploads }) =>
@@ -168,7 +181,10 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const downloads = countDownloads(survey.files);
   const rules = { deadlines, timeZone, moodle, downloads, isSelected, overrides, warn };
   const judge = new LatenessJudge(rules);
-  const merged = mergeGrades(survey, results, { ...rules, judge, record });
+  const written = new Set(
+    listAssignments(course).flatMap(({ id, rubric }) => (rubric === undefined ? [] : id)),
+  );
+  const merged = mergeGrades(survey, results, { ...rules, judge, record, written });
   const counted = nameGroups(countMovedOnce(merged), survey);
   const grades = withholdZeros(counted, { ...rules, judge, students: survey.students });
   const files = reportFiles(found, results, isWanted, warn);
@@ -178,8 +194,16 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   warnOfGaps({ ...survey, handouts: due }, overrides, deadlines, warn);
   for (const name of selection?.filter((name) => !grades.some(({ notebook }) => notebook === name)) ?? [])
     warn(`Nobody handed in ${name}, so it has no grades.`);
+  const { changes, recorded } = compareGrades(listEarlierGrades(record, out), grades, {
+    deadlines,
+    getAnswer: (grade) => record.getShown(grade),
+  });
+  const handoutCells = [
+    ...new Set([...earlierCells, ...handouts.flatMap(listHandoutCells).map(fingerprintFileCell)]),
+  ];
   return {
     grades,
+    changes,
     files,
     overrides,
     selection,
@@ -188,8 +212,16 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     students: survey.students,
     handouts: due,
     warnings: [...warnings],
-    recordAnswers: (onWarning) => record.save(onWarning),
+    recordAnswers: (onWarning) => record.save({ grades: recorded, handoutCells }, onWarning),
   };
+}
+
+/** Earlier releases recorded no grades, so their results stand in for the record. */
+function listEarlierGrades({ history }: MarkRecord, out: string | undefined): readonly RecordedGrade[] {
+  const hasResults = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isFile();
+  return history.grades.length === 0 && hasResults
+    ? parseEarlierGrades(readFileSync(out, 'utf8'))
+    : history.grades;
 }
 
 /**
@@ -248,7 +280,7 @@ function reportFiles(
     const reason = `It has assignments that are in no handout of the course: ${formatList(foreign)}.`;
     if (foreign.length === found.length) return ['not graded', reason];
     if (foreign.length > 0) warn(`${file.path} is graded in part. ${reason}`);
-    return ['graded', ''];
+    return ['graded', describeUnplacedCells(result[0]?.review?.unplacedCells ?? [])];
   };
   return files.map((file) => {
     const [status, reason] = judge(file);

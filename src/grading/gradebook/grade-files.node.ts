@@ -6,6 +6,7 @@ import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
 import { fingerprintGrader } from '../grader-fingerprint.node.js';
 import { type Grader, GraderPool } from '../grader-pool.node.js';
 import type { CopyMatcher } from '../individual/match-copies.node.js';
+import { findHandedOut } from '../marking/handed-out.node.js';
 import { reviewAnswers } from '../marking/review-answers.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import { describeFailure } from '../submissions/list-files.node.js';
@@ -20,6 +21,8 @@ export interface GradeFilesOptions {
   readonly course: CourseChecks;
   /** The records of the course's notebooks. */
   readonly handouts: readonly string[];
+  /** The fingerprints of their cells in earlier runs. */
+  readonly earlierCells: ReadonlySet<string>;
   readonly ownCases: boolean;
   /** Lists the members of the group that handed in a file. */
   readonly listMembers: (file: Submission) => readonly string[];
@@ -35,7 +38,17 @@ export interface GradeFilesOptions {
 /** Grades notebooks concurrently, reusing the journal's results. */
 export async function gradeFiles(
   files: readonly Submission[],
-  { workers, onShortage, grader, journal, listMembers, matchCopy, onProgress, ...options }: GradeFilesOptions,
+  {
+    workers,
+    onShortage,
+    grader,
+    journal,
+    listMembers,
+    matchCopy,
+    earlierCells,
+    onProgress,
+    ...options
+  }: GradeFilesOptions,
 ): Promise<Map<Submission, FileResult>> {
   const { course, handouts, ownCases, pictures } = options;
   const fingerprint = fingerprintGrader({ handouts, course });
@@ -64,7 +77,8 @@ export async function gradeFiles(
       journal.find(key) ??
       pickBestGrades(await gradeNotebook(cells, grader ?? pool, { student, ...options, course: own.course }));
     if (!grades.some(({ retry }) => retry)) journal.record(key, grades);
-    return reviewAnswers(grades.map(own.flagForeign), own.file, cells, course).map(own.addRubric);
+    const handedOut = findHandedOut(own.file, cells, earlierCells);
+    return reviewAnswers(grades.map(own.flagForeign), own.file, cells, course, handedOut).map(own.addRubric);
   }
 
   const results = new Map<Submission, FileResult>();

@@ -30,7 +30,7 @@ export interface CourseGrade extends Omit<Grade, 'verdict'> {
   readonly lateUnknown?: string;
   /** Set if the student seems to lack this notebook, but a submission that matches nobody may be theirs. `points` is then not final. */
   readonly unmatched?: true;
-  /** Set if the answer may be in a file that could not be graded, such as a PDF. `points` is then not final. */
+  /** Set if the answer may be in a file or cell that could not be graded, such as a PDF. `points` is then not final. */
   readonly ungraded?: true;
   /** The teacher's comment from the overrides file. */
   readonly comment?: string;
@@ -44,6 +44,12 @@ export interface GradebookRow extends CourseGrade {
 
 /** The grade of an answer in one file, before overrides and penalties. */
 export type Attempt = Omit<GradebookRow, 'student' | 'notebook'>;
+
+export interface GradeChange extends Pick<GradebookRow, 'student' | 'notebook' | 'id' | 'assignment'> {
+  readonly before: number | 'no grade';
+  readonly after: number | 'open' | 'no grade';
+  readonly cause: string;
+}
 
 /** What became of a file. */
 export interface FileReport {
@@ -69,6 +75,8 @@ export interface Gradebook {
   readonly moodle: readonly MoodleAssignment[];
   readonly files: readonly FileReport[];
   readonly overrides: readonly Override[];
+  /** The grades that were final in an earlier run, and are different now. */
+  readonly changes: readonly GradeChange[];
   readonly warnings: readonly string[];
   /** The style sheet of the answers that `renderAnswers` has typeset. */
   readonly answerStyle?: string;

@@ -4,7 +4,13 @@ import type { Assignment } from '../find-assignments.js';
 import { applyMark, checkDaysLate } from '../marking/apply-mark.node.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
 import { listFingerprints } from '../marking/review.js';
-import { findStandIns, reviewDeleted, reviewStandIns } from '../marking/ungraded-files.node.js';
+import {
+  findAttachments,
+  findStandIns,
+  reviewDeleted,
+  reviewStandIns,
+} from '../marking/ungraded-files.node.js';
+import { addUnplacedWork } from '../marking/unplaced-work.node.js';
 import { applyLatePenalty } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
@@ -23,6 +29,8 @@ export interface MergeOptions extends Pick<LatenessRules, 'deadlines' | 'isSelec
   readonly judge: LatenessJudge;
   readonly overrides: readonly Override[];
   readonly record: MarkRecord;
+  /** The ids of the written answers. */
+  readonly written: ReadonlySet<string>;
 }
 
 /** Finds the handout under which an answer in a file counts. It may have been copied from another notebook. */
@@ -36,7 +44,7 @@ export const findHandout = (file: Submission, id: string, all: readonly Handout[
 export function mergeGrades(
   survey: ClassSurvey,
   results: ReadonlyMap<Submission, FileResult>,
-  { deadlines, judge, isSelected, overrides, record, warn }: MergeOptions,
+  { deadlines, judge, isSelected, overrides, record, written, warn }: MergeOptions,
 ): GradebookRow[] {
   const { students, handouts } = survey;
   const penalize = (late: number | undefined, points: number): number =>
@@ -128,7 +136,11 @@ export function mergeGrades(
           tried.every(({ verdict }) => verdict === 'not started') &&
           unreadable.some((file) => file.handouts.includes(handout));
         const hasStandIn = one.of > 0 && listStandIns(handout).length > 0;
-        const found = tried.length === 0 || isDamaged || hasStandIn ? [fillGap(handout, one)] : tried;
+        const placed = tried.length === 0 || isDamaged || hasStandIn ? [fillGap(handout, one)] : tried;
+        const found =
+          one.of > 0 && written.has(one.id)
+            ? addUnplacedWork(placed, tried, findAttachments(student, handout, survey, isGraded), files)
+            : placed;
         const candidates = one.of > 0 && mayBeUnmatched(handout) ? found.map(markUnmatched) : found;
         ungraded.push(...candidates.filter((candidate) => candidate.ungraded));
         const { lateUnknown, ...grade } = applyMark(candidates, decided, { record, pickBest, warn });

@@ -89,8 +89,8 @@ function renderFeedback(grade: GradebookRow): string {
     : renderGrade(grade);
 }
 
-function renderWrittenAnswer({ review }: GradebookRow): string {
-  if (review?.rubric === undefined) return '';
+function renderWrittenAnswer({ review, verdict }: GradebookRow): string {
+  if (review?.rubric === undefined || verdict === 'not started') return '';
   return review.versions
     .map((version) => `\n<p class="file">${escapeMarkup(version.file)}</p>\n${renderVersion(version)}`)
     .join('');

@@ -43,7 +43,8 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
       for (const zero of zeros) replaced.set(zero, { ...zero, notDue: true });
       for (const grade of unlikely) {
         const { ungraded: _, review: __, lateUnknown: ___, ...rest } = grade;
-        replaced.set(grade, { ...rest, notDue: true });
+        const verdict = grade.verdict === 'by hand' ? 'not started' : grade.verdict;
+        replaced.set(grade, { ...rest, verdict, notDue: true });
       }
     } else if (doubt !== undefined) {
       warn(`The deadline of ${student} is unknown, so ${notebook} has no total. ${doubt}`);

@@ -14,7 +14,7 @@ import {
 import { renderCells, renderVersion } from '../gradebook/html-page.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { FieldValues, MarkingItem } from './page-data.js';
-import { type AnswerVersion, type Mark, type Review, WRITTEN } from './review.js';
+import { type AnswerVersion, listFingerprints, type Mark, type Review, WRITTEN } from './review.js';
 
 /** The characters of all answers together. A browser cannot open a much larger page, nor can Node build it. */
 const MAX_TOTAL_LENGTH = 200_000_000;
@@ -35,7 +35,7 @@ export class AnswerCards {
     this.rows = groupBy(overrides, formatRowKey);
     this.linkStudent = linkStudent;
     const lengths = grades
-      .flatMap(({ review }) => review?.versions ?? [])
+      .flatMap(({ review }) => [...(review?.versions ?? []), ...(review?.unplaced ?? [])])
       .map((one) => renderVersion(one).length);
     const total = lengths.reduce((sum, length) => sum + length, 0);
     this.maxLength = total > MAX_TOTAL_LENGTH ? MAX_TOTAL_LENGTH / lengths.length : Infinity;
@@ -45,7 +45,10 @@ export class AnswerCards {
     const reviewed = this.grades.filter(({ review }) => review !== undefined);
     const awaited = reviewed.filter(awaitsMark);
     const stopped = reviewed.filter(({ verdict }) => verdict === 'stopped');
-    const marked = reviewed.filter((grade) => !awaitsMark(grade) && grade.verdict !== 'stopped');
+    const blank = reviewed.filter(isBlank);
+    const marked = reviewed.filter(
+      (grade) => !awaitsMark(grade) && grade.verdict !== 'stopped' && !isBlank(grade),
+    );
     const untimed = listUnknownLateness(this.grades);
     const count = awaited.length + untimed.length;
     const sections = [
@@ -57,6 +60,9 @@ export class AnswerCards {
       stopped.length > 0 &&
         '<h2>Stopped answers</h2>\n<p>These exceeded a limit and have 0 points. Mark any that is only slow.</p>',
       this.renderAssignments(stopped, true),
+      blank.length > 0 &&
+        '<h2>Blank answers</h2>\n<p>These have 0 points. Mark any that the student covered in another answer.</p>',
+      this.renderAssignments(blank, false),
       marked.length > 0 && `<h2>Already marked (${marked.length})</h2>`,
       this.renderAssignments(marked, false),
       ...[...this.ownCells.values()].map(({ id, html }) => `<template data-work="${id}">${html}</template>`),
@@ -88,14 +94,16 @@ export class AnswerCards {
 
   private renderAnswer(grade: GradebookRow, review: Review): string {
     const { student, notebook, id, of } = grade;
-    const { versions, rubric, mark, earlier } = review;
+    const { versions, unplaced = [], rubric, mark, earlier } = review;
     this.addItem(
       { student, notebook, id },
       {
         // Pages of earlier releases stored their drafts under the number.
         key: formatRowKey({ student, notebook, id: getLastingName(grade) }),
         of,
-        versions: versions.map(({ fingerprints }) => fingerprints),
+        versions: (versions.length > 0 ? versions : unplaced).map((one) =>
+          listFingerprints([one, ...unplaced]),
+        ),
         filed: toFieldValues(mark),
         earlier: earlier && toFieldValues(earlier),
         isAwaited: awaitsMark(grade),
@@ -103,6 +111,11 @@ export class AnswerCards {
     );
     const count = versions.length > 1 ? `<span class="tag">${versions.length} versions</span>` : '';
     const work = versions.map((version) => this.renderWork(version));
+    if (unplaced.length > 0)
+      work.push(
+        '<p><strong>Other work that may hold this answer</strong></p>',
+        ...unplaced.map((one) => this.renderWork(one)),
+      );
     const form = [
       rubric && `<p class="rubric"><strong>Rubric</strong>\n${escapeMarkup(rubric)}</p>`,
       renderAutomatic(grade, review),
@@ -173,6 +186,9 @@ export class AnswerCards {
     return `${heading}${body}<details data-work="${own.id}"><summary>All cells that differ from the handout</summary></details>`;
   }
 }
+
+const isBlank = ({ verdict, review }: GradebookRow): boolean =>
+  verdict === 'not started' && review?.isSkipped === true;
 
 const formatLateness = (late: number | 'unknown'): string =>
   late === 'unknown' ? 'Lateness unknown' : `${formatQuantity(late, 'day')} late`;

@@ -1,8 +1,8 @@
 import { formatAssignment } from '../../assignments/editions/editions.js';
-import type { GradebookRow } from '../gradebook/gradebook.js';
+import { awaitsMark, type GradebookRow } from '../gradebook/gradebook.js';
 import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
-import { fingerprint } from './fingerprint.node.js';
+import { fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
 import { type AnswerVersion, isCovered, listFingerprints, type Mark, type Review } from './review.js';
 
@@ -30,9 +30,15 @@ export function applyMark(
     return first !== undefined && first === row?.answerId?.[0];
   });
   const best = pickBest(attempts);
-  const shown = listFingerprints(collectVersions(best, attempts));
-  const marked = record.bind(best, shown, row);
-  const holds = isCovered(shown, marked);
+  const versions = collectVersions(best, attempts);
+  const shown = listFingerprints([...versions, ...(best.review?.unplaced ?? [])]);
+  const marked = record.bind(best, shown, row, [
+    listFingerprints(versions),
+    listFormerFingerprints(versions),
+  ]);
+  // A blank answer was marked for the work outside it, so the mark does not outlast that work.
+  const isWithdrawn = !awaitsMark(best) && Boolean(mark.points) && marked.some(isUnplacedFingerprint);
+  const holds = isCovered(shown, marked) && !isWithdrawn;
 
   const counted = holds && mark.points !== undefined && chosen.length > 0 ? pickBest(chosen) : best;
   const { review: own, ...grade } = counted;
@@ -46,7 +52,8 @@ export function applyMark(
   const commented = holds && mark.comment !== undefined ? { ...grade, comment: mark.comment } : grade;
   if (mark.points === undefined) {
     if (!holds) warn(`${describeChange(grade, row)} your comment, which the student's page now leaves out.`);
-    const isMarkable = verdict === 'by hand' || verdict === 'stopped' || grade.ungraded || row !== undefined;
+    const isMarkable =
+      verdict === 'by hand' || verdict === 'stopped' || grade.ungraded || own?.isSkipped || row !== undefined;
     return isMarkable ? { ...commented, review } : commented;
   }
 
@@ -78,14 +85,19 @@ export function checkDaysLate(
 ): void {
   const [{ student, notebook }] = attempts as [GradebookRow];
   const row = rows.find((one) => one.notebook === notebook && one.daysLate !== undefined);
-  const answers = listFingerprints(attempts.flatMap(({ review }) => review?.versions ?? []));
-  const shown = [fingerprint(answers.sort())];
-  const entered = record.bind({ student, notebook, id: undefined }, shown, row);
+  const versions = attempts.flatMap(({ review }) => review?.versions ?? []);
+  const shown = [fingerprint(listFingerprints(versions).sort())];
+  const former = [fingerprint(listFormerFingerprints(versions).sort())];
+  const entered = record.bind({ student, notebook, id: undefined }, shown, row, [former]);
   if (row === undefined || isCovered(shown, entered)) return;
   warn(
     `The answers of ${row.student} in ${notebook} have changed since you set its days late to ${row.daysLate}, which still applies. Check that number in the overrides file, and confirm it with '${formatAnswerId(shown)}' in a column named 'answer id'.`,
   );
 }
+
+const listFormerFingerprints = (versions: readonly AnswerVersion[]): string[] => [
+  ...new Set(versions.flatMap((one) => one.formerFingerprints ?? one.fingerprints)),
+];
 
 const CHANGED = 'The answer has changed since it was marked.';
 

@@ -4,6 +4,11 @@ import { createHash } from 'node:crypto';
 export const fingerprint = (parts: readonly unknown[]): string =>
   `a${createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 10)}`;
 
+/** Hashes a cell or file outside an answer. Its letter shows whether a mark was given with such work in view. */
+export const fingerprintUnplaced = (parts: readonly unknown[]): string => `b${fingerprint(parts).slice(1)}`;
+
+export const isUnplacedFingerprint = (text: string): boolean => text.startsWith('b');
+
 /** Removes the differences that editors introduce: trailing spaces, blank lines and the encoding of accents. */
 export const normalizeSource = (source: string): string =>
   source

@@ -3,8 +3,11 @@ import { upgradeId } from '../../assignments/editions/editions.js';
 import { isRecord } from '../../util/argument-checks.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
+import { isUnplacedFingerprint } from './fingerprint.node.js';
+import { isCovered } from './review.js';
 
 /** Format 1 has numbers in place of the ids of built-in assignments. */
 const FORMAT = 2;
@@ -22,16 +25,30 @@ interface Entry {
   /** The fingerprints of the answer in the latest results. */
   readonly shown: readonly string[];
   readonly typed?: TypedMark | undefined;
+  /**
+   * The fingerprints in a mark from an earlier release, and the present ones of its answer. Null if there is no such mark,
+   * and absent in the entries of those releases.
+   */
+  readonly upgrade?: { readonly from: string; readonly to: readonly string[] } | null;
+}
+
+/** What one run leaves for the next, besides the answers. */
+export interface GradingHistory {
+  readonly grades: readonly RecordedGrade[];
+  /** The fingerprints of the cells that the course's handouts have had. */
+  readonly handoutCells: readonly string[];
 }
 
 export const locateMarkRecord = (overrides: string): string =>
   `${overrides.replace(/\.csv$/i, '')}.marked.json`;
 
 /**
- * Remembers which answer each hand-typed row of the overrides file was for. The grader never edits that file, so the
- * record is a file beside it. It is not among the results, which a teacher may delete.
+ * Remembers which answer each hand-typed row of the overrides file was for, and the grades of earlier runs. The
+ * grader never edits that file, so the record is a file beside it. It is not among the results,
+ * which a teacher may delete.
  */
 export class MarkRecord {
+  readonly history: GradingHistory;
   private readonly path: string | undefined;
   private readonly earlier: ReadonlyMap<string, Entry>;
   private readonly bySpelling = new Map<string, TypedMark>();
@@ -40,39 +57,66 @@ export class MarkRecord {
   /** @throws ArgumentError if the file is damaged */
   constructor(path: string | undefined) {
     this.path = path;
-    this.earlier = path !== undefined && existsSync(path) ? readEntries(path) : new Map();
+    const { entries, ...history } =
+      path !== undefined && existsSync(path)
+        ? readRecord(path)
+        : { entries: new Map(), grades: [], handoutCells: [] };
+    this.earlier = entries;
+    this.history = history;
     for (const { typed } of this.earlier.values()) if (typed) this.bySpelling.set(typed.spelling, typed);
   }
 
   /**
    * Records the answer that the results now show, and returns the fingerprints of the one that `row` marks. A new row is
    * for the answer in the previous results, because a resubmission may have arrived since the teacher read those.
+   *
+   * @param former the ways in which an earlier release may have identified the same answer
    */
-  bind(target: RowTarget, shown: readonly string[], row: Override | undefined): readonly string[] {
+  bind(
+    target: RowTarget,
+    shown: readonly string[],
+    row: Override | undefined,
+    former: readonly (readonly string[])[],
+  ): readonly string[] {
     const key = formatRowKey(target);
-    if (row === undefined || row.answerId !== undefined) {
-      this.current.set(key, { shown });
-      return row?.answerId ?? shown;
-    }
-    const value = row.points ?? row.daysLate ?? row.comment;
     const entry = this.earlier.get(key);
+    const typed = row && row.answerId === undefined ? this.bindTyped(row, entry, shown) : undefined;
+    const marked = typed?.marked ?? row?.answerId ?? shown;
+    const isFormer =
+      entry?.upgrade === undefined &&
+      !isCovered(shown, marked) &&
+      !marked.some(isUnplacedFingerprint) &&
+      former.some((one) => isCovered(one, marked));
+    const upgrade = isFormer ? { from: marked.join(' '), to: shown } : (entry?.upgrade ?? null);
+    this.current.set(key, { shown, typed, upgrade });
+    return upgrade?.from === marked.join(' ') && !isCovered(shown, marked)
+      ? [...marked, ...upgrade.to]
+      : marked;
+  }
+
+  private bindTyped(row: Override, entry: Entry | undefined, shown: readonly string[]): TypedMark {
+    const value = row.points ?? row.daysLate ?? row.comment;
     const known = [entry?.typed, this.bySpelling.get(row.spelling)].find((one) => one?.value === value);
-    const marked = known?.marked ?? entry?.shown ?? shown;
-    this.current.set(key, { shown, typed: { value, spelling: row.spelling, marked } });
-    return marked;
+    return { value, spelling: row.spelling, marked: known?.marked ?? entry?.shown ?? shown };
+  }
+
+  getShown(target: RowTarget): readonly string[] {
+    return this.current.get(formatRowKey(target))?.shown ?? [];
   }
 
   /** Keeps the entries of the students and notebooks that this run has not graded. */
-  async save(warn: Warn): Promise<void> {
+  async save(history: GradingHistory, warn: Warn): Promise<void> {
     if (this.path === undefined) return;
     const spellings = new Set([...this.current.values()].flatMap(({ typed }) => typed?.spelling ?? []));
     const kept = [...this.earlier].filter(([, { typed }]) => !typed || !spellings.has(typed.spelling));
     const answers = Object.fromEntries([...kept, ...this.current]);
     try {
-      await writeFileAtomically(this.path, `${JSON.stringify({ format: FORMAT, answers })}\n`);
+      await writeFileAtomically(this.path, `${JSON.stringify({ format: FORMAT, answers, ...history })}\n`);
     } catch (error) {
       if (!(error instanceof ArgumentError)) throw error;
-      warn(`${error.message} Without it, a mark that you type by hand also applies to a later resubmission.`);
+      warn(
+        `${error.message} Without it, a mark that you type by hand also applies to a later resubmission, and changed grades may go unreported.`,
+      );
     }
   }
 }
@@ -82,15 +126,18 @@ function upgradeKey(key: string): string {
   return formatRowKey({ student, notebook, id: upgradeId(id) });
 }
 
-function readEntries(path: string): Map<string, Entry> {
+function readRecord(path: string): GradingHistory & { readonly entries: Map<string, Entry> } {
+  const isGrade = (grade: unknown): boolean =>
+    isRecord(grade) && (grade.points === null || typeof grade.points === 'number');
   const isEntry = (entry: unknown): boolean =>
     isRecord(entry) &&
     Array.isArray(entry.shown) &&
     (entry.typed === undefined || (isRecord(entry.typed) && Array.isArray(entry.typed.marked)));
   try {
-    const { format, answers } = JSON.parse(readFileSync(path, 'utf8'));
-    if ([1, FORMAT].includes(format) && Object.values(answers).every(isEntry))
-      return new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
+    const { format, answers, grades = [], handoutCells = [] } = JSON.parse(readFileSync(path, 'utf8'));
+    const entries = new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
+    if ([1, FORMAT].includes(format) && [...entries.values()].every(isEntry) && grades.every(isGrade))
+      return { entries, grades, handoutCells: [...handoutCells] };
   } catch {
     // Reported below, like a file with other contents.
   }

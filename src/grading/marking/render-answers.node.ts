@@ -57,7 +57,12 @@ export async function renderAnswers<Results extends Gradebook>(gradebook: Result
     if (!questions.has(key)) questions.set(key, (await render(question))?.content);
     const versions: AnswerVersion[] = [];
     for (const version of grade.review.versions) versions.push(await typesetVersion(version));
-    grades.push({ ...grade, review: { ...grade.review, versions, questionHtml: questions.get(key) } });
+    const unplaced: AnswerVersion[] = [];
+    for (const work of grade.review.unplaced ?? []) unplaced.push(await typesetVersion(work));
+    grades.push({
+      ...grade,
+      review: { ...grade.review, versions, unplaced, questionHtml: questions.get(key) },
+    });
   }
   return { ...gradebook, grades, answerStyle: renderer.STYLE };
 }

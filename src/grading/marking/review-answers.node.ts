@@ -1,24 +1,25 @@
 /** Finds what belongs to each answer in a notebook: the cells to show the teacher, and the fingerprints that a mark is tied to. */
 import { ANSWER_HEADING, ANSWER_PLACEHOLDER } from '../../assignments/authoring/notebook-text.js';
-import { type FileCell, joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
+import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { type CourseChecks, readNumbers } from '../find-assignments.js';
 import type { CellGrade } from '../grade.js';
 import type { Attempt } from '../gradebook/gradebook.js';
-import { compareWithHandouts } from '../handout-cells.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import { listRequired } from '../submissions/workbook-editions.js';
 import { type FoundWrittenAnswer, findWrittenAnswers } from '../written-answers.js';
 import { fingerprint, normalizeSource } from './fingerprint.node.js';
+import type { HandedOut } from './handed-out.node.js';
 import { type AnswerVersion, type ShownCell, WRITTEN } from './review.js';
 import {
-  createOwnCellTest,
   isQuestion,
+  listImages,
   listPictures,
   selectAround,
   selectDiscussedFigures,
   selectUsedCode,
   showCells,
 } from './student-work.js';
+import { findUnplacedCells } from './unplaced-work.node.js';
 
 const DEFINES_MACRO = /\\((re)?newcommand|(re)?newenvironment|def|let|DeclareMathOperator)\b/;
 
@@ -28,18 +29,12 @@ export function reviewAnswers(
   file: Submission,
   cells: readonly FileCell[],
   course: CourseChecks,
+  handedOut: HandedOut,
 ): Attempt[] {
-  const given = file.handouts.flatMap(({ released }) => released);
-  // A release may reword the teacher's texts, and students may have an earlier one.
-  const texts = file.handouts.flatMap(({ cells }) =>
-    cells.filter(({ isCode, source }) => !isCode && !source.includes('BEGIN SOLUTION')),
-  );
-  const differs = createOwnCellTest([...given, ...texts]);
-  // Without a course, the copy may be of any edition. What the workbook has since cut must not void any marks.
-  const isWorkbook = file.handouts.some(({ numberings }) => numberings !== undefined);
-  const { isHandout } = compareWithHandouts(isWorkbook ? cells : [], []);
-  const unchanged = new Set(cells.filter((_, i) => isHandout[i]));
-  const isOwn = (cell: FileCell): boolean => !unchanged.has(cell) && differs(cell);
+  const { given, isOwn, differs } = handedOut;
+  const found = findWrittenAnswers(cells, course);
+  const unplaced = findUnplacedCells(file, cells, handedOut, grades, found);
+  const unplacedCells = unplaced.positions;
   /** The question of a retired assignment is only in the student's copy. */
   const showQuestion = (id: string): ShownCell[] => {
     const [question] = [given, cells].flatMap((some) =>
@@ -48,9 +43,6 @@ export function reviewAnswers(
     return showCells(question === undefined ? [] : [question]);
   };
   const givenIds = new Set(given.flatMap(({ id }) => id ?? []));
-  // The teacher's rewording of a cell makes the student's copy differ from the handout. That must not void any marks.
-  const isAdded = (cell: FileCell): boolean =>
-    isOwn(cell) && !givenIds.has(cell.id ?? '') && !isQuestion(cell);
   const ownCells = showCells(cells.filter(isOwn).map(removeOutputs));
 
   const createVersion = (shown: ShownCell[], fingerprints: string[], at = 0): AnswerVersion => ({
@@ -67,10 +59,27 @@ export function reviewAnswers(
     const used = selectUsedCode(cells, cell);
     const shown = used.filter((one) => one === cells[cell] || isOwn(one)).map(removeOutputs);
     const version = createVersion(showCells(shown), [fingerprintCells(used)]);
-    return { ...grade, answer: cells[cell]?.source ?? '', review: { versions: [version] } };
+    return { ...grade, answer: cells[cell]?.source ?? '', review: { versions: [version], unplacedCells } };
   }
 
-  function reviewWritten({ id, assignment, of, rubric, copies, text, rivals }: FoundWrittenAnswer): Attempt {
+  function fingerprintWritten({ copies, text }: FoundWrittenAnswer, isChanged: HandedOut['isOwn']): string[] {
+    const around = [...new Set(copies.flatMap((at) => selectAround(cells, at, isChanged)))];
+    const others = around.filter((one) => !copies.includes(cells.indexOf(one)));
+    const isAdded = (one: FileCell): boolean => !givenIds.has(one.id ?? '') && !isQuestion(one);
+    const isWork = (one: FileCell): boolean =>
+      (one.isCode && cells.indexOf(one) < (copies[0] ?? 0)) ||
+      (isChanged(one) && (text === '' || isAdded(one)));
+    const content = fingerprint([
+      normalizeSource(text),
+      fingerprintCells(others.filter(isWork)),
+      around.flatMap(({ attachments }) => listImages(attachments)).sort(),
+    ]);
+    const plots = others.flatMap(listPictures);
+    return plots.length > 0 ? [content, fingerprint(plots)] : [content];
+  }
+
+  function reviewWritten(answer: FoundWrittenAnswer): Attempt {
+    const { id, assignment, of, rubric, copies, text, rivals } = answer;
     const around = new Set(copies.flatMap((at) => selectAround(cells, at, isOwn)));
     const answers = new Set(copies.map((at) => cells[at]));
     const others = [...around].filter((one) => !answers.has(one));
@@ -87,21 +96,18 @@ export function reviewAnswers(
       },
     );
 
-    const isWork = (one: FileCell): boolean =>
-      (one.isCode && cells.indexOf(one) < first) || (text === '' ? isOwn(one) : isAdded(one));
-    const attachments = [...around].flatMap((one) => Object.values(one.attachments ?? {}));
-    const images = attachments.flatMap((bundle) => Object.values(toRecord(bundle)));
-    const content = fingerprint([
-      normalizeSource(text),
-      fingerprintCells(others.filter(isWork)),
-      images.map((image) => joinLines(image).replace(/\s/g, '')).sort(),
-    ]);
-    const plots = others.flatMap(listPictures);
-    const fingerprints = plots.length > 0 ? [content, fingerprint(plots)] : [content];
-    const versions = [createVersion(showCells(shown), fingerprints, first)];
-    const review = { rubric, question: showQuestion(id), versions };
     // A student may have drawn the figure without a text, or have written in a new cell.
-    return text === '' && !others.some(isOwn)
+    const isBlank = text === '' && !others.some(isOwn);
+    const version = createVersion(showCells(shown), fingerprintWritten(answer, isOwn), first);
+    const review = {
+      rubric,
+      question: showQuestion(id),
+      versions: [{ ...version, formerFingerprints: fingerprintWritten(answer, differs) }],
+      unplaced: unplaced.findFor(answer, isBlank),
+      unplacedCells,
+      isSkipped: isBlank && found.some((one) => one.text !== ''),
+    };
+    return isBlank
       ? {
           id,
           assignment,
@@ -115,15 +121,15 @@ export function reviewAnswers(
   }
 
   function reviewMoved({ id, assignment, of, rubric }: FoundWrittenAnswer): Attempt {
-    const prose = cells.filter((one) => !one.isCode && isOwn(one));
+    const prose = cells.filter((one, i) => (!one.isCode && isOwn(one)) || unplacedCells.includes(i + 1));
     const message =
       'The cell of this written answer was deleted. The answer may be elsewhere in the notebook.';
-    const versions = [createVersion(showCells(prose), [fingerprintCells(cells.filter(isOwn))])];
-    const review = { rubric, question: showQuestion(id), versions };
+    const version = createVersion(showCells(prose), [fingerprintCells(cells.filter(isOwn))]);
+    const versions = [{ ...version, formerFingerprints: [fingerprintCells(cells.filter(differs))] }];
+    const review = { rubric, question: showQuestion(id), versions, unplacedCells };
     return { id, assignment, of, points: 0, verdict: 'by hand', message, review };
   }
 
-  const found = findWrittenAnswers(cells, course);
   const moved = findWrittenAnswers(given, course)
     // The student may have an earlier edition of the notebook, without this question.
     .filter(({ id }) => file.handouts.some((handout) => listRequired(handout, [file]).includes(id)))

@@ -15,6 +15,8 @@ export interface AnswerVersion {
   readonly file: string;
   /** The first identifies the text or code. A second identifies the plots, if there are any. */
   readonly fingerprints: readonly string[];
+  /** As earlier releases computed them, which took a reworded question for the student's work. */
+  readonly formerFingerprints?: readonly string[];
   readonly cells: readonly ShownCell[];
   /** The notebook's earlier Markdown cells that define LaTeX macros. */
   readonly definitions: readonly ShownCell[];
@@ -42,6 +44,12 @@ export interface Review {
   readonly questionHtml?: string | undefined;
   /** The distinct versions, starting with the one whose lateness counts. */
   readonly versions: readonly AnswerVersion[];
+  /** The student's other cells and files that may hold a written answer. */
+  readonly unplaced?: readonly AnswerVersion[];
+  /** The positions, from 1, of the student's cells in this notebook that are part of no answer. */
+  readonly unplacedCells?: readonly number[];
+  /** Set if a written answer is blank, but the notebook has others, whose text may cover it. */
+  readonly isSkipped?: boolean;
   /** What the grader says without a mark. */
   readonly automatic?: { readonly verdict: string; readonly points: number; readonly message: string };
   /** The mark that applies. */

@@ -50,6 +50,12 @@ export function selectAround(
   return cells.slice(from, to === -1 ? cells.length : to).filter(isContent);
 }
 
+/** Lists the content of the images that were pasted into a cell. */
+export const listImages = (attachments: FileCell['attachments'] = {}): string[] =>
+  Object.values(attachments)
+    .flatMap((bundle) => Object.values(toRecord(bundle)))
+    .map((image) => joinLines(image).replace(/\s/g, ''));
+
 /** Lists the content of a cell's saved plots and images. A plot's data comes first, since not every kernel draws it. */
 export const listPictures = ({ outputs = [] }: FileCell): unknown[] =>
   outputs.flatMap(({ data }): unknown[] => {

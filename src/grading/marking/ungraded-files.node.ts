@@ -9,36 +9,60 @@ import type { Review } from './review.js';
 /** The formats in which students hand in a notebook by mistake. */
 const DOCUMENT = /\.(pdf|docx?|odt|rtf|pages|html?|md|tex)$/i;
 
-/**
- * Finds the files that were not graded, but may hold a student's work on a notebook that they seem to lack: a PDF in its
- * place, for example. A file that belongs with another notebook does not count.
- */
-export function findStandIns(
+type Survey = { readonly handouts: readonly Handout[]; readonly files: readonly Submission[] };
+
+/** Finds a student's files that were not graded, apart from those that are known to be for another notebook. */
+function findUngraded(
   { uploads }: Pick<Student<Submission>, 'uploads'>,
   handout: Handout,
-  { handouts, files: all }: { readonly handouts: readonly Handout[]; readonly files: readonly Submission[] },
+  { handouts, files: all }: Survey,
   isGraded: (file: Submission) => boolean,
+  /** Decides on a file whose name does not say which notebook it is for. */
+  accepts: (file: Submission, gradedBeside: readonly Submission[]) => boolean,
 ): Submission[] {
-  return uploads.flatMap(({ files, notebooks, origin }) => {
-    const graded = files.filter(isGraded);
-    // A platform's download is for one assignment.
-    const isForAnother =
-      origin.platform !== undefined &&
-      notebooks.length > 0 &&
-      !all.some((one) => one.origin?.download === origin.download && one.handouts.includes(handout));
-    const mayHoldWork = (file: Submission): boolean => {
+  return uploads.flatMap(({ files, notebooks, origin }) =>
+    files.filter((file) => {
       if (isGraded(file) || file.kind === 'timestamp' || file.kind === 'clutter') return false;
       const named = file.handouts.length > 0 ? file.handouts : handouts.filter((one) => isNamed(file, one));
       if (named.length > 0) return named.includes(handout);
-      if (isForAnother) return false;
-      const isCopy = graded.some(
-        ({ upload }) => stripExtension(upload) === file.upload.replace(DOCUMENT, ''),
-      );
-      return graded.length === 0 || file.kind === 'unreadable' || (DOCUMENT.test(file.upload) && !isCopy);
-    };
-    return files.filter(mayHoldWork);
-  });
+      // A platform's download is for one assignment.
+      const isForAnother =
+        origin.platform !== undefined &&
+        notebooks.length > 0 &&
+        !all.some((one) => one.origin?.download === file.origin?.download && one.handouts.includes(handout));
+      return !isForAnother && accepts(file, files.filter(isGraded));
+    }),
+  );
 }
+
+/** Finds the files that may stand in for a whole notebook that a student seems to lack: a PDF in its place, for example. */
+export const findStandIns = (
+  student: Pick<Student<Submission>, 'uploads'>,
+  handout: Handout,
+  survey: Survey,
+  isGraded: (file: Submission) => boolean,
+): Submission[] =>
+  findUngraded(student, handout, survey, isGraded, (file, graded) => {
+    const isCopy = graded.some(({ upload }) => stripExtension(upload) === file.upload.replace(DOCUMENT, ''));
+    return graded.length === 0 || file.kind === 'unreadable' || (DOCUMENT.test(file.upload) && !isCopy);
+  });
+
+/** Finds the files of any type that came with a notebook. In an upload with several folders, they go with the nearest notebooks. */
+export const findAttachments = (
+  student: Pick<Student<Submission>, 'uploads'>,
+  handout: Handout,
+  survey: Survey,
+  isGraded: (file: Submission) => boolean,
+): Submission[] =>
+  findUngraded(student, handout, survey, isGraded, (file, graded) => {
+    if (file.standsAlone) return false;
+    const countShared = ({ parts }: Submission): number =>
+      parts.findIndex((part, i) => part !== file.parts[i]);
+    const most = Math.max(...graded.map(countShared));
+    return (
+      graded.length === 0 || graded.some((one) => countShared(one) === most && one.handouts.includes(handout))
+    );
+  });
 
 const isNamed = ({ parts }: Submission, { name }: Handout): boolean =>
   ` ${splitWords(parts.join(' ')).join(' ')} `.includes(` ${splitWords(name).join(' ')} `);

@@ -62,7 +62,7 @@ export const formatOverrideRow = (
 /** `none` is for a mark that was given although nothing was handed in. */
 export const formatAnswerId = (fingerprints: readonly string[]): string => fingerprints.join(' ') || 'none';
 
-export const isAnswerId = (text: string): boolean => /^(none|a[\da-f]{10}( a[\da-f]{10})*)$/.test(text);
+export const isAnswerId = (text: string): boolean => /^(none|[ab][\da-f]{10}( [ab][\da-f]{10})*)$/.test(text);
 
 /** Parses a number of at least 0, also with a decimal comma. Returns undefined for '', and NaN for other text. */
 export function parseAmount(text: string, unit: RegExp): number | undefined {

@@ -1,8 +1,10 @@
 import { basename } from 'node:path';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
+import { getReleasedCells, readStamp } from '../../updates/release-stamp.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type CourseChecks, readNumbers } from '../find-assignments.js';
 import { LOADS_CHECKS } from '../grade-notebook.node.js';
+import { compareWithHandouts } from '../handout-cells.node.js';
 import { decodeText } from '../settings/decode-text.js';
 import { isNotebookName, isZipName, stripExtension } from './file-names.js';
 import { findOrigins, type PlacedFile } from './find-origins.js';
@@ -21,6 +23,10 @@ export interface SubmittedFile extends PlacedFile, NotebookClues {
   readonly text?: string;
   /** Whether the notebook loads a course's own assignments or points. */
   readonly needsCourse?: boolean;
+  /** The fingerprints of the cells that the notebook was handed out with, by id, if it records them. */
+  readonly releasedCells?: ReadonlyMap<string, string>;
+  /** Whether the notebook is empty, or mostly a copy of one that was handed out, so that it is no attachment to another. */
+  readonly standsAlone?: boolean;
 }
 
 /** A file whose notebook has been identified. */
@@ -34,6 +40,8 @@ export interface SubmissionOptions {
   readonly roster: Roster | undefined;
   /** The grader's own results, in case they are among the submissions. */
   readonly exclude: readonly string[];
+  /** Whether a file is an unchanged copy of one that came with the notebooks. */
+  readonly isGiven: (file: PlacedFile) => boolean;
 }
 
 /**
@@ -43,17 +51,19 @@ export interface SubmissionOptions {
  */
 export async function findSubmissions(
   folder: string,
-  { course, roster, exclude }: SubmissionOptions,
+  { course, roster, exclude, isGiven }: SubmissionOptions,
 ): Promise<SubmittedFile[]> {
   const isOnRoster = (name: string): boolean => roster !== undefined && findByName(roster, name).length > 0;
   const archive = isZipName(folder) ? stripExtension(basename(folder)) : undefined;
   const files: SubmittedFile[] = [];
   for (const file of findOrigins(await listFiles(folder, exclude), isOnRoster, archive)) {
     const unknown = { path: file.parts.join('/'), stamp: undefined, assignments: [], editions: [] };
-    files.push({ ...file, ...unknown, ...(await inspectFile(file, course)) });
+    files.push({ ...file, ...unknown, ...(isGiven(file) ? GIVEN : await inspectFile(file, course)) });
   }
   return files;
 }
+
+const GIVEN = { kind: 'clutter', problem: 'It was handed out, and is unchanged.' } as const;
 
 const MAX_TIMESTAMP_BYTES = 1_000;
 
@@ -70,11 +80,17 @@ async function inspectFile(
       return { kind: 'timestamp', text: decodeText(bytes.subarray(0, MAX_TIMESTAMP_BYTES)).trim() };
     const { cells, metadata } = parseNotebook(bytes);
     const stamp = toRecord(metadata.quorumlab).notebook;
+    const releasedCells = getReleasedCells(readStamp({ metadata }));
+    const filled = cells.filter(({ source }) => source.trim() !== '');
+    const { isHandout } = compareWithHandouts(filled, []);
+    const given = filled.filter(({ id = '' }, i) => isHandout[i] || releasedCells.has(id));
     return {
       kind: 'notebook',
       stamp: typeof stamp === 'string' && stamp !== '' ? stamp : undefined,
       assignments: listNotebookAssignments(cells, course),
       editions: readNumbers(cells, course).editions,
+      releasedCells,
+      standsAlone: filled.length === 0 || 3 * given.length > 2 * Math.max(filled.length, releasedCells.size),
       needsCourse: cells.some(({ source }) => LOADS_CHECKS.test(source)),
     };
   } catch (error) {

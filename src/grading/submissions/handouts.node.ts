@@ -27,7 +27,7 @@ export interface Handout {
 }
 
 /** The workbook's notebooks. They exist only in a clone. */
-const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
+export const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
 
 /** Reads the notebooks with assignments in a course's `source` folder, and adds its generated homework. */
 export async function readCourseHandouts(folder: string, course: CourseChecks): Promise<Handout[]> {

@@ -236,7 +236,7 @@ describe('a file that could not be graded', () => {
     [
       'a report and an image beside their notebook',
       { 'a.ipynb': homework(), 'a.pdf': '', 'b.png': '' },
-      [0, 0, 0],
+      [0, 'open', 0],
     ],
   ])(
     "is listed on the student's page, and only assignments that it may answer are left pending: %s",
@@ -278,7 +278,10 @@ describe('the class and student pages', () => {
       plot('blue'),
       text('**Figure 7.2.** Other.'),
     );
-    const gradebook = await renderAnswers(await setUp({ [ADA]: JSON.stringify(cited) }).grade());
+    const handout = notebook([...cited.cells.slice(0, 4), ...JSON.parse(homework()).cells]);
+    const gradebook = await renderAnswers(
+      await setUp({ [ADA]: JSON.stringify(cited), 'source/hw/hw.ipynb': handout }).grade(),
+    );
     for (const page of [renderClass(gradebook), renderStudentPage('ada', gradebook)]) {
       expect(page).toMatch(/<img .*<figcaption>.*Cited\..*<mfrac.*<strong>few<\/strong>.*<table/s);
       expect(page.match(/<img /g)).toHaveLength(1);

@@ -1,5 +1,4 @@
 /** The real notebooks of earlier releases, answered, and graded before and after an update. */
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { upgradeId } from '../../../src/assignments/editions/editions.js';
@@ -36,6 +35,8 @@ async function listAnswered(submitted: string): Promise<string[]> {
     },
   });
   expect(grades.filter(({ verdict }) => verdict === 'missing')).toEqual([]);
+  const unplaced = grades.flatMap(({ review }) => review?.unplaced ?? []);
+  expect(unplaced.map(({ file, cells }) => [file, ...cells.map(({ source }) => source)])).toEqual([]);
   return grades
     .filter(
       ({ id, of, verdict, review }) =>
@@ -66,8 +67,6 @@ test.each(['448cc3d1', '5e66c656'])(
     expect(await listAnswered(submitted)).toEqual(stated);
 
     await updateFolder(join(import.meta.dirname, '../../../notebooks'), join(submitted, 'ada'), {}, () => {});
-    // The grader suspects any document of holding the answers to an untouched notebook.
-    rmSync(join(submitted, 'ada', 'README.md'));
     expect(await listAnswered(submitted)).toEqual(stated);
   },
 );

@@ -1,0 +1,166 @@
+/** A grade that was final may have been returned, so it never changes unannounced. */
+
+import { csvParse } from 'd3-dsv';
+import { formatAssignment, upgradeId } from '../../assignments/editions/editions.js';
+import { toRecord, tryParseJson } from '../../jupyter/parse-ipynb.js';
+import { groupBy } from '../../util/collections.js';
+import { WRITTEN } from '../marking/review.js';
+import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
+import { formatRowKey } from '../settings/override-rows.js';
+import { awaitsMark, type GradebookRow, type GradeChange, isFinal } from './gradebook.js';
+
+/** A grade as it was when it was last final. */
+export interface RecordedGrade extends Pick<GradebookRow, 'student' | 'notebook' | 'id' | 'assignment'> {
+  /** Null if it has never been final. */
+  readonly points: number | null;
+  /** Unknown for a grade that was read from the results. */
+  readonly basis?: Basis | undefined;
+  /** Set once its absence from the results has been announced. */
+  readonly isGone?: true;
+}
+
+/** What the points depend on, apart from the checks. */
+interface Basis {
+  readonly file: string | undefined;
+  readonly answer: string;
+  readonly mark: number | undefined;
+  readonly of: number;
+  readonly late: number;
+  /** The percentage of the points that the late penalty leaves. */
+  readonly share: number;
+}
+
+export interface ComparisonOptions {
+  readonly deadlines: Deadlines | null;
+  /** Returns the fingerprints of a grade's answer. */
+  readonly getAnswer: (grade: GradebookRow) => readonly string[];
+}
+
+/** Lists the changes since earlier runs, and the grades to record. Those of other notebooks are kept. */
+export function compareGrades(
+  earlier: readonly RecordedGrade[],
+  all: readonly GradebookRow[],
+  { deadlines, getAnswer }: ComparisonOptions,
+): { readonly changes: GradeChange[]; readonly recorded: RecordedGrade[] } {
+  const grades = all.filter(({ id }) => id !== '');
+  const recorded = new Map(followRenames(earlier, grades).map((one) => [formatRowKey(one), one]));
+  const sheets = groupBy([...recorded.values()], formatSheetKey);
+  const changes: GradeChange[] = [];
+  for (const grade of grades) {
+    const { student, notebook, id, assignment, file, of, late = 0 } = grade;
+    const target = { student, notebook, id, assignment };
+    const basis: Basis = {
+      ...{ file, of, late },
+      answer: getAnswer(grade).toSorted().join(' '),
+      mark: grade.review?.mark?.points,
+      share: deadlines === null ? 100 : applyLatePenalty(deadlines, late, 100),
+    };
+    const old = recorded.get(formatRowKey(grade));
+    const after = isFinal(grade) ? grade.points : 'open';
+    if (old === undefined) {
+      const hadTotal = sheets.get(formatSheetKey(grade))?.every(({ points }) => points !== null);
+      if (hadTotal && after !== 0)
+        changes.push({
+          ...target,
+          before: 'no grade',
+          after,
+          cause: 'The assignment is new in this notebook.',
+        });
+    } else if (old.points !== null && old.points !== after) {
+      const cause = after === 'open' ? explainOpen(grade) : explainChange(old.basis, basis, grade);
+      changes.push({ ...target, before: old.points, after, cause });
+    }
+    // An open grade keeps its last final points, and is announced in every run, since the platform still shows them.
+    const kept = {
+      points: old?.points ?? null,
+      basis: old === undefined || old.points === null ? basis : old.basis,
+    };
+    recorded.set(formatRowKey(grade), { ...target, ...(after === 'open' ? kept : { points: after, basis }) });
+  }
+
+  const present = new Set(grades.map(formatRowKey));
+  const notebooks = new Set(grades.map(({ notebook }) => notebook));
+  const students = new Set(grades.map(({ student }) => student));
+  for (const [key, old] of recorded) {
+    const { points, basis: _, isGone, ...target } = old;
+    if (present.has(key) || !notebooks.has(old.notebook) || isGone || points === null) continue;
+    const cause = students.has(old.student)
+      ? 'The assignment no longer counts in this notebook.'
+      : 'No student in the results has this name now.';
+    changes.push({ ...target, before: points, after: 'no grade', cause });
+    recorded.set(key, { ...old, isGone: true });
+  }
+  return { changes, recorded: [...recorded.values()] };
+}
+
+const formatSheetKey = ({ student, notebook }: Pick<GradebookRow, 'student' | 'notebook'>): string =>
+  JSON.stringify([student, notebook]);
+
+/** A roster may rename a student, or replace a group with its members. Their grades follow the submitted file. */
+function followRenames(earlier: readonly RecordedGrade[], grades: readonly GradebookRow[]): RecordedGrade[] {
+  const students = new Set(grades.map(({ student }) => student));
+  const byFile = groupBy(grades, ({ file }) => file);
+  const returned = new Set(
+    earlier.filter(({ points, isGone }) => points !== null && !isGone).map(formatSheetKey),
+  );
+  const kept: RecordedGrade[] = [];
+  const renamed: RecordedGrade[] = [];
+  for (const [name, own] of groupBy(earlier, ({ student }) => student)) {
+    const heirs = students.has(name)
+      ? []
+      : own.flatMap(({ basis }) => (basis?.file ? (byFile.get(basis.file) ?? []) : []));
+    const names = [...new Set(heirs.map(({ student }) => student))];
+    for (const old of own) {
+      const copies = names
+        .map((student) => ({ ...old, student }))
+        .filter((one) => !returned.has(formatSheetKey(one)));
+      if (copies.length > 0) renamed.push(...copies);
+      else kept.push(old);
+    }
+  }
+  return [...kept, ...renamed];
+}
+
+function explainOpen(grade: GradebookRow): string {
+  if (grade.notDue) return 'It is not due yet.';
+  if (grade.message === WRITTEN) return 'The written answer has no mark.';
+  return awaitsMark(grade) || grade.unmatched ? grade.message : (grade.lateUnknown ?? grade.message);
+}
+
+function explainChange(old: Basis | undefined, now: Basis, { verdict }: GradebookRow): string {
+  if (old === undefined)
+    return `The earlier results do not record the cause. The verdict is now '${verdict}'.`;
+  const causes = [
+    old.answer !== now.answer && 'The submitted answer has changed.',
+    old.mark !== now.mark && `Your mark went from ${old.mark ?? 'none'} to ${now.mark ?? 'none'}.`,
+    old.of !== now.of && `The possible points went from ${old.of} to ${now.of}.`,
+    old.share !== now.share &&
+      (old.late === now.late
+        ? 'The late penalty has changed.'
+        : `The days late went from ${old.late} to ${now.late}.`),
+  ].filter(Boolean);
+  return (
+    causes.join(' ') ||
+    `The answer is the same, but its check or the code around it has changed. The verdict is now '${verdict}'.`
+  );
+}
+
+/** Reads the grades that an earlier run wrote as CSV or JSON. Any other text has none. */
+export function parseEarlierGrades(text: string): RecordedGrade[] {
+  const json = tryParseJson(text);
+  // CSV has an apostrophe before a name that a spreadsheet would take for a formula.
+  const readName = (value: unknown): string => String(value ?? '').replace(/^'(?=[=+\-@])/, '');
+  return (Array.isArray(json) ? json : csvParse(text)).map(toRecord).flatMap((row) => {
+    const [student, notebook, assignment] = [row.student, row.notebook, row.assignment].map(readName);
+    if (!student || !notebook || !assignment) return [];
+    const id = readName(row.id) || upgradeId(assignment);
+    const points = Number.parseFloat(String(row.points));
+    return { student, notebook, id, assignment, points: Number.isNaN(points) ? null : points };
+  });
+}
+
+export const formatChange = (change: GradeChange): string =>
+  `${change.student}, ${change.notebook}, ${formatAssignment(change)}: was ${change.before}, now ${change.after}. ${change.cause}`;
+
+export const STILL_SHOWN =
+  'If you have returned them, the platform shows the old points until you import new ones.';

@@ -1,0 +1,142 @@
+/* The three rules of docs/grading.md, on generated classes that are graded, marked, changed and graded again. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { append, createCopy, createEssayCourse, MISPLACEMENTS, reword, solve } from './essay-course.js';
+
+/** Moodle's time of a submission, and the share of the points that it leaves. */
+const TIMES = [
+  { text: 'Monday, 1 February 2021, 11:30 PM', share: 1 },
+  { text: 'Dienstag, 2. Februar 2021, 09:30', share: 0.5 },
+  { text: '01/02/21, 09:30', share: undefined },
+];
+const PLACES = { ...MISPLACEMENTS, 'in its cell': (answer: string) => append('answer-3', answer) };
+
+const submission = fc.record({
+  isSolved: fc.boolean(),
+  place: fc.option(fc.constantFrom(...Object.entries(PLACES)), { freq: 2 }),
+  extra: fc.option(fc.constantFrom('answers.pdf', 'hw.pdf', 'photo.jpg', 'notes.txt'), { freq: 2 }),
+  time: fc.constantFrom(...TIMES),
+});
+const plans = fc.record({
+  uploads: fc.array(fc.record({ first: submission, second: fc.option(submission, { freq: 2 }) }), {
+    minLength: 3,
+    maxLength: 5,
+  }),
+  hasGroups: fc.boolean(),
+  /** Whether `--students` names a class list, besides the worksheet in course.json. */
+  hasClassList: fc.boolean(),
+  isReworded: fc.boolean(),
+  /** The points of the checked assignment in the last run. */
+  newPoints: fc.constantFrom(4, 6),
+});
+type Plan = typeof plans extends fc.Arbitrary<infer Value> ? Value : never;
+
+const NAMES = ['Able', 'Baker', 'Cole', 'Dunn', 'Eads'];
+
+/** Grades a class three times: as handed in, with 3 points for each answer to E.3, and after the changes. */
+async function runCourse({ uploads, hasGroups, hasClassList, isReworded, newPoints }: Plan) {
+  const { folder, write, grade } = createEssayCourse({});
+  const runs = [];
+  for (const stage of ['handed in', 'marked', 'changed']) {
+    rmSync(join(folder, 'submitted'), { recursive: true, force: true });
+    const possible = stage === 'changed' ? newPoints : 4;
+    const students = uploads.flatMap(({ first, second }, i) => {
+      const isResubmitted = stage === 'changed' && second !== null;
+      const work = isResubmitted ? second : first;
+      const owner = `${hasGroups ? 'Team' : 'Ann'} ${NAMES[i]}`;
+      const answer = `The ${isResubmitted ? 'second' : 'first'} thoughts of ${owner}.`;
+      const upload = `${owner}_${(hasGroups ? 1 : 100) + i}_assignsubmission_file`;
+      const edits = [...(work.isSolved ? [solve] : []), ...(work.place ? [work.place[1](answer)] : [])];
+      write(`submitted/${upload}/hw.ipynb`, createCopy(...edits));
+      if (work.extra) write(`submitted/${upload}/${work.extra}`, answer);
+      const hasMark = stage !== 'handed in' && (first.place ?? first.extra) !== null;
+      return (hasGroups ? ['Ann', 'Bo'] : ['Ann']).map((given, member) => ({
+        ...{ ...work, owner, answer, upload, hasMark, isResubmitted },
+        name: `${given} ${NAMES[i]}`,
+        id: 100 * (member + 1) + i,
+      }));
+    });
+    const writeTable = (path: string, header: string, rows: string[]): void =>
+      write(path, [header, ...new Set(rows)].join('\n'));
+    writeTable(
+      'worksheet.csv',
+      `Identifier,Full name,Email address,Status,${hasGroups ? 'Group,' : ''}Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade)`,
+      students.map(
+        ({ id, name, owner, time }) =>
+          `Participant ${id},${name},s${id}@x.org,Submitted for grading,${hasGroups ? `${owner},` : ''},12.00,Yes,"${time.text}",-`,
+      ),
+    );
+    writeTable(
+      'class.csv',
+      'Full name,Email address',
+      students.map(({ id, name }) => `${name},s${id}@x.org`),
+    );
+    writeTable(
+      'overrides.csv',
+      'student,assignment,points',
+      students.flatMap(({ owner, hasMark }) => (hasMark ? `${owner},E.3,3` : [])),
+    );
+    const deadline = { timeZone: 'UTC', due: { hw: '2021-02-01 23:59' }, late: { lostPerDay: 0.5 } };
+    write(
+      'course.json',
+      JSON.stringify({ ...deadline, students: 'worksheet.csv', points: { 'E.1': possible } }),
+    );
+    if (stage === 'changed' && isReworded) write('source/hw/hw.ipynb', createCopy(reword));
+    const results = await grade(hasClassList ? { students: join(folder, 'class.csv') } : {});
+    const getPoints = (name: string, id: string) =>
+      results.points[results.grades.findIndex((one) => one.student === name && one.id === id)];
+    runs.push({ ...results, students, possible, getPoints });
+  }
+  return runs;
+}
+
+describe.each(fc.sample(plans, { seed: 7, numRuns: Number(process.env.CLASSES ?? 12) }))(
+  'generated class %#',
+  (plan) => {
+    let graded: ReturnType<typeof runCourse> | undefined;
+    const listRuns = () => (graded ??= runCourse(plan));
+
+    test('everything that was handed in is accounted for', async () => {
+      for (const { students, files, getPoints, readCard } of await listRuns()) {
+        for (const { name, place, extra, answer, upload, time, hasMark, isResubmitted } of students) {
+          const listed = files.filter(
+            ({ path, status, reason }) => path.startsWith(upload) && (status === 'graded' || reason),
+          );
+          expect(listed).toHaveLength(extra ? 2 : 1);
+          if (place) expect(readCard(name, 'E.3'), place[0]).toContain(answer);
+          if (extra) expect(readCard(name, 'E.3')).toContain(extra);
+          if (place || extra)
+            expect(getPoints(name, 'E.3')).toBe(
+              hasMark && !isResubmitted && time.share ? 3 * time.share : 'open',
+            );
+          else expect(getPoints(name, 'E.3')).toBe(hasMark ? 'open' : 0);
+        }
+      }
+    });
+
+    test('exactly the final grades that change are announced', async () => {
+      const returned = new Map<string, number>();
+      for (const { grades, points, render } of await listRuns()) {
+        const expected = grades.flatMap(({ student, id }, i) => {
+          const key = `${student}, hw, ${id}`;
+          const [before, after] = [returned.get(key), points[i]];
+          if (typeof after === 'number') returned.set(key, after);
+          return before === undefined || before === after ? [] : `${key}: was ${before}, now ${after}`;
+        });
+        expect(render().match(/[^>]+: was [^<]+?(?=\. \w)/g) ?? []).toEqual(expected);
+      }
+    });
+
+    test('a time is applied if it is certain, and otherwise leaves the points open and is quoted', async () => {
+      for (const { students, grades, possible, getPoints } of await listRuns()) {
+        for (const { name, time } of students.filter(({ isSolved }) => isSolved)) {
+          expect(getPoints(name, 'E.1')).toBe(time.share ? possible * time.share : 'open');
+          if (!time.share)
+            expect(grades.find(({ student }) => student === name)?.lateUnknown).toContain(time.text);
+        }
+      }
+    });
+  },
+);
