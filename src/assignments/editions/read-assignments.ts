@@ -154,7 +154,9 @@ function identifyEditions(
     const { numbering } = edition;
     const shared = Object.keys(numbering).filter((id) => answered.has(id));
     if (shared.length === 0) return [];
-    const graded = Object.keys(numbering).filter((id) => numbering[id] !== null && !isChallenge(id));
+    // An exercise without a number has no statement, but it has an answer.
+    const isExpected = (id: string): boolean => stated.length === 0 || numbering[id] !== null;
+    const graded = Object.keys(numbering).filter((id) => isExpected(id) && !isChallenge(id));
     const present = graded.filter((id) =>
       stated.length === 0 ? answered.has(id) : stated.some(({ assignment }) => assignment === numbering[id]),
     );
