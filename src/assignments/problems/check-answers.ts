@@ -89,7 +89,7 @@ function checkSafety(problem: Problem, roles: Roles): Finding {
   const properties = [
     { ...consistency, name: 'agreement' },
     always('validity', (at) => decisionsIn(at).every(isValid)),
-    ...problem.values.map((value) => decides(value)),
+    ...problem.values.map((value) => ({ ...decides(value), name: `${describeValue(value)} is decided` })),
   ];
   const system = createSystem(problem, roles);
   const options = {

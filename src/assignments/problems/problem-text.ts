@@ -2,7 +2,7 @@
 import { formatList } from '../../util/format-text.js';
 import { listNames, type Problem, type SolvedProblem } from './problem.js';
 
-export const GOAL = 'Violate agreement: have two different values decided.';
+export const GOAL = 'Violate agreement: have two different values decided, by two nodes or by the same one.';
 
 export const EXPLANATION_TASK =
   'In two sentences, say which rule the protocol breaks, and how your run exploits that.';
@@ -14,7 +14,7 @@ export const describeProblem = (problem: Problem): string =>
   `This variant of ${problem.title} has one fault. Its other differences from the textbook are harmless.`;
 
 export const describeModel = (problem: Problem): string =>
-  `The nodes are ${formatList(listNames(problem))}, with ids from 0 in that order. Messages may be lost, delayed and reordered, but the network does not duplicate them. A running timer may fire at any moment. ${problem.model}`;
+  `The nodes are ${formatList(listNames(problem))}, with ids from 0 in that order. Messages may be lost, delayed and reordered, but the network does not duplicate them.${problem.source.includes('setTimer') ? ' A running timer may fire at any moment.' : ''} ${problem.model}`;
 
 /** Lists what a repair must keep. */
 export function listRequirements({ features, progress }: Problem): string[] {

@@ -78,7 +78,7 @@ export async function gradeFiles(
       pickBestGrades(await gradeNotebook(cells, grader ?? pool, { student, ...options, course: own.course }));
     if (!grades.some(({ retry }) => retry)) journal.record(key, grades);
     const handedOut = findHandedOut(own.file, cells, earlierCells);
-    return reviewAnswers(grades.map(own.flagForeign), own.file, cells, course, handedOut).map(own.addRubric);
+    return own.addKeys(reviewAnswers(grades.map(own.adjustGrade), own.file, cells, course, handedOut));
   }
 
   const results = new Map<Submission, FileResult>();

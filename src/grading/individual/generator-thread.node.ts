@@ -7,6 +7,8 @@ import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
 export interface GeneratorJob {
   readonly course: CourseChecks;
   readonly family: string;
+  /** An index into the family's ideas. */
+  readonly idea: number;
   readonly seed: string;
 }
 
@@ -14,10 +16,12 @@ export interface GeneratorJob {
 export default async function runJob({
   course,
   family,
+  idea,
   seed,
 }: GeneratorJob): Promise<SolvedProblem | string> {
   try {
-    return await generateProblem(findCourseFamily(family, course), seed);
+    const found = findCourseFamily(family, course);
+    return await generateProblem({ ...found, ideas: found.ideas.slice(idea, idea + 1) }, seed);
   } catch (error) {
     if (error instanceof ArgumentError) return error.message;
     throw error;

@@ -27,7 +27,8 @@ export interface IssueOptions {
 /** A small family has too few problems for a large class. */
 const MAX_REDRAWS = 5;
 
-const identify = ({ problem }: SolvedProblem): string => problem.model + problem.source;
+const identify = ({ problem }: SolvedProblem): string =>
+  JSON.stringify([problem.source, problem.nodes, problem.faults]);
 
 /**
  * Returns each recipient's problem, and generates those that the course has not stored yet. Each is stored as soon as it
@@ -40,7 +41,7 @@ export async function issueProblems(
   { name, family, recipients, onProgress, warn }: IssueOptions,
 ): Promise<IssuedProblem[]> {
   const course = await readCourseChecks(folder);
-  findCourseFamily(family, course);
+  const { ideas } = findCourseFamily(family, course);
   const store = await IssueStore.open(folder, name);
   if (store.copies.some((copy) => copy.family !== family)) {
     throw new ArgumentError(
@@ -58,11 +59,19 @@ export async function issueProblems(
     ...limitThreadReservation(),
   });
 
-  async function drawUnused(label: string, redraws = 0): Promise<SolvedProblem> {
-    const job: GeneratorJob = { course, family, seed: store.deriveSeed(label, `problem ${redraws}`) };
+  /** Deals the ideas like cards, so that none is used again before all have been. */
+  function dealIdea(position: number): number {
+    const rank = (idea: number): string =>
+      store.deriveSeed(`deal ${Math.floor(position / ideas.length)}`, `idea ${idea}`);
+    const shuffled = [...ideas.keys()].sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
+    return shuffled[position % ideas.length] as number;
+  }
+
+  async function drawUnused(label: string, idea: number, redraws = 0): Promise<SolvedProblem> {
+    const job: GeneratorJob = { course, family, idea, seed: store.deriveSeed(label, `problem ${redraws}`) };
     const solved: SolvedProblem | string = await pool.run(job);
     if (typeof solved === 'string') throw new ArgumentError(solved);
-    if (taken.has(identify(solved)) && redraws < MAX_REDRAWS) return drawUnused(label, redraws + 1);
+    if (taken.has(identify(solved)) && redraws < MAX_REDRAWS) return drawUnused(label, idea, redraws + 1);
     taken.add(identify(solved));
     return solved;
   }
@@ -72,7 +81,11 @@ export async function issueProblems(
   let done = copies.filter(({ solved }) => solved).length;
   const work = async (): Promise<void> => {
     for (const [i, copy] of waiting) {
-      const complete = { ...copy, family, solved: copy.solved ?? (await drawUnused(copy.label)) };
+      const complete = {
+        ...copy,
+        family,
+        solved: copy.solved ?? (await drawUnused(copy.label, dealIdea(i))),
+      };
       issued[i] = complete;
       if (copy.solved !== undefined) continue;
       await store.save(complete);
@@ -87,7 +100,7 @@ export async function issueProblems(
   const distinct = new Set(issued.map(({ solved }) => identify(solved))).size;
   if (distinct < issued.length)
     warn(
-      `The ${issued.length} copies of ${name} have only ${distinct} different problems. Give the family more variants, ideas or vocabularies.`,
+      `In ${issued.length - distinct} of the ${issued.length} copies of ${name}, the problem is the same as in another. Give the family more variants, ideas or vocabularies.`,
     );
   return issued;
 }

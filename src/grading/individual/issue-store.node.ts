@@ -11,6 +11,7 @@ import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
+import { isSimilarName } from '../submissions/student-names.js';
 import { isSamePerson, type Recipient } from './recipients.node.js';
 
 const FORMAT = 1;
@@ -106,7 +107,7 @@ export class IssueStore {
           `It is unclear which ${recipient.name} has the copy ${this.locate(found)}. Give the student the same email address in the roster and in that file's "recipient".`,
         );
       }
-      const copy = found ?? this.createCopy(recipient);
+      const copy = found ?? this.createCopy(recipient, recipients);
       claimed.add(copy.label);
       if (listMembers(copy.recipient) !== listMembers(recipient))
         warn(
@@ -140,11 +141,13 @@ export class IssueStore {
     return join(this.folder, `${label}.json`);
   }
 
-  private createCopy(recipient: Recipient): IssuedCopy {
+  private createCopy(recipient: Recipient, all: readonly Recipient[]): IssuedCopy {
     const isTaken = (label: string): boolean =>
       this.copies.some((copy) => copy.label.toLowerCase() === label.toLowerCase());
     const plain = toFileName(recipient.name);
-    let label = isTaken(plain) && recipient.email ? `${plain} (${toFileName(recipient.email)})` : plain;
+    const id = recipient.email ?? recipient.login;
+    const hasNamesake = all.some((other) => other !== recipient && isSimilarName(other.name, recipient.name));
+    let label = id && (hasNamesake || isTaken(plain)) ? `${plain} (${toFileName(id)})` : plain;
     for (let count = 2; isTaken(label); count++) label = `${plain} (${count})`;
     // Random, so that a copy of a deleted homework is not mistaken for a copy of its replacement.
     const copy = { label, recipient, code: crypto.randomBytes(8).toString('hex') };

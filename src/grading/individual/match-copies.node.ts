@@ -1,12 +1,12 @@
 /** Finds the stored copy against which a submission is graded. The task that a submission itself contains is never trusted. */
 import { nameParts } from '../../assignments/problems/homework.js';
-import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { formatDifference, listCriteria } from '../../assignments/problems/problem-text.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { formatList } from '../../util/format-text.js';
 import { type CourseChecks, findAssignment } from '../find-assignments.js';
 import { type CellGrade, flagAnswer, toSuggestion } from '../grade.js';
 import type { Attempt } from '../gradebook/gradebook.js';
+import { fingerprintCell } from '../handout-cells.node.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import { createHomeworkHandout, type Handout, toFileCells } from '../submissions/handouts.node.js';
@@ -21,10 +21,10 @@ export interface MatchedSubmission {
   readonly file: Submission;
   /** The course, with the student's problems and cases. */
   readonly course: CourseChecks;
-  /** Leaves a grade to the teacher if it may be for somebody else's task. */
-  readonly flagForeign: (grade: CellGrade) => CellGrade;
-  /** Marks the answer to an individual task as such, and gives an explanation its own rubric. */
-  readonly addRubric: (attempt: Attempt) => Attempt;
+  /** Leaves a grade to the teacher if it may be for somebody else's task, and recognizes an untouched protocol. */
+  readonly adjustGrade: (grade: CellGrade) => CellGrade;
+  /** Gives the marker what belongs to an individual task, such as its rubric. */
+  readonly addKeys: (attempts: readonly Attempt[]) => Attempt[];
 }
 
 export type CopyMatcher = (file: Submission, cells: readonly FileCell[]) => MatchedSubmission;
@@ -32,8 +32,8 @@ export type CopyMatcher = (file: Submission, cells: readonly FileCell[]) => Matc
 interface Match {
   readonly handout: Handout;
   readonly copy: IssuedCopy | undefined;
-  /** Why the copy may not be the student's. */
-  readonly doubt?: string;
+  /** Whether the copy may be somebody else's. */
+  readonly isForeign?: boolean;
 }
 
 /**
@@ -70,14 +70,15 @@ export function createCopyMatcher(
     warn(
       copy === undefined
         ? `${file.path} is none of the copies in the course's folder issued/${handout.name}, so its answers are left to you. If files of that folder were deleted, restore them.`
-        : `${file.path} is the copy that was issued to ${copy.label}, so its answers are left to you. If the work counts for all who handed it in, accept the suggested points.`,
+        : `${file.path} is the copy that was issued to ${copy.label}, so its answers are left to you. It may be copied, or the wrong file may have been sent. The suggested points are for that copy's task.`,
     );
-    return { handout, copy, doubt: 'This notebook does not seem to be the copy that was issued to you.' };
+    return { handout, copy, isForeign: true };
   }
 
   return (file, cells) =>
     combineMatches(
       file,
+      cells,
       course,
       file.handouts.map((handout) => match(handout, file, cells)),
     );
@@ -119,43 +120,53 @@ export function allowForTeammates(
 /** A student may have joined several notebooks into one file. */
 function combineMatches(
   file: Submission,
+  cells: readonly FileCell[],
   common: CourseChecks,
   matches: readonly Match[],
 ): MatchedSubmission {
   let course = common;
-  /** Has an entry for each individual assignment. */
-  const doubts = new Map<string | undefined, string | undefined>();
-  const rubrics = new Map<string, string>();
-  for (const { handout, copy, doubt } of matches) {
+  const byAssignment = new Map<string | undefined, Match>();
+  for (const match of matches) {
+    const { handout, copy } = match;
     if (copy?.cases) {
       course = { ...course, cases: { ...course.cases, ...copy.cases } };
       for (const check of Object.keys(copy.cases))
-        doubts.set(findAssignment(check, undefined, common)?.id, doubt);
+        byAssignment.set(findAssignment(check, undefined, common)?.id, match);
     }
     if (copy?.solved) {
-      const { breakId, repairId, explanationId } = nameParts(handout.name);
       course = { ...course, problems: { ...course.problems, [handout.name]: copy.solved.problem } };
-      for (const id of [breakId, repairId, explanationId]) doubts.set(id, doubt);
-      const caution = doubt === undefined ? '' : `This is the copy that was issued to ${copy.label}.\n`;
-      rubrics.set(explanationId, caution + formatRubric(copy.solved));
+      for (const { id } of handout.assignments) byAssignment.set(id, match);
     }
   }
+  const handouts = matches.map((match) => getOwnHandout(match, common));
+  const isUntouched = (cell: number): boolean =>
+    handouts.some(({ released }) =>
+      released.some(({ source }) => fingerprintCell(source) === fingerprintCell(cells[cell]?.source ?? '')),
+    );
   return {
-    file: { ...file, handouts: matches.map((one) => getOwnHandout(one, common)) },
+    file: { ...file, handouts },
     course,
-    flagForeign(grade) {
-      const doubt = doubts.get(grade.id);
-      return doubt === undefined
-        ? grade
-        : { ...flagAnswer(grade, doubt), ...toSuggestion(grade), cell: grade.cell };
+    adjustGrade(grade) {
+      const { id, assignment, of, verdict, cell } = grade;
+      const match = byAssignment.get(id);
+      if (match?.isForeign) {
+        const reason = 'This copy of the notebook seems to have been issued to somebody else.';
+        return { ...flagAnswer(grade, reason), ...toSuggestion(grade), cell };
+      }
+      // The faulty protocol is the stub of its own repair.
+      if (match?.copy?.solved && verdict === 'wrong' && isUntouched(cell))
+        return {
+          id,
+          assignment,
+          of,
+          cell,
+          points: 0,
+          verdict: 'not started',
+          message: 'The protocol is unchanged.',
+        };
+      return grade;
     },
-    addRubric(attempt) {
-      const rubric = rubrics.get(attempt.id);
-      const { review } = attempt;
-      return review && doubts.has(attempt.id)
-        ? { ...attempt, review: { ...review, isIndividual: true, ...(rubric && { rubric }) } }
-        : attempt;
-    },
+    addKeys: (attempts) => attempts.map((attempt) => addKey(attempt, attempts, byAssignment.get(attempt.id))),
   };
 }
 
@@ -168,13 +179,21 @@ function getOwnHandout({ handout, copy }: Match, course: CourseChecks): Handout 
   };
 }
 
-const formatRubric = (solved: SolvedProblem): string =>
-  [
-    ...listCriteria(solved),
-    '',
-    'One repair:',
-    formatDifference(solved.problem.source, solved.key.repair),
-    '',
-    'One break:',
-    ...solved.key.script,
-  ].join('\n');
+function addKey(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {
+  if (match?.copy === undefined || attempt.review === undefined) return attempt;
+  const { solved, label } = match.copy;
+  const { breakId, explanationId } = nameParts(match.handout.name);
+  const ownBreak = all.find(({ id }) => id === breakId);
+  const isExplanation = solved !== undefined && attempt.id === explanationId;
+  const notes = [
+    match.isForeign && `This is the copy that was issued to ${label}.`,
+    isExplanation && ownBreak?.answer && `The student's break (${ownBreak.verdict}):\n${ownBreak.answer}`,
+    solved && `The key's repair:\n${formatDifference(solved.problem.source, solved.key.repair)}`,
+    solved && `The key's break:\n${solved.key.script.join('\n')}`,
+  ];
+  const rubric = isExplanation && { rubric: listCriteria(solved).join('\n') };
+  return {
+    ...attempt,
+    review: { ...attempt.review, ...rubric, isIndividual: true, notes: notes.filter(Boolean).join('\n\n') },
+  };
+}

@@ -111,6 +111,7 @@ export class AnswerCards {
     );
     const count = versions.length > 1 ? `<span class="tag">${versions.length} versions</span>` : '';
     const work = versions.map((version) => this.renderWork(version));
+    if (review.notes) work.push(`<pre class="notes">${escapeMarkup(review.notes)}</pre>`);
     if (unplaced.length > 0)
       work.push(
         '<p><strong>Other work that may hold this answer</strong></p>',

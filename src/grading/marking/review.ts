@@ -38,6 +38,8 @@ export interface Review {
   readonly rubric?: string | undefined;
   /** Set if the task, and so the rubric, is this student's own. */
   readonly isIndividual?: true;
+  /** Preformatted text that only the marker sees, such as the key to an individual task. */
+  readonly notes?: string;
   /** The question of a written answer. */
   readonly question?: readonly ShownCell[];
   /** `question`, once `renderAnswers` has typeset it. */

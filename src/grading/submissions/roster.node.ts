@@ -182,6 +182,8 @@ function createEntry(
     return texts.includes(before) && texts.includes(cell) ? [`${before} ${cell}`, `${cell} ${before}`] : [];
   });
   const names = [name, ...pairs, ...texts];
+  // `course release` names the folders of namesakes like this.
+  const qualified = [email, login].flatMap((id) => (id ? `${name} (${id})` : []));
   // Moodle's list of participants has all of a student's groups in one cell.
   const groups = cells.flatMap((cell, i) =>
     GROUP.test(titles[i] ?? '')
@@ -202,7 +204,7 @@ function createEntry(
     isAnonymous: false,
     tables: [source],
     groups,
-    aliases: new Set([...cells, ...names, email ?? ''].filter(Boolean).map(normalizeName)),
+    aliases: new Set([...cells, ...names, ...qualified, email ?? ''].filter(Boolean).map(normalizeName)),
     keys: new Set([...names, ...(email?.split('@').slice(0, 1) ?? [])].flatMap(listNameKeys)),
   };
 }

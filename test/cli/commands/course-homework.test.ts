@@ -61,7 +61,7 @@ test('each student gets a problem without its key, and is graded and marked agai
   const course = createCourse({ hw: 'commit' });
   expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
   const issued = ['Ada', 'Bob', 'Eve'].map((name) => course.readIssued(name).solved);
-  expect(new Set(issued.map(({ problem }) => problem.model + problem.source)).size).toBe(3);
+  expect(new Set(issued.map(({ key }) => key.fault)).size).toBe(3);
   for (const secret of [course.read('issued/secret.txt').trim(), issued[0].key.fault, issued[0].key.effect])
     expect(course.read('out/Ada/hw.ipynb')).not.toContain(secret);
 
@@ -70,24 +70,16 @@ test('each student gets a problem without its key, and is graded and marked agai
   course.submit('Eve', 'Ada', solve(course, 'Ada'));
   const { list, warnings } = await course.grade();
   expect(list('Ada')).toEqual(['right 4', 'right 4', 'by hand 0']);
-  expect(list('Bob')).toEqual(['not started 0', 'wrong 0', 'not started 0']);
+  expect(list('Bob')).toEqual(['not started 0', 'not started 0', 'not started 0']);
   expect(list('Eve')).toEqual(['by hand 0', 'by hand 0', 'by hand 0']);
   expect(warnings).toMatch(/Eve\/hw.ipynb is the copy that was issued to Ada/);
 
-  // Two students may have the same fault, so these rubrics are made to differ.
-  for (const name of ['Ada', 'Eve']) {
-    const copy = course.readIssued(name);
-    copy.solved.key.fault = `The fault of ${name}.`;
-    writeFileSync(join(course.cwd, `issued/hw/${name}.json`), JSON.stringify(copy));
-  }
   course.submit('Eve', 'Eve', solve(course, 'Eve'));
   await quorumlab(['grade', '.', '--workers', '1'], { cwd: course.cwd });
-  expect(course.read('results/class.html').match(/The fault of \w+/g)).toEqual([
-    'The fault of Ada',
-    'The fault of Eve',
-  ]);
+  const rubrics = course.read('results/class.html').match(/(?<=in any words: ).*/g);
+  expect(rubrics?.slice(0, 2)).toEqual([issued[0].key.fault, issued[2].key.fault]);
   for (const page of readdirSync(join(course.cwd, 'results/students')))
-    expect(course.read(`results/students/${page}`)).not.toContain('The fault of');
+    expect(course.read(`results/students/${page}`)).not.toMatch(/in any words|The key/);
 });
 
 test("a group shares a problem of the manual's family, which a later release keeps", async () => {
@@ -155,6 +147,19 @@ test("a teacher's assignment is graded on the stored case, whatever case the sub
   expect((await course.release()).stderr).toMatch(
     /new copies for Eve \(eva@example.org\), and nobody now has those of Eve/,
   );
+});
+
+test('namesakes are graded from the folders that the release has named', async () => {
+  const course = createCourse(
+    { hw: 'election' },
+    {
+      'assignments/election.ts': readExample('problems.md', 'problemFamily({'),
+      'roster.csv': 'Name,Email\nAda,one@example.org\nAda,two@example.org\n',
+    },
+  );
+  await course.release();
+  for (const label of readdirSync(join(course.cwd, 'out'))) course.submit(label, label, solve(course, label));
+  expect((await course.grade()).grades.map(({ points }) => points)).toEqual([4, 4, 0, 4, 4, 0]);
 });
 
 test.each<[string, object, Files, RegExp]>([

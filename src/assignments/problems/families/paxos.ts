@@ -226,8 +226,8 @@ const leader = machine<Leader, Message, string>({
   return selectLines(template, { ...choices, [choices.setting]: true });
 }
 
-const KEEP_INFO_QUORUMS = 'Every info-quorum still suffices, unless the quorums are the fault.';
-const KEEP_ACCEPT_QUORUMS = 'Every accept-quorum still suffices, unless the quorums are the fault.';
+const KEEP_QUORUMS =
+  'In every round, the same sets of acceptors are quorums, unless those sets are the fault.';
 
 function listFeatures(choices: PaxosChoices): ProtocolFeature[] {
   const { acceptors, info, accept } = QUORUM_SYSTEMS[choices.quorums];
@@ -261,9 +261,9 @@ function listFeatures(choices: PaxosChoices): ProtocolFeature[] {
   ];
   for (const { leader, before, skips } of rounds) {
     for (const quorum of skips ? [] : info[1].split(' '))
-      add(KEEP_INFO_QUORUMS, ...before, ...collect(leader, quorum), ...propose(leader));
+      add(KEEP_QUORUMS, ...before, ...collect(leader, quorum), ...propose(leader));
     for (const quorum of accept[1].split(' '))
-      add(KEEP_ACCEPT_QUORUMS, ...before, ...(skips ? [] : collect(leader)), ...propose(leader, quorum));
+      add(KEEP_QUORUMS, ...before, ...(skips ? [] : collect(leader)), ...propose(leader, quorum));
   }
   if (choices.announces) {
     add('A leader that decides tells the other.', ...firstRound, 'leader 1 -> leader 2: Success');
@@ -324,7 +324,7 @@ const IDEAS: FaultIdea[] = [
       [ACCEPT + WEIGHTED, ACCEPT + atLeast(2)],
       ['[[A, C], [B, D]]', '[[A, C], [C, D]]'],
     ],
-    waives: [KEEP_INFO_QUORUMS, KEEP_ACCEPT_QUORUMS],
+    waives: [KEEP_QUORUMS],
   },
   {
     fault: 'An acceptor accepts a proposal below its promise.',

@@ -307,7 +307,7 @@ const IDEAS: FaultIdea[] = [
     suits: ({ source }) => /resend|workDone/.test(source),
   },
   {
-    fault: 'The coordinator takes silence for consent.',
+    fault: 'The coordinator commits on a majority of the votes, instead of all.',
     effect: 'It commits without the vote of a participant that has aborted.',
     edits: [
       ['me.votes.length === PARTICIPANTS.length', 'me.votes.length > PARTICIPANTS.length / 2'],

@@ -96,9 +96,9 @@ export function createSheet(owner: string, problem: Problem): ExamSheet {
 function describeRoles(problem: Problem): string {
   const parts = listRoleNames(problem).map((role) => {
     const nodes = problem.nodes.filter((node) => node.role === role);
-    return `${role} for ${formatList(listNames({ nodes }))}`;
+    return `The role “${role}” runs on ${formatList(listNames({ nodes }))}.`;
   });
-  return `The roles are: ${parts.join('; ')}.`;
+  return parts.join(' ');
 }
 
 export async function createKey(owner: string, solved: SolvedProblem): Promise<ExamKey> {
@@ -125,12 +125,12 @@ export async function createKey(owner: string, solved: SolvedProblem): Promise<E
     tasks: [
       {
         heading: BREAK,
-        text: `Accept any run that follows the sheet's protocol and model, and decides two different values. In this shortest one, ${describeDecisions(problem, listDecisions(run))}.`,
+        text: `Accept any run that follows the sheet's protocol and model, and decides two different values; give half if it exploits the fault but misses a step. In this one, ${describeDecisions(problem, listDecisions(run))}.`,
         items: [],
       },
       {
         heading: REPAIR,
-        text: 'Accept any change that restores agreement and keeps the features on the sheet. This one is verified; it removes the lines marked − and adds those marked +.',
+        text: 'Accept any change that restores agreement and keeps the features on the sheet; give half for finding the faulty lines. This one is verified; it removes the lines marked − and adds those marked +.',
         items: [],
       },
       { heading: EXPLAIN, text: '', items: listCriteria(solved) },
