@@ -93,9 +93,15 @@ export const staleCertificate = writtenAnswer({
 export const BYZANTINE_LAB_WRITTEN = [
   writtenAnswer({
     id: 'rule-proofs',
-    points: 5,
+    points: 3,
     rubric:
-      'Loyal nodes support at most one value, since two echo quorums share a loyal node; a positive grade needs a loyal supporter, which gives consistency (1). Two nodes count within k of each other, so grade 2 at one implies grade 1 at all; the n - k loyal nodes reach every threshold alone, which gives validity (1). A vote for 1 implies more than k loyal supporters, so every node chooses their value (1). Fast path: the votes of a node are the loyal inputs with at most k replaced, which changes a lead by at most 2k; so a lead above 4k at one node is a positive lead at all (1). A loyal lead above 6k is above 4k at every node (1). Accept any sound proof of other rules.',
+      'Loyal nodes support at most one value, since two echo quorums share a loyal node; a positive grade needs a loyal supporter, which gives consistency (1). Two nodes count within k of each other, so grade 2 at one implies grade 1 at all; the n - k loyal nodes reach every threshold alone, which gives validity (1). A vote for 1 implies more than k loyal supporters, so every node chooses their value (1). Accept any sound proof of other rules.',
+  }),
+  writtenAnswer({
+    id: 'fast-path-proof',
+    points: 2,
+    rubric:
+      'The votes of a node are the loyal inputs with at most k replaced, which changes a lead by at most 2k; so a lead above 4k at one node is a positive lead at all (1). A loyal lead above 6k is above 4k at every node (1). Accept any sound proof of other rules.',
   }),
   writtenAnswer({
     id: 'fast-path-experiment',

@@ -130,6 +130,7 @@ export const CURRENT_EDITION: Edition = {
     multivaluedAgreement: 'L2.3',
     fastPath: 'L2.4',
     'rule-proofs': 'L2.5',
-    'fast-path-experiment': 'L2.6',
+    'fast-path-proof': 'L2.6',
+    'fast-path-experiment': 'L2.7',
   },
 };
