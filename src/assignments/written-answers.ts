@@ -93,15 +93,15 @@ export const staleCertificate = writtenAnswer({
 export const BYZANTINE_LAB_WRITTEN = [
   writtenAnswer({
     id: 'rule-proofs',
-    points: 3,
+    points: 6,
     rubric:
-      'Loyal nodes support at most one value, since two echo quorums share a loyal node; a positive grade needs a loyal supporter, which gives consistency (1). Two nodes count within k of each other, so grade 2 at one implies grade 1 at all; the n - k loyal nodes reach every threshold alone, which gives validity (1). A vote for 1 implies more than k loyal supporters, so every node chooses their value (1). Accept any sound proof of other rules.',
+      'Loyal nodes support at most one value, since two echo quorums share a loyal node; a positive grade needs a loyal supporter, which gives consistency (2). Two nodes count within k of each other, so grade 2 at one implies grade 1 at all; the n - k loyal nodes reach every threshold alone, which gives validity (2). A vote for 1 implies more than k loyal supporters, so every node chooses their value (2). Accept any sound proof of other rules.',
   }),
   writtenAnswer({
     id: 'fast-path-proof',
-    points: 2,
+    points: 4,
     rubric:
-      'The votes of a node are the loyal inputs with at most k replaced, which changes a lead by at most 2k; so a lead above 4k at one node is a positive lead at all (1). A loyal lead above 6k is above 4k at every node (1). Accept any sound proof of other rules.',
+      'The votes of a node are the loyal inputs with at most k missing and at most k added, which changes a lead by at most 2k; so a lead above 4k at one node is a positive lead at all (2). A loyal lead above 6k is above 4k at every node (2). Accept any sound proof of other rules.',
   }),
   writtenAnswer({
     id: 'fast-path-experiment',

@@ -2,6 +2,7 @@
 import { runChecks } from '../assignments/authoring/run-checks.js';
 import { checkBreak, checkRepair } from '../assignments/problems/check-answers.js';
 import { findFamily } from '../assignments/problems/families/index.js';
+import { exampleFamily } from '../assignments/problems/families/two-phase-commit.js';
 import { isProblemFamily, type ProblemFamily } from '../assignments/problems/family.js';
 import { generateProblem } from '../assignments/problems/generate.js';
 import {
@@ -59,7 +60,7 @@ const RANDOM_NUMBERS = 100_000;
  * Generates a variant of a protocol with one fault, for you to break, repair and explain. The model checker has verified
  * both the fault and a repair.
  *
- * @param family 'paxos', 'commit', 'broadcast', or the result of `problemFamily`
+ * @param family 'paxos', 'commit', 'broadcast', 'example' for that of notebook 10, or the result of `problemFamily`
  * @param number selects the problem. Default: a random one.
  * @throws ArgumentError for an unknown family, or one that cannot generate a problem
  * @example
@@ -72,10 +73,7 @@ export async function practiceProblem(
   number: number = 1 + Math.floor(RANDOM_NUMBERS * Math.random()),
 ): Promise<PracticeProblem> {
   checkInteger('The number of practiceProblem()', number, 0);
-  const { problem, key } = await generateProblem(
-    isProblemFamily(family) ? family : findFamily(family),
-    `practice ${number}`,
-  );
+  const { problem, key } = await generateProblem(resolveFamily(family), `practice ${number}`);
   return {
     number,
     source: problem.source,
@@ -105,6 +103,11 @@ export function playHomework(name: string): Play {
   throw new ArgumentError(
     `The homework ${formatValue(name)} is not loaded. Run the notebook's first code cell, or correct the name.`,
   );
+}
+
+function resolveFamily(family: string | ProblemFamily): ProblemFamily {
+  if (isProblemFamily(family)) return family;
+  return family === exampleFamily.name ? exampleFamily : findFamily(family);
 }
 
 const playProblem = (problem: Problem, { hints }: { readonly hints: boolean }): Play =>

@@ -69,7 +69,7 @@ const checkGoal = (goal: Goal) => (rule: FastRule) =>
 /** The rule by which a node decides after one exchange of votes, or picks its input to a slower protocol. */
 export const fastPath = assignment<FastRule>({
   name: 'fastPath',
-  points: 5,
+  points: 3,
   checks: {
     unanimity: { points: 1, run: checkGoal('unanimity') },
     'clear lead': checkGoal('clear lead'),

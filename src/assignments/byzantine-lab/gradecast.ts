@@ -140,13 +140,13 @@ function searchAgreement(rules: AgreementRules, size: Size): Finding | undefined
 /** The two rules of gradecast. */
 export const gradecast = assignment<GradecastRules>({
   name: 'gradecast',
-  points: 4,
+  points: 2,
   checks: (rules) => searchSizes(SIZES, (size) => searchGradecast(rules, size)),
 });
 
 /** The rules that turn binary agreement into agreement on three values. */
 export const multivaluedAgreement = assignment<AgreementRules>({
   name: 'multivaluedAgreement',
-  points: 3,
+  points: 2,
   checks: (rules) => searchSizes(SIZES, (size) => searchAgreement(rules, size)),
 });

@@ -151,6 +151,8 @@ const CASES: readonly Case[] = [
   parseCase('A1 tea, A2 coffee, B2 coffee', 3),
   parseCase('A2 coffee, A1 tea, B2 coffee', 3),
   parseCase('A1 tea, B1 tea, A1 tea', 5),
+  parseCase('A1 tea, C2 tea, B1 tea', 3),
+  parseCase('A2 tea, A1 tea, B1 tea', 3),
 ];
 
 const describeCase = (at: number): string => {

@@ -179,3 +179,13 @@ test('exercise 7.2 shows a run in which a value accepted in different rounds is 
   });
   expect([...new Set(accepted)]).toEqual(['4 in round 1', '5 in round 3']);
 });
+
+test('a learner that discards an older round once it has seen a newer one earns nothing', () => {
+  const { points } = decidedValue((accepts, nodes) => {
+    const kept = accepts.filter(({ round }, i) => accepts.slice(0, i).every((one) => one.round <= round));
+    const count = (round: number) =>
+      new Set(kept.filter((one) => one.round === round).map(({ acceptor }) => acceptor)).size;
+    return kept.find(({ round }) => count(round) > nodes / 2)?.value ?? null;
+  });
+  expect(points).toBe(0);
+});

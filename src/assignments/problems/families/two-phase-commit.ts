@@ -400,3 +400,22 @@ export const commitFamily: ProblemFamily = {
     ['Check', 'Fine', 'Cancel', 'Probe', 'Final'],
   ],
 };
+
+/** The worked example of the practice notebook. Its solution is printed there, so no other problem has its fault. */
+export const exampleFamily: ProblemFamily = {
+  ...commitFamily,
+  name: 'example',
+  ideas: [
+    {
+      fault: 'The coordinator counts No like any other vote.',
+      effect: 'It commits once all have answered, although one participant has already aborted.',
+      edits: [
+        [
+          "No(me, message, from, node) {\n      if (me.decision === null) announce(me, node, 'abort');",
+          'No(me, message, from, node) {\n      if (!me.votes.includes(from)) me.votes = [...me.votes, from].sort();',
+        ],
+      ],
+    },
+  ],
+  vocabularies: [],
+};
