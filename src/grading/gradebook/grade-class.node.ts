@@ -91,7 +91,9 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const { timeZone } = settings;
   const rosterPaths = [settings.students, students].flat();
   const roster =
-    rosterPaths.length === 0 ? undefined : readRoster(settings.students, [students].flat(), warn);
+    rosterPaths.length === 0
+      ? undefined
+      : readRoster(settings.students, [students].flat(), warn, options.notebooks?.length === 1);
   if (options.needsWorksheet) checkWorksheets(roster?.worksheets ?? []);
 
   const defined = home === undefined ? NO_COURSE : await readCourseChecks(home);

@@ -91,7 +91,10 @@ export class LatenessJudge {
     const problems: string[] = [];
     const deadline = { due, until: due, ...this.findDeadline(student, notebook, overrides) };
     // A platform's record outranks a timestamp, which the student may have uploaded.
-    const late = listings.some(({ row }) => row.submitted !== undefined)
+    const isByWorksheet =
+      listings.some(({ row }) => row.submitted !== undefined) ||
+      (listings.length > 0 && findTimestamp(file, own) === undefined);
+    const late = isByWorksheet
       ? this.judgeByWorksheet(file, listings, deadline, problems)
       : this.judgeByTimestamp(file, notebook, own, deadline, problems);
     if (problems.length === 0) return { late };
@@ -250,9 +253,15 @@ export class LatenessJudge {
   ): number {
     const { due, until } = deadline;
     const { deadlines, timeZone, isSelected } = this.rules;
-    const listing = listings.find(({ row }) => row.submitted !== undefined) as Listing;
+    const listing = listings.find(({ row }) => row.submitted !== undefined) ?? (listings[0] as Listing);
     const { path } = listing.assignment.worksheet;
-    const { line, submitted = '' } = listing.row;
+    const { line, submitted } = listing.row;
+    if (submitted === undefined) {
+      problems.push(
+        `Line ${line} of ${path} has no time for this submission, which may have arrived after the worksheet was downloaded. Download the worksheet again.`,
+      );
+      return 0;
+    }
     const time = collectProblem(problems, () =>
       parseLocalizedTime(submitted, `The time in line ${line} of ${path}`, timeZone),
     );

@@ -109,8 +109,11 @@ function findColumns(
   const listCells = (column: number): string[] => rows.map(({ cells }) => cells[column] ?? '');
   const all = [...header.keys()];
   const isTimeCell = (cell: string): boolean => cell === '-' || isTime(cell);
-  // One damaged cell must not hide the times of the other students.
-  const times = all.filter((column) => !listCells(column).includes('') && listCells(column).some(isTimeCell));
+  // One damaged or blank cell must not hide the times of the other students. A column with both holds free text.
+  const times = all.filter((column) => {
+    const others = listCells(column).filter((cell) => !isTimeCell(cell));
+    return others.length < rows.length && !(others.includes('') && others.some(Boolean));
+  });
   // The maximum is the same in every row, and stands between the grade and a column of words.
   const isMaximum = (column: number): boolean =>
     column < (times.at(-1) ?? 0) &&
@@ -127,7 +130,9 @@ function findColumns(
   const after = all.filter((column) => column > Math.max(grade, maximum));
   const later = after.filter((column) => times.includes(column) && column !== find('submitted'));
   // Online text and comments may mention a time too.
-  const clean = later.findLast((column) => listCells(column).every(isTimeCell));
+  const clean =
+    later.findLast((column) => listCells(column).every(isTimeCell)) ??
+    later.findLast((column) => listCells(column).filter(Boolean).every(isTimeCell));
   const graded = find('graded', clean !== later[0] || find('submitted') !== -1 ? clean : later.at(-1));
   const submitted = find(
     'submitted',

@@ -1,5 +1,6 @@
 /* Decides which rows of a roster's files are one student, and which worksheet counts if several cover one submission. */
 import { groupBy } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Worksheet, WorksheetRow } from './moodle-worksheet.node.js';
 import { isSimilarName, listNameKeys, normalizeName } from './student-names.js';
@@ -122,8 +123,15 @@ const mergeEntries = (same: readonly RosterEntry[]): RosterEntry => ({
 /**
  * Drops the rows that a later worksheet replaces: those that it repeats, and those of `course.json` for which this run was
  * given another. Rows that contradict each other with equal rank both stay, which leaves their lateness open.
+ *
+ * @param isOneNotebook whether the run is limited to one notebook
+ * @throws ArgumentError if one assignment's groups would replace another's in a run that may grade both
  */
-export function dropReplacedRows(worksheets: readonly Worksheet[], warn: Warn): Worksheet[] {
+export function dropReplacedRows(
+  worksheets: readonly Worksheet[],
+  isOneNotebook: boolean,
+  warn: Warn,
+): Worksheet[] {
   return worksheets.flatMap((worksheet, i) => {
     let { rows } = worksheet;
     for (const later of worksheets.slice(i + 1)) {
@@ -134,6 +142,12 @@ export function dropReplacedRows(worksheets: readonly Worksheet[], warn: Warn): 
           ? other.id === row.id || (row.group !== undefined && other.group === row.group)
           : SUBMISSION_FIELDS.every((field) => other[field] === row[field]);
       const replaced = rows.filter((row) => later.rows.some((other) => replaces(other, row)));
+      // A participant has another id in each assignment.
+      const isSameAssignment = worksheet.rows.some(({ id }) => later.rows.some((other) => other.id === id));
+      if (replaced.length > 0 && !isSameAssignment && !isOneNotebook)
+        throw new ArgumentError(
+          `${later.path} and ${worksheet.path} have the same groups in different assignments, so it is unknown which members and times go with which notebook. Name the one notebook of ${later.path} with --notebook. If it has several, name them all, and remove ${worksheet.path} from "students" in course.json.`,
+        );
       const copies = new Set(later.rows.map(({ cells }) => cells.join()));
       if (replaced.some(({ cells }) => !copies.has(cells.join())))
         warn(

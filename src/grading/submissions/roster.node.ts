@@ -41,12 +41,14 @@ const isHeader = (cells: readonly string[]): boolean =>
  *
  * @param listed the files in `course.json`
  * @param requested the files that were named for this run, which add to them
- * @throws ArgumentError if a file has no students
+ * @param isOneNotebook whether the run is limited to one notebook
+ * @throws ArgumentError if a file has no students, or it is unknown which worksheet a group's upload belongs to
  */
 export function readRoster(
   listed: readonly string[],
   requested: readonly string[] = [],
   warn: Warn = () => {},
+  isOneNotebook = false,
 ): Roster {
   const paths = [...listed, ...requested].filter(
     (path, i, all) => !all.slice(i + 1).some((later) => isSameFile(path, later)),
@@ -57,6 +59,7 @@ export function readRoster(
   });
   const worksheets = dropReplacedRows(
     files.flatMap(({ found }) => found),
+    isOneNotebook,
     warn,
   );
   const current = new Set(worksheets.flatMap(({ rows }) => rows));

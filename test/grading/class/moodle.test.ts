@@ -253,6 +253,25 @@ describe('a doubt about a worksheet', () => {
     expect(told).toContain(message);
   });
 
+  test.each<[string, RegExp, (number | null)[]]>([
+    ['one submission', /среда[^"]*/, [null, 6]],
+    ['one grade', /суббота[^"]*/, [10, 6]],
+    ['one submission and its grade', /(среда|суббота)[^"]*/g, [null, 6]],
+    ['every submission', /(среда|воскресенье)[^"]*/g, [null, null]],
+  ])('over a blank time of %s waives no late penalty', async (_, cell, expected) => {
+    const assignment = createAssignment([{ grade: 1, graded: morning(20) }, LATE], { language: 'ru' });
+    const gradebook = await gradeAssignment(assignment, damage(assignment, cell, ''));
+    expect(Object.values(listTotals(gradebook))).toEqual(expected);
+  });
+
+  test('that is older than an upload leaves that grade open', async () => {
+    const { grades, told } = await roundTrip(createAssignment([LATE, {}]), {
+      'roster.csv': downloadWorksheet(createAssignment([ABSENT, {}])),
+    });
+    expect(grades).toEqual([undefined, 10]);
+    expect(told).toMatch(/Line 2 .* has no time .* Download the worksheet again/);
+  });
+
   test('over its time zone is reported if Moodle may then skip a correction', async () => {
     const assignment = createAssignment([{ grade: 1, graded: morning(20) }]);
     const { grades, told } = await roundTrip(assignment, createSettings({ timeZone: undefined, due: {} }));
@@ -368,12 +387,31 @@ describe('a file that is named for one run', () => {
 
   const group = { id: 7, name: 'Red' };
   test.each([
-    ['assignment', createAssignment([{}]), late],
-    ['groups', createAssignment([{ id: 1, group }]), createAssignment([{ ...LATE, group }])],
-  ])('replaces a listed worksheet for the same %s, and says so', async (_, listed, requested) => {
-    const { grades, told } = await roundTrip(requested, list(listed));
+    ['assignment', createAssignment([{}]), late, undefined],
+    ['groups', createAssignment([{ id: 1, group }]), createAssignment([{ ...LATE, group }]), ['generals']],
+  ])('replaces a listed worksheet for the same %s, and says so', async (_, listed, requested, notebooks) => {
+    const files = { ...list(listed), 'roster.csv': downloadWorksheet(requested) };
+    const { grades, told } = upload(requested, await grade(download(requested), files, { notebooks }));
     expect(grades).toEqual([6]);
     expect(told).toMatch(/roster.csv is used instead of .*listed.csv/);
+  });
+
+  test("does not give an earlier week's work to this week's members of a group", async () => {
+    const other = { group: { id: 8, name: 'Blue' }, ...ABSENT };
+    const first = createAssignment([{ group }, other]);
+    const second = createAssignment([
+      { id: 21, ...other },
+      { id: 22, group },
+    ]);
+    const gradeWeeks = (notebooks?: string[]) =>
+      grade(
+        { ...download(first), ...download(second, paxos, 'week 2') },
+        { ...list(first), 'roster.csv': downloadWorksheet(second) },
+        { notebooks },
+      );
+    await expect(gradeWeeks()).rejects.toThrow(/roster.csv and .*listed.csv .* --notebook/);
+    await expect(gradeWeeks(['generals', 'paxos'])).rejects.toThrow('different assignments');
+    expect(listTotals(await gradeWeeks(['paxos']))).toEqual({ 'Ann Able': 0, 'Bo Baker': 2 });
   });
 
   test('is the worksheet that is filled in', async () => {
