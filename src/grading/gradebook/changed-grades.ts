@@ -131,7 +131,10 @@ function explainChange(old: Basis | undefined, now: Basis, { verdict }: Gradeboo
   if (old === undefined)
     return `The earlier results do not record the cause. The verdict is now '${verdict}'.`;
   const causes = [
-    old.answer !== now.answer && 'The submitted answer has changed.',
+    old.answer !== now.answer &&
+      (old.file && now.file && old.file !== now.file
+        ? `The answer in ${now.file} counts instead of that in ${old.file}.`
+        : 'The submitted answer has changed.'),
     old.mark !== now.mark && `Your mark went from ${old.mark ?? 'none'} to ${now.mark ?? 'none'}.`,
     old.of !== now.of && `The possible points went from ${old.of} to ${now.of}.`,
     old.share !== now.share &&

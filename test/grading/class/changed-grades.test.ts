@@ -52,6 +52,20 @@ test('a grade that is no longer final is announced until it is final again', asy
   expect((await grade()).changes).toMatchObject([{ before: 0, after: 2 }]);
 });
 
+test('a move to another group is announced with the files of both groups', async () => {
+  const { grade, write } = createEssayCourse({
+    'course.json': '{"students":"class.csv"}',
+    'class.csv': 'Name,Group\nAda,Red\nBob,Red\nEve,Blue\n',
+    'submitted/Red/hw.ipynb': createCopy(solve),
+    'submitted/Blue/hw.ipynb': createCopy(),
+  });
+  await grade();
+  write('class.csv', 'Name,Group\nAda,Red\nBob,Blue\nEve,Blue\n');
+  expect((await grade()).changes.map(formatChange)).toEqual([
+    expect.stringMatching(/^Bob.*was 4, now 0.*Blue.* instead of .*Red/),
+  ]);
+});
+
 test('grades follow a student whom the roster renames, and those of a removed student are announced', async () => {
   const { folder, grade, write } = createEssayCourse({
     ...SOLVED,
