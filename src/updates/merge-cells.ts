@@ -12,10 +12,12 @@ import {
   matchCells,
 } from './match-cells.js';
 import type { Base } from './release-stamp.js';
+import { checksRetiredAnswer } from './retired-checks.js';
 import {
   createConflictNote,
   createQuestionNote,
   createRemovalNote,
+  createRetiredCheckNote,
   getConflictId,
   isRemovalNote,
   isUneditedDefinitionsCell,
@@ -31,13 +33,13 @@ export interface CopiedCell {
 
 export interface MergedCell {
   readonly cell: Cell;
-  /** Whether the student wrote or edited it. */
+  /** Whether the student wrote or edited it, or needs it to check a retired answer. */
   readonly isOwn: boolean;
   /** Whether it takes the place, and the id, of a cell of the release. */
   readonly isReleased: boolean;
   /** Goes below the cell, if the release changed or removed it. */
   readonly note?: Cell;
-  /** Whether the student edited it and the release no longer has it. */
+  /** Whether it is kept although the release no longer has it. */
   readonly isRemoved?: boolean;
   /** For a cell that the release does not have: its id in the base, and the fingerprints that it may have had there. */
   readonly baseId?: string;
@@ -51,7 +53,7 @@ export interface MergedCell {
 export function mergeCells(copy: readonly Cell[], release: readonly Cell[], base: Base): MergedCell[] {
   const released = assignIds(release);
   const { matches, deleted } = matchCells(copy, released, base);
-  const resolved = new Map(matches.map((match) => [match, resolve(match, base)]));
+  const resolved = new Map(matches.map((match) => [match, resolve(match, matches, base)]));
   for (const [match, merged] of resolved) {
     if (!merged?.isOwn || merged.note || match.baseId === undefined) continue;
     const question = findReplacedQuestion(match, matches, released);
@@ -114,14 +116,15 @@ export function flattenCells(merged: readonly MergedCell[], release: readonly Ce
 }
 
 /** Decides what becomes of one cell of the copy. Returns undefined to drop it. */
-function resolve(match: Match, base: Base): MergedCell | undefined {
+function resolve(match: Match, matches: readonly Match[], base: Base): MergedCell | undefined {
   const { cell, fingerprint, baseId, originals, wasRemoved, released } = match;
   if (released === undefined) {
     if (baseId === undefined) return { cell, isOwn: true, isReleased: false };
-    if (!isEdited(match)) return undefined;
+    if (!isEdited(match) && !checksRetiredAnswer(match, matches)) return undefined;
     const removal = { baseId, originals: originals ?? [] };
     const kept = { cell: writeRemoval(cell, removal), isOwn: true, isReleased: false, ...removal };
-    return wasRemoved ? kept : { ...kept, isRemoved: true, note: createRemovalNote() };
+    const note = isEdited(match) ? createRemovalNote() : createRetiredCheckNote();
+    return wasRemoved ? kept : { ...kept, isRemoved: true, note };
   }
   const isSame = fingerprint === fingerprintCell(released);
   if (!isSame && !isEdited(match) && !(base.isExact && wouldEraseAnswer(cell, released)))

@@ -72,7 +72,13 @@ export const createRemovalNote = (): Cell =>
     'the new version no longer has the cell above. It was kept because you edited it. If it answers an assignment, keep it, because it may still earn points. Otherwise delete it if you do not need it, or if it fails.',
   );
 
-export const isRemovalNote = (cell: Cell): boolean => getSource(cell) === getSource(createRemovalNote());
+export const createRetiredCheckNote = (): Cell =>
+  createNote(
+    'the new version no longer has the check above. Keep it, because your answer may still earn its points.',
+  );
+
+export const isRemovalNote = (cell: Cell): boolean =>
+  [createRemovalNote(), createRetiredCheckNote()].some((note) => getSource(cell) === getSource(note));
 
 /** What a student's cell was in the last release that had it. A later update needs this to find its place again. */
 export interface Removal {

@@ -25,6 +25,10 @@ export const listNames = (id: string): string[] => [
 
 export const isInWorkbook = (id: string): boolean => ENTRIES.some(([one]) => one === id);
 
+/** Whether only earlier editions have an assignment. */
+export const isRetired = (id: string): boolean =>
+  isInWorkbook(id) && !listEntries([CURRENT_EDITION]).some(([one]) => one === id);
+
 /** Lists the notebooks that have had an assignment. */
 export const listHomes = (id: string): string[] => [
   ...new Set(

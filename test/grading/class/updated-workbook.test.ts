@@ -7,6 +7,7 @@ import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { type Cell, getSource } from '../../../src/jupyter/notebook.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
 import { updateFolder } from '../../../src/updates/update-folder.node.js';
+import { STORE_STAGES } from '../../assignments/paxos-lab/answers.js';
 import { readOldNotebooks } from '../../updates/sample-notebooks.js';
 import { createFolder } from './support.js';
 
@@ -16,9 +17,16 @@ function answerCell(cell: Cell): Cell {
   const source = getSource(cell);
   const number = /^\*\*Answer (\S+)\.\*\*/.exec(source)?.[1];
   if (number !== undefined) return { ...cell, source: `**Answer ${number}.**\n\nOn ${upgradeId(number)}.` };
-  return cell.cell_type === 'code' && findAssignments(source).length > 0
+  return cell.cell_type === 'code' && source.includes('todo(')
     ? { ...cell, source: `${source}\n${SOLVED}` }
     : cell;
+}
+
+/** Whether a check's own cell is solved, or else the cell that declares its argument. */
+function isSolved(source: string, cells: readonly { source: string }[]): boolean {
+  const answer = /^check\.\w+\((\w+)\);$/.exec(source)?.[1];
+  const stub = answer && cells.find((cell) => cell.source.includes(`const ${answer} =`));
+  return (stub ? stub.source : source).includes(SOLVED);
 }
 
 /** Lists the ids of the assignments whose answers the grader has found. */
@@ -28,7 +36,7 @@ async function listAnswered(submitted: string): Promise<string[]> {
       grade: async ({ cells }) =>
         cells.flatMap(({ source }, cell) =>
           findAssignments(source).map((one) => {
-            const verdict = source.includes(SOLVED) ? 'right' : 'not started';
+            const verdict = isSolved(source, cells) ? 'right' : 'not started';
             return { ...one, cell, verdict, points: verdict === 'right' ? one.of : 0, message: '' } as const;
           }),
         ),
@@ -67,6 +75,7 @@ test.each(['448cc3d1', '5e66c656'])(
     expect(await listAnswered(submitted)).toEqual(stated);
 
     await updateFolder(join(import.meta.dirname, '../../../notebooks'), join(submitted, 'ada'), {}, () => {});
-    expect(await listAnswered(submitted)).toEqual(stated);
+    // The new stages of lab 1 check the same `myStore`.
+    expect(await listAnswered(submitted)).toEqual([...stated, ...STORE_STAGES].sort());
   },
 );
