@@ -28,7 +28,7 @@ function timeStage(stage: Stage, cell: string) {
   };
 }
 
-/** Returns the result of the first stage that fails, or else of the last. */
+/** Returns the result of the first stage that does not pass, or else of the last. */
 function findFailure([stage, ...later]: readonly Stage[], cell: string): ReturnType<typeof timeStage> {
   const result = timeStage(stage as Stage, cell);
   return result.verdict === 'right' && later.length > 0 ? findFailure(later, cell) : result;
@@ -36,7 +36,7 @@ function findFailure([stage, ...later]: readonly Stage[], cell: string): ReturnT
 
 const BEFORE_COMPACTION = STORE_STAGES.slice(0, -1);
 
-/** Each design must pass, and each of its mistakes must fail, with whichever property the check meets first. */
+/** Each design must pass. Each mistake must fail or go to the teacher as not checked, unless it is known to pass. */
 function benchDesigns(designs: readonly Design[], stages: readonly Stage[]): void {
   for (const { name, solution, edits, mistakes, missed = [] } of designs) {
     const correct = stages.map((stage) => timeStage(stage, buildCell(solution, edits)));
@@ -47,7 +47,9 @@ function benchDesigns(designs: readonly Design[], stages: readonly Stage[]): voi
     const caught = results.filter(({ verdict }) => verdict === 'wrong');
     console.log(`${name}: ${caught.length} of ${results.length} mistakes fail.`);
     console.table([...correct, ...results], ['mistake', 'stage', 'verdict', 'property', 'moves', 'CPU s']);
-    const isExpected = results.every((result) => caught.includes(result) !== missed.includes(result.mistake));
+    const isExpected = results.every(({ mistake, verdict }) =>
+      missed.includes(mistake) ? verdict === 'right' : verdict === 'wrong' || verdict === 'not checked',
+    );
     if (correct.some(({ verdict }) => verdict !== 'right') || !isExpected) process.exitCode = 1;
   }
 }

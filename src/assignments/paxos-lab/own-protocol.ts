@@ -11,6 +11,10 @@ const listFields = (state: unknown): string =>
     .sort()
     .join();
 
+/** Lists the objects in a value, at every depth. */
+const listObjects = (value: unknown): object[] =>
+  typeof value === 'object' && value !== null ? [value, ...Object.values(value).flatMap(listObjects)] : [];
+
 const getInitialState = ({ start }: AnyRole): object =>
   normalizeStep(start({ id: 0, nodes: 3, input: null }))[0] as object;
 
@@ -40,14 +44,16 @@ export function checkOwnProtocol(
   if (answer.on?.[type] === undefined)
     throw new AnswerError(`Your role needs a handler for the client's message: on: { ${type}: … }.`);
   const shapes = listLibraryShapes();
-  const isBorrowed = (value: unknown): boolean =>
-    typeof value === 'object' &&
-    value !== null &&
-    (shapes.includes(listFields(value)) ||
-      extendsRaft(answer, value) ||
-      Object.values(value).some(isBorrowed));
   const { events } = run(build(answer), { limits: { events: 50 } });
-  if (events.some(({ after }) => isBorrowed(after)))
+  const states = events.flatMap(({ after }) => listObjects(after));
+  if (states.some((state) => shapes.includes(listFields(state))))
     return "Your role contains the state of one of the library's protocols, which earns no points. Write the protocol yourself, with a state of your own.";
+  // A student who follows the paper may choose the same names.
+  if (states.some((state) => extendsRaft(answer, state)))
+    return {
+      verdict: 'not checked',
+      message:
+        "Your role has all the handler and field names of the library's Raft, so the check cannot tell whether it is your own. If it is, ask your teacher to review it.",
+    };
   return { verdict: 'right', message: "Your role contains none of the library's protocols." };
 }

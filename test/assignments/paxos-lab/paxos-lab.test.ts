@@ -11,7 +11,8 @@ import { MISTAKES } from './mistakes.js';
 
 const { check, replay } = library;
 
-const checkStage = (stage: Stage | 'paxosBasic', cell: string) => check[stage](evaluateCell(cell, library));
+const checkStage = (stage: Stage | 'paxosBasic' | 'paxosStore', cell: string) =>
+  check[stage](evaluateCell(cell, library));
 
 const importAll = `import { decide, paxosNode, raftNode, role, send, todo, together } from 'quorumlab';\n`;
 
@@ -30,6 +31,13 @@ test('the stages of the earlier edition keep their points', () => {
   const stub = evaluateCell(answerWith('todo()'), library);
   expect(stages.map((stage) => check[stage](stub).of)).toEqual([3, 5, 3, 4, 6]);
   expect(checkStage('paxosBasic', buildCell('classic-paxos')).points).toBe(3);
+});
+
+test('a correct store earns the 6 points of the earlier edition', () => {
+  expect(checkStage('paxosStore', buildCell('multi-paxos-store'))).toMatchObject({
+    verdict: 'right',
+    points: 6,
+  });
 });
 
 test('the edits that inject each test bug change the source of its reference solution', () => {

@@ -60,17 +60,21 @@ test.each([
     expect(check[stage](store)).toMatchObject({ verdict: 'wrong', points: 0 });
 });
 
-test("a store that adds fields and handlers to the library's Raft earns no points", () => {
-  const raft: AnyRole = raftNode();
-  const extended: AnyRole = {
-    ...raft,
+test("a correct store with all the names of the library's Raft is left to the teacher", () => {
+  const [raft, own]: [AnyRole, AnyRole] = [raftNode(), build()];
+  const similar: AnyRole = {
+    ...own,
     start(self) {
-      const [state, ...actions] = raft.start(self);
-      return [{ ...state, data: {} }, ...actions];
+      const [state, ...actions] = [own.start(self)].flat();
+      return [{ ...raft.start(self)[0], ...state }, ...actions];
     },
-    on: { ...raft.on, Call: (me: object) => me },
+    on: { ...raft.on, ...own.on },
   };
-  for (const stage of STORE_STAGES) expect(check[stage](extended).message).toContain("library's protocols");
+  expect(check.storeFailover(similar)).toMatchObject({
+    verdict: 'not checked',
+    points: 0,
+    message: expect.stringContaining("library's Raft"),
+  });
 });
 
 test('a store without stable storage passes the first stage, and fails the stage on restarts', () => {
