@@ -12,7 +12,6 @@ import { splitVote } from './byzantine-lab/split-vote.js';
 import { breakThresholds } from './byzantine-without-clocks/break-thresholds.js';
 import { quorumSize } from './byzantine-without-clocks/mixed-fault-quorums.js';
 import { isJustified } from './byzantine-without-clocks/view-change-rule.js';
-import { arrivalOrder } from './consensus-problem/break-write-fencing.js';
 import { historyWitnesses } from './consensus-problem/judge-histories.js';
 import { breakRelayVote } from './fault-tolerance/break-the-relay-vote.js';
 import { brokenLink } from './fault-tolerance/design-a-consensus-protocol.js';
@@ -26,13 +25,11 @@ import {
   storeRecovery,
 } from './paxos-lab/store-stage.js';
 import { warmUpBasic, warmUpLiveness, warmUpRecovery, warmUpSafety } from './paxos-lab/warm-ups.js';
-import { stillDuelling } from './paxos-leaders/duelling-leaders-probability.js';
 import { nextRound } from './paxos-leaders/next-round-number.js';
 import { breakSingleCounter } from './paxos-rounds/break-single-counter.js';
 import { decidedValue } from './paxos-rounds/decided-value.js';
 import { PRACTICE } from './practice-exercises.js';
 import { noOpArgument } from './replicated-log/log-takeover.js';
-import { steadyMessages } from './replicated-log/stable-leader-message-count.js';
 import { paxosReport } from './retired/paxos-lab-stages.js';
 import { RETIRED } from './retired/retired-assignments.js';
 import { splitEarlyStopping } from './signatures-and-synchrony/break-early-stopping.js';
@@ -73,8 +70,6 @@ const CURRENT = {
   allRecorded,
   /** The snapshot that the marker rule records in a run. */
   recordedSnapshot,
-  /** A schedule that breaks a store that fences only writes. */
-  arrivalOrder,
   /** A linearization or the conflicting reads of four histories. */
   historyWitnesses,
   /** A consensus protocol that tolerates a broken link. */
@@ -93,12 +88,8 @@ const CURRENT = {
   decidedValue,
   /** A run that breaks an acceptor with a single round number. */
   breakSingleCounter,
-  /** The probability that two leaders are still duelling. */
-  stillDuelling,
   /** A node's next round number. */
   nextRound,
-  /** The message count with a stable leader. */
-  steadyMessages,
   /** Two crashes that break FloodSet. */
   chain,
   /** The outcomes of a round of Ben-Or's protocol. */

@@ -1,12 +1,15 @@
 import { valencesOf } from './asynchronous-consensus/classify-valence.js';
 import { assignment } from './authoring/assignment.js';
 import type { Assignment } from './authoring/definition.js';
+import { arrivalOrder } from './consensus-problem/break-write-fencing.js';
 import { afterAsking } from './consensus-problem/cooperative-termination.js';
 import { linearizations } from './consensus-problem/judge-histories.js';
 import { mustPropose } from './paxos-idea/name-the-proposal.js';
+import { stillDuelling } from './paxos-leaders/duelling-leaders-probability.js';
 import { oneValue } from './paxos-rounds/consistency-property.js';
 import { safeQuorums } from './paxos-rounds/flexible-quorums.js';
 import { takeOver } from './replicated-log/log-takeover.js';
+import { steadyMessages } from './replicated-log/stable-leader-message-count.js';
 
 const copyWithoutPoints = <Answer, More extends unknown[]>(
   name: string,
@@ -32,4 +35,10 @@ export const PRACTICE = {
   practiceTakeover: copyWithoutPoints('practiceTakeover', takeOver),
   /** The valence of configurations. */
   practiceValences: copyWithoutPoints('practiceValences', valencesOf),
+  /** A schedule that breaks a store that fences only writes. */
+  practiceArrivals: copyWithoutPoints('practiceArrivals', arrivalOrder),
+  /** The probability that two leaders are still duelling. */
+  practiceDuel: copyWithoutPoints('practiceDuel', stillDuelling),
+  /** The message count with a stable leader. */
+  practiceMessages: copyWithoutPoints('practiceMessages', steadyMessages),
 };

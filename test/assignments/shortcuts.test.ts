@@ -20,15 +20,15 @@ const createLeader = ({ copies = 1, relays = [] as number[], inverts = false }) 
   });
 
 test.each([
-  [{ copies: 2 }, 0, 'between A and B is lost'],
-  [{ copies: 2, relays: [2] }, 0, 'between A and C is lost'],
-  [{ relays: [1, 2], inverts: true }, 0, 'violates validity'],
-  [{ relays: [1, 2] }, 5, 'whichever link is broken'],
+  [{ copies: 2 }, 'wrong', 'between A and B is lost'],
+  [{ copies: 2, relays: [2] }, 'wrong', 'between A and C is lost'],
+  [{ relays: [1, 2], inverts: true }, 'wrong', 'violates validity'],
+  [{ relays: [1, 2] }, 'right', 'whichever link is broken'],
 ])(
-  'a leader with %j earns %i points with a broken link, and 5 in the released edition',
-  (design, points, words) => {
+  'a leader with %j is %s with a broken link, and earns 5 points in the released edition',
+  (design, verdict, words) => {
     const answer = createLeader(design);
-    expect(check.brokenLink(answer)).toMatchObject({ points, message: expect.stringContaining(words) });
+    expect(check.brokenLink(answer)).toMatchObject({ verdict, message: expect.stringContaining(words) });
     expect(check.candidate(answer).points).toBe(5);
   },
 );
@@ -77,11 +77,18 @@ test.each([undefined, 'ada', 'bob', 'eve'])(
   },
 );
 
-test("the notebook's late order with one more signer earns one point, even after orders that are ignored", () => {
+test("the notebook's late order with one more signer is not enough, even after orders that are ignored", () => {
   const late = { round: 2, to: 1, bit: 1, signers: [0, 4] };
   const ignored = [1, 2, 3].map((to) => ({ round: 1, to, bit: 1, signers: [4] }));
-  expect(check.splitEarlyStopping(() => [late]).points).toBe(1);
-  expect(check.splitEarlyStopping(() => [...ignored, late]).points).toBe(1);
+  expect(check.splitEarlyStopping(() => [late]).message).toContain('accepts no order in round 1');
+  expect(check.splitEarlyStopping(() => [...ignored, late]).message).toContain('accepts no order in round 1');
+});
+
+test('a late order after a unanimous first round breaks early stopping', () => {
+  const orders = [1, 2, 3].map((to) => ({ round: 1, to, bit: 1, signers: [0] }));
+  expect(
+    check.splitEarlyStopping(() => [...orders, { round: 2, to: 1, bit: 0, signers: [0, 4] }]).verdict,
+  ).toBe('right');
 });
 
 test('a multiple-choice answer is confirmed without points, and keeps them in the released edition', () => {

@@ -11,13 +11,19 @@ import { gradeSources } from './grade-sources.js';
 import { hostile } from './hostile-answers.js';
 
 /** Open-ended assignments and practice exercises, which have no points. */
-const withoutPoints = ['survives', ...Object.keys(PRACTICE)];
+const withoutPoints = [
+  'survives',
+  'brokenLink',
+  'splitEarlyStopping',
+  'breakThresholds',
+  ...Object.keys(PRACTICE),
+];
 
-/** The solutions of the labs and of 9b.2 are long, and are checked in their own tests. */
+/** The solutions of the labs and of 9b.1 are long, and are checked in their own tests. */
 const isLong = (name: string): boolean =>
   name === 'repairedKing' || listHomes(name).some((notebook) => notebook.startsWith('lab-'));
 
-test('the fixtures contain a correct answer for every graded assignment, except the labs and 9b.2', () => {
+test('the fixtures contain a correct answer for every graded assignment, except the labs and 9b.1', () => {
   expect(Object.keys(right).sort()).toEqual(
     Object.keys(check)
       .filter((name) => !withoutPoints.includes(name) && !isLong(name))

@@ -206,27 +206,7 @@ check.splitSix(() => ({ order: 1, lies: paths.map((path) => ({ path, to: 1 })) }
   return size <= nodes - traitors - crashes ? size : null;
 };
 check.quorumSize(quorumSize);`,
-  breakThresholds: `const tellEach = (bit: 0 | 1, receivers: number[][]) =>
-  (['Initial', 'Echo', 'Ready'] as const).map((type, i) => ({ type, bit, to: receivers[i] }));
-check.breakThresholds(() => ({
-  five: [...tellEach(0, [[1, 2], [1, 2], [1, 2]]), ...tellEach(1, [[3, 4], [3, 4], [3, 4]])],
-  six: tellEach(1, [[1, 2, 3, 4], [1, 2], [1]]),
-}));`,
   historyWitnesses: "check.historyWitnesses(() => ['adcbe', 'ae', 'de', 'cbade']);",
-  brokenLink: `import { machine } from 'quorumlab';
-const mine = machine<any, any, any>({
-  state: () => ({}),
-  start(me: any, node: any) {
-    if (node.id === 0) node.toEveryone({ type: 'Vote', bit: node.input });
-  },
-  on: {
-    Vote(me: any, vote: any, from: number, node: any) {
-      node.decide(vote.bit);
-      if (from === 0 && node.id !== 0) node.send(3 - node.id, vote);
-    },
-  },
-});
-check.brokenLink(mine, judged);`,
   phaseSuccess: `check.phaseSuccess((nodes: number, copies: number, loss: number): number => {
   const missed = (loss + (1 - loss) * loss) ** copies;
   let chances = [0, 1];
@@ -235,8 +215,6 @@ check.brokenLink(mine, judged);`,
   return chances.filter((_, heard) => 2 * heard > nodes).reduce((sum, one) => sum + one, 0);
 });`,
   oralVotes: 'check.oralVotes(() => ({ attackVotes: [3, 1, 0, 4, 1], decision: 0 }));',
-  splitEarlyStopping: `const orders = [1, 2, 3].map((to) => ({ round: 1, to, bit: 1, signers: [0] }));
-check.splitEarlyStopping(() => [...orders, { round: 2, to: 1, bit: 0, signers: [0, 4] }]);`,
   isJustified: `const isJustified = (proposal: any, traitors: number): boolean => {
   const current: any[] = proposal.reports.filter((report: any) => report.round === proposal.round);
   if (new Set(current.map((report) => report.from)).size <= 2 * traitors) return false;

@@ -124,9 +124,6 @@ const checkSystem =
 /** The messages with which a traitorous sender breaks two versions of Bracha's broadcast that have wrong thresholds. */
 export const breakThresholds = assignment<Answer>({
   name: 'breakThresholds',
-  points: 4,
-  checks: {
-    five: { points: 2, run: checkSystem('five') },
-    six: { points: 2, run: checkSystem('six') },
-  },
+  points: 0,
+  checks: { five: checkSystem('five'), six: checkSystem('six') },
 });

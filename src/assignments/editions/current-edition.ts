@@ -17,9 +17,9 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '02-consensus-problem': {
-    arrivalOrder: '2.1',
-    'unstored-decision': '2.2',
+    'unstored-decision': '2.1',
     practiceAsking: null,
+    practiceArrivals: null,
   },
 
   '02b-replication': {
@@ -29,9 +29,9 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '03-fault-tolerance': {
-    brokenLink: '3.1',
-    breakRelayVote: '3.2',
-    'classify-properties': '3.3',
+    breakRelayVote: '3.1',
+    'classify-properties': '3.2',
+    brokenLink: null,
   },
 
   '04-two-generals': {
@@ -61,13 +61,13 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '07b-paxos-leaders': {
-    stillDuelling: '7b.1',
-    nextRound: '7b.2',
+    nextRound: '7b.1',
+    practiceDuel: null,
   },
   '07c-replicated-log': {
-    steadyMessages: '7c.1',
-    'no-op-argument': '7c.2',
+    'no-op-argument': '7c.1',
     practiceTakeover: null,
+    practiceMessages: null,
   },
 
   '08-asynchronous-consensus': {
@@ -94,13 +94,13 @@ export const CURRENT_EDITION: Edition = {
   },
 
   '09b-signatures-and-synchrony': {
-    splitEarlyStopping: '9b.1',
-    repairedKing: '9b.2',
+    repairedKing: '9b.1',
+    splitEarlyStopping: null,
   },
 
   '09c-byzantine-without-clocks': {
     quorumSize: '9c.1',
-    breakThresholds: '9c.2',
+    breakThresholds: null,
   },
 
   '09d-tendermint': {

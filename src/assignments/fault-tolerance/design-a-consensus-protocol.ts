@@ -37,7 +37,7 @@ export const candidate = assignment({
 /** Like the retired {@link candidate}, but it must be valid, and terminate if one link loses every message. */
 export const brokenLink = assignment({
   name: 'brokenLink',
-  points: 5,
+  points: 0,
   checks: (answer: AnyRole, others: readonly Judgement[] = []) =>
     judgeAnswer(answer, others, (role, judged) => {
       const found = toFinding(role, judged);

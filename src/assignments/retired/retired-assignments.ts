@@ -1,12 +1,15 @@
 import { valencesOf } from '../asynchronous-consensus/classify-valence.js';
 import { oralTrace } from '../byzantine-failures/trace-oral-messages.js';
+import { arrivalOrder } from '../consensus-problem/break-write-fencing.js';
 import { afterAsking } from '../consensus-problem/cooperative-termination.js';
 import { linearizations } from '../consensus-problem/judge-histories.js';
 import { candidate } from '../fault-tolerance/design-a-consensus-protocol.js';
 import { mustPropose } from '../paxos-idea/name-the-proposal.js';
+import { stillDuelling } from '../paxos-leaders/duelling-leaders-probability.js';
 import { oneValue } from '../paxos-rounds/consistency-property.js';
 import { safeQuorums } from '../paxos-rounds/flexible-quorums.js';
 import { takeOver } from '../replicated-log/log-takeover.js';
+import { steadyMessages } from '../replicated-log/stable-leader-message-count.js';
 import { breakEarlyStopping } from '../signatures-and-synchrony/break-early-stopping.js';
 import { acceptorHandlers } from './acceptor-handlers.js';
 import { acknowledge } from './acknowledgement-handler.js';
@@ -127,4 +130,10 @@ export const RETIRED = {
   breakThree,
   /** Retired. The number of nodes for a required reliability. */
   nodesFor,
+  /** Retired. A schedule that breaks a store that fences only writes. */
+  arrivalOrder,
+  /** Retired. The probability that two leaders are still duelling. */
+  stillDuelling,
+  /** Retired. The message count with a stable leader. */
+  steadyMessages,
 };

@@ -145,10 +145,10 @@ export const breakEarlyStopping = assignment<() => readonly SentChain[]>({
   },
 });
 
-/** Like the retired {@link breakEarlyStopping}, but the notebook's late order with one more signer earns only a point. */
+/** Like the retired {@link breakEarlyStopping}, but the notebook's late order with one more signer is not enough. */
 export const splitEarlyStopping = assignment<() => readonly SentChain[]>({
   name: 'splitEarlyStopping',
-  points: 3,
+  points: 0,
   checks: (answer) => {
     requireFunction(answer, 'myChains()');
     const chains = requireChains(answer());
@@ -157,6 +157,6 @@ export const splitEarlyStopping = assignment<() => readonly SentChain[]>({
     const omitted = LOYAL.find((node) => !early.some(({ to }) => to === node));
     if (found.verdict !== 'right' || omitted === undefined) return found;
     const message = `${found.message} That violates IC1, but lieutenant ${omitted} accepts no order in round 1.`;
-    return { ...found, verdict: 'wrong', share: 1 / 3, message };
+    return { ...found, verdict: 'wrong', message };
   },
 });

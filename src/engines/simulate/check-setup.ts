@@ -215,7 +215,7 @@ function serializeBehaviour({ messages, end }: Run): string {
 
 /** Outcomes with such names are meant never to vary, so only a definite sign of a mistake counts against them. */
 const SAFETY_NAME =
-  /agree|safe|consisten|valid|integrity|unanim|conflict|violat|split|wrong|mutex|exclusi|unique|atMost|never|^ic\d/i;
+  /agree|safe|consisten|lineariz|valid|integrity|unanim|conflict|violat|split|wrong|mutex|exclusi|unique|atMost|never|^ic\d/i;
 
 function findConstantOutcomes(points: readonly SampledSystem[]): string | null {
   const { system, sample } = points[0] as SampledSystem;

@@ -11,10 +11,10 @@ const tell = (bit: 0 | 1, ...receivers: number[][]): SenderLie[] =>
 const five = [...tell(0, [1, 2], [1, 2], [1, 2]), ...tell(1, [3, 4], [3, 4], [3, 4])];
 const six = tell(1, [1, 2, 3, 4], [1, 2], [1]);
 
-test('breakThresholds gives 2 points for each system that is broken', () => {
-  expect(breakThresholds(() => ({ five, six })).points).toBe(4);
-  expect(breakThresholds(() => ({ five, six: [] })).points).toBe(2);
-  expect(breakThresholds(() => ({ five: [], six })).points).toBe(2);
+test('breakThresholds requires both systems to be broken', () => {
+  expect(breakThresholds(() => ({ five, six })).verdict).toBe('right');
+  expect(breakThresholds(() => ({ five, six: [] })).verdict).toBe('wrong');
+  expect(breakThresholds(() => ({ five: [], six })).verdict).toBe('wrong');
 });
 
 test.each([
@@ -22,9 +22,9 @@ test.each([
   ['a sender that follows the rules', tell(1, [1, 2, 3, 4], [1, 2, 3, 4], [1, 2, 3, 4])],
   ['the attack on echoes in the notebook', tell(1, [1, 2], [1])],
   ['the attack on Ready in the notebook', tell(1, [1, 2], [1, 2], [1])],
-])('breakThresholds gives no points for %s', (_, lies) => {
+])('breakThresholds rejects %s', (_, lies) => {
   expect(breakThresholds(() => ({ five: lies, six: lies }))).toMatchObject({
-    points: 0,
+    verdict: 'wrong',
     message: expect.stringContaining('Agreement and totality both hold.'),
   });
 });
@@ -32,7 +32,7 @@ test.each([
 test('breakThresholds counts a repeated message once, and tells what each node did', () => {
   const repeated = [1, 2, 3].flatMap(() => tell(1, [], [], [1]));
   expect(breakThresholds(() => ({ five: repeated, six: repeated }))).toMatchObject({
-    points: 0,
+    verdict: 'wrong',
     message: expect.stringContaining('Node 1 is not ready, and delivers nothing.'),
   });
 });

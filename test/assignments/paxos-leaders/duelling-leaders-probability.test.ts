@@ -6,7 +6,7 @@ import { duel } from '../../../src/experiments/paxos/leader-duel.js';
 const check = (answer: unknown) => stillDuelling(answer as never);
 const right = (faces: number, rounds: number) => (1 / faces) ** (rounds - 1);
 
-test('exercise 7b.1 accepts equivalent forms of the formula, which matches the exact result of duel()', () => {
+test('stillDuelling accepts equivalent forms of the formula, which matches the exact result of duel()', () => {
   const answers = [
     right,
     (f: number, r: number) => f ** (1 - r),
@@ -75,7 +75,7 @@ test.each<[string, unknown, string, RegExp]>([
   ],
   ['the number of faces', (f: number) => f, 'wrong shape', /from 0 to 1/],
   ['a constant', () => 0.5, 'wrong', /After one round nothing is decided yet/],
-])('exercise 7b.1 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('stillDuelling explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found).toMatchObject({ verdict, points: 0 });
   expect(found.message).toMatch(message);

@@ -24,7 +24,7 @@ test.each<[string, Answer]>([
   ['uses Math.ceil', (node, nodes, newest) => node + 1 + nodes * max(0, ceil((newest - node) / nodes))],
   ['uses Math.floor', (node, nodes, newest) => node + 1 + nodes * (floor((newest - node - 1) / nodes) + 1)],
   ['uses the remainder', (node, nodes, newest) => newest + 1 + ((((node - newest) % nodes) + nodes) % nodes)],
-])('exercise 7b.2 accepts a solution that %s', (_, answer) => {
+])('nextRound accepts a solution that %s', (_, answer) => {
   expect(check(answer)).toMatchObject({ verdict: 'right', points: 3, id: 'nextRound' });
 });
 
@@ -88,7 +88,7 @@ test.each<[string, unknown, string, RegExp]>([
     'known mistake',
     /must be a whole number/,
   ],
-])('exercise 7b.2 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('nextRound explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found.message).toMatch(message);
   expect(found).toMatchObject({ verdict, points: 0 });

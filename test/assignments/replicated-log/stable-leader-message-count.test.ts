@@ -32,7 +32,7 @@ test.each<[string, Answer]>([
       return messages;
     },
   ],
-])('exercise 7c.1 accepts a solution that %s', (_, answer) => {
+])('steadyMessages accepts a solution that %s', (_, answer) => {
   expect(check(answer)).toMatchObject({ verdict: 'right', points: 2, id: 'steadyMessages' });
 });
 
@@ -86,7 +86,7 @@ test.each<[string, unknown, string, RegExp]>([
   ],
   ['all-to-all messages', (n: number, e: number) => n * (n - 1) * e, 'wrong', /Count the kinds/],
   ['ignoring the number of entries', (n: number) => 5 * (n - 1), 'wrong', /entries: 2/],
-])('exercise 7c.1 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('steadyMessages explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found.message).toMatch(message);
   expect(found).toMatchObject({ verdict, points: 0 });

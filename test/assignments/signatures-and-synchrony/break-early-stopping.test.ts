@@ -24,7 +24,7 @@ test.each([
   ['a fourth round', [{ round: 4, to: 1, bit: 1, signers: [0] }], 0, 'is not a chain'],
   ['no messages', [], 0, 'decide 0. Lieutenants 1 to 3 stop after rounds 2, 2, 2'],
 ])(
-  'exercise 9b.1 gives the expected points and feedback for an attack with %s',
+  'breakEarlyStopping gives the expected points and feedback for an attack with %s',
   (_, chains, points, explanation) => {
     expect(breakEarlyStopping(() => chains)).toMatchObject({
       points,

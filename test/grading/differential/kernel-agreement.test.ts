@@ -15,7 +15,7 @@ const NOTEBOOKS = LONG_RUN || Object.keys(REWRITES).length;
 /** The checks that search state spaces take most of the time. */
 const answers = LONG_RUN
   ? ANSWERS
-  : ANSWERS.filter(({ check }) => !/oneValue|candidate|brokenLink|markerRule/.test(check));
+  : ANSWERS.filter(({ check }) => !/oneValue|candidate|markerRule/.test(check));
 
 const VERDICT = /^\S ([a-z ]+) \(assignment ([^,]+), ([\d.]+) of/;
 

@@ -173,7 +173,7 @@ function listFeatures(choices: BroadcastChoices): ProtocolFeature[] {
       const quorum = ['S', ...LOYAL].filter((name) => name !== silent);
       for (const order of [quorum, quorum.toReversed()])
         add(
-          'Matching Echo messages from all witnesses but any one make a receiver decide.',
+          'Matching Echo messages from any three witnesses make a receiver decide.',
           inform(all),
           count(order.join(', ')),
         );

@@ -218,7 +218,10 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
   }
 
   const restart = [`${choices.fragile} crashes`, `${choices.fragile} recovers`];
-  const afterRestart = 'A restarted node finishes the transaction.';
+  const afterRestart =
+    choices.fragile === 'coordinator'
+      ? 'After a restart, the coordinator has decided, and tells the participants.'
+      : 'A participant that restarts after its vote still learns the outcome.';
   if (choices.fragile === 'coordinator') {
     add(afterRestart, ...lostDecision, ...restart, tell);
     add(afterRestart, ask, ...restart, tell);
