@@ -41,3 +41,7 @@ export const isNoteId = (id: string | undefined, fingerprint: string): boolean =
 /** Whether a cell is a note as `quorumlab update` wrote it. A student may have typed an answer into any other. */
 export const isUneditedNote = ({ id, isCode, source }: FileCell): boolean =>
   !isCode && id?.startsWith('note-') === true && isNoteId(id, fingerprintText('markdown', source));
+
+/** Whether a cell holds definitions as `quorumlab update` wrote them. */
+export const isUneditedDefinitionsCell = (cell: Cell): boolean =>
+  cell.id === `definitions-${fingerprintCell(cell)}`;

@@ -1,6 +1,6 @@
 /** The three-way merge of a student's copy with a new release. It never mixes the lines of two versions of a cell. */
 
-import { assignIds, fingerprintCell } from '../jupyter/cell-fingerprint.js';
+import { assignIds, fingerprintCell, isUneditedDefinitionsCell } from '../jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type IdentifiedCell } from '../jupyter/notebook.js';
 import { fitAnswer } from './fit-answer.js';
 import {
@@ -20,7 +20,6 @@ import {
   createRetiredCheckNote,
   getConflictId,
   isRemovalNote,
-  isUneditedDefinitionsCell,
   numberNote,
   writeRemoval,
 } from './update-notes.js';

@@ -14,9 +14,6 @@ const DEFINITIONS = '// Added by an update: definitions that the next cell needs
 
 export const isDefinitionsCell = (cell: Cell): boolean => getSource(cell).startsWith(DEFINITIONS);
 
-export const isUneditedDefinitionsCell = (cell: Cell): boolean =>
-  cell.id === `definitions-${fingerprintCell(cell)}`;
-
 export function createDefinitionsCell(statements: string): Cell {
   const source = `${DEFINITIONS}\n${statements}`;
   const cell = { cell_type: 'code', metadata: {}, source, outputs: [], execution_count: null };

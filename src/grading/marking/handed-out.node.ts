@@ -3,9 +3,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
+import { fingerprintFileCell, isUneditedDefinitionsCell } from '../../jupyter/cell-fingerprint.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
-import { isUneditedDefinitionsCell } from '../../updates/update-notes.js';
 import { groupBy } from '../../util/collections.js';
 import { compareWithHandouts } from '../handout-cells.node.js';
 import type { PlacedFile } from '../submissions/find-origins.js';

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
-import { getReleasedCells, readStamp } from '../../updates/release-stamp.js';
+import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type CourseChecks, readNumbers } from '../find-assignments.js';
 import { LOADS_CHECKS } from '../grade-notebook.node.js';
