@@ -134,7 +134,7 @@ export function findMissingFeature(problem: Problem, roles: Roles): Finding | un
   return undefined;
 }
 
-/** An added message fails too. Otherwise one protocol with every option would repair all variants. */
+/** An added message or timer fails too. Otherwise one protocol with every option would repair all variants. */
 function testFeature(
   problem: Problem,
   roles: Roles,
@@ -156,6 +156,10 @@ function testFeature(
     return fail(
       `Expected: ${describeDecisions(problem, decisions)}. Observed: ${describeDecisions(problem, decided)}.`,
     );
+  const timer = run.events
+    .flatMap(({ setTimers = [] }) => setTimers)
+    .find((name) => !problem.source.includes(name));
+  if (timer !== undefined) return fail(`It adds the timer '${timer}'.`);
   const added = run.messages.find((message) => !sends.includes(summarizeSend(message)));
   if (added === undefined) return undefined;
   const { from, to, message } = added;

@@ -8,7 +8,7 @@ export const EXPLANATION_TASK =
   'In two sentences, say which rule the protocol breaks, and how your run exploits that.';
 
 export const REPAIR_TASK =
-  'Change the protocol so that no run violates agreement. Keep the names of the roles, messages and timers, and send no additional messages.';
+  'Change the protocol so that no run violates agreement. Keep the names of the roles, messages and timers, and add no messages or timers.';
 
 export const describeProblem = (problem: Problem): string =>
   `This variant of ${problem.title} has one fault. Its other differences from the textbook are harmless.`;

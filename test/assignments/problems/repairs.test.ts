@@ -171,3 +171,14 @@ test.each<[string, Partial<ProblemFamily>, RegExp]>([
 ])('a family with %s is refused', async (_, change, error) => {
   await expect(practiceProblem(problemFamily({ ...families.commit, ...change }), 1)).rejects.toThrow(error);
 });
+
+test("a classmate's variant with one more timer is no repair", async () => {
+  const { source } = createCommitVariant({
+    participants: 'AB',
+    impatient: 'A',
+    warns: true,
+    volunteers: true,
+  } as never);
+  const { problem } = await getProblem('commit');
+  expect((await judgeSource(problem, source)).message).toContain("adds the timer 'workDone'");
+});
