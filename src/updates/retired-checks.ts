@@ -12,6 +12,8 @@ const callsRetiredCheck = (source: string): boolean =>
 /** Whether a cell passes a retired check an answer that the student has worked on in another cell. */
 export function checksRetiredAnswer({ cell }: Match, matches: readonly Match[]): boolean {
   if (cell.cell_type !== 'code' || !callsRetiredCheck(getSource(cell))) return false;
+  // An untouched stub holds no answer, whatever else it passes to its check.
+  if (/\btodo\(/.test(getSource(cell))) return false;
   const statements = splitStatements(getSource(cell));
   const declared = statements.flatMap(({ declares }) => declares);
   const answers = statements

@@ -58,7 +58,7 @@ const createCells = (numbering: Numbering, solved: readonly string[] = []) =>
     const { name, of } = findEntry(id);
     const [number, isSolved] = [numbering[id], solved.includes(id)];
     const question = text(`question-${id}`, `**${number} (${of} points).** Solve ${id}.`);
-    const source = `check.${name}(f); // ${isSolved ? 'right' : 'not started'}`;
+    const source = `check.${name}(${name}); // ${isSolved ? 'right' : 'not started'}`;
     if (name !== undefined) return [question, { cell_type: 'code', id, source, metadata: {} }];
     const metadata = numbering === getCurrent(LAB) ? { quorumlab: { id } } : {};
     return [
