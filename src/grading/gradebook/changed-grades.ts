@@ -82,8 +82,10 @@ export function compareGrades(
   const notebooks = new Set(grades.map(({ notebook }) => notebook));
   const students = new Set(grades.map(({ student }) => student));
   for (const [key, old] of recorded) {
-    const { points, basis: _, isGone, ...target } = old;
+    const { points, basis, isGone, ...target } = old;
     if (present.has(key) || !notebooks.has(old.notebook) || isGone || points === null) continue;
+    // A practice exercise was never part of a grade.
+    if (basis?.of === 0 && points === 0) continue;
     const cause = students.has(old.student)
       ? 'The assignment no longer counts in this notebook.'
       : 'No student in the results has this name now.';
