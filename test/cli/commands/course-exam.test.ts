@@ -33,7 +33,10 @@ test('course exam writes repeatable sheets, a file for printing, and a key outsi
   expect((await runExam(folder, '--variants 1 --paper letter --to again')).code).toBe(0);
   expect(read('again/exam/Variant 1.pdf') === sheet).toBe(true);
 
-  expect(await runExam(folder, '--to class')).toMatchObject({ code: 0, stderr: '' });
+  expect(await runExam(folder, '--to class')).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/^warning: .* nobody now has those of Variant 1 and Variant 2.*\n$/),
+  });
   expect(readdirSync(join(folder, 'class/exam'))).toEqual(['Ada #panic() $ [.pdf']);
   // The key still has the runs of the two variants.
   expect(read('course/issued/exams/exam/KEY-do-not-hand-out.pdf').match(/\/S\s*\/Figure/g)).toHaveLength(3);

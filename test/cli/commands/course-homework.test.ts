@@ -13,6 +13,7 @@ function createCourse(problems: object, files: Files = {}) {
   const cwd = createFolder({
     'course.json': JSON.stringify({ students: 'roster.csv', problems }),
     'roster.csv': ROSTER,
+    'issued/secret.txt': 'a fixed secret',
     ...files,
   });
   const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
