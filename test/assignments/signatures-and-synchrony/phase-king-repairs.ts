@@ -4,7 +4,9 @@ import type { Edit } from '../shared/edit-cell.js';
 
 const { cells } = notebooks.find(({ file }) => file.startsWith('09b-'))!;
 const readCell = (cell: string): string => cells.find(({ id }) => id === cell)!.source;
-const [draftKing] = readCell('repair-answer').split('// To see the first attack');
+const [draftKing] = readCell('repair-answer')
+  .replace(/^import .*/, '')
+  .split('// To see the first attack');
 export const DRAFT = `import { machine } from 'quorumlab';\n${readCell('repair-draft')}\n${draftKing}`;
 
 export const REPAIRS: Record<string, Edit> = {
