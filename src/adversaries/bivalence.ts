@@ -1,4 +1,4 @@
-import { refuseGenerators } from '../engines/refuse-generators.js';
+import { admitSystem } from '../engines/admit-system.js';
 import { silenceSearch } from '../engines/silence-search.js';
 import { system } from '../model/system.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
@@ -76,7 +76,7 @@ function refuteByBivalence(protocol: Roles, options: BivalenceOptions): Bivalenc
   const systems = listInputs(nodes).map((inputs) =>
     system({ name: 'protocol', nodes, role: protocol, inputs }),
   );
-  for (const one of systems) refuseGenerators(one);
+  for (const one of systems) admitSystem('explore', one);
   const ordered = systems[0]?.roles.find(({ needs }) => needs?.inOrder !== undefined)?.needs?.inOrder;
   if (ordered !== undefined) {
     return buildOutsideResult(

@@ -1,5 +1,5 @@
+import { admitSystem } from '../engines/admit-system.js';
 import { resolveLimitOptions } from '../engines/limit-options.js';
-import { refuseGenerators } from '../engines/refuse-generators.js';
 import { silenceSearch } from '../engines/silence-search.js';
 import { withSigners } from '../model/signature-log.js';
 import { checkChoice, checkInteger } from '../util/argument-checks.js';
@@ -123,7 +123,10 @@ function refuteByCovering(protocol: Roles, options: CoveringOptions): Covering {
     let last: Covering | undefined;
     for (const face of COIN_SEQUENCES) {
       const problem = { protocol, nodes, form, maxEvents, face, signers };
-      refuseGenerators(buildRealSystem(problem, () => 0));
+      admitSystem(
+        'sample',
+        buildRealSystem(problem, () => 0),
+      );
       const { found, tosses } = refuteWithFaces(problem);
       if (found.verdict !== 'open' || !tosses) return found;
       last ??= found;

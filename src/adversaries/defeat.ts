@@ -1,10 +1,10 @@
+import { admitSystem } from '../engines/admit-system.js';
 import { resolveLimitOptions } from '../engines/limit-options.js';
-import { refuseGenerators } from '../engines/refuse-generators.js';
 import { silenceSearch } from '../engines/silence-search.js';
 import { createRunner, type Run } from '../engines/simulate/run.js';
 import { resolveRunLimits } from '../engines/simulate/run-limits.js';
 import { refuseRandomTimer } from '../engines/unsupported-randomness.js';
-import { checkSystem, type System } from '../model/system.js';
+import type { System } from '../model/system.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { attachDisplay } from '../util/result-display.js';
@@ -77,24 +77,11 @@ function searchLosses<Outcome extends string>(
   goal: Outcome | ((run: Run<Outcome>) => boolean),
   options: DefeatOptions,
 ): Defeat<Outcome> {
-  checkSystem('defeat()', system);
-  refuseGenerators(system);
+  admitSystem('defeat', system, 'defeat()');
   const given = resolveLimitOptions('defeat()', options, [], ['runs', 'events']);
   const { maxRuns = 100_000 } = given;
   const { maxEvents } = resolveRunLimits(system, given);
   const reached = createGoalTest(system, goal);
-  if (system.network.delay.law !== 'constant' || system.network.duplication > 0) {
-    throw new ArgumentError(
-      'defeat() needs runs that depend only on message losses. Give the network a constant delay, and set its `duplication` to 0.',
-    );
-  }
-
-  if (system.faults.crash.some(({ chance = 1 }) => chance > 0 && chance < 1)) {
-    throw new ArgumentError(
-      'defeat() needs runs that depend only on message losses, but a crash is random. Remove its `chance`, or set it to 0 or 1.',
-    );
-  }
-
   const runs = createRunner(system, maxEvents, {
     randomTimer: (node, name, delay) =>
       refuseRandomTimer('defeat() needs runs that depend only on message losses', node, name, delay),

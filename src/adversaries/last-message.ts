@@ -1,5 +1,5 @@
+import { admitSystem } from '../engines/admit-system.js';
 import { resolveLimitOptions } from '../engines/limit-options.js';
-import { refuseGenerators } from '../engines/refuse-generators.js';
 import { silenceSearch } from '../engines/silence-search.js';
 import { createPairedDelays } from '../engines/simulate/random-delays.js';
 import { createRunner, type Run } from '../engines/simulate/run.js';
@@ -117,7 +117,7 @@ function buildChain(plan: Roles, { attack, deadline, maxEvents }: ChainOptions, 
   const pairWith = (inputs: Link['inputs'], until: number) => {
     const key = `${inputs} ${until}`;
     const pair = system({ name: 'plan', nodes: 2, role: plan, inputs });
-    refuseGenerators(pair);
+    admitSystem('sample', pair);
     const randomTimer: TrialObserver['randomTimer'] = (node, _, delay) => {
       const runs = delayOf(node, delay);
       timers.push(runs);

@@ -13,6 +13,7 @@ import { tryInNode } from './try-in-node.js';
 /**
  * A sweep or a check builds many systems from the same code, and inspecting each would take longer than running it. So the
  * inspections for one call site end once they have covered this many roles and this many functions without finding new code.
+ * Each system with a new role still costs one stack trace, which identifies the call site.
  */
 const BUDGET = { roles: 20, reads: 300 };
 
@@ -35,7 +36,7 @@ export function refuseGenerators({ roles }: System): void {
     const handlers = listUserHandlers(role);
     const functions = handlers.map(({ handler }) => handler);
     // Handlers with the same text may capture other helpers, above all when another line of the program passes them.
-    callSite ??= String(new Error().stack);
+    callSite ??= captureCallSite();
     const key = callSite + functions.map(String).join();
     const spent = inspections.get(key) ?? { roles: 0, reads: 0 };
     if (spent.roles >= BUDGET.roles && spent.reads >= BUDGET.reads) {
@@ -54,6 +55,13 @@ export function refuseGenerators({ roles }: System): void {
     inspections.set(key, { roles: spent.roles + 1, reads: spent.reads + countReads() - reads });
     inspected.add(role);
   }
+}
+
+/** Omits this module's frames, because a stack trace has room for only ten. */
+function captureCallSite(): string {
+  const site: { stack?: unknown } = {};
+  Error.captureStackTrace(site, refuseGenerators);
+  return String(site.stack);
 }
 
 function forgetInspections(): void {

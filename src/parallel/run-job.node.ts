@@ -1,9 +1,9 @@
 /** Decides where a parallel job runs: in threads, on a queue, or on this thread when workers cannot be trusted with it. */
 
+import { admitSystem } from '../engines/admit-system.js';
 import { serializeClosure } from '../engines/batches/serializer/closure-serializer.node.js';
 import { SerializationError } from '../engines/batches/serializer/serialization-error.js';
 import { FallbackPolicy, type JobResult } from '../engines/batches/worker-policy.js';
-import { refuseGenerators } from '../engines/refuse-generators.js';
 import { reportSilencedOutput } from '../engines/silence-search.js';
 import { type Counts, createRangeSimulator, type SampleOptions } from '../engines/simulate/sample.js';
 import { experiments } from '../experiments/registry.js';
@@ -73,7 +73,7 @@ export async function runJob(
       'workers and queue cannot be combined: workers starts threads on this machine, and queue sends the work to other machines. Remove one of them.',
     );
   }
-  for (const { system } of points) refuseGenerators(system);
+  for (const { system } of points) admitSystem('sample', system);
   const systems = new Map(points.map(({ point, system }) => [point, system]));
   const givenAt = new Map(points.map(({ point, given }) => [point, given]));
   const simulate = createRangeSimulator((point) => systems.get(point) as System, options);

@@ -1,4 +1,4 @@
-import { refuseGenerators } from '../engines/refuse-generators.js';
+import { admitSystem } from '../engines/admit-system.js';
 import {
   applyFaults,
   type ExploreFaults,
@@ -7,7 +7,7 @@ import {
 } from '../engines/state-space/fault-rules.js';
 import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
-import { checkSystem, type End, type System } from '../model/system.js';
+import type { End, System } from '../model/system.js';
 import {
   checkArray,
   checkBoolean,
@@ -67,8 +67,7 @@ export interface Game {
  * @throws ArgumentError if an option is unknown or out of range
  */
 export function gameOf(system: System, options: GameOptions): Game {
-  checkSystem('play()', system);
-  refuseGenerators(system);
+  admitSystem('explore', system, 'play()');
   checkOptionNames('play()', options, GAME_OPTIONS);
   const { faults = { lose: 'any' }, shows = null, goal = '', hints = true } = options;
   checkBoolean('hints of play()', hints);

@@ -1,13 +1,13 @@
 import { formatKeyOrderWarning } from '../../model/key-order-check.js';
-import { checkSystem, type End, type Parameters, type System } from '../../model/system.js';
+import type { End, Parameters, System } from '../../model/system.js';
 import { checkHeapCanGrow } from '../../util/address-space.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 import { attachDisplay } from '../../util/result-display.js';
+import { admitSystem } from '../admit-system.js';
 import { describeGrowth } from '../describe-state-growth.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { listWitnesses, silenceSteps } from '../silence-search.js';
 import { addTrace, traceFailedStart } from '../state-space/error-trace.js';
 import {
@@ -212,8 +212,7 @@ function* runSearch<Outcome extends string>(
   userOptions: ExploreOptions,
   chunk: number,
 ): Generator<ExploreProgress, Exploration<Outcome>, 'stop' | undefined> {
-  checkSystem('explore', given);
-  refuseGenerators(given);
+  admitSystem('explore', given);
   const options = resolveAliases('explore', userOptions, { threads: 'workers' });
   checkOptionNames('explore', options, [
     'properties',

@@ -1,11 +1,11 @@
 import type { Effect, NodeEvent } from '../../model/event.js';
 import { localStep } from '../../model/local-step.js';
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { runMuted, silenceHandlers } from '../../util/mute-console.js';
-import { refuseGenerators } from '../refuse-generators.js';
+import { admitSystem } from '../admit-system.js';
 import type { Run, RunEvent, RunMessage } from '../run-record.js';
 import { createStateGoal } from '../shrink/goals.js';
 import { Shrinker, toTrace } from '../shrink/shrink.js';
@@ -49,8 +49,7 @@ export function minimize<Outcome extends string>(
   run: Run,
   property: Property,
 ): Minimized<Outcome> {
-  checkSystem('minimize()', system);
-  refuseGenerators(system);
+  admitSystem('explore', system, 'minimize()');
   checkRun(run, property);
   if (property.kind !== 'always') {
     throw new ArgumentError(

@@ -1,6 +1,6 @@
 import { getTypicalDelay, longestDelay } from '../../model/network.js';
 import { isRestartable } from '../../model/role.js';
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import { checkPlainValue, deepEqual, type Value } from '../../model/value.js';
 import {
   checkBoolean,
@@ -14,7 +14,7 @@ import {
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { MAX_WORKERS } from '../../util/worker-count.js';
-import { refuseGenerators } from '../refuse-generators.js';
+import { admitSystem } from '../admit-system.js';
 import { type Seed, trialStreams } from '../simulate/random-streams.js';
 import {
   applyFaults,
@@ -24,6 +24,7 @@ import {
   resolveFaults,
 } from '../state-space/fault-rules.js';
 import { checkProperties, judgesOutcomes, type Property } from '../state-space/properties.js';
+import { refuseTraitorsWithFifo } from '../supported-faults.js';
 import { BITS, restoreProtocol } from './restore-protocol.js';
 import { fillInputs, listInputValues } from './timed/inputs.js';
 
@@ -138,8 +139,7 @@ const DEFAULT_BOUND: ProgressBound = { steps: 5_000, rounds: 50 };
 
 /** Validates the arguments of `fuzz` and fills in the defaults. */
 export function resolveOptions(original: System, options: FuzzOptions) {
-  checkSystem('fuzz()', original);
-  refuseGenerators(original);
+  admitSystem('fuzz', original, 'fuzz()');
   if (isRecord(options) && 'traitors' in options)
     throw new ArgumentError(
       "fuzz() has no option 'traitors'. For one traitor, write faults: { byzantine: 1 }.",
@@ -220,11 +220,7 @@ function checkTraitors(count: number, { nodes, network, faults }: System): numbe
         'Leave out `faults.byzantine` in system(), or `traitors` in generals(). Build an experiment with `traitors: 0`.',
     );
   }
-  if (network.fifo && traitors > 0) {
-    throw new ArgumentError(
-      'fuzz() does not support `faults.byzantine` with FIFO channels. Remove that fault, or set `network.fifo` to false.',
-    );
-  }
+  refuseTraitorsWithFifo('fuzz()', network, traitors);
   return traitors;
 }
 

@@ -1,12 +1,13 @@
 import type { RandomDelay } from '../../model/network.js';
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
 import { silenceHandlers } from '../../util/mute-console.js';
+import { admitSystem } from '../admit-system.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { RowInterner } from '../interner.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { silenceSearch } from '../silence-search.js';
+import { checkSupport } from '../supported-faults.js';
 import { refuseRandomTimer } from '../unsupported-randomness.js';
 import { createStream } from './random-streams.js';
 import { type Run, run, traceFailedTrial } from './run.js';
@@ -58,8 +59,7 @@ export function everyRun<Outcome extends string>(
   system: System<Outcome>,
   options: EveryRunOptions = {},
 ): EveryRun<Outcome> {
-  checkSystem('everyRun', system);
-  refuseGenerators(system);
+  admitSystem('everyRun', system);
   return silenceSearch(
     () => countRuns(system, options),
     ({ outcomes }) => Object.keys(outcomes).map((name) => outcomes[name as Outcome].broken),
@@ -108,7 +108,7 @@ export function* enumerateTosses<Outcome extends string>(
   options: EveryRunOptions = {},
 ): Generator<TossSequence<Outcome>, void, void> {
   const { maxRuns = 1_000_000 } = resolveLimitOptions('everyRun', options, [], ['runs']);
-  checkOnlyTossesAreRandom(system);
+  checkSupport('everyRun', system);
   const simulation = new Simulation(system, resolveRunLimits(system, {}));
   const faces: number[] = [];
   const sides: number[] = [];
@@ -166,17 +166,3 @@ const formatTooLong = (name: string): string =>
 const formatTooMany = (name: string, runs: number, maxRuns: number): string =>
   `The tosses of ${name} have ${runs < 2 ** 53 ? runs.toLocaleString('en') : runs.toPrecision(2)} combinations` +
   `${Number.isInteger(Math.log2(runs)) ? ` (2^${Math.log2(runs)})` : ''}, but everyRun is limited to ${maxRuns.toLocaleString('en')} runs. Use a smaller system, or raise limits.runs.`;
-
-function checkOnlyTossesAreRandom({ network, faults }: System): void {
-  const { loss, delay, duplication } = network;
-  const certain = (chance: number) => chance === 0 || chance === 1;
-  const rates = typeof loss === 'number' ? [loss] : loss.flat();
-  if (
-    delay.law === 'constant' &&
-    [duplication, ...rates, ...faults.crash.map(({ chance = 1 }) => chance)].every(certain)
-  )
-    return;
-  throw new ArgumentError(
-    'everyRun supports no randomness other than tosses. Make delays constant and set the probabilities of loss, duplication and crashes to 0 or 1, or use sample.',
-  );
-}

@@ -1,4 +1,4 @@
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import {
   addToHistogram,
   areHistogramsEqual,
@@ -11,10 +11,10 @@ import {
 import { checkFunction, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
+import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers } from '../batches/sync-driver.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { silenceSearch } from '../silence-search.js';
 import type { Seed } from './random-streams.js';
 import { listSettings, recordOrigin } from './result-provenance.js';
@@ -53,8 +53,7 @@ export function measure<Name extends string>(
   of: { readonly [name in Name]: (run: Run) => number | null },
   options: MeasureOptions = {},
 ): { readonly [name in Name]: Measured } {
-  checkSystem('measure()', system);
-  refuseGenerators(system);
+  admitSystem('sample', system, 'measure()');
   checkOptionNames('The second argument of measure()', of, Object.keys(of ?? {}));
   const measures = Object.entries(of) as [Name, (run: Run) => number | null][];
   if (measures.length === 0)

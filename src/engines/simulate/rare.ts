@@ -1,10 +1,10 @@
 import { formatKeyOrderWarning } from '../../model/key-order-check.js';
-import { checkSystem, type End, type System } from '../../model/system.js';
+import type { End, System } from '../../model/system.js';
 import { checkConfidence, studentQuantile, wilson } from '../../stats/confidence-interval.js';
 import { exp } from '../../stats/stdlib/special-functions.js';
 import { checkChoice, checkFunction, checkInteger } from '../../util/argument-checks.js';
+import { admitSystem } from '../admit-system.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { silenceSearch } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
 import { warnInCell } from '../warn-in-cell.js';
@@ -84,8 +84,7 @@ export function rare<Outcome extends string, State>(
   system: System<Outcome, State>,
   options: RareOptions<Outcome, State> = {},
 ): Rare {
-  checkSystem('rare()', system);
-  refuseGenerators(system);
+  admitSystem('rare', system, 'rare()');
   const given = resolveLimitOptions(
     'rare()',
     options,

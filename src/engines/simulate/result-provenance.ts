@@ -1,5 +1,6 @@
 import type { Parameters, System } from '../../model/system.js';
 import { markAsCache } from '../../util/memoize.js';
+import type { FaultOption } from '../supported-faults.js';
 import type { Seed } from './random-streams.js';
 
 /** The sample that an estimate or a measure came from. */
@@ -26,17 +27,18 @@ export function listSettings({ parameters, nodes, network, faults }: System): Pa
   const { law, ...values } = delay;
   const delayCall = `${law}(${Object.values(values).join(', ')})`;
   const byzantine = Object.keys(faults.byzantine);
-  return {
-    nodes,
+  // Null stands for a default, which is not listed.
+  const settings: Record<FaultOption, number | string | null> = {
     loss: typeof loss === 'number' ? loss : 'by link',
-    ...(delayCall !== 'constant(1)' && { delay: delayCall }),
-    ...(duplication > 0 && { duplication }),
-    ...(lifetime < Infinity && { lifetime }),
-    ...(fifo && { fifo: 'true' }),
-    ...(partitions.length > 0 && { partitions: partitions.length }),
-    ...(faults.crash.length > 0 && { crash: `[${faults.crash.map(({ node }) => node).join(', ')}]` }),
-    ...(byzantine.length > 0 && { byzantine: `[${byzantine.join(', ')}]` }),
+    delay: delayCall === 'constant(1)' ? null : delayCall,
+    duplication: duplication > 0 ? duplication : null,
+    lifetime: lifetime < Infinity ? lifetime : null,
+    fifo: fifo ? 'true' : null,
+    partitions: partitions.length > 0 ? partitions.length : null,
+    crash: faults.crash.length > 0 ? `[${faults.crash.map(({ node }) => node).join(', ')}]` : null,
+    byzantine: byzantine.length > 0 ? `[${byzantine.join(', ')}]` : null,
   };
+  return { nodes, ...Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== null)) };
 }
 
 export function recordOrigin(

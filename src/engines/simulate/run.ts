@@ -2,17 +2,17 @@ import type { NodeEvent } from '../../model/event.js';
 import { formatKeyOrderWarning } from '../../model/key-order-check.js';
 import { type Local, type LocalStep, localStep } from '../../model/local-step.js';
 import { RunFacts } from '../../model/machine-runner.js';
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { AddressSpaceError, canHeapGrow } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { isHeapNearlyFull } from '../../util/heap.js';
 import { echoHandlers } from '../../util/mute-console.js';
+import { admitSystem } from '../admit-system.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { attachRun, listFailedEvents } from '../failed-run.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import {
   describeRunSystem,
   type Run,
@@ -59,8 +59,7 @@ export interface RunOptions extends RunLimits {
  * [half.stoppedAt, half.outcomes.success]   // [2.5, false]
  */
 export function run<Outcome extends string>(system: System<Outcome>, options: RunOptions = {}): Run<Outcome> {
-  checkSystem('run', system);
-  refuseGenerators(system);
+  admitSystem('sample', system, 'run');
   const given = resolveLimitOptions(
     'run',
     options,

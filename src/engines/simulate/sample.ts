@@ -10,10 +10,10 @@ import {
 } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain-generator.js';
+import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers, type TrialsDone } from '../batches/sync-driver.js';
 import { areCountsEqual, type JobResult } from '../batches/worker-policy.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { silenceSteps } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
 import { warnInCell } from '../warn-in-cell.js';
@@ -118,7 +118,7 @@ export function* simulatePointSteps(
 ): Generator<TrialsDone, JobResult<Counts[]>, undefined> {
   checkConfidence(confidence);
   checkInteger('from', from, 0);
-  for (const point of points) refuseGenerators(systemAt(point));
+  for (const point of points) admitSystem('sample', systemAt(point));
   const target = { precision, confidence, trials };
   const begin = () => createRangeSimulator(systemAt, options);
   const job = runWithWorkers({ begin, add: addCounts, isEqual: areCountsEqual }, workers, function* (count) {

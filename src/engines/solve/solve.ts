@@ -1,4 +1,5 @@
-import { checkSystem, type End, type Outcomes, type Parameters, type System } from '../../model/system.js';
+import { longestDelay } from '../../model/network.js';
+import type { End, Outcomes, Parameters, System } from '../../model/system.js';
 import {
   checkFunction,
   checkInteger,
@@ -7,8 +8,8 @@ import {
 } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { admitSystem } from '../admit-system.js';
 import { describeGrowth } from '../describe-state-growth.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { silenceSteps } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
 import { toRational } from './algebra/rational-number.js';
@@ -160,8 +161,7 @@ export function* solveSteps<
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Generator<SolveProgress, Solved<Asked, Counted>, 'stop' | undefined> {
-  checkSystem('solve', system);
-  refuseGenerators(system);
+  admitSystem('solve', system);
   checkOptionNames('solve', options, ['outcomes', 'unknowns', 'counts', 'given', 'limits']);
   if (system.until !== undefined) {
     throw new ArgumentError(
@@ -178,7 +178,8 @@ export function* solveSteps<
     counts,
     unknowns: unknowns.names,
   };
-  const steps = new Transitions(questions.system, requireConstantDelay(system), unknowns);
+  // Random delays have been refused, so the longest delay is the only one.
+  const steps = new Transitions(questions.system, longestDelay(system.network.delay), unknowns);
   const limits = resolveLimits(options.limits ?? {});
   const found = yield* silenceSteps(
     limitWork(solveWithSymmetryFallback(questions, steps, unknowns, limits), limits.work, system.name),
@@ -236,16 +237,6 @@ function resolveLimits(given: NonNullable<SolveOptions['limits']>): SolverLimits
 function resolveWorkLimit(work: number | undefined, states: number): number {
   if (work === undefined) return Math.round(DEFAULT_WORK_LIMIT * Math.max(1, states / DEFAULT_MAX_STATES));
   return work === Infinity ? work : checkInteger('limits.work', work, 1);
-}
-
-/** @throws ArgumentError if delays are random */
-function requireConstantDelay({ network: { delay } }: System): number {
-  if (delay.law === 'constant') return delay.delay;
-  const distribution = delay.law === 'pareto' ? 'Pareto' : delay.law;
-  throw new ArgumentError(
-    `solve needs constant message delays, but this system has ${distribution} delays. ` +
-      'Set delay: constant(ms), or use sample instead.',
-  );
 }
 
 function validateOutcomes(outcomes: Outcomes<string, unknown>, counting: boolean): System['outcomes'] {

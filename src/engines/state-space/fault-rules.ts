@@ -5,6 +5,7 @@ import { checkInputs, type System } from '../../model/system.js';
 import { checkPlainValue, type Value } from '../../model/value.js';
 import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { refuseTraitorsWithFifo } from '../supported-faults.js';
 import { findLoyalRole } from './loyal-roles.js';
 
 /** The faults that `explore` and `fuzz` may inject. Each number is a budget for one run. */
@@ -75,11 +76,7 @@ export function resolveFaults(given: ExploreFaults, system: System, engine = 'ex
   const everyone = Array.from({ length: nodes }, (_, node) => node);
   const crashing = 'nodes' in crashOptions ? checkArray('faults.crash.nodes', crashOptions.nodes) : everyone;
   for (const node of crashing) checkInteger('Each node in `faults.crash.nodes`', node, 0, nodes - 1);
-  if (network.fifo && byzantineNodes.size > 0) {
-    throw new ArgumentError(
-      `${engine} does not support \`faults.byzantine\` with FIFO channels. Remove that fault, or set \`network.fifo\` to false.`,
-    );
-  }
+  refuseTraitorsWithFifo(engine, network, byzantineNodes.size);
   const rules = {
     lose:
       lose === 'any'

@@ -1,6 +1,6 @@
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import { checkOptionNames } from '../../util/argument-checks.js';
-import { refuseGenerators } from '../refuse-generators.js';
+import { admitSystem } from '../admit-system.js';
 import { applyFaults, type ExploreFaults, resolveFaults } from './fault-rules.js';
 import { Behaviour } from './local-transitions.js';
 import { checkMoves, decodeMove, type Move } from './moves.js';
@@ -25,8 +25,7 @@ export function possibleMoves(
   moves: readonly Move[] = [],
   options: { readonly faults?: ExploreFaults } = {},
 ): readonly Move[] {
-  checkSystem('possibleMoves', system);
-  refuseGenerators(system);
+  admitSystem('explore', system, 'possibleMoves');
   checkOptionNames('possibleMoves', options, ['faults']);
   const all = resolveFaults(options.faults ?? {}, system);
   const silent = applyFaults(system, all);

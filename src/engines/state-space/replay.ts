@@ -1,13 +1,13 @@
 import { type Effect, isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { type Local, type LocalStep, localStep, UNSTARTED } from '../../model/local-step.js';
-import { checkSystem, type End, type System } from '../../model/system.js';
+import type { End, System } from '../../model/system.js';
 import { canonicalJson, type Value } from '../../model/value.js';
 import { checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { echoHandlers } from '../../util/mute-console.js';
+import { admitSystem } from '../admit-system.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { attachRun, listFailedEvents } from '../failed-run.js';
-import { refuseGenerators } from '../refuse-generators.js';
 import { describeRunSystem, toRunEvent, type Writable } from '../run-record.js';
 import { runSystems } from '../simulate/result-provenance.js';
 import type { Run, RunEvent, RunMessage } from '../simulate/run.js';
@@ -41,8 +41,7 @@ export function replay<Outcome extends string>(
   moves: readonly Move[],
   options: { readonly faults?: ExploreFaults } = {},
 ): Run<Outcome> {
-  checkSystem('replay()', system);
-  refuseGenerators(system);
+  admitSystem('explore', system, 'replay()');
   const checked = checkMoves(moves, system, 'replay()');
   checkOptionNames('replay()', options, ['faults']);
   const silenced = applyFaults(system, resolveFaults(options.faults ?? {}, system));

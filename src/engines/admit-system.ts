@@ -1,0 +1,16 @@
+import { checkSystem, type System } from '../model/system.js';
+import { refuseGenerators } from './refuse-generators.js';
+import { checkSupport, type Engine } from './supported-faults.js';
+
+/**
+ * Makes the checks that every engine needs before it runs a system.
+ *
+ * @param caller names the public function in errors
+ * @throws ArgumentError if `system` is not a system, or has a fault that the engine refuses
+ * @throws ProtocolError if a handler refers to a source of random numbers or of the time that cannot be watched
+ */
+export function admitSystem(engine: Engine, system: System, caller: string = engine): void {
+  checkSystem(caller, system);
+  refuseGenerators(system);
+  checkSupport(engine, system);
+}
