@@ -11,7 +11,18 @@ import type { Self } from './role.js';
 import { ActionCounter, countCopiedValues, runningHandler } from './step-limits.js';
 import type { Value } from './value.js';
 
-/** A node's identity, its input and what it can do. Every handler of a `machine` gets one, which is valid until it returns. */
+/**
+ * A node's identity, its input and what it can do. Every handler of a `machine` gets one, which is valid until it returns.
+ *
+ * @example
+ * type Vote = { type: 'Vote'; yes: boolean };
+ * function vote(node: Context<Vote>, yes: boolean) {
+ *   node.send(0, { type: 'Vote', yes });
+ *   if (!yes) node.decide('abort');
+ * }
+ * const voter = machine<{}, Vote>({ state: () => ({}), start: (me, node) => vote(node, false) });
+ * run(system({ nodes: 2, role: voter })).end.nodes[1].decided   // 'abort'
+ */
 export interface Context<Message, Input = unknown> extends Self<Input> {
   /** Sends a copy of a message to one node. A message to this node itself is never lost, and arrives right after the handler. */
   send(to: number, message: Message): void;

@@ -24,7 +24,7 @@ export type RandomDelay = Exclude<Delay, { readonly law: 'constant' }>;
  *
  * @throws ArgumentError unless `delay` is a finite number of at least 0
  * @example
- * longestDelay(constant(5))   // 5
+ * run(twoGenerals({ loss: 0, delay: constant(5) })).messages[0].arrived   // 5
  */
 export const constant = (delay: number): Delay => checkDelay({ law: 'constant', delay });
 
@@ -33,8 +33,7 @@ export const constant = (delay: number): Delay => checkDelay({ law: 'constant', 
  *
  * @throws ArgumentError unless 0 ≤ low ≤ high < ∞
  * @example
- * const late = run(twoGenerals({ messages: 1, loss: 0, delay: uniform(2, 4) })).messages[0].arrived ?? 0;
- * late >= 2 && late <= 4   // true
+ * show(spaceTime(run(paxosRound({ nodes: 3, loss: 0, delay: uniform(2, 4) }))));
  */
 export const uniform = (low: number, high: number): Delay => checkDelay({ law: 'uniform', low, high });
 

@@ -128,7 +128,14 @@ export const wrapRecover = <Handler extends object>(inner: readonly AnyRole[], r
     inner.map((role) => role.recover ?? role.start),
   );
 
-/** A role of any protocol. */
+/**
+ * A role of any protocol.
+ *
+ * @example
+ * const createTrio = (role: AnyRole) => system({ nodes: 3, role, inputs: [0, 1, 1] });
+ * // In the built-in role `ownBit`, each node decides its own input.
+ * decisionsIn(run(createTrio(ownBit)).end)   // [0, 1]
+ */
 // biome-ignore lint/suspicious/noExplicitAny: handlers take their state as an argument, so only `any` accepts every role
 export type AnyRole = Role<any, any, any>;
 

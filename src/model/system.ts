@@ -30,7 +30,13 @@ export interface NodeEnd<State = unknown> {
   readonly byzantine: boolean;
 }
 
-/** All nodes at the end of a run or, under `explore`, in any reachable state. Outcomes and properties receive this. */
+/**
+ * All nodes at the end of a run or, under `explore`, in any reachable state. Outcomes and properties receive this.
+ *
+ * @example
+ * const allDecided = (end: End) => end.nodes.every((node) => node.decided !== undefined);
+ * allDecided(run(twoGenerals({ loss: 0 })).end)   // true
+ */
 export interface End<State = unknown> {
   readonly nodes: readonly NodeEnd<State>[];
 }
@@ -135,14 +141,22 @@ const OPTIONS = [
  *
  * @throws ArgumentError if an option is unknown or out of range, or the network violates the `needs` of a role
  * @example
+ * const greeter = machine<{ heard: boolean }, { type: 'Hello' }>({
+ *   state: () => ({ heard: false }),
+ *   start(me, node) {
+ *     node.broadcast({ type: 'Hello' });
+ *   },
+ *   on: {
+ *     Hello(me) {
+ *       me.heard = true;
+ *     },
+ *   },
+ * });
  * const pair = system({
  *   nodes: 2,
- *   role: role<{ got: number }, { type: 'Hello' }>({
- *     start: () => [{ got: 0 }, broadcast({ type: 'Hello' })],
- *     on: { Hello: (me) => ({ got: me.got + 1 }) },
- *   }),
- *   network: { loss: 0.5 },
- *   outcomes: { met: ({ nodes }) => nodes.every((node) => node.state.got === 1) },
+ *   role: greeter,
+ *   network: { loss: 0.5, delay: uniform(1, 4) },
+ *   outcomes: { met: ({ nodes }) => nodes.every((node) => node.state.heard) },
  * });
  * sample(pair, { trials: 100_000 }).met.rate   // about 0.25
  */

@@ -70,17 +70,9 @@ export type Sample<Outcome extends string = string> = { readonly [name in Outcom
  * @throws ProtocolError if a handler breaks a rule; the error lists the steps of the first trial in which it does
  * @example
  * const rounds = sample(paxosRound({ nodes: 5, loss: 0.2 }), { trials: 100_000, seed: 7 });
- * rounds.success.rate            // 0.746…
- * rounds.outcomes.success.rate   // 0.746…
- *
- * // Heartbeats never stop. How often is there a leader within 20 ms?
- * const leading = role<{ leads: boolean }, { type: 'Alive' }>({
- *   start: () => [{ leads: false }, setTimer('beat', exponential(20))],
- *   timer: { beat: () => [{ leads: true }, broadcast({ type: 'Alive' }), setTimer('beat', 10)] },
- * });
- * const led = ({ nodes }: End<{ leads: boolean }>) => nodes.some((node) => node.state.leads);
- * const group = system({ nodes: 3, role: leading, outcomes: { led } });
- * sample(group, { until: 20 }).led.rate   // about 0.95: 1 - e^-3
+ * rounds.success.rate   // 0.746…
+ * rounds.success.low    // 0.743…: the lower end of the 95% confidence interval
+ * rounds.success.high   // 0.748…
  */
 export function sample<Outcome extends string>(
   system: System<Outcome>,

@@ -37,8 +37,8 @@ export interface Property {
  * @param holds a pure predicate on the states of the nodes and the system
  * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
- * const one = always('at most one decides', ({ nodes }) => nodes.filter((node) => node.decided !== undefined).length <= 1);
- * one.kind   // 'always'
+ * const agree = always('at most one value', (end) => decisionsIn(end).length <= 1);
+ * explore(paxosRound({ nodes: 3 }), { properties: [agree], faults: { lose: 2 } }).properties[0].verdict   // 'holds'
  */
 export const always = <State>(name: string, holds: (at: End<State>, system: System) => boolean): Property =>
   createProperty('always', name, holds);

@@ -135,7 +135,7 @@ const CURVE_POINTS = 201;
  * @throws ArgumentError for an unknown option or column, or a value that is no number
  * @example
  * const rows = [1, 2, 3].map((messages) => ({ ...sample(twoGenerals({ messages, loss: 0.2 })), messages }));
- * curve(rows, { x: 'messages', y: ['both', 'alone'] }).name   // 'both-alone-by-messages'
+ * show(curve(rows, { x: 'messages', y: ['both', 'alone'] }));
  */
 export function curve<R extends object = PointRow>(
   rows: readonly R[] | AnySweep,

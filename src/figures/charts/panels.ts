@@ -38,7 +38,7 @@ const MAX_PANELS = 26;
  * @throws ArgumentError for an item that is not a figure with one pair of axes, or an option that cannot be applied
  * @example
  * const swept = sweep(paxosRound, { loss: [0.1, 0.2, 0.3] }, { trials: 200 });
- * panels([lossCurve(swept), lossCurve(swept, { failure: true })]).rows.length   // 6
+ * show(panels([lossCurve(swept), lossCurve(swept, { failure: true })]));
  */
 export function panels(figures: readonly Figure[], options: PanelsOptions = {}): Figure {
   checkInteger(

@@ -73,7 +73,9 @@ const PADDING = 18;
  * @example
  * const stubborn = ({ nodes }: ProtocolSize) => system({ nodes, role: ownBit });
  * const rows = tolerance(stubborn, { nodes: [3, 4], traitors: [1] }, { properties: [consistency], values: [0, 1] });
- * toleranceMap({ 'own bit': rows }).rows.map(({ result }) => result)   // ['broken', 'broken']
+ * const map = toleranceMap({ 'own bit': rows });
+ * show(map);
+ * map.rows.map(({ result }) => result)   // ['broken', 'broken']
  */
 export function toleranceMap(results: ToleranceResults, options: ToleranceMapOptions = {}): Figure {
   const rows = listToleranceRows('toleranceMap()', results);

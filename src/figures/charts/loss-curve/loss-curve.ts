@@ -146,8 +146,10 @@ const OPTIONS: OptionTable<LossCurveOptions> = {
  *   outcome or measure
  * @example
  * const swept = sweep(paxosRound, { nodes: [3, 5, 7], loss: range(0, 1, 0.1) }, { trials: 500 });
- * lossCurve(swept).rows.length   // 33
- * lossCurve(swept, { level: 0.9 }).crossings[1].value   // 0.1345…: up to this loss, 5 nodes succeed in 90% of runs
+ * const figure = lossCurve(swept, { level: 0.9 });
+ * show(figure);
+ * await figure.save('paxos-loss.svg');
+ * figure.crossings[1].value   // 0.1345…: up to this loss, 5 nodes succeed in 90% of runs
  */
 export function lossCurve<Outcome extends string>(
   swept: Sweep<Outcome> | RecordedSweep | readonly AnySweep[] | { readonly [label: string]: AnySweep },

@@ -73,10 +73,10 @@ const MAX_DRAWN = 20_000;
  * @throws ArgumentError for an invalid run, cut or `names`, an unknown option, an empty time window, or a run
  *   that is too long to draw
  * @example
- * const one = run(twoGenerals({ messages: 3 }), { lose: [3] });
- * spaceTime(one, { names: ['General A', 'General B'] }).name   // 'two-generals-run'
- * // Events: A starts, and sends; B starts; B gets the first letter; A gets the second.
- * spaceTime(one, { cuts: { late: [3, 2] } }).alt.includes('In transit: Propose 1 from node 0')   // true
+ * const lastIsLost = run(twoGenerals({ messages: 3 }), { lose: [3] });
+ * show(spaceTime(lastIsLost, { names: ['General A', 'General B'] }));
+ * // A cut after three events of A and two of B.
+ * spaceTime(lastIsLost, { cuts: { late: [3, 2] } }).alt.includes('In transit: Propose 1 from node 0')   // true
  */
 export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   checkRun('spaceTime', run);
