@@ -23,7 +23,10 @@ export interface CoveringOptions {
    * - `weak`: like consensus, but the inputs matter only if there are no traitors.
    */
   readonly form?: Form;
-  /** `events`: the maximum number of events per copy of the system in the ring. Default: 20,000. */
+  /**
+   * `events`: the maximum number of events per copy of the system in the ring. Beyond it the verdict is `open`, unless
+   * a condition is already violated. Default: 20,000.
+   */
   readonly limits?: { readonly events?: number | undefined } | undefined;
   /** @deprecated Use `limits.events`. */
   readonly maxEvents?: number;
@@ -67,6 +70,9 @@ export interface Covering extends Refutation {
  * Nodes may toss coins and use random timer delays: a protocol must *never* fail, and the run shown has a nonzero
  * probability. The theorem does not cover signatures, so traitors never forge one made with the `sign` of
  * `signingWith`.
+ *
+ * In the ring, a node handles simultaneous messages in order of sender, and then its timers. If a protocol depends on
+ * that order, the witness uses `replay` to reproduce it.
  *
  * Source: M. J. Fischer, N. A. Lynch and M. Merritt, "Easy impossibility proofs for distributed consensus problems",
  * Distributed Computing 1 (1986). The theorem is due to M. Pease, R. Shostak and L. Lamport (1980).

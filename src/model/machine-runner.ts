@@ -4,6 +4,15 @@
  * A step can leave facts that its state does not record (see hidden-facts.ts). Adding them to the state would split states that the
  * engines count as one, so they are remembered beside it, by node and state. A step from such a state is taken with the facts and
  * without them, and is refused if the results differ. Sharing an object is therefore allowed until it matters.
+ *
+ * `run` follows one history. The other engines merge equal states, so they refuse a step if any way to its state makes
+ * it differ, even a way from an earlier call. For each machine they remember the first few thousand steps, and the
+ * latest states with facts: 100,000 if the objects are always in the same places, and fewer than 1,000 if each state
+ * has dozens in different places.
+ *
+ * `sample` and `fuzz` look for constants, comparisons by identity, hidden properties and getters in messages only in
+ * the steps that they check. After a machine's first 1,000 calls, only `run` looks in every step for
+ * `Object.defineProperty` on an existing object.
  */
 
 import { MemoryError } from '../util/heap.js';

@@ -91,6 +91,22 @@ const isFromMachines = (handler: object): boolean =>
  * Defines a role whose handlers assign to `me` and call `node`. The result is an ordinary {@link Role}: each handler works on a
  * copy of the state, and what it does takes effect at once when it returns.
  *
+ * Each node counts as a process of its own, so nodes share no constants and no inputs. A message or decision is copied
+ * at the call, as JSON would copy it, and the receiver may change its copy. Between steps the state is stored as a tree
+ * of data, and every step gets the original input. Engines therefore refuse these cases, in which plain JavaScript
+ * would give another result:
+ *
+ * - A state, message or input has a getter or setter. Write a helper function instead.
+ * - One object is in two places of the state, and a later step changes it or compares it by identity, as `indexOf`
+ *   does. Keep an index or a copy.
+ * - A step changes `node.input`, and a later one reads that part. Copy the input into the state.
+ * - The state holds an outside object, such as a constant, that is compared by identity, or changed and used again.
+ *   Store a copy.
+ * - A later step can tell that a value was frozen, had no prototype, or was −0.
+ *
+ * Such objects slow a step down even if none is refused. One handler call is stopped after 500,000 actions or 30
+ * million values in its messages, or if it keeps pushing onto a field of `me`.
+ *
  * @throws ArgumentError if `state` is missing, a key is unknown, or a handler is not a function or assigns to `me` itself
  * @example
  * type Ping = { type: 'Ping' };

@@ -178,6 +178,10 @@ export function checkRole(what: string, given: unknown): AnyRole {
  * Defines a role in the pure style: `role<State, Message>({ start, on: { … } })`. Validates the handlers, gives them their
  * types, and returns the same object. `machine` defines one whose handlers assign and call.
  *
+ * Handlers create actions with imported functions, such as `send` and `decide`. A helper whose result gets more actions
+ * should always return the array form, `[State, ...Action<Message>[]]`, so that you can write `[...helper(me),
+ * decide(value)]`.
+ *
  * @throws ArgumentError if `start` is missing, a key is unknown, or a handler is not a function
  * @example
  * type Ping = { type: 'Ping' };

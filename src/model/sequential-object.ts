@@ -18,7 +18,11 @@ export interface SequentialObject<State = Value, Operation = Value> {
 export interface Call<Operation = Value> {
   readonly operation: Operation;
   readonly answer: Value | null;
-  /** Needed only if null is a possible answer: false while the call is pending, and then true. */
+  /**
+   * Needed only if null is a possible answer: false while the call is pending, and then true. Without it, a check
+   * throws if it sees that a pending call could have been answered with null, but it cannot always see that. The
+   * library's services, such as `replicated`, do not set it, so give them an object that never answers null.
+   */
   readonly done?: boolean;
 }
 

@@ -85,9 +85,10 @@ export interface ExploreOptions {
   readonly limits?: { readonly states?: number; readonly depth?: number; readonly copies?: number };
   /**
    * The number of threads, which does not affect the result. Several threads pay off from a few million states, and
-   * cost a little below that. A search with FIFO channels, `partialOrder`, `symmetry`, a constraint, `from` or more
-   * than 512 different messages always uses one. A search that reaches `limits.states` is repeated on one thread, so that the set of visited states is
-   * deterministic. Default: 1.
+   * cost a little below that. A search with FIFO channels, `partialOrder`, `symmetry`, a constraint, `from`, more than
+   * 512 different messages and timers, or states of over 128 bytes uses one. A search is repeated on one thread if it
+   * needs more than the 4 GiB that threads can share, or if it reaches `limits.states`, so that the set of visited
+   * states is deterministic. Default: 1.
    */
   readonly workers?: number;
   /** @deprecated Use `workers`. */
@@ -113,6 +114,11 @@ export interface Exploration<Outcome extends string = string> extends ExplorePro
    * Explains why the verdicts may mean less than they seem to, and what to do about it: for example, a message that
    * no role handles, a fault that cannot happen, or a handler that depends on the order of object keys. Also reports
    * a requested reduction that could not be applied. Absent if there is nothing to report.
+   *
+   * The warning that no node decides needs a call of `decide` in the source of a message, timer or toss handler, or of
+   * up to 500 helpers that it names. Bound functions and those chosen by a computed key are not followed, nor is any
+   * helper in a web page, a bundle or the grader. A message type that reaches only nodes without a handler is not
+   * reported if a sender handles it and all message handlers of the receivers ran.
    */
   readonly warning?: string;
   readonly system: string;

@@ -20,7 +20,7 @@ import { checkViolableProperties } from './tolerance.js';
 /** Options of {@link attackUnderLoss}. Those that `fuzz` has too mean the same. */
 export interface AttackUnderLossOptions
   extends Pick<FuzzOptions, 'timing' | 'values' | 'malformed' | 'seed' | 'bound'> {
-  /** A run succeeds if it violates none of them. */
+  /** A run succeeds if it violates none of them, and no handler fails. */
   readonly properties: readonly Property[];
   /** The largest number of traitors. */
   readonly traitors: number;

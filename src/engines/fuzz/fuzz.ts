@@ -41,7 +41,8 @@ export interface FuzzVerdict<Outcome extends string = string> extends Verdict<Ou
   readonly verdict: 'violated' | 'found' | 'open';
   /**
    * For a violated `eventually` property: 0 if the run comes to rest, or how many of the last moves can repeat for ever.
-   * Null if it only misses the bound; `moves` then ends soon after the healing.
+   * Null if it only misses the bound; `moves` then ends 30 moves after the healing, although the shrunk run
+   * misses the whole bound.
    */
   readonly cycle: number | null;
   /** A shrunk run to a state that violates `always` or satisfies `sometimes`, or in which `eventually` does not hold. */
@@ -118,6 +119,9 @@ export interface Fuzzing<Outcome extends string = string> {
  * the protocol may assume about delays and timers.
  *
  * Every counterexample is shrunk and replayed. Finding none proves nothing: the verdict is then 'open'.
+ *
+ * Memory does not grow with the number of steps. A handler that mutates its state or depends on a changing outer
+ * variable is detected by spot checks: its first calls, one step in 256, and every counterexample.
  *
  * Source: A. Groce, C. Zhang, E. Eide, Y. Chen and J. Regehr, "Swarm testing" (2012).
  *

@@ -28,7 +28,16 @@ import { refuseTraitorsWithFifo } from '../supported-faults.js';
 import { BITS, restoreProtocol } from './restore-protocol.js';
 import { fillInputs, listInputValues } from './timed/inputs.js';
 
-/** How long an `eventually` property may take once the network has healed. It is violated when all given parts have passed. */
+/**
+ * How long an `eventually` property may take once the network has healed. It is violated when all given parts have passed.
+ *
+ * An `atEnd` property is violated if it is false at rest, or stays false for a whole bound. Steps and rounds do not
+ * depend on timer lengths, so slow retransmission and exponential backoff pass. A run that goes 100,000 steps beyond
+ * `steps` without reaching the bound is abandoned with a warning.
+ *
+ * After the healing, tosses have their real probabilities. In runs with a clock (see {@link Timing}), traitors stay
+ * active, but their messages do not count towards the bound. In other runs, traitors with listed messages fall silent.
+ */
 export interface ProgressBound {
   /** Events at nodes. */
   readonly steps?: number;
@@ -42,6 +51,17 @@ export interface ProgressBound {
  * What a protocol may assume about time. With 'synchronous', every message arrives within the longest `network.delay`, and
  * timers are exact. With 'partial', that holds for messages only once the network has healed, at a time that the nodes do
  * not know. With 'asynchronous', timers are not exact until then either.
+ *
+ * Runs have a clock if the timing is not 'asynchronous', or if the search chooses traitors or inputs. In such runs:
+ *
+ * - All nodes start at time 0. Loyal messages usually take 1% to 99% of the delay bound; one run in 16 uses the whole
+ *   range.
+ * - A message that takes exactly the bound arrives before a timer that is due at that moment, whereas `run` breaks the
+ *   tie by order of creation. A warning says if a property holds only because the message wins.
+ * - A crash may cut off any messages of the node's last step, as in the model of FloodSet, unless that step decides.
+ *   They appear as lost.
+ * - 'synchronous' refuses an unbounded delay. The others take its mean as the bound, or twice the minimum of a Pareto
+ *   delay.
  */
 export type Timing = (typeof TIMINGS)[number];
 
@@ -66,13 +86,17 @@ export interface FuzzOptions {
    * The fault budget of each run, as in `explore`: a fault that is left out does not happen. Default: any number of
    * losses, of duplications unless a role needs `noDuplicates`, and of restarts of the nodes whose role has `recover`.
    * With 'synchronous' or 'partial' timing, the default is none, and a warning says so.
+   *
+   * A machine with `stable` counts as having `recover`, and a role built with `together` only if all its parts do. The
+   * search also partitions the network, which loses messages within `lose` and otherwise delays them.
    */
   readonly faults?: FuzzFaults;
   /** Default: 'asynchronous'. */
   readonly timing?: Timing;
   /**
-   * The values among which each run draws the inputs; a node whose input is null keeps it. 'fixed' keeps the system's inputs.
-   * Default: the system's distinct inputs if `faults.byzantine` is a number, and otherwise 'fixed'.
+   * The values among which each run draws the inputs. A node whose input is null keeps it, unless all inputs are null.
+   * 'fixed' keeps the system's inputs. Default: the system's distinct inputs if `faults.byzantine` is a number, and
+   * otherwise 'fixed'.
    */
   readonly values?: readonly unknown[] | 'fixed';
   /**

@@ -43,7 +43,11 @@ export interface ToleranceRow extends ProtocolSize {
   /** The name of the violated property, and the shrunk run that violates it. Null if the verdict is 'open'. */
   readonly property: string | null;
   readonly run: Run | null;
-  /** Whether that run has no traitor. The fault then lies elsewhere, and `attack.cause` gives the likely cause. */
+  /**
+   * Whether that run has no traitor. The fault then lies elsewhere, and `attack.cause` gives the likely cause, from
+   * short searches that each change one assumption. Only about 50 runs without traitors are tried, so a rare violation
+   * that needs none can still be attributed to them.
+   */
   readonly withoutTraitors: boolean;
   /** The whole verdict of `fuzz` on that property, with the moves, the traitors and the inputs. */
   readonly attack: FuzzVerdict | null;
@@ -84,7 +88,7 @@ const TIME_LIMIT_WARNING =
  *
  * @param protocol builds the system for a size, with every node in its loyal role. `traitors` is the number that it must
  *   tolerate, and also the number that attack it. A built-in experiment such as `phaseKing` is attacked without its own
- *   traitors and random inputs.
+ *   traitors and random inputs, so replay such an attack with its `play()`.
  * @param sizes the numbers of nodes and of traitors to combine
  * @returns a row for each size, by traitors and then by nodes
  * @throws ArgumentError for an invalid size or option, or if `protocol` does not return a system of that many nodes

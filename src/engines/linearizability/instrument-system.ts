@@ -53,6 +53,9 @@ export interface ObservedOptions<State = unknown, Operation = unknown> {
  * An answer and a call in the same ms are ordered as they happen in the run, whereas `linearize` treats them as
  * overlapping.
  *
+ * `faults` and your own properties see the new numbers, and client 3's state is `state.clients[3]` of the merged node,
+ * so check properties about clients on the plain system. Unlike `linearize`, it never infers keys; use `perKey`.
+ *
  * @param plain the system, with one node per client
  * @param options the `clients`, a function that reads their `calls`, and the sequential `object`
  * @throws ArgumentError if an argument is invalid, a client is Byzantine or crashes, or the network is FIFO or treats

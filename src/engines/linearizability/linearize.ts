@@ -13,6 +13,8 @@ export interface LinearizeOptions {
   /**
    * `steps` is the number of operations that the search may try before it gives up; with `perKey`, for each key. Trying
    * one again in the same state counts as 1/16. Default: 200,000, a few seconds at most.
+   *
+   * A search also gives up when it holds an estimated 1 GB, or about 40% of Node's heap limit if that is less.
    */
   readonly limits?: { readonly steps?: number | undefined } | undefined;
   /** Equivalent to `limits.steps`. */

@@ -23,7 +23,7 @@ interface KeyedObject extends SequentialObject {
  *
  * Source: M. Herlihy and J. Wing, "Linearizability", ACM TOPLAS 12 (1990), for locality.
  *
- * @param object the specification of one key
+ * @param object the specification of one key, or of the whole store, of which each key then gets its own copy
  * @param keyOf returns the key of an operation, as plain data
  * @returns an object whose state maps each key used so far, as JSON, to the state of its copy
  * @throws ArgumentError if `object` is not a sequential object, or `keyOf` is not a function

@@ -14,6 +14,10 @@ import type { Behaviour } from './local-transitions.js';
 /**
  * A claim about a system: a predicate is true in every state, in some state, or eventually in every run. `holds`
  * receives the states of the nodes (see {@link End}) and the system.
+ *
+ * `holds` must be pure, although it may count its calls or cache its answers. `explore` repeats some calls after the
+ * search, and throws if one answers differently or reads other fields. In Node it also warns if the source of `holds`
+ * both writes and reads an outer variable. State inside a helper function can escape both checks.
  */
 export interface Property {
   readonly name: string;
@@ -22,8 +26,9 @@ export interface Property {
   readonly holds: { bivarianceHack(at: End, system: System): boolean }['bivarianceHack'];
   /**
    * Set to 'decisions' to promise that the property depends only on the decisions of non-Byzantine nodes, and that
-   * later decisions cannot undo its verdict. `reduce.partialOrder` can then skip more states. A copy of a built-in
-   * property with a different `holds` or `kind` does not inherit this.
+   * later decisions cannot undo its verdict. `reduce.partialOrder` then skips more states, in which the property is not
+   * evaluated. `consistency`, `validity`, `unanimity`, `obedience` and `decides` make this promise, but a copy with a
+   * different `holds` or `kind` does not inherit it.
    */
   readonly sees?: 'decisions';
   /** Set by {@link atEnd}: the `eventually` property is judged at the end of a run, whether or not it held earlier. */

@@ -17,6 +17,10 @@ export type SignatureKind = (typeof signatureKinds)[number];
 /**
  * Returns a signature scheme for use in your own protocol. A node signs with its own id, and the receiver verifies.
  *
+ * Under attack, a handler that signs for another node raises a `ProtocolError`, so verify with `isSignedBy`, not by
+ * signing again. Traitors can pass on a signature inside a longer string only with that whole string, and a warning
+ * says so.
+ *
  * @param kind 'ed25519' for real signatures of 128 hexadecimal digits, or 'symbolic' for fast ones. Symbolic signatures
  *   are forgeable, but the library's traitors never forge them.
  * @throws ArgumentError for any other `kind`

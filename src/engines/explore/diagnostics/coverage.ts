@@ -10,6 +10,13 @@ import type { Search } from '../breadth-first-search.js';
  * Which handlers a search ran: `'start'`, `'on Vote'`, `'timer resend'`, `'toss coin'`, `'recover'`. If a handler ran in one
  * role and its namesake in another did not, each entry names its nodes: `'on Vote of nodes 1 and 2'`. Byzantine nodes are
  * left out.
+ *
+ * A handler that never ran causes no warning by itself: it may need a fault, or lie beyond where the search stopped. An
+ * event that `dropDead` removes counts as handled, but the moves in `from` do not.
+ *
+ * Nodes that share a role object are counted together. The result of `together`, `stopping` or `perhaps` counts as one
+ * role, which always has `recover`. Its handler counts as run even if the wrapper drops the event or has made the node
+ * a traitor.
  */
 export interface Coverage {
   readonly ran: readonly string[];

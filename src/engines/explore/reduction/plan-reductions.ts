@@ -10,6 +10,13 @@ import { findDeadEvents } from './dead-events.js';
 import { type AbandonedClosure, type Closure, computeClosure } from './local-reachability.js';
 import { findCommutingDeliveries } from './partial-order.js';
 
+/**
+ * The state-space reductions of `explore`.
+ *
+ * `dropDead` and `partialOrder` first list each node's local states, assuming that any message or restart may occur any
+ * number of times. If there are too many, as when each message increments a counter, the search runs without these two
+ * and warns. Bound such a counter in its handler; `within` does not limit this analysis.
+ */
 export interface ReduceOptions {
   /**
    * Discards messages and timers that their node will ignore whatever happens next, and skips losses, since no

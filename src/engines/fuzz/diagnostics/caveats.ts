@@ -10,8 +10,10 @@ import { dependsOnInputs } from './fault-free-runs.js';
 /**
  * Why finding no violation means little. The result's `warning` says what to change.
  *
- * - 'few runs': the limits allowed only a few.
- * - 'no decisions', 'few decisions', 'one decider': the properties had hardly any decisions to judge.
+ * - 'few runs': the limits allowed fewer than 10; with traitors, fewer than 100 under synchronous timing and 300 otherwise.
+ *   These are floors: a deep bug can take many thousands.
+ * - 'no decisions', 'few decisions', 'one decider': the properties had hardly any decisions to judge. 'few' means that
+ *   the runs with a decision were fewer than a quarter of that floor.
  * - 'no inputs', 'inputs ignored': the search could not vary the inputs.
  * - 'one input': the system gives only one, and there are no `values`. Only `tolerance` reports this; `fuzz` just warns.
  * - 'no faults': `timing` turned off the default faults.

@@ -2,6 +2,17 @@
  * Edits that give a message a form or a value that no loyal node would send. They follow the classes of bugs that ByzzFuzz
  * (L. Winter et al., 2023) and the advisories of BFT systems report: unchecked ranges, optional checks, and certificates
  * that are counted but not inspected.
+ *
+ * - Any part, at any depth, can be missing, null, empty, or of another type.
+ * - A number can be zero, negative, fractional, off by 1 or by n, the id n, or large. In a message without signatures,
+ *   it can also be a string of digits.
+ * - A string can be unknown, shorter or longer. A list or a record by node can be shortened, reversed, or repeat
+ *   entries.
+ * - A certificate can repeat a signer, or name signers that have not signed or do not exist.
+ * - A signature can be invalid, or a real one of another signer, field, round or value.
+ *
+ * No edit uses the name of an inherited property, such as 'constructor'. A handler that stored something under that key
+ * would change JavaScript's built-in objects, for all nodes and all runs.
  */
 import { holdsSignature, isSignature } from '../../../model/signature-formats.js';
 import type { Value } from '../../../model/value.js';

@@ -1,6 +1,8 @@
 /*
  * Shrinks a timed run. Deleting moves, as the untimed shrinker does, would make loyal messages late and timers early. So
  * this edits the adversary's choices instead, and runs the protocol again: a message without a choice takes its usual time.
+ *
+ * Views are not renumbered, so idle ones may remain.
  */
 
 import { isPossibleFace } from '../../../model/event.js';

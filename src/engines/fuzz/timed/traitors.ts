@@ -77,6 +77,17 @@ const UNPROVEN_SHARE = 0.1;
  * The traitors of one run. Each runs twins of the loyal role with different inputs, and then withholds, delays, repeats and
  * mutates what the twins would say. They hear every message to any of them at once, and repeat some under their own names.
  * `tell` is their only way to a loyal node.
+ *
+ * The plan chooses among these tactics:
+ *
+ * - Twins: up to three copies of the role each talk to other nodes. The twins of different traitors collude.
+ * - Taking sides: each twin ignores whatever speaks for another value than its input, and each view favours one twin.
+ * - Withholding: a message is omitted, repeated, delayed, or delivered just before the receiver's timer fires.
+ * - Replay: a loyal message is repeated under a traitor's name, ahead of the original.
+ * - Mutation and malformation: see mutator.ts and malformations.ts. A message may also go to the wrong nodes.
+ * - Scattering: each receiver gets a random value in the field that carries the inputs.
+ * - Probing: mutations are tried on copies of the receivers, and the first that changes their reaction is sent.
+ * - Signing: the traitors fill in the signatures that a receiver expects, if they have them (signature-gate.ts).
  */
 export class Traitors implements NetworkObserver {
   /** The handler calls beyond the steps of the run: those of twins, and trials of lies. */
