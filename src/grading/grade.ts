@@ -26,7 +26,10 @@ export interface Grade {
   readonly suggestion?: Suggestion;
 }
 
-/** A result of the checks that does not count until the teacher confirms it. */
+/**
+ * A result of the checks that does not count until the teacher confirms it. Up to 50 statements of a notebook are skipped to
+ * find it, and there is none if the answer itself needs one of them.
+ */
 export interface Suggestion {
   readonly points: number;
   readonly verdict: Verdict | 'stopped';

@@ -9,6 +9,9 @@ export const definedAssignments = new Map<string, AnyAssignment>();
  * Defines an assignment, and makes it available as `check.NAME`. Export it from a file in a course's `assignments`
  * folder to release and grade it. The first check that fails gives the feedback.
  *
+ * So that a release can tell visible code from hidden code, write it at the top level as `assignment({ name: '…', … })`,
+ * in a file that has only imports and declarations.
+ *
  * @throws ArgumentError if an option is missing, unknown or invalid
  * @example
  * const links = assignment<(nodes: number) => number>({

@@ -3,7 +3,12 @@ import type { Picker } from '../shared/per-student-questions.js';
 
 /**
  * Tests an answer. It returns `true` for a pass, `false` or an explanation for a failure, or a {@link Finding}, such as
- * the result of `verify`. An exception gives the verdict 'wrong shape'.
+ * the result of `verify`. It must be synchronous. Any other result is an error in a notebook, and the grader leaves the
+ * answer to the teacher.
+ *
+ * Reaching `todo()` gives the verdict 'not started', and any other exception 'wrong shape'. A check that cannot finish
+ * returns the verdict 'not checked', and the later ones still run. Unless one of them fails and so settles the points,
+ * the grader leaves the answer to the teacher, with the partial credit that is certain.
  */
 export type Check<Answer, More extends unknown[] = []> = (
   answer: Answer,
@@ -27,22 +32,25 @@ export interface KnownMistake<Answer> {
 
 /** The options of `assignment`. */
 export interface AssignmentDefinition<Answer = never, More extends unknown[] = never> {
-  /** The name under which a cell calls it: `check.NAME(answer)`. */
+  /** The name under which a cell calls it: `check.NAME(answer)`. It must differ from the built-in names. */
   readonly name: string;
-  /** Its name in feedback, gradebooks and the teacher's files, such as 'A.1'. Default: the name. */
+  /** Its name in feedback, gradebooks and the teacher's files, such as 'A.1'. It must not be a built-in id or number. Default: the name. */
   readonly id?: string;
-  /** The points for an answer that passes every check. */
+  /** The points for an answer that passes every check. If `course.json` changes them, partial credit is scaled too. */
   readonly points: number;
   /** One check, or several by name. Students can run and read them. */
   readonly checks: Check<Answer, More> | Checks<Answer, More>;
-  /** Checks that only the grader runs. `course release` removes them. Default: none. */
+  /**
+   * Checks that only the grader runs. `course release` removes them, so a student's pass is shown as provisional. After
+   * grading, the feedback shows the first one that fails, and only counts those that pass. Default: none.
+   */
   readonly hidden?: Check<Answer, More> | Checks<Answer, More>;
   /**
    * Draws a student's own case: plain data, with a `text` that states it. Each check gets the case after the answer.
    * Students can read their case, so it must not hold the answer. `course release` removes this function. Default: none.
    */
   readonly cases?: (pick: Picker) => More[0] & { readonly text: string };
-  /** Default: none. */
+  /** Common wrong answers. The first that matches turns 'wrong' into 'known mistake'. Default: none. */
   readonly mistakes?: readonly KnownMistake<Answer>[];
   /** Hints that open one by one below the feedback, as plain text. Default: none. */
   readonly hints?: readonly string[];

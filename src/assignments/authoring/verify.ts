@@ -24,14 +24,14 @@ interface Search {
   readonly growth?: string | null;
 }
 
-/** The search, with its own options. `explore` is the default, and is limited to 200,000 states unless `limits.states` is given. */
+/** The search, with its own options. */
 type EngineOptions =
   | (ExploreOptions & { readonly engine?: typeof explore })
   | (FuzzOptions & { readonly engine: typeof fuzz });
 
 /** The options of {@link verify}. The others are `engine` and the options of that engine. */
 export interface VerifyOptions {
-  /** The properties that must hold. The first that fails is reported. */
+  /** The properties that must hold; some run must satisfy each `sometimes` property. The first that fails is reported. */
   readonly properties: readonly Property[];
   /** One name per node, for the diagram. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
@@ -48,6 +48,12 @@ const BUSY_STEPS = 1000;
  * Checks properties of one or more systems, for use in an assignment's check. A failure names the property and carries
  * its counterexample, which the feedback draws. A pass says what was searched. A search that cannot finish gives the
  * verdict 'not checked'.
+ *
+ * `engine` is `explore`, the default, or `fuzz`. Further options, such as `faults` and `limits`, go to the engine.
+ * `explore` stops at 200,000 states by default. With an `eventually` property, `fuzz` finishes its last run even beyond
+ * `limits.steps`, and a run that it abandons, as in a flood of messages, gives 'not checked'.
+ *
+ * Traitors send malformed messages only with `malformed: true`. If you set it, tell the students to check each field.
  *
  * @throws ArgumentError if there is no system or property, or if the engine rejects an option
  * @throws ProtocolError if a handler breaks a rule

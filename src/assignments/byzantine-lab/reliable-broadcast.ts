@@ -284,7 +284,10 @@ export const BROADCAST_CHECKS = {
   ),
 };
 
-/** Asynchronous reliable broadcast, as a function from the number of traitors to a role. */
+/**
+ * Asynchronous reliable broadcast, as a function from the number of traitors to a role. The adversary of `fuzz` chooses the
+ * traitors, the sender's value and the lies. Scripted traitors also stay silent, back a false value, or attack each threshold.
+ */
 export const warmUpBroadcast = assignment<(traitors: number) => AnyRole>({
   name: 'warmUpBroadcast',
   points: 0,

@@ -1,7 +1,8 @@
 /**
- * Traitors against OM(m). `fuzz` lets timers fire at any moment, which no synchronous protocol survives, so these
- * traitors follow timed scripts instead. A script starts from the messages that the answer itself sends, which makes it
- * fit any design.
+ * Traitors against OM(m). They follow scripts that keep to the lab's exact delays, and catch mistakes at depths 2 and 3 that
+ * the adversary of `fuzz` misses in a check's time. A script starts from the messages that the answer itself sends, which
+ * makes it fit any design. It changes their values, withholds or repeats them, sends them early or late, and uses other
+ * nodes' paths or invented ones.
  */
 
 import type { RunMessage } from '../../engines/run-record.js';

@@ -34,6 +34,8 @@ function extendsRaft({ on = {} }: AnyRole, state: object): boolean {
 /**
  * Checks that an answer is a role that handles the client's message, and does not contain one of the library's protocols.
  * Those are recognized by their state, which a wrapper or the sandbox leaves as it is, unlike the identity of a function.
+ * A wrapper that re-encodes the state, or a copy with other names, is not recognized. A role with all the handler and field
+ * names of the library's Raft, and further fields, may be the student's own, so it is 'not checked'.
  */
 export function checkOwnProtocol(
   answer: AnyRole,

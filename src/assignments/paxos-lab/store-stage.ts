@@ -1,4 +1,12 @@
-/* The graded stages of lab 1. The notebook states every model and limit that these checks rely on. */
+/*
+ * The graded stages of lab 1. The notebook states every model and limit that these checks rely on.
+ *
+ * Stages 1 and 4 use timed runs, in which servers crash as the clients make progress (outages.ts). Many Paxos bugs do their
+ * damage in one ballot and show it only in a later one, which random runs rarely reach. So stages 2 and 3 add scripted runs
+ * (store-checks.ts) and changing majorities (nemesis.ts). Those check only linearizability, under the faults of the stage's
+ * model, so no choice of timeouts makes a correct store fail them. The warm-ups find such bugs with late requests
+ * (safety-checks.ts) and interrupted ballots (competing-ballots.ts).
+ */
 import type { AnyRole } from '../../model/role.js';
 import { assignment, writtenAnswer } from '../authoring/assignment.js';
 import { checkChangingMajorities } from './changing-majorities.js';

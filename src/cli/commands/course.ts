@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 /** The workbook's notebooks. They exist only in a clone. */
 const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
 
-const SHEETS = 'keep only the graded assignments and the code that they need';
+const SHEETS = 'keep only the graded assignments and the code that they need; a lab stays whole';
 const OWN_CASES = 'give each student an individual case, by name, in assignments that ask for a value';
 
 /** The actions load on demand, so that other commands start without the grader. */
@@ -37,6 +37,9 @@ export function addCourse(program: Command): void {
       `
 A student copy has no outputs, solutions or hidden checks. It has the visible checks and the points of its course. Text
 that would give away a prediction is collapsed. Solutions must earn full points and stubs none, or nothing is released.
+A built-in assignment needs no solution. Only notebooks are released, not the files that they import.
+
+Releasing again keeps the answers that are already in the folder, and generates only the missing individual copies.
 
 Examples:
   quorumlab course release ../agreement --to students
@@ -58,7 +61,10 @@ Examples:
       'after',
       `
 The problems and the key are stored in the course, under issued/exams. The same command resumes after an interrupt,
-and writes the same sheets again.
+and writes the same sheets again. The exam's name must differ from those of the course's homework and notebooks, and
+the folder for the sheets must not contain the course.
+
+In your own family, code that has no notation in the pseudocode appears as JavaScript between « and ».
 
 Examples:
   quorumlab course exam ../agreement --family paxos --name final --to print

@@ -41,7 +41,11 @@ export function addGrade(program: Command): void {
       '<folder>',
       'a course, a folder with one subfolder per student, or a Moodle or Canvas download (zipped or unpacked)',
     )
-    .option('--notebook <name>', 'grade and export only this notebook; can be repeated', collect)
+    .option(
+      '--notebook <name>',
+      'grade and export only this notebook, such as 04-two-generals or just 04; can be repeated',
+      collect,
+    )
     .option(
       '--out <file>',
       'write one row per student and assignment, as .csv or .json (default: grades.csv)',
@@ -60,7 +64,7 @@ export function addGrade(program: Command): void {
     .option('--canvas <file>', 'write the totals as a .csv file for Canvas')
     .option(
       '--moodle <file>',
-      "write Moodle's grading worksheet, which --students names, with the grades filled in",
+      "write Moodle's grading worksheet, which --students names, with the final grades scaled to its maximum",
     )
     .option(
       '--moodle-feedback <file>',
@@ -88,7 +92,7 @@ export function addGrade(program: Command): void {
       'after',
       `
 Every cell that calls check.NAME(…) is graded. Answers run in a sandbox with resource limits and no files, network or
-clock. If grading is interrupted, the same command resumes it.
+clock. If grading is interrupted, the same command resumes it from grades.csv.unfinished.
 
 Verdicts are those shown in the notebook (right, wrong, known mistake, wrong shape, not started), and:
   stopped         the answer exceeded a limit
@@ -101,6 +105,28 @@ Work that is not due yet gets no 0, and no total that would include one.
 
 For a course made with 'course new', submissions are read from submitted/ and all files are written to results/.
 Deadlines are read from course.json and your decisions from overrides.csv, both next to the folder of submissions.
+Unchanged notebooks are read from results/.grades.csv.cache, until a check, the points, a handout or Quorumlab changes.
+Any other folder is graded with the built-in assignments and points, and gets grades.csv and the files that you ask for.
+
+Submissions:
+  one student  a folder, a link to one, or a zip file, with notebooks anywhere inside; or a loose tom-homework.ipynb
+  a class      a download, or a folder or zip file that is named submissions… or submitted…, or that has folders
+               of several students on the roster
+  Moodle       Ada Lovelace_5176_assignsubmission_file/hw.ipynb, …_file_hw.ipynb or Participant_5176_…
+  Canvas       lovelaceada_5176_90210_hw.ipynb, lovelaceada_LATE_5176_…, anon_Ab3xZ_90210_…, or from a quiz
+               lovelace_ada5176_question_678_90210_…
+  notebooks    format 3 or 4, in UTF-8 or UTF-16, named .ipynb, .IPYNB, .ipynb.txt, .json or without an extension
+  ignored      checkpoints, backups, __MACOSX, and hidden files other than notebooks
+
+Rosters and overrides may be separated by commas, semicolons or tabs, in UTF-8, UTF-16 or Windows-1252. A submission
+matches a roster's row by any cell, two adjacent cells, or another spelling of the name. Rows of different rosters are
+one student if they share an address, a platform's id or a unique name. With --notebook, the uploads and overrides of
+other notebooks need not match, so one week's worksheet is enough.
+
+A time, such as 2027-02-01 23:59, may end in an offset (+01:00), a zone (Europe/Berlin) or an abbreviation (CET, AoE).
+Otherwise it is in "timeZone" of course.json, or else in UTC. Ambiguous times are refused. Moodle's dates are read in
+most European languages, Turkish, Indonesian, Chinese, Japanese and Korean. A deadline has passed once this computer's
+clock, or the time of any submission, is after it.
 
 Examples:
   quorumlab grade ../agreement

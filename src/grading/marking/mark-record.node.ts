@@ -45,7 +45,7 @@ export const locateMarkRecord = (overrides: string): string =>
 /**
  * Remembers which answer each hand-typed row of the overrides file was for, and the grades of earlier runs. The
  * grader never edits that file, so the record is a file beside it. It is not among the results,
- * which a teacher may delete.
+ * which a teacher may delete. Without an overrides file, it is a hidden file beside the grades.
  */
 export class MarkRecord {
   readonly history: GradingHistory;

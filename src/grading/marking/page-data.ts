@@ -16,9 +16,9 @@ export interface MarkingItem extends RowTarget {
   readonly of: number | undefined;
   /** The fingerprints of each version. */
   readonly versions: readonly (readonly string[])[];
-  /** What the overrides file says about the present answer. */
+  /** The mark that the overrides file has for the current version of the answer. */
   readonly filed: FieldValues;
-  /** What it says about an earlier one. */
+  /** The mark that the overrides file has for an earlier version, if the answer has changed since. */
   readonly earlier: FieldValues | undefined;
   readonly spellings: readonly string[];
   /** Whether a total is open until it has a number. */

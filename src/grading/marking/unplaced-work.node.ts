@@ -1,6 +1,7 @@
 /**
  * Everything that a student handed in is accounted for. A cell or file that belongs to no answer is unplaced work: it may
- * hold any written answer, so the marker sees it with each, and a blank one is no final 0.
+ * hold any written answer, so the marker sees it with each, and a blank one is no final 0. Another answer counts too if it
+ * cites the blank one or has headings. Guesses, files that were handed out, and the handout's earlier wordings do not.
  */
 import { posix } from 'node:path';
 import { ANSWER_HEADING } from '../../assignments/authoring/notebook-text.js';
