@@ -53,6 +53,8 @@ function solve(course: Course, label: string) {
           .replace('*Write your answer here.*', 'A rule is broken.');
 }
 
+const family = readFileSync(join(root, 'examples', 'course', 'election.ts'), 'utf8');
+
 function readExample(page: string, marker: string): string {
   const blocks = readFileSync(join(root, 'docs', page), 'utf8').split(/^```.*$/m);
   return blocks.find((block) => block.includes(marker)) ?? '';
@@ -83,8 +85,7 @@ test('each student gets a problem without its key, and is graded and marked agai
     expect(course.read(`results/students/${page}`)).not.toMatch(/in any words|The key/);
 });
 
-test("a group shares a problem of the manual's family, which a later release keeps", async () => {
-  const family = readExample('problems.md', 'problemFamily({');
+test('a group shares a problem of the example family, which a later release keeps', async () => {
   const course = createCourse(
     { hw: { family: 'election', groups: true } },
     { 'assignments/election.ts': family },
@@ -154,7 +155,7 @@ test('namesakes are graded from the folders that the release has named', async (
   const course = createCourse(
     { hw: 'election' },
     {
-      'assignments/election.ts': readExample('problems.md', 'problemFamily({'),
+      'assignments/election.ts': family,
       'roster.csv': 'Name,Email\nAda,one@example.org\nAda,two@example.org\n',
     },
   );
