@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { stderr, stdout } from 'node:process';
-import { formatCount, formatQuantity } from '../figures/core/format-text.js';
+import { formatQuantity } from '../figures/core/format-text.js';
 import { formatChange, STILL_SHOWN } from '../grading/gradebook/changed-grades.js';
 import { type ClassPageOptions, renderClassPage } from '../grading/gradebook/class-page.js';
 import type { ClassResults } from '../grading/gradebook/grade-class.node.js';
@@ -27,6 +27,7 @@ import { renderAnswers } from '../grading/marking/render-answers.node.js';
 import { OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import { readText, type Warn } from '../grading/settings/read-text.node.js';
 import { writeFileAtomically } from '../util/atomic-write.node.js';
+import { formatCount } from '../util/format-text.js';
 
 /** The files of `quorumlab grade`, by their flags. */
 export interface ResultPaths {

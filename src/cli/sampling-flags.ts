@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Seed } from '../engines/simulate/random-streams.js';
-import { formatCount } from '../figures/core/format-text.js';
 import { ArgumentError } from '../util/errors.js';
+import { formatCount } from '../util/format-text.js';
 import { type Flags, parseNumberFlags } from './parameter-flags.js';
 
 export const QUEUE_FLAG = [

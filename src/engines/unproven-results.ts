@@ -4,7 +4,7 @@
  */
 
 import type { Parameters, System } from '../model/system.js';
-import { groupBy } from '../util/collections.js';
+import { distinct, groupBy } from '../util/collections.js';
 import { formatList } from '../util/format-text.js';
 import { markAsCache } from '../util/memoize.js';
 
@@ -159,8 +159,6 @@ export function formatNotice(results: readonly UnprovenResult[], maxCalls = 3): 
   );
   return [...groups.values()].map((group) => describeExperiment(group, maxCalls)).join('\n') || null;
 }
-
-const distinct = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];
 
 const formatOutcomes = (names: readonly string[]): string => formatList(names.map(formatLiteral));
 

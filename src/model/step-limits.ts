@@ -1,5 +1,6 @@
 /* Stops a handler that acts in an endless loop, or whose data keeps growing, before it exhausts the heap. */
 
+import { formatCount } from '../util/format-text.js';
 import { isHeapNearlyFull, MemoryError, measureHeap } from '../util/heap.js';
 import { getEngineCall } from '../util/mute-console.js';
 import { HandlerMistake } from './handler-mistakes.js';
@@ -13,8 +14,6 @@ const MAX_SENT_VALUES = 30_000_000;
 const ADVICE =
   'No message can arrive and no timer can fire while a handler runs, so a loop cannot wait for a reply. ' +
   "To resend, send once, set a timer with setTimer('resend', 10), and send again in the timer's handler.";
-
-const formatCount = (count: number): string => count.toLocaleString('en-US');
 
 /** A call with fewer actions is not what fills the heap. */
 const FEW_ACTIONS = 16;

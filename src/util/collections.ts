@@ -10,5 +10,8 @@ export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item) =>
   return groups;
 }
 
+/** Lists each item once, in order of first appearance. */
+export const distinct = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];
+
 /** Lists the ids of `count` nodes, from 0. */
 export const listNodes = (count: number): number[] => Array.from({ length: count }, (_, node) => node);

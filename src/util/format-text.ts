@@ -3,6 +3,9 @@ export function formatList(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }
 
+/** Formats an integer with thousands separators: 1,000,000. */
+export const formatCount = (count: number): string => count.toLocaleString('en-US');
+
 /**
  * Formats a rate with `digits` decimals, or with as many more as it takes to tell it from "never" and "always".
  *

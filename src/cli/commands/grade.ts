@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { formatCount } from '../../figures/core/format-text.js';
 import type { ClassOptions } from '../../grading/gradebook/grade-class.node.js';
 import type { Grader } from '../../grading/grader-pool.node.js';
 import { connectCaller } from '../../parallel/queue/caller.node.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ensureWritable, moveFile, removeFile } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatCount } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
 import { CommandError } from '../command-error.js';
 import { type ResultPaths, writeResults } from '../grading-results.js';

@@ -1,13 +1,13 @@
 import { stdout } from 'node:process';
 import { formatCutOffWarning, MAX_EVENTS } from '../../engines/simulate/run-limits.js';
 import type { Sample } from '../../engines/simulate/sample.js';
-import { formatCount, formatHeading } from '../../figures/core/format-text.js';
+import { formatHeading } from '../../figures/core/format-text.js';
 import { extractKeyOrderWarning } from '../../model/key-order-check.js';
 import type { System } from '../../model/system.js';
 import { sampleInParallel } from '../../parallel/sample-in-parallel.node.js';
 import type { Estimate } from '../../stats/confidence-interval.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
-import { alignColumns, formatRate } from '../../util/format-text.js';
+import { alignColumns, formatCount, formatRate } from '../../util/format-text.js';
 import { CommandError } from '../command-error.js';
 import { getExitCode } from '../interrupt-signal.js';
 import type { Target } from '../load-target.js';

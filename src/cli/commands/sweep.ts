@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { type Grid, gridPoints, type Sweep } from '../../engines/simulate/sweep.js';
-import { formatCount } from '../../figures/core/format-text.js';
 import { extractKeyOrderWarning } from '../../model/key-order-check.js';
 import { sweepInParallel } from '../../parallel/sample-in-parallel.node.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
@@ -10,6 +9,7 @@ import { SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep
 import { formatParameter, type Provenance } from '../../sweep-files/tabulate-sweep.js';
 import { ensureWritable, removeFile, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatCount } from '../../util/format-text.js';
 import { quoteForShell } from '../../util/shell-quote.node.js';
 import type { Target } from '../load-target.js';
 import { readVersion } from '../package-info.js';

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 
 import type { Command } from 'commander';
-import { formatCount } from '../../figures/core/format-text.js';
 import type { GradingJob } from '../../grading/grade.js';
 import { createBatchThreads, TRUSTED_BATCH_WORKER } from '../../parallel/queue/batch-threads.node.js';
 import { serveQueue } from '../../parallel/queue/worker.node.js';
 import { AddressSpaceError } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatCount } from '../../util/format-text.js';
 import { chooseWorkerCount, countStartableThreads, MAX_WORKERS } from '../../util/worker-count.js';
 import { listenForInterrupt } from '../interrupt-signal.js';
 import { parseNumber } from '../parameter-flags.js';

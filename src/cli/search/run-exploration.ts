@@ -3,7 +3,6 @@ import type { ReduceOptions } from '../../engines/explore/reduction/plan-reducti
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Property } from '../../engines/state-space/properties.js';
 import { referencePaxos, referencePaxosFaults } from '../../experiments/paxos/reference-paxos.js';
-import { formatCount } from '../../figures/core/format-text.js';
 import {
   formatCoverage,
   formatExploration,
@@ -11,6 +10,7 @@ import {
 } from '../../figures/narration/format-exploration.js';
 import type { System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatCount } from '../../util/format-text.js';
 import { type Flags, parseNumberFlags } from '../parameter-flags.js';
 import {
   loadSearch,

@@ -2,9 +2,9 @@ import { type Fuzzing, fuzzSteps } from '../../engines/fuzz/fuzz.js';
 import { type FuzzFaults, type FuzzOptions, TIMINGS } from '../../engines/fuzz/options.js';
 import type { FuzzProgress } from '../../engines/fuzz/search.js';
 import { MAX_BUDGET } from '../../engines/state-space/fault-rules.js';
-import { formatCount } from '../../figures/core/format-text.js';
 import { formatFuzzing } from '../../figures/narration/format-fuzzing.js';
 import { checkChoice, checkNumberAbove } from '../../util/argument-checks.js';
+import { formatCount } from '../../util/format-text.js';
 import { type Flags, parseNumberFlags } from '../parameter-flags.js';
 import { parseSeed } from '../sampling-flags.js';
 import {

@@ -1,7 +1,6 @@
 import { extname } from 'node:path';
 import { sizeExperiment } from '../../engines/fuzz/restore-protocol.js';
 import { type ProtocolSize, type ToleranceRow, toleranceSteps } from '../../engines/fuzz/tolerance.js';
-import { formatCount } from '../../figures/core/format-text.js';
 import { tabulateToleranceRows, toleranceMap } from '../../figures/diagrams/tolerance-map.js';
 import { describeSearched, describeSize } from '../../figures/narration/format-tolerance.js';
 import { tellAttack } from '../../figures/narration/tell-attack.js';
@@ -10,6 +9,7 @@ import { toleranceTable } from '../../notebook/attack.js';
 import { renderTable } from '../../notebook/table.js';
 import { ensureWritable } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatCount } from '../../util/format-text.js';
 import { type Flags, parseNumberFlags, parseNumberList } from '../parameter-flags.js';
 import { parseSeed } from '../sampling-flags.js';
 import { parseAdversaryFlags, parseLimits } from './run-fuzzing.js';

@@ -1,5 +1,6 @@
 import type { System } from '../../model/system.js';
 import { checkInteger, checkNumber } from '../../util/argument-checks.js';
+import { formatCount } from '../../util/format-text.js';
 
 /** The options that stop a run before it terminates. */
 export interface RunLimits {
@@ -45,11 +46,12 @@ export function formatCutOffWarning(
   advice: string,
 ): string | null {
   if (unfinished === 0) return null;
-  const number = (count: number) => count.toLocaleString('en-US');
   const which =
-    unfinished === trials ? `All ${number(trials)}` : `${number(unfinished)} of ${number(trials)}`;
+    unfinished === trials
+      ? `All ${formatCount(trials)}`
+      : `${formatCount(unfinished)} of ${formatCount(trials)}`;
   return (
-    `${which} trials were cut off after ${number(maxEvents)} events and evaluated in the state they had reached. ` +
+    `${which} trials were cut off after ${formatCount(maxEvents)} events and evaluated in the state they had reached. ` +
     `Use ${advice} to evaluate every trial at 1,000 ms instead.`
   );
 }

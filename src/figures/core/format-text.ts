@@ -137,9 +137,6 @@ export function slugify(text: string): string {
 /** Drops the last bits, in which JavaScript engines may differ. */
 export const roundValue = (value: number): number => Number(value.toPrecision(12));
 
-/** Formats an integer with thousands separators: 1,000,000. */
-export const formatCount = (count: number): string => count.toLocaleString('en-US');
-
 /** Formats the first line of a result, such as `paxos-round: nodes 5, loss 0.2`. */
 export function formatHeading(
   { name, parameters }: Pick<System, 'name' | 'parameters'>,

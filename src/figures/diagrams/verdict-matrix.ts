@@ -8,10 +8,10 @@ import {
 import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { formatCount, formatList } from '../../util/format-text.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
-import { escapeLines, escapeMarkup, formatCount, formatQuantity } from '../core/format-text.js';
+import { escapeLines, escapeMarkup, formatQuantity } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';
 import { textWidth } from '../core/text-layout.js';
 import { applyTheme, FONT_SIZE, INK, PAPER, pixelCanvas, WIDTH } from '../core/theme.js';

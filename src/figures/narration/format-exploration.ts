@@ -5,8 +5,8 @@ import type { Run } from '../../engines/run-record.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
 import type { Value } from '../../model/value.js';
-import { formatList } from '../../util/format-text.js';
-import { formatCount, formatHeading, formatQuantity } from '../core/format-text.js';
+import { formatCount, formatList } from '../../util/format-text.js';
+import { formatHeading, formatQuantity } from '../core/format-text.js';
 import { describeMessage, describeValue } from './describe-value.js';
 
 /** Formats the result of an exploration as text, with its duration if that is known. */

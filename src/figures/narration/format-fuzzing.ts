@@ -1,8 +1,8 @@
 import type { Fuzzing, FuzzVerdict } from '../../engines/fuzz/fuzz.js';
 import type { ProgressBound, Timing } from '../../engines/fuzz/options.js';
 import { MAX_BUDGET } from '../../engines/state-space/fault-rules.js';
-import { formatList } from '../../util/format-text.js';
-import { formatCount, formatHeading, formatQuantity } from '../core/format-text.js';
+import { formatCount, formatList } from '../../util/format-text.js';
+import { formatHeading, formatQuantity } from '../core/format-text.js';
 import { describeNested } from './describe-value.js';
 import { describeOwnTraitors, formatCoverage, formatDuration, formatMoves } from './format-exploration.js';
 import { tellAttack } from './tell-attack.js';

@@ -1,5 +1,6 @@
 import type { System } from '../../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import { formatCount } from '../../../util/format-text.js';
 import { describeGrowth } from '../../describe-state-growth.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import {
@@ -146,10 +147,9 @@ function attempt(work: () => readonly LocalTransition[] | null): StepResult {
 function describeLimit({ locals }: Behaviour): string {
   const counts = locals.map(({ length }) => length - 1);
   const largest = Math.max(...counts);
-  const number = (count: number): string => count.toLocaleString('en');
   return (
-    `the analysis of the nodes' local states was abandoned after ${number(MAX_STEPS)} steps ` +
-    `(node ${counts.indexOf(largest)} has at least ${number(largest)} local states)`
+    `the analysis of the nodes' local states was abandoned after ${formatCount(MAX_STEPS)} steps ` +
+    `(node ${counts.indexOf(largest)} has at least ${formatCount(largest)} local states)`
   );
 }
 

@@ -1,3 +1,4 @@
+import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
@@ -13,7 +14,7 @@ import {
 } from '../../core/format-text.js';
 import { formatCutoffNote } from '../captions.js';
 import { formatInterval } from '../line-chart/series.js';
-import { type Category, type Cell, distinct, type HeatMap } from './cells.js';
+import type { Category, Cell, HeatMap } from './cells.js';
 
 export const formatCategory = (column: string, value: Category): string =>
   typeof value === 'string'

@@ -2,6 +2,7 @@ import { findHiddenFailures, type UnprovenResult } from '../../../engines/unprov
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { formatValue, suggestFraction } from '../../../util/argument-checks.js';
+import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatNumeral, formatShare, isShare, toAxisUnits, toPercent } from '../../core/format-text.js';
 import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
@@ -50,8 +51,6 @@ export interface HeatMap<R> {
   readonly flag: ((row: R) => boolean) | undefined;
   readonly flagLabel: string | undefined;
 }
-
-export const distinct = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];
 
 /** The values along an axis: numbers sorted and limited to `range`, words in the order of the rows. */
 export function listCategories<R extends object>(

@@ -3,6 +3,7 @@ import { markRow } from '../../../engines/unproven-results.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { formatParameter, listMeasures } from '../../../sweep-files/tabulate-sweep.js';
 import { checkChoice, checkFunction, checkString, formatValue } from '../../../util/argument-checks.js';
+import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { type AnySweep, checkSweep } from '../../core/check-arguments.js';
@@ -25,7 +26,7 @@ import { describeSystem, formatFigureNotice, formatWarning } from '../captions.j
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
 import { type Drawn, nameQuantity } from '../row-formula.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
-import { buildCells, chooseScale, distinct, listCategories, type PointRow } from './cells.js';
+import { buildCells, chooseScale, listCategories, type PointRow } from './cells.js';
 import { drawHeatMap } from './draw.js';
 
 export interface HeatMapOptions<R> extends Omit<ChartOptions, 'xType' | 'yType'> {
