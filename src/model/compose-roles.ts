@@ -6,7 +6,6 @@ import {
   type AnyHandler,
   type AnyRole,
   checkRole,
-  mapHandlers,
   markWrapper,
   normalizeStep,
   type Role,
@@ -16,6 +15,16 @@ import {
   type Step,
   wrapRecover,
 } from './role.js';
+
+/** The state of each part, under the part's name. */
+type CombinedState = Record<string, unknown>;
+
+type CombinedHandler = (me: CombinedState, ...rest: unknown[]) => Step<CombinedState, unknown>;
+
+/** Roles or handlers by the name of their part, in the order in which they run. */
+type ByPart<Item> = ReadonlyMap<string, Item>;
+
+type EventKind = 'on' | 'timer' | 'toss';
 
 /**
  * Combines several roles into one, such as a leader that is also an acceptor. The combined state holds each part's
@@ -35,60 +44,80 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
   parts: Parts,
   // biome-ignore lint/suspicious/noExplicitAny: the message types of the parts are a union that only their handlers know
 ): Role<{ readonly [Name in keyof Parts]: StateOf<Parts[Name]> }, any, any> {
-  type State = Record<string, unknown>;
   checkOptionNames('together()', parts, Object.keys(parts ?? {}));
-  const names = Object.keys(parts);
-  for (const name of names) checkRole(`The part '${name}' passed to together()`, parts[name]);
-  const part = (name: string): AnyRole => parts[name] as AnyRole;
+  const roles = new Map(Object.entries(parts));
+  for (const [name, role] of roles) checkRole(`The part '${name}' passed to together()`, role);
+  return combineRoles(roles);
+}
 
-  /** Runs the `named` parts in turn and merges their states and actions. */
-  const runParts = (
-    named: string[],
-    me: State,
-    runPart: (name: string) => Step<unknown, unknown>,
-  ): Step<State, unknown> => {
-    const states = { ...me };
-    const actions: Action[] = [];
-    for (const name of named) {
-      const [state, ...more] = normalizeStep(runPart(name));
-      states[name] = state;
-      actions.push(...more);
-    }
-    return [states, ...actions];
-  };
-
-  /** Creates one handler per event, which dispatches to every part that handles it. */
-  const handlers = (kind: 'on' | 'timer' | 'toss') => {
-    const tables = new Map(names.map((name) => [name, new Map(Object.entries(part(name)[kind] ?? {}))]));
-    const events = Object.fromEntries([...tables.values()].flatMap((table) => [...table]));
-    return mapHandlers(events, (_, event) => {
-      const named = names.filter((name) => tables.get(name)?.has(event));
-      if (named.length > 1 && kind !== 'on') {
-        throw new ArgumentError(
-          `The parts ${named.join(' and ')} both have a ${kind} '${event}'. Rename it in one of them.`,
-        );
-      }
-      const byPart = new Map(named.map((name) => [name, tables.get(name)?.get(event) as AnyHandler]));
-      const dispatch = (me: State, ...rest: unknown[]) =>
-        runParts(named, me, (name) => (byPart.get(name) as AnyHandler)(me[name], ...rest));
-      return markWrapper(dispatch, [...byPart.values()]);
-    });
-  };
-
+/** The handlers are serialized for worker threads, so they must not modify anything that they capture. */
+function combineRoles(parts: ByPart<AnyRole>): AnyRole {
+  const roles = [...parts.values()];
+  const startHandlers = roles.map((role) => role.start);
+  const start = (self: Self) => runParts(parts, {}, (role) => role.start(self));
+  const recover = (kept: CombinedState, self: Self) =>
+    runParts(parts, {}, (role, name) => restartRole(role, kept[name], self));
   return {
-    ...mergeNeeds(...Object.values(parts)),
-    start: markWrapper(
-      (self: Self) => runParts(names, {}, (name) => part(name).start(self)),
-      names.map((name) => part(name).start),
-    ),
-    on: handlers('on'),
-    timer: handlers('timer'),
-    toss: handlers('toss'),
-    stable: (me: State) =>
-      Object.fromEntries(names.map((name) => [name, part(name).stable?.(me[name]) ?? null])),
-    recover: wrapRecover(Object.values(parts), (kept: State, self: Self) =>
-      runParts(names, {}, (name) => restartRole(part(name), kept[name], self)),
-    ),
-    // biome-ignore lint/suspicious/noExplicitAny: as above
-  } as unknown as Role<{ readonly [Name in keyof Parts]: StateOf<Parts[Name]> }, any, any>;
+    ...mergeNeeds(...roles),
+    start: markWrapper(start, startHandlers),
+    on: combineHandlers(parts, 'on'),
+    timer: combineHandlers(parts, 'timer'),
+    toss: combineHandlers(parts, 'toss'),
+    stable: (me: CombinedState) => selectStable(parts, me),
+    recover: wrapRecover(roles, recover),
+  };
+}
+
+/** Creates one handler per event, which dispatches to every part that handles it. */
+function combineHandlers(parts: ByPart<AnyRole>, kind: EventKind): Record<string, CombinedHandler> {
+  const combined = new Map<string, CombinedHandler>();
+  for (const [event, handlers] of groupHandlersByEvent(parts, kind)) {
+    if (kind !== 'on' && handlers.size > 1) {
+      const names = [...handlers.keys()].join(' and ');
+      throw new ArgumentError(`The parts ${names} both have a ${kind} '${event}'. Rename it in one of them.`);
+    }
+    combined.set(event, createDispatcher(handlers));
+  }
+  return Object.fromEntries(combined);
+}
+
+function groupHandlersByEvent(parts: ByPart<AnyRole>, kind: EventKind): Map<string, ByPart<AnyHandler>> {
+  const byEvent = new Map<string, Map<string, AnyHandler>>();
+  for (const [name, role] of parts) {
+    for (const [event, handler] of Object.entries(role[kind] ?? {})) {
+      const handlers = byEvent.get(event) ?? new Map<string, AnyHandler>();
+      handlers.set(name, handler);
+      byEvent.set(event, handlers);
+    }
+  }
+  return byEvent;
+}
+
+function createDispatcher(handlers: ByPart<AnyHandler>): CombinedHandler {
+  const dispatch: CombinedHandler = (me, ...rest) =>
+    runParts(handlers, me, (handler, name) => handler(me[name], ...rest));
+  return markWrapper(dispatch, [...handlers.values()]);
+}
+
+/** Runs the given parts in turn, and merges their states and actions. Any other part keeps its state. */
+function runParts<Part>(
+  parts: ByPart<Part>,
+  me: CombinedState,
+  runPart: (part: Part, name: string) => Step<unknown, unknown>,
+): Step<CombinedState, unknown> {
+  const states = { ...me };
+  const step: [CombinedState, ...Action[]] = [states];
+  for (const [name, part] of parts) {
+    const [state, ...actions] = normalizeStep(runPart(part, name));
+    states[name] = state;
+    step.push(...actions);
+  }
+  return step;
+}
+
+/** Selects what each part keeps in a crash. */
+function selectStable(parts: ByPart<AnyRole>, me: CombinedState): CombinedState {
+  const kept: CombinedState = {};
+  for (const [name, role] of parts) kept[name] = role.stable?.(me[name]) ?? null;
+  return kept;
 }

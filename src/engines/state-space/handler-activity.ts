@@ -7,7 +7,7 @@ export interface Traffic {
   readonly receivers: Set<number>;
 }
 
-const typeOf = (message: Value): string => (message as { readonly type: string }).type;
+export const typeOf = (message: Value): string => (message as { readonly type: string }).type;
 
 /** What the handlers did in the transitions that a search took. Coverage and warnings are derived from it. */
 export class Activity {

@@ -1,9 +1,11 @@
 import { type AnyRole, unwrapHandler } from '../../../model/role.js';
 import type { System } from '../../../model/system.js';
+import type { Value } from '../../../model/value.js';
+import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { stripClient } from '../../linearizability/client-routing.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
-import type { Activity } from '../../state-space/handler-activity.js';
+import { type Activity, type Traffic, typeOf } from '../../state-space/handler-activity.js';
 import { consistency, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
 import type { Verdict } from '../verdicts.js';
 import { type Coverage, listHandlers } from './coverage.js';
@@ -29,25 +31,23 @@ export interface Findings {
   readonly isFromStart: boolean;
 }
 
-/** Warnings about a search that checked less than its verdicts suggest. */
+/** Yields warnings about a search that checked less than its verdicts suggest. */
 export function* findVacuity(findings: Findings): Generator<string> {
   const causes = [...checkProgress(findings), ...checkMessages(findings)];
   yield* causes;
   yield* checkFaults(findings);
   yield* checkLiveness(findings);
+  // Each of those causes would already explain why no node decides.
   if (causes.length === 0) yield* checkDecisions(findings);
 }
 
-const quote = (names: Iterable<string>): string => formatList([...names].map((name) => `'${name}'`));
-
-/** Handlers that never ran, except `recover`, which is idle in any search without recoveries. */
-const listIdle = ({ coverage }: Findings['result']): string[] =>
-  coverage.neverRan.filter((handler) => !handler.startsWith('recover'));
+function quote(names: Iterable<string>): string {
+  return formatList(Array.from(names, (name) => `'${name}'`));
+}
 
 function* checkProgress({ result, isFromStart }: Findings): Generator<string> {
   const { stopped, complete, transitions, coverage } = result;
-  const onlyStarted =
-    isFromStart && listIdle(result).length > 0 && coverage.ran.every((name) => /^(start|recover)/.test(name));
+  const onlyStarted = isFromStart && hasOnlyStarted(coverage);
   if (stopped === 'outside' && transitions === 0) {
     yield 'The initial state is outside the constraint, so no other state was checked. Make `within` accept it: the state ' +
       'of a node that has not started is null.';
@@ -58,36 +58,85 @@ function* checkProgress({ result, isFromStart }: Findings): Generator<string> {
   }
 }
 
-function* checkMessages({ system, rules, result, activity, isFromStart }: Findings): Generator<string> {
-  const handlers = new Map([...new Set(system.roles)].map((role) => [role, listHandlers(role)]));
-  const handles = (nodes: Iterable<number>, type: string): boolean =>
-    [...nodes].some((node) => handlers.get(system.roles[node] as AnyRole)?.includes(`on ${type}`));
-  const hasStrategy = (node: number): boolean => node in system.faults.byzantine;
-  const idle = listIdle(result).filter((handler) => handler.startsWith('on '));
-  const lies = [...rules.byzantine.values()].flat().map((lie) => stripClient((lie as { type: string }).type));
-  const unhandled = new Set(lies.filter((type) => !handles(system.roles.keys(), type)));
+/** Whether the nodes did nothing but start or recover, although they have other handlers. */
+function hasOnlyStarted({ ran, neverRan }: Coverage): boolean {
+  // `recover` is idle in any search without recoveries.
+  const hasIdleHandler = neverRan.some((handler) => !handler.startsWith('recover'));
+  return hasIdleHandler && ran.every((handler) => /^(start|recover)/.test(handler));
+}
 
-  for (const type of new Set([...activity.traffic.keys()].map(stripClient).sort())) {
-    const traffic = [...activity.traffic].flatMap(([name, one]) => (stripClient(name) === type ? [one] : []));
-    const senders = traffic.flatMap((one) => [...one.senders]);
-    const receivers = traffic.flatMap((one) => [...one.receivers]);
+function* checkMessages({ system, rules, result, activity, isFromStart }: Findings): Generator<string> {
+  const handlers = collectHandlers(system, new Set(system.roles.keys()));
+  const idle = result.coverage.neverRan.filter((handler) => handler.startsWith('on '));
+  const lieTypes = listLies(rules).map((lie) => stripClient(typeOf(lie)));
+  const unhandled = new Set(lieTypes.filter((type) => !handlers.has(`on ${type}`)));
+
+  for (const type of listSentTypes(activity)) {
+    const traffic = collectTraffic(activity, type);
     // A Byzantine strategy may send anything, and may have replaced the only role that handles a message.
-    if (senders.every(hasStrategy) || receivers.every(hasStrategy)) continue;
-    const mayBeReplaced = receivers.some(hasStrategy);
-    if (!handles(system.roles.keys(), type)) {
-      if (!mayBeReplaced || idle.length > 0) unhandled.add(type);
-    } else if (result.complete && isFromStart && !mayBeReplaced && !handles(receivers, type)) {
-      // A role may broadcast a type that only its own kind handles, but a receiver's idle handler suggests a typo.
-      const unused = idle.filter((name) => handles(receivers, name.slice('on '.length)));
-      if (handles(senders, type) && unused.length === 0) continue;
-      const advice =
-        unused.length > 0 ? ` Also check the spelling of ${quote(unused)}, which never ran.` : '';
-      yield `Messages of type '${type}' are only sent to nodes that do not handle them. Check the destination passed to send().${advice}`;
-    }
+    const loyalSenders = countLoyal(system, traffic.senders);
+    const loyalReceivers = countLoyal(system, traffic.receivers);
+    if (loyalSenders === 0 || loyalReceivers === 0) continue;
+    const mayBeReplaced = loyalReceivers < traffic.receivers.size;
+    if (mayBeReplaced && idle.length === 0) continue;
+
+    if (!handlers.has(`on ${type}`)) unhandled.add(type);
+    else if (result.complete && isFromStart && !mayBeReplaced)
+      yield* checkReceivers(system, type, traffic, idle);
   }
   if (unhandled.size === 0) return;
   const hint = idle.length > 0 ? ` (${quote(idle)} never ran)` : '';
   yield `No role handles messages of type ${quote(unhandled)}, so they are ignored. Check the spelling${hint}, or add a handler.`;
+}
+
+/**
+ * Warns if messages of a type that some role handles never reach that role.
+ *
+ * @param idle the message handlers that never ran
+ */
+function* checkReceivers(
+  system: System,
+  type: string,
+  { senders, receivers }: Traffic,
+  idle: readonly string[],
+): Generator<string> {
+  const receiverHandlers = collectHandlers(system, receivers);
+  if (receiverHandlers.has(`on ${type}`)) return;
+  // A role may broadcast a type that only its own kind handles, but a receiver's idle handler suggests a typo.
+  const suspects = idle.filter((handler) => receiverHandlers.has(handler));
+  if (suspects.length === 0 && collectHandlers(system, senders).has(`on ${type}`)) return;
+  const advice =
+    suspects.length > 0 ? ` Also check the spelling of ${quote(suspects)}, which never ran.` : '';
+  yield `Messages of type '${type}' are only sent to nodes that do not handle them. Check the destination passed to send().${advice}`;
+}
+
+/** Collects the names of the handlers that any of the nodes has, such as `on Vote`. */
+function collectHandlers({ roles }: System, nodes: ReadonlySet<number>): Set<string> {
+  const nodeRoles = roles.filter((_, node) => nodes.has(node));
+  return new Set(distinct(nodeRoles).flatMap(listHandlers));
+}
+
+function countLoyal({ faults }: System, nodes: ReadonlySet<number>): number {
+  return [...nodes].filter((node) => !(node in faults.byzantine)).length;
+}
+
+function listLies({ byzantine }: FaultRules): Value[] {
+  return [...byzantine.values()].flat();
+}
+
+function listSentTypes({ traffic }: Activity): string[] {
+  return distinct([...traffic.keys()].map(stripClient)).sort();
+}
+
+/** Merges the traffic of one message type, which the search records separately for each client. */
+function collectTraffic({ traffic }: Activity, type: string): Traffic {
+  const merged: Traffic = { senders: new Set(), receivers: new Set() };
+  for (const [recordedType, { senders, receivers }] of traffic) {
+    if (stripClient(recordedType) !== type) continue;
+    for (const sender of senders) merged.senders.add(sender);
+    for (const receiver of receivers) merged.receivers.add(receiver);
+  }
+  return merged;
 }
 
 function* checkFaults({ rules, result, activity, isFromStart }: Findings): Generator<string> {
@@ -97,64 +146,94 @@ function* checkFaults({ rules, result, activity, isFromStart }: Findings): Gener
   if (rules.recover > 0 && rules.crash === 0) {
     yield '`faults.recover` has no effect without `faults.crash`: only a crashed node can recover. Allow at least one crash.';
   }
-  const usesNetwork =
-    [...rules.byzantine.values()].some((lies) => lies.length > 0) ||
-    [...activity.traffic.values()].some(
-      ({ senders, receivers }) => new Set([...senders, ...receivers]).size > 1,
-    );
-  if (usesNetwork || !result.complete || !isFromStart) return;
+  if (!result.complete || !isFromStart || usesNetwork(rules, activity)) return;
   for (const fault of ['lose', 'duplicate'] as const) {
     if (rules[fault] > 0) yield `\`faults.${fault}\` has no effect: no node sends a message to another node.`;
   }
 }
 
+/** Whether any message can pass from one node to another. */
+function usesNetwork(rules: FaultRules, { traffic }: Activity): boolean {
+  for (const { senders, receivers } of traffic.values()) {
+    if (new Set([...senders, ...receivers]).size > 1) return true;
+  }
+  return listLies(rules).length > 0;
+}
+
 function* checkLiveness({ result, properties, isFromStart }: Findings): Generator<string> {
-  for (const [i, { name, kind, verdict }] of result.properties.entries()) {
+  for (const [index, { name, kind, verdict }] of result.properties.entries()) {
     if (kind !== 'eventually') continue;
-    const { wasTrue, first, predicate } = properties[i] as PurityMonitor<Property>;
-    if (verdict === 'holds within' && !wasTrue) {
+    const monitor = properties[index] as PurityMonitor<Property>;
+    if (verdict === 'holds within' && !monitor.wasTrue) {
       yield `The property '${name}' was not true in any state: it holds within the constraint only because every run ` +
         'leaves the constraint first. Check the property, or relax `within` or `limits.copies`.';
     }
-    if (
-      isFromStart &&
-      !predicate.isFinal &&
-      first?.answer &&
-      first.at.nodes.every(({ state }) => state === null)
-    ) {
+    if (isFromStart && !monitor.predicate.isFinal && holdsBeforeStart(monitor)) {
       yield `The property '${name}' is true before any node has started, so eventually checks nothing. Make it false ` +
         'while the state of a node is null, or use atEnd() to judge it at the end of each run.';
     }
   }
 }
 
+function holdsBeforeStart({ first }: PurityMonitor): boolean {
+  if (!first?.answer) return false;
+  return first.at.nodes.every(({ state }) => state === null);
+}
+
 export const NO_DECISION = 'No node decides in any visited state';
 
-function* checkDecisions({ system, result, activity, properties, isFromStart }: Findings): Generator<string> {
-  if (activity.hasDecision || !isFromStart) return;
-  const trivial = result.properties.filter(
-    ({ verdict }, i) =>
-      verdict.startsWith('holds') &&
-      [consistency, validity, unanimity, obedience].some(
-        ({ holds }) => holds === properties[i]?.predicate.holds,
-      ),
-  );
+function* checkDecisions(findings: Findings): Generator<string> {
+  if (findings.activity.hasDecision || !findings.isFromStart) return;
+  const trivial = listTrivialProperties(findings);
   if (trivial.length === 0) return;
   // Many protocols make no decisions at all, so this is suspicious only if a handler calls decide.
-  const handlers = [...new Set(system.roles)].flatMap((role) =>
-    (['on', 'timer', 'toss'] as const).flatMap((kind) =>
-      Object.entries(role[kind] ?? {}).flatMap(([name, wrapper]) =>
-        unwrapHandler(wrapper as object).map((handler) => ({ name: `${kind} ${name}`, handler })),
-      ),
-    ),
-  );
-  const answers = mayDecide(handlers.map(({ handler }) => handler));
-  const listWith = (answer: boolean | undefined) =>
-    new Set(handlers.filter((_, i) => answers[i] === answer).map(({ name }) => name));
-  const deciding = listWith(true);
-  const unknown = listWith(undefined);
-  const problem = `${NO_DECISION}, so ${quote(trivial.map(({ name }) => name))} cannot fail.`;
-  if (deciding.size > 0) yield `${problem} Check why decide is never reached in ${quote(deciding)}.`;
-  else if (unknown.size > 0)
+  const { deciding, unknown } = findDecidingHandlers(findings.system);
+  const problem = `${NO_DECISION}, so ${quote(trivial)} cannot fail.`;
+  if (deciding.size > 0) {
+    yield `${problem} Check why decide is never reached in ${quote(deciding)}.`;
+  } else if (unknown.size > 0) {
     yield `${problem} Check whether ${quote(unknown)} should reach decide; there are too many helper functions to tell.`;
+  }
+}
+
+/** Names the properties that hold, and that only a decision could violate. */
+function listTrivialProperties({ result, properties }: Findings): string[] {
+  const names: string[] = [];
+  for (const [index, { name, verdict }] of result.properties.entries()) {
+    const predicate = properties[index]?.predicate;
+    const needsDecision = [consistency, validity, unanimity, obedience].some(
+      ({ holds }) => holds === predicate?.holds,
+    );
+    if (needsDecision && verdict.startsWith('holds')) names.push(name);
+  }
+  return names;
+}
+
+/** Names the handlers whose source calls `decide`, and those for which the analysis cannot tell. */
+function findDecidingHandlers({ roles }: System): { deciding: Set<string>; unknown: Set<string> } {
+  const handlers = distinct(roles).flatMap(listUserHandlers);
+  const answers = mayDecide(handlers.map(({ handler }) => handler));
+  const deciding = new Set<string>();
+  const unknown = new Set<string>();
+  for (const [index, { name }] of handlers.entries()) {
+    if (answers[index] === true) deciding.add(name);
+    if (answers[index] === undefined) unknown.add(name);
+  }
+  return { deciding, unknown };
+}
+
+interface NamedHandler {
+  readonly name: string;
+  readonly handler: object;
+}
+
+/** Lists the user's functions behind a role's message, timer and toss handlers. */
+function listUserHandlers(role: AnyRole): NamedHandler[] {
+  const handlers: NamedHandler[] = [];
+  for (const kind of ['on', 'timer', 'toss'] as const) {
+    for (const [event, wrapper] of Object.entries(role[kind] ?? {})) {
+      for (const handler of unwrapHandler(wrapper)) handlers.push({ name: `${kind} ${event}`, handler });
+    }
+  }
+  return handlers;
 }

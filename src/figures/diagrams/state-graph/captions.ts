@@ -122,7 +122,7 @@ export function formatAltText(exploration: Exploration, graph: StateGraph, class
   const open = states.filter(({ expanded }) => !expanded).length;
   const groups = classes.classes.map(
     (group) =>
-      `${group.name} in ${formatQuantity(classes.of.filter((one) => one === group).length, 'state')}`,
+      `${group.name} in ${formatQuantity(classes.classByState.filter((one) => one === group).length, 'state')}`,
   );
   const last = [
     ...groups,

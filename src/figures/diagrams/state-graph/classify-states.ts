@@ -1,5 +1,6 @@
 import type { StateGraph } from '../../../engines/explore/state-graph.js';
 import { canonicalJson, type Value } from '../../../model/value.js';
+import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { BIVALENT, FAINT, PAPER, type SeriesStyle, seriesStyle } from '../../core/theme.js';
 import { describeValue } from '../../narration/describe-value.js';
@@ -16,12 +17,14 @@ export interface StateClass {
 /** The classes in legend order, and the class of each state. */
 export interface Classes {
   readonly classes: readonly StateClass[];
-  readonly of: readonly StateClass[];
+  readonly classByState: readonly StateClass[];
 }
 
-/** The colour of disagreement. */
+/** Distinct decided values, by their canonical JSON. */
+type Decisions = Map<string, Value>;
+
 const DISAGREEMENT_COLOUR = '#d00000';
-/** Styles for decided values, none close to that colour. From the sixth on, values share a style. */
+/** Styles for decided values, none close to the colour of disagreement. */
 const VALUE_STYLES = [0, 2, 3, 5, 4, 6].map(seriesStyle);
 
 const UNDECIDED: StateClass = { name: 'nothing decided', colour: PAPER, symbol: 'circle' };
@@ -30,13 +33,12 @@ const DISAGREEMENT: StateClass = { name: 'two values decided', colour: DISAGREEM
 
 /** Classifies states by what has been decided: nothing, one value, or several. */
 export function classifyByDecision(graph: StateGraph): Classes {
-  const styled = createValueClasses(graph, (value) => `${value} decided`);
-  return dropUnusedClasses(
-    [UNDECIDED, ...styled.all, DISAGREEMENT],
-    graph.states.map(({ decided }) =>
-      decided.length > 1 ? DISAGREEMENT : decided.length === 1 ? styled.of(decided[0] as Value) : UNDECIDED,
-    ),
-  );
+  const valueClasses = createValueClasses(collectDecisions(graph), (value) => `${value} decided`);
+  const classByState = graph.states.map(({ decided }) => {
+    if (decided.length > 1) return DISAGREEMENT;
+    return findValueClass(valueClasses, decided[0]) ?? UNDECIDED;
+  });
+  return dropUnusedClasses([UNDECIDED, ...valueClasses.values(), DISAGREEMENT], classByState);
 }
 
 /**
@@ -46,72 +48,85 @@ export function classifyByDecision(graph: StateGraph): Classes {
  * process", JACM 32 (1985), section 3.
  */
 export function classifyByValency(graph: StateGraph): Classes {
-  const styled = createValueClasses(graph, (value) => `only ${value} can follow`);
-  const all = formatList(styled.values.map((value) => describeValue(value))).replace(
-    / and (?=[^,]*$)/,
-    ' or ',
-  );
-  const bivalent: StateClass = { name: `bivalent: ${all}`, ...BIVALENT, isBivalent: true };
-  return dropUnusedClasses(
-    [bivalent, ...styled.all, UNDECIDABLE, DISAGREEMENT],
-    findReachableDecisions(graph).map((reachable, i) => {
-      if ((graph.states[i]?.decided.length ?? 0) > 1) return DISAGREEMENT;
-      const [only, another] = reachable;
-      return another !== undefined ? bivalent : only === undefined ? UNDECIDABLE : styled.of(only);
-    }),
-  );
+  const decisions = collectDecisions(graph);
+  const valueClasses = createValueClasses(decisions, (value) => `only ${value} can follow`);
+  const bivalent = createBivalentClass(decisions);
+  const reachableByState = findReachableDecisions(graph);
+  const classByState = graph.states.map(({ decided }, index) => {
+    if (decided.length > 1) return DISAGREEMENT;
+    const reachable = reachableByState[index] ?? [];
+    if (reachable.length > 1) return bivalent;
+    return findValueClass(valueClasses, reachable[0]) ?? UNDECIDABLE;
+  });
+  return dropUnusedClasses([bivalent, ...valueClasses.values(), UNDECIDABLE, DISAGREEMENT], classByState);
 }
 
-/** For each state, the distinct values decided in it or in any state reachable from it. */
+const serializeDecision = (value: Value): string => canonicalJson(value, 'a decision');
+
+function indexDecisions(values: readonly Value[]): Decisions {
+  return new Map(values.map((value) => [serializeDecision(value), value]));
+}
+
+/** Collects the values that are decided anywhere in the graph, in search order. */
+function collectDecisions({ states }: StateGraph): Decisions {
+  return indexDecisions(states.flatMap(({ decided }) => decided));
+}
+
+/** Finds for each state the distinct values decided in it or in any state reachable from it. */
 function findReachableDecisions({ states, edges }: StateGraph): Value[][] {
-  const reachable = states.map(
-    ({ decided }) => new Map(decided.map((value) => [canonicalJson(value, 'a decision'), value])),
-  );
+  const reachable = states.map(({ decided }) => indexDecisions(decided));
   // Propagate backwards to a fixed point; cycles need more than one pass.
-  for (let changed = true; changed; ) {
-    changed = false;
+  let hasChanged = true;
+  while (hasChanged) {
+    hasChanged = false;
     for (const { from, to } of edges.toReversed()) {
-      const before = reachable[from] as Map<string, Value>;
-      const size = before.size;
-      for (const [text, value] of reachable[to] as Map<string, Value>) before.set(text, value);
-      if (before.size > size) changed = true;
+      if (addDecisions(reachable[from] as Decisions, reachable[to] as Decisions)) hasChanged = true;
     }
   }
-  return reachable.map((values) => [...values.values()]);
+  return reachable.map((decisions) => [...decisions.values()]);
 }
 
-interface ValueClasses {
-  /** The decided values, in search order. */
-  readonly values: readonly Value[];
-  readonly all: readonly StateClass[];
-  of(value: Value): StateClass;
+/** Adds `source` to `target`, and returns whether any value was new. */
+function addDecisions(target: Decisions, source: Decisions): boolean {
+  const sizeBefore = target.size;
+  for (const [key, value] of source) target.set(key, value);
+  return target.size > sizeBefore;
 }
 
-function createValueClasses({ states }: StateGraph, named: (value: string) => string): ValueClasses {
-  const values = new Map(
-    states.flatMap(({ decided }) => decided.map((value) => [canonicalJson(value, 'a decision'), value])),
-  );
-  const last = VALUE_STYLES.length - 1;
-  const createClass = (value: string, i: number): StateClass => {
-    const { colour, symbol } = VALUE_STYLES[i] as SeriesStyle;
-    return { name: named(value), colour, symbol };
-  };
-  const others = createClass('another value', last);
-  const byText = new Map(
-    [...values].map(([text, value], i) => [
-      text,
-      i < last || values.size === last + 1 ? createClass(describeValue(value), i) : others,
-    ]),
-  );
-  return {
-    values: [...values.values()],
-    all: [...new Set(byText.values())],
-    of: (value) => byText.get(canonicalJson(value, 'a decision')) as StateClass,
-  };
+/** The class of each decided value, by its canonical JSON. */
+type ValueClasses = ReadonlyMap<string, StateClass>;
+
+/** Gives each value a class. If there are too few styles, the last one stands for all remaining values. */
+function createValueClasses(decisions: Decisions, formatName: (value: string) => string): ValueClasses {
+  const lastStyle = VALUE_STYLES.length - 1;
+  const hasEnoughStyles = decisions.size <= VALUE_STYLES.length;
+  const remainder = createClass(formatName('another value'), lastStyle);
+  const classes = new Map<string, StateClass>();
+  for (const [key, value] of decisions) {
+    const style = classes.size;
+    const hasOwnStyle = hasEnoughStyles || style < lastStyle;
+    classes.set(key, hasOwnStyle ? createClass(formatName(describeValue(value)), style) : remainder);
+  }
+  return classes;
 }
 
-/** Drops the classes that no state has. */
-const dropUnusedClasses = (classes: readonly StateClass[], of: readonly StateClass[]): Classes => ({
-  classes: classes.filter((one) => of.includes(one)),
-  of,
-});
+function createClass(name: string, style: number): StateClass {
+  const { colour, symbol } = VALUE_STYLES[style] as SeriesStyle;
+  return { name, colour, symbol };
+}
+
+function createBivalentClass(decisions: Decisions): StateClass {
+  const names = Array.from(decisions.values(), (value) => describeValue(value));
+  const alternatives = formatList(names).replace(/ and (?=[^,]*$)/, ' or ');
+  return { name: `bivalent: ${alternatives}`, ...BIVALENT, isBivalent: true };
+}
+
+function findValueClass(classes: ValueClasses, value: Value | undefined): StateClass | undefined {
+  return value === undefined ? undefined : classes.get(serializeDecision(value));
+}
+
+/** Keeps one legend entry for each class that some state has. */
+function dropUnusedClasses(candidates: readonly StateClass[], classByState: readonly StateClass[]): Classes {
+  const classes = distinct(candidates).filter((candidate) => classByState.includes(candidate));
+  return { classes, classByState };
+}

@@ -21,14 +21,14 @@ const roundPoints = (points: readonly Point[]): Point[] =>
 /** A trace for each class of states, and rings around terminal states. */
 export function drawStates(
   graph: StateGraph,
-  { classes, of }: Classes,
+  { classes, classByState }: Classes,
   pixels: PixelLayout,
   describe: (state: number, group: StateClass) => string,
 ): PlotlyPart[] {
   const selectStates = (test: (state: number) => boolean): number[] => [...graph.states.keys()].filter(test);
   const locate = (state: number): Point => pixels.states[state] as Point;
   const drawClass = (group: StateClass): PlotlyPart => {
-    const states = selectStates((i) => of[i] === group);
+    const states = selectStates((i) => classByState[i] === group);
     return createTrace(roundPoints(states.map(locate)), {
       ...TRACE_DEFAULTS,
       meta: 'state',
@@ -225,11 +225,11 @@ const BAND_COLOURS = ['#f4a582', '#c2a5e0', '#b8b8b8', '#9fd8ef'];
  */
 export function groupDecisiveEdges(
   edges: readonly StateEdge[],
-  { of }: Classes,
+  { classByState }: Classes,
   describe: (edge: StateEdge) => string,
 ): Map<string, number[]> {
   const decisive = edges.flatMap(({ from, to }, i) =>
-    of[from]?.isBivalent && !of[to]?.isBivalent ? [i] : [],
+    classByState[from]?.isBivalent && !classByState[to]?.isBivalent ? [i] : [],
   );
   const groups = groupBy(decisive, (i) => describe(edges[i] as StateEdge));
   return groups.size > BAND_COLOURS.length ? new Map() : groups;

@@ -192,13 +192,13 @@ const COLUMNS = [
 const EMPTY_ROW: Row = Object.fromEntries(COLUMNS.map((column) => [column, null]));
 
 /** A row for each state and each transition. */
-function tabulateGraph({ states, edges }: StateGraph, { of }: Classes, labels: Labels): Row[] {
+function tabulateGraph({ states, edges }: StateGraph, { classByState }: Classes, labels: Labels): Row[] {
   return [
     ...states.map(({ depth, locals, decided, underWay, expanded }, i) => ({
       what: 'state',
       state: i,
       depth,
-      class: of[i]?.name ?? null,
+      class: classByState[i]?.name ?? null,
       decided: JSON.stringify(decided),
       nodes: JSON.stringify(locals.map(({ state }) => state)),
       underWay: JSON.stringify(underWay),
