@@ -3,6 +3,7 @@ import { styleText } from 'node:util';
 import { Command, CommanderError } from 'commander';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
+import { formatThrown } from '../util/user-values.js';
 import { CommandError, EXIT_INCOMPLETE } from './command-error.js';
 import { addCourse } from './commands/course.js';
 import { addDefeat } from './commands/defeat.js';
@@ -157,7 +158,7 @@ function reportError(error: unknown, target: Target | undefined): number {
   }
   printError(
     userError ??
-      `internal error. This is a bug in quorumlab; please report it with this stack trace: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
+      `internal error. This is a bug in quorumlab; please report it with this stack trace: ${error instanceof Error ? (error.stack ?? error.message) : formatThrown(error)}`,
   );
   return 1;
 }

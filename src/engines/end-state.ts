@@ -2,6 +2,7 @@ import type { Local } from '../model/local-step.js';
 import type { End, System } from '../model/system.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { formatThrown } from '../util/user-values.js';
 
 /** Builds the value that outcomes are evaluated on, from each node's final local state. */
 export function buildEnd(system: System, locals: readonly Local[]): End {
@@ -47,7 +48,7 @@ export function callPredicate<Args extends readonly unknown[]>(
   try {
     answer = predicate(...args);
   } catch (error) {
-    throw new ArgumentError(`${what} threw ${String(error)}.`, { cause: error });
+    throw new ArgumentError(`${what} threw ${formatThrown(error)}.`, { cause: error });
   }
   if (typeof answer === 'boolean') return answer;
   throw new ArgumentError(`${what} must return true or false, but returned ${formatValue(answer)}.`);

@@ -3,6 +3,7 @@
  * module calls the function behind it. It is written for tslab 1.0.22.
  */
 import { restoreGlobals } from '../util/mute-console.js';
+import { formatThrown, isThenable } from '../util/user-values.js';
 import type { KernelBridge, MimeBundle } from './kernel-contract.js';
 
 type WriteDisplayData = (content: object, update: boolean) => void;
@@ -70,7 +71,7 @@ function createOutput(server: TslabServer): KernelBridge {
       const id = transient?.display_id ?? crypto.randomUUID();
       const displays = displaysByCell.get(write) ?? new Map<string, object>();
       displaysByCell.set(write, displays.set(id, bundle));
-      if (!(bundle instanceof Promise)) return send(write, id, bundle, update);
+      if (!isThenable(bundle)) return send(write, id, bundle, update);
       // The placeholder reserves this output's position among the cell's other outputs.
       if (!update) send(write, id, atOnce ?? { 'text/plain': 'Rendering…' }, false);
       const finish = (data: MimeBundle): void => {
@@ -79,7 +80,9 @@ function createOutput(server: TslabServer): KernelBridge {
       keepCellOpen(
         bundle
           .then((data) => finish(noteMissingPicture(data)))
-          .catch((error) => finish({ 'text/plain': `This output could not be rendered. ${error}` })),
+          .catch((error) =>
+            finish({ 'text/plain': `This output could not be rendered. ${formatThrown(error)}` }),
+          ),
       );
     },
     // tslab cannot clear a cell, so the displays are emptied. Printed text stays.

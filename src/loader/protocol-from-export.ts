@@ -10,6 +10,7 @@ import { type Delay, parseDelay } from '../model/network.js';
 import { isSystem, type System } from '../model/system.js';
 import { checkProbability, formatValue, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { isThenable } from '../util/user-values.js';
 import { inferParameters, type ParameterDefaults, takesPositionalParameters } from './infer-parameters.js';
 
 /** A parameter that was inferred from a function, for which only a default is known. */
@@ -186,7 +187,7 @@ function describeNonSystem(verb: 'is' | 'returns', value: unknown): string {
   if (value === undefined && verb === 'returns') {
     return 'returns nothing. It must return a system, such as system({ nodes: 3, role }).';
   }
-  if (typeof (value as { then?: unknown } | null)?.then === 'function') {
+  if (isThenable(value)) {
     return `${verb} a promise. Use await at the top level of the file, and return the system itself.`;
   }
   const write =

@@ -3,7 +3,7 @@ import { MemoryError } from '../util/heap.js';
 import { markAsCache } from '../util/memoize.js';
 import { watchSources } from '../util/nondeterminism.js';
 import type { NodeEvent } from './event.js';
-import { createSourceError, describeThrown } from './handler-mistakes.js';
+import { createSourceError, describeHandlerFailure } from './handler-mistakes.js';
 import { reverseKeys } from './key-order-check.js';
 import { findMachineOrigin } from './machine.js';
 import type { AnyRole, Self } from './role.js';
@@ -75,7 +75,7 @@ export class BoundHandler {
         return this.call(copy);
       } catch (error) {
         if (error instanceof MemoryError) throw error;
-        throw new ProtocolError(node, this.name, describeThrown(error), { cause: error });
+        throw new ProtocolError(node, this.name, describeHandlerFailure(error), { cause: error });
       } finally {
         runningHandler.counter = null;
       }

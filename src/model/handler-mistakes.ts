@@ -11,7 +11,7 @@ export class HandlerMistake extends Error {
 }
 
 /** Describes what a handler threw. A mistake is recognized by its name, because it may come from the sandbox. */
-export function describeThrown(error: unknown): string {
+export function describeHandlerFailure(error: unknown): string {
   if (error instanceof Error && error.name === 'HandlerMistake') return error.message;
   return `threw ${formatThrown(error).split(/\r?\n/).map(escapeControls).join('\n')}`;
 }

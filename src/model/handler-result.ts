@@ -1,5 +1,6 @@
 import { formatValue, suggestFraction } from '../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../util/errors.js';
+import { isThenable } from '../util/user-values.js';
 import type { Action } from './actions.js';
 import type { Effect } from './event.js';
 import { freezeCanonical, NotAValue, rejectHiddenProperties } from './freeze-canonical.js';
@@ -229,7 +230,7 @@ function checkPlain(context: HandlerContext, value: unknown, what: string): Valu
   } catch (error) {
     if (error instanceof HandlerMistake) return fail(context, error.message);
     if (!(error instanceof NotAValue)) throw error;
-    if (typeof (value as { then?: unknown } | null)?.then !== 'function') return fail(context, error.message);
+    if (!isThenable(value)) return fail(context, error.message);
     // A rejected promise without a handler would end the process before this error is seen.
     Promise.resolve(value).catch(() => {});
     return fail(context, `${error.message} A handler must not be async.`);

@@ -1,4 +1,5 @@
 import { ArgumentError, ProtocolError } from '../util/errors.js';
+import { formatThrown } from '../util/user-values.js';
 
 /** An error as plain data. Posting the error itself to another thread would lose its class and name. */
 export interface SerializedError {
@@ -13,7 +14,7 @@ export interface SerializedError {
 }
 
 export function serializeError(error: unknown): SerializedError {
-  if (!(error instanceof Error)) return { name: 'Error', message: String(error), stack: undefined };
+  if (!(error instanceof Error)) return { name: 'Error', message: formatThrown(error), stack: undefined };
   const { name, message, stack } = error;
   const cause = error.cause instanceof Error ? { cause: serializeError(error.cause) } : {};
   if (!(error instanceof ProtocolError)) return { name, message, stack, ...cause };

@@ -1,5 +1,6 @@
 import { formatValue, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { formatThrown } from '../util/user-values.js';
 import { checkConfidence, normalQuantile } from './confidence-interval.js';
 
 /** The number of occurrences of each value. Histograms of separate batches can be added. */
@@ -66,7 +67,7 @@ export function evaluateMeasure<Input>(
   try {
     result = measure(input);
   } catch (error) {
-    throw new ArgumentError(`${what} threw ${String(error)}.`, { cause: error });
+    throw new ArgumentError(`${what} threw ${formatThrown(error)}.`, { cause: error });
   }
   if (result === null || (typeof result === 'number' && Number.isFinite(result))) return result;
   throw new ArgumentError(

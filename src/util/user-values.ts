@@ -9,7 +9,7 @@ export function isThenable(value: unknown): value is PromiseLike<unknown> {
 /** Formats a thrown value, even one that cannot be converted to a string. */
 export function formatThrown(error: unknown): string {
   try {
-    return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+    return error instanceof Error && error.message !== '' ? `${error.name}: ${error.message}` : String(error);
   } catch {
     return formatValue(error);
   }

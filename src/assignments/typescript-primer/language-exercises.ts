@@ -1,3 +1,4 @@
+import { isThenable } from '../../util/user-values.js';
 import { assignment } from '../authoring/assignment.js';
 import { describeResult, type Finding, ignoreRejection, requireFunction } from '../shared/feedback.js';
 
@@ -27,7 +28,7 @@ function checkExamples(name: string, answer: unknown, examples: readonly Example
       };
     }
     if (formatSource(result) !== formatSource(expected)) {
-      const isPlain = result !== undefined && !(result instanceof Promise);
+      const isPlain = result !== undefined && !isThenable(result);
       const actual = isPlain ? formatSource(result) : describeResult(result);
       return { verdict: 'wrong', message: `${call} should be ${formatSource(expected)}, but is ${actual}.` };
     }

@@ -2,6 +2,7 @@
 import { Console } from 'node:console';
 import { Writable } from 'node:stream';
 import { type MessagePort, workerData } from 'node:worker_threads';
+import { formatThrown } from '../../util/user-values.js';
 import { importProgram } from './serializer/library-modules.js';
 import type { Reply, Request } from './worker-pool.node.js';
 
@@ -25,6 +26,6 @@ port.on('message', async (request: Request) => {
   try {
     port.postMessage({ job, id, result: (await work)(batch) } satisfies Reply);
   } catch (error) {
-    port.postMessage({ job, id, error: String(error) } satisfies Reply);
+    port.postMessage({ job, id, error: formatThrown(error) } satisfies Reply);
   }
 });

@@ -4,6 +4,7 @@ import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { checkFunction, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatThrown } from '../../util/user-values.js';
 import { type Rational, rational, sum, toRational } from './algebra/rational-number.js';
 import type { Transitions } from './transitions.js';
 
@@ -95,7 +96,7 @@ function evaluateCount(name: string, count: Counts[string], happening: Happening
   try {
     answer = count(happening);
   } catch (error) {
-    throw new ArgumentError(`The count '${name}' threw ${String(error)}.`, { cause: error });
+    throw new ArgumentError(`The count '${name}' threw ${formatThrown(error)}.`, { cause: error });
   }
   if (typeof answer === 'number' && Number.isFinite(answer)) return toRational(answer);
   throw new ArgumentError(

@@ -256,6 +256,10 @@ describe('outcomes', () => {
       expect(() => engine(judged(() => 1))).toThrow(/outcome 'ok' must return true or false, but returned 1/);
       expect(() => engine(judged(() => undefined))).toThrow(/outcome 'ok' must return true or false/);
       expect(() => engine(judged(() => any(null).x))).toThrow(/outcome 'ok' threw TypeError/);
+      const throwUnprintable = () => {
+        throw Object.create(null);
+      };
+      expect(() => engine(judged(throwUnprintable))).toThrow(/outcome 'ok' threw /);
     }
   });
 });

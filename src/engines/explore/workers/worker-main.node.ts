@@ -1,5 +1,6 @@
 /* The entry point of a search worker. It sleeps until the main thread begins a round, and then takes part in it. */
 import { type MessagePort, receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { formatThrown } from '../../../util/user-values.js';
 import { WasmInstance } from '../packed-states/wasm-instance.js';
 import type { WorkerSetup } from './threads.node.js';
 import { CONTROL, processChunks, SHUTDOWN, type WorkerReport } from './work-sharing.js';
@@ -42,7 +43,7 @@ for (let round = 0; ; ) {
     );
     port.postMessage({ ...processChunks(wasm, control), toCheck: toCheck.splice(0) } satisfies WorkerReport);
   } catch (error) {
-    port.postMessage(String(error));
+    port.postMessage(formatThrown(error));
   }
   Atomics.add(control, CONTROL.done, 1);
   Atomics.notify(control, CONTROL.done);
