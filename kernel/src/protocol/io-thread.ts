@@ -69,9 +69,7 @@ parentPort?.on('message', (message: ToIo) => {
     case 'stream':
       return queueStream(message);
     case 'publish':
-      flushStream();
-      streamedChars = 0;
-      return publish(message.type, message.content, message.parent, message.extra);
+      return publishInOrder(message.type, message.content, message.parent, message.extra);
     case 'send':
       void control.send(
         message.frames.map((frame) => (typeof frame === 'string' ? frame : Buffer.from(frame))),
@@ -133,6 +131,13 @@ async function start(): Promise<void> {
 
 function publish(type: string, content: string, parent: Header | null, extra?: Extra): void {
   void iopub.send(wire.frames([type], type, content, parent, extra));
+}
+
+/** Publishes a message after all that the cell has printed, which must be visible at a breakpoint too. */
+function publishInOrder(type: string, content: string, parent: Header | null, extra?: Extra): void {
+  flushStream();
+  streamedChars = 0;
+  publish(type, content, parent, extra);
 }
 
 /** Confirms each subscription, so that the client knows that it will miss no output (JEP 65). */
@@ -220,11 +225,6 @@ function tryParse(frames: Buffer[]): Message | undefined {
 
 async function loadDebugRequests(): Promise<DebugRequests> {
   const { DebugRequests } = await import('../debugger/jupyter-requests.js');
-  const publishInOrder: typeof publish = (...message) => {
-    // What a cell printed must be visible when it stops at a breakpoint.
-    flushStream();
-    publish(...message);
-  };
   debugging ??= new DebugRequests(publishInOrder, (type, content, { identities, header }) => {
     void control.send(wire.frames(identities, type, content, header));
   });
