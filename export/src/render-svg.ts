@@ -7,7 +7,11 @@ import { checkTraces, removeLinkedImages } from './unsupported-features.js';
 
 const drawn = new WeakMap<Drawing, Map<string, Promise<Picture>>>();
 
-/** Renders a drawing as SVG. The result is cached, so saving several formats renders once. */
+/**
+ * Renders a drawing as SVG. The result is cached, so saving several formats renders once.
+ *
+ * @throws Error if plotly cannot draw it; the `cause` is the reason as text, without advice
+ */
 export function renderPicture(drawing: Drawing, size: Output): Promise<Picture> {
   const sizes = drawn.get(drawing) ?? new Map<string, Promise<Picture>>();
   drawn.set(drawing, sizes);
@@ -31,6 +35,7 @@ async function draw(drawing: Drawing, size: Output): Promise<Picture> {
     const problem = isErrorLike(error) ? error.message : String(error);
     throw new Error(
       `Figure '${drawing.name}' cannot be rendered without a browser: ${problem}. Use line, scatter, bar or box traces; plotly's heat map, 3D and map traces need a canvas.`,
+      { cause: problem },
     );
   }
   return cleanSvg(plotted, drawing, size);

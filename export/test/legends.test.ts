@@ -5,7 +5,7 @@ import type { Drawing, Size } from '../src/figure-types.js';
 import { checkPicture } from '../src/render-formats.js';
 import { visibleBox } from '../src/svg-bounding-boxes.js';
 import { drawn, elements } from './render-helpers.js';
-import { code, display, openReport, SVG } from './report/notebooks.js';
+import { code, display, markdown, openReport, SVG } from './report/notebooks.js';
 
 /** Lines that fall from the top left corner to the bottom right one. */
 function createChart(count: number, legend: object, options: object = {}) {
@@ -72,4 +72,47 @@ test('a report names each cell whose legend covers data or text', async () => {
     expect.stringMatching(/^cell 3: The legend covers the text/),
     expect.stringMatching(/^cell 4: The legend covers/),
   ]);
+});
+
+const storePlot = (specification: object) =>
+  display({ 'image/svg+xml': SVG, 'application/vnd.plotly.v1+json': specification });
+
+const LINES = [{ x: [0, 1], y: [1, 0] }];
+const HEAT_MAP = [{ type: 'heatmap', z: [[1]] }];
+const MOVED_LEGEND = { width: 600, height: 400, showlegend: true, legend: { x: 0.5, y: 0.5 } };
+
+test.each([
+  ['needs a browser', HEAT_MAP, {}, /\(it has a trace of type 'heatmap'\)/],
+  ['has no width', LINES, { width: undefined }, /lacks a width or a height/],
+  ['has no height', LINES, { height: undefined }, /lacks a width or a height/],
+  ['has no data', undefined, {}, /data is not stored/],
+])(
+  'a report prints a plot that %s, and warns that its legend was not checked',
+  async (_, data, layout, reason) => {
+    const { warnings, source } = await openReport([
+      code('', storePlot({ data, layout: { ...MOVED_LEGEND, ...layout } })),
+      markdown('**Figure 7.** Mine.'),
+    ]);
+    expect(warnings).toEqual([expect.stringMatching(reason)]);
+    expect(warnings[0]).toMatch(/^cell 1: the legend of Figure 7 was not checked.*Look at the figure/);
+    expect(source).toContain('image/svg+xml');
+  },
+);
+
+test('a report names each unchecked plot of a cell, and still checks the others', async () => {
+  const unchecked = storePlot({ data: HEAT_MAP, layout: MOVED_LEGEND });
+  const covered = storePlot(livePlot(createChart(2, { x: 0.5, y: 0.5, xanchor: 'center' })));
+  expect((await openReport([code('', unchecked, unchecked, covered)])).warnings).toEqual([
+    expect.stringContaining('Figure 1 was not checked'),
+    expect.stringContaining('Figure 2 was not checked'),
+    expect.stringContaining('covers some of the data'),
+  ]);
+});
+
+test.each([
+  ['hidden', { showlegend: false }],
+  ['above the plot', { legend: { orientation: 'h', y: 1.02, yanchor: 'bottom' } }],
+])('a report does not warn of a plot that it cannot draw if the legend is %s', async (_, layout) => {
+  const plot = storePlot({ data: HEAT_MAP, layout: { ...MOVED_LEGEND, ...layout } });
+  expect((await openReport([code('', plot)])).warnings).toEqual([]);
 });
