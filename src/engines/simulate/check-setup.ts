@@ -21,55 +21,55 @@ interface SampledSystem {
 
 /** Prints and returns the warning about a sampled system, if there is one. */
 export const warnOfSystem = (system: System, until?: number): string | null =>
-  print(findMissingInputs(system) ?? findTiedTimer(system, until));
+  print(findSystemMistake(system, until));
 
 /** Prints and returns the warning about a sweep, if there is one. The last check is the least specific. */
 export function warnOfSweep(points: readonly SampledSystem[]): string | null {
   const causes = [
     ...SETTINGS.map((name) => findUnusedParameter(points, name)),
-    ...groupAlong(points, 'loss').map(
-      ([{ system, sample }]) => findMissingInputs(system) ?? findTiedTimer(system, sample.until),
-    ),
+    ...groupAlong(points, 'loss').map(([{ system, sample }]) => findSystemMistake(system, sample.until)),
   ].filter(Boolean);
   return print([...new Set(causes)].join(' ') || findConstantOutcomes(points));
 }
 
+/** Prints and returns the warnings about names in a sweep's grid that have no effect. */
+export function warnOfGrid(build: unknown, grid: object, options: object, system: System): string[] {
+  const source = String(build);
+  const findings = [findOptionsInGrid(source, grid, options, system), findMisnamedParameter(source, grid)];
+  const warnings = findings.filter((finding) => finding !== null);
+  for (const warning of warnings) printWarning(warning);
+  return warnings;
+}
+
+const formatNames = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(' and ');
+
 const OPTIONS = ['trials', 'seed', 'precision', 'confidence', 'until', 'workers'];
 
-/** Prints and returns the warning about options of `sweep` that are in its grid, where they have no effect. */
-export function warnOfOptionsInGrid(
-  build: unknown,
-  grid: object,
-  options: object,
-  system: System,
-): string | null {
+/** Finds options of `sweep` in its grid. Any sign that the function uses such a name makes it a parameter. */
+function findOptionsInGrid(source: string, grid: object, options: object, system: System): string | null {
   const isUsed = (name: string): boolean =>
-    new RegExp(`\\b${name}\\b`).test(String(build)) ||
+    new RegExp(`\\b${name}\\b`).test(source) ||
     (isFromExperiment(system) && name in system.parameters) ||
     [Reflect.get(grid, name)].flat().includes(Reflect.get(system, name));
   const names = OPTIONS.filter(
     (name) => name in grid && Reflect.get(options, name) === undefined && !isUsed(name),
   );
   if (names.length === 0) return null;
-  return print(
-    `The grid has \`${names.join('` and `')}\`, but sweep only passes the grid to your function. Options go in the third argument: sweep(build, grid, { ${names.join(': …, ')}: … }).`,
-  );
+  return `The grid has ${formatNames(names)}, but sweep only passes the grid to your function. Options go in the third argument: sweep(build, grid, { ${names.join(': …, ')}: … }).`;
 }
 
 /** Matches a function that destructures its parameter into plain names, so that it can read no others. */
 const DESTRUCTURING =
   /^[\w\s]*\(\s*\{((?:\s*\w+\s*(?:[:=][^,{}()[\]]+)?,)*\s*(?:\w+\s*(?:[:=][^,{}()[\]]+)?)?)\}/;
 
-/** Prints and returns the warning about a grid that has a name which `build` cannot read, and lacks one that it does. */
-export function warnOfMisnamedParameter(build: unknown, grid: object): string | null {
-  const fields = DESTRUCTURING.exec(String(build))?.[1]?.split(',') ?? [];
+/** Finds a name in the grid that the function cannot read, if the grid also lacks one that it does read. */
+function findMisnamedParameter(source: string, grid: object): string | null {
+  const fields = DESTRUCTURING.exec(source)?.[1]?.split(',') ?? [];
   const read = fields.flatMap((field) => /\w+/.exec(field)?.[0] ?? []);
   const absent = read.filter((name) => !(name in grid));
   const unread = Object.keys(grid).filter((name) => !read.includes(name) && !OPTIONS.includes(name));
   if (absent.length === 0 || unread.length === 0) return null;
-  return print(
-    `The grid has \`${unread.join('` and `')}\`, which your function does not read, and lacks \`${absent.join('` and `')}\`, which it does. Use the same names in both.`,
-  );
+  return `The grid has ${formatNames(unread)}, which your function does not read, and lacks ${formatNames(absent)}, which it does. Use the same names in both.`;
 }
 
 /** Calls `build` once. Prints and returns a warning if it draws random numbers, which the trials would then share. */
@@ -159,6 +159,17 @@ function probe(system: System, loss: number, until = system.until ?? Infinity): 
   }
 }
 
+/** Probes the system with some settings changed, and without loss or outcomes, to see only what the nodes do. */
+function probeVariant(system: System, changes: Partial<System>, until?: number): Run | null {
+  return probe({ ...system, ...changes, outcomes: {} }, 0, until);
+}
+
+/** Looks for a mistake by comparing a run of the user's system with a run in which one setting differs. */
+function findSystemMistake(system: System, until: number | undefined): string | null {
+  if (isFromExperiment(system)) return null;
+  return findMissingInputs(system) ?? findTiedTimer(system, until);
+}
+
 const PROBE_INPUT = 1;
 
 /** Whether a null in `without` is the probe's input at the same place in `given`. */
@@ -168,15 +179,19 @@ function showsInput(without: unknown, given: unknown): boolean {
   return Object.entries(without).some(([key, value]) => showsInput(value, Reflect.get(given, key)));
 }
 
+/** Lists the messages that were sent, and each node's decisions. */
+function listOutputs(run: Run | null): unknown[] {
+  if (run === null) return [];
+  return [run.messages.map(({ message }) => message), run.end.nodes.map(({ decisions }) => decisions)];
+}
+
 function findMissingInputs(system: System): string | null {
-  if (isFromExperiment(system) || system.inputs.some((input) => input !== null)) return null;
-  const observe = (inputs: System['inputs']) => {
-    const run = probe({ ...system, inputs, outcomes: {} }, 0);
-    return [run?.messages.map(({ message }) => message), run?.end.nodes.map(({ decisions }) => decisions)];
-  };
-  const without = observe(system.inputs).map((part) => part ?? []);
+  if (system.inputs.some((input) => input !== null)) return null;
+  const without = listOutputs(probeVariant(system, {}));
   if (!JSON.stringify(without).includes('null')) return null;
-  if (!showsInput(without, observe(system.inputs.map(() => PROBE_INPUT)))) return null;
+  const inputs = system.inputs.map(() => PROBE_INPUT);
+  const given = listOutputs(probeVariant(system, { inputs }));
+  if (!showsInput(without, given)) return null;
   return (
     'The system has no `inputs`, so node.input is null, and the nodes send or decide that null. ' +
     'Give each node an input, as in system({ inputs: Array.from({ length: nodes }, (_, id) => id % 2), … }).'
@@ -189,10 +204,8 @@ const SLIGHTLY_FASTER = 1 - 1e-6;
 /** Finds a timer that fires at the moment when a message arrives, but ahead of it, if that changes what the nodes do. */
 function findTiedTimer(system: System, until: number | undefined): string | null {
   const { network } = system;
-  if (isFromExperiment(system) || network.delay.law !== 'constant') return null;
-  const observe = (delay: number): Run | null =>
-    probe({ ...system, outcomes: {}, network: { ...network, delay: constant(delay) } }, 0, until);
-  const usual = observe(network.delay.delay);
+  if (network.delay.law !== 'constant') return null;
+  const usual = probeVariant(system, {}, until);
   if (!usual?.finished) return null;
   const timer = usual.events.find(
     ({ kind, node, time, index }) =>
@@ -202,7 +215,8 @@ function findTiedTimer(system: System, until: number | undefined): string | null
       ),
   );
   if (timer === undefined) return null;
-  const faster = observe(network.delay.delay * SLIGHTLY_FASTER);
+  const delay = constant(network.delay.delay * SLIGHTLY_FASTER);
+  const faster = probeVariant(system, { network: { ...network, delay } }, until);
   if (!faster?.finished || serializeBehaviour(faster) === serializeBehaviour(usual)) return null;
   return `The timer '${timer.name}' is due just when a message arrives, and fires first. The nodes act differently if the message comes first, so the rates may depend on this tie. To wait for the message, make the timer longer.`;
 }

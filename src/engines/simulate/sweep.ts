@@ -5,12 +5,7 @@ import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { markAsCache } from '../../util/memoize.js';
 import { findUnproven, printNotice } from '../unproven-results.js';
-import {
-  warnOfMisnamedParameter,
-  warnOfOptionsInGrid,
-  warnOfRandomSystem,
-  warnOfSweep,
-} from './check-setup.js';
+import { warnOfGrid, warnOfRandomSystem, warnOfSweep } from './check-setup.js';
 import { resolveSampleOptions } from './count-outcomes.js';
 import type { Seed } from './random-streams.js';
 import { buildSample, type Counts, type Sample, type SampleOptions, simulatePointSteps } from './sample.js';
@@ -158,12 +153,7 @@ export function* sweepSteps<Outcome extends string>(
   // By the time that a figure solves the systems, `build` may give others.
   const recall = (parameters: Parameters): System<Outcome> => systems.get(parameters) ?? build(parameters);
   const last = systemAt(of - 1);
-  const warnings = [
-    warning,
-    randomness,
-    warnOfOptionsInGrid(build, grid, given, last),
-    warnOfMisnamedParameter(build, grid),
-  ];
+  const warnings = [warning, randomness, ...warnOfGrid(build, grid, given, last)];
   return buildSweep(recall, grid, last, combinations.map(recall), points, warnings.filter(Boolean).join(' '));
 }
 
