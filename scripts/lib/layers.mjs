@@ -14,7 +14,7 @@ export const LAYERS = {
   adversaries: ['engines'],
   experiments: ['stats', 'protocols', 'engines'],
   loader: ['syntax', 'engines', 'experiments'],
-  'sweep-files': ['stats', 'engines', 'experiments', 'loader'],
+  'sweep-files': ['stats', 'engines', 'experiments'],
   figures: ['stats', 'engines', 'experiments', 'sweep-files'],
   play: ['engines', 'figures'],
   assignments: ['stats', 'protocols', 'engines', 'adversaries', 'experiments', 'figures', 'play'],

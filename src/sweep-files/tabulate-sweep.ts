@@ -2,7 +2,7 @@ import type { Seed } from '../engines/simulate/random-streams.js';
 import type { Sample } from '../engines/simulate/sample.js';
 import type { Grid, Sweep } from '../engines/simulate/sweep.js';
 import type { UnprovenPoint } from '../engines/unproven-results.js';
-import type { Protocol } from '../loader/protocol-from-export.js';
+import type { ParameterSpec } from '../experiments/define-experiment.js';
 import { type Delay, serializeDelay } from '../model/network.js';
 import type { Parameters } from '../model/system.js';
 import { type Estimate, isEstimate } from '../stats/confidence-interval.js';
@@ -148,7 +148,15 @@ const DATATYPES = {
 } as const;
 
 /** The description of an experiment or a user's protocol, for the metadata file. */
-export type ExperimentDescription = Pick<Protocol, 'experiment' | 'about' | 'parameters'>;
+export interface ExperimentDescription {
+  readonly experiment: string;
+  readonly about: string;
+  readonly parameters: {
+    readonly [name: string]:
+      | ParameterSpec
+      | { readonly kind: 'undeclared'; readonly default?: unknown; readonly about: string };
+  };
+}
 
 export function sweepCsv(sweep: SweepData): string {
   return formatCsv(sweepRows(sweep));
