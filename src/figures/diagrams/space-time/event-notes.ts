@@ -40,7 +40,7 @@ const USUAL_FIELDS = [
   /^commit(Index)?$/,
 ];
 
-/** Breaks a long note into lines. Only what exceeds them is cut. */
+/** Wraps a note into at most `MAX_LINES` lines, and replaces any remaining text with an ellipsis. */
 export function wrapNote(text: string): string {
   const pieces =
     text.match(new RegExp(`\\S.{0,${MAX_LINE_LENGTH - 1}}(?=\\s|$)|\\S{${MAX_LINE_LENGTH}}`, 'gu')) ?? [];
