@@ -39,7 +39,12 @@ in the URL that it prints. Press Ctrl-C to stop it. Its log is .setup/logs/jupyt
   --port N       listen on port N (default: 8888, or the next free port)
   --reset NAME   back up your copy of a notebook, such as 04, and replace it with the original
   --originals    open the originals in notebooks/, and leave work/ as it is (for contributors)
-  --help         show this help`,
+  --help         show this help
+
+The token, the kernels' keys and the signatures of trusted notebooks are kept in ~/.quorumlab/runtime, or in
+the temporary folder if your home folder cannot keep them private. If Firefox or Chromium is a snap, which
+cannot open hidden folders, they are in ~/quorumlab-runtime. Set JUPYTER_RUNTIME_DIR to put the token and the
+kernels' keys elsewhere.`,
 
   test: `Usage: npm test -- [quick | all] [filters and options for vitest]
 

@@ -34,7 +34,8 @@ export function addExport(program: Command): void {
       'after',
       `
 Each file is named after its figure: two-generals-loss.svg. A second figure with the same name becomes two-generals-loss-2.svg.
-A sweep produces one figure for each outcome and each measure.
+A sweep produces one figure for each outcome and each measure. A notebook may have up to 100 MB.
+--width, --height and --dpi apply to those of the listed formats that have them.
 
 Examples:
   quorumlab export paxos-round.csv --formats png --width 12cm --dpi 300

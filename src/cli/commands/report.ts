@@ -17,18 +17,25 @@ export function addReport(program: Command): void {
     .description('turn a notebook into a PDF, Word or HTML report; the notebook is not changed')
     .argument('<notebook>', 'an .ipynb file')
     .option('--out <file>', 'a .pdf, .docx or .html file (default: a PDF beside the notebook)')
-    .option('--execute', 'run the notebook first instead of using its stored outputs')
+    .option('--execute', 'run the notebook first instead of using its stored outputs; no cell may fail')
     .option('--no-code', 'hide the source of code cells')
     .option('--answers', 'keep only the assignments and the cells you added or changed')
     .option('--handout <notebook>', "for --answers: the original, if it is not one of the workbook's")
-    .option('--title <text>', "default: the notebook's metadata or first heading")
-    .option('--author <text>', "default: the notebook's metadata")
-    .option('--date <text>', "default: the notebook's metadata, or today")
+    .option('--title <text>', "default: the notebook's metadata, leading heading or file name")
+    .option('--author <text>', "default: a paragraph such as 'Name: Ada', or the notebook's metadata")
+    .option('--date <text>', `printed as given; "" for none (default: the notebook's metadata, or today)`)
     .option('--paper <size>', 'a4 or letter', (size) => size.toLowerCase(), 'a4')
     .option('--resource-path <folder>', "the base of relative image paths (default: the notebook's folder)")
     .addHelpText(
       'after',
       `
+The metadata keys are title, date and authors, as in "authors": [{ "name": "Ada" }].
+The notebook may have up to 100 MB. A failed export leaves an earlier report intact.
+
+--answers recognizes the workbook's cells by their text, also in earlier versions and in a course's copies. In a
+teacher's notebook, an assignment is a cell with the tag "assignment", or runs from a line such as
+**4.2 (3 points).** to the next heading.
+
 Examples:
   quorumlab report notebooks/04-two-generals.ipynb --out report.pdf
   quorumlab report work/04-two-generals.ipynb --answers --author Ada --out answers.docx`,

@@ -40,7 +40,9 @@ export type LevelCrossing = {
   readonly value: number;
   /**
    * An interval for the crossing, at the confidence level of the points; both ends equal an exact `value`. Where the
-   * data give no bound, an end is 0 or 1 for a probability, and otherwise infinite.
+   * data give no bound, an end is 0 or 1 for a probability, and otherwise infinite. The interval reaches to the nearest
+   * points that are clearly above and below the level, so noise that crosses repeatedly counts once. Along a
+   * probability, it ends short of them as far as the curve is straight there.
    */
   readonly low: number;
   readonly high: number;

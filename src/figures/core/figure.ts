@@ -100,8 +100,12 @@ export class Figure implements FigureParts {
    * Writes the figure to a file. The extension selects the format: .svg, .png, .pdf, .html, .json or .csv.
    * Missing folders are created, and an existing file is replaced atomically.
    *
-   * A chart is laid out again for the given size. A missing font or glyph, or illegibly small text, prints a
-   * warning.
+   * If another program has locked the file, `save` retries for about a second, and then fails and leaves it as it
+   * was. On Windows, a name with one of `< > : " | ? *`, or a device name such as `aux.csv`, is an error.
+   *
+   * A chart is laid out again for the given size, and on larger paper its default text grows up to 10 pt. Diagrams,
+   * figures from a stored notebook, and charts whose `data` or `layout` you have edited shrink as a whole instead.
+   * A missing font or glyph, or text below 6 pt or 9 pixels, prints a warning.
    *
    * @param options such as `{ width: '12cm', dpi: 300 }`
    * @returns the path that was written, with a leading `~` replaced by the home folder

@@ -15,9 +15,13 @@ import { parseLayout, readPart } from './layout-overrides.js';
 export interface FigureOptions {
   /** Plain text above the figure, wrapped to its width. */
   readonly title?: string;
-  /** Draws in shades of grey. */
+  /** Draws in shades of grey. A diagram that relies on colour refuses it. */
   readonly greyscale?: boolean;
-  /** Plotly layout attributes, applied over all other options. Annotations and shapes are added to the figure's own. */
+  /**
+   * Plotly layout attributes, applied over all other options; the error for an unsupported one lists the others. As in
+   * plotly, text may have tags such as `<sub>`, and a log range is in powers of ten. Annotations and shapes are added
+   * to the figure's own, whose labels do not avoid them.
+   */
   readonly layout?: PlotlyPart;
 }
 
@@ -27,12 +31,12 @@ export interface ChartOptions extends FigureOptions {
   readonly xTitle?: string;
   /** Default: the quantity and its unit, such as 'Success rate (%)'; '' for none. */
   readonly yTitle?: string;
-  /** The ends of the axis in the units that it shows, such as [0, 30] for 0 to 30%. */
+  /** The ends of a numeric axis in the units that it shows, such as [0, 30] for 0 to 30%. [30, 0] reverses it. */
   readonly xRange?: readonly number[];
   /** As `xRange`. Default: 0 to 100% for rates, unless the data fill less than a fifth of that. */
   readonly yRange?: readonly number[];
   readonly xType?: 'linear' | 'log';
-  /** On a log axis, a count of zero is drawn as an upper bound. */
+  /** On a log axis, a count of zero is drawn as an upper bound. A note counts other points that cannot be shown. */
   readonly yType?: 'linear' | 'log';
   /** True for a legend or colour bar, false for labels on the lines or cells. Default: labels if they fit. */
   readonly showlegend?: boolean;

@@ -3,11 +3,21 @@ import { ArgumentError } from '../../util/errors.js';
 
 /** The options of {@link Figure.save}. */
 export interface SaveOptions {
-  /** A length on paper, such as `'8.5cm'`, `'85mm'` or `'3.5in'`, or a number of pixels. Default: the figure's own. */
+  /**
+   * A length on paper from 1 to 120 cm, such as `'8.5cm'`, `'85mm'`, `'3.5in'` or `'241pt'`, or 50 to 10,000 pixels.
+   * In PDF and PNG, 640 pixels print as 85 mm. JSON takes only pixels, and CSV has no size. Default: the figure's
+   * own, or more if text would be cut off.
+   */
   readonly width?: number | string;
-  /** Like `width`. If only one length on paper is given, the figure keeps its proportions. */
+  /**
+   * Like `width`. If only one length on paper is given, the figure keeps its proportions. If only one number of pixels
+   * is given, the other side is unchanged.
+   */
   readonly height?: number | string;
-  /** The resolution of a PNG in dots per inch, 30 to 2,400. Default: three pixels for each of the figure, 574 dpi. */
+  /**
+   * The resolution of a PNG in dots per inch, from 30 to 2,400, for an image of up to 250 million pixels.
+   * Default: 574, which gives three image pixels per figure pixel.
+   */
   readonly dpi?: number;
   /** Keeps a reader's guess and its answer. Default: false. */
   readonly guess?: boolean;

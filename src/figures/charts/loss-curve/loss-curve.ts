@@ -85,9 +85,15 @@ import {
 export interface LossCurveOptions<Outcome extends string = string> extends ChartOptions {
   /** The parameter along the x axis. Default: 'loss', or 'crash' if that varies instead. */
   readonly x?: string;
-  /** The outcomes to plot. Default: all if only `x` varies, otherwise the first. */
+  /**
+   * The outcomes to plot. Default: all, but only the first with several sweeps or swept parameters, or with `failure`.
+   * The caption then names the others, and a cell warns if their rates differ or there is a `level`.
+   */
   readonly outcomes?: Outcome | readonly Outcome[];
-  /** Draws the probability that the outcome does not occur, on a log axis unless `yType` is 'linear'. */
+  /**
+   * Draws the probability that the outcome does not occur, on a log axis unless `yType` is 'linear'. Exact curves stop
+   * at 10⁻¹¹, where rounding errors take over.
+   */
   readonly failure?: boolean;
   /** A measure whose mean is drawn instead of outcomes. Default: the first, if the sweep has no outcomes. */
   readonly measure?: string;
@@ -100,6 +106,7 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
    * Draws a horizontal line at this rate, such as 0.9, marks where each curve crosses it, and lists these points in the
    * figure's `crossings`. They are exact where the curve is, and otherwise have an interval. With `failure`, 0.9 is
    * drawn at 0.1. For a measure, it is a value of the mean.
+   * A rate must be above 0 and below 1.
    */
   readonly level?: number;
   /** A labelled line to compare the rates with, such as `{ label: '1 − p', y: (loss) => 1 - loss }`. */

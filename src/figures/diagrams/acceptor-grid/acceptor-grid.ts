@@ -60,7 +60,15 @@ const MAX_ROUNDS = 12;
 
 /**
  * Draws single-decree Paxos as a grid of acceptors by rounds: what each acceptor reported and accepted in each round, and
- * which rounds chose a value.
+ * which rounds chose a value. It does not show crashes or the slots of a log.
+ *
+ * `(1, x)` or `none` is an acceptor's report in phase 1; square brackets mean that the leader had not received it when it
+ * proposed. A box holds the value accepted in phase 2, and is filled if that was chosen. `late` marks an acceptance that
+ * breaks a promise, and `ignored` a proposal that was received but not accepted.
+ *
+ * In a run, each message needs a number `round` or `ballot`, and a proposal needs `value`. A report needs
+ * `accepted: { round, value } | null`, or two fields such as `acceptedRound` and `acceptedValue`. If the run lacks one of
+ * the four types of message and has others, give `types`, or `types: {}` to confirm the defaults.
  *
  * @param source a run, which is read from its messages, or rows such as `{ acceptor: 'A', round: 1, accepted: 'x' }`
  * @throws ArgumentError for messages that it cannot read, no round or more than 12, or an invalid row or option

@@ -58,6 +58,7 @@ export interface SpaceTimeOptions extends FigureOptions {
    * The state to print at a node's line when it changes: field names, or a function that returns text. `true`
    * selects the usual fields of Paxos and Raft, such as `promised`, `accepted`, `term` and `log`, also in a nested
    * state; if there are none, it selects all fields. Default: the usual fields for a counterexample, and otherwise `false`.
+   * A field is found by its name at any depth, or by a path such as 'acceptor.promised'.
    */
   readonly state?: boolean | readonly string[] | OfState<string | null | undefined>;
   /**

@@ -55,13 +55,17 @@ const MAX_DRAWN = 20_000;
 /**
  * Draws the space-time diagram of a run: a line for each node, with time (ms) running left to right, and an
  * arrow for each message. A lost message ends in a cross, which is on the receiver's line if that node is down.
+ * The cross of a message lost at sending has no time of its own. A message in transit has an open head at the right edge.
  * In JupyterLab, a run of at most 400 steps gets a slider that describes each step as `explain` does.
  *
  * Arrows bend to avoid events and each other, but their ends are always at the true times. In a counterexample,
- * each step gets the width that it needs, and a long one continues in further rows.
+ * each step gets the width that it needs, and a long one continues in further rows. Beyond 400 arrows, all are straight.
+ * A label that does not fit is made smaller, wrapped or omitted, but never cut; hovering shows every message.
  *
- * A traitor's line is dashed, its messages are marked, and its decisions are not shown. An attack that `fuzz` or
- * `tolerance` has found is drawn with the rounds and the simulated times of its story.
+ * A traitor's line is dashed, and its decisions are not shown. Each of its messages, true or not, starts at a triangle,
+ * and lies on a red band unless `highlight` is used. Messages to a traitor that a search controls are thin and pale.
+ * An attack that `fuzz` or `tolerance` has found is drawn with the rounds and the simulated times of its story, and
+ * messages that miss a timeout are marked as late.
  *
  * A cut is a line from top to bottom. Without times, it passes midway between each node's last event before
  * the cut and its first one after it. Messages in flight at the cut are highlighted with a band. A cut is
