@@ -26,13 +26,24 @@ import type { BatchReply, BatchRequest, ParameterValues } from './batch-worker.n
 import type { Checkpoint } from './checkpoint.node.js';
 import { deserializeError } from './serialize-error.js';
 
-/** The options that `sampleInParallel` and `sweepInParallel` accept in addition to those of `sample`. */
+/**
+ * The options that `sampleInParallel` and `sweepInParallel` accept in addition to those of `sample`.
+ *
+ * A checkpoint belongs to one protocol, with its parameters, seed, `until` and event limit. A protocol file is compared
+ * together with the files that it imports, and npm packages by name only. Before resuming, two stored batches are
+ * simulated again, or at least one for each point after an upgrade of Quorumlab. If their counts differ, the checkpoint
+ * is refused and kept. For a protocol passed as a value, this is the only check after an upgrade, or if it cannot be
+ * serialized; a warning then says so.
+ */
 export interface ParallelOptions {
   /** The number of threads. Default: one per core, as far as memory allows, or a single thread for a short job. */
   readonly workers?: number | undefined;
   /** Called after each batch with the number of finished trials and the total. */
   readonly onProgress?: ((done: number, of: number) => void) | undefined;
-  /** A file to which finished batches are saved, so that the same call can resume. Delete it once you have stored the result. */
+  /**
+   * A file to which finished batches are appended about once a second, so that the same call, or one with more
+   * `trials`, can resume. Delete it once you have stored the result.
+   */
   readonly checkpoint?: string | undefined;
   /**
    * Distributes the batches to `quorumlab worker` processes through Redis or Valkey. It is a `redis://…` address, or the name of

@@ -20,6 +20,10 @@ export type { ParallelOptions, StoppableOptions };
 /**
  * A protocol to simulate: an experiment or its name, a system, a function from parameters to a system, or a file with
  * one of these as its default export. Every worker imports the file, so it should contain only the protocol.
+ *
+ * A system or function is serialized, under the same rules as for the `workers` of `sample`. A file is not, so it may
+ * use any kind of value, and only the audit checks that the workers agree. A queue does serialize a file that imports
+ * other files or packages, or reads `process.env`, `process.argv` or `globalThis`.
  */
 export type Runnable = string | URL | { readonly experiment: string } | System | Build;
 

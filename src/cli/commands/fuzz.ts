@@ -6,7 +6,8 @@ import { printSearch } from '../search/print-search.js';
 /** Each run draws its own faults, so probabilities and initial crashes do not apply. */
 const IGNORED_PARAMETERS = ['loss', 'crash', 'crashed'];
 
-export const TIMING_HELP = 'synchronous, partial or asynchronous';
+export const TIMING_HELP =
+  "synchronous, partial or asynchronous (default: the file's export timing, or asynchronous)";
 export const VALUES_HELP = 'inputs to draw from, such as 0,1, or fixed';
 export const MALFORMED_HELP = 'traitors send no malformed messages';
 

@@ -45,6 +45,23 @@ Anyone who can write to the queue can submit jobs. A job for a built-in experime
 protocol file contains its code, and is rejected unless you pass --untrusted or --trust-code. Students' code always runs
 in a sandbox, but grading a course that has its own checks needs --trust-code.
 
+Addresses:
+  redis://host:6379/2               without TLS; the port and the database number are optional
+  rediss://user:password@host:6380  with TLS; set NODE_EXTRA_CA_CERTS for a private certificate
+
+A password is decoded if it is valid percent-encoding, so write each % as %25. No other character needs encoding. The
+address must lead to the primary, through DNS or a proxy if that can change.
+
+Failures:
+  a worker crashes       Another takes its jobs within 20 s, up to five times per job.
+  a caller crashes       Workers continue with its jobs until they expire, within 60 s.
+  Redis is unusable      If it is unreachable, refuses the password, is full (OOM, MISCONF) or is a replica (READONLY),
+                         a command that is starting exits with code 2. A running one retries every second, until Ctrl-C.
+  Redis is restarting    Commands wait for it (LOADING).
+  Redis evicts jobs      They are repeated. To prevent this, set maxmemory-policy to noeviction.
+  another Redis error    The caller ends with Redis's message, such as NOPERM.
+  the versions differ    The caller says so, and waits for a matching worker. Several versions can share one Redis.
+
 Examples:
   quorumlab worker --queue redis://queue.example.org:6379
   quorumlab worker --queue QUEUE --untrusted    # reads the address and password from the environment variable QUEUE`,

@@ -12,12 +12,42 @@ import { traceFailedTrial } from './run.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
 import { Simulation, type Tally } from './simulation.js';
 
+/**
+ * The options of `sample` and `sweep`.
+ *
+ * **What `workers` can copy.** Threads get the source of the protocol's functions, and the variables that those only
+ * read. They can copy primitives, plain objects, arrays, typed arrays, `Map`, `Set`, `RegExp`, functions, classes
+ * without static fields, named members of a module, and built-ins such as `Math` and `console`. With any of the
+ * following, the job runs on one thread, and its `warning` names the variable:
+ *
+ * - Variables that change during the simulation, including counters, logs and memo tables.
+ * - Getters, class instances, subclasses, `WeakMap`, proxies, symbols, circular data, extra properties on an array, the
+ *   flags `g` and `y`, and read-only or non-configurable properties, unless the whole object is frozen or sealed.
+ * - Bound or native functions, an arrow function that captures `this`, modified prototypes or built-ins, and
+ *   `x.constructor`, except to compare it or read its `name`.
+ * - `globalThis`, `process`, `Date`, `Math.random`, `RegExp.$1`, `Math[key]` and your own globals.
+ *
+ * **Strict mode.** Copies run in strict mode, but notebook cells and CommonJS files do not. So two more rules apply to
+ * a function, unless it is a class, is in an ES module, or starts with `'use strict'`:
+ *
+ * - It needs one thread if it uses `arguments`, uses `this` other than as `this.name`, declares a function inside a
+ *   block, or modifies a property of its parameter outside a `machine` and its helpers.
+ * - It may use `this.name` and modify other properties, unless the protocol could hide an error with `async`, `Promise`
+ *   or a `try` that does not rethrow.
+ *
+ * **The audit.** The caller repeats the first trials of some batches. If the counts differ, or only the worker throws,
+ * the job starts again on one thread. Only this spot check can detect a modified built-in that no function names,
+ * `constructor` reached through a computed key, reflection on the code itself, or a change through an alias that is
+ * later undone.
+ */
 export interface SampleOptions extends RunLimits {
   /** The number of trials. Default: 10,000. With `precision` it is the maximum, and there is no default. */
   readonly trials?: number;
   /**
    * Samples until every interval lies within rate ± `precision`, such as 0.001. At 95% confidence this takes up to 0.96
-   * / precision² trials, and fewer for rates near 0 or 1.
+   * / precision² trials, and fewer for rates near 0 or 1. The counts are checked about three times, and the intervals
+   * keep their confidence level. The result equals that of a sample with the same number of `trials`. For a probability
+   * far below `precision`, use `rare`.
    */
   readonly precision?: number | undefined;
   /** The random seed. Default: 1. */
@@ -28,13 +58,16 @@ export interface SampleOptions extends RunLimits {
   readonly point?: number;
   /** The confidence level of the intervals. Default: 0.95. */
   readonly confidence?: number;
-  /** The number of threads, which does not affect the result. It helps for jobs of a second or more. Default: 1. */
+  /**
+   * The number of threads, which does not affect the result. It helps for jobs of a second or more; a very short job
+   * starts none. {@link SampleOptions} describes which protocols can be copied to threads. Default: 1.
+   */
   readonly workers?: number | undefined;
   readonly limits?:
     | {
         /** A trial with more events than this is cut off, and counts as unfinished. Default: 100,000. */
         readonly events?: number | undefined;
-        /** The maximum size of the step cache, in cells of 4 bytes. Default: 16,777,216. */
+        /** The size at which the step cache is cleared, in cells of 4 bytes. Default: 16,777,216. */
         readonly cells?: number | undefined;
       }
     | undefined;

@@ -64,6 +64,9 @@ const MAX_SPREAD = 1.5;
  * Estimates a probability that is too small for `sample`, such as 1e-9, by importance splitting. The runs that get
  * closest to the outcome are cloned, and each clone continues with its own random numbers.
  *
+ * The estimate is unbiased for any `level`, and a good one reduces its variance. The interval comes from the spread
+ * between the repetitions. If they differ widely, the result has a `warning`.
+ *
  * The outcome must be reachable in steps that are each not much rarer than 1 / `population`. Splitting does not help if
  * a single draw decides the outcome: one toss or delay, or random crashes, which are drawn before the run starts.
  *

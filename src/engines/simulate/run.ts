@@ -49,6 +49,10 @@ export interface RunOptions extends RunLimits {
  * Runs a system once and records every event and message. Given the seed, point and trial number of a sample, it
  * replays exactly that trial. Times are in ms. Handlers print once for each event.
  *
+ * All events stay in memory. Shorten a long run with `until` or `limits.events`, or use `sample`, which stores none.
+ * Like every engine, it throws a `MemoryError` if states or messages fill the heap, or one of their arrays exceeds 1.5
+ * million entries. What a handler allocates within one call is not watched.
+ *
  * @throws ArgumentError if an option is unknown or out of range, or if the events would exhaust Node's heap
  * @throws ProtocolError if a handler breaks a rule; the error lists the steps that lead there
  * @example

@@ -59,6 +59,19 @@ export type SweepOptions = Omit<SampleOptions, 'from' | 'point'>;
 /**
  * Samples a system at every point of a parameter grid.
  *
+ * It warns of these mistakes, which would otherwise give plausible rates:
+ *
+ * - The grid has an option, such as `trials`, or a misspelling of a name that `build` destructures.
+ * - `build` calls `Math.random` for the first point. All trials of a point share one system.
+ * - `nodes`, `loss`, `delay` or `duplication` varies, but neither the system's settings nor its rates do.
+ * - The system has no `inputs`, and its nodes send or decide the null that they read.
+ * - With constant delays and no loss, a timer ties with a message, and their order matters. Only runs of up to 2,000 ÷
+ *   `nodes` events are examined.
+ * - An outcome has the same value at every `loss`, including 0 and 1. One named like a safety property, such as
+ *   `agreement`, is reported only if it reads a missing field or compares `decided` with null.
+ *
+ * The last three checks skip systems that have both a `name` and `parameters`, as those of experiments do.
+ *
  * @param build an experiment such as `paxosRound`, or a function from one object of parameters to a system
  * @param grid one value or a list of values for each parameter
  * @throws ArgumentError if a list in the grid is empty, or if `build` or `sample` rejects its arguments

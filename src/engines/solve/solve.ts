@@ -49,7 +49,10 @@ export interface SolveOptions<
   readonly given?: (end: End<State>) => boolean;
   /** Limits on the computation. When `states`, `draws` or `remainder` is reached, the result has bounds only. */
   readonly limits?: {
-    /** The maximum number of states to visit. Default: 500,000. */
+    /**
+     * The maximum number of states to visit. Each event is a step, so there are more states than in a checker with
+     * synchronous rounds. Default: 500,000.
+     */
     readonly states?: number;
     /**
      * The maximum number of random choices in one run. Default: 1,000, or 30,000 if `remainder` is set. If you set it,
@@ -59,9 +62,10 @@ export interface SolveOptions<
     /** Stops once the unfinished runs have less than this probability, at the system's own rates. Default: 0. */
     readonly remainder?: number;
     /**
-     * The maximum units of computation; a system that needs more is refused. Solving a Markov chain has a second budget
-     * of this size, and gives way to bounds if it needs more. Default: 150 million, and proportionally more if
-     * `states` is above its default. `Infinity` disables this limit.
+     * The maximum units of computation; a system that needs more is refused. The count is the same on every machine,
+     * and excludes the time that handlers take. Memory use grows with it. Solving a Markov chain has a second budget of
+     * this size, and gives way to bounds if it needs more. Default: 150 million, and proportionally more if `states` is
+     * above its default. `Infinity` disables this limit.
      */
     readonly work?: number;
   };
@@ -88,8 +92,9 @@ export interface Solved<Outcome extends string = string, Counted extends string 
   /** Whether every run was followed to its end. */
   readonly complete: boolean;
   /**
-   * The limit that prevented an exact result, 'interrupted' if the caller stopped the solver, or null. It is 'work' if the
-   * Markov chain was too expensive to solve.
+   * The limit that prevented an exact result, 'interrupted' if the caller stopped the solver, or null. For a Markov
+   * chain, 'work' means that it was too expensive to solve, and 'draws' that a run or a cycle exceeds the fixed limit
+   * of 10,000 random choices that depend on an unknown.
    */
   readonly stopped: 'states' | 'draws' | 'remainder' | 'work' | 'interrupted' | null;
   /**
