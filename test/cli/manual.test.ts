@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { folderWith } from '../support/temp-folder.js';
 import { quorumlab, root } from './run-cli.js';
 
-const manual = readFileSync(join(root, 'docs', 'command-line.md'), 'utf8');
+const manual = readFileSync(join(root, 'examples', 'README.md'), 'utf8');
 const blocks = (language: string): string[] =>
   [...manual.matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\``, 'gms'))].map(
     ([, text]) => text as string,
@@ -18,9 +18,9 @@ const examples = blocks('console').map((block) => {
   return [line, printed] as const;
 });
 
-it('docs/command-line.md contains example commands', () => expect(examples.length).toBeGreaterThan(1));
+it('examples/README.md contains example commands', () => expect(examples.length).toBeGreaterThan(1));
 
-it.each(examples)('"quorumlab %s" prints the output shown in docs/command-line.md', async (line, printed) => {
+it.each(examples)('"quorumlab %s" prints the output shown in examples/README.md', async (line, printed) => {
   const folder = folderWith({ 'backup.ts': blocks('typescript')[0] as string });
   const { code, stdout } = await quorumlab(line.split(' '), { cwd: folder });
   expect(code).toBe(0);
