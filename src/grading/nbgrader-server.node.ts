@@ -5,7 +5,7 @@
 import { createInterface } from 'node:readline';
 import { isReused, listNames } from '../assignments/editions/editions.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
-import { parseNotebookCells } from '../jupyter/parse-ipynb.js';
+import { toFileCells } from '../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../util/errors.js';
 import { readCourseChecks } from './course-checks.node.js';
 import { findAssignments } from './find-assignments.js';
@@ -50,7 +50,7 @@ async function respond({ name, source, notebook, student }: Request): Promise<ob
     return { notebook: addNbgraderMetadata(released, name, course) };
   }
   const { ownCases, deadlines } = readCourseSettings(folder);
-  const cells = parseNotebookCells(Buffer.from(JSON.stringify(notebook)));
+  const cells = toFileCells(notebook);
   const options = { student, ownCases, course, handouts: handouts.map(recordHandout), pictures: true };
   const grades = await gradeNotebook(cells, graders, options);
   const expected = handouts.flatMap(({ cells }) =>

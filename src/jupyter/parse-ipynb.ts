@@ -51,6 +51,10 @@ export function parseNotebook(bytes: Uint8Array): FileNotebook {
 /** Parses the cells of an .ipynb file, as {@link parseNotebook} does. */
 export const parseNotebookCells = (bytes: Uint8Array): FileCell[] => parseNotebook(bytes).cells;
 
+/** Returns the cells of a notebook in memory, as they would be parsed from its file. */
+export const toFileCells = (notebook: unknown): FileCell[] =>
+  parseNotebookCells(new TextEncoder().encode(JSON.stringify(notebook)));
+
 export function isCell(value: unknown): value is Cell {
   const { cell_type, source } = (value ?? {}) as Partial<Cell>;
   return typeof cell_type === 'string' && [source].flat().every((line) => typeof line === 'string');

@@ -50,6 +50,7 @@ export async function createHomeworkCopies(
 ): Promise<Copies> {
   const course = await readCourseChecks(folder);
   const issued = await issueWithProgress(folder, {
+    course,
     name,
     family,
     recipients: listRecipients(folder, { groups }),

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { formatQuantity } from '../../figures/core/format-text.js';
+import { readCourseChecks } from '../../grading/course-checks.node.js';
 import {
   createKey,
   createSheet,
@@ -64,7 +65,8 @@ export async function writeExam(
   const typesetter = await loadTypesetter<Typesetter>('quorumlab-export/report/exam', printPath, 'exam');
   await ensureWritable(printPath);
 
-  const issued = await issueWithProgress(course, { name: storedName, family, recipients });
+  const checks = await readCourseChecks(course);
+  const issued = await issueWithProgress(course, { course: checks, name: storedName, family, recipients });
   // A sheet of an earlier call may be in print already, so it stays in the key.
   const earlier = readIssuedCopies(course, storedName).filter(
     ({ label }) => !issued.some((copy) => copy.label === label),

@@ -9,7 +9,7 @@ import { readCourseChecks } from '../course-checks.node.js';
 import { listAssignments, NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
 import { recordHandout } from '../handout-cells.node.js';
-import { allowForTeammates, createCopyMatcher } from '../individual/match-copies.node.js';
+import { allowForTeammates, createCopyMatcher, readHandoutCopies } from '../individual/match-copies.node.js';
 import { createGivenFileTest, listHandoutCells } from '../marking/handed-out.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
 import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
@@ -143,9 +143,10 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const record = new MarkRecord(recordPath);
   const isGraded = ({ name, isIrrelevant }: Student): boolean =>
     !isIrrelevant || overrides.some(({ student, points }) => student === name && points !== undefined);
+  const issued = readHandoutCopies(home, found.handouts);
   const survey = {
     ...found,
-    students: allowForTeammates(home, course, found.students.filter(isGraded), warn),
+    students: allowForTeammates(issued, course, found.students.filter(isGraded), warn),
   };
 
   const isWanted = (file: Submission): boolean =>
@@ -170,7 +171,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
           group !== undefined && files.includes(file) ? [name, group] : [],
         ),
       ),
-    matchCopy: createCopyMatcher(home, course, survey, warn),
+    matchCopy: createCopyMatcher(issued, course, survey.students, warn),
     pictures: options.pictures ?? false,
     workers: options.workers,
     onShortage: options.onShortage ?? warn,

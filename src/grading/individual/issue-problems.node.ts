@@ -3,8 +3,7 @@ import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { limitThreadReservation } from '../../util/address-space.js';
 import { ArgumentError } from '../../util/errors.js';
 import { chooseWorkerCount } from '../../util/worker-count.js';
-import { readCourseChecks } from '../course-checks.node.js';
-import { findCourseFamily } from '../find-assignments.js';
+import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { GeneratorJob } from './generator-thread.node.js';
 import { type IssuedCopy, IssueStore } from './issue-store.node.js';
@@ -15,6 +14,7 @@ export interface IssuedProblem extends IssuedCopy {
 }
 
 export interface IssueOptions {
+  readonly course: CourseChecks;
   /** The name of the homework or the exam. */
   readonly name: string;
   readonly family: string;
@@ -38,9 +38,8 @@ const identify = ({ problem }: SolvedProblem): string =>
  */
 export async function issueProblems(
   folder: string,
-  { name, family, recipients, onProgress, warn }: IssueOptions,
+  { course, name, family, recipients, onProgress, warn }: IssueOptions,
 ): Promise<IssuedProblem[]> {
-  const course = await readCourseChecks(folder);
   const { ideas } = findCourseFamily(family, course);
   const store = await IssueStore.open(folder, name);
   if (store.copies.some((copy) => copy.family !== family)) {

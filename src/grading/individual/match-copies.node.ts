@@ -1,7 +1,7 @@
 /** Finds the stored copy against which a submission is graded. The task that a submission itself contains is never trusted. */
 import { nameParts } from '../../assignments/problems/homework.js';
 import { formatDifference, listCriteria } from '../../assignments/problems/problem-text.js';
-import type { FileCell } from '../../jupyter/parse-ipynb.js';
+import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
 import { formatList } from '../../util/format-text.js';
 import { type CourseChecks, findAssignment } from '../find-assignments.js';
 import { type CellGrade, flagAnswer, toSuggestion } from '../grade.js';
@@ -9,7 +9,7 @@ import type { Attempt } from '../gradebook/gradebook.js';
 import { fingerprintCell } from '../handout-cells.node.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
-import { createHomeworkHandout, type Handout, toFileCells } from '../submissions/handouts.node.js';
+import { createHomeworkHandout, type Handout } from '../submissions/handouts.node.js';
 import type { Student } from '../submissions/identify-students.node.js';
 import { listIndividualCells } from './individual-cells.js';
 import { type IssuedCopy, readIssuedCopies } from './issue-store.node.js';
@@ -36,23 +36,24 @@ interface Match {
   readonly isForeign?: boolean;
 }
 
+/** The stored copies of each handout, by its name. */
+type CopiesByHandout = ReadonlyMap<string, readonly IssuedCopy[]>;
+
 /**
  * @param folder the course's folder, if there is one
  * @throws ArgumentError if a stored copy is damaged
  */
+export function readHandoutCopies(folder: string | undefined, handouts: readonly Handout[]): CopiesByHandout {
+  if (folder === undefined) return new Map();
+  return new Map(handouts.map(({ name }) => [name, readIssuedCopies(folder, name)]));
+}
+
 export function createCopyMatcher(
-  folder: string | undefined,
+  issued: CopiesByHandout,
   course: CourseChecks,
-  {
-    handouts,
-    students,
-  }: { readonly handouts: readonly Handout[]; readonly students: readonly Student<Submission>[] },
+  students: readonly Student<Submission>[],
   warn: Warn,
 ): CopyMatcher {
-  const issued = new Map(
-    handouts.map(({ name }) => [name, folder === undefined ? [] : readIssuedCopies(folder, name)]),
-  );
-
   function match(handout: Handout, file: Submission, cells: readonly FileCell[]): Match {
     const copies = issued.get(handout.name) ?? [];
     const codes = cells.flatMap(({ source }) => /^\/\/ Copy ([\da-f]{16})\s*$/m.exec(source)?.[1] ?? []);
@@ -89,14 +90,14 @@ const isIssuedTo = ({ recipient }: IssuedCopy, student: Student): boolean =>
 
 /** Keeps a student's missing homework from being a final 0 if another member of the group has handed it in alone. */
 export function allowForTeammates(
-  folder: string | undefined,
+  issued: CopiesByHandout,
   course: CourseChecks,
   students: readonly Student<Submission>[],
   warn: Warn,
 ): Student<Submission>[] {
   const open: { readonly student: Student; readonly homework: string }[] = [];
   for (const homework of Object.keys(course.problems ?? {})) {
-    const copies = folder === undefined ? [] : readIssuedCopies(folder, homework);
+    const copies = issued.get(homework) ?? [];
     for (const copy of copies.filter(({ recipient }) => recipient.members)) {
       const members = students.filter((student) => isIssuedTo(copy, student));
       const without = members.filter(

@@ -2,8 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Numbering } from '../../assignments/editions/released-editions.js';
-import type { Notebook } from '../../jupyter/notebook.js';
-import { type FileCell, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
+import { type FileCell, parseNotebookCells, toFileCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
 import { createHomeworkNotebook } from '../individual/homework-notebook.js';
@@ -43,9 +42,6 @@ export async function readCourseHandouts(folder: string, course: CourseChecks): 
     ...Object.keys(course.problems ?? {}).map((name) => createHomeworkHandout(name, course)),
   ];
 }
-
-export const toFileCells = (notebook: Notebook): FileCell[] =>
-  parseNotebookCells(Buffer.from(JSON.stringify(notebook)));
 
 /** Without `copy`, the handout has only what all copies have in common. */
 export function createHomeworkHandout(name: string, course: CourseChecks, copy?: IssuedCopy): Handout {
