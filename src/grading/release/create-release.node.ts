@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isBuiltIn } from '../../assignments/catalog.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
-import { decodeTextFile, parseNotebookCells } from '../../jupyter/parse-ipynb.js';
+import { decodeTextFile, toFileCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
 import { createAssignmentSheet } from '../assignment-sheet.js';
 import { findCourseFolder, readCourseChecks } from '../course-checks.node.js';
 import {
+  type Assignment,
   type CourseChecks,
   drawCases,
   findCheckCalls,
@@ -16,6 +17,7 @@ import {
 } from '../find-assignments.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
 import { readCourseJson } from '../settings/course-json.node.js';
+import type { Warn } from '../settings/read-text.node.js';
 import { addImports, createStudentCopy } from '../student-copy.js';
 import { adoptHandoutPoints } from './adopt-points.js';
 import { applyPoints, findChecked, findWritten } from './apply-points.js';
@@ -53,6 +55,12 @@ export const getNotebookName = (file: string): string => basename(file).replace(
  * @returns null if `sheets` is set and the notebook has no graded assignment
  * @throws ArgumentError if something secret cannot be removed with certainty, or a check is not defined
  */
+export function createRelease(file: string, source: Notebook): Promise<Release>;
+export function createRelease(
+  file: string,
+  source: Notebook,
+  options: ReleaseOptions,
+): Promise<Release | null>;
 export async function createRelease(
   file: string,
   source: Notebook,
@@ -61,124 +69,198 @@ export async function createRelease(
   const folder = findCourseFolder(file);
   const name = getNotebookName(file);
   const warnings: string[] = [];
-  const warn = (text: string): void => void warnings.push(text);
-  const cells = parseNotebookCells(Buffer.from(JSON.stringify(source)));
-  const course =
-    folder === undefined
-      ? NO_COURSE
-      : adoptHandoutPoints(await readCourseChecks(folder), [{ name, cells }], warn);
-  const prepared = removeCourseImports(source);
-  const full = createStudentCopy(prepared, {
-    name: file,
-    ownCases: ownCases ?? (folder !== undefined && readCourseJson(folder).ownCases === true),
-  });
-  const names = listOwnChecks(full, course, file, course.program !== '' || hasCourseImport(source));
-  const copy = sheets ? createAssignmentSheet(full, course) : full;
-  if (copy === null) return null;
-  for (const path of listImportedFiles(copy)) {
-    warnings.push(
-      `${file} imports '${path}', which is not part of the release. Give students that file too, or move its code into the notebook.`,
-    );
-  }
+  const warn: Warn = (text) => warnings.push(text);
+  const course = await readCourse(folder, name, source, warn);
 
-  let program = '';
-  if (folder !== undefined && names.length > 0) {
-    const bundle = await bundleAssignments(folder, (text, path) => replaceBlocks(text, path, () => ''));
-    program = await toProgram(extractVisibleChecks(bundle, names));
-  }
-  const checked = [...findChecked(copy, course), ...findChecked(copy)];
-  checkPointsNames(course, [...checked, ...findWritten(copy, course)], warn);
-  const points = Object.fromEntries(
-    listAssignments(course)
-      .filter(({ id }) => setsPoints(course, id) && checked.some((one) => one.id === id))
-      .map(({ id, of }) => [id, of]),
-  );
-  const cases = drawCases(names, course);
-  const sample = Object.keys(cases).length > 0 && { cases };
-  const visible = { program, points, ...sample };
-  const notebook = addChecksCell(applyPoints(copy, name, course), visible);
-  const solved = keepSolutions(mapCode(prepared, (code) => addImports(code, false)));
-  requireAllAssignments(file, solved, full, course);
-  return {
-    notebook,
-    source,
-    solved: (sheets && createAssignmentSheet(solved, course)) || solved,
-    course: { ...course, ...sample },
-    visible,
-    warnings,
-  };
+  const teacherCopy = removeCourseImports(source);
+  const studentCopy = createStudentCopy(teacherCopy, {
+    name: file,
+    ownCases: ownCases ?? usesOwnCases(folder),
+  });
+  refuseImportedCourseNames(file, studentCopy);
+  const calledChecks = listOwnChecks(studentCopy);
+  // Without a course's files, the notebook may define its checks itself.
+  if (course.program !== '' || hasCourseImport(source)) requireDefinedChecks(file, calledChecks, course);
+  const checkNames = calledChecks.filter((check) => definesCheck(course, check));
+
+  const handout = sheets ? createAssignmentSheet(studentCopy, course) : studentCopy;
+  if (handout === null) return null;
+  warnOfImportedFiles(file, handout, warn);
+
+  const program = await compileVisibleChecks(folder, checkNames);
+  const points = collectChangedPoints(handout, course, warn);
+  const sampleCases = drawCases(checkNames, course);
+  const visible = addCases({ program, points }, sampleCases);
+  const notebook = addChecksCell(applyPoints(handout, name, course), visible);
+
+  let solved = createSolvedCopy(teacherCopy);
+  requireAllAssignments(file, solved, studentCopy, course);
+  if (sheets) solved = createAssignmentSheet(solved, course) ?? solved;
+
+  return { notebook, source, solved, course: addCases(course, sampleCases), visible, warnings };
 }
 
 /** Reads a teacher's notebook, and returns the copy that `course release` gives to students, without verifying it. */
 export async function readReleasedNotebook(file: string): Promise<Notebook> {
-  let source: Partial<Notebook> | null = null;
+  let source: Notebook | null = null;
   try {
     source = JSON.parse(decodeTextFile(readFileSync(file)));
   } catch {
     // Reported below.
   }
-  if (!Array.isArray(source?.cells))
+  if (source === null || !Array.isArray(source.cells))
     throw new ArgumentError(`'${file}' cannot be read as an nbformat 4 notebook.`);
-  return ((await createRelease(file, source as Notebook)) as Release).notebook;
+  const release = await createRelease(file, source);
+  return release.notebook;
+}
+
+/** Reads the checks and points that apply to a notebook. `folder` is undefined outside a course. */
+async function readCourse(
+  folder: string | undefined,
+  name: string,
+  source: Notebook,
+  warn: Warn,
+): Promise<CourseChecks> {
+  // Parsing also rejects a malformed notebook outside a course.
+  const cells = toFileCells(source);
+  if (folder === undefined) return NO_COURSE;
+  const course = await readCourseChecks(folder);
+  return adoptHandoutPoints(course, [{ name, cells }], warn);
+}
+
+function usesOwnCases(folder: string | undefined): boolean {
+  return folder !== undefined && readCourseJson(folder).ownCases === true;
 }
 
 /** The line with which a teacher's notebook loads its checks: `import '../../assignments/commit';`. */
 const COURSE_IMPORT =
   /^[ \t]*import\s*(['"])(?:\.\.?\/)+assignments\/[^'"\n]+\1;?[ \t]*(?:\/\/.*)?(?:\r?\n|$)/gm;
 
-const hasCourseImport = ({ cells }: Notebook): boolean =>
-  cells.some((cell) => cell.cell_type === 'code' && getSource(cell).search(COURSE_IMPORT) !== -1);
+function hasCourseImport(notebook: Notebook): boolean {
+  return listCode(notebook).some((code) => code.search(COURSE_IMPORT) !== -1);
+}
 
 /** Also removes the checks cell of an earlier release. */
-const removeCourseImports = (notebook: Notebook): Notebook =>
-  mapCode({ ...notebook, cells: notebook.cells.filter(({ id }) => id !== CHECKS_CELL) }, (code) =>
-    code.replace(COURSE_IMPORT, ''),
-  );
+function removeCourseImports(notebook: Notebook): Notebook {
+  const cells = notebook.cells.filter(({ id }) => id !== CHECKS_CELL);
+  return mapCode({ ...notebook, cells }, (code) => code.replace(COURSE_IMPORT, ''));
+}
 
-const mapCode = (notebook: Notebook, edit: (code: string) => string): Notebook => ({
-  ...notebook,
-  cells: notebook.cells.map((cell) =>
+interface ImportedFile {
+  readonly path: string;
+  /** Whether the import has the form `import './file'`, which takes nothing from the file. */
+  readonly isBare: boolean;
+}
+
+const RELATIVE_IMPORT = /\b(from|import\(?|require\()\s*['"](\.\.?\/[^'"\n]+)/g;
+const ASSIGNMENTS_PATH = /^(?:\.\.?\/)+assignments\/./;
+
+/** Lists a notebook's imports of relative paths. */
+function listImportedFiles(notebook: Notebook): ImportedFile[] {
+  const matches = listCode(notebook).join('\n').matchAll(RELATIVE_IMPORT);
+  return Array.from(matches, ([, keyword, path = '']) => ({ path, isBare: keyword === 'import' }));
+}
+
+function refuseImportedCourseNames(file: string, notebook: Notebook): void {
+  for (const { path, isBare } of listImportedFiles(notebook)) {
+    if (isBare || !ASSIGNMENTS_PATH.test(path)) continue;
+    throw new ArgumentError(
+      `${file} imports names from '${path}', which students do not get. Write import '${path}'; and declare in the notebook what students need.`,
+    );
+  }
+}
+
+function warnOfImportedFiles(file: string, notebook: Notebook, warn: Warn): void {
+  const paths = listImportedFiles(notebook).map(({ path }) => path);
+  for (const path of new Set(paths)) {
+    warn(
+      `${file} imports '${path}', which is not part of the release. Give students that file too, or move its code into the notebook.`,
+    );
+  }
+}
+
+/** Lists the names of the checks that a notebook calls, except the built-in ones. */
+function listOwnChecks(notebook: Notebook): string[] {
+  const names = new Set<string>();
+  for (const { name } of findCheckCalls(listCode(notebook).join('\n'))) {
+    if (!isBuiltIn(name)) names.add(name);
+  }
+  return [...names];
+}
+
+function definesCheck(course: CourseChecks, name: string): boolean {
+  return listAssignments(course).some((assignment) => assignment.name === name);
+}
+
+function requireDefinedChecks(file: string, names: readonly string[], course: CourseChecks): void {
+  for (const name of names) {
+    if (definesCheck(course, name)) continue;
+    throw new ArgumentError(
+      `${file} calls check.${name}(), but no assignment has that name. Export it from a file in the folder \`assignments\`, next to course.json.`,
+    );
+  }
+}
+
+/** Compiles the named assignments for students, without solutions and hidden checks. */
+async function compileVisibleChecks(folder: string | undefined, names: readonly string[]): Promise<string> {
+  if (folder === undefined || names.length === 0) return '';
+  const bundle = await bundleAssignments(folder, removeSecretBlocks);
+  return toProgram(extractVisibleChecks(bundle, names));
+}
+
+function removeSecretBlocks(text: string, path: string): string {
+  return replaceBlocks(text, path, () => '');
+}
+
+/** Returns the points that the course sets for a handout's checked assignments, by id. */
+function collectChangedPoints(handout: Notebook, course: CourseChecks, warn: Warn): CourseChecks['points'] {
+  // A check that the course sets to 0 points is found only without the course.
+  const checked = [...findChecked(handout, course), ...findChecked(handout)];
+  checkPointsNames(course, [...checked, ...findWritten(handout, course)], warn);
+  const checkedIds = new Set(checked.map(({ id }) => id));
+  const points: Record<string, number> = {};
+  for (const { id, of: maximum } of listAssignments(course)) {
+    if (setsPoints(course, id) && checkedIds.has(id)) points[id] = maximum;
+  }
+  return points;
+}
+
+/** Leaves `cases` out if there are none, because its presence means that each student needs a copy. */
+function addCases(checks: CourseChecks, cases: NonNullable<CourseChecks['cases']>): CourseChecks {
+  return Object.keys(cases).length === 0 ? checks : { ...checks, cases };
+}
+
+function createSolvedCopy(teacherCopy: Notebook): Notebook {
+  const withImports = mapCode(teacherCopy, (code) => addImports(code, false));
+  return keepSolutions(withImports);
+}
+
+function requireAllAssignments(
+  file: string,
+  solved: Notebook,
+  studentCopy: Notebook,
+  course: CourseChecks,
+): void {
+  const keptIds = new Set(findCheckedAndWritten(studentCopy, course).map(({ id }) => id));
+  for (const { id, assignment } of findCheckedAndWritten(solved, course)) {
+    if (keptIds.has(id)) continue;
+    throw new ArgumentError(
+      `${file}: assignment ${assignment} would be removed with its solution. Move the call of its check, or its answer's heading, out of the solution block.`,
+    );
+  }
+}
+
+function findCheckedAndWritten(notebook: Notebook, course: CourseChecks): Assignment[] {
+  return [...findChecked(notebook, course), ...findWritten(notebook, course)];
+}
+
+function listCode({ cells }: Notebook): string[] {
+  return cells.filter((cell) => cell.cell_type === 'code').map(getSource);
+}
+
+function mapCode(notebook: Notebook, edit: (code: string) => string): Notebook {
+  const cells = notebook.cells.map((cell) =>
     cell.cell_type === 'code' ? { ...cell, source: edit(getSource(cell)) } : cell,
-  ),
-});
-
-const joinCode = ({ cells }: Notebook): string =>
-  cells.flatMap((cell) => (cell.cell_type === 'code' ? [getSource(cell)] : [])).join('\n');
-
-/** Lists the relative paths that a notebook imports. */
-function listImportedFiles(notebook: Notebook): string[] {
-  const paths = joinCode(notebook).match(/(?<=\b(?:from|import\(?|require\()\s*['"])\.\.?\/[^'"\n]+/g);
-  return [...new Set(paths)];
-}
-
-/** Lists the course's own checks that a notebook calls. */
-function listOwnChecks(notebook: Notebook, course: CourseChecks, file: string, isStrict: boolean): string[] {
-  const code = joinCode(notebook);
-  const [imported] =
-    /(?<=\b(?:from|import\(|require\()\s*['"])(?:\.\.?\/)+assignments\/[^'"]+/.exec(code) ?? [];
-  if (imported !== undefined) {
-    throw new ArgumentError(
-      `${file} imports names from '${imported}', which students do not get. Write import '${imported}'; and declare in the notebook what students need.`,
-    );
-  }
-  const called = [...new Set(findCheckCalls(code).map(({ name }) => name))].filter(
-    (name) => !isBuiltIn(name),
   );
-  const isDefined = (name: string): boolean => listAssignments(course).some((one) => one.name === name);
-  const unknown = called.find((name) => !isDefined(name));
-  if (unknown !== undefined && isStrict) {
-    throw new ArgumentError(
-      `${file} calls check.${unknown}(), but no assignment has that name. Export it from a file in the folder \`assignments\`, next to course.json.`,
-    );
-  }
-  return called.filter(isDefined);
-}
-
-function requireAllAssignments(file: string, solved: Notebook, copy: Notebook, course: CourseChecks): void {
-  const list = (notebook: Notebook) => [...findChecked(notebook, course), ...findWritten(notebook, course)];
-  const lost = list(solved).find(({ id }) => !list(copy).some((one) => one.id === id))?.assignment;
-  if (lost === undefined) return;
-  throw new ArgumentError(
-    `${file}: assignment ${lost} would be removed with its solution. Move the call of its check, or its answer's heading, out of the solution block.`,
-  );
+  return { ...notebook, cells };
 }

@@ -2,12 +2,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createRelease } from '../../../src/grading/release/create-release.node.js';
+import { getSource } from '../../../src/jupyter/notebook.js';
 
 async function listWarnings(source: string) {
   const release = await createRelease(join(tmpdir(), 'sheet.ipynb'), {
     cells: [{ cell_type: 'code', source }],
   });
-  return release?.warnings;
+  return release.warnings;
 }
 
 test.each([
@@ -30,3 +31,41 @@ test('a release does not warn about packages, or about a file that only the solu
   ];
   expect(await listWarnings(source.join('\n'))).toEqual([]);
 });
+
+test.each([
+  "import { twice } from '../assignments/double';",
+  'import {\n  twice,\n} from\n  "../assignments/double";',
+  "import * as double from '../assignments/double';",
+  "import double from'../assignments/double';",
+  "export { twice } from '../assignments/double';",
+  "const { twice } = await import('../assignments/double');",
+  "const { twice } = require( '../assignments/double' );",
+  "import '../assignments/double'; import { twice } from '../assignments/double';",
+])("a release refuses to take names from a course's assignments: %j", async (source) => {
+  await expect(listWarnings(source)).rejects.toThrow("imports names from '../assignments/double'");
+});
+
+test.each([
+  "import '../../assignments/double';\n",
+  '  import "./assignments/double" // Loads the checks.\r\n',
+])("a release removes the line that loads a course's checks: %j", async (line) => {
+  const { notebook, warnings } = await createRelease(join(tmpdir(), 'sheet.ipynb'), {
+    cells: [{ cell_type: 'code', source: `${line}const nodes = 3;` }],
+  });
+  expect(notebook.cells.map(getSource)).toEqual(['const nodes = 3;']);
+  expect(warnings).toEqual([]);
+});
+
+test.each([
+  "import '../assignments/double'; const nodes = 3;",
+  "import '../assignments/double'; /* Loads the checks. */",
+  "// import '../assignments/double';",
+  "import '../assignments/double'; import '../assignments/double';",
+  "import { twice } from './lib/assignments/double';",
+  "import { twice } from '../assignments-2025/double';",
+])(
+  "a release only warns, once, of an import that takes no names from a course's assignments: %j",
+  async (source) => {
+    expect(await listWarnings(source)).toEqual([expect.stringContaining('which is not part of the release')]);
+  },
+);
