@@ -26,6 +26,20 @@ export interface LatenessRules {
 /** A student's row in a worksheet. */
 type Listing = Participant & { readonly assignment: MoodleAssignment };
 
+/** A student's deadline, with the date on which the notebook is `due` for the class. */
+type StudentDeadline = Deadline & { readonly due: Date };
+
+interface Judgement {
+  /** The days late, or the least that they can be if there are problems. */
+  readonly late: number;
+  /** What that rests on. A marker is Canvas's note that a file is late, or the absence of that note. */
+  readonly evidence: 'worksheet' | 'timestamp' | 'marker' | 'none';
+  /** Why the days late are uncertain. */
+  readonly problems: readonly string[];
+}
+
+const isOnTime = ({ late, problems }: Judgement): boolean => late === 0 && problems.length === 0;
+
 /** The offsets of the world's time zones from UTC lie between these. */
 const EXTREME_OFFSETS_MS = [-12, 14].map((hours) => (hours * DAY_MS) / 24);
 
@@ -80,23 +94,15 @@ export class LatenessJudge {
     const { deadlines } = this.rules;
     const daysLate = findDecision(overrides, notebook, 'daysLate');
     const due = deadlines?.due.get(notebook);
-    const listings = this.findListings(student, file);
     if (due === undefined || deadlines === null) {
-      if (file.isLate || listings.some(({ row }) => row.isLate))
+      if (file.isLate || this.findListings(student, file).some(({ row }) => row.isLate))
         this.unpenalized.get(file.origin?.platform ?? '')?.add(file.path);
       return deadlines === null ? {} : { late: daysLate ?? 0 };
     }
     if (daysLate !== undefined)
-      return { late: this.isOnTimeVersion(student, file, notebook, own, overrides) ? 0 : daysLate };
-    const problems: string[] = [];
+      return { late: this.isOnTimeVersion(student, file, notebook, own, overrides, due) ? 0 : daysLate };
     const deadline = { due, until: due, ...this.findDeadline(student, notebook, overrides) };
-    // A platform's record outranks a timestamp, which the student may have uploaded.
-    const isByWorksheet =
-      listings.some(({ row }) => row.submitted !== undefined) ||
-      (listings.length > 0 && findTimestamp(file, own) === undefined);
-    const late = isByWorksheet
-      ? this.judgeByWorksheet(file, listings, deadline, problems)
-      : this.judgeByTimestamp(file, notebook, own, deadline, problems);
+    const { late, problems } = this.judgeByEvidence(student, file, notebook, own, deadline);
     if (problems.length === 0) return { late };
     if (deadlines.lostPerDay > 0) return { late, lateUnknown: problems.join(' ') };
     this.rules.warn(`${file.path} has no late penalty, and its days late are unknown. ${problems.join(' ')}`);
@@ -129,31 +135,22 @@ export class LatenessJudge {
     notebook: string,
     own: readonly Submission[],
     overrides: readonly Override[],
+    due: Date,
   ): boolean {
     const others = own.filter((one) => one !== file && one.handouts.some(({ name }) => name === notebook));
     if (others.length === 0) return false;
     // Another judge, so that nothing that the teacher has settled is reported as an assumption.
     const quiet = new LatenessJudge({ ...this.rules, warn: () => {} }, new Map(this.moodleDeadlines));
-    const extensions = overrides.map((row) => ({ ...row, daysLate: undefined }));
-    const isOnTime = (version: Submission): boolean => {
-      const { late, lateUnknown } = quiet.judge(student, version, notebook, own, extensions);
-      return late === 0 && lateUnknown === undefined;
-    };
-    return this.hasRecord(student, file, notebook, own) && isOnTime(file) && !others.every(isOnTime);
+    const deadline = { due, until: due, ...quiet.findDeadline(student, notebook, overrides) };
+    const judgement = quiet.judgeByEvidence(student, file, notebook, own, deadline);
+    if (!isOnTime(judgement) || judgement.evidence === 'none') return false;
+    if (judgement.evidence === 'marker' && !this.isLastDueInDownload(file, notebook, own)) return false;
+    return others.some((other) => !isOnTime(quiet.judgeByEvidence(student, other, notebook, own, deadline)));
   }
 
-  /** Whether anything records if a file was handed in before this notebook's deadline. */
-  private hasRecord(
-    student: string,
-    file: Submission,
-    notebook: string,
-    own: readonly Submission[],
-  ): boolean {
-    if (this.findListings(student, file).some(({ row }) => row.submitted !== undefined)) return true;
-    if (findTimestamp(file, own) !== undefined) return true;
-    const { origin } = file;
-    if (origin?.platform !== 'Canvas' || origin.isQuiz) return false;
-    // Canvas's marker is about the assignment of the download, which may be that of any notebook in it.
+  /** Canvas's marker is about the assignment of the download, which may be that of any notebook in it. */
+  private isLastDueInDownload({ origin }: Submission, notebook: string, own: readonly Submission[]): boolean {
+    if (origin === null) return false;
     const { downloads, deadlines } = this.rules;
     const neighbours = [
       ...(downloads.get(origin.download)?.keys() ?? []),
@@ -209,15 +206,33 @@ export class LatenessJudge {
     };
   }
 
-  /** Returns the days late, or the least that they can be if it adds to `problems`. */
+  /** Judges a file by the best record of when it was handed in. */
+  private judgeByEvidence(
+    student: string,
+    file: Submission,
+    notebook: string,
+    own: readonly Submission[],
+    deadline: StudentDeadline,
+  ): Judgement {
+    const listings = this.findListings(student, file);
+    // A platform's record outranks a timestamp, which the student may have uploaded.
+    const isByWorksheet =
+      listings.some(({ row }) => row.submitted !== undefined) ||
+      (listings.length > 0 && findTimestamp(file, own) === undefined);
+    if (!isByWorksheet) return this.judgeByTimestamp(file, notebook, own, deadline);
+    const problems: string[] = [];
+    const late = this.countDaysByWorksheet(file, listings, deadline, problems);
+    return { late, evidence: 'worksheet', problems };
+  }
+
   private judgeByTimestamp(
     file: Submission,
     notebook: string,
     own: readonly Submission[],
-    deadline: Deadline & { readonly due: Date },
-    problems: string[],
-  ): number {
+    deadline: StudentDeadline,
+  ): Judgement {
     const { due, until } = deadline;
+    const problems: string[] = [];
     const stamp = findTimestamp(file, own);
     const context = { ...this.rules, warn: (): void => void this.unzoned.add(stamp?.path ?? '') };
     const time =
@@ -228,27 +243,29 @@ export class LatenessJudge {
     if (time !== undefined && (!file.isLate || time > due)) {
       // One student's upload must not bring the deadline forward for the class.
       if (file.origin?.platform === undefined) this.now = Math.max(this.now, time.getTime());
-      return countLeastDaysLate(deadline, time, problems);
+      const late = countLeastDaysLate(deadline, time, problems);
+      return { late, evidence: 'timestamp', problems };
     }
     if (file.isLate) {
       problems.push('Canvas marks this submission as late, but does not say by how much.');
-      return until > due ? 0 : 1;
+      return { late: until > due ? 0 : 1, evidence: 'marker', problems };
     }
     const later = this.findLaterAssignment(file, notebook, until);
     if (later !== undefined) {
       problems.push(`It seems to have been handed in with ${later}, which was due later.`);
-      return 0;
+      return { late: 0, evidence: 'none', problems };
     }
     // In the download of a Canvas assignment, the absence of the marker means on time.
     const isMarked = file.origin?.platform === 'Canvas' && !file.origin.isQuiz;
     if (stamp === undefined && !isMarked) this.untimed.add(file.path);
-    return 0;
+    return { late: 0, evidence: isMarked ? 'marker' : 'none', problems };
   }
 
-  private judgeByWorksheet(
+  /** Returns the days late, or the least that they can be if it adds to `problems`. */
+  private countDaysByWorksheet(
     file: Submission,
     listings: readonly Listing[],
-    deadline: Deadline & { readonly due: Date },
+    deadline: StudentDeadline,
     problems: string[],
   ): number {
     const { due, until } = deadline;
