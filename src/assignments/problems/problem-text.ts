@@ -27,22 +27,35 @@ export function listRequirements({ features, progress }: Problem): string[] {
   ];
 }
 
+/** Splits two listings into the one block in which they differ, and the lines of `before` above and below it. */
+export function findChangedBlock<Line>(
+  before: readonly Line[],
+  after: readonly Line[],
+  isSame: (first: Line, second: Line) => boolean,
+): { above: Line[]; removed: Line[]; added: Line[]; below: Line[] } {
+  const isSameAt = (index: number): boolean => isSame(before.at(index) as Line, after.at(index) as Line);
+  const shorter = Math.min(before.length, after.length);
+  let prefix = 0;
+  while (prefix < shorter && isSameAt(prefix)) prefix++;
+  let suffix = 0;
+  while (prefix + suffix < shorter && isSameAt(-1 - suffix)) suffix++;
+  return {
+    above: before.slice(0, prefix),
+    removed: before.slice(prefix, before.length - suffix),
+    added: after.slice(prefix, after.length - suffix),
+    below: before.slice(before.length - suffix),
+  };
+}
+
 /** Shows the one block of lines in which two texts differ, with some context, in the notation of `diff`. */
 export function formatDifference(before: string, after: string): string {
-  const removed = before.split('\n');
-  const added = after.split('\n');
-  const above: string[] = [];
-  const below: string[] = [];
-  while (removed.length > 0 && removed[0] === added[0]) {
-    above.push(`  ${removed.shift()}`);
-    added.shift();
-  }
-  while (removed.length > 0 && removed.at(-1) === added.at(-1)) {
-    below.unshift(`  ${removed.pop()}`);
-    added.pop();
-  }
-  const changes = [...removed.map((line) => `- ${line}`), ...added.map((line) => `+ ${line}`)];
-  return [...above.slice(-3), ...changes, ...below.slice(0, 2)].join('\n');
+  const { above, removed, added, below } = findChangedBlock(before.split('\n'), after.split('\n'), Object.is);
+  return [
+    ...above.slice(-3).map((line) => `  ${line}`),
+    ...removed.map((line) => `- ${line}`),
+    ...added.map((line) => `+ ${line}`),
+    ...below.slice(0, 2).map((line) => `  ${line}`),
+  ].join('\n');
 }
 
 /** Lists the two halves of a right explanation. */

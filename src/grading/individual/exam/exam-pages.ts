@@ -12,6 +12,7 @@ import {
   describeModel,
   describeProblem,
   EXPLANATION_TASK,
+  findChangedBlock,
   GOAL,
   listCriteria,
   listRequirements,
@@ -142,22 +143,11 @@ const CONTEXT_LINES = 2;
 
 /** Returns the block of pseudocode that a repair changes, with some context. */
 export function compareSources(faulty: string, repaired: string): NumberedLine[] {
-  const removed = numberLines(faulty);
-  const added = numberLines(repaired);
-  const isSameAt = (index: number): boolean => {
-    const [before, after] = [removed.at(index), added.at(index)];
-    return before !== undefined && before.text === after?.text && before.depth === after.depth;
-  };
-  const above: NumberedLine[] = [];
-  const below: NumberedLine[] = [];
-  while (isSameAt(0)) {
-    above.push(removed.shift() as NumberedLine);
-    added.shift();
-  }
-  while (isSameAt(-1)) {
-    below.unshift(removed.pop() as NumberedLine);
-    added.pop();
-  }
+  const { above, removed, added, below } = findChangedBlock(
+    numberLines(faulty),
+    numberLines(repaired),
+    (before, after) => before.text === after.text && before.depth === after.depth,
+  );
   return [
     ...above.slice(-CONTEXT_LINES),
     ...removed.map((line): NumberedLine => ({ ...line, change: '−' })),
