@@ -10,6 +10,7 @@ import type { Random } from '../../engines/state-space/random.js';
 import { send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
 import { listNodes } from '../../util/collections.js';
+import { shuffle } from '../shared/shuffle.js';
 import { VALUES } from './lab-model.js';
 
 export const ROUND_MS = 2;
@@ -146,10 +147,11 @@ export const listDefaultSplits = (target: Target): Attack[] =>
 
 /** Draws traitors who equivocate between two values, and mostly add one kind of forgery. */
 export function drawAttack(target: Target, random: Random): Attack {
-  const lieutenants = shuffle(listNodes(target.nodes).slice(1), random);
+  const draw = (below: number): number => random.below(below);
+  const lieutenants = shuffle(listNodes(target.nodes).slice(1), draw);
   const traitors = (random.chance(0.6) ? [0, ...lieutenants] : lieutenants).slice(0, target.depth);
   const loyal = lieutenants.filter((node) => !traitors.includes(node));
-  const [order, other] = shuffle(VALUES, random) as [number, number];
+  const [order, other] = shuffle(VALUES, draw) as [number, number];
   const camp = loyal.slice(0, Math.floor((loyal.length + random.below(2)) / 2));
   const noise = random.pick([0, 0, 0.5]);
   const silence = random.pick([0, 0, 0.3]);
@@ -158,16 +160,11 @@ export function drawAttack(target: Target, random: Random): Attack {
     .map((lie) => ({ ...lie, value: camp.includes(lie.to) !== random.chance(noise) ? other : order }));
   const attack = { order, traitors, lies };
   const aim = {
-    victims: shuffle(loyal, random).slice(0, 1 + random.below(2)),
+    victims: shuffle(loyal, draw).slice(0, 1 + random.below(2)),
     value: random.pick([order, other, other]),
     delay: random.pick(DELAYS),
   };
   return random.pick([attack, ...listForgeries(target, attack, aim)]);
-}
-
-function shuffle(items: readonly number[], random: Random): number[] {
-  const left = [...items];
-  return items.flatMap(() => left.splice(random.below(left.length), 1));
 }
 
 /** Removes ever smaller blocks of lies while the attack still succeeds, in at most `maxRuns` attempts. */

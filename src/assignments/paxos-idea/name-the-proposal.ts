@@ -7,6 +7,7 @@ import {
   reportWrong,
   requireFunction,
 } from '../shared/feedback.js';
+import { findRepeated } from '../shared/find-repeated.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import { shuffle } from '../shared/shuffle.js';
 
@@ -114,9 +115,6 @@ function checkProposals(answer: readonly string[], situations: readonly Situatio
   );
 }
 
-const findRepeated = (reports: readonly Report[]): string | undefined =>
-  reports.find((one) => reports.filter(({ value }) => value === one.value).length > 1)?.value;
-
 const MISTAKES: readonly Mistake<Leader>[] = [
   {
     rule: { quorum: 0 },
@@ -129,7 +127,9 @@ const MISTAKES: readonly Mistake<Leader>[] = [
       'Even a single report may be the only trace of a chosen value, since two acceptors have not replied.',
   },
   {
-    rule: { pick: (reports, own) => findRepeated(reports) ?? pickHighest(reports, own) },
+    rule: {
+      pick: (reports, own) => findRepeated(reports.map(({ value }) => value)) ?? pickHighest(reports, own),
+    },
     message: 'The number of reports does not say which value may have been chosen.',
   },
   {

@@ -9,6 +9,7 @@ import {
   reportWrong,
   requireFunction,
 } from '../shared/feedback.js';
+import { findRepeated } from '../shared/find-repeated.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import { shuffle } from '../shared/shuffle.js';
 
@@ -140,12 +141,10 @@ function checkProposals(proposed: readonly string[], slots: readonly Reports[]):
   };
 }
 
-const findRepeated = (proposals: readonly Proposal[]): string | undefined =>
-  proposals.find((one) => proposals.filter(({ command }) => command === one.command).length > 1)?.command;
-
 const MISTAKES: readonly Mistake<Rule>[] = [
   {
-    rule: (proposals, isLast) => findRepeated(proposals) ?? propose(proposals, isLast),
+    rule: (proposals, isLast) =>
+      findRepeated(proposals.map(({ command }) => command)) ?? propose(proposals, isLast),
     message: 'The number of reports does not matter. Compare their rounds.',
   },
   {
