@@ -22,9 +22,6 @@ type Checks = {
   readonly [name: string]: (...given: unknown[]) => DisplayableFeedback;
 };
 
-/** The points that the notebook's course has changed, by id. */
-let coursePoints = new Map<string, number>();
-
 let loadedCourse: CourseChecks = { program: '', points: {} };
 
 export const getLoadedCourse = (): CourseChecks => loadedCourse;
@@ -34,12 +31,17 @@ function createCheck(name: string): (...given: unknown[]) => DisplayableFeedback
     const { definition } = findBuiltIn(name, given[0]) ?? findDefined(name);
     const ownCase = loadedCourse.cases?.[name] ?? drawCase(definition);
     const feedback = toDisplayable(
-      runChecksOnCase(definition, given, coursePoints.get(definition.id), ownCase),
+      runChecksOnCase(definition, given, findCoursePoints(definition.id), ownCase),
     );
     // Shown at once, so that the verdict appears and is saved even if the call is not the cell's last line.
     getKernel()?.displayOnce?.(feedback);
     return feedback;
   };
+}
+
+/** Returns an assignment's points if the course has changed them. Earlier releases list them by number instead of id. */
+function findCoursePoints(id: string): number | undefined {
+  return Object.entries(loadedCourse.points).findLast(([stored]) => upgradeId(stored) === id)?.[1];
 }
 
 function findDefined(name: string): AnyAssignment {
@@ -97,5 +99,4 @@ export function loadChecks(library: object, course: CourseChecks): void {
   checkRecord('`points` of loadChecks()', points, 'an object with points by assignment');
   runProgram(course, library);
   loadedCourse = course;
-  coursePoints = new Map(Object.entries(course.points).map(([id, of]) => [upgradeId(id), of]));
 }
