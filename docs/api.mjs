@@ -1,32 +1,56 @@
 #!/usr/bin/env node
-// `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry and an index.
+// `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry, an index and the core page.
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { Application, ReflectionKind } from 'typedoc';
+import { Application, Comment, ReflectionKind, TypeScript } from 'typedoc';
+
+/**
+ * @typedef {import('typedoc').DeclarationReflection} Declaration
+ * @typedef {(target: import('typedoc').Reflection) => string | undefined} GetUrl
+ */
 
 const root = resolve(import.meta.dirname, '..');
 
 /** The index lists only values; each links to its types. */
 const VALUES = ReflectionKind.Function | ReflectionKind.Variable | ReflectionKind.Class;
 
-/** The names that open the index, as `entry.name`, in the order in which a user needs them. */
-const CORE = {
+/** The names that students need, by task, in the order in which they need them. */
+export const CORE = {
   'Write a protocol': [
     'machine',
-    'role',
-    'send',
-    'broadcast',
-    'setTimer',
-    'cancelTimer',
-    'toss',
-    'decide',
     'system',
-  ].map((name) => `model.${name}`),
-  'Run and measure it': ['run', 'sample', 'sweep', 'range', 'solve'].map((name) => `engines.${name}`),
-  'Check it': ['explore', 'always', 'eventually', 'consistency', 'validity', 'termination'].map(
-    (name) => `engines.${name}`,
-  ),
-  'Show the results': ['figures.spaceTime', 'figures.lossCurve', 'notebook.show'],
+    'together',
+    'constant',
+    'uniform',
+    'exponential',
+    'Context',
+    'End',
+    'AnyRole',
+  ],
+  'Run and measure it': ['run', 'scriptedRun', 'decisionsIn', 'sample', 'sweep', 'range', 'solve'],
+  'Check it': [
+    'explore',
+    'fuzz',
+    'tolerance',
+    'always',
+    'sometimes',
+    'eventually',
+    'consistency',
+    'validity',
+    'termination',
+  ],
+  'Show the results': [
+    'show',
+    'table',
+    'explain',
+    'spaceTime',
+    'lossCurve',
+    'curve',
+    'panels',
+    'toleranceMap',
+    'boxGrid',
+  ],
+  'Answer assignments': ['check', 'todo', 'guessed', 'challenge', 'myPoints'],
 };
 
 /** The entries for general use, from the most basic. The others hold the course's own material. */
@@ -75,10 +99,10 @@ export async function writeReference(folder) {
   await app.generateOutputs(project);
   if (app.logger.hasErrors() || app.logger.hasWarnings())
     throw new Error('TypeDoc reported problems. Fix the doc comments that it lists above.');
-  writeFileSync(
-    join(folder, 'README.md'),
-    formatIndex(project, (one) => router?.getFullUrl(one)),
-  );
+  /** @type {GetUrl} */
+  const getUrl = (target) => router?.getFullUrl(target);
+  writeFileSync(join(folder, 'README.md'), formatIndex(project, getUrl));
+  writeFileSync(join(folder, 'core.md'), formatCorePage(project, getUrl));
 }
 
 /** How typedoc-plugin-markdown writes a page. */
@@ -109,13 +133,12 @@ const markdown = /** @type {object} */ ({
 });
 
 /**
- * Formats the index: the core names, then each entry's values with the first sentence of their doc comments.
+ * Formats the index: each entry's values with the first sentence of their doc comments.
  *
  * @param {import('typedoc').ProjectReflection} project
- * @param {(one: import('typedoc').DeclarationReflection) => string | undefined} getUrl
+ * @param {GetUrl} getUrl
  */
 function formatIndex(project, getUrl) {
-  /** @typedef {import('typedoc').DeclarationReflection} Declaration */
   const entries = project.children ?? [];
   const find = (/** @type {string} */ path) => {
     const found = project.getChildByName(path);
@@ -145,13 +168,10 @@ function formatIndex(project, getUrl) {
   return [
     '# API reference',
     '',
-    'Start with the core names, which are enough to [write and check a protocol](../protocol.md). Import them from',
+    'Start with [the core API](core.md), which has what most notebooks need. This page lists every value. Import them from',
     '`quorumlab`, which re-exports every [entry](../library.md#entry-points) except `quorumlab/play` and `quorumlab/parallel`.',
     '`npm run docs` generates these pages from the doc comments.',
     '',
-    '## Core names',
-    '',
-    ...Object.entries(CORE).flatMap(([task, paths]) => [`### ${task}`, '', ...formatTable(paths.map(find))]),
     '## The library',
     '',
     ...general.flatMap(formatEntry),
@@ -166,12 +186,95 @@ function formatIndex(project, getUrl) {
   ].join('\n');
 }
 
+/**
+ * Formats the core page: for each core name, the first paragraph of its doc comment and its example.
+ *
+ * @param {import('typedoc').ProjectReflection} project
+ * @param {GetUrl} getUrl
+ */
+function formatCorePage(project, getUrl) {
+  const exported = new Map(
+    (project.children ?? [])
+      // The root of the package re-exports the other entries.
+      .filter(({ name }) => name !== 'play' && name !== 'parallel')
+      .flatMap((entry) => entry.children ?? [])
+      .filter((declaration) => declaration.kind !== ReflectionKind.Reference)
+      .map((declaration) => [declaration.name, declaration]),
+  );
+  const formatName = (/** @type {string} */ name) => {
+    const declaration = exported.get(name);
+    const example = declaration && getComment(declaration)?.getTag('@example');
+    if (!declaration || !example)
+      throw new Error(`The core name ${name} in docs/api.mjs must be exported, and have an @example.`);
+    const [paragraph] = readDescription(declaration).split('\n\n');
+    const code = Comment.combineDisplayParts(example.content).replace(/^```ts\n|\n```$/g, '');
+    return [
+      `### ${name}`,
+      `${paragraph} [Reference](${getUrl(declaration)})`,
+      ['```ts', formatImport(code, exported), code, '```'].join('\n'),
+    ];
+  };
+  const overview = Object.entries(CORE).map(
+    ([task, names]) =>
+      `| ${task} | ${names.map((name) => `[\`${name}\`](#${name.toLowerCase()})`).join(', ')} |`,
+  );
+  const blocks = [
+    '# The core API',
+    'These names are enough to [write a protocol](../protocol.md), run it, check it and plot the results. The [API reference](README.md) has all others.',
+    ['| task | names |', '| --- | --- |', ...overview].join('\n'),
+    'You can paste each example into a cell. Use a new notebook, so that the example does not replace your own variables or answers. A comment after an expression gives its value. Many examples use a built-in system, such as `twoGenerals` or `paxosRound`, where you would pass your own.',
+    ...Object.entries(CORE).flatMap(([task, names]) => [`## ${task}`, ...names.flatMap(formatName)]),
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}
+
+/**
+ * Returns the import statement that an example needs, which a doc comment leaves out.
+ *
+ * @param {string} code
+ * @param {ReadonlyMap<string, Declaration>} exported
+ */
+function formatImport(code, exported) {
+  const used = new Set();
+  const declared = new Set();
+  const visit = (/** @type {TypeScript.Node} */ node) => {
+    if (!TypeScript.isIdentifier(node)) return void node.forEachChild(visit);
+    const parent = /** @type {TypeScript.Node & { name?: unknown, propertyName?: unknown }} */ (node.parent);
+    const isLabel = parent.name === node || parent.propertyName === node;
+    if (!isLabel || TypeScript.isShorthandPropertyAssignment(parent)) used.add(node.text);
+    else if (parent.name === node && DECLARATIONS.some((isKind) => isKind(parent))) declared.add(node.text);
+  };
+  visit(TypeScript.createSourceFile('example.ts', code, TypeScript.ScriptTarget.Latest, true));
+  const names = [...exported.values()]
+    .filter(({ name }) => used.has(name) && !declared.has(name))
+    .sort((a, b) => a.name.localeCompare(b.name, 'en'))
+    .map(({ name, kind }) => (kind & VALUES ? name : `type ${name}`));
+  return `import { ${names.join(', ')} } from 'quorumlab';`;
+}
+
+/** The syntax with which an example declares a name of its own. */
+const DECLARATIONS = [
+  TypeScript.isVariableDeclaration,
+  TypeScript.isBindingElement,
+  TypeScript.isParameter,
+  TypeScript.isFunctionDeclaration,
+  TypeScript.isTypeAliasDeclaration,
+];
+
+const getComment = (/** @type {Declaration} */ declaration) =>
+  declaration.comment ?? declaration.signatures?.[0]?.comment;
+
+/** Returns a doc comment up to its first block tag, with each link to a name as code. */
+const readDescription = (/** @type {Declaration} */ declaration) =>
+  (getComment(declaration)?.summary ?? [])
+    .map(({ kind, text }) => (kind === 'inline-tag' ? `\`${text}\`` : text))
+    .join('');
+
 const sentences = new Intl.Segmenter('en', { granularity: 'sentence' });
 
-/** @param {import('typedoc').DeclarationReflection} of */
-function extractSummary(of) {
-  const comment = of.comment ?? of.signatures?.[0]?.comment;
-  const text = (comment?.summary ?? []).map((part) => part.text).join('');
+/** @param {Declaration} declaration */
+function extractSummary(declaration) {
+  const text = readDescription(declaration);
   let first = '';
   for (const { segment } of sentences.segment(text.replace(/\s+/g, ' '))) {
     first += segment;

@@ -13,6 +13,8 @@ import type { Value } from './value.js';
 
 /**
  * A node's identity, its input and what it can do. Every handler of a `machine` gets one, which is valid until it returns.
+ * It has the fields `id`, `nodes` and `input`, and the methods `send`, `broadcast`, `toEveryone`, `setTimer`, `cancelTimer`, `toss`,
+ * `flip` and `decide`.
  *
  * @example
  * type Vote = { type: 'Vote'; yes: boolean };

@@ -2,7 +2,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeReference } from '../../docs/api.mjs';
+import { CORE, writeReference } from '../../docs/api.mjs';
+import * as library from '../../src/index.js';
+import { notebooks } from '../notebooks/load-notebooks.js';
 
 const pagesIn = (folder: string) =>
   Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
@@ -19,4 +21,18 @@ test('the committed API reference matches what npm run docs generates', async ()
   } finally {
     rmSync(fresh, { recursive: true, force: true });
   }
+});
+
+test('a value that five notebooks import is in the core API', () => {
+  const imports = notebooks.map(({ cells }) => {
+    const code = cells.flatMap((cell) => (cell.cell_type === 'code' ? cell.source : [])).join('\n');
+    return [...code.matchAll(/import \{([^}]*)\} from 'quorumlab/g)].flatMap(([, names = '']) =>
+      names.split(/\W+/),
+    );
+  });
+  const common = Object.keys(library).filter(
+    (name) => imports.filter((names) => names.includes(name)).length >= 5,
+  );
+  expect(common).toContain('machine');
+  expect(common.filter((name) => !Object.values(CORE).flat().includes(name))).toEqual([]);
 });

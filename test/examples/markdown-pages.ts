@@ -5,9 +5,14 @@ import { readAnchors, readLinks } from '../../scripts/lib/markdown-links.mjs';
 
 export const repository = resolve(import.meta.dirname, '..', '..');
 
-/** The written pages, as opposed to the generated API reference. */
+/** The written pages, and the core page of the generated API reference. */
 export const pages: readonly string[] = globSync(
-  ['*.md', 'docs/*.md', '{bench,data,examples,export,kernel,notebooks,scripts,src,test,web}/README.md'],
+  [
+    '*.md',
+    'docs/*.md',
+    'docs/api/core.md',
+    '{bench,data,examples,export,kernel,notebooks,scripts,src,test,web}/README.md',
+  ],
   { cwd: repository },
 )
   .map((page) => page.replaceAll('\\', '/'))

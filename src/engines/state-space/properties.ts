@@ -56,7 +56,8 @@ export const always = <State>(name: string, holds: (at: End<State>, system: Syst
  * @param holds a pure predicate on the states of the nodes and the system
  * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
- * sometimes('someone decides', ({ nodes }) => nodes.some((node) => node.decided !== undefined)).kind   // 'sometimes'
+ * const decides = sometimes('someone decides', (end) => decisionsIn(end).length > 0);
+ * explore(paxosRound({ nodes: 3 }), { properties: [decides] }).properties[0].verdict   // 'holds'
  */
 export const sometimes = <State>(
   name: string,

@@ -35,7 +35,9 @@ export async function buildReadingEdition(bundled) {
   const pages = [await createFrontPage(chapters), ...converted];
   await rm(out, { recursive: true, force: true, maxRetries: 3 });
   for (const page of [...pages, LICENCES_PAGE]) writeStub(page);
-  const searched = pages.filter(({ file }) => /^(notebooks|docs)\/[^/]+$/.test(file));
+  const searched = pages.filter(
+    ({ file }) => /^(notebooks|docs)\/[^/]+$/.test(file) || file === 'docs/api/core.md',
+  );
   const input = {
     base: BASE,
     navigation: createNavigation(pages, chapters),
