@@ -108,6 +108,7 @@ function listExtensionFiles(share) {
   };
 }
 `;
+  const { version } = JSON.parse(read('../package.json'));
   const load = `static/remoteEntry.${hash(script)}.js`;
   const jupyterlab = { extension: true, _build: { load, extension: './extension' } };
   // With these, `jupyter labextension list` reports a JupyterLab on which the plugins have not been tested.
@@ -118,6 +119,6 @@ function listExtensionFiles(share) {
   return {
     ...Object.fromEntries(paths.map((path) => [join(folder, 'static', modules, path), read(path)])),
     [join(folder, load)]: script,
-    [join(folder, 'package.json')]: formatJupyterJson({ name, version: '0.1.0', dependencies, jupyterlab }),
+    [join(folder, 'package.json')]: formatJupyterJson({ name, version, dependencies, jupyterlab }),
   };
 }

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { decodeTextFile } from '../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../util/errors.js';
 import { CommandError } from './command-error.js';
+import { findPython } from './find-python.js';
 import { FORWARDED_SIGNALS, getExitCode } from './interrupt-signal.js';
-import { findPython } from './package-info.js';
 import { createProgressLine } from './progress-line.js';
 
 /** The parts of a notebook that the command line reads. */

@@ -4,6 +4,7 @@ import { Command, CommanderError } from 'commander';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
 import { formatThrown } from '../util/user-values.js';
+import { VERSION } from '../util/version.js';
 import { CommandError, EXIT_INCOMPLETE } from './command-error.js';
 import { addCourse } from './commands/course.js';
 import { addDefeat } from './commands/defeat.js';
@@ -22,7 +23,6 @@ import { addUpdate } from './commands/update.js';
 import { addWorker } from './commands/worker.js';
 import { findTargetIndex, loadTarget, normalizeFlags, type Target } from './load-target.js';
 import { formatUserError } from './locate-user-error.js';
-import { readVersion } from './package-info.js';
 import { addProtocolCommand, type ProtocolCommand } from './protocol-command.js';
 import { watch } from './watch-mode.js';
 
@@ -79,7 +79,7 @@ function createProgram(target?: Target): Command {
     .description(
       'Simulate, solve and model-check distributed agreement protocols, and export or grade notebooks.',
     )
-    .version(readVersion(), '--version', 'print the version')
+    .version(VERSION, '--version', 'print the version')
     .helpOption('--help', 'print this help')
     .helpCommand(false)
     // Throw errors instead of printing them, so that reportError formats them all alike.

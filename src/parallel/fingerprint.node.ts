@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import type { SampleOptions } from '../engines/simulate/sample.js';
 import { isFileSource, type Source } from '../loader/load-protocol.node.js';
 import { findDependencies } from '../loader/module-dependencies.node.js';
+import { VERSION } from '../util/version.js';
 import { type Fingerprint, UNSERIALIZABLE } from './checkpoint.node.js';
 
 /** Collects everything that a trial's result depends on, apart from its trial and point numbers. */
@@ -39,7 +40,6 @@ export function libraryVersion(): string {
   const here = fileURLToPath(import.meta.url);
   let root = dirname(here);
   while (!existsSync(join(root, 'package.json'))) root = dirname(root);
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
   const built = join(root, relative(root, here).split(sep)[0] as string);
   const files = readdirSync(built, { recursive: true, encoding: 'utf8' })
     // `modules` is a second copy, for bundlers.
@@ -47,7 +47,7 @@ export function libraryVersion(): string {
     .map((name) => name.replaceAll(sep, '/'))
     .sort();
   const texts = files.flatMap((name) => [name, readFileSync(join(built, name), 'utf8')]);
-  code = `${version} (${shortenHash(hashTexts(texts))})`;
+  code = `${VERSION} (${shortenHash(hashTexts(texts))})`;
   return code;
 }
 

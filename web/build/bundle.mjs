@@ -6,6 +6,7 @@ import { parse } from 'acorn';
 import { build } from 'esbuild';
 import MagicString from 'magic-string';
 import subsetFont from 'subset-font';
+import manifest from '../../package.json' with { type: 'json' };
 import { listBundledFiles, readBundledFiles } from '../../scripts/lib/licence-notices.mjs';
 import { COUNTER, instrumentLoops } from '../src/worker/interruptible-loops.ts';
 import { root, web } from './paths.mjs';
@@ -179,7 +180,7 @@ export async function bundle(folder) {
   }
   const about = {
     name: NAME,
-    version: '0.1.0',
+    version: manifest.version,
     license: 'Apache-2.0',
     jupyterlab: { extension: true, _build: { load: 'static/remoteEntry.js', extension: './extension' } },
   };

@@ -6,10 +6,10 @@ import type { Command } from 'commander';
 import { figureFromPlotly } from '../../figures/core/from-plotly.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
+import { VERSION } from '../../util/version.js';
 import { CommandError } from '../command-error.js';
 import { loadTypesetter } from '../load-typesetter.js';
 import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
-import { readVersion } from '../package-info.js';
 
 export function addReport(program: Command): void {
   program
@@ -102,7 +102,7 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
     name,
     format,
     handout,
-    version: readVersion(),
+    version: VERSION,
     readImage: (image: string) => readImage(resourcePath, image),
   });
   await writeFileAtomically(out, content);

@@ -11,8 +11,8 @@ import { ensureWritable, removeFile, writeFileAtomically } from '../../util/atom
 import { ArgumentError } from '../../util/errors.js';
 import { formatCount } from '../../util/format-text.js';
 import { quoteForShell } from '../../util/shell-quote.node.js';
+import { VERSION } from '../../util/version.js';
 import type { Target } from '../load-target.js';
-import { readVersion } from '../package-info.js';
 import { type Flags, getParameterTexts, parseValueList, toFlag } from '../parameter-flags.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { addSamplingFlags, parseSamplingFlags } from '../sampling-flags.js';
@@ -99,7 +99,7 @@ async function sweepCommand(target: Target, flags: Flags, excluded: readonly str
     seed,
     trials,
     ...limits,
-    version: readVersion(),
+    version: VERSION,
     // Record the number of trials explicitly, in case the default changes.
     command: formatCommand(target, texts, options.precision ? flags : { trials: String(trials), ...flags }),
   };

@@ -8,6 +8,7 @@ import {
 import type { Run } from '../../engines/simulate/run.js';
 import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
 import { groupBy } from '../../util/collections.js';
+import { VERSION } from '../../util/version.js';
 import type { FigureProvenance, FigureSource } from './figure-types.js';
 
 export function describeSweepSource({ name, seed, trials, until, points }: SweepData): FigureSource {
@@ -86,9 +87,6 @@ function mergeParameters(all: readonly object[]): Record<string, unknown> {
     [...values].map(([name, set]) => [name, set.size === 1 ? [...set][0] : [...set]]),
   );
 }
-
-/** A constant because figures are built synchronously, also in a page. A test compares it with package.json. */
-export const VERSION = '0.1.0';
 
 /** The provenance of a figure that this version of the library draws from `sources`. */
 export function createProvenance(sources: readonly FigureSource[]): FigureProvenance {

@@ -4,8 +4,8 @@ import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../../sweep-fil
 import { checkString, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { expandPath } from '../../util/user-path.js';
+import { VERSION } from '../../util/version.js';
 import { checkSweep } from '../core/check-arguments.js';
-import { VERSION } from '../core/provenance.js';
 
 /**
  * Saves a sweep with all its parameters, outcomes and measures, as `quorumlab sweep --out` does. `recorded` loads it again.

@@ -2,6 +2,7 @@
 
 import typescript from 'site:typescript';
 import { proxy, type Remote, transfer, wrap } from 'comlink';
+import { VERSION } from '../../../dist/util/version.js';
 import type { KernelWorker, OutgoingMessage, Page } from '../worker-messages.js';
 import { base, site } from './base-urls.js';
 import { Compiler } from './compiler-client.js';
@@ -20,7 +21,7 @@ const REPLIES: Readonly<Record<string, object>> = {
     status: 'ok',
     protocol_version: '5.3',
     implementation: 'quorumlab',
-    implementation_version: '0.1.0',
+    implementation_version: VERSION,
     language_info: {
       name: 'typescript',
       version: typescript,

@@ -1,13 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The package root, two levels above both `dist/cli` and `src/cli`. */
 const root = fileURLToPath(new URL('../../', import.meta.url));
-
-export function readVersion(): string {
-  return (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }).version;
-}
 
 /** Returns the Python of the virtual environment, or undefined before setup. */
 export function findPython(): string | undefined {
