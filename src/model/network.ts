@@ -112,7 +112,7 @@ export interface NetworkOptions {
   readonly delay?: Delay;
   /**
    * The maximum time in flight, in ms. A message that would take longer is lost. Default: no limit. `explore` has no
-   * clock and ignores this, so its results hold for any lifetime.
+   * clock and ignores this; let it lose messages instead.
    */
   readonly lifetime?: number;
   /** Whether each link delivers messages in the order they were sent. Default false. */

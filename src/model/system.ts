@@ -137,7 +137,7 @@ const OPTIONS = [
 ];
 
 /**
- * Creates a system and validates all of its parts.
+ * Creates a system, which every engine takes: the nodes with their roles and inputs, the network, the faults, and the outcomes to count.
  *
  * @throws ArgumentError if an option is unknown or out of range, or the network violates the `needs` of a role
  * @example

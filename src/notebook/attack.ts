@@ -30,7 +30,12 @@ export interface Attack extends Displayable {
   readonly property: string;
   readonly traitors: readonly number[];
   readonly inputs: readonly Value[];
-  /** The attack in order of time, with a heading for each round and a line for each thing that happens. */
+  /**
+   * The attack in order of time, with a heading for each round and a line for each thing that happens. A traitor is compared
+   * with a loyal node that gets the same messages. A certificate appears as its content and its signers, with any repetitions,
+   * and a signature that is unverified or was made for another content is pointed out. Long parts of a state are left out, and
+   * so are the times if no timer fires.
+   */
   readonly story: string;
   /** For `spaceTime`, which draws the rounds of the story, and `explain`, which gives the simulated times. */
   readonly run: Run;

@@ -59,6 +59,7 @@ export interface ProblemFamily {
   readonly title: string;
   /** Draws a correct variant. It must make every random choice with `pick`. */
   readonly variant: (pick: Picker) => ProtocolVariant;
+  /** The faults to plant. A class gets all of them equally often. Generation fails if no variant suits one. */
   readonly ideas: readonly FaultIdea[];
   /** The difficulty: the fewest and most deliveries, timeouts, crashes and restarts that the key's break may have. */
   readonly moves: readonly [fewest: number, most: number];

@@ -174,11 +174,11 @@ const SMALL_CHUNK = 1 << 12;
  *   boolean
  * @throws ProtocolError if a handler breaks a rule; the error lists the steps that lead there
  * @example
- * const { states, properties } = explore(twoGenerals({ messages: 2 }), {
- *   faults: { lose: 'any' },
- *   properties: [always('both or none', ({ nodes: [a, b] }) => a?.decided === b?.decided)],
- * });
- * properties[0]?.verdict   // 'violated'
+ * // A Paxos with a bug: its acceptors accept every proposal.
+ * const paxos = referencePaxos({ leaders: 2, acceptors: 2, mutant: 'literal-accept' });
+ * const result = explore(paxos, { properties: [consistency], faults: { lose: 'any' } });
+ * show(result);
+ * result.properties[0].verdict   // 'violated'
  */
 export function explore<Outcome extends string>(
   system: System<Outcome>,

@@ -56,8 +56,8 @@ export const always = <State>(name: string, holds: (at: End<State>, system: Syst
  * @param holds a pure predicate on the states of the nodes and the system
  * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
- * const decides = sometimes('someone decides', (end) => decisionsIn(end).length > 0);
- * explore(paxosRound({ nodes: 3 }), { properties: [decides] }).properties[0].verdict   // 'holds'
+ * const progress = sometimes('someone decides', (end) => decisionsIn(end).length > 0);
+ * explore(paxosRound({ nodes: 3 }), { properties: [progress] }).properties[0].verdict   // 'found'
  */
 export const sometimes = <State>(
   name: string,

@@ -45,6 +45,9 @@ export interface Play<Outcome extends string = string> extends Displayable {
  * crashes. It works for any system. The available moves are those that `explore` searches, so the game can tell you
  * whether a property can still be violated, and show you how.
  *
+ * A saved notebook holds the game's state as `text/html`, which is playable without a kernel, and its caption as
+ * `text/plain`. The kernel draws the diagram for reports, `image/svg+xml`, a moment after each move.
+ *
  * @throws ArgumentError if an option is unknown or out of range
  * @example
  * const game = play(referencePaxos({ leaders: 2, acceptors: 3, mutant: 'literal-accept' }), {
@@ -68,9 +71,19 @@ export function play<Outcome extends string>(
  * Starts a predefined game in which you break a protocol by hand; see {@link play}. The goal states the length of the
  * shortest solution. When you win, the game compares your moves with it, and offers the next challenge.
  *
- * @param name from easiest to hardest: `'lone attack'`, `'money from nowhere'`, `'a traitor counts twice'`,
- *   `'two leaders'`, `'half is enough'`, `'a traitor votes'`, `'the slide to the letter'`, `'a promise forgotten'` or
- *   `'nobody decides'`
+ * | name | flaw | fewest moves |
+ * | --- | --- | --- |
+ * | `'lone attack'` | none: two generals cannot agree | 4 |
+ * | `'money from nowhere'` | messages can overtake a snapshot's markers | 5 |
+ * | `'a traitor counts twice'` | one of three voters lies | 8 |
+ * | `'two leaders'` | in this Raft a server may vote for two candidates | 8 |
+ * | `'half is enough'` | half of the acceptors count as a majority | 10 |
+ * | `'a traitor votes'` | an acceptor lies, and Paxos tolerates only crashes | 18 |
+ * | `'the slide to the letter'` | an acceptor accepts every Begin | 18 |
+ * | `'a promise forgotten'` | an acceptor forgets its promise in a crash | 20 |
+ * | `'nobody decides'` | none: keep Paxos undecided for 20 moves | 20 |
+ *
+ * @param name a name from the table, which runs from easiest to hardest
  * @throws ArgumentError for any other name
  * @example
  * challenge('lone attack').moves   // []: nothing has been played yet
