@@ -108,6 +108,13 @@ Deadlines are read from course.json and your decisions from overrides.csv, both 
 Unchanged notebooks are read from results/.grades.csv.cache, until a check, the points, a handout or Quorumlab changes.
 Any other folder is graded with the built-in assignments and points, and gets grades.csv and the files that you ask for.
 
+Assignments that no handout has are reported, and earn nothing. Without handouts, the workbook's notebooks give the
+possible points; for any other notebook, they are those of the assignments that students handed in. Without an overrides
+file, the final grades are recorded in a hidden file beside the grades.
+
+A suggestion skips at most 50 statements per notebook, and there is none if the answer needs one of them. A notebook is
+graded again if its process dies, uses almost no CPU time for two minutes, or does not start within ten.
+
 Submissions:
   one student  a folder, a link to one, or a zip file, with notebooks anywhere inside; or a loose tom-homework.ipynb
   a class      a download, or a folder or zip file that is named submissions… or submitted…, or that has folders
@@ -117,16 +124,24 @@ Submissions:
                lovelace_ada5176_question_678_90210_…
   notebooks    format 3 or 4, in UTF-8 or UTF-16, named .ipynb, .IPYNB, .ipynb.txt, .json or without an extension
   ignored      checkpoints, backups, __MACOSX, and hidden files other than notebooks
+  not graded   archives other than zip, which are listed for you to unpack
 
 Rosters and overrides may be separated by commas, semicolons or tabs, in UTF-8, UTF-16 or Windows-1252. A submission
 matches a roster's row by any cell, two adjacent cells, or another spelling of the name. Rows of different rosters are
 one student if they share an address, a platform's id or a unique name. With --notebook, the uploads and overrides of
 other notebooks need not match, so one week's worksheet is enough.
 
+In Moodle's worksheet, an extension or a user or group override extends the deadline, and an upload without a time awaits
+you. --moodle needs an assignment that is graded in points, not on a scale, and reports locked grades, which Moodle
+skips. --moodle-feedback has a page for each student or for each group, never both, because their ids overlap.
+--canvas-feedback puts each page inside a notebook or zip file, under the name of the submitted file.
+
 A time, such as 2027-02-01 23:59, may end in an offset (+01:00), a zone (Europe/Berlin) or an abbreviation (CET, AoE).
-Otherwise it is in "timeZone" of course.json, or else in UTC. Ambiguous times are refused. Moodle's dates are read in
-most European languages, Turkish, Indonesian, Chinese, Japanese and Korean. A deadline has passed once this computer's
-clock, or the time of any submission, is after it.
+Otherwise it is in "timeZone" of course.json, or else in UTC. Ambiguous times are refused: 01/02/2027, CST without a
+"timeZone", or an hour that the change of clocks skips or repeats. Moodle's dates are read in most European languages,
+Turkish, Indonesian, Chinese, Japanese and Korean. The keys of "due" are the handouts' names without .ipynb. A deadline or
+extension without a time means the end of that day. It has passed once this computer's clock, or the time of any
+submission, is after it.
 
 Examples:
   quorumlab grade ../agreement

@@ -27,8 +27,13 @@ export function addUpdate(program: Command): void {
 Renamed copies are recognized by their cells, and missing files are created. If you and the release both changed a cell,
 your version stays, with a note below it. The previous version of each copy is saved in the subfolder backups.
 
+Cells are matched by id or, if a tool has replaced the ids, by their text, their place and the check that they call.
+Line endings and whitespace at the end of a cell do not count as edits. If you update a single notebook, an answer whose
+cell has moved to another stays where it is until you update both.
+
 Older releases: a copy remembers its last 50 releases, and refuses to go back to one without --allow-older. Releases
-carry no date, so an old one that your copy has never had counts as new.
+carry no date, so an old one that your copy has never had counts as new. The site asks before it merges an older
+file, and only warns if its own notebook has gone back.
 
 Edited releases: edits to a released file could be a teacher's corrections or your answers. They come into your copy,
 and then count as yours: if a later release differs, they stay, with a note. Only another edit of the same cell in the
@@ -37,6 +42,7 @@ same file replaces them. Teachers avoid these notes by correcting the source and
 Renamed releases: your copy is renamed too, unless you chose its name. A download called "sheet (1)" is merged into
 "sheet", but "sheet-2" is merged into "sheet-1" only if it has nearly the same cells, or half of them and the same
 assignments. A name that adds "solutions" is another notebook. The workbook is never merged into a teacher's notebook.
+A release with both another name and another title is merged only if it has the same assignments.
 
 Copies that do not record their release: the workbook's are compared with its closest earlier release, so cells that
 you deleted or moved return to their places. For others, pass --base, or every cell that differs counts as yours.
