@@ -7,8 +7,19 @@ import type { Network } from '../model/network.js';
 import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
 
-/** `sample` also stands for `run`, `sweep` and `measure`, and `explore` for all that make its moves, such as `replay` and `play`. */
-export type Engine = 'sample' | 'rare' | 'solve' | 'everyRun' | 'defeat' | 'explore' | 'fuzz';
+/**
+ * `sample` also stands for `run`, `sweep` and `measure`; `explore` for `replay`, `scriptedRun`, `possibleMoves`, `minimize` and `play`;
+ * and `fuzz` for `tolerance`.
+ */
+export type Engine =
+  | 'sample'
+  | 'rare'
+  | 'solve'
+  | 'everyRun'
+  | 'defeat'
+  | 'explore'
+  | 'fuzz'
+  | 'attackUnderLoss';
 
 export type FaultOption = keyof Network | keyof Faults;
 
@@ -25,7 +36,12 @@ interface Refusal {
   explain(system: System): string;
 }
 
-type Support = 'applies' | 'ignored by design' | Refusal;
+/** The engine ignores the option, and says so if that may change its result. */
+interface Warning {
+  warnsIf(system: System): boolean;
+}
+
+type Support = 'applies' | 'ignored by design' | Refusal | Warning;
 
 const isUncertain = (probability: number): boolean => probability > 0 && probability < 1;
 
@@ -52,6 +68,11 @@ const ANY_DUPLICATION: Condition = {
 const RANDOM_CRASH: Condition = {
   description: 'if random',
   isMetBy: ({ faults }) => faults.crash.some(({ chance = 1 }) => isUncertain(chance)),
+};
+
+const ANY_TRAITOR: Condition = {
+  description: 'unless empty',
+  isMetBy: ({ faults }) => Object.keys(faults.byzantine).length > 0,
 };
 
 export const SUPPORTED_FAULTS: Readonly<Record<Engine, Readonly<Record<FaultOption, Support>>>> = {
@@ -119,7 +140,7 @@ export const SUPPORTED_FAULTS: Readonly<Record<Engine, Readonly<Record<FaultOpti
   },
   fuzz: {
     loss: 'ignored by design',
-    // Only while the network is timely: with synchronous timing, and after it has healed.
+    // As an upper bound, and only with synchronous timing or after the network has healed.
     delay: 'applies',
     lifetime: 'ignored by design',
     fifo: 'applies',
@@ -128,14 +149,36 @@ export const SUPPORTED_FAULTS: Readonly<Record<Engine, Readonly<Record<FaultOpti
     crash: 'ignored by design',
     byzantine: 'applies',
   },
+  // It uses the adversary of `fuzz`, but returns rates, and has no budget of faults that could replace these.
+  attackUnderLoss: {
+    // The loss rates are an argument.
+    loss: 'ignored by design',
+    delay: 'applies',
+    lifetime: { warnsIf: ({ network }) => network.lifetime < Infinity },
+    fifo: 'applies',
+    duplication: { warnsIf: ANY_DUPLICATION.isMetBy },
+    partitions: { warnsIf: ({ network }) => network.partitions.length > 0 },
+    crash: { warnsIf: ({ faults }) => faults.crash.length > 0 },
+    byzantine: { refuses: ANY_TRAITOR, explain: explainOwnTraitors },
+  },
 };
 
 /** @throws ArgumentError if the engine refuses an option of the system */
 export function checkSupport(engine: Engine, system: System): void {
   for (const support of Object.values(SUPPORTED_FAULTS[engine])) {
-    if (typeof support === 'object' && support.refuses.isMetBy(system))
+    if (typeof support === 'object' && 'refuses' in support && support.refuses.isMetBy(system))
       throw new ArgumentError(support.explain(system));
   }
+}
+
+/** Returns a warning for each option of the system that the engine ignores although it may change the result. */
+export function listSupportWarnings(engine: Engine, system: System): string[] {
+  return Object.entries(SUPPORTED_FAULTS[engine])
+    .filter(([, support]) => typeof support === 'object' && 'warnsIf' in support && support.warnsIf(system))
+    .map(
+      ([option]) =>
+        `${engine}() ignores the system's option \`${option}\`, so the result is that of a system without it. Remove the option, or use sample, which applies it.`,
+    );
 }
 
 /**
@@ -147,6 +190,14 @@ export function refuseTraitorsWithFifo(caller: string, { fifo }: Network, traito
   if (!fifo || traitors === 0) return;
   throw new ArgumentError(
     `${caller} does not support \`faults.byzantine\` with FIFO channels. Remove that fault, or set \`network.fifo\` to false.`,
+  );
+}
+
+export function explainOwnTraitors({ faults }: System): string {
+  const [own] = Object.keys(faults.byzantine);
+  return (
+    `The search chooses the traitors, but this system has traitors of its own, such as node ${own}. Give every node its loyal role. ` +
+    'Leave out `faults.byzantine` in system(), or `traitors` in generals(). Build an experiment with `traitors: 0`.'
   );
 }
 

@@ -8,6 +8,7 @@ import type { Seed } from '../simulate/random-streams.js';
 import { sampleOrigins } from '../simulate/result-provenance.js';
 import type { Property } from '../state-space/properties.js';
 import { Random } from '../state-space/random.js';
+import { checkSupport, listSupportWarnings } from '../supported-faults.js';
 import { warnInCell } from '../warn-in-cell.js';
 import { throwWithTrace } from './counterexamples.js';
 import { type FuzzOptions, type Problem, resolveOptions } from './options.js';
@@ -62,7 +63,8 @@ const MAX_LOYAL_PLANS = 32;
 /**
  * Measures success against message loss, without traitors and under the strongest attack found. At each loss rate, random
  * plans of the adversary of `fuzz` compete in stages. The winner is then measured on fresh trials, so that its luck in the
- * competition does not count. Only messages between loyal nodes are lost.
+ * competition does not count. Only messages between loyal nodes are lost. The system's own crashes, partitions, duplication and
+ * message lifetime are ignored, with a warning.
  *
  * @returns a row for each loss rate, for `curve`
  * @throws ArgumentError for an unknown or invalid option
@@ -126,18 +128,20 @@ function* measureRates(
   );
   if (rates.length === 0)
     throw new ArgumentError('`loss` of attackUnderLoss() is empty. Give rates such as [0, 0.1, 0.2].');
-  const [loyal, attacked] = [0, traitors].map(
-    (byzantine) =>
-      new SuccessiveHalving(resolveOptions(system, { ...shared, faults: { byzantine } }).problem),
-  ) as [SuccessiveHalving, SuccessiveHalving];
+  const [loyal, attacked] = [0, traitors].map((byzantine) => {
+    const resolved = resolveOptions(system, { ...shared, faults: { byzantine } });
+    checkSupport('attackUnderLoss', resolved.system);
+    return new SuccessiveHalving(resolved.problem);
+  }) as [SuccessiveHalving, SuccessiveHalving];
 
+  const ignored = listSupportWarnings('attackUnderLoss', system);
   const { seed = 1 } = options;
   const rows: AttackUnderLoss[] = [];
   for (const [done, rate] of rates.entries()) {
     const progress = { done, of: rates.length };
     const without = yield* loyal.measureWorstPlan(rate, Math.min(plans, MAX_LOYAL_PLANS), trials, progress);
     const under = yield* attacked.measureWorstPlan(rate, plans, trials, progress);
-    const warning = [...attacked.listWarnings()].map(warnInCell).join(' ');
+    const warning = [...ignored, ...attacked.listWarnings()].map(warnInCell).join(' ');
     const row = {
       loss: rate,
       trials,

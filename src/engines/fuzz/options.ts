@@ -24,7 +24,7 @@ import {
   resolveFaults,
 } from '../state-space/fault-rules.js';
 import { checkProperties, judgesOutcomes, type Property } from '../state-space/properties.js';
-import { refuseTraitorsWithFifo } from '../supported-faults.js';
+import { explainOwnTraitors, refuseTraitorsWithFifo } from '../supported-faults.js';
 import { BITS, restoreProtocol } from './restore-protocol.js';
 import { fillInputs, listInputValues } from './timed/inputs.js';
 
@@ -235,15 +235,10 @@ export function resolveOptions(original: System, options: FuzzOptions) {
   };
 }
 
-function checkTraitors(count: number, { nodes, network, faults }: System): number {
+function checkTraitors(count: number, system: System): number {
+  const { nodes, network, faults } = system;
   const traitors = checkInteger(`\`faults.byzantine\` for ${nodes} nodes`, count, 0, nodes - 1);
-  const [own] = Object.keys(faults.byzantine);
-  if (own !== undefined) {
-    throw new ArgumentError(
-      `The search chooses the traitors, but this system has traitors of its own, such as node ${own}. Give every node its loyal role. ` +
-        'Leave out `faults.byzantine` in system(), or `traitors` in generals(). Build an experiment with `traitors: 0`.',
-    );
-  }
+  if (Object.keys(faults.byzantine).length > 0) throw new ArgumentError(explainOwnTraitors(system));
   refuseTraitorsWithFifo('fuzz()', network, traitors);
   return traitors;
 }
