@@ -7,7 +7,7 @@ import { checkSupport, type Engine } from './supported-faults.js';
  *
  * @param caller names the public function in errors
  * @throws ArgumentError if `system` is not a system, or has a fault that the engine refuses
- * @throws ProtocolError if a handler refers to a source of random numbers or of the time that cannot be watched
+ * @throws ProtocolError if a handler refers to a random generator, or to an alias of a random or clock function
  */
 export function admitSystem(engine: Engine, system: System, caller: string = engine): void {
   checkSystem(caller, system);

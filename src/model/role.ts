@@ -199,3 +199,19 @@ export function role<State, Message extends { readonly type: string }, Input = u
   checkRole('The argument of role()', handlers);
   return handlers;
 }
+
+export interface NamedHandler {
+  readonly name: string;
+  readonly handler: object;
+}
+
+/** Lists the user's functions behind a role's message, timer and toss handlers. */
+export function listEventHandlers(role: AnyRole): NamedHandler[] {
+  const handlers: NamedHandler[] = [];
+  for (const kind of ['on', 'timer', 'toss'] as const) {
+    for (const [event, wrapper] of Object.entries(role[kind] ?? {})) {
+      for (const handler of unwrapHandler(wrapper)) handlers.push({ name: `${kind} ${event}`, handler });
+    }
+  }
+  return handlers;
+}

@@ -1,3 +1,4 @@
+import { admitSystem } from '../engines/admit-system.js';
 import type { Run } from '../engines/simulate/run.js';
 import {
   applyFaults,
@@ -10,7 +11,7 @@ import type { Move } from '../engines/state-space/moves.js';
 import { Replay, replay } from '../engines/state-space/replay.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import { listLabels } from '../figures/narration/message-labels.js';
-import { checkSystem, type System } from '../model/system.js';
+import type { System } from '../model/system.js';
 import type { Value } from '../model/value.js';
 import { checkArray, checkOptionNames, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
@@ -51,7 +52,7 @@ export function scriptedRun<Outcome extends string>(
   script: readonly string[],
   options: ScriptedRunOptions = {},
 ): Run<Outcome> {
-  checkSystem('scriptedRun()', system);
+  admitSystem('explore', system, 'scriptedRun()');
   checkOptionNames('scriptedRun()', options, ['names', 'faults']);
   const lines = checkArray('The script of scriptedRun()', script).map((line, i) =>
     checkString(`Line ${i + 1} of the script`, line).trim(),

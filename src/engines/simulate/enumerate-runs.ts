@@ -108,6 +108,7 @@ export function* enumerateTosses<Outcome extends string>(
   options: EveryRunOptions = {},
 ): Generator<TossSequence<Outcome>, void, void> {
   const { maxRuns = 1_000_000 } = resolveLimitOptions('everyRun', options, [], ['runs']);
+  // The search for the worst strategy calls this directly.
   checkSupport('everyRun', system);
   const simulation = new Simulation(system, resolveRunLimits(system, {}));
   const faces: number[] = [];

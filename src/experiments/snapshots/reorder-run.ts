@@ -1,9 +1,10 @@
+import { admitSystem } from '../../engines/admit-system.js';
 import { extractMoves } from '../../engines/explore/minimize.js';
 import { type Run, type RunEvent, requireRun } from '../../engines/run-record.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
 import { Replay } from '../../engines/state-space/replay.js';
 import { UNSTARTED } from '../../model/local-step.js';
-import { checkSystem, type System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import { canonicalJson, type Value } from '../../model/value.js';
 import type { Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -49,7 +50,7 @@ export function reordered(run: Run, number: number, computation: System): Reorde
   const missing = cut.indexOf(null);
   if (missing >= 0)
     throw new ArgumentError(`Snapshot ${number} is incomplete: node ${missing} has not recorded its state.`);
-  checkSystem('reordered()', computation);
+  admitSystem('explore', computation, 'reordered()');
   if (computation.nodes !== run.nodes) {
     throw new ArgumentError(
       `The run passed to reordered() has ${run.nodes} nodes, but the computation has ${computation.nodes}. Pass the same system without the snapshotting() wrapper.`,

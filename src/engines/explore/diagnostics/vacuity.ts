@@ -1,4 +1,4 @@
-import { type AnyRole, unwrapHandler } from '../../../model/role.js';
+import { listEventHandlers } from '../../../model/role.js';
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/value.js';
 import { distinct } from '../../../util/collections.js';
@@ -211,7 +211,7 @@ function listTrivialProperties({ result, properties }: Findings): string[] {
 
 /** Names the handlers whose source calls `decide`, and those for which the analysis cannot tell. */
 function findDecidingHandlers({ roles }: System): { deciding: Set<string>; unknown: Set<string> } {
-  const handlers = distinct(roles).flatMap(listUserHandlers);
+  const handlers = distinct(roles).flatMap(listEventHandlers);
   const answers = mayDecide(handlers.map(({ handler }) => handler));
   const deciding = new Set<string>();
   const unknown = new Set<string>();
@@ -220,20 +220,4 @@ function findDecidingHandlers({ roles }: System): { deciding: Set<string>; unkno
     if (answers[index] === undefined) unknown.add(name);
   }
   return { deciding, unknown };
-}
-
-interface NamedHandler {
-  readonly name: string;
-  readonly handler: object;
-}
-
-/** Lists the user's functions behind a role's message, timer and toss handlers. */
-function listUserHandlers(role: AnyRole): NamedHandler[] {
-  const handlers: NamedHandler[] = [];
-  for (const kind of ['on', 'timer', 'toss'] as const) {
-    for (const [event, wrapper] of Object.entries(role[kind] ?? {})) {
-      for (const handler of unwrapHandler(wrapper)) handlers.push({ name: `${kind} ${event}`, handler });
-    }
-  }
-  return handlers;
 }
