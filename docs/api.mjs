@@ -168,7 +168,7 @@ function formatIndex(project, getUrl) {
   return [
     '# API reference',
     '',
-    'Start with [the core API](core.md), which has what most notebooks need. This page lists every value. Import them from',
+    'Start with [the core API](core.md), which has what most notebooks need. This page lists all values. Import them from',
     '`quorumlab`, which re-exports every [entry](../library.md#entry-points) except `quorumlab/play` and `quorumlab/parallel`.',
     '`npm run docs` generates these pages from the doc comments.',
     '',
@@ -195,7 +195,7 @@ function formatIndex(project, getUrl) {
 function formatCorePage(project, getUrl) {
   const exported = new Map(
     (project.children ?? [])
-      // The root of the package re-exports the other entries.
+      // Examples import from `quorumlab`, which does not re-export these two entries.
       .filter(({ name }) => name !== 'play' && name !== 'parallel')
       .flatMap((entry) => entry.children ?? [])
       .filter((declaration) => declaration.kind !== ReflectionKind.Reference)

@@ -34,6 +34,7 @@ type EventKind = 'on' | 'timer' | 'toss';
  *
  * @throws ArgumentError if a part is not a role, or two parts share a timer or toss name
  * @example
+ * // The built-in Paxos leader, with 1 round and a timeout of 5 ms.
  * const leading = together({ leader: leader(1, 5), acceptor });
  * const one = run(system({ nodes: 1, role: leading, inputs: ['tea'] })).end.nodes[0];
  * one.decided      // 'tea'

@@ -13,8 +13,8 @@ import type { Value } from './value.js';
 
 /**
  * A node's identity, its input and what it can do. Every handler of a `machine` gets one, which is valid until it returns.
- * It has the fields `id`, `nodes` and `input`, and the methods `send`, `broadcast`, `toEveryone`, `setTimer`, `cancelTimer`, `toss`,
- * `flip` and `decide`.
+ * It has the fields `id`, `nodes` and `input`. `send` reaches one node, `broadcast` all others, and `toEveryone` this one too.
+ * `toss` rolls a die, and `flip` flips a biased coin. There are also `setTimer`, `cancelTimer` and `decide`.
  *
  * @example
  * type Vote = { type: 'Vote'; yes: boolean };
@@ -22,7 +22,11 @@ import type { Value } from './value.js';
  *   node.send(0, { type: 'Vote', yes });
  *   if (!yes) node.decide('abort');
  * }
- * const voter = machine<{}, Vote>({ state: () => ({}), start: (me, node) => vote(node, false) });
+ * const voter = machine<{}, Vote>({
+ *   state: () => ({}),
+ *   start: (me, node) => node.setTimer('giveUp', 10),
+ *   timer: { giveUp: (me, node) => vote(node, false) },
+ * });
  * run(system({ nodes: 2, role: voter })).end.nodes[1].decided   // 'abort'
  */
 export interface Context<Message, Input = unknown> extends Self<Input> {

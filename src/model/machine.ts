@@ -88,8 +88,11 @@ const isFromMachines = (handler: object): boolean =>
   origins.has(handler) || (findWrappedHandlers(handler)?.every(isFromMachines) ?? false);
 
 /**
- * Defines a role whose handlers assign to `me` and call `node`. The result is an ordinary {@link Role}: each handler works on a
- * copy of the state, and what it does takes effect at once when it returns.
+ * Defines a role, which is the behaviour of a node: its initial state, and a handler for each type of message and each timer.
+ * A handler changes the state `me`, and calls `node` to send, set timers and decide. The types in
+ * `machine<State, Message, Input>` are those of the state, the messages and, optionally, the node's input.
+ *
+ * The result is an ordinary {@link Role}: each handler works on a copy of the state, and what it does takes effect at once when it returns.
  *
  * Each node counts as a process of its own, so nodes share no constants and no inputs. A message or decision is copied
  * at the call, as JSON would copy it, and the receiver may change its copy. Between steps the state is stored as a tree

@@ -137,7 +137,8 @@ const OPTIONS = [
 ];
 
 /**
- * Creates a system, which every engine takes: the nodes with their roles and inputs, the network, the faults, and the outcomes to count.
+ * Creates a system for `run`, `sample`, `explore` and the other engines: the nodes with their roles and inputs,
+ * the network, the faults, and the outcomes to count.
  *
  * @throws ArgumentError if an option is unknown or out of range, or the network violates the `needs` of a role
  * @example

@@ -62,10 +62,7 @@ export function percent(share: number, digits = 1): string {
  * @example
  * show(table([{ nodes: 3, success: percent(0.78) }, { nodes: 5, success: percent(0.746) }]));
  *
- * const search = (lose: number) => explore(twoGenerals({ messages: 2 }), {
- *   faults: { lose },
- *   properties: [always('both or none', ({ nodes: [a, b] }) => a?.decided === b?.decided)],
- * });
+ * const search = (lose: number) => explore(twoGenerals({ messages: 2 }), { faults: { lose }, properties: [termination] });
  * show(table({ none: search(0), one: search(1) }, { label: 'losses' }));
  */
 export function table(

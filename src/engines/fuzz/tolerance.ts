@@ -94,9 +94,12 @@ const TIME_LIMIT_WARNING =
  * @throws ArgumentError for an invalid size or option, or if `protocol` does not return a system of that many nodes
  * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor
  * @example
- * const stubborn = ({ nodes }: ProtocolSize) => system({ nodes, role: ownBit });
- * const rows = tolerance(stubborn, { nodes: [3], traitors: [1] }, { properties: [consistency], values: [0, 1] });
- * rows.map(({ verdict, property }) => [verdict, property])   // [['violated', 'consistency']]
+ * // Oral messages, in which the commander's order is one of `values`.
+ * const oral = ({ nodes, traitors }: ProtocolSize) => generals({ nodes, depth: traitors, order: 1 });
+ * const rows = tolerance(oral, { nodes: [3, 4], traitors: [1] }, {
+ *   properties: [consistency, obedience], timing: 'synchronous', values: [0, 1], limits: { steps: 20_000 },
+ * });
+ * rows.map(({ verdict }) => verdict)   // ['violated', 'open']: no attack was found on four nodes
  */
 export function tolerance(
   protocol: (size: ProtocolSize) => System,

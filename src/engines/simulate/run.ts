@@ -46,16 +46,17 @@ export interface RunOptions extends RunLimits {
 }
 
 /**
- * Runs a system once and records every event and message. Given the seed, point and trial number of a sample, it
- * replays exactly that trial. Times are in ms. Handlers print once for each event.
+ * Runs a system once and records every event and message. To repeat one trial of a sample, pass its `seed` and `trial`,
+ * and for a sweep also its `point`. Times are in ms. A handler's `console.log` prints once for each event.
  *
  * All events stay in memory. Shorten a long run with `until` or `limits.events`, or use `sample`, which stores none.
- * Like every engine, it throws a `MemoryError` if states or messages fill the heap, or one of their arrays exceeds 1.5
+ * Like every engine, it throws an error named `MemoryError` if states or messages fill the heap, or one of their arrays exceeds 1.5
  * million entries. What a handler allocates within one call is not watched.
  *
- * @throws ArgumentError if an option is unknown or out of range, or if the events would exhaust Node's heap
+ * @throws ArgumentError if an option is unknown or out of range, or if the recorded events would exhaust Node's heap
  * @throws ProtocolError if a handler breaks a rule; the error lists the steps that lead there
  * @example
+ * // The third message is lost, so one general attacks alone.
  * run(twoGenerals({ messages: 3, loss: 0.2 }), { lose: [3] }).outcomes.alone   // true
  *
  * // A round takes 4 ms. At 2.5 ms the Begin messages are in flight, and no node has accepted yet.

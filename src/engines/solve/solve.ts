@@ -134,7 +134,7 @@ const MAX_DRAWS = 30_000;
  * @throws ProtocolError if a handler breaks a rule
  * @example
  * const { success } = solve(paxosRound({ nodes: 3 })).outcomes;
- * success.coefficients    // ['1', '0', '-8', '8', '14', '-32', '24', '-8', '1']
+ * success.coefficients    // ['1', '0', '-8', '8', '14', '-32', '24', '-8', '1']: 1 − 8p² + 8p³ + …
  * success.at(0.5).value   // 0.19140625
  */
 export function solve<Outcome extends string, Asked extends string = Outcome, Counted extends string = never>(

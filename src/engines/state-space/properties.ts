@@ -36,20 +36,22 @@ export interface Property {
 }
 
 /**
- * Creates a safety property: `holds` is true in every reachable state.
+ * Creates a safety property: the condition is true in every reachable state. Its verdict is 'holds', 'violated', or 'open'
+ * if the search ended without an answer.
  *
  * @param name identifies the property in results
  * @param holds a pure predicate on the states of the nodes and the system
  * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
  * const agree = always('at most one value', (end) => decisionsIn(end).length <= 1);
+ * // At most two messages are lost in each run.
  * explore(paxosRound({ nodes: 3 }), { properties: [agree], faults: { lose: 2 } }).properties[0].verdict   // 'holds'
  */
 export const always = <State>(name: string, holds: (at: End<State>, system: System) => boolean): Property =>
   createProperty('always', name, holds);
 
 /**
- * Creates a reachability property: `holds` is true in some reachable state. Use it to check that a model does
+ * Creates a reachability property: the condition is true in some reachable state. Use it to check that a model does
  * anything at all.
  *
  * @param name identifies the property in results
@@ -65,7 +67,7 @@ export const sometimes = <State>(
 ): Property => createProperty('sometimes', name, holds);
 
 /**
- * Creates a liveness property: `holds` becomes true at least once in every run. Runs are weakly fair: an event that
+ * Creates a liveness property: the condition becomes true at least once in every run. Runs are weakly fair: an event that
  * stays enabled eventually happens, so messages arrive, timers fire and nodes start. Faults may use their whole
  * budget, and tosses have the worst possible outcomes.
  *
@@ -162,7 +164,8 @@ export const consistency: Property = markDecisionsOnly(
 );
 
 /**
- * Validity: every decided value is some node's input.
+ * Validity: every decided value is some node's input. That includes a traitor's, so with traitors use {@link unanimity}
+ * for consensus, or {@link obedience} for a broadcast.
  *
  * @example
  * explore(paxosRound({ nodes: 3, loss: 0 }), { properties: [validity] }).properties[0].verdict   // 'holds'

@@ -71,11 +71,14 @@ const PADDING = 18;
  * @param results the rows, or several results by name, such as a protocol and a broken control
  * @throws ArgumentError for anything but such rows, or an unknown option
  * @example
- * const stubborn = ({ nodes }: ProtocolSize) => system({ nodes, role: ownBit });
- * const rows = tolerance(stubborn, { nodes: [3, 4], traitors: [1] }, { properties: [consistency], values: [0, 1] });
- * const map = toleranceMap({ 'own bit': rows });
+ * // Oral messages, in which the commander's order is one of `values`.
+ * const oral = ({ nodes, traitors }: ProtocolSize) => generals({ nodes, depth: traitors, order: 1 });
+ * const rows = tolerance(oral, { nodes: [3, 4], traitors: [1] }, {
+ *   properties: [consistency, obedience], timing: 'synchronous', values: [0, 1], limits: { steps: 20_000 },
+ * });
+ * const map = toleranceMap(rows);
  * show(map);
- * map.rows.map(({ result }) => result)   // ['broken', 'broken']
+ * map.rows.map(({ result }) => result)   // ['broken', 'no attack found']
  */
 export function toleranceMap(results: ToleranceResults, options: ToleranceMapOptions = {}): Figure {
   const rows = listToleranceRows('toleranceMap()', results);

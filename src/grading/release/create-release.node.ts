@@ -212,7 +212,7 @@ function removeSecretBlocks(text: string, path: string): string {
   return replaceBlocks(text, path, () => '');
 }
 
-/** Returns the points that the course sets for a handout's checked assignments, by id. */
+/** Returns the points that the course sets for a handout's checked assignments, by id, after validating how it names them. */
 function collectChangedPoints(handout: Notebook, course: CourseChecks, warn: Warn): CourseChecks['points'] {
   // A check that the course sets to 0 points is found only without the course.
   const checked = [...findChecked(handout, course), ...findChecked(handout)];

@@ -79,8 +79,8 @@ const MAX_DRAWN = 20_000;
  * @example
  * const lastIsLost = run(twoGenerals({ messages: 3 }), { lose: [3] });
  * show(spaceTime(lastIsLost, { names: ['General A', 'General B'] }));
- * // A cut after three events of A and two of B.
- * spaceTime(lastIsLost, { cuts: { late: [3, 2] } }).alt.includes('In transit: Propose 1 from node 0')   // true
+ * // With a cut after three events of A and two of B.
+ * show(spaceTime(lastIsLost, { cuts: { late: [3, 2] } }));
  */
 export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   checkRun('spaceTime', run);
