@@ -16,7 +16,7 @@ interface WorkerCost {
   readonly addressSpace: number;
 }
 
-/** The measured cost of one more worker, rounded up. See "Memory per worker" in docs/performance.md. */
+/** The measured cost of one more worker, rounded up. See "Memory per worker" in bench/README.md. */
 const COSTS = {
   /** A thread that simulates or fuzzes. */
   simulation: { memory: 128 * MB, addressSpace: 256 * MB },

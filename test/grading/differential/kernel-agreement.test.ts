@@ -1,4 +1,4 @@
-/** Compares the grader with the real kernel on generated notebooks. docs/performance.md has a longer run. */
+/** Compares the grader with the real kernel on generated notebooks. test/README.md says how to try more. */
 import { expect, test } from 'vitest';
 import { Client } from '../../../kernel/test/support/kernel-client.js';
 import type { CellGrade } from '../../../src/grading/grade.js';
