@@ -69,7 +69,7 @@ const courseChecks = new Proxy(
  * 'not checked' or 'right'. No answer makes a check throw.
  *
  * @example
- * check.isQuorum(() => todo()).verdict   // 'not started'
+ * check.countMessages(() => todo()).verdict   // 'not started'
  */
 export const check: Checks = Object.freeze(
   Object.setPrototypeOf(

@@ -198,6 +198,11 @@ describe('attackUnderLoss', () => {
     else expect(row.warning).toBeUndefined();
   });
 
+  test('refuses fifo with a traitor', () => {
+    const ordered = createPair({ network: { fifo: true } });
+    expect(() => attackUnderLoss(ordered, { ...options, traitors: 1 })).toThrow('FIFO channels');
+  });
+
   test('reorders messages without fifo', () => {
     expect(attack({ network: { fifo: false } })['no traitors'].rate).toBeLessThan(1);
   });

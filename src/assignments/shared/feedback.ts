@@ -101,8 +101,8 @@ export class AnswerError extends Error {
  *
  * @throws NotStarted always
  * @example
- * const stub = (messages: number, loss: number): number => todo();
- * check.bothAttack(stub).verdict   // 'not started'
+ * const countMessages = (count: number): string => todo();
+ * check.countMessages(countMessages).verdict   // 'not started'
  */
 export function todo(): never {
   throw new NotStarted(NOT_STARTED);

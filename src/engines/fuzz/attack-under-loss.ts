@@ -63,8 +63,8 @@ const MAX_LOYAL_PLANS = 32;
 /**
  * Measures success against message loss, without traitors and under the strongest attack found. At each loss rate, random
  * plans of the adversary of `fuzz` compete in stages. The winner is then measured on fresh trials, so that its luck in the
- * competition does not count. Only messages between loyal nodes are lost. The system's own crashes, partitions, duplication and
- * message lifetime are ignored, with a warning.
+ * competition does not count. Only messages between loyal nodes are lost, at the given rates instead of the system's.
+ * The system's own crashes, partitions, duplication and message lifetime are ignored, with a warning.
  *
  * @returns a row for each loss rate, for `curve`
  * @throws ArgumentError for an unknown or invalid option
@@ -130,6 +130,7 @@ function* measureRates(
     throw new ArgumentError('`loss` of attackUnderLoss() is empty. Give rates such as [0, 0.1, 0.2].');
   const [loyal, attacked] = [0, traitors].map((byzantine) => {
     const resolved = resolveOptions(system, { ...shared, faults: { byzantine } });
+    // The system has been admitted for `fuzz`, which may support more.
     checkSupport('attackUnderLoss', resolved.system);
     return new SuccessiveHalving(resolved.problem);
   }) as [SuccessiveHalving, SuccessiveHalving];

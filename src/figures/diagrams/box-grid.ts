@@ -74,8 +74,7 @@ const SWATCH = { width: 30, height: 18 };
  * @throws ArgumentError for rows of different lengths, more than 20 rows or 12 columns, or an invalid box or option
  * @example
  * const x = { text: 'x', style: 'filled' } as const;
- * const figure = boxGrid({ A: [x, 'y'], B: [x, null] }, { columns: ['slot 1', 'slot 2'], key: { filled: 'chosen' } });
- * figure.rows.filter(({ mark }) => mark === 'chosen').length   // 2
+ * show(boxGrid({ A: [x, 'y'], B: [x, null] }, { columns: ['slot 1', 'slot 2'], key: { filled: 'chosen' } }));
  */
 export function boxGrid(
   rows: { readonly [name: string]: readonly GridBox[] },

@@ -86,7 +86,9 @@ export function play<Outcome extends string>(
  * @param name a name from the table, which runs from easiest to hardest
  * @throws ArgumentError for any other name
  * @example
- * challenge('lone attack').moves   // []: nothing has been played yet
+ * const game = challenge('lone attack');
+ * show(game);
+ * game.moves   // []: nothing has been played yet
  */
 export function challenge(name: keyof typeof challenges): Play {
   checkChoice('The challenge', name, Object.keys(challenges));
