@@ -79,6 +79,22 @@ export const createHealingRandom = ({ seed }: Problem): Random => new Random(see
 export const isVerified = (run: number, step: number): boolean =>
   ((run + step) & 255) === 0 || (run < 4 && step < 128);
 
+/**
+ * Takes steps for as long as `advance` does, and checks after each. It is not a closure of the run, because V8 gives each new
+ * generator function a prototype, which keeps the whole run in memory until the next full garbage collection.
+ */
+function* takeSteps(
+  advance: () => boolean,
+  check: () => void,
+  execution: Execution,
+  pacer: Pacer,
+): Paced<void> {
+  while (advance()) {
+    check();
+    if (pacer.tick()) yield execution.steps;
+  }
+}
+
 /** Executes runs in which messages take any time and timers fire at any moment, until the network heals. */
 export class UntimedRunner implements Runner {
   readonly cache: TransitionCache;
@@ -154,13 +170,8 @@ export class UntimedRunner implements Runner {
       }
     };
     const isSpent = (): boolean => execution.steps >= maxSteps || pacer.stop !== null;
-    /** Takes steps for as long as `advance` does. */
-    function* repeat(advance: () => boolean): Paced<void> {
-      while (!isSpent() && advance()) {
-        check();
-        if (pacer.tick()) yield execution.steps;
-      }
-    }
+    const repeat = (advance: () => boolean): Paced<void> =>
+      takeSteps(() => !isSpent() && advance(), check, execution, pacer);
     let isUnfinished = false;
     let failure: RunResult['failure'] = null;
     try {
@@ -177,7 +188,9 @@ export class UntimedRunner implements Runner {
       execution.hasChanged ||= !this.cache.isEnabled;
       check();
       yield* repeat(() => watched.some(isLiveness) && faulty.crashForGood());
-      const heal = function* (): Paced<Ending | null> {
+      let ending: Ending | null = null;
+      let needsHealing = watched.some(isLiveness);
+      for (let healings = 0; needsHealing; healings++) {
         const trace = execution.trace.slice();
         held.clear();
         execution.hasChanged = true;
@@ -189,12 +202,13 @@ export class UntimedRunner implements Runner {
         const stuck = watched.filter(isLiveness).filter(isStuck);
         for (const property of stuck) witnesses.push({ property, run, steps: execution.steps, trace });
         watched = watched.filter((property) => !stuck.includes(property));
-        return healed.ending;
-      };
-      let ending = watched.some(isLiveness) ? yield* heal() : null;
-      // An `atEnd` property that has turned false since the healing gets a whole bound of its own.
-      if (ending === 'bound' && watched.some((property) => isFinal(property) && !isSettled(property)))
-        ending = yield* heal();
+        ending = healed.ending;
+        // An `atEnd` property that has turned false since the first healing gets a whole bound of its own.
+        needsHealing =
+          healings === 0 &&
+          ending === 'bound' &&
+          watched.some((property) => isFinal(property) && !isSettled(property));
+      }
       isUnfinished = ending === 'unfinished';
     } catch (error) {
       if (!isUserError(error)) throw error;
