@@ -7,12 +7,15 @@ import { expect, test } from 'vitest';
 
 const library = new URL('../../../dist/index.js', import.meta.url).href;
 
-/** Returns the output of a program with a 100 MB heap, in which two nodes count forever. */
-const runProgram = (program: string): string =>
+/** Returns the output of a program with a small heap, in which two nodes count forever. */
+const runProgram = (
+  program: string,
+  { flags = ['--max-old-space-size=100'], NODE_OPTIONS = '' } = {},
+): string =>
   execFileSync(
     process.execPath,
     [
-      '--max-old-space-size=100',
+      ...flags,
       '--input-type=module',
       '--eval',
       `import { role, run, sample, send, system } from ${JSON.stringify(library)};
@@ -24,7 +27,7 @@ const runProgram = (program: string): string =>
       const counters = system({ nodes: 2, role: counter });
       ${program}`,
     ],
-    { encoding: 'utf8' },
+    { encoding: 'utf8', env: { ...process.env, NODE_OPTIONS } },
   );
 
 test('a run that would exhaust memory throws an error that reports its progress and suggests remedies', () => {
@@ -37,6 +40,34 @@ test('a run that would exhaust memory throws an error that reports its progress 
   expect(error).toMatch(
     /^ArgumentError: Memory is nearly full: this run has recorded [\d,]+ events, up to \d+ ms\. Shorten it with until or limits\.events, or use sample, which records no events\.\n$/,
   );
+});
+
+const TRY_THREE_TIMES = `
+  for (let attempt = 0; attempt < 3; attempt++) {
+    try {
+      run(counters, { maxEvents: 10_000_000 });
+    } catch (error) {
+      console.log(error.message);
+    }
+  }`;
+
+test.each([
+  ['on the command line', { flags: ['--max-old-space-size=64'], NODE_OPTIONS: '--max-old-space-size=200' }],
+  ['in NODE_OPTIONS', { flags: [], NODE_OPTIONS: '--max_old_space_size=64' }],
+])('a heap limit %s is respected even if it is smaller than the young generation', (_, options) => {
+  expect(runProgram(TRY_THREE_TIMES, options).match(/^Memory is nearly full/gm)).toHaveLength(3);
+});
+
+test('checking the heap does not abort a process whose own data already fills most of it', () => {
+  const output = runProgram(
+    `import { getHeapStatistics } from 'node:v8';
+    globalThis.kept = [];
+    for (gc(); getHeapStatistics().used_heap_size < 165 * 2 ** 20; )
+      kept.push(Array.from({ length: 20_000 }, (_, n) => ({ n })));
+    ${TRY_THREE_TIMES}`,
+    { flags: ['--max-old-space-size=200', '--expose-gc'] },
+  );
+  expect(output.match(/^Memory is nearly full/gm)).toHaveLength(3);
 });
 
 test('using `until` or sample, as the memory error suggests, avoids it', () => {
