@@ -157,7 +157,7 @@ export class TransitionCache {
     before.transitions ??= new Map();
     let transition = before.transitions.get(event);
     if (transition === undefined) {
-      transition = this.compute(before, event);
+      transition = copyTransition(this.compute(before, event));
       before.transitions.set(event, transition);
       this.bytes += ENTRY_BYTES;
       if (this.bytes > MAX_BYTES) this.evictLocals();
@@ -225,7 +225,7 @@ export class TransitionCache {
     return (variant.locals[node] as Interner<CachedLocal>).intern(key, () => {
       Object.freeze(local.decisions);
       this.bytes += ENTRY_BYTES + 2 * key.length;
-      return this.create(variant, node, local);
+      return copyLocal(this.create(variant, node, local));
     });
   }
 
@@ -246,6 +246,23 @@ export class TransitionCache {
 }
 
 const toLocal = ({ state, decisions, up, started }: Local): Local => ({ state, decisions, up, started });
+
+/*
+ * The cache keeps copies. Once the objects of a literal have all survived, V8 allocates its later ones in the old
+ * generation (pretenuring), where those of uncached steps would keep their states alive until a full collection.
+ */
+
+function copyTransition({ after, effects, targets, selfKinds }: Transition): Transition {
+  return { after, effects: effects.map((effect) => ({ ...effect })), targets, selfKinds };
+}
+
+function copyLocal(local: CachedLocal): CachedLocal {
+  return { ...local, end: { ...local.end } };
+}
+
+function copyEvent({ kind, event }: AddressedEvent): AddressedEvent {
+  return { kind, event: { ...event } };
+}
 
 /** The events that one handler of one node receives from one sender. */
 export interface EventKind {
@@ -359,7 +376,7 @@ class EventTable {
   private add(characters: number, node: number, event: NodeEvent): AddressedEvent {
     this.characters += characters;
     this.count += 1;
-    return this.address(node, event);
+    return copyEvent(this.address(node, event));
   }
 
   private addKind(node: number, from: number, name: string, event: NodeEvent): EventKind {
