@@ -146,8 +146,9 @@ export default defineConfig({
     maxWorkers: 2 * availableParallelism(),
     // Concurrent tests per worker.
     maxConcurrency: 2,
-    // Longer than any single wait, so that a timeout names what the test was waiting for.
-    testTimeout: 2 * PATIENCE,
+    // Longer than any single wait, so that a timeout names what the test was waiting for. `expect.poll` can take twice
+    // its timeout, because its last attempt may wait for an element.
+    testTimeout: 2.5 * PATIENCE,
     hookTimeout: 2 * PATIENCE,
     expect: { poll: { timeout: PATIENCE } },
     // For the programs that tests start.

@@ -76,7 +76,7 @@ export async function startLab(folder: string): Promise<Lab> {
     async start() {
       if (page.url() === 'about:blank')
         await page.goto(`${address.origin}/lab?reset&${address.searchParams}`);
-      await page.waitForFunction('globalThis.jupyterapp?.restored.then(() => true)');
+      await waitUntilRestored(page);
       return page;
     },
     async close() {
@@ -87,6 +87,12 @@ export async function startLab(folder: string): Promise<Lab> {
       rmSync(home, { recursive: true, force: true });
     },
   };
+}
+
+/** Waits until JupyterLab has restored its layout and then opened the file that the page's address names. */
+export async function waitUntilRestored(page: Page): Promise<void> {
+  await page.waitForFunction('globalThis.jupyterapp?.restored.then(() => true)');
+  await page.waitForSelector('#filebrowser:not(.jp-mod-restoring)', { state: 'attached' });
 }
 
 /** The server's address with its token, as it prints it. */

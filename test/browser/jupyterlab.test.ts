@@ -9,7 +9,7 @@ import { sample } from '../../src/engines/simulate/sample.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
-import { type Lab, openDocument, runAllCells, startLab } from './jupyterlab-fixture.js';
+import { type Lab, openDocument, runAllCells, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
 import {
   cellAt,
   choose,
@@ -42,10 +42,23 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
+/** Describes the open tabs, the outputs and the page's last errors, for a CI log that has no screenshots. */
+async function describePage(page: Page): Promise<string> {
+  const shown = await page
+    .locator('.lm-DockPanel-tabBar li, .jp-Dialog, .jp-OutputArea-output')
+    .allTextContents();
+  const logged = (await page.consoleMessages()).filter((message) => message.type() === 'error');
+  const errors = [...logged.map((message) => message.text()), ...(await page.pageErrors()).map(String)];
+  const list = (texts: string[]) => texts.slice(-10).map((text) => `  ${text.slice(0, 200)}`);
+  return ['The page shows:', ...list(shown), 'Its errors:', ...list(errors)].join('\n');
+}
+
 /** Saves a screenshot for manual inspection, whether or not the test passes. */
 async function withScreenshot(page: Page, name: string, test: () => Promise<void>): Promise<void> {
   try {
     await test();
+  } catch (cause) {
+    throw new Error(`The step '${name}' failed. ${await describePage(page).catch(String)}`, { cause });
   } finally {
     await page.screenshot({ path: join(artifacts, `${name}.png`) });
   }
@@ -152,7 +165,8 @@ async function drag(page: Page, from: number, to: number): Promise<void> {
 
 test('moving a slider recomputes in the kernel and updates the widget', async () => {
   const cells = [slider, 'round.set({ loss: 0.5 });', "round.send({ said: 'hello' });", 'round.get("loss")'];
-  const page = await lab.open(writeNotebook(folder, 'slider.ipynb', cells), { kernel: 'shared' });
+  // Not the shared kernel: a reload may reopen the previous notebook, and only one connection receives a kernel's comms.
+  const page = await lab.open(writeNotebook(folder, 'slider.ipynb', cells));
   const rate = (loss: number) =>
     sample(paxosRound({ nodes: 5, loss }), { trials: 10_000, seed: 7 }).success.rate;
   const output = page.locator('.jp-OutputArea output');
@@ -182,6 +196,7 @@ test('moving a slider recomputes in the kernel and updates the widget', async ()
   await save(page);
   await page.reload();
   await withScreenshot(page, 'widget-reloaded', async () => {
+    await waitUntilRestored(page);
     await expect.poll(() => output.textContent()).toBe(`loss 0.5, success ${rate(0.5)}`);
     await drag(page, 0.5, 0.4);
     await expect.poll(() => output.textContent()).toBe(`loss 0.4, success ${rate(0.4)}`);
