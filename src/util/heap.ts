@@ -35,12 +35,12 @@ export function measureHeap(): number {
 function collectGarbage(): void {
   const v8 = globalThis.process.getBuiltinModule('node:v8');
   // V8 collects several times in a row here. With 80% of the heap in use, it would take that for thrashing and abort.
+  // The detection stays off, because all threads share the option and another may be collecting.
   v8.setFlagsFromString('--no-detect-ineffective-gcs-near-heap-limit');
   try {
     // The bundler would remove an unused `new ArrayBuffer(…)`.
     Reflect.construct(ArrayBuffer, [2 ** 52]);
   } catch {}
-  v8.setFlagsFromString('--detect-ineffective-gcs-near-heap-limit');
 }
 
 /** @param level the value of {@link measureHeap} that counts as nearly full */
