@@ -177,7 +177,7 @@ export function listSupportWarnings(engine: Engine, system: System): string[] {
     .filter(([, support]) => typeof support === 'object' && 'warnsIf' in support && support.warnsIf(system))
     .map(
       ([option]) =>
-        `${engine}() ignores the system's option \`${option}\`, so the result is that of a system without it. Remove the option, or use sample with a traitor's role of your own.`,
+        `${engine}() ignores the system's option \`${option}\`, so the result is that of a system without it. Remove the option, or use sample, which applies it, and write the traitor as a role.`,
     );
 }
 

@@ -130,7 +130,7 @@ function* measureRates(
     throw new ArgumentError('`loss` of attackUnderLoss() is empty. Give rates such as [0, 0.1, 0.2].');
   const [loyal, attacked] = [0, traitors].map((byzantine) => {
     const resolved = resolveOptions(system, { ...shared, faults: { byzantine } });
-    // The system has been admitted for `fuzz`, which may support more.
+    // `resolveOptions` checks only what `fuzz` refuses.
     checkSupport('attackUnderLoss', resolved.system);
     return new SuccessiveHalving(resolved.problem);
   }) as [SuccessiveHalving, SuccessiveHalving];

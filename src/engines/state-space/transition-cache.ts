@@ -248,7 +248,7 @@ export class TransitionCache {
 const toLocal = ({ state, decisions, up, started }: Local): Local => ({ state, decisions, up, started });
 
 /*
- * The cache keeps copies. Once the objects of a literal have all survived, V8 allocates its later ones in the old
+ * The cache keeps copies. Once the objects of an allocation site have all survived, V8 puts its later ones in the old
  * generation (pretenuring), where those of uncached steps would keep their states alive until a full collection.
  */
 
