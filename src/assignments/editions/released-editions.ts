@@ -127,4 +127,111 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
     },
     '09c-byzantine-without-clocks': { quorumSize: '9c.1', isJustified: '9c.2', 'stale-certificate': '9c.3' },
   },
+  '303dc9c1': {
+    '01-snapshots': {
+      recordedSnapshot: '1.1',
+      allRecorded: '1.2',
+      'snapshot-without-fifo': '1.3',
+    },
+    '02-consensus-problem': {
+      'unstored-decision': '2.1',
+      practiceAsking: null,
+      practiceArrivals: null,
+    },
+    '02b-replication': {
+      historyWitnesses: '2b.1',
+      'local-reads': '2b.2',
+      practiceHistories: null,
+    },
+    '03-fault-tolerance': {
+      breakRelayVote: '3.1',
+      'classify-properties': '3.2',
+      brokenLink: null,
+    },
+    '04-two-generals': {
+      plan: '4.1',
+      indistinguishableRuns: '4.2',
+      'bounded-losses': '4.3',
+      'survives-last-message': null,
+    },
+    '05-paxos-idea': {
+      breakTwoReports: '5.1',
+      'conflicting-reports': '5.2',
+      practiceProposals: null,
+    },
+    '06-paxos-algorithm': {
+      phaseSuccess: '6.1',
+      'cluster-size': '6.2',
+    },
+    '07-paxos-rounds': {
+      decidedValue: '7.1',
+      breakSingleCounter: '7.2',
+      'skip-first-phase': '7.3',
+      practiceInvariant: null,
+      practiceQuorums: null,
+    },
+    '07b-paxos-leaders': {
+      nextRound: '7b.1',
+      practiceDuel: null,
+    },
+    '07c-replicated-log': {
+      'no-op-argument': '7c.1',
+      practiceTakeover: null,
+      practiceMessages: null,
+    },
+    '08-asynchronous-consensus': {
+      chain: '8.1',
+      'crash-argument': '8.2',
+      practiceValences: null,
+    },
+    '08b-circumventing-flp': {
+      roundOutcomes: '8b.1',
+      'coin-argument': '8b.2',
+      'survives-bivalence': null,
+    },
+    '09-byzantine-failures': {
+      oralVotes: '9.1',
+      splitSix: '9.2',
+    },
+    '09a-three-generals': {
+      ringAttack: '9a.1',
+      'broadcast-ring': '9a.2',
+      'survives-covering': null,
+    },
+    '09b-signatures-and-synchrony': {
+      repairedKing: '9b.1',
+      splitEarlyStopping: null,
+    },
+    '09c-byzantine-without-clocks': {
+      quorumSize: '9c.1',
+      breakThresholds: null,
+    },
+    '09d-tendermint': {
+      isJustified: '9d.1',
+      'stale-certificate': '9d.2',
+    },
+    '10-practice': {},
+    'lab-1-paxos': {
+      warmUpBasic: null,
+      warmUpSafety: null,
+      warmUpRecovery: null,
+      warmUpLiveness: null,
+      storeFailover: 'L1.1',
+      storePartitions: 'L1.2',
+      storeRecovery: 'L1.3',
+      storeCompaction: 'L1.4',
+      'store-experiment': 'L1.5',
+    },
+    'lab-2-byzantine': {
+      splitVote: 'L2.1',
+      warmUpOral: null,
+      warmUpBroadcast: null,
+      gradecast: 'L2.2',
+      multivaluedAgreement: 'L2.3',
+      fastPath: 'L2.4',
+      'rule-proofs': 'L2.5',
+      'fast-path-proof': 'L2.6',
+      'fast-path-experiment': 'L2.7',
+    },
+  },
 };

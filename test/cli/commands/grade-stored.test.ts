@@ -28,7 +28,7 @@ test('resuming a grading run that an earlier release (d3982ea) left unfinished r
   expect(await resume((text) => text.replace('"points":2', '"points":1'))).toBe(reworded);
 });
 
-test.each(['448cc3d1', '5e66c656'])(
+test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
   'a course from an earlier release (%s), with its overrides and cache, is regraded with the same points',
   async (release) => {
     const course = folderWith(readPackedFile(release, 'course.json.gz'));
@@ -44,3 +44,29 @@ test.each(['448cc3d1', '5e66c656'])(
     expect(readResults()).toEqual(before);
   },
 );
+
+test('homework and exams that an earlier release (303dc9c1) issued stay the same when they are issued again', async () => {
+  const files = readPackedFile<string>('303dc9c1', 'course.json.gz');
+  const [course, out] = [folderWith(files), folderWith({})];
+  expect((await called(['course', 'release', course, '--to', join(out, 'copies')])).code).toBe(0);
+  const exam = [
+    'course',
+    'exam',
+    course,
+    '--family',
+    'commit',
+    '--name',
+    'final',
+    '--to',
+    join(out, 'print'),
+  ];
+  expect((await called(exam)).code).toBe(0);
+
+  const issued = Object.keys(files).filter((path) => path.startsWith('issued/'));
+  expect(issued).toEqual(expect.arrayContaining(['issued/hw1/Ada.json', 'issued/exams/final/Ada.json']));
+  for (const path of issued) expect(readFileSync(join(course, path), 'utf8'), path).toBe(files[path]);
+  const { cells } = JSON.parse(readFileSync(join(out, 'copies', 'Ada', 'hw1.ipynb'), 'utf8'));
+  expect(cells.flatMap(({ source }: { source: string[] }) => source).join('')).toContain(
+    JSON.parse(files['issued/hw1/Ada.json']!).solved.problem.source,
+  );
+});
