@@ -1,7 +1,5 @@
 import { Command, CommanderError, type Option } from 'commander';
-import { ATTACK_TRIALS, formatAttackCall, setAttackFormat } from '../engines/unproven-results.js';
-import { experimentNamed, experiments } from '../experiments/registry.js';
-import { quoteForShell } from '../util/shell-quote.node.js';
+import { experiments } from '../experiments/registry.js';
 import type { Target } from './load-target.js';
 import { addParameterFlags, type Flags, toFlag } from './parameter-flags.js';
 
@@ -57,28 +55,8 @@ Experiments: ${formatExperimentNames()}
 Examples:\n${exampleLines}`
       : `${formatShadowed(target, name, optionNames)}\n${notes}${details}`,
   );
-  command.action((_, flags: Flags) => {
-    suggestCommands(target as Target);
-    return run(target as Target, flags, excluded);
-  });
+  command.action((_, flags: Flags) => run(target as Target, flags, excluded));
   explainUsageErrors(command, target, excluded);
-}
-
-/** Makes the notice about a result outside the proven range suggest a command instead of a call. */
-function suggestCommands({ protocol, argument }: Target): void {
-  setAttackFormat((point, grid) => {
-    const isTarget = 'unproven' in protocol && protocol.experiment === point.experiment;
-    const isBuiltIn = experiments.some(({ experiment }) => experiment === point.experiment);
-    const { parameters } = isTarget || !isBuiltIn ? protocol : experimentNamed(point.experiment);
-    if (!(isTarget || isBuiltIn) || Object.keys(grid).some((name) => !(name in parameters)))
-      return formatAttackCall(point, grid);
-    const flags = Object.entries(grid).map(
-      ([name, value]) => `${toFlag(name)} ${quoteForShell([value].flat().join())}`,
-    );
-    const command = Object.values(grid).some(Array.isArray) ? 'sweep' : 'sample';
-    const name = isTarget ? quoteForShell(argument) : point.experiment;
-    return ['npx --no-install quorumlab', command, name, ...flags, `--trials ${ATTACK_TRIALS}`].join(' ');
-  });
 }
 
 /** Lists the experiments, wrapped for a terminal. */

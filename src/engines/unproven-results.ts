@@ -8,26 +8,25 @@ import { distinct, groupBy } from '../util/collections.js';
 import { formatList } from '../util/format-text.js';
 import { markAsCache } from '../util/memoize.js';
 
-/** Why an experiment's guarantee does not cover some parameter values, and how to make the protocol fail there. */
+/** Why an experiment's guarantee does not cover some parameter values. */
 export interface Unproven {
   /** The range in which the protocol is proven, such as 'nodes > 3 × traitors'. */
   readonly range: string;
   /** The guaranteed value of each outcome in that range, such as `{ agreed: true }`. Any other value is a failure. */
   readonly expected: { readonly [outcome: string]: boolean | undefined };
-  /** What can hide a failure, such as 'the leader is loyal'. */
+  /** @deprecated Has no effect. */
   readonly assumptions?: readonly string[];
-  /** The parameter values with which `sample` finds a failure, such as `{ leader: 'traitor' }`, or a complete call. */
+  /** @deprecated Has no effect. */
   readonly attack?: Parameters | string | undefined;
   /** For a range that depends on the run: the outcome that holds in the runs that are inside it. */
   readonly inside?: string;
-  /** The experiment's variable in a suggested call. Default: its name in camel case. */
+  /** @deprecated Has no effect. */
   readonly variable?: string;
 }
 
 /** A declaration, with the experiment and the values that it was made for. */
 export interface UnprovenPoint extends Unproven {
   readonly experiment: string;
-  readonly variable: string;
   /** The values that differ from their defaults. */
   readonly given: Parameters;
   readonly defaults: Parameters;
@@ -38,8 +37,6 @@ export interface UnprovenResult {
   readonly point: UnprovenPoint;
   /** The guaranteed outcomes that were evaluated, and whether each failed. */
   readonly failed: { readonly [outcome: string]: boolean };
-  /** The outcomes that failed, but that a figure does not draw. They are not in `failed`. */
-  readonly undrawnFailures?: readonly string[];
   /** The estimate of each outcome, if it was sampled. */
   readonly estimates: { readonly [outcome: string]: object };
 }
@@ -98,7 +95,7 @@ export function findHiddenFailures(row: object, drawn: readonly unknown[]): Unpr
     if (failures.length > 0) {
       if (shown.length === 0 || shown.some((outcome) => failures.includes(outcome))) return [];
       const failed = Object.fromEntries(shown.map((outcome) => [outcome, false]));
-      return [{ ...result, failed, undrawnFailures: failures }];
+      return [{ ...result, failed }];
     }
     // A number that is not a perfect rate, such as a count of messages, does not suggest that the protocol is safe.
     const isRelated = (value: unknown): boolean =>
@@ -110,84 +107,33 @@ export function findHiddenFailures(row: object, drawn: readonly unknown[]): Unpr
   });
 }
 
-/** A list of values for each parameter that varies. */
-export type AttackGrid = { readonly [name: string]: Parameters[string] | readonly Parameters[string][] };
-
-/** Enough for the attacks of the built-in experiments, which succeed in at least 7% of the trials. */
-export const ATTACK_TRIALS = 200;
-
-const formatLiteral = (value: AttackGrid[string]): string =>
-  typeof value === 'object'
-    ? `[${value.map(formatLiteral).join(', ')}]`
-    : typeof value === 'string'
-      ? `'${value.replace(/['\\]/g, '\\$&')}'`
-      : String(value);
-
-/** Formats parameter values as code. */
-export function formatArgument(grid: AttackGrid): string {
-  const fields = Object.entries(grid).map(
-    ([name, value]) => `${/^[a-z]\w*$/i.test(name) ? name : formatLiteral(name)}: ${formatLiteral(value)}`,
-  );
-  return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
-}
-
-export function formatAttackCall({ variable }: UnprovenPoint, grid: AttackGrid): string {
-  const [argument, options] = [formatArgument(grid), `{ trials: ${ATTACK_TRIALS} }`];
-  return Object.values(grid).some(Array.isArray)
-    ? `sweep(${variable}, ${argument}, ${options})`
-    : `sample(${variable}(${argument}), ${options})`;
-}
-
-let formatAttack = formatAttackCall;
-
-/** Lets the command line suggest commands instead of calls. */
-export function setAttackFormat(format: typeof formatAttackCall): void {
-  formatAttack = format;
-}
-
 const NOTICE_START = 'No failure ';
 const MAX_LISTED_POINTS = 8;
 
 /** Removes the notice, which comes last, from a warning. */
 export const removeNotice = (warning: string): string => (warning.split(NOTICE_START)[0] as string).trim();
 
-/** One notice for each experiment with results that show no failure, or null if there are none. */
-export function formatNotice(results: readonly UnprovenResult[], maxCalls = 3): string | null {
+/** One sentence for each experiment with results that show no failure, or null if there are none. */
+export function formatNotice(results: readonly UnprovenResult[]): string | null {
   const groups = groupBy(
     results.filter(showsNoFailure),
-    ({ point, undrawnFailures }) => `${point.experiment} ${undrawnFailures === undefined}`,
+    (result) => `${result.point.experiment} ${isPartial(result)}`,
   );
-  return [...groups.values()].map((group) => describeExperiment(group, maxCalls)).join('\n') || null;
+  return [...groups.values()].map(describeExperiment).join('\n') || null;
 }
 
-const formatOutcomes = (names: readonly string[]): string => formatList(names.map(formatLiteral));
+/** Whether some guaranteed outcomes were not evaluated or not drawn. */
+const isPartial = ({ point, failed }: UnprovenResult): boolean =>
+  Object.keys(failed).length < Object.keys(point.expected).length;
 
-function describeExperiment(results: readonly UnprovenResult[], maxCalls: number): string {
+function describeExperiment(results: readonly UnprovenResult[]): string {
   const points = results.map(({ point }) => point);
-  const [{ experiment, defaults, expected }] = points as [UnprovenPoint];
   const checked = distinct(results.flatMap(({ failed }) => Object.keys(failed)));
-  const subject = checked.length < Object.keys(expected).length ? `of ${formatOutcomes(checked)} ` : '';
-  const finding =
-    `${NOTICE_START}${subject}was found in ${experiment}${describePoints(points)}, but that is outside its proven range ` +
-    `(${distinct(points.map(({ range }) => range)).join('; ')}).`;
-  // An attack breaks some outcome, but not necessarily the one that is drawn.
-  const undrawn = distinct(results.flatMap(({ undrawnFailures = [] }) => undrawnFailures));
-  if (undrawn.length > 0)
-    return `${finding} The failures there are of ${formatOutcomes(undrawn)}, not shown here.`;
-  const assumptions = distinct(points.flatMap((point) => point.assumptions ?? []));
-  const calls = listCalls(points);
-  const examples = calls.length > maxCalls ? ', for example' : '';
-  return [
-    finding,
-    assumptions.length > 0 ? ` What can hide one: ${assumptions.join('; ')}.` : '',
-    'traitors' in defaults
-      ? ' tolerance() searches for other attacks.'
-      : calls.length === 0
-        ? ' fuzz() searches for one.'
-        : '',
-    calls.length > 0 ? ` To find a failure, run${examples}:` : '',
-    ...calls.slice(0, maxCalls).map((call) => `\n  ${call}`),
-  ].join('');
+  const subject = results.some(isPartial) ? `of ${formatList(checked.map((name) => `'${name}'`))} ` : '';
+  return (
+    `${NOTICE_START}${subject}was found in ${points[0]?.experiment}${describePoints(points)}, but that is outside its proven range ` +
+    `(${distinct(points.map(({ range }) => range)).join('; ')}); compare() tests it against the faults that you name.`
+  );
 }
 
 /** The parameters that any of the points sets, or else the first, which is usually the size. */
@@ -197,7 +143,7 @@ function listNames(points: readonly UnprovenPoint[]): string[] {
   return distinct([...Object.keys(defaults).filter((name) => name === 'nodes' || set.has(name)), ...set]);
 }
 
-const readValue = ({ given, defaults }: UnprovenPoint, name: string) => given[name] ?? defaults[name];
+const readValue = ({ given, defaults }: UnprovenPoint, name: string) => given[name] ?? defaults[name] ?? 'unset';
 
 /** Such as ' at traitors 2, nodes 6 and 7', or ' at (nodes, traitors) = (3, 1) and (6, 2)'. */
 function describePoints(points: readonly UnprovenPoint[]): string {
@@ -214,33 +160,6 @@ function describePoints(points: readonly UnprovenPoint[]): string {
   const list = `${tuple(varied)} ${varied.length > 1 ? '= ' : ''}${formatList(listed)}`;
   const parts = varied.length > 0 ? [...fixed, list] : fixed;
   return parts.length > 0 ? ` at ${parts.join(', ')}` : '';
-}
-
-/** Each call varies one parameter at most, because other combinations of the values may be invalid or safe. */
-function listCalls(points: readonly UnprovenPoint[]): string[] {
-  const names = listNames(points);
-  const attacks = points.flatMap((point) => {
-    if (typeof point.attack !== 'object') return [];
-    const own = names.flatMap((name) => (readValue(point, name) === undefined ? [] : [name]));
-    return [{ ...Object.fromEntries(own.map((name) => [name, readValue(point, name)])), ...point.attack }];
-  }) as Parameters[];
-  const listValues = (group: readonly Parameters[], name: string) =>
-    distinct(group.map((attack) => attack[name] as Parameters[string]));
-  const [along = ''] = names.toSorted(
-    (a, b) => listValues(attacks, b).length - listValues(attacks, a).length,
-  );
-  const lines = groupBy(attacks, (attack) => JSON.stringify({ ...attack, [along]: along in attack }));
-  const sampled = [...lines.values()].map((line) => {
-    const values = listValues(line, along);
-    return formatAttack(points[0] as UnprovenPoint, {
-      ...line[0],
-      ...(values.length > 1 && { [along]: values }),
-    });
-  });
-  return distinct([
-    ...sampled,
-    ...points.flatMap(({ attack }) => (typeof attack === 'string' ? attack : [])),
-  ]);
 }
 
 let isQuiet = false;

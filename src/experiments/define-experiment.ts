@@ -13,6 +13,7 @@ import {
   checkProbability,
   checkRecord,
   checkString,
+  type Fields,
   formatValue,
   isRecord,
 } from '../util/argument-checks.js';
@@ -27,7 +28,8 @@ export type ParameterSpec =
       readonly default: number;
       readonly about: string;
     }
-  | { readonly kind: 'probability'; readonly default: number; readonly about: string }
+  /** An `optional` parameter appears in results and files only if it is given. */
+  | { readonly kind: 'probability'; readonly default: number; readonly about: string; readonly optional?: boolean }
   /** A number of at least `least`, such as a time in ms. */
   | { readonly kind: 'number'; readonly least: number; readonly default: number; readonly about: string }
   /**
@@ -95,6 +97,9 @@ export interface ExperimentParts<Specs extends ParameterSpecs, Outcome extends s
 /** The part of a sample that means are computed from. */
 export type Counted = Pick<Sample, 'trials' | 'traffic'> & Partial<Pick<Sample, 'measured'>>;
 
+/** The values of all parameters. `loss` may be left to its default. */
+type Settings<Values> = Omit<Values, 'loss'> & Partial<Values>;
+
 /** A named, parameterised system: a function from parameter values to a system, with its metadata attached. */
 export interface Experiment<Values extends Parameters = Parameters, Outcome extends string = string> {
   (given?: Given<Values>): System<Outcome>;
@@ -103,8 +108,8 @@ export interface Experiment<Values extends Parameters = Parameters, Outcome exte
   readonly slide: string;
   readonly parameters: { readonly [name in keyof Values]: ParameterSpec };
   /** Evaluates the closed form. `delay` defaults to the delay in `values`, or else `constant(1)`. */
-  readonly exact: (values: Values, delay?: Delay) => { readonly [name in Outcome]?: number };
-  readonly means: (values: Values, counted: Counted) => { readonly [name: string]: number };
+  readonly exact: (values: Settings<Values>, delay?: Delay) => { readonly [name in Outcome]?: number };
+  readonly means: (values: Settings<Values>, counted: Counted) => { readonly [name: string]: number };
   /** Describes values outside the protocol's proven range, without building the system. Undefined inside it. */
   readonly unproven: (given?: Given<Values>) => UnprovenPoint | undefined;
 }
@@ -147,25 +152,34 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
       ...rest,
       delay: serializeDelay(delay),
     }) as ValuesOf<Specs>;
-    return { values, delay };
+    return { values, delay, given: given as Fields };
   };
-  const findUnprovenPoint = ({ values, delay }: ReturnType<typeof resolve>): UnprovenPoint | undefined => {
+  const omitUnset = (values: Parameters, given: Fields): Parameters =>
+    Object.fromEntries(Object.entries(values).filter(([key]) => given[key] !== undefined || !isOptional(parameters[key])));
+  const addDefaults = (values: object) =>
+    ({ ...Object.fromEntries(Object.entries(parameters).map(([key, spec]) => [key, spec.default])), ...values }) as ValuesOf<Specs>;
+  const findUnprovenPoint = ({ values, delay, given }: ReturnType<typeof resolve>): UnprovenPoint | undefined => {
     const declared = parts.unproven?.(values, delay) ?? null;
     if (declared === null) return undefined;
-    checkUnproven(`\`unproven\` of experiment '${name}'`, declared, parameters);
+    const what = `\`unproven\` of experiment '${name}'`;
+    checkUnproven(what, declared);
+    const { assumptions: _, attack: __, variable: ___, ...current } = declared;
+    checkOptionNames(what, current, ['range', 'expected', 'inside']);
     const defaults = resolve({});
     const usual: Parameters = { ...defaults.values, delay: serializeDelay(defaults.delay) };
     const own = Object.entries({ ...values, delay: serializeDelay(delay) });
     return {
+      // Only the format of saved sweeps needs this field.
       variable: name.replace(/\W+(\w?)/g, (_, letter: string) => letter.toUpperCase()),
       ...declared,
       experiment: name,
       given: Object.fromEntries(own.filter(([key, value]) => value !== usual[key])),
-      defaults: usual,
+      defaults: omitUnset(usual, given),
     };
   };
   const build = (given: object = {}): System<Outcome> => {
-    const { values, delay } = resolve(given);
+    const resolved = resolve(given);
+ const { values, delay } = resolved;
     const options: unknown = parts.system(values, delay);
     const formula: unknown = exact(values, delay);
     checkReturned(`\`system\` of experiment '${name}'`, options, 'the options of a system');
@@ -173,10 +187,10 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     const built = system<Outcome, State>({
       ...(options as SystemOptions<Outcome, State>),
       name,
-      parameters: values,
+      parameters: omitUnset(values, resolved.given),
       exact: formula as { readonly [name in Outcome]?: number },
     }) as System<Outcome>;
-    const unproven = findUnprovenPoint({ values, delay });
+    const unproven = findUnprovenPoint(resolved);
     if (unproven === undefined) return built;
     for (const outcome of Object.keys(unproven.expected))
       checkChoice(
@@ -191,11 +205,14 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     about,
     slide,
     parameters,
-    exact: (values: ValuesOf<Specs>, delay: Delay = readDelay(values)) => exact(values, delay),
-    means,
+    exact: (values: object, delay: Delay = readDelay(values as Parameters)) => exact(addDefaults(values), delay),
+    means: (values: object, counted: Counted) => means(addDefaults(values), counted),
     unproven: (given: object = {}) => findUnprovenPoint(resolve(given)),
   });
 }
+
+/** Whether a parameter is left out of results and files unless it is given. */
+export const isOptional = (spec: object = {}): boolean => 'optional' in spec && spec.optional === true;
 
 /** Returns the delay in a set of parameter values, or `constant(1)` if there is none. */
 const readDelay = ({ delay }: Parameters): Delay =>
@@ -213,23 +230,14 @@ function checkReturned(what: string, returned: unknown, wanted: string): void {
 }
 
 /** Validates an {@link Unproven}, which may also come from a file. */
-export function checkUnproven(what: string, declared: unknown, parameters?: ParameterSpecs): void {
+export function checkUnproven(what: string, declared: unknown): void {
   checkReturned(what, declared, '`range` and `expected`, or null');
-  const { range, expected, assumptions = [], attack = {}, inside, variable } = declared as Unproven;
+  const { range, expected, inside } = declared as Unproven;
   checkString(`${what}: \`range\``, range);
-  for (const [key, text] of Object.entries({ inside, variable }))
-    if (text !== undefined) checkString(`${what}: \`${key}\``, text);
+  if (inside !== undefined) checkString(`${what}: \`inside\``, inside);
   const outcomes = checkRecord(`${what}: \`expected\``, expected, 'an object such as { agreed: true }');
   for (const [outcome, value] of Object.entries(outcomes))
     checkBoolean(`${what}: \`expected.${outcome}\``, value);
-  for (const text of checkArray(`${what}: \`assumptions\``, assumptions))
-    checkString(`${what}: each assumption`, text);
-  if (typeof attack !== 'string')
-    checkRecord(`${what}: \`attack\``, attack, 'parameter values, or a call as a string');
-  if (parameters === undefined) return;
-  checkOptionNames(what, declared, ['range', 'expected', 'assumptions', 'attack', 'inside', 'variable']);
-  if (typeof attack !== 'string')
-    checkOptionNames(`${what}: \`attack\``, attack, [...Object.keys(parameters), 'delay']);
 }
 
 const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'unproven', 'means'];
@@ -256,7 +264,7 @@ function checkParts(parts: unknown): void {
 
 const PARTS_BY_KIND = {
   whole: ['least', 'most'],
-  probability: [],
+  probability: ['optional'],
   number: ['least'],
   word: ['choices'],
   delay: [],
@@ -289,6 +297,8 @@ export function checkSpec(name: string, given: unknown, of: string): void {
   if (spec.kind === 'whole') {
     checkInteger(label('least'), spec.least, Number.MIN_SAFE_INTEGER);
     checkInteger(label('most'), spec.most, spec.least);
+  } else if (spec.kind === 'probability') {
+ checkBoolean(label('optional'), spec.optional ?? false);
   } else if (spec.kind === 'number') {
     checkNumber(label('least'), spec.least, -Infinity);
   } else if (spec.kind === 'word') {
@@ -331,12 +341,19 @@ function checkParameterValue(what: string, spec: ParameterSpec, value: unknown):
   }
 }
 
-/** The loss parameter, which most experiments share. */
+/** The loss parameter of the experiments that are about loss. */
 export const LOSS = {
   kind: 'probability',
   default: 0.2,
   about: 'probability that a message is lost',
 } as const;
+
+/** The loss parameter of the others. Their stored sweeps and checkpoints name it only if it was given. */
+export const OPTIONAL_LOSS = { ...LOSS, default: 0, optional: true } as const;
+
+/** The `unproven` of values at which the proof holds on reliable channels. */
+export const unprovenUnderLoss = (loss: number, expected: Unproven['expected']): Unproven | null =>
+  loss === 0 ? null : { range: 'no loss', expected };
 
 /** The parameter for the number of crashed nodes. */
 export const CRASHED = {

@@ -1,17 +1,14 @@
 import type { End } from '../model/system.js';
 import { type MutualExclusionNode, mutualExclusionNode } from '../protocols/mutual-exclusion.js';
-import { experiment } from './define-experiment.js';
+import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from './define-experiment.js';
 
 const listTurns = ({ nodes }: End): readonly number[] =>
   nodes.flatMap(({ state }) => (state as MutualExclusionNode | null)?.turns ?? []);
 
-/** The outcome `collided` as a property, in the code of a suggested call. */
-const EXCLUSION = "always('exclusion', (end) => !mutualExclusion().outcomes.collided(end))";
-
 /**
  * Lamport's mutual exclusion, with all nodes requesting the resource at once. The outcome `collided` holds if two nodes
- * used it without either knowing of the other's release. That never happens on FIFO channels. On other channels, an
- * acknowledgement can overtake an earlier request.
+ * used it without either knowing of the other's release. That never happens on reliable FIFO channels. On others, an
+ * acknowledgement can arrive while an earlier request is late or lost.
  *
  * Source: L. Lamport, "Time, clocks, and the ordering of events in a distributed system", CACM 21 (1978).
  *
@@ -34,21 +31,18 @@ export const mutualExclusion = experiment({
       about: 'whether messages arrive in the order in which they were sent',
     },
     delay: { kind: 'delay', default: 'exponential:1', about: 'how long a message takes' },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, use, channels }, delay) => ({
+  system: ({ nodes, use, channels, loss }, delay) => ({
     nodes,
     role: mutualExclusionNode({ use }),
-    network: { delay, fifo: channels === 'fifo' },
+    network: { loss, delay, fifo: channels === 'fifo' },
     outcomes: { collided: (end: End) => new Set(listTurns(end)).size < listTurns(end).length },
   }),
-  exact: ({ channels }, delay) => (channels === 'fifo' || delay.law === 'constant' ? { collided: 0 } : {}),
-  unproven: ({ nodes, channels }) =>
-    channels === 'fifo' || nodes === 1
-      ? null
-      : {
-          range: "channels 'fifo'",
-          expected: { collided: false },
-          assumptions: ['with these delays, a message seldom or never overtakes another'],
-          attack: `fuzz(mutualExclusion({ nodes: ${nodes}, channels: 'unordered' }), { properties: [${EXCLUSION}], faults: {}, failFast: true })`,
-        },
+  exact: ({ channels, loss }, delay) => (loss === 0 && (channels === 'fifo' || delay.law === 'constant') ? { collided: 0 } : {}),
+  unproven: ({ nodes, channels, loss }) => {
+    if (nodes === 1) return null;
+    const expected = { collided: false };
+    return channels === 'fifo' ? unprovenUnderLoss(loss, expected) : { range: "channels 'fifo'", expected };
+  },
 });

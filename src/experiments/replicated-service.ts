@@ -8,7 +8,7 @@ import { list } from '../protocols/services/sequential-objects.js';
 import { Ask, type AskMessage, type Service } from '../protocols/services/service-interface.js';
 import { replicated } from '../protocols/services/state-machine-replication.js';
 import { localCopies } from '../protocols/services/uncoordinated-replication.js';
-import { experiment } from './define-experiment.js';
+import { experiment, OPTIONAL_LOSS } from './define-experiment.js';
 import { requireDelayBound } from './parameter-checks.js';
 
 /** The length of the window in which updates are made, in ms. */
@@ -42,7 +42,7 @@ const haveDiverged = (a: readonly Value[], b: readonly Value[]): boolean =>
  * within 10 ms, at the next node in turn. With `ordered: 'no'`, replicas apply updates on arrival, and two updates less
  * than one message delay d apart are applied in different orders. For integer d and at most one update per node, no two
  * updates collide with probability (1 − (updates − 1) d / 10)^updates. With `ordered: 'yes'`, updates go through a
- * replicated log and replicas never diverge.
+ * replicated log and replicas never diverge. Under `loss` the log keeps retrying, so sample high rates with `until`.
  *
  * @throws ArgumentError if a parameter is out of range, or the log is used with an unbounded delay
  * @example
@@ -69,8 +69,9 @@ export const replicas = experiment({
       default: 'no',
       about: 'whether a replicated log orders the updates',
     },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, updates, ordered }, delay) => {
+  system: ({ nodes, updates, ordered, loss }, delay) => {
     const user = createWriter(nodes, updates);
     const copies = ({ nodes: ends }: End) =>
       ends.map(({ state }) => (state as { service: Service<readonly Value[]> } | null)?.service.copy ?? []);
@@ -84,25 +85,20 @@ export const replicas = experiment({
               log: replicatedLog({ timeout: 5 * requireDelayBound(delay, 'replicas') + 1 }),
             })
           : together({ user, service: localCopies(list) }),
-      network: { delay },
+      network: { loss, delay },
       outcomes: {
         diverged: (end: End) =>
           copies(end).some((one, _, all) => all.some((other) => haveDiverged(one, other))),
       },
     };
   },
-  exact: ({ nodes, updates, ordered }, delay) => {
+  exact: ({ nodes, updates, ordered, loss }, delay) => {
     if (ordered === 'yes') return { diverged: 0 };
-    if (updates > nodes || delay.law !== 'constant' || !Number.isInteger(delay.delay)) return {};
+    if (loss > 0 || updates > nodes || delay.law !== 'constant' || !Number.isInteger(delay.delay)) return {};
     return { diverged: 1 - Math.max(0, 1 - ((updates - 1) * delay.delay) / WINDOW) ** updates };
   },
   unproven: ({ updates, ordered }) =>
     ordered === 'yes' || updates === 1
       ? null
-      : {
-          range: "ordered 'yes'",
-          expected: { diverged: false },
-          assumptions: ['messages are faster than the gaps between updates'],
-          attack: { delay: `constant:${WINDOW}` },
-        },
+: { range: "ordered 'yes'", expected: { diverged: false } },
 });

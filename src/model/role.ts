@@ -1,4 +1,5 @@
-import { checkOptionNames, checkRecord, invalidArgument } from '../util/argument-checks.js';
+import { mergeBundles } from './message-count.js';
+import { checkOptionNames, checkRecord, checkString, invalidArgument } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { markAsCache } from '../util/memoize.js';
 import type { Action } from './actions.js';
@@ -64,6 +65,11 @@ export interface Role<State, Message extends { readonly type: string }, Input = 
   readonly recover?: (kept: never, self: Self<Input>) => Step<State, Message>;
   /** The role's assumptions about the network, each with its reason. A network that violates one is rejected. */
   readonly needs?: Needs;
+  /**
+   * For each type of message that packs several into one, the field that lists them as an array or a string, such as
+   * `{ Orders: 'orders' }`. The measure `messages` counts its items.
+   */
+  readonly bundles?: { readonly [type: string]: string };
 }
 
 /** A handler of any event, as wrappers see it. */
@@ -97,8 +103,9 @@ export const mapHandlers = <Wrapped>(
     ]),
   );
 
-/** Wraps a role's message, timer and toss handlers alike. Spread the result into the wrapping role. */
+/** Wraps a role's message, timer and toss handlers alike, and keeps its `bundles`. Spread the result into the wrapping role. */
 export const wrapHandlers = <Wrapped>(role: AnyRole, wrap: (handler: AnyHandler) => Wrapped) => ({
+  ...mergeBundles(role),
   on: mapHandlers(role.on, wrap),
   timer: mapHandlers(role.timer, wrap),
   toss: mapHandlers(role.toss, wrap),
@@ -144,7 +151,7 @@ export type StateOf<Part> = Part extends { start: (self: never) => infer Answer 
   ? Exclude<Answer, readonly unknown[]>
   : never;
 
-const ROLE_KEYS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs'];
+const ROLE_KEYS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs', 'bundles'];
 
 /** Validates a role and returns it. `what` names the role in errors. */
 export function checkRole(what: string, given: unknown): AnyRole {
@@ -159,7 +166,10 @@ export function checkRole(what: string, given: unknown): AnyRole {
     const value = parts[part];
     if (value === undefined) continue;
     if (part === 'needs') checkNeeds(what, value);
-    else if (part === 'on' || part === 'timer' || part === 'toss') {
+    else if (part === 'bundles') {
+      const fields = checkRecord(`${what}: \`bundles\``, value, 'an object of field names by message type');
+      for (const [type, field] of Object.entries(fields)) checkString(`${what}: \`bundles.${type}\``, field);
+    } else if (part === 'on' || part === 'timer' || part === 'toss') {
       const handlers = checkRecord(`${what}: \`${part}\``, value, 'an object of handlers by name');
       for (const [name, handler] of Object.entries(handlers)) checkHandler(`${part} ${name}`, handler);
     } else {

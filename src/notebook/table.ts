@@ -111,7 +111,7 @@ function createTable(rows: readonly TableRow[], results: readonly object[]): Tab
       );
     }
   }
-  const notice = formatNotice(results.flatMap(findUnproven), 1);
+  const notice = formatNotice(results.flatMap(findUnproven));
   const { html, text } = appendNotice(renderTable(rows), notice);
   // The file must match what the cell shows, even if the caller changes the rows later.
   const snapshot = rows.map((row) => ({ ...row }));

@@ -1,5 +1,6 @@
 /** Restores which points of a saved sweep are outside their protocol's proven range. */
 
+import { isOptional } from '../experiments/define-experiment.js';
 import { findUnproven, type UnprovenPoint } from '../engines/unproven-results.js';
 import { experiments } from '../experiments/registry.js';
 import type { Parameters } from '../model/system.js';
@@ -12,10 +13,11 @@ const formatKey = (parameters: Parameters): string => Object.values(parameters).
 /** Asks the built-in experiment of that name, with its defaults for the parameters that the file lacks. */
 function deriveUnproven(name: string, { parameters, exact }: PointData): UnprovenPoint | undefined {
   const values = Object.entries(parameters).map(([key, value]) => [key, formatParameter(value)]);
+  const builtIn = experiments.find(({ experiment }) => experiment === name);
+  // In a file from before the experiment had this parameter, it shows that the system is the user's own.
+  if (Object.keys(parameters).some((key) => isOptional(builtIn?.parameters[key]))) return undefined;
   try {
-    const point = experiments
-      .find(({ experiment }) => experiment === name)
-      ?.unproven(Object.fromEntries(values));
+    const point = builtIn?.unproven(Object.fromEntries(values));
     // A closed form that promises success shows that a function of the user's replaced some defaults.
     const isPromised = Object.entries(point?.expected ?? {}).every(
       ([outcome, expected]) => exact?.[outcome] === Number(expected),

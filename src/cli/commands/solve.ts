@@ -31,7 +31,7 @@ JSON fields:
   warning                 present if no run fails outside the protocol's proven range
   seconds                 elapsed time
 
-p is the loss rate. In an experiment without message loss, such as commit, p is the crash probability, and value is taken
+p is the loss rate. In commit without --loss, p is the crash probability, and value is taken
 at --crash. If the loss rate applies only to some messages, as in snapshot, an outcome has only a value.
 
 If runs can be arbitrarily long, an outcome is a ratio of polynomials, with numerator and denominator instead of

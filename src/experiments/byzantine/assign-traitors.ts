@@ -1,13 +1,11 @@
 import { enumerateTosses } from '../../engines/simulate/enumerate-runs.js';
 import { run } from '../../engines/simulate/run.js';
 import { standInFor } from '../../engines/state-space/loyal-roles.js';
-import type { Unproven } from '../../engines/unproven-results.js';
 import { toss } from '../../model/actions.js';
 import type { NetworkOptions } from '../../model/network.js';
 import type { AnyRole, Self } from '../../model/role.js';
 import {
   type Outcomes,
-  type Parameters,
   type System,
   type SystemOptions,
   system,
@@ -160,53 +158,6 @@ export const loyaltyParameter = (about: string) =>
 
 type Loyalty = ReturnType<typeof loyaltyParameter>['choices'][number];
 
-/** The values of a Byzantine experiment that decide whether a failure can show. */
-interface AttackSettings {
-  readonly nodes: number;
-  readonly traitors: number;
-  readonly depth?: number;
-  readonly strategy: Strategy;
-}
-
-/**
- * Lists what hides the failure of a Byzantine protocol, and the values that reveal it.
- *
- * @param position what is assumed about the traitors' positions, if anything
- * @param worst the values that put the traitors in their worst positions
- * @param minLoyal the number of loyal nodes that a failure needs
- */
-export function describeAttack(
-  { nodes, traitors, depth = traitors, strategy }: AttackSettings,
-  position: string | false,
-  worst: Parameters,
-  minLoyal: 1 | 2,
-): Pick<Unproven, 'assumptions' | 'attack'> {
-  if (nodes - traitors < minLoyal)
-    return {
-      assumptions: [
-        `nothing can fail where ${minLoyal === 1 ? 'no node is' : 'fewer than two nodes are'} loyal`,
-      ],
-    };
-  return {
-    assumptions: [
-      position,
-      depth !== traitors && `depth is fixed at ${depth}`,
-      strategy !== 'targeted' && `the strategy is '${strategy}'`,
-    ].filter((text) => text !== false),
-    attack: { ...worst, strategy: 'targeted' },
-  };
-}
-
-/** {@link describeAttack} for the protocols with a commander. */
-export const describeCommanderAttack = (values: AttackSettings & { readonly commander: Loyalty }) =>
-  describeAttack(
-    values,
-    values.commander !== 'worst' &&
-      `the commander is ${values.commander === 'loyal' ? 'loyal' : 'a traitor'}`,
-    { commander: 'worst' },
-    2,
-  );
-
 /** The number of orders grows exponentially with the depth, so the number of generals is limited. */
 export const MAX_GENERALS = 30;
 
@@ -239,7 +190,7 @@ type Traitors = { readonly [node: number]: AnyRole };
  * @param build builds the system for given traitors. Its only randomness may be the loyal nodes' input tosses.
  * @param ids the ids of the traitors, in ascending order
  * @param loyal the role that each traitor replaces
- * @throws ArgumentError if there are too many strategies
+ * @throws ArgumentError if there are too many strategies, or messages can be lost
  */
 function findWorstTraitors<Outcome extends string>(
   build: (traitors: Traitors) => System<Outcome>,
@@ -250,7 +201,12 @@ function findWorstTraitors<Outcome extends string>(
   const each = (create: (node: number) => AnyRole): Traitors =>
     Object.fromEntries(ids.map((node) => [node, create(node)]));
   const honest = build(each(() => loyal));
-  const { name, nodes, roles } = honest;
+  const { name, nodes, roles, network } = honest;
+  if (network.loss !== 0) {
+    throw new ArgumentError(
+      `The strategy 'worst' of ${name} searches only runs without loss. Choose another strategy, or use compare(), which attacks under loss.`,
+    );
+  }
   const listeners = roles.flatMap((_, id) => (ids.includes(id) ? [] : id));
 
   const sent = run(honest).messages.filter(({ from, to }) => ids.includes(from) && listeners.includes(to));

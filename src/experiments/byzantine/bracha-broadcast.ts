@@ -1,11 +1,10 @@
 import type { End } from '../../model/system.js';
 import { brachaNode, SENDER } from '../../protocols/byzantine/bracha-broadcast.js';
 import { silent } from '../../protocols/byzantine/traitors.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
-  describeAttack,
   loyaltyParameter,
   meanMessages,
   STRATEGY,
@@ -33,7 +32,7 @@ const outcomes = {
  * traitors. The traitors are the sender (node 0) if `sender` is 'traitor', and then the nodes with the highest ids. The
  * protocol has no timeouts, so any `delay` works.
  *
- * With k traitors among more than 3k nodes, all three outcomes are guaranteed:
+ * With k traitors among more than 3k nodes, all three outcomes are guaranteed, but under `loss` only the first:
  *
  * - `agreement`: no two loyal nodes deliver different bits.
  * - `validity`: if the sender is loyal, all loyal nodes deliver its bit.
@@ -42,7 +41,7 @@ const outcomes = {
  * For the worst case, use `{ sender: 'worst', strategy: 'targeted' }`.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
- *   strategy is too large
+ *   strategy is too large or has `loss`
  * @example
  * bracha({ nodes: 7, traitors: 2, sender: 'traitor', strategy: 'split' }).exact   // { agreement: 1, validity: 1, totality: 1 }
  * sample(bracha({ nodes: 3, strategy: 'silent' })).validity.rate                  // 0
@@ -59,14 +58,15 @@ export const bracha = experiment({
     },
     sender: loyaltyParameter('whether the sender, node 0, is loyal'),
     strategy: STRATEGY,
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, traitors, sender, strategy }, delay) =>
+  system: ({ nodes, traitors, sender, strategy, loss }, delay) =>
     createByzantineOptions({
       name: NAME,
       nodes,
       role: brachaNode(traitors),
       randomInput: 'first',
-      network: { delay },
+      network: { loss, delay },
       outcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, sender, 'sender'),
       worst: sender === 'worst' && { leaders: 1 },
@@ -76,21 +76,13 @@ export const bracha = experiment({
       byClock: false,
       // With too few nodes, the properties that fail are those that require delivery.
       target: (traitors) => (traitors.includes(SENDER) ? 'totality' : 'validity'),
-      forSearch: (options) => ({ ...options, network: {} }),
+      forSearch: (options) => ({ ...options, network: { loss } }),
     }),
-  exact: ({ nodes, traitors }) => (nodes > 3 * traitors ? { agreement: 1, validity: 1, totality: 1 } : {}),
-  unproven: (values) =>
-    values.nodes > 3 * values.traitors
-      ? null
-      : {
-          range: 'nodes > 3 × traitors',
-          expected: { agreement: true, validity: true, totality: true },
-          ...describeAttack(
-            values,
-            values.sender === 'traitor' && 'the sender is a traitor',
-            { sender: 'worst' },
-            1,
-          ),
-        },
+  exact: ({ nodes, traitors, loss }) =>
+    nodes > 3 * traitors ? { agreement: 1, ...(loss === 0 && { validity: 1, totality: 1 }) } : {},
+  unproven: ({ nodes, traitors, sender, loss }) =>
+    nodes > 3 * traitors
+      ? unprovenUnderLoss(loss, { validity: true, ...(sender !== 'loyal' && { totality: true }) })
+      : { range: 'nodes > 3 × traitors', expected: { agreement: true, validity: true, totality: true } },
   means: meanMessages,
 });

@@ -6,12 +6,11 @@ import { lying } from '../../protocols/byzantine/traitors.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { checkInteger, checkOptionNames, invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
-  describeCommanderAttack,
   GENERALS,
   MAX_GENERALS,
   STRATEGY,
@@ -59,7 +58,7 @@ export interface GeneralsOptions {
   readonly depth: number;
   /** The commander's order. Default: a random bit. */
   readonly order?: Bit;
-  /** The traitors, by node id. Default: none. */
+  /** The traitors, by node id. Default: none. For a number of traitors, use `compare` with `oralMessages`. */
   readonly traitors?: { readonly [node: number]: GeneralsTraitor };
   /** The probability that a message is lost. Default 0. */
   readonly loss?: number;
@@ -77,7 +76,16 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
   checkOptionNames('generals()', options, ['nodes', 'depth', 'order', 'traitors', 'loss']);
   const nodes = checkInteger('nodes of generals()', options.nodes, 2, MAX_GENERALS);
   const depth = checkInteger('depth of generals()', options.depth, 0);
-  const { order, traitors = {}, loss = 0 } = options;
+  const { order, loss = 0 } = options;
+  const traitors = options.traitors || {};
+  if (typeof traitors !== 'object' || traitors instanceof Map || traitors instanceof Set) {
+    throw invalidArgument(
+      'traitors of generals()',
+      'an object of roles by node id, such as { 2: silent }',
+      traitors,
+      'For a number of traitors, use compare(oralMessages, { nodes: 4, traitors: [0, 1, 2] }).',
+    );
+  }
   if (order !== undefined) checkInteger('order of generals()', order, 0, 1);
   checkDepth(nodes, depth);
   const general = oralGeneral(depth, DEFAULT_ROUND);
@@ -105,7 +113,8 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
  * `ic1`: all loyal lieutenants obey the same order. `ic2`: if the commander is loyal, they obey its order. With at most
  * m traitors among more than 3m generals, `both` is guaranteed.
  *
- * For the worst case, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`.
+ * For the worst case, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`. The strategy `worst` is
+ * chosen without regard to `loss`; `compare` attacks under loss.
  *
  * The mean `messages` counts orders as the paper does, including the commander's: (n − 1) + (n − 1)(n − 2) + … with m +
  * 1 terms, less those of silent traitors. The simulation sends all orders from one node to another in a round as one
@@ -160,18 +169,12 @@ export const oralMessages = experiment({
     loss === 0 && (traitors === 0 || (traitors <= depth && nodes > 3 * depth))
       ? { ic1: 1, ic2: 1, both: 1 }
       : {},
-  unproven: (values) => {
-    const { nodes, traitors, depth, loss } = values;
+  unproven: ({ nodes, traitors, depth, loss }) => {
     // Lemma 1 of the paper gives this bound, which is 3k for OM(k).
-    if (traitors === 0 || (traitors <= depth && nodes > 2 * traitors + depth)) {
-      if (loss === 0) return null;
-      const assumptions = ['the losses that break it are rare'];
-      return { range: 'no loss', expected: { both: true }, assumptions, attack: { loss: 0.8 } };
-    }
+    if (traitors === 0 || (traitors <= depth && nodes > 2 * traitors + depth)) return unprovenUnderLoss(loss, { both: true });
     return {
       range: depth > traitors ? 'nodes > 2 × traitors + depth' : 'nodes > 3 × traitors, depth = traitors',
       expected: { ic1: true, ic2: true, both: true },
-      ...describeCommanderAttack(values),
     };
   },
   means: ({ nodes, traitors, depth, commander, strategy }): { readonly [name: string]: number } => {

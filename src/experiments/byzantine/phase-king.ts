@@ -1,11 +1,10 @@
 import { phaseKingNode } from '../../protocols/byzantine/phase-king.js';
 import { invalidArgument } from '../../util/argument-checks.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
-  describeAttack,
   loyaltyParameter,
   meanMessages,
   STRATEGY,
@@ -24,12 +23,12 @@ const isProven = (nodes: number, traitors: number, depth: number): boolean =>
  * The simple phase king algorithm on random bits (slide "Byzantine Failures"), with `depth` + 1 phases. The traitors
  * are the first king (node 0) if `king` is 'traitor', and then the nodes with the highest ids. `agreement`: all loyal
  * nodes decide the same. `validity`: if all loyal nodes have the same bit, they decide it. With at most m = `depth`
- * traitors among more than 4m nodes, `both` is guaranteed.
+ * traitors among more than 4m nodes and no `loss`, `both` is guaranteed.
  *
  * For the worst case, use `{ king: 'worst', strategy: 'targeted', depth: 'traitors' }`.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, `depth` is not below `nodes`, or
- *   the search for the `worst` strategy is too large
+ *   the search for the `worst` strategy is too large or has `loss`
  * @example
  * phaseKing({ nodes: 5, traitors: 1, king: 'traitor', strategy: 'split' }).exact   // { agreement: 1, validity: 1, both: 1 }
  * sample(phaseKing({ nodes: 5, king: 'traitor' })).both.rate                       // 1
@@ -54,8 +53,9 @@ export const phaseKing = experiment({
     },
     king: loyaltyParameter('whether the first king, node 0, is loyal'),
     strategy: STRATEGY,
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, traitors, depth, king, strategy }, delay) => {
+  system: ({ nodes, traitors, depth, king, strategy, loss }, delay) => {
     if (depth >= nodes) {
       const reason = `Each of the ${depth + 1} phases needs its own king.`;
       throw invalidArgument(`depth of ${NAME}`, `at most ${nodes - 1} with ${nodes} nodes`, depth, reason);
@@ -65,29 +65,23 @@ export const phaseKing = experiment({
       nodes,
       role: phaseKingNode(depth, requireDelayBound(delay, NAME) + 1),
       randomInput: 'all',
-      network: { delay },
+      network: { loss, delay },
       outcomes: agreementOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, king, 'first king'),
-      worst: king === 'worst' && !isProven(nodes, traitors, depth) && { leaders: depth + 1 },
+      worst: king === 'worst' && traitors > 0 && (loss > 0 || !isProven(nodes, traitors, depth)) && { leaders: depth + 1 },
       strategy,
       targeted: divideVotes,
       byClock: true,
       target: 'both',
     });
   },
-  exact: ({ nodes, traitors, depth }) =>
-    traitors <= depth && nodes > 4 * depth ? { agreement: 1, validity: 1, both: 1 } : {},
-  unproven: (values) => {
-    const { nodes, traitors, depth, king } = values;
-    if (isProven(nodes, traitors, depth)) return null;
-    const position =
-      king === 'traitor'
-        ? 'the traitors are the first king and the highest ids'
-        : king === 'loyal' && nodes - traitors > depth && 'the kings are loyal';
+  exact: ({ nodes, traitors, depth, loss }) =>
+    loss === 0 && traitors <= depth && nodes > 4 * depth ? { agreement: 1, validity: 1, both: 1 } : {},
+  unproven: ({ nodes, traitors, depth, loss }) => {
+ if (isProven(nodes, traitors, depth)) return unprovenUnderLoss(loss, { both: true });
     return {
       range: depth > traitors ? 'nodes > 2 × (traitors + depth)' : 'nodes > 4 × traitors, depth = traitors',
       expected: { agreement: true, validity: true, both: true },
-      ...describeAttack(values, position, { king: 'worst' }, 1),
     };
   },
   means: meanMessages,

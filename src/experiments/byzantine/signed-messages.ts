@@ -3,13 +3,12 @@ import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { type Signing, signatureKinds, signingWith } from '../../protocols/byzantine/signatures.js';
 import { unsignedGeneral, withSignatures } from '../../protocols/byzantine/signed-messages.js';
 import { lying } from '../../protocols/byzantine/traitors.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import {
   type ByzantineOptions,
   chooseTraitorIds,
   createByzantineOptions,
-  describeCommanderAttack,
   GENERALS,
   meanMessages,
   STRATEGY,
@@ -50,13 +49,13 @@ const revealLate =
 
 /**
  * The Byzantine generals with signed messages, SM(m) (slide "Byzantine Failures"), set up like `oralMessages`. With at
- * most m traitors, `both` is guaranteed for any number of loyal generals. A lieutenant that alters an order cannot
+ * most m traitors and no `loss`, `both` is guaranteed for any number of loyal generals. A lieutenant that alters an order cannot
  * forge the commander's signature, so the order is dropped as if it had never been sent.
  *
  * For the worst case, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
- *   strategy is too large
+ *   strategy is too large or has `loss`
  * @example
  * signedMessages({ nodes: 3, commander: 'traitor', strategy: 'split' }).exact          // { ic1: 1, ic2: 1, both: 1 }
  * sample(signedMessages({ nodes: 3, strategy: 'liar' }), { trials: 100 }).both.rate   // 1
@@ -83,14 +82,15 @@ export const signedMessages = experiment({
       default: 'ed25519',
       about: 'real signatures, or symbolic ones, which are faster',
     },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, traitors, depth, commander, strategy, signatures }, delay) => {
+  system: ({ nodes, traitors, depth, commander, strategy, signatures, loss }, delay) => {
     const unsigned = createByzantineOptions({
       name: NAME,
       nodes,
       role: unsignedGeneral(depth, requireDelayBound(delay, NAME) + 1),
       randomInput: 'first',
-      network: { delay },
+      network: { loss, delay },
       outcomes: consistencyOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, commander, 'commander'),
       worst: commander === 'worst' && { leaders: 1 },
@@ -102,14 +102,8 @@ export const signedMessages = experiment({
     });
     return addSignatures(unsigned, signingWith(signatures));
   },
-  exact: ({ traitors, depth }) => (traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
-  unproven: (values) =>
-    values.traitors <= values.depth
-      ? null
-      : {
-          range: 'depth ≥ traitors',
-          expected: { ic1: true, ic2: true, both: true },
-          ...describeCommanderAttack(values),
-        },
+  exact: ({ traitors, depth, loss }) => (loss === 0 && traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
+  unproven: ({ traitors, depth, loss }) => traitors <= depth ? unprovenUnderLoss(loss, { both: true })
+ : { range: 'depth ≥ traitors', expected: { ic1: true, ic2: true, both: true } },
   means: meanMessages,
 });

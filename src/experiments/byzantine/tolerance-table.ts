@@ -124,13 +124,9 @@ function markUnproven(row: UnderAttack, variants: readonly Builder[], strategy?:
   const given = Object.entries(point.given).filter(
     ([name]) => ![...LOYALTY_PARAMETERS, 'strategy'].includes(name),
   );
-  const assumptions = [
-    'the traitors are node 0 or have the highest ids',
-    strategy === undefined ? 'their strategies are simple' : `the strategy is '${strategy}'`,
-  ];
   return markRow(
     row,
-    recordUnproven({ ...point, given: Object.fromEntries(given), assumptions }, () => row.success),
+    recordUnproven({ ...point, given: Object.fromEntries(given) }, () => row.success),
   );
 }
 

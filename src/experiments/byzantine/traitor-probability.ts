@@ -1,5 +1,4 @@
 import { standInFor } from '../../engines/state-space/loyal-roles.js';
-import { ATTACK_TRIALS, formatArgument } from '../../engines/unproven-results.js';
 import { perhaps } from '../../model/probabilistic-traitor.js';
 import type { End } from '../../model/system.js';
 import { majorityVoter } from '../../protocols/byzantine/majority-vote.js';
@@ -7,7 +6,7 @@ import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
 import { phaseKingNode } from '../../protocols/byzantine/phase-king.js';
 import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import { withRandomBit } from './assign-traitors.js';
 import { agreementOutcomes, consistencyOutcomes } from './interactive-consistency.js';
@@ -16,25 +15,19 @@ import { createTraitor } from './traitor-strategies.js';
 
 const NAME = 'traitor-probability';
 
-/** For each protocol: the number of traitors that it is guaranteed to tolerate, its role, and its own experiment. */
+/** For each protocol: the number of traitors that it is guaranteed to tolerate, and its role. */
 const PROTOCOLS = {
   'oral-messages': {
     threshold: (nodes: number) => Math.floor((nodes - 1) / 3),
     createRole: oralGeneral,
-    variable: 'oralMessages',
-    worst: { commander: 'worst' },
   },
   'phase-king': {
     threshold: (nodes: number) => Math.floor((nodes - 1) / 4),
     createRole: phaseKingNode,
-    variable: 'phaseKing',
-    worst: { king: 'worst' },
   },
   'majority-vote': {
     threshold: () => 0,
     createRole: (_: number, round: number) => majorityVoter(round),
-    variable: 'majorityVote',
-    worst: {},
   },
 };
 const protocols = Object.keys(PROTOCOLS) as readonly (keyof typeof PROTOCOLS)[];
@@ -71,8 +64,9 @@ export const traitorProbability = experiment({
     nodes: { kind: 'whole', least: 2, most: 30, default: 4, about: 'nodes, the traitors included' },
     probability: { kind: 'probability', default: 0.1, about: 'probability that a node is a traitor' },
     protocol: { kind: 'word', choices: protocols, default: 'oral-messages', about: 'the agreement protocol' },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, probability, protocol }, delay) => {
+  system: ({ nodes, probability, protocol, loss }, delay) => {
     const round = requireDelayBound(delay, NAME) + 1;
     const tolerated = PROTOCOLS[protocol].threshold(nodes);
     if (protocol === 'oral-messages') checkDepth(nodes, tolerated);
@@ -86,7 +80,7 @@ export const traitorProbability = experiment({
         return standInFor(loyal, perhaps(probability, createTraitor('equivocate', loyal, nodes, []), loyal));
       },
       inputs: Array.from({ length: nodes }, () => 0),
-      network: { delay },
+      network: { loss, delay },
       outcomes: {
         'within-threshold': (end: End) =>
           end.nodes.every(({ state }) => state !== null) && countTraitors(end) <= tolerated,
@@ -97,27 +91,6 @@ export const traitorProbability = experiment({
   exact: ({ nodes, probability, protocol }) => ({
     'within-threshold': binomialCdf(PROTOCOLS[protocol].threshold(nodes), nodes, probability),
   }),
-  unproven: ({ nodes, probability, protocol }) => {
-    if (probability === 0) return null;
-    const tolerated = PROTOCOLS[protocol].threshold(nodes);
-    const { variable, worst } = PROTOCOLS[protocol];
-    const attack = {
-      nodes,
-      traitors: tolerated + 1,
-      ...(protocol !== 'majority-vote' && { depth: tolerated }),
-      ...worst,
-      strategy: 'targeted',
-    };
-    return {
-      range: 'the trials that are within-threshold',
-      expected: { both: true },
-      inside: 'within-threshold',
-      assumptions: ["the strategy is 'equivocate'", 'the positions are random'],
-      // Two generals cannot fail: one of them would have to be the traitor.
-      attack:
-        protocol === 'oral-messages' && nodes === 2
-          ? undefined
-          : `sample(${variable}(${formatArgument(attack)}), { trials: ${ATTACK_TRIALS} })`,
-    };
-  },
+  unproven: ({ probability, loss }) => loss > 0 || probability === 0 ? unprovenUnderLoss(loss, { both: true })
+ : { range: 'the trials that are within-threshold', expected: { both: true }, inside: 'within-threshold' },
 });

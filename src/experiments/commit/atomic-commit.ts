@@ -10,7 +10,7 @@ import {
   coordinator,
   participant,
 } from '../../protocols/commit/two-phase-commit.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, OPTIONAL_LOSS } from '../define-experiment.js';
 
 const protocols = ['two-phase', 'paxos'] as const;
 
@@ -45,6 +45,8 @@ function createRoles(protocol: (typeof protocols)[number], delay: Delay): (id: n
  * are, because two or more participants form a majority without the coordinator. Both protocols are always `atomic`.
  * The Paxos variant has unboundedly many rounds, so `explore` needs a limit for it.
  *
+ * Under `loss`, a lost decision also blocks two-phase commit. Paxos keeps retrying, so sample high rates with `until`.
+ *
  * @throws ArgumentError if `participants` is outside 2 to 50, `crash` is outside 0 to 1, or `protocol` is unknown
  * @example
  * commit({ crash: 0.1 }).exact                                                                   // { atomic: 1, blocked: 0.1 }
@@ -68,18 +70,19 @@ export const commit = experiment({
       default: 'two-phase',
       about: 'who decides: the coordinator, or a majority',
     },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ participants, crash, protocol }, delay) => ({
+  system: ({ participants, crash, protocol, loss }, delay) => ({
     nodes: participants + 1,
     role: createRoles(protocol, delay),
-    network: { delay },
+    network: { loss, delay },
     // The start is the coordinator's first event, and the votes follow.
     faults: { crash: [{ node: COORDINATOR, afterEvents: participants, chance: crash }] },
     outcomes,
     // In Paxos, round numbers break the symmetry between nodes.
     symmetry: protocol === 'paxos' ? [] : [Array.from({ length: participants }, (_, i) => i + 1)],
   }),
-  exact: ({ crash, protocol }) => ({ atomic: 1, blocked: protocol === 'paxos' ? 0 : crash }),
+  exact: ({ crash, protocol, loss }) => ({ atomic: 1, ...(loss === 0 && { blocked: protocol === 'paxos' ? 0 : crash }) }),
 });
 
 /**

@@ -5,7 +5,7 @@ import { benOrNode } from '../../protocols/consensus/ben-or.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { CRASHED, experiment } from '../define-experiment.js';
+import { CRASHED, experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { checkNodeCount } from '../parameter-checks.js';
 
 /** The most crashes that Ben-Or's protocol tolerates: fewer than half of the nodes. */
@@ -40,7 +40,7 @@ const MAX_MEAN_MESSAGES = 6000;
  * Ben-Or's randomised consensus with random input bits (slide "Consensus in Asynchronous Systems"). The first `crashed`
  * nodes are down from the start, and the protocol tolerates that many. The outcome `agreed` always holds. `terminated`
  * has probability 1 if fewer than half of the nodes are down; otherwise the live nodes wait forever. `benOrRounds`
- * gives the expected number of rounds.
+ * gives the expected number of rounds. Nothing is resent, so under `loss` one missing vote blocks its receiver.
  *
  * @throws ArgumentError if a parameter is out of range, `crashed` exceeds `nodes`, or runs would take too many rounds
  * @example
@@ -54,17 +54,18 @@ export const benOr = experiment({
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 50, default: 5, about: 'nodes, each with a random bit' },
     crashed: { ...CRASHED, most: 50, default: 1 },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, crashed }, delay) => {
+  system: ({ nodes, crashed, loss }, delay) => {
     checkNodeCount('crashed of ben-or', crashed, nodes);
     checkLength(nodes, crashed);
-    // The live nodes wait for each other, so none gets two rounds ahead.
+    // The live nodes wait for each other, so none gets two rounds ahead, even if messages are lost.
     const member = benOrNode({ tolerates: Math.min(crashed, maxTolerated(nodes)), recurring: true });
     return {
       nodes,
       // `explore` ignores a system's crashes, so crashed nodes also get a silent role.
       role: (id) => (id < crashed ? silent : member),
-      network: { delay },
+      network: { loss, delay },
       faults: { crash: Array.from({ length: crashed }, (_, node) => ({ node, at: 0 })) },
       outcomes: {
         agreed: (end: End) => decisionsIn(end).length < 2,
@@ -73,25 +74,23 @@ export const benOr = experiment({
       },
     };
   },
-  exact: ({ nodes, crashed }) => ({
-    agreed: 1,
-    terminated: Number(crashed <= maxTolerated(nodes) || crashed === nodes),
-  }),
-  unproven: ({ nodes, crashed }) =>
-    crashed <= maxTolerated(nodes)
-      ? null
-      : {
-          range: 'nodes > 2 × crashed',
-          expected: { terminated: true },
-          assumptions: crashed === nodes ? ['no node is left to wait'] : [],
-          attack: { crashed: nodes - 1 },
-        },
-  // A node broadcasts twice per round, and twice more when it decides. Without a decision there is no mean.
-  means: ({ nodes, crashed }, { trials, traffic }): { readonly [name: string]: number } =>
-    crashed > maxTolerated(nodes)
+  exact: ({ nodes, crashed, loss }) => ({ agreed: 1, terminated: computeTermination(nodes, crashed, loss) }),
+  unproven: ({ nodes, crashed, loss }) => crashed <= maxTolerated(nodes) ? unprovenUnderLoss(loss, { terminated: true })
+      : { range: 'nodes > 2 × crashed', expected: { terminated: true } },
+  // A node broadcasts twice per round, and twice more when it decides. Unless every run decides, there is no mean.
+  means: ({ nodes, crashed, loss }, { trials, traffic }): { readonly [name: string]: number } =>
+    loss > 0 || crashed > maxTolerated(nodes)
       ? {}
       : { rounds: traffic.sent / (2 * (nodes - 1) * (nodes - crashed) * trials) - 1 },
 });
+
+/** Returns the probability that all live nodes decide: no message between them is lost up to the deciding round. */
+function computeTermination(nodes: number, crashed: number, loss: number): number {
+  if (crashed > maxTolerated(nodes)) return Number(crashed === nodes);
+  const live = nodes - crashed;
+  const intact = (1 - loss) ** (2 * live * (live - 1));
+  return intact / (intact + (1 - intact) * benOrRounds({ nodes, crashed }));
+}
 
 /** Rejects parameters whose runs would be cut off. */
 function checkLength(nodes: number, crashed: number): void {

@@ -3,7 +3,7 @@ import { longestDelay } from '../../model/network.js';
 import { stopping } from '../../model/stop-after-sends.js';
 import type { End } from '../../model/system.js';
 import { floodSetNode } from '../../protocols/consensus/flood-set.js';
-import { CRASHED, experiment } from '../define-experiment.js';
+import { CRASHED, experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { slowerThan } from '../failure-detector.js';
 import { checkNodeCount } from '../parameter-checks.js';
 
@@ -12,9 +12,9 @@ import { checkNodeCount } from '../parameter-checks.js';
  * the first k = `crashed` of the n nodes stops after a random number of messages, possibly in the middle of a
  * broadcast. The outcome `agreed` holds if the surviving nodes decide the same value.
  *
- * If messages take less than a `step`, more than k rounds guarantee agreement. With one round and k > 0, its
+ * If all messages arrive in less than a `step`, more than k rounds guarantee agreement. With one round and k > 0, its
  * probability is 1 − (n − 1 − k) / n: it fails if node 0 reaches some survivors but not all. With unbounded delays, one
- * round and no crash, it is P(delay ≤ step)^(n − 1). Use `solve` or `sample` for other cases.
+ * round and no crash, it is ((1 − loss) P(delay ≤ step))^(n − 1). Use `solve` or `sample` for other cases.
  *
  * @throws ArgumentError if a parameter is out of range, or `crashed` exceeds `nodes`
  * @example
@@ -42,8 +42,9 @@ export const floodSet = experiment({
     },
     step: { kind: 'number', least: 0, default: 2, about: 'how long a round lasts, in ms' },
     delay: { kind: 'delay', default: 'constant:1', about: 'how long a message takes' },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ nodes, rounds, crashed, step }, delay) => {
+  system: ({ nodes, rounds, crashed, step, loss }, delay) => {
     checkNodeCount('crashed of floodset', crashed, nodes);
     const flooding = floodSetNode({ rounds, step });
     const crashing = stopping(flooding, { within: rounds * (nodes - 1) });
@@ -51,41 +52,22 @@ export const floodSet = experiment({
       nodes,
       role: (id) => (id < crashed ? crashing : flooding),
       inputs: Array.from({ length: nodes }, (_, id) => Math.min(id, 1)),
-      network: { delay },
+      network: { loss, delay },
       // A node that stops never decides.
       outcomes: { agreed: (end: End) => decisionsIn(end).length < 2 },
     };
   },
-  exact: ({ nodes, rounds, crashed, step }, delay) => {
+  exact: ({ nodes, rounds, crashed, step, loss }, delay) => {
     if (nodes - crashed < 2) return { agreed: 1 };
-    const inSteps = longestDelay(delay) < step;
+    const inSteps = loss === 0 && longestDelay(delay) < step;
     if (inSteps && rounds > crashed) return { agreed: 1 };
     if (inSteps && rounds === 1) return { agreed: 1 - (nodes - 1 - crashed) / nodes };
-    if (rounds === 1 && crashed === 0) return { agreed: (1 - slowerThan(delay, step)) ** (nodes - 1) };
+    if (rounds === 1 && crashed === 0) return { agreed: ((1 - loss) * (1 - slowerThan(delay, step))) ** (nodes - 1) };
     return {};
   },
-  unproven: ({ nodes, rounds, crashed, step }, delay) => {
-    const longest = longestDelay(delay);
-    if (nodes - crashed < 2 || (longest < step && rounds > crashed)) return null;
-    const common = {
-      variable: 'floodSet',
-      range: 'rounds > crashed, delays below step',
-      expected: { agreed: true },
-    };
-    if (longest >= step) {
-      const late = rounds * step + 1;
-      const attack = longest >= late ? { crashed: 0, delay: `constant:${late}` } : undefined;
-      if (attack !== undefined || rounds > crashed)
-        return { ...common, assumptions: ['late messages are rare'], attack };
-    }
-    // In round i, node i stops just after it has told node i + 1 about the 0.
-    const node = `floodSetNode({ rounds: ${rounds}, step: 2 })`;
-    const role = `(id) => id < ${rounds} ? stopping(${node}, { after: id * ${nodes} + 1 }) : ${node}`;
-    const inputs = `[${Array.from({ length: nodes }, (_, id) => Math.min(id, 1)).join(', ')}]`;
-    return {
-      ...common,
-      assumptions: ['nodes crash at random points, but a failure needs one exact crash in each round'],
-      attack: `decisionsIn(run(system({ nodes: ${nodes}, inputs: ${inputs}, role: ${role} })).end)`,
-    };
+  unproven: ({ nodes, rounds, crashed, step, loss }, delay) => {
+    if (nodes - crashed < 2) return null;
+    if (longestDelay(delay) < step && rounds > crashed) return unprovenUnderLoss(loss, { agreed: true });
+    return { range: 'rounds > crashed, delays below step', expected: { agreed: true } };
   },
 });

@@ -100,30 +100,11 @@ export const candidates = experiment({
     }
   },
   unproven: ({ candidate, nodes, loss, crashed }) => {
-    if (candidate === 'always-zero') {
-      return {
-        range: 'none: it is not consensus',
-        expected: { consistent: true, terminated: true },
-        assumptions: ['no outcome checks that 1 can be decided'],
-        attack: 'judge({ alwaysZero })',
-      };
-    }
+    if (candidate === 'always-zero') return { range: 'none: it is not consensus', expected: { consistent: true, terminated: true } };
     const waits = candidate === 'wait-for-all' || candidate === 'leader-decides';
-    const common = {
-      range: 'no loss, no crash',
-      expected: waits ? { terminated: true } : { consistent: true },
-    };
-    if (waits && crashed === nodes && nodes > 1)
-      return { ...common, assumptions: ['no node is left to wait'], attack: { crashed: nodes - 1 } };
-    if (nodes - crashed < 2 || (loss === 0 && crashed === 0)) return null;
-    return {
-      ...common,
-      assumptions: [
-        crashed > 0 ? 'nodes crash before they send anything' : 'losses are rare',
-        'the inputs are fixed',
-      ],
-      attack: { loss: 1 },
-    };
+    const terminatesVacuously = waits && crashed === nodes && nodes > 1;
+    if (!terminatesVacuously && (nodes - crashed < 2 || (loss === 0 && crashed === 0))) return null;
+    return { range: 'no loss, no crash', expected: waits ? { terminated: true } : { consistent: true } };
   },
 });
 

@@ -2,7 +2,7 @@ import { together } from '../../model/compose-roles.js';
 import type { End } from '../../model/system.js';
 import { backoffs, type PaxosNode, paxosNode } from '../../protocols/paxos/paxos-node.js';
 import { proposing } from '../../protocols/paxos/proposing-client.js';
-import { experiment } from '../define-experiment.js';
+import { experiment, OPTIONAL_LOSS } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
 
 /** Returns the leader state of every started node. */
@@ -11,10 +11,10 @@ const listLeaders = ({ nodes }: End) =>
 
 /**
  * Duelling Paxos leaders (slide "Paxos Algorithm (Lamport)"). A leader that sees a higher round starts an even higher
- * one, immediately or after backing off. No message is lost. The outcome `decided` holds if one of the first `rounds`
+ * one, immediately or after backing off. The outcome `decided` holds if one of the first `rounds`
  * rounds of any leader succeeds. The measure `rounds` counts the rounds started by all leaders.
  *
- * Two leaders without back-off never decide. With back-off, a round fails if the other leader waits 0 ms, which has
+ * Without `loss` or back-off, two leaders never decide. With back-off, a round fails if the other leader waits 0 ms, which has
  * probability 1/4 (random), or 1/2^k after that leader's k-th round (exponential). The leaders start simultaneously, so
  * the very first round always fails.
  *
@@ -43,8 +43,9 @@ export const duel = experiment({
       about: 'how long an overtaken leader waits',
     },
     rounds: { kind: 'whole', least: 1, most: 100, default: 5, about: 'rounds that each may begin, at most' },
+    loss: OPTIONAL_LOSS,
   },
-  system: ({ leaders, nodes, backoff, rounds }, delay) => {
+  system: ({ leaders, nodes, backoff, rounds, loss }, delay) => {
     checkNodeCount('leaders of duel', leaders, nodes);
     const paxos = paxosNode({
       timeout: 5 * requireDelayBound(delay, 'duel') + 1,
@@ -57,7 +58,7 @@ export const duel = experiment({
       nodes,
       role: together({ wish: proposing(), paxos }),
       inputs: Array.from({ length: nodes }, (_, id) => (id < leaders ? `v${id}` : null)),
-      network: { delay },
+      network: { loss, delay },
       outcomes: {
         decided: (end: End) =>
           listLeaders(end).some(
@@ -70,7 +71,8 @@ export const duel = experiment({
       },
     };
   },
-  exact: ({ leaders, backoff, rounds }, delay) => {
+  exact: ({ leaders, backoff, rounds, loss }, delay) => {
+    if (loss > 0) return {};
     if (leaders === 1) return { decided: 1 };
     if (backoff === 'none') return { decided: 0 };
     if (leaders > 2 || delay.law !== 'constant') return {};

@@ -1,5 +1,4 @@
 import { decisionsIn } from '../../engines/state-space/properties.js';
-import { formatArgument } from '../../engines/unproven-results.js';
 import type { End, System } from '../../model/system.js';
 import {
   type Mutant,
@@ -85,18 +84,7 @@ export const referencePaxos = experiment({
       (mutant === 'half-quorum' && acceptors % 2 === 1) ||
       // The Lasts can only conflict if two earlier rounds reached different parts of a quorum.
       (mutant === 'first-last' && (leaders < 3 || acceptors < 3));
-    if (isHarmless) return null;
-    const model = `referencePaxos(${formatArgument({ leaders, acceptors, mutant })})`;
-    return {
-      range: "mutant 'none'",
-      expected: { consistency: true },
-      assumptions: [
-        mutant === 'forget-promise'
-          ? 'no acceptor restarts'
-          : 'the leaders start together, and messages are seldom overtaken',
-      ],
-      attack: `fuzz(${model}, { properties: [consistency], failFast: true })`,
-    };
+    return isHarmless ? null : { range: "mutant 'none'", expected: { consistency: true } };
   },
 });
 

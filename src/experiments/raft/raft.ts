@@ -1,4 +1,3 @@
-import { formatArgument } from '../../engines/unproven-results.js';
 import { uniform } from '../../model/network.js';
 import type { End } from '../../model/system.js';
 import { type RaftNode, raftMutants, raftNode } from '../../protocols/raft/raft.js';
@@ -64,16 +63,5 @@ export const raft = experiment({
     },
     until: within,
   }),
-  unproven: ({ nodes, mutant }) => {
-    if (mutant === 'none' || nodes === 1) return null;
-    // At other sizes, and for 'old-entry' at five nodes, the search may not be long enough.
-    const size = nodes === 5 && mutant !== 'old-entry' ? 5 : 3;
-    const model = `raft(${formatArgument({ nodes: size, mutant })})`;
-    return {
-      range: "mutant 'none'",
-      expected: { unsafe: false },
-      assumptions: ['no node restarts', 'a run has few elections'],
-      attack: `fuzz(${model}, { properties: raftSafety, failFast: true })`,
-    };
-  },
+  unproven: ({ nodes, mutant }) => mutant === 'none' || nodes === 1 ? null : { range: "mutant 'none'", expected: { unsafe: false } },
 });

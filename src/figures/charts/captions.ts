@@ -31,7 +31,7 @@ export function formatWarning(sweep: object): string {
 
 /** The notice on points without a failure outside the proven range. A figure has room for one call. */
 export const formatFigureNotice = (results: readonly UnprovenResult[]): string | null =>
-  formatNotice(results, 1);
+  formatNotice(results);
 
 /** The fields of a sample that say how its trials ended. */
 interface TrialEnds {

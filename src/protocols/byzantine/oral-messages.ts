@@ -69,6 +69,7 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
   checkInteger('depth of oralGeneral', depth, 0);
   checkNumber('round of oralGeneral', round, 0);
   return role<OralGeneral, OrdersMessage, Bit>({
+    bundles: { Orders: 'orders' },
     start: ({ id, nodes, input }) =>
       id === COMMANDER
         ? [

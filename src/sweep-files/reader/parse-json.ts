@@ -58,13 +58,9 @@ function isUnprovenPoint(point: unknown): boolean {
   } catch {
     return false;
   }
-  const { experiment, variable, given, defaults, attack = {} } = point as Fields;
+  const { experiment, given, defaults } = point as Fields;
   const areValues = (values: unknown): boolean => isRecord(values) && Object.values(values).every(isScalar);
-  return (
-    [experiment, variable].every(isText) &&
-    [given, defaults].every(areValues) &&
-    (isText(attack) || areValues(attack))
-  );
+  return isText(experiment) && [given, defaults].every(areValues);
 }
 
 export function checkProvenance(file: string, provenance: unknown, fix: string): Provenance {
