@@ -8,6 +8,7 @@ import type { ProtocolProfile } from './protocol-profile.js';
 import {
   drawHecklerTendencies,
   drawPartisanTendencies,
+  drawRecitingTendencies,
   drawRepeatedAct,
   drawTendencies,
   type MessageFaults,
@@ -34,6 +35,8 @@ export interface Tactic extends MessageFaults {
 
 /** What the search prescribes for a run. */
 export interface Style {
+  /** If given, it replaces the drawn traitors and inputs. */
+  readonly cast?: Cast;
   /** If given, the whole run has this speed, and a single epoch. */
   readonly steadySpeed?: Speed;
   /** Whether a partisan adversary does the same in every view, each time with another node. */
@@ -42,6 +45,9 @@ export interface Style {
 
 const WORLDS = [0, 1, 2];
 const MAX_SPARED = 8;
+
+/** The traitors recite in one of this many plans, if the profile has rounds. */
+const PLANS_PER_RECITAL = 3;
 
 const NO_MESSAGE_FAULTS: MessageFaults = {
   omit: false,
@@ -68,6 +74,11 @@ export class Plan {
    * favours one of two worlds. So a traitor can hide what it knows for a view, and use it later.
    */
   readonly isPartisan: boolean;
+  /**
+   * Whether the traitors only send messages of the fault-free runs, each in its round. So they can say what a twin would not,
+   * such as a proposal for which it has seen no quorum.
+   */
+  readonly recites: boolean;
   favouredWorld: number;
   hasDecision = false;
   /** The loyal node that gets its messages first if the speed is 'one ahead'. */
@@ -90,27 +101,34 @@ export class Plan {
   private tactics = new Map<string, Tactic>();
   private readonly types: string[] = [];
 
-  constructor(arena: Arena, profile: ProtocolProfile, random: Random, { steadySpeed, repeatsActs }: Style) {
+  constructor(arena: Arena, profile: ProtocolProfile, random: Random, style: Style) {
+    const { cast, steadySpeed, repeatsActs } = style;
     this.arena = arena;
     this.profile = profile;
     this.random = random;
     this.phases = [...profile.phases.keys()];
     const isSynchronous = arena.model.timing === 'synchronous';
-    const traitors = this.drawTraitors();
+    const traitors = cast?.traitors ?? this.drawTraitors();
     this.loyal = arena.nodes.filter((node) => !traitors.includes(node));
     this.sides = this.drawSides();
-    this.firstValue = random.below(arena.values.length);
+    // One draw makes both choices, because a second would change the seeded results of the plans that do not recite.
+    const choice = random.below(Math.max(1, arena.values.length) * PLANS_PER_RECITAL);
+    this.firstValue = Math.floor(choice / PLANS_PER_RECITAL);
+    const canRecite = profile.rounds.length > 0 && traitors.length > 0 && !steadySpeed;
+    this.recites = canRecite && choice % PLANS_PER_RECITAL === 0;
+    const hasOneEpoch = this.recites || steadySpeed !== undefined;
     const canTakeSides = arena.values.length > 1 && arena.model.traitors !== null && traitors.length > 0;
-    this.isPartisan = canTakeSides && !steadySpeed && random.chance(isSynchronous ? 0.25 : 0.5);
-    this.cast = { traitors, inputs: this.drawInputs() };
-    this.twins = this.isPartisan ? 2 : random.pick([0, 1, 2, 2, 2, WORLDS.length]);
+    this.isPartisan = canTakeSides && !hasOneEpoch && random.chance(isSynchronous ? 0.25 : 0.5);
+    this.cast = cast ?? { traitors, inputs: this.drawInputs() };
+    if (this.recites) this.twins = 0;
+    else this.twins = this.isPartisan ? 2 : random.pick([0, 1, 2, 2, 2, WORLDS.length]);
     this.assemblies = random.pick([0, 0, 0, 0, 3]);
     this.endsAtDecision = random.chance(0.75);
     this.overtime = random.pick([0, 0, 1, 3]);
     this.favouredWorld = random.below(2);
     this.frontRunner = random.pick(this.loyal);
     if (this.isPartisan) this.timeouts = random.chance(0.2) ? 'all' : 'long';
-    else this.timeouts = steadySpeed ? 'none' : random.pick(['none', 'all', 'long']);
+    else this.timeouts = hasOneEpoch ? 'none' : random.pick(['none', 'all', 'long']);
     // In lockstep rounds, a view usually has a round for each type of message.
     const roundsPerView = random.chance(0.75) ? Math.max(1, this.phases.length) : 1 + random.below(4);
     this.epochLength = this.isPartisan && isSynchronous ? roundsPerView : 1;
@@ -213,9 +231,10 @@ export class Plan {
     const { arena, random } = this;
     const { values } = arena.model;
     const given = arena.problem.system.inputs;
-    const mixture = this.isPartisan
-      ? 'by side'
-      : random.pick(['equal', 'equal', 'by side', 'by side', 'by side', 'random', 'random', 'given']);
+    const mixture =
+      this.isPartisan || this.recites
+        ? 'by side'
+        : random.pick(['equal', 'equal', 'by side', 'by side', 'by side', 'random', 'random', 'given']);
     if (values === null || values.length === 0) return given;
     if (mixture === 'given' && arena.model.allowsGivenInputs) return given;
     return given.map((_, node) => {
@@ -236,6 +255,7 @@ export class Plan {
       types: this.types.length,
       step,
     };
+    if (this.recites) return drawRecitingTendencies(setting);
     if (this.stride > 0) return drawRepeatedAct(setting);
     if (this.isPartisan) return drawPartisanTendencies(setting, this.hasDecision);
     return this.twins === 0 && random.chance(0.5) ? drawHecklerTendencies(setting) : drawTendencies(setting);

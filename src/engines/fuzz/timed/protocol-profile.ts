@@ -8,10 +8,16 @@ import { Random } from '../../state-space/random.js';
 import { type Paced, resumeWithin } from '../pacer.js';
 import type { Arena } from './arena.js';
 import { LONGEST_DELAY } from './delays.js';
-import { fillInputs } from './inputs.js';
+import { fillInputs, takesInput } from './inputs.js';
 import { findStrings, listParts } from './message-parts.js';
 import { Stances } from './stances.js';
 import { getMessage, type Message, TimedRun } from './timed-run.js';
+
+/** The distinct messages of one type that the fault-free runs send at one time. */
+interface Round {
+  readonly time: number;
+  readonly messages: readonly Message[];
+}
 
 /** What the adversary learns from fault-free runs, one for each value, before it attacks. */
 export interface ProtocolProfile {
@@ -22,6 +28,11 @@ export interface ProtocolProfile {
   readonly messagesByType: ReadonlyMap<string, readonly Message[]>;
   /** Those of them with more than one signature. */
   readonly certified: readonly Message[];
+  /**
+   * The rounds of these runs and of one with mixed inputs, in order of time. Empty unless the timing is synchronous and the
+   * adversary plays the traitors.
+   */
+  readonly rounds: readonly Round[];
   /** The names of the fields that carry the value to agree on. */
   readonly valueFields: ReadonlySet<string>;
   /** The keys that lead to the outermost of these fields, by the type of message. */
@@ -57,6 +68,8 @@ const MAX_SAMPLES = 4;
 
 interface Sample {
   readonly messages: Message[];
+  /** When each of them was sent. */
+  readonly times: number[];
   readonly unansweredTypes: Set<string>;
   readonly phases: Map<string, number>;
   readonly senders: Map<string, Set<number>>;
@@ -77,18 +90,21 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     values.length === 0
       ? [system.inputs]
       : values.slice(0, MAX_SAMPLES).map((value) => fillInputs(system, value));
+  const hasRounds = arena.model.timing === 'synchronous' && Boolean(arena.model.traitors);
+  const mixedInputs = hasRounds ? mixInputs(arena) : null;
   const onSign = (node: number, signature: string): void => {
     arena.onSign(node);
     signatures.add(signature);
   };
   // Without the cache, every signature is made anew, and so is seen.
   arena.cache.isEnabled = false;
-  const samples = yield* resumeWithin(
+  const allSamples = yield* resumeWithin(
     (resume) => watchSignatures({ onSign }, resume),
-    takeSamples(arena, inputs),
+    takeSamples(arena, inputs, mixedInputs),
   );
   arena.cache.isEnabled = true;
 
+  const samples = allSamples.slice(0, inputs.length);
   const messages = samples.flatMap((sample) => sample.messages);
   const faultFreeSteps = Math.max(...samples.map(({ length }) => length));
   const types = [...new Set(messages.map(({ type }) => type))];
@@ -105,6 +121,7 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     messages,
     messagesByType: new Map(types.map((type) => [type, messages.filter((one) => one.type === type)])),
     certified: messages.filter((message) => findStrings(message, holdsSignature).length > 1),
+    rounds: hasRounds ? groupByRound(allSamples) : [],
     valueFields,
     valuePaths,
     phases: new Map(samples.flatMap(({ phases }) => [...phases])),
@@ -128,15 +145,32 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
         ? system.nodes
         : Math.max(1, Math.floor(duration / (longestTimer || duration || 1))),
     embeddedSignature: signatures.size === 0 ? null : (findStrings(messages, isEmbedding)[0] ?? null),
-    steps: samples.reduce((sum, { steps }) => sum + steps, 0),
+    steps: countSteps(allSamples),
   };
 }
 
-function* takeSamples(arena: Arena, inputs: readonly (readonly Value[])[]): Paced<Sample[]> {
+const countSteps = (samples: readonly Sample[]): number => samples.reduce((sum, { steps }) => sum + steps, 0);
+
+/** Some messages, such as an abstention, are sent only if the inputs differ. Returns null if they cannot. */
+function mixInputs({ nodes, values, problem }: Arena): Value[] | null {
+  const withInput = nodes.filter((node) => takesInput(problem.system, node));
+  if (withInput.length < 2 || values.length < 2) return null;
+  return nodes.map((node) =>
+    withInput.includes(node) ? (values[withInput.indexOf(node) % values.length] as Value) : null,
+  );
+}
+
+/** The run with mixed inputs comes last, and gets only the steps that the others have left. */
+function* takeSamples(
+  arena: Arena,
+  inputs: readonly (readonly Value[])[],
+  mixedInputs: readonly Value[] | null,
+): Paced<Sample[]> {
   const samples: Sample[] = [];
   let maxSteps = Math.min(MAX_SAMPLE_STEPS, Math.floor(arena.model.profileSteps / inputs.length));
-  for (const one of inputs) {
-    const stepsBefore = samples.reduce((sum, { steps }) => sum + steps, 0);
+  for (const one of mixedInputs === null ? inputs : [...inputs, mixedInputs]) {
+    const stepsBefore = countSteps(samples);
+    maxSteps = Math.min(maxSteps, arena.model.profileSteps - stepsBefore);
     const sample = yield* runWithoutFaults(arena, one, maxSteps, stepsBefore);
     if (sample.length === 0) maxSteps = Math.min(maxSteps, ENDLESS_SAMPLE_STEPS);
     samples.push(sample);
@@ -156,6 +190,7 @@ function* runWithoutFaults(
   const random = new Random('briefing');
   const sample: Sample = {
     messages: [],
+    times: [],
     unansweredTypes: new Set(),
     phases: new Map(),
     senders: new Map(),
@@ -179,6 +214,7 @@ function* runWithoutFaults(
       }
       const message = getMessage(event.pending.event);
       messages.push(message);
+      sample.times.push(run.now);
       sample.senders.set(
         message.type,
         (sample.senders.get(message.type) ?? new Set<number>()).add(event.pending.event.kind.from),
@@ -210,6 +246,22 @@ function* runWithoutFaults(
   }
   sample.steps = execution.steps;
   return sample;
+}
+
+function groupByRound(samples: readonly Sample[]): Round[] {
+  const rounds = new Map<string, { time: number; byText: Map<string, Message> }>();
+  for (const { messages, times } of samples) {
+    for (const [i, message] of messages.entries()) {
+      const time = times[i] as number;
+      const key = `${time} ${message.type}`;
+      const round = rounds.get(key) ?? { time, byText: new Map() };
+      round.byText.set(JSON.stringify(message), message);
+      rounds.set(key, round);
+    }
+  }
+  return [...rounds.values()]
+    .map(({ time, byText }) => ({ time, messages: [...byText.values()] }))
+    .sort((a, b) => a.time - b.time);
 }
 
 function findMagnitudes(messages: readonly Message[]): Map<string, number> {

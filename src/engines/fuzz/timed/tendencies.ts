@@ -147,6 +147,11 @@ const NO_NOISE = {
   malform: 0,
 };
 
+/** Traitors that recite use no other tactic, since a further message could undo a split between the receivers. */
+export function drawRecitingTendencies(setting: Setting): Tendencies {
+  return { ...drawTendencies(setting), ...NO_NOISE };
+}
+
 /**
  * Draws the tendencies of an adversary that takes sides. Most attacks on a protocol with views have the same acts: evidence is
  * prepared for a value that nobody decides, a single node decides another, and that decision is overturned. Each act must go

@@ -86,6 +86,7 @@ const UNPROVEN_SHARE = 0.1;
  * - Replay: a loyal message is repeated under a traitor's name, ahead of the original.
  * - Mutation and malformation: see mutator.ts and malformations.ts. A message may also go to the wrong nodes.
  * - Scattering: each receiver gets a random value in the field that carries the inputs.
+ * - Reciting: in each synchronous round, all traitors tell a receiver the same message from that round of a fault-free run.
  * - Probing: mutations are tried on copies of the receivers, and the first that changes their reaction is sent.
  * - Signing: the traitors fill in the signatures that a receiver expects, if they have them (signature-gate.ts).
  */
@@ -133,6 +134,7 @@ export class Traitors implements NetworkObserver {
         this.speak({ from: node, message, isGenuine: true }, world, this.drawReceivers(receivers));
       },
     });
+    if (plan.recites) this.recite(0);
     for (const node of run.cast.traitors) {
       if (!context.random.chance(plan.tendencies.malform)) continue;
       run.at(TRAITOR_DELAY * arena.model.delayBound, () => {
@@ -189,6 +191,24 @@ export class Traitors implements NetworkObserver {
     this.seen.push(message);
     this.mutator.learn(message);
     this.gate.learn(message);
+  }
+
+  /** Schedules the rounds from `index` on, one at a time, so that those of a long protocol are not taken for a flood. */
+  private recite(index: number): void {
+    const { run, plan, random, profile, arena } = this.context;
+    const round = profile.rounds[index];
+    if (round === undefined) return;
+    const time = round.time + arena.model.delayBound / 2;
+    run.at(time, () => {
+      for (const to of plan.loyal) {
+        // With a single message to choose from, only silence can split the receivers.
+        if (random.chance(round.messages.length === 1 ? 0.5 : 0.1)) continue;
+        const message = random.pick(round.messages);
+        for (const from of run.cast.traitors)
+          run.at(time, () => this.tell({ from, message, isGenuine: false }, to));
+      }
+      this.recite(index + 1);
+    });
   }
 
   /** Where traitors send malformed messages, they also send a twin's message to nodes that its role does not address. */
