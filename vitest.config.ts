@@ -72,7 +72,7 @@ const long = [
 
   // These render figures or reports.
   'export/test/**/*.test.ts',
-  'test/figures/charts/{chart-options,level,mixed-units}.test.ts',
+  'test/figures/charts/{chart-options,comparison,level,mixed-units}.test.ts',
   'test/stats/level-crossings.test.ts',
   'test/figures/diagrams/{proofs,state-graph}.test.ts',
   'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
@@ -88,6 +88,7 @@ const long = [
   'test/assignments/paxos-algorithm/repair-acceptor.test.ts',
   'test/assignments/signatures-and-synchrony/repair-phase-king.test.ts',
   'test/data/*.test.ts',
+  'test/engines/compare/{built-ins,traitors}.test.ts',
   'test/engines/batches/{closure-serializer,single-thread-fallback}.test.ts',
   'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',
   'test/engines/explore/{resume-from-moves,sparse-states}.test.ts',

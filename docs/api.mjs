@@ -1,8 +1,9 @@
 #!/usr/bin/env node
-// `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry, an index and the core page.
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Application, Comment, ReflectionKind, TypeScript } from 'typedoc';
+// `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry, an index and the core page.
+import { formatProtocolTable, renewProtocolTable, TABLE_PAGES } from './protocol-table.mjs';
 
 /**
  * @typedef {import('typedoc').DeclarationReflection} Declaration
@@ -27,7 +28,7 @@ export const CORE = {
     'End',
     'AnyRole',
   ],
-  'Run and measure it': ['run', 'scriptedRun', 'decisionsIn', 'sample', 'sweep', 'range', 'solve'],
+  'Run and measure it': ['compare', 'range', 'run', 'scriptedRun', 'decisionsIn', 'sample', 'sweep', 'solve'],
   'Check it': [
     'explore',
     'fuzz',
@@ -102,7 +103,7 @@ export async function writeReference(folder) {
   /** @type {GetUrl} */
   const getUrl = (target) => router?.getFullUrl(target);
   writeFileSync(join(folder, 'README.md'), formatIndex(project, getUrl));
-  writeFileSync(join(folder, 'core.md'), formatCorePage(project, getUrl));
+  writeFileSync(join(folder, 'core.md'), await formatCorePage(project, getUrl));
 }
 
 /** How typedoc-plugin-markdown writes a page. */
@@ -192,7 +193,7 @@ function formatIndex(project, getUrl) {
  * @param {import('typedoc').ProjectReflection} project
  * @param {GetUrl} getUrl
  */
-function formatCorePage(project, getUrl) {
+async function formatCorePage(project, getUrl) {
   const exported = new Map(
     (project.children ?? [])
       // Examples import from `quorumlab`, which does not re-export these two entries.
@@ -223,6 +224,9 @@ function formatCorePage(project, getUrl) {
     'These names are enough to [write a protocol](../protocol.md), run it, check it and plot the results. The [API reference](README.md) has all others.',
     ['| task | names |', '| --- | --- |', ...overview].join('\n'),
     'You can paste each example into a cell. Use a new notebook, so that the example does not replace your own variables or answers. A comment after an expression gives its value. Many examples use a built-in system, such as `twoGenerals` or `paxosRound`, where you would pass your own.',
+    '## The built-in protocols',
+    '[`compare`](#compare) takes these, and applies `loss`, `crashed` and `traitors` itself: see [the student guide](../students.md#run-an-experiment). In other functions, many of them lose 20% of their messages or have a faulty node, unless you say otherwise.',
+    await formatProtocolTable(),
     ...Object.entries(CORE).flatMap(([task, names]) => [`## ${task}`, ...names.flatMap(formatName)]),
   ];
   return `${blocks.join('\n\n')}\n`;
@@ -284,4 +288,8 @@ function extractSummary(declaration) {
   return first.trim().replaceAll('|', '\\|');
 }
 
-if (process.argv[1] === import.meta.filename) await writeReference(join(root, 'docs', 'api'));
+if (process.argv[1] === import.meta.filename) {
+  await writeReference(join(root, 'docs', 'api'));
+  for (const [page, names] of Object.entries(TABLE_PAGES))
+    writeFileSync(join(root, page), await renewProtocolTable(readFileSync(join(root, page), 'utf8'), names));
+}

@@ -90,7 +90,7 @@ Formats the code with Biome, and applies its safe fixes.`,
 
   docs: `Usage: npm run docs
 
-Regenerates docs/api/ from the doc comments.`,
+Regenerates docs/api/ from the doc comments, and the tables of built-in protocols.`,
 };
 
 /** @param {string} message */

@@ -20,7 +20,17 @@ export const LAYERS = {
   assignments: ['stats', 'protocols', 'engines', 'adversaries', 'experiments', 'figures', 'play'],
   jupyter: [],
   widgets: ['protocols', 'engines', 'experiments', 'figures', 'play', 'jupyter'],
-  notebook: ['engines', 'adversaries', 'sweep-files', 'figures', 'play', 'assignments', 'jupyter', 'widgets'],
+  notebook: [
+    'stats',
+    'engines',
+    'adversaries',
+    'sweep-files',
+    'figures',
+    'play',
+    'assignments',
+    'jupyter',
+    'widgets',
+  ],
   sandbox: ['protocols', 'engines', 'play', 'assignments'],
   parallel: ['stats', 'syntax', 'engines', 'experiments', 'loader', 'sandbox'],
   grading: [

@@ -78,7 +78,7 @@ function listParts({ command, rest = [] }) {
     case 'format':
       return ['formatter'];
     case 'docs':
-      return ['apiReference'];
+      return ['apiReference', 'quorumlab'];
     case 'bench':
       // The benchmarks share models and the browser's driver with the tests.
       return [...WORKBOOK, 'testRunner'];

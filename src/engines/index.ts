@@ -4,6 +4,9 @@
  * @packageDocumentation
  */
 
+export { type CompareProgress, compareSteps } from './compare/compare.js';
+export type { ComparedProtocol, ComparedProtocols, CompareOptions } from './compare/options.js';
+export type { ComparisonResult, ComparisonRow } from './compare/rows.js';
 export type { Coverage } from './explore/diagnostics/coverage.js';
 export {
   type Exploration,

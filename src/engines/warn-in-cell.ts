@@ -19,4 +19,17 @@ export function printWarning(warning: string): void {
   printed.add(warning);
   void Promise.resolve().then(() => printed.clear());
   console.warn(`Warning: ${warning}`);
+  collected?.add(`Warning: ${warning}`);
+}
+
+let collected: Set<string> | null = null;
+
+/** Runs `work`, and adds the warnings that it prints to `lines`. */
+export function collectWarnings<Result>(lines: Set<string>, work: () => Result): Result {
+  collected = lines;
+  try {
+    return work();
+  } finally {
+    collected = null;
+  }
 }

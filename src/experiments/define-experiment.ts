@@ -1,4 +1,5 @@
 import type { Sample } from '../engines/simulate/sample.js';
+import { declareExperiment, type Specification } from '../engines/specification.js';
 import type { Unproven, UnprovenPoint } from '../engines/unproven-results.js';
 import { checkDelay, constant, type Delay, parseDelay, serializeDelay } from '../model/network.js';
 import { type Parameters, type System, type SystemOptions, system } from '../model/system.js';
@@ -29,7 +30,12 @@ export type ParameterSpec =
       readonly about: string;
     }
   /** An `optional` parameter appears in results and files only if it is given. */
-  | { readonly kind: 'probability'; readonly default: number; readonly about: string; readonly optional?: boolean }
+  | {
+      readonly kind: 'probability';
+      readonly default: number;
+      readonly about: string;
+      readonly optional?: boolean;
+    }
   /** A number of at least `least`, such as a time in ms. */
   | { readonly kind: 'number'; readonly least: number; readonly default: number; readonly about: string }
   /**
@@ -74,6 +80,8 @@ export interface ExperimentParts<Specs extends ParameterSpecs, Outcome extends s
   readonly about: string;
   /** The title of the slide it belongs to. */
   readonly slide: string;
+  /** @hidden Only for the built-in experiments. */
+  readonly specification?: Specification;
   readonly parameters: Specs;
   /** Returns the system options for the given values. `delay` defaults to `constant(1)`. */
   readonly system: (
@@ -155,10 +163,19 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     return { values, delay, given: given as Fields };
   };
   const omitUnset = (values: Parameters, given: Fields): Parameters =>
-    Object.fromEntries(Object.entries(values).filter(([key]) => given[key] !== undefined || !isOptional(parameters[key])));
+    Object.fromEntries(
+      Object.entries(values).filter(([key]) => given[key] !== undefined || !isOptional(parameters[key])),
+    );
   const addDefaults = (values: object) =>
-    ({ ...Object.fromEntries(Object.entries(parameters).map(([key, spec]) => [key, spec.default])), ...values }) as ValuesOf<Specs>;
-  const findUnprovenPoint = ({ values, delay, given }: ReturnType<typeof resolve>): UnprovenPoint | undefined => {
+    ({
+      ...Object.fromEntries(Object.entries(parameters).map(([key, spec]) => [key, spec.default])),
+      ...values,
+    }) as ValuesOf<Specs>;
+  const findUnprovenPoint = ({
+    values,
+    delay,
+    given,
+  }: ReturnType<typeof resolve>): UnprovenPoint | undefined => {
     const declared = parts.unproven?.(values, delay) ?? null;
     if (declared === null) return undefined;
     const what = `\`unproven\` of experiment '${name}'`;
@@ -179,7 +196,7 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   };
   const build = (given: object = {}): System<Outcome> => {
     const resolved = resolve(given);
- const { values, delay } = resolved;
+    const { values, delay } = resolved;
     const options: unknown = parts.system(values, delay);
     const formula: unknown = exact(values, delay);
     checkReturned(`\`system\` of experiment '${name}'`, options, 'the options of a system');
@@ -200,12 +217,13 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
       );
     return Object.freeze({ ...built, unproven });
   };
-  return Object.assign(build, {
+  return Object.assign(declareExperiment(build, parts.specification), {
     experiment: name,
     about,
     slide,
     parameters,
-    exact: (values: object, delay: Delay = readDelay(values as Parameters)) => exact(addDefaults(values), delay),
+    exact: (values: object, delay: Delay = readDelay(values as Parameters)) =>
+      exact(addDefaults(values), delay),
     means: (values: object, counted: Counted) => means(addDefaults(values), counted),
     unproven: (given: object = {}) => findUnprovenPoint(resolve(given)),
   });
@@ -243,7 +261,11 @@ export function checkUnproven(what: string, declared: unknown): void {
 const PARTS = ['name', 'about', 'slide', 'parameters', 'system', 'exact', 'unproven', 'means'];
 
 function checkParts(parts: unknown): void {
-  const given = checkOptionNames('experiment()', parts, PARTS);
+  const given = checkOptionNames(
+    'experiment()',
+    parts,
+    isRecord(parts) && 'specification' in parts ? [...PARTS, 'specification'] : PARTS,
+  );
   for (const key of ['name', 'about', 'slide']) checkString(`${key} of an experiment`, given[key]);
   const what = `of experiment ${formatValue(given.name)}`;
   checkFunction(`system ${what}`, given.system, 'from parameters to the options of a system');
@@ -298,7 +320,7 @@ export function checkSpec(name: string, given: unknown, of: string): void {
     checkInteger(label('least'), spec.least, Number.MIN_SAFE_INTEGER);
     checkInteger(label('most'), spec.most, spec.least);
   } else if (spec.kind === 'probability') {
- checkBoolean(label('optional'), spec.optional ?? false);
+    checkBoolean(label('optional'), spec.optional ?? false);
   } else if (spec.kind === 'number') {
     checkNumber(label('least'), spec.least, -Infinity);
   } else if (spec.kind === 'word') {

@@ -8,6 +8,7 @@ import {
 import { exp } from '../stats/stdlib/special-functions.js';
 import { checkNumber } from '../util/argument-checks.js';
 import { experiment, LOSS } from './define-experiment.js';
+import { FAILURE_DETECTOR } from './specifications.js';
 
 /**
  * Computes the probability that a delivered message takes longer than `time` ms.
@@ -58,6 +59,7 @@ export const failureDetector = experiment({
   name: 'failure-detector',
   about: 'a live node sends a heartbeat: is it suspected when the timeout ends?',
   slide: 'Consensus in Asynchronous Systems',
+  specification: FAILURE_DETECTOR,
   parameters: {
     delay: { kind: 'delay', default: 'exponential:1', about: 'how long a message takes' },
     timeout: { kind: 'number', least: 0, default: 3, about: 'how long to wait for a heartbeat, in ms' },

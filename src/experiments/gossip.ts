@@ -1,6 +1,7 @@
 import type { End } from '../model/system.js';
 import { exchanges, type GossipNode, gossipNode } from '../protocols/gossip.js';
 import { experiment, LOSS } from './define-experiment.js';
+import { GOSSIP } from './specifications.js';
 
 /**
  * A rumour spread by gossip. The outcome `everyone` holds if all nodes hear it, and the measure `reached` is the
@@ -21,6 +22,7 @@ export const gossip = experiment({
   name: 'gossip',
   about: 'a rumour goes from node to node, each chosen at random: does everyone hear it?',
   slide: 'none',
+  specification: GOSSIP,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 10_000, default: 50, about: 'nodes; the first has the rumour' },
     exchange: {

@@ -1,6 +1,7 @@
 import type { End } from '../model/system.js';
 import { type MutualExclusionNode, mutualExclusionNode } from '../protocols/mutual-exclusion.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from './define-experiment.js';
+import { MUTUAL_EXCLUSION } from './specifications.js';
 
 const listTurns = ({ nodes }: End): readonly number[] =>
   nodes.flatMap(({ state }) => (state as MutualExclusionNode | null)?.turns ?? []);
@@ -21,6 +22,7 @@ export const mutualExclusion = experiment({
   name: 'mutual-exclusion',
   about: 'all nodes want a resource that one may use at a time: do two use it at once?',
   slide: 'none',
+  specification: MUTUAL_EXCLUSION,
   parameters: {
     nodes: { kind: 'whole', least: 1, most: 100, default: 3, about: 'nodes, which all ask for it at once' },
     use: { kind: 'number', least: 0, default: 1, about: 'how long each uses it, in ms' },
@@ -39,7 +41,8 @@ export const mutualExclusion = experiment({
     network: { loss, delay, fifo: channels === 'fifo' },
     outcomes: { collided: (end: End) => new Set(listTurns(end)).size < listTurns(end).length },
   }),
-  exact: ({ channels, loss }, delay) => (loss === 0 && (channels === 'fifo' || delay.law === 'constant') ? { collided: 0 } : {}),
+  exact: ({ channels, loss }, delay) =>
+    loss === 0 && (channels === 'fifo' || delay.law === 'constant') ? { collided: 0 } : {},
   unproven: ({ nodes, channels, loss }) => {
     if (nodes === 1) return null;
     const expected = { collided: false };

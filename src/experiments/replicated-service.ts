@@ -10,6 +10,7 @@ import { replicated } from '../protocols/services/state-machine-replication.js';
 import { localCopies } from '../protocols/services/uncoordinated-replication.js';
 import { experiment, OPTIONAL_LOSS } from './define-experiment.js';
 import { requireDelayBound } from './parameter-checks.js';
+import { REPLICAS } from './specifications.js';
 
 /** The length of the window in which updates are made, in ms. */
 const WINDOW = 10;
@@ -54,6 +55,7 @@ export const replicas = experiment({
   name: 'replicas',
   about: 'a list with a copy at each node, updated at several: do the copies become different?',
   slide: 'Consensus Problem',
+  specification: REPLICAS,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 50, default: 3, about: 'nodes, a copy at each' },
     updates: {
@@ -98,7 +100,5 @@ export const replicas = experiment({
     return { diverged: 1 - Math.max(0, 1 - ((updates - 1) * delay.delay) / WINDOW) ** updates };
   },
   unproven: ({ updates, ordered }) =>
-    ordered === 'yes' || updates === 1
-      ? null
-: { range: "ordered 'yes'", expected: { diverged: false } },
+    ordered === 'yes' || updates === 1 ? null : { range: "ordered 'yes'", expected: { diverged: false } },
 });

@@ -2,6 +2,7 @@ import type { End } from '../model/system.js';
 import { A, acknowledgingGeneral, B, general, resendingGeneral } from '../protocols/two-generals.js';
 import { experiment, LOSS } from './define-experiment.js';
 import { requireDelayBound } from './parameter-checks.js';
+import { TWO_GENERALS } from './specifications.js';
 
 const SLIDE = 'Is it Difficult?';
 
@@ -27,6 +28,7 @@ export const twoGenerals = experiment({
   name: 'two-generals',
   about: 'two generals plan an attack by messengers; each message confirms the one before',
   slide: SLIDE,
+  specification: TWO_GENERALS,
   parameters: {
     messages: { kind: 'whole', least: 1, most: 1000, default: 3, about: 'messages the plan asks for' },
     loss: LOSS,
@@ -56,6 +58,7 @@ export const twoGeneralsResend = experiment({
   name: 'two-generals-resend',
   about: 'general A resends his proposal until it is acknowledged; B attacks once he has it',
   slide: SLIDE,
+  specification: TWO_GENERALS,
   parameters: {
     tries: { kind: 'whole', least: 1, most: 1000, default: 3, about: 'times A sends his proposal, at most' },
     loss: LOSS,

@@ -12,11 +12,13 @@ import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { MimeBundle } from '../jupyter/display.js';
 import { setResultRenderers } from '../util/result-display.js';
 import { renderTolerance } from './attack.js';
+import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
 
-/** Makes the results of `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. */
+/** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. */
 export function enableResultDisplays(): void {
   setResultRenderers({
+    compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>
       render([describeDefeat(found, goal), ...formatPrintingSteps(found.run)].join('\n'), found.run),
     error: (error: Error) => renderFailedRun(getFailedRun(error) as FailedRun),

@@ -26,6 +26,7 @@ export { type Sliders, type SlidersOptions, sliders } from '../widgets/sliders/s
 export { type Widget, type WidgetOptions, widget } from '../widgets/widget.js';
 export { type Attack, type AttackInOptions, attackIn, toleranceTable } from './attack.js';
 export { check, loadChecks } from './check-assignments.js';
+export { compare } from './compare.js';
 export { type GuessedOptions, guessed } from './compare-guess.js';
 export { counterexample } from './counterexample.js';
 export { type EventList, type EventListOptions, eventList } from './event-list.js';

@@ -1,8 +1,10 @@
 import type { ExploreProgress } from '../engines/explore/explore.js';
 import type { SolveProgress } from '../engines/solve/propagate-probabilities.js';
-import { clearOutput, html, newDisplay } from '../jupyter/display.js';
+import { collectWarnings } from '../engines/warn-in-cell.js';
+import { clearOutput, displaySymbol, html, newDisplay } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import { formatValue } from '../util/argument-checks.js';
+import { drain } from '../util/drain-generator.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatPercent } from '../util/format-text.js';
 
@@ -39,31 +41,62 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
       `withProgress takes a generator, such as sweepSteps(…) instead of sweep(…), but was given ${formatValue(steps)}.`,
     );
   }
-  // The clock affects only the display, never the result.
-  const started = performance.now();
-  let drawnAt = started + FIRST_DRAW_MS - REDRAW_MS;
-  let yieldedAt = started;
-  let first: Baseline | undefined;
-  const display = newDisplay();
-  let isVisible = false;
+  const bar = new ProgressBar();
+  const warnings = new Set<string>();
+  const advance = () => collectWarnings(warnings, () => steps.next());
+  let yieldedAt = performance.now();
   try {
     for (;;) {
-      const step = getKernel()?.inStep?.(() => steps.next()) ?? steps.next();
+      const step = getKernel()?.inStep?.(advance) ?? advance();
       if (step.done) return step.value;
-      const now = performance.now();
-      first ??= { done: 'done' in step.value ? step.value.done : 0, at: now };
-      if (now - drawnAt >= REDRAW_MS) {
-        drawnAt = now;
-        isVisible = true;
-        display.update(html(renderProgress(step.value, now, started, first)));
-      }
-      if (now - yieldedAt < YIELD_MS) continue;
-      yieldedAt = now;
+      bar.update(step.value);
+      if (performance.now() - yieldedAt < YIELD_MS) continue;
+      yieldedAt = performance.now();
       // Let the kernel send the update and handle an interrupt.
       await new Promise((resume) => setTimeout(resume, 0));
     }
   } finally {
-    if (isVisible) clearOutput();
+    if (bar.isVisible && getKernel()) {
+      clearOutput();
+      for (const warning of warnings) console.warn(warning);
+    }
+  }
+}
+
+/** Runs a stepwise computation to its end. In a cell, it shows a progress bar, and leaves the other output as it is. */
+export function drainWithProgress<Result>(steps: Steps<Result>): Result {
+  if (!getKernel()) return drain(steps);
+  const bar = new ProgressBar();
+  try {
+    for (let step = steps.next(); ; step = steps.next()) {
+      if (step.done) return step.value;
+      bar.update(step.value);
+    }
+  } finally {
+    bar.hide();
+  }
+}
+
+/** Its clock affects only the display, never the result. */
+class ProgressBar {
+  isVisible = false;
+  private readonly display = newDisplay();
+  private readonly started = performance.now();
+  private drawnAt = this.started + FIRST_DRAW_MS - REDRAW_MS;
+  private first: Baseline | undefined;
+
+  update(progress: Progress): void {
+    const now = performance.now();
+    this.first ??= { done: 'done' in progress ? progress.done : 0, at: now };
+    if (now - this.drawnAt < REDRAW_MS) return;
+    this.drawnAt = now;
+    this.isVisible = true;
+    this.display.update(html(renderProgress(progress, now, this.started, this.first)));
+  }
+
+  /** Jupyter cannot remove a single output, so this leaves an empty one. */
+  hide(): void {
+    if (this.isVisible) this.display.update({ [displaySymbol]: () => ({ 'text/plain': '' }) });
   }
 }
 

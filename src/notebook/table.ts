@@ -1,9 +1,12 @@
+import type { ComparisonResult } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice } from '../engines/unproven-results.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
+import { type Estimate, isEstimate } from '../stats/confidence-interval.js';
+import { isMeasured, type Measured } from '../stats/histogram.js';
 import { formatCsv } from '../sweep-files/format-csv.js';
 import { sweepRows } from '../sweep-files/tabulate-sweep.js';
 import { checkInteger, checkOptionNames, formatValue, isRecord } from '../util/argument-checks.js';
@@ -52,7 +55,8 @@ export function percent(share: number, digits = 1): string {
 
 /**
  * Creates a table from `rows`, with the columns of the first row. Numbers are right-aligned, and fractions are rounded
- * to six significant digits. A sweep gives a row for each outcome at each point. An object with results of `explore` or
+ * to six significant digits. An estimate shows its rate and a measure its mean, as in the rows of `compare`.
+ * A sweep gives a row for each outcome at each point. An object with results of `explore` or
  * `fuzz` gives a row for each of them, with its key, the verdict of each property, and the number of states or runs.
  * JavaScript lists keys that are whole numbers first, in ascending order.
  *
@@ -66,19 +70,37 @@ export function percent(share: number, digits = 1): string {
  * show(table({ none: search(0), one: search(1) }, { label: 'losses' }));
  */
 export function table(
-  rows: readonly TableRow[] | AnySweep | LabelledSearches,
+  rows:
+    | readonly { readonly [column: string]: TableRow[string] | Estimate | Measured }[]
+    | readonly ComparisonResult[]
+    | AnySweep
+    | LabelledSearches,
   options: { readonly label?: string } = {},
 ): Table {
   if (isSweep(rows)) {
     const samples = rows.points.map(({ sample }) => sample);
     return createTable(tabulateSweep(rows), samples);
   }
-  if (!hasSearches(rows)) return createTable(rows, rows);
+  if (!hasSearches(rows))
+    return createTable(Array.isArray(rows) ? rows.map(summarizeRow) : (rows as readonly TableRow[]), rows);
   checkOptionNames('table()', options, ['label']);
   const { label = 'search' } = options;
   if (typeof label !== 'string')
     throw new ArgumentError(`\`label\` of table() must be a string, but is ${formatValue(label)}.`);
   return createTable(tabulateSearches(rows, label), Object.values(rows));
+}
+
+/** Replaces each estimate by its rate, and each measure by its mean. */
+function summarizeRow(row: unknown): TableRow {
+  const summarize = (value: unknown): unknown => {
+    if (isMeasured(value)) return value.trials > 0 ? value.mean : '';
+    return isEstimate(value) ? value.rate : value;
+  };
+  return (
+    isRecord(row)
+      ? Object.fromEntries(Object.entries(row).map(([column, value]) => [column, summarize(value)]))
+      : row
+  ) as TableRow;
 }
 
 /** The rows of a sweep's file, without the columns that are empty. */

@@ -1,6 +1,6 @@
 /* Lets the results of engines display themselves in a cell, although the engines cannot import the figures. */
 
-export type ResultKind = 'defeat' | 'error' | 'explore' | 'fuzz' | 'tolerance';
+export type ResultKind = 'compare' | 'defeat' | 'error' | 'explore' | 'fuzz' | 'tolerance';
 
 /** Returns the MIME bundle of a result. `context` is whatever the engine passed to `attachDisplay`. */
 type Renderer = (result: never, context: never) => unknown;

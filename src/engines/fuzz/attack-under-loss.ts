@@ -13,6 +13,7 @@ import { warnInCell } from '../warn-in-cell.js';
 import { throwWithTrace } from './counterexamples.js';
 import { type FuzzOptions, type Problem, resolveOptions } from './options.js';
 import { Pacer } from './pacer.js';
+import { selectLowest } from './successive-halving.js';
 import type { Script } from './timed/shrink-script.js';
 import { auditScript } from './timed/timed-counterexample.js';
 import { TimedRunner } from './timed/timed-runner.js';
@@ -51,8 +52,7 @@ export interface AttackUnderLoss {
 /** The purpose of the random streams for losses and coins. */
 const LUCK = 5;
 
-/** Each stage keeps a third of the plans, and doubles the trials. */
-const FIRST_TRIALS = 8;
+const COMPETITION = { firstTrials: 8, winners: 1 };
 
 /** The failures among this many of the final trials are audited. */
 const MAX_AUDITS = 20;
@@ -184,15 +184,15 @@ class SuccessiveHalving {
   *measureWorstPlan(loss: number, plans: number, trials: number, progress: Progress) {
     this.nextTrial = 0;
     this.audits = 0;
-    let field = Array.from({ length: plans }, (_, plan) => ({ plan, successes: 0 }));
-    for (let count = FIRST_TRIALS; field.length > 1; count *= 2) {
-      for (const entrant of field)
-        entrant.successes += (yield* this.measure(entrant.plan, loss, count, progress)).successes;
-      field = field
-        .sort((a, b) => a.successes - b.successes || a.plan - b.plan)
-        .slice(0, Math.ceil(field.length / 3));
-    }
-    return yield* this.measure(field[0]?.plan ?? 0, loss, trials, progress, true);
+    const field = Array.from({ length: plans }, (_, plan) => plan);
+    const [worst = 0] = yield* selectLowest(field, COMPETITION, (plan, count) =>
+      this.countSuccesses(plan, loss, count, progress),
+    );
+    return yield* this.measure(worst, loss, trials, progress, true);
+  }
+
+  private *countSuccesses(plan: number, loss: number, trials: number, progress: Progress) {
+    return (yield* this.measure(plan, loss, trials, progress)).successes;
   }
 
   *listWarnings(): Generator<string> {

@@ -137,6 +137,8 @@ export interface TimedModel {
   readonly triesOneInput: boolean;
   /** The most steps that the fault-free runs may take, from which the adversary learns the protocol. */
   readonly profileSteps: number;
+  /** The nodes that are down from the start of every run. */
+  readonly down?: readonly number[];
 }
 
 /** What determines the runs of a search. It can be serialized for a worker. */

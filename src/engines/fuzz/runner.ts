@@ -12,6 +12,7 @@ import { FaultyPhase } from './faulty-phase.js';
 import { type Ending, HealedPhase } from './healed-phase.js';
 import type { Problem } from './options.js';
 import { type Paced, Pacer } from './pacer.js';
+import type { PlanKey } from './timed/plan.js';
 import type { Script } from './timed/shrink-script.js';
 
 /** A run that settles a property. */
@@ -25,6 +26,7 @@ export interface Witness {
   readonly trace: readonly TracedMove[];
   /** Present if the run is timed. */
   readonly script?: Script;
+  readonly plan?: PlanKey;
 }
 
 export interface RunResult {

@@ -13,12 +13,13 @@ import { attachDisplay } from '../../util/result-display.js';
 import type { Coverage } from '../explore/diagnostics/coverage.js';
 import type { Run } from '../run-record.js';
 import type { Seed } from '../simulate/random-streams.js';
+import { expectsMalformed, experimentCalls, specifications } from '../specification.js';
 import { checkProperties, type Property } from '../state-space/properties.js';
 import { warnInCell } from '../warn-in-cell.js';
 import { type Caveat, hasTimers } from './diagnostics/caveats.js';
 import { type FuzzVerdict, fuzzSteps } from './fuzz.js';
 import type { FuzzOptions, Timing } from './options.js';
-import { sizeExperiment } from './restore-protocol.js';
+import { BITS, sizeExperiment } from './restore-protocol.js';
 import type { FuzzProgress } from './search.js';
 
 /** One size of a Byzantine protocol. */
@@ -90,21 +91,18 @@ const TIME_LIMIT_WARNING =
  *   tolerate, and also the number that attack it. A built-in experiment such as `phaseKing` is attacked without its own
  *   traitors and random inputs, so replay such an attack with its `play()`.
  * @param sizes the numbers of nodes and of traitors to combine
+ * @param options without `properties`, a built-in protocol supplies its own, with its `timing` and `values`
  * @returns a row for each size, by traitors and then by nodes
  * @throws ArgumentError for an invalid size or option, or if `protocol` does not return a system of that many nodes
  * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor
  * @example
- * // Oral messages, in which the commander's order is one of `values`.
- * const oral = ({ nodes, traitors }: ProtocolSize) => generals({ nodes, depth: traitors, order: 1 });
- * const rows = tolerance(oral, { nodes: [3, 4], traitors: [1] }, {
- *   properties: [consistency, obedience], timing: 'synchronous', values: [0, 1], limits: { steps: 20_000 },
- * });
+ * const rows = tolerance(oralMessages, { nodes: [3, 4], traitors: [1] }, { limits: { steps: 20_000 } });
  * rows.map(({ verdict }) => verdict)   // ['violated', 'open']: no attack was found on four nodes
  */
 export function tolerance(
   protocol: (size: ProtocolSize) => System,
   sizes: { readonly nodes: readonly number[]; readonly traitors: readonly number[] },
-  options: ToleranceOptions,
+  options: Partial<ToleranceOptions> = {},
 ): ToleranceRow[] {
   return drain(toleranceSteps(protocol, sizes, options));
 }
@@ -122,7 +120,7 @@ export function tolerance(
 export function* toleranceSteps(
   protocol: (size: ProtocolSize) => System,
   sizes: { readonly nodes: readonly number[]; readonly traitors: readonly number[] },
-  options: ToleranceOptions,
+  given: Partial<ToleranceOptions> = {},
 ): Generator<FuzzProgress, ToleranceRow[], 'stop' | undefined> {
   checkFunction('The first argument of tolerance()', protocol, 'from { nodes, traitors } to a system');
   if (protocol.length > 1)
@@ -130,7 +128,7 @@ export function* toleranceSteps(
       'tolerance() passes the size as one object. Write ({ nodes, traitors }) => system({ … }).',
     );
   const cells = listSizes(sizes);
-  checkOptionNames('tolerance()', options, [
+  checkOptionNames('tolerance()', given, [
     'properties',
     'timing',
     'values',
@@ -140,6 +138,9 @@ export function* toleranceSteps(
     'limits',
     'workers',
   ]);
+  const options = given.properties
+    ? given
+    : applySpecification(buildSystem(protocol, cells[0] as ProtocolSize), given);
   checkViolableProperties('tolerance()', options.properties);
   checkOptionNames('limits of tolerance()', options.limits ?? {}, ['steps', 'seconds']);
   const steps = checkInteger('limits.steps', options.limits?.steps ?? DEFAULT_STEPS_PER_SIZE, 1);
@@ -210,6 +211,19 @@ export function* toleranceSteps(
   return attachDisplay('tolerance', rows);
 }
 
+/** Completes the options with the model that a built-in protocol declares. */
+function applySpecification(system: System, given: Partial<ToleranceOptions>): Partial<ToleranceOptions> {
+  const { properties, timing, needsWorstInputs } = specifications.get(system.outcomes) ?? {};
+  if (!properties || !timing) return given;
+  return {
+    ...given,
+    properties,
+    timing: given.timing ?? timing,
+    malformed: given.malformed ?? expectsMalformed(system),
+    ...(needsWorstInputs && { values: given.values ?? BITS }),
+  };
+}
+
 /** Rejects a list of properties in which traitors would have nothing to violate. */
 export function checkViolableProperties(what: string, given: unknown): void {
   const properties = checkProperties(given ?? []);
@@ -248,7 +262,15 @@ function listSizes(sizes: {
 }
 
 function buildSystem(protocol: (size: ProtocolSize) => System, size: ProtocolSize): System {
-  const system: unknown = protocol({ ...size, ...sizeExperiment(protocol, size) });
+  const { experiment } = experimentCalls.get(protocol) ?? {};
+  // A protocol for crashes has no parameter `traitors`, and is attacked without its default crashes.
+  const system: unknown =
+    experiment && !('traitors' in experiment.parameters)
+      ? experiment({
+          ...(specifications.get(experiment)?.resize?.(size.nodes) ?? { nodes: size.nodes }),
+          ...('crashed' in experiment.parameters && { crashed: 0 }),
+        })
+      : (experiment ?? protocol)({ ...size, ...sizeExperiment(experiment ?? protocol, size) });
   const call = `tolerance() called the protocol with { nodes: ${size.nodes}, traitors: ${size.traitors} }`;
   if (!isSystem(system))
     throw new ArgumentError(

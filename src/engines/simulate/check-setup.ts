@@ -149,10 +149,15 @@ function findUnusedParameter(
 const MAX_PROBE_MESSAGES = 2_000;
 
 /** A short, silent run at another loss rate. Null if the user's code fails, as it may under conditions of our choosing. */
-function probe(system: System, loss: number, until = system.until ?? Infinity): Run | null {
+export function probe(
+  system: System,
+  loss: number,
+  until = system.until ?? Infinity,
+  maxEvents = Math.ceil(MAX_PROBE_MESSAGES / system.nodes),
+): Run | null {
   const changed = { ...system, network: { ...system.network, loss } };
   try {
-    return runMuted(() => createRunner(changed, Math.ceil(MAX_PROBE_MESSAGES / system.nodes), { until })({}));
+    return runMuted(() => createRunner(changed, maxEvents, { until })({}));
   } catch (error) {
     if (error instanceof ProtocolError || error instanceof ArgumentError) return null;
     throw error;
@@ -165,7 +170,7 @@ function probeVariant(system: System, changes: Partial<System>, until?: number):
 }
 
 /** Looks for a mistake by comparing a run of the user's system with a run in which one setting differs. */
-function findSystemMistake(system: System, until: number | undefined): string | null {
+export function findSystemMistake(system: System, until: number | undefined): string | null {
   if (isFromExperiment(system)) return null;
   return findMissingInputs(system) ?? findTiedTimer(system, until);
 }

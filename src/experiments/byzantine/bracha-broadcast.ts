@@ -2,6 +2,7 @@ import type { End } from '../../model/system.js';
 import { brachaNode, SENDER } from '../../protocols/byzantine/bracha-broadcast.js';
 import { silent } from '../../protocols/byzantine/traitors.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
+import { BRACHA } from '../specifications.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
@@ -50,6 +51,7 @@ export const bracha = experiment({
   name: NAME,
   about: 'reliable broadcast of a bit without timeouts: do the loyal nodes deliver the same bit?',
   slide: 'Byzantine Failures',
+  specification: BRACHA,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 100, default: 4, about: 'nodes, the traitors included' },
     traitors: {

@@ -1,6 +1,7 @@
 import { majorityVoter } from '../../protocols/byzantine/majority-vote.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
+import { MAJORITY_VOTE } from '../specifications.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
@@ -33,6 +34,7 @@ export const majorityVote = experiment({
   name: NAME,
   about: 'every node broadcasts its bit and decides the majority: do the loyal nodes agree?',
   slide: 'Byzantine Failures',
+  specification: MAJORITY_VOTE,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 100, default: 3, about: 'nodes, the traitors included' },
     traitors: TRAITORS,
@@ -59,7 +61,8 @@ export const majorityVote = experiment({
     return { agreement: 1, validity, both: validity };
   },
   unproven: ({ nodes, traitors, strategy, loss }) => {
-    if (traitors === 0 || (strategy === 'silent' && nodes > 2 * traitors)) return unprovenUnderLoss(loss, { both: true });
+    if (traitors === 0 || (strategy === 'silent' && nodes > 2 * traitors))
+      return unprovenUnderLoss(loss, { both: true });
     return {
       range: 'silent traitors only, nodes > 2 × traitors',
       expected: { ...(strategy !== 'silent' && { agreement: true }), validity: true, both: true },

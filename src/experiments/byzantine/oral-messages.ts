@@ -1,3 +1,4 @@
+import { type ExperimentCall, experimentCalls, specifications } from '../../engines/specification.js';
 import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
 import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
@@ -8,6 +9,7 @@ import { checkInteger, checkOptionNames, invalidArgument } from '../../util/argu
 import { ArgumentError } from '../../util/errors.js';
 import { experiment, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
+import { ORAL_MESSAGES } from '../specifications.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
@@ -95,7 +97,7 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
     id,
     typeof one === 'function' ? one(loyal(Number(id))) : one,
   ]);
-  return system({
+  const built = system({
     name: 'generals',
     nodes,
     role: loyal,
@@ -105,6 +107,8 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
     outcomes: consistencyOutcomes,
     parameters: { nodes, depth, loss },
   });
+  specifications.set(built.outcomes, { ...ORAL_MESSAGES, needsWorstInputs: () => order === undefined });
+  return built;
 }
 
 /**
@@ -131,6 +135,7 @@ export const oralMessages = experiment({
   name: NAME,
   about: 'Byzantine generals who pass orders on by word of mouth: do the loyal ones agree?',
   slide: 'Byzantine Failures',
+  specification: ORAL_MESSAGES,
   parameters: {
     nodes: GENERALS.nodes,
     traitors: GENERALS.traitors,
@@ -171,7 +176,8 @@ export const oralMessages = experiment({
       : {},
   unproven: ({ nodes, traitors, depth, loss }) => {
     // Lemma 1 of the paper gives this bound, which is 3k for OM(k).
-    if (traitors === 0 || (traitors <= depth && nodes > 2 * traitors + depth)) return unprovenUnderLoss(loss, { both: true });
+    if (traitors === 0 || (traitors <= depth && nodes > 2 * traitors + depth))
+      return unprovenUnderLoss(loss, { both: true });
     return {
       range: depth > traitors ? 'nodes > 2 × traitors + depth' : 'nodes > 3 × traitors, depth = traitors',
       expected: { ic1: true, ic2: true, both: true },
@@ -187,3 +193,6 @@ export const oralMessages = experiment({
     return { messages: strategy === 'silent' ? all - ofTraitors : all };
   },
 });
+
+// `compare` and `tolerance` choose the traitors and the order, which makes the two functions the same.
+experimentCalls.set(generals, experimentCalls.get(oralMessages) as ExperimentCall);

@@ -2,6 +2,7 @@ import { phaseKingNode } from '../../protocols/byzantine/phase-king.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
+import { PHASE_KING } from '../specifications.js';
 import {
   chooseTraitorIds,
   createByzantineOptions,
@@ -37,6 +38,7 @@ export const phaseKing = experiment({
   name: NAME,
   about: 'consensus on a bit by majority vote, with a king to settle close votes: do the loyal nodes agree?',
   slide: 'Byzantine Failures',
+  specification: PHASE_KING,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 100, default: 5, about: 'nodes, the traitors included' },
     traitors: {
@@ -68,7 +70,9 @@ export const phaseKing = experiment({
       network: { loss, delay },
       outcomes: agreementOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, king, 'first king'),
-      worst: king === 'worst' && traitors > 0 && (loss > 0 || !isProven(nodes, traitors, depth)) && { leaders: depth + 1 },
+      worst: king === 'worst' &&
+        traitors > 0 &&
+        (loss > 0 || !isProven(nodes, traitors, depth)) && { leaders: depth + 1 },
       strategy,
       targeted: divideVotes,
       byClock: true,
@@ -78,7 +82,7 @@ export const phaseKing = experiment({
   exact: ({ nodes, traitors, depth, loss }) =>
     loss === 0 && traitors <= depth && nodes > 4 * depth ? { agreement: 1, validity: 1, both: 1 } : {},
   unproven: ({ nodes, traitors, depth, loss }) => {
- if (isProven(nodes, traitors, depth)) return unprovenUnderLoss(loss, { both: true });
+    if (isProven(nodes, traitors, depth)) return unprovenUnderLoss(loss, { both: true });
     return {
       range: depth > traitors ? 'nodes > 2 × (traitors + depth)' : 'nodes > 4 × traitors, depth = traitors',
       expected: { agreement: true, validity: true, both: true },

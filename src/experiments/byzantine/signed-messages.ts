@@ -5,6 +5,7 @@ import { unsignedGeneral, withSignatures } from '../../protocols/byzantine/signe
 import { lying } from '../../protocols/byzantine/traitors.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
+import { SIGNED_MESSAGES } from '../specifications.js';
 import {
   type ByzantineOptions,
   chooseTraitorIds,
@@ -64,6 +65,7 @@ export const signedMessages = experiment({
   name: NAME,
   about: 'Byzantine generals who sign what they pass on: do the loyal ones agree?',
   slide: 'Byzantine Failures',
+  specification: SIGNED_MESSAGES,
   parameters: {
     nodes: GENERALS.nodes,
     traitors: GENERALS.traitors,
@@ -103,7 +105,9 @@ export const signedMessages = experiment({
     return addSignatures(unsigned, signingWith(signatures));
   },
   exact: ({ traitors, depth, loss }) => (loss === 0 && traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
-  unproven: ({ traitors, depth, loss }) => traitors <= depth ? unprovenUnderLoss(loss, { both: true })
- : { range: 'depth ≥ traitors', expected: { ic1: true, ic2: true, both: true } },
+  unproven: ({ traitors, depth, loss }) =>
+    traitors <= depth
+      ? unprovenUnderLoss(loss, { both: true })
+      : { range: 'depth ≥ traitors', expected: { ic1: true, ic2: true, both: true } },
   means: meanMessages,
 });

@@ -8,6 +8,7 @@ import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
+import { TRAITOR_PROBABILITY } from '../specifications.js';
 import { withRandomBit } from './assign-traitors.js';
 import { agreementOutcomes, consistencyOutcomes } from './interactive-consistency.js';
 import { checkDepth } from './oral-messages.js';
@@ -60,6 +61,7 @@ export const traitorProbability = experiment({
   name: NAME,
   about: 'each node is a traitor with some probability: are there few enough, and do the loyal ones agree?',
   slide: 'Byzantine Failures',
+  specification: TRAITOR_PROBABILITY,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 30, default: 4, about: 'nodes, the traitors included' },
     probability: { kind: 'probability', default: 0.1, about: 'probability that a node is a traitor' },
@@ -91,6 +93,12 @@ export const traitorProbability = experiment({
   exact: ({ nodes, probability, protocol }) => ({
     'within-threshold': binomialCdf(PROTOCOLS[protocol].threshold(nodes), nodes, probability),
   }),
-  unproven: ({ probability, loss }) => loss > 0 || probability === 0 ? unprovenUnderLoss(loss, { both: true })
- : { range: 'the trials that are within-threshold', expected: { both: true }, inside: 'within-threshold' },
+  unproven: ({ probability, loss }) =>
+    loss > 0 || probability === 0
+      ? unprovenUnderLoss(loss, { both: true })
+      : {
+          range: 'the trials that are within-threshold',
+          expected: { both: true },
+          inside: 'within-threshold',
+        },
 });

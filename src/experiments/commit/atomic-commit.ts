@@ -11,6 +11,7 @@ import {
   participant,
 } from '../../protocols/commit/two-phase-commit.js';
 import { experiment, OPTIONAL_LOSS } from '../define-experiment.js';
+import { COMMIT } from '../specifications.js';
 
 const protocols = ['two-phase', 'paxos'] as const;
 
@@ -57,6 +58,7 @@ export const commit = experiment({
   name: 'commit',
   about: 'all can commit a transaction, but their coordinator may crash: does anybody wait forever?',
   slide: 'Consensus Problem',
+  specification: COMMIT,
   parameters: {
     participants: { kind: 'whole', least: 2, most: 50, default: 3, about: 'nodes besides the coordinator' },
     crash: {
@@ -82,7 +84,10 @@ export const commit = experiment({
     // In Paxos, round numbers break the symmetry between nodes.
     symmetry: protocol === 'paxos' ? [] : [Array.from({ length: participants }, (_, i) => i + 1)],
   }),
-  exact: ({ crash, protocol, loss }) => ({ atomic: 1, ...(loss === 0 && { blocked: protocol === 'paxos' ? 0 : crash }) }),
+  exact: ({ crash, protocol, loss }) => ({
+    atomic: 1,
+    ...(loss === 0 && { blocked: protocol === 'paxos' ? 0 : crash }),
+  }),
 });
 
 /**

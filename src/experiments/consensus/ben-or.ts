@@ -7,6 +7,7 @@ import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { CRASHED, experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { checkNodeCount } from '../parameter-checks.js';
+import { BEN_OR } from '../specifications.js';
 
 /** The most crashes that Ben-Or's protocol tolerates: fewer than half of the nodes. */
 const maxTolerated = (nodes: number): number => Math.ceil(nodes / 2) - 1;
@@ -51,6 +52,7 @@ export const benOr = experiment({
   name: 'ben-or',
   about: 'randomised consensus on a bit while some nodes are down: do the others agree, and when?',
   slide: 'Consensus in Asynchronous Systems',
+  specification: BEN_OR,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 50, default: 5, about: 'nodes, each with a random bit' },
     crashed: { ...CRASHED, most: 50, default: 1 },
@@ -75,7 +77,9 @@ export const benOr = experiment({
     };
   },
   exact: ({ nodes, crashed, loss }) => ({ agreed: 1, terminated: computeTermination(nodes, crashed, loss) }),
-  unproven: ({ nodes, crashed, loss }) => crashed <= maxTolerated(nodes) ? unprovenUnderLoss(loss, { terminated: true })
+  unproven: ({ nodes, crashed, loss }) =>
+    crashed <= maxTolerated(nodes)
+      ? unprovenUnderLoss(loss, { terminated: true })
       : { range: 'nodes > 2 × crashed', expected: { terminated: true } },
   // A node broadcasts twice per round, and twice more when it decides. Unless every run decides, there is no mean.
   means: ({ nodes, crashed, loss }, { trials, traffic }): { readonly [name: string]: number } =>

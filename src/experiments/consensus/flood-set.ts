@@ -6,6 +6,7 @@ import { floodSetNode } from '../../protocols/consensus/flood-set.js';
 import { CRASHED, experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { slowerThan } from '../failure-detector.js';
 import { checkNodeCount } from '../parameter-checks.js';
+import { FLOOD_SET } from '../specifications.js';
 
 /**
  * FloodSet with crashes (slide "Consensus in Asynchronous Systems"). Node 0 has the value 0, and all others 1. Each of
@@ -26,6 +27,7 @@ export const floodSet = experiment({
   name: 'floodset',
   about: 'FloodSet, a synchronous consensus protocol, while nodes crash: do the others agree?',
   slide: 'Consensus in Asynchronous Systems',
+  specification: FLOOD_SET,
   parameters: {
     nodes: {
       kind: 'whole',
@@ -62,7 +64,8 @@ export const floodSet = experiment({
     const inSteps = loss === 0 && longestDelay(delay) < step;
     if (inSteps && rounds > crashed) return { agreed: 1 };
     if (inSteps && rounds === 1) return { agreed: 1 - (nodes - 1 - crashed) / nodes };
-    if (rounds === 1 && crashed === 0) return { agreed: ((1 - loss) * (1 - slowerThan(delay, step))) ** (nodes - 1) };
+    if (rounds === 1 && crashed === 0)
+      return { agreed: ((1 - loss) * (1 - slowerThan(delay, step))) ** (nodes - 1) };
     return {};
   },
   unproven: ({ nodes, rounds, crashed, step, loss }, delay) => {

@@ -11,6 +11,7 @@ import {
 } from '../../protocols/consensus/naive-protocols.js';
 import { CRASHED, experiment, LOSS } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
+import { CANDIDATES } from '../specifications.js';
 
 const NAME = 'candidates';
 
@@ -59,6 +60,7 @@ export const candidates = experiment({
   name: NAME,
   about: 'small candidates for consensus on a bit: do they agree, and does everyone decide?',
   slide: 'Fault Tolerance',
+  specification: CANDIDATES,
   parameters: {
     candidate: { kind: 'word', choices, default: 'wait-for-all', about: 'how the nodes decide' },
     nodes: {
@@ -100,7 +102,8 @@ export const candidates = experiment({
     }
   },
   unproven: ({ candidate, nodes, loss, crashed }) => {
-    if (candidate === 'always-zero') return { range: 'none: it is not consensus', expected: { consistent: true, terminated: true } };
+    if (candidate === 'always-zero')
+      return { range: 'none: it is not consensus', expected: { consistent: true, terminated: true } };
     const waits = candidate === 'wait-for-all' || candidate === 'leader-decides';
     const terminatesVacuously = waits && crashed === nodes && nodes > 1;
     if (!terminatesVacuously && (nodes - crashed < 2 || (loss === 0 && crashed === 0))) return null;

@@ -4,6 +4,7 @@ import { backoffs, type PaxosNode, paxosNode } from '../../protocols/paxos/paxos
 import { proposing } from '../../protocols/paxos/proposing-client.js';
 import { experiment, OPTIONAL_LOSS } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
+import { DUEL } from '../specifications.js';
 
 /** Returns the leader state of every started node. */
 const listLeaders = ({ nodes }: End) =>
@@ -27,6 +28,7 @@ export const duel = experiment({
   name: 'duel',
   about: 'several leaders of Paxos who overtake each other: is anything decided?',
   slide: 'Paxos Algorithm (Lamport)',
+  specification: DUEL,
   parameters: {
     leaders: {
       kind: 'whole',

@@ -7,6 +7,7 @@ import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { experiment, LOSS } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
+import { PAXOS } from '../specifications.js';
 
 const LEADER = 0;
 
@@ -69,6 +70,7 @@ export const paxosRound = experiment({
   name: 'paxos-round',
   about: 'one round of Paxos, led by one of the nodes: does it succeed?',
   slide: 'Paxos Algorithm',
+  specification: PAXOS,
   parameters: { nodes: NODES, loss: LOSS },
   system: ({ nodes, loss }, delay) => createOptions(nodes, 1, loss, delay),
   exact: ({ nodes, loss }) => ({ success: quorumProbability(nodes, loss) ** 2 }),
@@ -88,6 +90,7 @@ export const paxos = experiment({
   name: 'paxos',
   about: 'Paxos in several rounds: the leader starts a new one when one fails',
   slide: 'Paxos Algorithm',
+  specification: PAXOS,
   parameters: { nodes: NODES, rounds: ROUNDS, loss: LOSS },
   system: ({ nodes, rounds, loss }, delay) => createOptions(nodes, rounds, loss, delay),
   exact: ({ nodes, rounds, loss }) => ({ success: 1 - (1 - quorumProbability(nodes, loss) ** 2) ** rounds }),
@@ -107,6 +110,7 @@ export const paxosCrash = experiment({
   name: 'paxos-crash',
   about: 'Paxos while some nodes are down: how many crashes does it tolerate?',
   slide: 'Paxos Algorithm (Lamport)',
+  specification: PAXOS,
   parameters: {
     nodes: NODES,
     crashed: {

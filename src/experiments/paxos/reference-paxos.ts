@@ -9,6 +9,7 @@ import {
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { experiment, LOSS } from '../define-experiment.js';
+import { REFERENCE_PAXOS } from '../specifications.js';
 import { replyProbability } from './paxos.js';
 
 const NAME = 'reference-paxos';
@@ -45,6 +46,7 @@ export const referencePaxos = experiment({
   name: NAME,
   about: 'several leaders in one round of Paxos each, and acceptors; a mutant breaks a rule of it',
   slide: 'Paxos Algorithm',
+  specification: REFERENCE_PAXOS,
   parameters: {
     leaders: {
       kind: 'whole',

@@ -2,6 +2,7 @@ import { uniform } from '../../model/network.js';
 import type { End } from '../../model/system.js';
 import { type RaftNode, raftMutants, raftNode } from '../../protocols/raft/raft.js';
 import { experiment, LOSS } from '../define-experiment.js';
+import { RAFT } from '../specifications.js';
 import { isSafe, withHistory } from './raft-safety.js';
 
 const someLiveNode = (holds: (node: RaftNode) => boolean) => (end: End) =>
@@ -24,6 +25,7 @@ export const raft = experiment({
   name: 'raft',
   about: 'Raft leader election and log replication: is a leader elected in time?',
   slide: 'none',
+  specification: RAFT,
   parameters: {
     nodes: { kind: 'whole', least: 1, most: 100, default: 5, about: 'nodes, each with a command' },
     loss: LOSS,
@@ -63,5 +65,6 @@ export const raft = experiment({
     },
     until: within,
   }),
-  unproven: ({ nodes, mutant }) => mutant === 'none' || nodes === 1 ? null : { range: "mutant 'none'", expected: { unsafe: false } },
+  unproven: ({ nodes, mutant }) =>
+    mutant === 'none' || nodes === 1 ? null : { range: "mutant 'none'", expected: { unsafe: false } },
 });

@@ -10,6 +10,7 @@ import {
 import { channelsOf, type Topology, topology, topologyShapes } from '../../protocols/topology.js';
 import { experiment, LOSS } from '../define-experiment.js';
 import { checkNodeCount } from '../parameter-checks.js';
+import { SNAPSHOT } from '../specifications.js';
 import { type Snapshot, snapshotIn } from './assemble-snapshot.js';
 import { booksAgree, moneyIn } from './bank-audit.js';
 
@@ -86,6 +87,7 @@ export const snapshot = experiment({
   name: 'snapshot',
   about: 'snapshots of a bank, some of whose markers are lost: do they finish, are they right?',
   slide: 'Chandy-Lamport Distributed Snapshots',
+  specification: SNAPSHOT,
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 50, default: 3, about: 'nodes, an account at each' },
     topology: { kind: 'word', choices: topologyShapes, default: 'complete', about: 'the channels' },

@@ -17,13 +17,16 @@ import { type ChartAxis, getPath, type LineChart, type Series } from './line-cha
 export function describeSystem(sweep: Sweep, title: string | undefined): string {
   const name = (sweep.name === 'system' && title) || sweep.name;
   const fixed = Object.fromEntries(
-    Object.entries(sweep.points[0]?.parameters ?? {}).filter(([name]) => !sweep.varied.includes(name)),
+    Object.entries(sweep.points[0]?.parameters ?? {}).filter(
+      ([key, value]) => !sweep.varied.includes(key) && !(key === 'protocol' && value === name),
+    ),
   );
   return capitalize([name, ...(Object.keys(fixed).length > 0 ? [formatSettings(fixed)] : [])].join(', '));
 }
 
-/** The warning of a sweep that was loaded from a file, to end a caption with. */
+/** The method of a comparison, or the warning of a sweep that was loaded from a file, to end a caption with. */
 export function formatWarning(sweep: object): string {
+  if ('method' in sweep) return ` ${sweep.method}`;
   // The figure has a notice of its own, on the outcomes that it draws.
   const warning = 'provenance' in sweep && 'warning' in sweep ? removeNotice(String(sweep.warning)) : '';
   return warning && ` ${warning}`;

@@ -1,3 +1,5 @@
+import { VERDICTS } from '../../engines/compare/criterion.js';
+import { isComparison, MEASURES } from '../../engines/compare/rows.js';
 import { findHiddenFailures, markRow, removeNotice } from '../../engines/unproven-results.js';
 import { type Estimate, isEstimate } from '../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../stats/histogram.js';
@@ -11,6 +13,7 @@ import {
   formatValue,
   suggestFraction,
 } from '../../util/argument-checks.js';
+import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { type AnySweep, isSweep } from '../core/check-arguments.js';
@@ -41,6 +44,8 @@ import {
   formatRange,
 } from './captions.js';
 import { checkParameterUnit, warnOfPercentages } from './check-units.js';
+import { areResults, labelLines, nameParameter, readPoint } from './comparison/comparison-sweep.js';
+import { describeMethod } from './comparison/describe-method.js';
 import type { PointRow } from './heat-map/cells.js';
 import { evaluateLevel } from './level.js';
 import { computePlainAxis, placeTicksAt, resolveAxes } from './line-chart/axes.js';
@@ -60,6 +65,7 @@ import {
   type Series,
   spreadValues,
 } from './line-chart/series.js';
+import { joinLabels } from './loss-curve/lines.js';
 import { lossCurve } from './loss-curve/loss-curve.js';
 import { buildReference, checkReference, type ReferenceLine } from './reference-line.js';
 import { type Drawn, evaluateFormula, nameQuantity } from './row-formula.js';
@@ -130,7 +136,8 @@ const CURVE_POINTS = 201;
 
 /**
  * Plots one or more columns of `rows` against the column `x`. Estimates and measures get error bars. A sweep is
- * passed on to `lossCurve`, with `y` as its outcomes or its measure.
+ * passed on to `lossCurve`, with `y` as its outcomes or its measure. The rows of `compare` get a line for each protocol
+ * and combination of the other parameters.
  *
  * @throws ArgumentError for an unknown option or column, or a value that is no number
  * @example
@@ -141,6 +148,18 @@ export function curve<R extends object = PointRow>(
   rows: readonly R[] | AnySweep,
   options: CurveOptions<NotInferred<R>>,
 ): Figure {
+  if (isComparison(rows)) {
+    checkOptionNames('curve()', options, Object.keys(OPTIONS));
+    const { y, exact, guess, marks, percent, ...shared } = options as CurveOptions<PointRow>;
+    const drawn = [y].flat() as string[];
+    const x = nameParameter(checkString('x of curve()', shared.x));
+    const isPlain =
+      [exact, guess, marks, percent].every((one) => one === undefined) &&
+      rows.every((row) => x in readPoint(row));
+    if (isPlain && areResults(drawn, VERDICTS)) return lossCurve(rows, { ...shared, outcomes: drawn });
+    if (isPlain && drawn.length === 1 && areResults(drawn, MEASURES))
+      return lossCurve(rows, { ...shared, measure: drawn[0] as string });
+  }
   return isSweep(rows) ? plotSweep(rows, options as CurveOptions<PointRow>) : plotRows(rows, options);
 }
 
@@ -185,12 +204,13 @@ function plotRows<R extends object>(rows: readonly R[], options: CurveOptions<R>
   }
   if (drawn.length === 0)
     throw new ArgumentError('The option `y` of curve() is empty. Give one or more column names or formulas.');
-  const lines = drawn
+  const quantities = drawn
     .map((y) => ({ label: nameQuantity(y), values: readValues(rows, x, y) }))
     .map((line) => (failure ? complementLine(line) : line));
-  const shares = options.percent ?? (!failure && lines.every(({ values }) => looksLikeShares(values)));
+  const lines = isComparison(rows) ? splitLines(quantities, labelLines(rows, x)) : quantities;
+  const shares = options.percent ?? (!failure && quantities.every(({ values }) => looksLikeShares(values)));
   const estimates = lines.every(({ values }) => values.every(({ estimate }) => estimate !== null));
-  const formulas = validateExact(options.exact, drawn.length);
+  const formulas = validateExact(options.exact, lines.length);
   const exact = formulas.map((line) => (failure && line ? (at: number) => complementExact(line(at)) : line));
   const series = lines.map(
     (line, i): Series => buildSeries(line, x, shares, exact[i] ?? null, style.xType === 'log'),
@@ -209,13 +229,15 @@ function plotRows<R extends object>(rows: readonly R[], options: CurveOptions<R>
   const references = buildReference(options.reference, plotted);
   const level = evaluateLevel(options.level, plotted);
 
-  const labels = lines.map(({ label }) => label);
-  const isRate = shares && estimates && (lines.length > 1 || typeof drawn[0] === 'string');
+  const labels = quantities.map(({ label }) => label);
+  const isRate = shares && estimates && (quantities.length > 1 || typeof drawn[0] === 'string');
   const quantity = failure
     ? FAILURE_AXIS.title
-    : lines.length === 1 && !shares && typeof drawn[0] === 'string' && !isShare(drawn[0])
+    : quantities.length === 1 && !shares && typeof drawn[0] === 'string' && !isShare(drawn[0])
       ? formatAxisTitle(drawn[0])
-      : capitalize(lines.length === 1 ? (labels[0] as string) : estimates ? 'fraction of runs' : 'value');
+      : capitalize(
+          quantities.length === 1 ? (labels[0] as string) : estimates ? 'fraction of runs' : 'value',
+        );
   const xTitle = options.xTitle || formatAxisTitle(x);
   const yTitle = options.yTitle || (isRate ? formatRateTitle(labels) : `${quantity}${shares ? ' (%)' : ''}`);
   const yAxis = shares
@@ -264,7 +286,7 @@ function plotRows<R extends object>(rows: readonly R[], options: CurveOptions<R>
   });
   const marked = marks.length === 0 ? '' : `; marked: ${formatList(marks.map(({ label }) => label))}`;
   // Lines that the rows do not already have as a column of that name.
-  const derived = lines.filter(({ label, values }) =>
+  const derived = quantities.filter(({ label, values }) =>
     values.some(({ row, y }) => tabulateRow(rows[row] as R, [])[label] !== y),
   );
   const unproven = rows.map((row) =>
@@ -281,12 +303,13 @@ function plotRows<R extends object>(rows: readonly R[], options: CurveOptions<R>
     crossings: level.crossings,
     notice: formatFigureNotice(unproven.flat()),
     alt:
-      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${formatList(labels)})`}: ` +
+      `Line chart, ${lines.length === 1 ? 'one line' : `${lines.length} lines (${formatList(lines.map(({ label }) => label))})`}: ` +
       `${stripTitle(yTitle)}, ${formatRange(chart.y)}, against ${stripTitle(xTitle)}, ` +
       `${formatRange(chart.x)}. ${capitalize(found)}${marked}${chart.series.flatMap(({ label, isReference }) => (isReference ? `; reference line: ${label}` : [])).join('')}.${level.alt}`,
     caption: [
       formatCaption(rows, lines, x, formatHiddenBarsNote(chart)) + formatNotes(chart) + level.caption,
       ...(series.every(({ exact }) => exact.length > 0) ? ['Lines: exact.'] : []),
+      ...(isComparison(rows) ? [describeMethod(rows, drawn)] : []),
       ...(guessed.answer === undefined ? [] : [guessed.answer]),
     ].join(' '),
     rows: rows.map((row, i) =>
@@ -299,6 +322,19 @@ function plotRows<R extends object>(rows: readonly R[], options: CurveOptions<R>
       ),
     ),
   });
+}
+
+/** Gives each quantity a line for each of the rows' labels. */
+function splitLines(quantities: readonly Line[], labels: readonly string[]): Line[] {
+  return quantities.flatMap(({ label: quantity, values: all }) =>
+    Array.from(
+      groupBy(all, ({ row }) => labels[row] as string),
+      ([label, values]) => ({
+        label: joinLabels(label, quantities.length > 1 ? quantity : '') || quantity,
+        values,
+      }),
+    ),
+  );
 }
 
 /** Warns of percentages wherever a fraction is expected. */

@@ -112,6 +112,7 @@ export function formatSettings(parameters: { readonly [name: string]: number | s
 export function formatLineLabel(parameters: { readonly [name: string]: number | string }): string {
   return Object.entries(parameters)
     .map(([name, value]) => formatSetting(name, value))
+    .filter((text) => text !== '')
     .join(', ');
 }
 

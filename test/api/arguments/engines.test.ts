@@ -238,6 +238,10 @@ testRefusals('engines', {
     [() => call.attackUnderLossSteps(paxosRound(), { steps: 9 }).next(), /has no option 'steps'/],
     [() => call.attackUnderLossSteps(paxosRound(), {}).next(), /needs `properties`/],
   ],
+  compareSteps: [
+    [() => call.compareSteps(3, {}).next(), /takes built-in experiments.*given 3/],
+    [() => call.compareSteps(paxosRound, {}, { trials: 0 }).next(), /`trials` of compare/],
+  ],
   fuzzSteps: [
     [() => call.fuzzSteps().next(), /^fuzz\(\) takes a system.*undefined/],
     [() => call.fuzzSteps(paxosRound(), { workers: 0 }).next(), /^`workers` must be .*, but is 0\.$/],

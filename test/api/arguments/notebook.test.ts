@@ -83,6 +83,11 @@ testRefusals('notebook', {
     [() => call.percent(Number.NaN), /percent\(\) takes.*NaN/],
     [() => call.percent(0.5, 0.5), /digits.*0\.5/],
   ],
+  compare: [
+    [() => call.compare({}, {}), /takes built-in experiments/],
+    [() => call.compare(call.paxos), /grid of compare/],
+    [() => call.compare(call.paxos, {}, { trails: 5 }), /has no option 'trails'/],
+  ],
   table: [
     [() => call.table(), /table\(\) takes.*undefined/],
     [() => call.table([]), /table\(\) takes.*an array of length 0/],

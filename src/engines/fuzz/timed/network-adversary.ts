@@ -1,5 +1,5 @@
 import type { Toss } from '../../../model/event.js';
-import { getTypicalDelay } from '../../../model/network.js';
+import { type Delay, getTypicalDelay } from '../../../model/network.js';
 import type { Random } from '../../state-space/random.js';
 import type { AddressedEvent } from '../../state-space/transition-cache.js';
 import type { Arena } from './arena.js';
@@ -28,6 +28,8 @@ export interface NetworkObserver {
 export interface Chance {
   readonly loss: number;
   readonly random: Random;
+  /** If given, it also draws the delays of those messages, and the adversary holds none back. */
+  readonly delay?: Delay;
 }
 
 /** Everything that the network of one run works with. */
@@ -82,7 +84,7 @@ export class NetworkAdversary implements RunController {
     this.plan = plan;
     this.random = random;
     this.chance = chance;
-    this.isHealed = plan.tendencies.healsAt === 0;
+    this.isHealed = plan.tendencies.healsAt === 0 || chance.delay !== undefined;
     if (this.isHealed) run.gst = 0;
     const { lose, duplicate, crash, recover, crashing } = arena.problem.rules;
     this.left = { lose, duplicate, recover, lastingCrashes: Math.max(0, crash - recover) };
@@ -212,6 +214,8 @@ export class NetworkAdversary implements RunController {
       run.deliverAt(run.now + TRAITOR_DELAY * this.arena.model.delayBound, event);
     } else if (this.chance.random.chance(this.chance.loss) || this.injects('lose')) {
       run.lose(event);
+    } else if (this.chance.delay !== undefined) {
+      run.deliverAt(run.now + this.chance.random.delay(this.chance.delay), event);
     } else {
       const isExiled = this.plan.tendencies.hides === 'decider' && from === this.firstDecision?.node;
       const rivals = this.countRivals(event.pending.event);

@@ -2,7 +2,8 @@ import type { Value } from '../../../model/value.js';
 import type { Random } from '../../state-space/random.js';
 import type { AddressedEvent } from '../../state-space/transition-cache.js';
 import type { Arena, Cast } from './arena.js';
-import { LONGEST_DELAY } from './delays.js';
+import type { Streams } from './corpus.js';
+import { type DelayRange, LONGEST_DELAY } from './delays.js';
 import { takesInput } from './inputs.js';
 import type { ProtocolProfile } from './protocol-profile.js';
 import {
@@ -41,6 +42,16 @@ export interface Style {
   readonly steadySpeed?: Speed;
   /** Whether a partisan adversary does the same in every view, each time with another node. */
   readonly repeatsActs?: boolean;
+}
+
+/** Determines what the adversary does in a run. */
+export interface PlanKey extends Style {
+  readonly number: number;
+  /** The streams of the epochs that the run repeats from an earlier one. */
+  readonly beginning: Streams;
+  readonly range?: DelayRange;
+  /** How large the traitors' large number is, as an index of `RUNGS`. */
+  readonly rung?: number;
 }
 
 const WORLDS = [0, 1, 2];

@@ -105,7 +105,9 @@ export class TimedRun implements Driver {
     this.controller = controller;
     for (const node of this.arena.nodes) {
       this.at(0, () => {
-        const crash = controller.chooseCrash(node, []);
+        const crash: Crash | null = this.arena.model.down?.includes(node)
+          ? { choice: 'crash', node, afterSteps: 0, unreached: [], downtime: null }
+          : controller.chooseCrash(node, []);
         if (crash !== null) this.crash(crash, []);
         else if (this.execution.mustStart(node)) this.step(node, () => this.execution.control('start', node));
       });

@@ -10,14 +10,13 @@ import { countRunsPerBatch, type Problem } from '../options.js';
 import { type Paced, type Pacer, resumeWithin } from '../pacer.js';
 import { isVerified, type Notice, type Runner, type RunResult, type Witness } from '../runner.js';
 import { Arena, ImpersonationError } from './arena.js';
-import { type Checkpoint, Corpus, type Streams } from './corpus.js';
-import type { DelayRange } from './delays.js';
+import { type Checkpoint, Corpus } from './corpus.js';
 import { GrowthMeter } from './growth-meter.js';
 import { judgeRunPaced } from './judge-run.js';
 import { ListedTraitors } from './listed-traitors.js';
 import { RUNGS } from './malformations.js';
 import { type Chance, NetworkAdversary } from './network-adversary.js';
-import { Plan, type Style } from './plan.js';
+import { Plan, type PlanKey } from './plan.js';
 import { type ProtocolProfile, profileProtocol } from './protocol-profile.js';
 import { recordScript } from './shrink-script.js';
 import { Situation } from './situation.js';
@@ -61,24 +60,21 @@ export const HANDLER_FAILURE = 'throws';
 /** The topic of the notice that a property is settled only if a timer wins a tie. */
 export const getTieTopic = (property: string): string => `tie ${property}`;
 
-interface Request extends Style {
-  readonly number: number;
+interface Request extends PlanKey {
   readonly open: readonly number[];
   readonly maxSteps: number;
-  /** The streams of the epochs that the run repeats from an earlier one. */
-  readonly beginning: Streams;
   /** Collects the points from which later runs may continue this one. */
-  readonly checkpoints?: Checkpoint[];
+  readonly checkpoints?: Checkpoint[] | undefined;
   readonly chance?: Chance;
-  readonly range?: DelayRange;
   readonly endsIfFamiliar?: boolean;
   /** Present for a long run: its length, as a multiple of the usual limit. */
   readonly lengthFactor?: number;
-  /** How large the traitors' large number is, as an index of `RUNGS`. */
-  readonly rung?: number;
+  /** Sees the run before each step, and replaces the search's reasons to end it early. */
+  readonly shouldStop?: (run: TimedRun) => boolean;
 }
 
 interface TimedResult extends RunResult {
+  readonly run: TimedRun;
   /** Present if a loyal node has accepted a large number. */
   readonly meter: GrowthMeter | null;
 }
@@ -237,6 +233,19 @@ export class TimedRunner implements Runner {
     return silenceHandlers(() => drain(this.executeWatched(request)));
   }
 
+  /** Like `runWithChance`, but the caller judges the run, and says when to stop it. */
+  followPlan(plan: PlanKey, chance: Chance, shouldStop: (run: TimedRun) => boolean): TimedResult {
+    const request = {
+      ...plan,
+      open: [],
+      maxSteps: Number.POSITIVE_INFINITY,
+      checkpoints: undefined,
+      chance,
+      shouldStop,
+    };
+    return silenceHandlers(() => drain(this.executeWatched(request)));
+  }
+
   /**
    * Executes a run, and repeats it with larger numbers for as long as a loyal node accepts them. If a handler's work grows with
    * the number, a small one shows that, so the large one that would exhaust the memory is never sent.
@@ -352,11 +361,18 @@ export class TimedRunner implements Runner {
           meter?.update();
           if (countSteps() >= maxSteps || (open.length > 0 && witnesses.length === open.length)) return true;
           if (isFlooded()) return true;
-          return !isWaiting && isOver();
+          return request.shouldStop?.(run) ?? (!isWaiting && isOver());
         },
         onSettled: (property, settlement) => {
           const script = recordScript(run, settlement);
-          witnesses.push({ property, run: number, steps: countSteps(), trace: script.trace, script });
+          witnesses.push({
+            property,
+            run: number,
+            steps: countSteps(),
+            trace: script.trace,
+            script,
+            plan: request,
+          });
         },
         onVacuous: (property) => {
           const name = problem.properties[property]?.name;
@@ -380,7 +396,7 @@ export class TimedRunner implements Runner {
       if (!end.byzantine) this.decisions = Math.max(this.decisions, decisions.length);
     }
     const deciders = execution.countDeciders();
-    return { steps: countSteps(), witnesses, deciders, isUnfinished, hasCrashed, failure, meter };
+    return { steps: countSteps(), witnesses, deciders, isUnfinished, hasCrashed, failure, meter, run };
   }
 
   /** @param lie null if the handler failed later, as when the node has stored a malformed value */

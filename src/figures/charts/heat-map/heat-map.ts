@@ -1,3 +1,4 @@
+import { type ComparisonResult, isComparison } from '../../../engines/compare/rows.js';
 import type { Sweep } from '../../../engines/simulate/sweep.js';
 import { markRow } from '../../../engines/unproven-results.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
@@ -23,6 +24,7 @@ import {
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { describeSystem, formatFigureNotice, formatWarning } from '../captions.js';
+import { areResults, toSweep } from '../comparison/comparison-sweep.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
 import { type Drawn, nameQuantity } from '../row-formula.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
@@ -89,13 +91,16 @@ function checkPredicate(name: string, value: unknown): void {
  */
 export function heatMap<R extends object>(rows: readonly R[], options: HeatMapOptions<R>): Figure;
 /**
- * Plots a sweep over two or three parameters as a heat map. By default `x`, `y` and `beside` are the
+ * Plots a sweep, or the rows of `compare`, over two or three parameters as a heat map. By default `x`, `y` and `beside` are the
  * parameters that vary, and `value` is the first outcome.
  *
  * @example
  * heatMap(sweep(paxosRound, { nodes: [3, 5], loss: [0, 0.2, 0.4] }, { trials: 100 })).name   // 'success-by-loss-and-nodes'
  */
-export function heatMap(swept: AnySweep, options?: Partial<HeatMapOptions<PointRow>>): Figure;
+export function heatMap(
+  swept: AnySweep | readonly ComparisonResult[],
+  options?: Partial<HeatMapOptions<PointRow>>,
+): Figure;
 export function heatMap(
   given: readonly PointRow[] | AnySweep,
   options: Partial<HeatMapOptions<PointRow>> = {},
@@ -105,6 +110,11 @@ export function heatMap(
   for (const axis of ['xaxis', 'yaxis']) {
     const override = findTickOverride(style.layout, axis);
     if (override !== undefined) refuseLayout('heatMap', `${axis}.${override}`);
+  }
+  const { value = 'success' } = options;
+  if (isComparison(given) && (typeof value === 'function' || areResults([value]))) {
+    const swept = toSweep(given, [value]);
+    return heatMap(swept, { ...options, value });
   }
   if (Array.isArray(given)) return plotRows(given, options as HeatMapOptions<PointRow>, style);
   if (!isPlain(given))

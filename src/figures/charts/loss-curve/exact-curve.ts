@@ -1,8 +1,8 @@
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
-import { type Solved, solve } from '../../../engines/solve/solve.js';
+import { type Solved, type SolveOptions, solve } from '../../../engines/solve/solve.js';
 import { withoutNotices } from '../../../engines/unproven-results.js';
 import { printWarning } from '../../../engines/warn-in-cell.js';
-import type { Parameters, System } from '../../../model/system.js';
+import { isSystem, type Parameters, type System } from '../../../model/system.js';
 import { rulesOut } from '../../../stats/confidence-interval.js';
 import { checkFunction, formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
@@ -107,6 +107,11 @@ type Points<Outcome extends string> = Sweep<Outcome>['points'];
  */
 const LIMITS = [{ states: 1000 }, { states: 10_000, draws: 1000 }] as const;
 
+/** A comparison is plotted whenever it is displayed, and has many lines. */
+const COMPARISON_LIMITS = [{ states: 2000, draws: 1000, work: 1_000_000 }];
+
+type Budgets = readonly NonNullable<SolveOptions['limits']>[];
+
 /** If a whole line takes at most this many states, every point is solved to confirm that they share one formula. */
 const MAX_LINE_STATES = 5000;
 
@@ -132,15 +137,21 @@ function solveExactCurve<Outcome extends string>(
 }
 
 function solveLine<Outcome extends string>(
-  { systemAt }: Sweep<Outcome>,
+  sweep: Sweep<Outcome>,
   x: string,
   points: Points<Outcome>,
 ): ExactSource<Outcome> | null {
+  const { systemAt } = sweep;
   // The solver follows runs to their end, so it would disagree with trials that were cut off.
   if (systemAt === undefined || points.some(({ sample }) => sample.unfinished > 0)) return null;
   const systems = points.map(({ parameters }) => systemAt(parameters));
+  // In a comparison, a line with traitors has no system to solve.
+  if (!systems.every(isSystem)) return null;
+  const budgets = 'method' in sweep ? COMPARISON_LIMITS : LIMITS;
   const source =
-    x === 'loss' || x === 'duplication' ? solveForRate(x, systems, points) : solveEachPoint(systems, points);
+    x === 'loss' || x === 'duplication'
+      ? solveForRate(x, systems, points, budgets)
+      : solveEachPoint(systems, points, budgets);
   if (source === null || agreesWithSamples(source, points)) return source;
   printWarning(
     'The protocol no longer gives the rates in this sweep, so the solved curve is left out. A function or variable that it uses may have changed. ' +
@@ -174,14 +185,15 @@ function solveForRate<Outcome extends string>(
   x: 'loss' | 'duplication',
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
+  budgets: Budgets,
 ): ExactSource<Outcome> | null {
   if (systems.some(({ network }, i) => network[x] !== readParameter(points[i] as Points<Outcome>[number], x)))
     return null;
-  const lowest = trySolve(systems[0], [x]);
+  const lowest = trySolve(systems[0], [x], budgets);
   if (lowest === null) return null;
   const isQuick = lowest.states * systems.length <= MAX_LINE_STATES;
   for (const system of systems.slice(isQuick ? 1 : -1)) {
-    const other = trySolve(system, [x]);
+    const other = trySolve(system, [x], budgets);
     if (other === null || fingerprint(lowest) !== fingerprint(other)) return null;
   }
   const exactAt = (parameters: Parameters) => evaluateOutcomes(lowest, { [x]: parameters[x] as number });
@@ -194,10 +206,11 @@ function solveForRate<Outcome extends string>(
 function solveEachPoint<Outcome extends string>(
   systems: readonly System<Outcome>[],
   points: Points<Outcome>,
+  budgets: Budgets,
 ): ExactSource<Outcome> | null {
   const values = new Map<string, { readonly [name in Outcome]?: number }>();
   for (const [i, { parameters }] of points.entries()) {
-    const solved = trySolve(systems[i], []);
+    const solved = trySolve(systems[i], [], budgets);
     const found = solved === null ? null : evaluateOutcomes(solved, {});
     if (found === null) return null;
     values.set(JSON.stringify(parameters), found);
@@ -209,10 +222,11 @@ function solveEachPoint<Outcome extends string>(
 function trySolve<Outcome extends string>(
   system: System<Outcome> | undefined,
   unknowns: readonly string[],
+  budgets: Budgets,
 ): Solved<Outcome> | null {
   if (system === undefined) return null;
   try {
-    for (const limits of LIMITS) {
+    for (const limits of budgets) {
       const solved = withoutNotices(() => solve(system, { unknowns, limits }));
       if (solved.complete) return solved;
     }

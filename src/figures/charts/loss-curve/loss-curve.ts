@@ -1,3 +1,4 @@
+import { type ComparisonResult, isComparison } from '../../../engines/compare/rows.js';
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
 import { findHiddenFailures } from '../../../engines/unproven-results.js';
 import type { Estimate } from '../../../stats/confidence-interval.js';
@@ -38,6 +39,7 @@ import {
   formatWarning,
 } from '../captions.js';
 import { checkParameterUnit } from '../check-units.js';
+import { chooseComparisonX, nameParameter, toSweep } from '../comparison/comparison-sweep.js';
 import { evaluateLevel } from '../level.js';
 import { computePlainAxis, placeTicksAt, resolveAxes } from '../line-chart/axes.js';
 import { createLineChart } from '../line-chart/line-chart.js';
@@ -87,7 +89,8 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
   readonly x?: string;
   /**
    * The outcomes to plot. Default: all, but only the first with several sweeps or swept parameters, or with `failure`.
-   * The caption then names the others, and a cell warns if their rates differ or there is a `level`.
+   * The caption then names the others, and a cell warns if their rates differ or there is a `level`. The rows of `compare` have
+   * 'success', which is their default, 'unsafe' and 'undecided'.
    */
   readonly outcomes?: Outcome | readonly Outcome[];
   /**
@@ -143,11 +146,11 @@ const OPTIONS: OptionTable<LossCurveOptions> = {
 };
 
 /**
- * Plots the outcome rates of a sweep against the loss rate: sampled points with confidence intervals, over
+ * Plots the outcome rates of a sweep, or the rows of `compare`, against the loss rate: sampled points with confidence intervals, over
  * the exact curve if the protocol can be solved or has a closed form. There is one line for each value of
  * another parameter, or for each outcome.
  *
- * @param swept the result of `sweep`, or a file loaded with `recorded`; to compare several, an array of them
+ * @param swept the result of `compare` or `sweep`, or a file loaded with `recorded`; for several sweeps, an array
  *   or an object whose keys are their labels
  * @throws ArgumentError if `swept` is not a sweep or `x` does not vary in it, or for an unknown option,
  *   outcome or measure
@@ -159,9 +162,15 @@ const OPTIONS: OptionTable<LossCurveOptions> = {
  * figure.crossings[1].value   // 0.1345…: up to this loss, 5 nodes succeed in 90% of runs
  */
 export function lossCurve<Outcome extends string>(
-  swept: Sweep<Outcome> | RecordedSweep | readonly AnySweep[] | { readonly [label: string]: AnySweep },
+  swept:
+    | readonly ComparisonResult[]
+    | Sweep<Outcome>
+    | RecordedSweep
+    | readonly AnySweep[]
+    | { readonly [label: string]: AnySweep },
   options: LossCurveOptions<Outcome> = {},
 ): Figure {
+  if (isComparison(swept)) return plotComparison(swept, options);
   const datasets = parseDatasets(swept);
   const sweeps = datasets.map(({ sweep }) => sweep);
   const style = parseOptions(
@@ -184,6 +193,20 @@ export function lossCurve<Outcome extends string>(
   return measure === undefined
     ? plotOutcomes(datasets, x, xAxis, style, options)
     : plotMeasure(datasets, measure, x, xAxis, style, options);
+}
+
+function plotComparison(rows: readonly ComparisonResult[], options: LossCurveOptions): Figure {
+  const { measure, outcomes = 'success' } = options;
+  const x = options.x === undefined ? chooseComparisonX(rows) : nameParameter(checkString('x', options.x));
+  if (x === undefined)
+    throw new ArgumentError(
+      'No number varies in these rows, so there is no x axis. Use table(rows), or give a parameter of the grid a list of values.',
+    );
+  return lossCurve(toSweep(rows, [measure ?? outcomes].flat(), x), {
+    ...options,
+    x,
+    ...(measure === undefined && { outcomes }),
+  });
 }
 
 function chooseMeasure(sweep: Sweep, options: LossCurveOptions): string | undefined {
@@ -437,7 +460,10 @@ function plotMeasure(
   };
   const all = [...series, ...buildReference(options.reference, drawn)];
   const level = evaluateLevel(options.level, drawn);
-  const y = { title: `Mean ${formatAxisName(measure)}`, ...computePlainAxis(all, level.chart.level) };
+  const y = {
+    title: `Mean ${formatAxisName(measure)}${measure === 'time' && datasets.every(({ sweep }) => 'method' in sweep) ? ' (ms)' : ''}`,
+    ...computePlainAxis(all, level.chart.level),
+  };
   const chart = resolveAxes({ series: all, x: xAxis, y, ...level.chart }, style);
   const systems = nameSystems(datasets);
   const trends = series.map(

@@ -1,0 +1,56 @@
+// Generates the table of built-in protocols from their declarations, for the README, the student guide and the core API.
+
+/** The pages that have the table, with the protocols that they list. Null stands for all. */
+export const TABLE_PAGES = {
+  'README.md': ['paxosRound', 'paxos', 'oralMessages', 'signedMessages', 'phaseKing', 'bracha'],
+  'docs/students.md': null,
+};
+
+const HEADING = '| protocol | parameters, with their defaults | takes `traitors` | success means that |';
+
+/** The build may not exist yet when this file is type-checked. */
+const importBuilt = (/** @type {string} */ path) =>
+  import(new URL(`../dist/modules/${path}.js`, import.meta.url).href);
+
+/** @param {readonly string[] | null} names */
+export async function formatProtocolTable(names = null) {
+  const library = await importBuilt('experiments/index');
+  const { specifications } = await importBuilt('engines/specification');
+  const { buildSystem } = await importBuilt('engines/compare/build-system');
+  const lines = [HEADING, '| --- | --- | --- | --- |'];
+  for (const experiment of library.experiments) {
+    const name = /** @type {string} */ (Object.keys(library).find((key) => library[key] === experiment));
+    if (names && !names.includes(name)) continue;
+    const { success, timing } = specifications.get(experiment);
+    const { system, taken } = buildSystem(experiment, {});
+    const parameters = Object.entries(experiment.parameters)
+      .filter(([key]) => taken.has(key) && !['loss', 'crashed', 'depth'].includes(key))
+      .map(([key, { choices = [] }]) => formatParameter(key, system.parameters[key], choices));
+    if (taken.has('depth')) parameters.push('`depth`');
+    lines.push(`| \`${name}\` | ${parameters.join(', ')} | ${timing ? 'yes' : 'no'} | ${success} |`);
+  }
+  return lines.join('\n');
+}
+
+/**
+ * @param {string} name
+ * @param {number | string} value
+ * @param {readonly string[]} choices
+ */
+function formatParameter(name, value, choices) {
+  const others = choices.filter((choice) => choice !== value).map((choice) => `'${choice}'`);
+  const usual = typeof value === 'string' ? `'${value}'` : value;
+  return `\`${name}\` ${usual}${others.length > 0 ? ` (or ${others.join(', ')})` : ''}`;
+}
+
+/**
+ * Returns a page with its table brought up to date.
+ *
+ * @param {string} page
+ * @param {readonly string[] | null} names
+ */
+export async function renewProtocolTable(page, names) {
+  const [before, rest] = page.split(HEADING);
+  if (rest === undefined) throw new Error(`The page has no table of protocols. Add the line: ${HEADING}`);
+  return before + (await formatProtocolTable(names)) + rest.replace(/^(\r?\n\|.*)*/, '');
+}

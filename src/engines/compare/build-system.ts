@@ -1,0 +1,175 @@
+/* Builds a protocol's system for one point of the grid, with the loss and the crashes that the grid names and no others. */
+import { isSystem, type Parameters, type System } from '../../model/system.js';
+import { deepEqual } from '../../model/value.js';
+import { formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { restoreProtocol, sizeExperiment } from '../fuzz/restore-protocol.js';
+import { type ExperimentCall, experimentCalls, specifications } from '../specification.js';
+import { type ComparedProtocol, FAULTS } from './options.js';
+
+/** The parameters with which a Byzantine experiment scripts traitors of its own. */
+export const SCRIPTING_PARAMETERS = ['strategy', 'commander', 'king', 'sender'];
+
+export interface BuiltSystem {
+  readonly system: System;
+  /** The parameters that the protocol takes, whether or not the grid has them. */
+  readonly taken: ReadonlySet<string>;
+  /** The number of traitors that it is built to tolerate, if it depends on one. */
+  readonly depth: number | undefined;
+}
+
+/** @param depth the number of traitors to tolerate. Without it, a built-in protocol takes its most, and any other 0. */
+export function buildSystem(protocol: ComparedProtocol, point: Parameters, depth?: number): BuiltSystem {
+  const built = callProtocol(protocol, point, depth);
+  const crash = built.system.faults.crash.filter(({ chance }) => chance !== 0);
+  let system: System = { ...built.system, faults: { ...built.system.faults, crash } };
+  // A protocol may apply a fault in its own way, such as loss on some links only. It must not get that fault twice.
+  const appliesItself = (fault: string, other: number, read: (system: System) => unknown): boolean => {
+    if (!built.taken.has(fault)) return false;
+    const changed = callProtocol(protocol, { ...point, [fault]: other }, depth).system;
+    const isPassedOn =
+      specifications.has(changed.outcomes) && changed.parameters[fault] !== system.parameters[fault];
+    return isPassedOn || !deepEqual(read(changed), read(built.system));
+  };
+  const { loss, crashed = 0 } = point as { readonly loss?: number; readonly crashed?: number };
+  if (
+    loss !== undefined &&
+    system.network.loss !== loss &&
+    !appliesItself('loss', loss > 0 ? 0 : 0.1, ({ network }) => network.loss)
+  )
+    system = applyLoss(system, loss);
+  if (crashed > 0 && !appliesItself('crashed', 0, ({ faults }) => faults.crash))
+    system = applyCrashes(system, crashed);
+  return { ...built, system };
+}
+
+function applyLoss(system: System, loss: number): System {
+  if (typeof system.network.loss !== 'number')
+    throw new ArgumentError(
+      "The system has a loss rate for each link, which the grid's `loss` would replace. Compute those rates from the parameter `loss`, or remove it from the grid.",
+    );
+  return { ...system, exact: {}, network: { ...system.network, loss } };
+}
+
+/** The last nodes crash, because node 0 usually leads, and few protocols can replace it. */
+function applyCrashes(system: System, crashed: number): System {
+  if (specifications.get(system.outcomes)?.crashes === 'refused')
+    throw new ArgumentError(
+      '`crashed` cannot be applied, because the experiment is about nodes that are up. Remove it from the grid.',
+    );
+  const added = listCorrectNodes(system)
+    .slice(-crashed)
+    .map((node) => ({ node, at: 0 }));
+  return { ...system, exact: {}, faults: { ...system.faults, crash: [...system.faults.crash, ...added] } };
+}
+
+/** Lists the nodes that are not Byzantine and never crash. */
+export const listCorrectNodes = ({ roles, faults }: System): number[] =>
+  [...roles.keys()].filter(
+    (id) => !(id in faults.byzantine) && !faults.crash.some(({ node }) => node === id),
+  );
+
+function callProtocol(protocol: ComparedProtocol, point: Parameters, depth: number | undefined): BuiltSystem {
+  const read = new Set<string>();
+  const result =
+    isSystem(protocol) || experimentCalls.has(protocol)
+      ? protocol
+      : callFunction(protocol, point, depth ?? 0, read);
+  const call = experimentCalls.get(result);
+  const built = call
+    ? repeatCall(call, point, depth, read)
+    : {
+        system: result as System,
+        taken: read,
+        depth: read.has('depth') || read.has('traitors') ? (depth ?? 0) : undefined,
+      };
+  const { system } = built;
+  if (!specifications.get(system.outcomes)?.needsWorstInputs) return built;
+
+  // A Byzantine experiment tosses its inputs and scripts its traitors. These stay only if the user has asked for them.
+  const keepsTraitors =
+    !('traitors' in point) && !read.has('traitors') && (!call || 'traitors' in call.given);
+  const ignored = SCRIPTING_PARAMETERS.find((name) => call && name in call.given && !read.has(name));
+  if (!keepsTraitors && ignored)
+    throw new ArgumentError(
+      `compare() chooses the traitors, so the experiment's \`${ignored}\` would have no effect. Remove it, or give the experiment a fixed number of \`traitors\` and the grid none.`,
+    );
+  return { ...built, system: restoreProtocol(system, keepsTraitors) ?? system };
+}
+
+/** Calls a user's function, and records in `read` which parameters it looks at. */
+function callFunction(
+  build: (parameters: object) => unknown,
+  point: Parameters,
+  depth: number,
+  read: Set<string>,
+): System {
+  if (build.length > 1)
+    throw new ArgumentError(
+      'compare() passes the parameters as one object. Write ({ nodes }) => system({ … }).',
+    );
+  const values: Parameters = { loss: 0, crashed: 0, ...point, traitors: depth, depth };
+  // The faults can be read by name, but `{ ...parameters }` does not hand them to a function that would refuse them.
+  const isListed = (name: string): boolean =>
+    !FAULTS.includes(name) && !(name === 'strategy' && 'traitors' in point);
+  const parameters = new Proxy(values, {
+    ownKeys: () => Object.keys(point).filter(isListed),
+    get(target, name) {
+      if (typeof name === 'string') read.add(name);
+      return Reflect.get(target, name);
+    },
+  });
+  let system: unknown;
+  try {
+    system = build(parameters);
+  } catch (error) {
+    const missing = [...read].find((name) => !(name in values));
+    if (missing !== undefined && error instanceof Error)
+      error.message += ` The function reads \`${missing}\`, which the grid lacks.`;
+    throw error;
+  }
+  if (isSystem(system)) return system;
+  throw new ArgumentError(
+    `The function returned ${formatValue(system)}. Return system({ nodes, role, inputs }).`,
+  );
+}
+
+/** Calls an experiment without its default faults, and with those parameters of the grid that the user's call left open. */
+function repeatCall(
+  { experiment, given }: ExperimentCall,
+  point: Parameters,
+  depth: number | undefined,
+  read: ReadonlySet<string>,
+): BuiltSystem {
+  const { parameters } = experiment;
+  const specification = specifications.get(experiment);
+  const { maxTraitors, resize, crashes, defaults } = specification ?? {};
+  const withheld = [
+    'depth',
+    'traitors',
+    ...(specification ? SCRIPTING_PARAMETERS : []),
+    ...(specification && crashes !== 'own' ? ['crashed'] : []),
+  ];
+  const open = [...Object.keys(parameters), 'delay'].filter(
+    (name) => !withheld.includes(name) && !read.has(name) && !(name in given),
+  );
+  const values: { [name: string]: unknown } = {
+    ...Object.fromEntries(FAULTS.filter((name) => name in parameters).map((name) => [name, 0])),
+    ...defaults,
+    ...(typeof point.nodes === 'number' && resize?.(point.nodes)),
+    ...Object.fromEntries(Object.entries(point).filter(([name]) => open.includes(name))),
+  };
+  const taken = new Set([...read, ...open, ...(resize ? ['nodes'] : [])]);
+
+  const depthNames = specification
+    ? Object.keys(sizeExperiment(experiment, { traitors: 0 }))
+    : ['depth', 'traitors'].filter((name) => name in parameters);
+  const nodes = Number(given.nodes ?? values.nodes ?? parameters.nodes?.default);
+  for (const name of depthNames.filter((one) => !(one in given))) {
+    values[name] = depth ?? maxTraitors?.(nodes) ?? 0;
+    taken.add('depth');
+  }
+  const system = experiment({ ...values, ...given });
+  const [depthName] = depthNames;
+  return { system, taken, depth: depthName === undefined ? undefined : Number(system.parameters[depthName]) };
+}

@@ -1,0 +1,190 @@
+import type { End, Parameters, System } from '../../model/system.js';
+import { formatCount } from '../../util/format-text.js';
+import { attachDisplay } from '../../util/result-display.js';
+import { silenceSteps } from '../silence-search.js';
+import { type Grid, gridPoints } from '../simulate/sweep.js';
+import { specifications } from '../specification.js';
+import { printWarning } from '../warn-in-cell.js';
+import { judgeEnd, VERDICTS } from './criterion.js';
+import { type ComparedProtocols, type CompareOptions, resolveGrid, resolveSettings } from './options.js';
+import { nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
+import { type ComparisonResult, type ComparisonRow, createRow } from './rows.js';
+import type { Setup } from './set-up.js';
+import type { Scenario, Totals, Work } from './trials.js';
+import { type Effort, estimateEffort, findWorstCases, type WorstCase } from './worst-case.js';
+
+/** The progress of `compare`: the estimated share of the work that is `done`, out `of` 100. */
+export interface CompareProgress {
+  readonly done: number;
+  readonly of: number;
+}
+
+type Steps<Result> = Generator<CompareProgress, Result, undefined>;
+
+/**
+ * Runs `compare` as a generator that yields its progress. With `withProgress`, an interrupted comparison can be resumed.
+ *
+ * @throws the same errors as `compare`, at the first step
+ * @example
+ * const steps = compareSteps(paxosRound, { nodes: 3, loss: [0, 0.5] }, { trials: 100 });
+ * (await withProgress(steps))[0].success.rate   // 1
+ */
+export function* compareSteps<G extends Grid>(
+  protocols: ComparedProtocols,
+  grid: G,
+  options: CompareOptions = {},
+): Generator<CompareProgress, ComparisonRow<G>[], undefined> {
+  const rows = yield* silenceSteps(measureRows(protocols, grid, options));
+  return attachDisplay('compare', rows as ComparisonRow<G>[]);
+}
+
+function* measureRows(
+  protocols: ComparedProtocols,
+  given: Grid,
+  options: CompareOptions,
+): Steps<ComparisonResult[]> {
+  const grid = resolveGrid(given);
+  const points = gridPoints(grid);
+  const warnings = new Set<string>();
+  const warn = (text: string): void => {
+    if (!warnings.has(text)) printWarning(text);
+    warnings.add(text);
+  };
+  const lines = yield* track(planLines(protocols, grid, resolveSettings(options), warn), () => 0);
+  const cases = yield* measureLines(lines);
+
+  const rows = new Map<string, ComparisonResult>();
+  const locate = (label: string, point: Parameters): string =>
+    JSON.stringify([label, ...Object.keys(grid).map((name) => point[name])]);
+  for (const line of lines) {
+    const found = cases.get(identify(line)) as WorstCase[];
+    for (const [i, [loss, setup]] of [...line.setups].entries()) {
+      const point = Object.fromEntries(Object.keys(grid).map((name) => [name, line.point[name] ?? loss]));
+      const { totals } = found[i] as WorstCase;
+      const { label, strategy, depth, ignored } = line;
+      const exact = findExactSources(line, setup, found, point);
+      line.warn(describeCutOff(totals));
+      rows.set(
+        locate(label, point),
+        createRow(label, totals, { point, setup, strategy, depth, ignored, ...exact }),
+      );
+    }
+  }
+  const labels = [...new Set(lines.map(({ label }) => label))];
+  return labels.flatMap((label) => points.flatMap((point) => rows.get(locate(label, point)) ?? []));
+}
+
+/** Lines that differ only in parameters that their protocol does not take, or in `omitted`, get the same key. */
+function identify({ label, point, ignored, depth }: PlannedLine, omitted?: string): string {
+  return JSON.stringify([
+    label,
+    depth,
+    Object.entries(point).filter(([name]) => name !== omitted && !ignored.includes(name)),
+  ]);
+}
+
+function* measureLines(all: readonly PlannedLine[]): Steps<Map<string, WorstCase[]>> {
+  const lines = [...new Map(all.map((line) => [identify(line), line])).values()];
+  const efforts = yield* estimateEfforts(lines);
+  const totalMs = efforts.reduce((sum, { ms }) => sum + ms, Number.MIN_VALUE);
+  const cases = new Map<string, WorstCase[]>();
+  const attacks = new Map<string, Scenario[]>();
+  let doneMs = 0;
+  for (const [i, line] of lines.entries()) {
+    const { trials, ms } = efforts[i] as Effort;
+    const axis = identify(line, 'traitors');
+    const known = attacks.get(axis) ?? [];
+    attacks.set(axis, known);
+    try {
+      const work = findWorstCases(line, known);
+      cases.set(
+        identify(line),
+        yield* track(work, (done) => (doneMs + ms * Math.min(1, done / trials)) / totalMs),
+      );
+    } catch (error) {
+      throw nameProtocol(error, line.label);
+    }
+    doneMs += ms;
+  }
+  yield { done: 100, of: 100 };
+  return cases;
+}
+
+/** The time for estimating all lines. A first look overestimates, because the code is still cold, so a long job gets a second. */
+const ESTIMATION_BUDGETS_MS = [300, 1500];
+const MANY_MINUTES = 5;
+
+function* estimateEfforts(lines: readonly PlannedLine[]): Steps<Effort[]> {
+  const efforts: Effort[] = [];
+  let minutes = 0;
+  for (const budget of ESTIMATION_BUDGETS_MS) {
+    for (const [i, line] of lines.entries()) {
+      try {
+        efforts[i] = estimateEffort(line, budget / Math.max(4, lines.length));
+      } catch (error) {
+        throw nameProtocol(error, line.label);
+      }
+      yield { done: 0, of: 100 };
+    }
+    minutes = efforts.reduce((sum, { ms }) => sum + ms, 0) / 60_000;
+    if (minutes < MANY_MINUTES) return efforts;
+  }
+  printWarning(
+    `This comparison may take roughly ${formatCount(Number(minutes.toPrecision(1)))} minutes. To shorten it, interrupt it, and use fewer points, nodes or \`trials\`. A protocol that never stops needs the option \`until\`.`,
+  );
+  return efforts;
+}
+
+const YIELD_INTERVAL_MS = 50;
+
+/** @param toShare converts the trials so far to the share of the whole comparison that is done */
+function* track<Result>(work: Work<Result>, toShare: (trials: number) => number): Steps<Result> {
+  let trials = 0;
+  let yieldedAt = performance.now();
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done) return step.value;
+    trials += step.value;
+    if (performance.now() - yieldedAt < YIELD_INTERVAL_MS) continue;
+    yield { done: Math.min(100, 100 * toShare(trials)), of: 100 };
+    yieldedAt = performance.now();
+  }
+}
+
+function describeCutOff({ endings, cutShort }: Totals): string | null {
+  if (endings.error > 0) return 'Some runs ended when a handler failed, so their rows have no mean cost.';
+  if (endings['event limit'] > 0)
+    return 'Some runs did not end, and were judged where they were cut off, so their rows have no mean of `messages`. Stop each run at a time in ms, as with the option { until: 100 }, or raise `limits.events`.';
+  if (cutShort > 0)
+    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, raise the option `until`.';
+  return null;
+}
+
+/** A line has an exact curve only if all its points are complete runs of one scenario without traitors. */
+function findExactSources(
+  line: PlannedLine,
+  { system, criterion }: Setup,
+  cases: readonly WorstCase[],
+  point: Parameters,
+) {
+  const { scenario } = cases[0] as WorstCase;
+  const isComplete =
+    system.until === undefined && cases.every(({ totals }) => totals.endings['event limit'] === 0);
+  const isUniform = line.traitors === 0 && cases.every((one) => one.scenario === scenario);
+  if (!isComplete || !isUniform || !('cast' in scenario) || criterion.transient.length > 0)
+    return { solvable: undefined, closedForm: undefined };
+
+  const judged = { ...system, inputs: scenario.cast.inputs };
+  const outcomes = Object.fromEntries(
+    VERDICTS.map((name) => [name, (end: End) => judgeEnd(criterion, judged, end) === name]),
+  );
+  const solvable: System = { ...judged, outcomes, exact: {} };
+  const outcome =
+    criterion.source === 'built-in' ? specifications.get(system.outcomes)?.closedForm : undefined;
+  return {
+    solvable,
+    closedForm:
+      outcome === undefined
+        ? undefined
+        : (changes: Parameters) => line.rebuild({ ...point, ...changes }).exact[outcome],
+  };
+}

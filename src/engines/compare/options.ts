@@ -1,0 +1,147 @@
+import type { System } from '../../model/system.js';
+import { checkPlainValue, type Value } from '../../model/value.js';
+import { checkConfidence } from '../../stats/confidence-interval.js';
+import {
+  checkArray,
+  checkBoolean,
+  checkChoice,
+  checkInteger,
+  checkNumber,
+  checkOptionNames,
+  checkProbability,
+  checkRecord,
+  invalidArgument,
+} from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { TIMINGS, type Timing } from '../fuzz/options.js';
+import { checkViolableProperties } from '../fuzz/tolerance.js';
+import type { Seed } from '../simulate/random-streams.js';
+import type { Build, Grid } from '../simulate/sweep.js';
+import type { Property } from '../state-space/properties.js';
+
+/** A built-in experiment, a function from parameters to a system, or a system. */
+export type ComparedProtocol = Build | System;
+
+/** One protocol, a list of them, or an object whose keys are their labels. */
+export type ComparedProtocols =
+  | ComparedProtocol
+  | readonly ComparedProtocol[]
+  | { readonly [label: string]: ComparedProtocol };
+
+/** Options of `compare`. They apply to every protocol of the call. */
+export interface CompareOptions {
+  /** The number of runs that measure each row. Default: 1,000. */
+  readonly trials?: number;
+  /** Default: 1. */
+  readonly seed?: Seed;
+  /** The confidence level of the intervals. Default: 0.95. */
+  readonly confidence?: number;
+  /** What success means. Default: a built-in protocol's own properties, the outcome `success`, or else consensus. */
+  readonly properties?: readonly Property[];
+  /**
+   * The possible inputs, of which the worst combination found is used. 'fixed' keeps each system's own inputs. Default: with
+   * traitors or beside a built-in Byzantine protocol, the system's distinct inputs, or 0 and 1; otherwise 'fixed'.
+   */
+  readonly values?: readonly unknown[] | 'fixed';
+  /**
+   * How far the strongest attack may delay messages, as for `tolerance`. Default: a built-in protocol's own model;
+   * 'synchronous' for a protocol with timers and bounded delays; otherwise 'asynchronous'.
+   */
+  readonly timing?: Timing;
+  /** Whether the strongest attack may send malformed messages, as for `tolerance`. Default: true, except for built-in protocols that tolerate no traitor. */
+  readonly malformed?: boolean;
+  /** The number of random plans among which the strongest attack is sought. Default: 96. */
+  readonly plans?: number;
+  /** The time in ms at which each run is stopped and judged. Default: the system's `until`, or no limit. */
+  readonly until?: number;
+  readonly limits?: {
+    /** A run with more events is cut off. Default: 100,000, and with lying traitors a number that grows with the protocol. */
+    readonly events?: number;
+    /** The effort of the search for an attack without loss, as for `tolerance`. Default: 250,000. */
+    readonly steps?: number;
+  };
+}
+
+/** The options with their defaults. */
+export type Settings = Omit<CompareOptions, 'values'> &
+  Required<Pick<CompareOptions, 'trials' | 'seed' | 'confidence' | 'plans' | 'limits'>> & {
+    readonly values: readonly Value[] | 'fixed' | undefined;
+  };
+
+export const OPTION_NAMES = [
+  'trials',
+  'seed',
+  'confidence',
+  'properties',
+  'values',
+  'timing',
+  'malformed',
+  'plans',
+  'until',
+  'limits',
+];
+
+/** The parameters that `compare` applies itself. */
+export const FAULTS = ['loss', 'crashed', 'traitors'];
+
+export const STRATEGIES = ['strongest', 'silent', 'random'] as const;
+export type Strategy = (typeof STRATEGIES)[number];
+
+export function resolveSettings(options: CompareOptions): Settings {
+  checkOptionNames('compare()', options, OPTION_NAMES);
+  const { trials = 1_000, seed = 1, confidence = 0.95, plans = 96, limits = {} } = options;
+  checkInteger('trials of compare()', trials, 1);
+  checkConfidence(confidence);
+  checkBoolean('malformed of compare()', options.malformed ?? true);
+  checkInteger('plans of compare()', plans, 1, 100_000);
+  checkOptionNames('limits of compare()', limits, ['events', 'steps']);
+  for (const [name, limit] of Object.entries(limits)) checkInteger(`limits.${name}`, limit ?? 1, 1);
+  if (options.properties !== undefined) checkViolableProperties('compare()', options.properties);
+  if (options.timing !== undefined) checkChoice('timing of compare()', options.timing, TIMINGS);
+  if (options.until !== undefined) checkNumber('until of compare()', options.until, 0);
+  return {
+    ...options,
+    trials,
+    seed,
+    confidence,
+    plans,
+    limits,
+    values: checkValues(options.values),
+  };
+}
+
+function checkValues(values: CompareOptions['values']): Settings['values'] {
+  if (values === undefined || values === 'fixed') return values;
+  if (checkArray('values of compare()', values).length === 0)
+    throw invalidArgument('values of compare()', "a list of inputs, such as [0, 1], or 'fixed'", values);
+  return values.map((value, i) => checkPlainValue(`values[${i}]`, value));
+}
+
+const MAX_POINTS = 100_000;
+
+/** Validates a grid, and returns the distinct values of each parameter. */
+export function resolveGrid(grid: Grid): { readonly [name: string]: readonly (number | string)[] } {
+  checkRecord('The grid of compare()', grid, 'an object such as { nodes: 5, loss: [0, 0.1] }');
+  const axes = Object.entries(grid).map(([name, given]) => [name, [...new Set([given].flat())]] as const);
+  for (const [name, values] of axes) {
+    const what = `\`${name}\` in the grid of compare()`;
+    for (const value of values) {
+      if (name === 'loss') checkProbability(what, value);
+      else if (FAULTS.includes(name)) checkInteger(what, value, 0);
+      else if (name === 'depth' && value !== 'traitors') checkInteger(what, value, 0);
+      else if (name === 'strategy' && 'traitors' in grid) checkChoice(what, value, STRATEGIES);
+      else if (typeof value !== 'string' && !Number.isFinite(value))
+        throw invalidArgument(what, 'a number, a string or a list of them', value, adviseOnParameter(name));
+    }
+  }
+  if (axes.reduce((points, [, values]) => points * values.length, 1) > MAX_POINTS)
+    throw new ArgumentError('The grid of compare() has more than 100,000 points. Give fewer values.');
+  return Object.fromEntries(axes);
+}
+
+/** Says what to do with a name that the grid cannot have in this form. Empty if there is no such advice. */
+export function adviseOnParameter(name: string): string {
+  if (OPTION_NAMES.includes(name)) return `It is an option: write compare(protocols, grid, { ${name}: … }).`;
+  if (name === 'delay') return "A built-in protocol takes a delay such as 'uniform:1:4'.";
+  return name === 'strategy' ? 'For a strategy of traitors, add `traitors` to the grid.' : '';
+}

@@ -1,0 +1,268 @@
+/* Turns the arguments of `compare` into lines of points. Every mistake in them shows here, before any trial is run. */
+import { isSystem, type Parameters, type System } from '../../model/system.js';
+import { formatValue, isRecord } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
+import { admitSystem } from '../admit-system.js';
+import { findSystemMistake, warnOfRandomSystem } from '../simulate/check-setup.js';
+import { type Grid, gridPoints } from '../simulate/sweep.js';
+import { experimentCalls, specifications } from '../specification.js';
+import { type BuiltSystem, buildSystem, listCorrectNodes } from './build-system.js';
+import {
+  adviseOnParameter,
+  type ComparedProtocol,
+  type ComparedProtocols,
+  FAULTS,
+  type Settings,
+  type Strategy,
+} from './options.js';
+import { type Conditions, checkCriterion, checkTraitorsApply, needsWorstInputs, setUp } from './set-up.js';
+import type { Work } from './trials.js';
+import { type Line, searchAttacks } from './worst-case.js';
+
+export interface PlannedLine extends Line {
+  readonly label: string;
+  /** The parameters other than `loss`. */
+  readonly point: Parameters;
+  readonly ignored: readonly string[];
+  readonly depth: number | undefined;
+  readonly rebuild: (changes: Parameters) => System;
+}
+
+/** A protocol at one combination of the parameters that are not faults. */
+interface Variant {
+  readonly label: string;
+  readonly protocol: ComparedProtocol;
+  /** With no loss, no crash and no traitor, where the grid names them. */
+  readonly point: Parameters;
+  readonly built: BuiltSystem;
+}
+
+type Axes = { readonly [name: string]: readonly (number | string)[] };
+
+/** The lines of each variant come in the order of their traitors. */
+export function* planLines(
+  protocols: ComparedProtocols,
+  grid: Axes,
+  settings: Settings,
+  warn: (text: string) => void,
+): Work<PlannedLine[]> {
+  const variants = buildVariants(protocols, grid);
+  checkParametersTaken(variants, grid);
+  const hasTraitors = 'traitors' in grid;
+  const conditions = {
+    hasTraitors,
+    variesInputs: hasTraitors || variants.some(({ built }) => needsWorstInputs(built.system)),
+  };
+  const lines: PlannedLine[] = [];
+  for (const variant of variants) {
+    const warnOfVariant = (text: string | null): void => {
+      if (text) warn(`${variant.label}: ${text}`);
+    };
+    try {
+      lines.push(...(yield* planVariant(variant, grid, settings, conditions, warnOfVariant)));
+    } catch (error) {
+      throw nameProtocol(error, variant.label);
+    }
+  }
+  checkCountsFit(variants, lines, grid);
+  return lines;
+}
+
+/** Says in an error which of the protocols caused it. */
+export function nameProtocol(error: unknown, label: string): unknown {
+  return error instanceof ArgumentError
+    ? new ArgumentError(`${label}: ${error.message}`, { cause: error.cause })
+    : error;
+}
+
+const listFaultNames = (grid: Axes): string[] =>
+  ('traitors' in grid ? [...FAULTS, 'strategy'] : FAULTS).filter((name) => name in grid);
+
+const readCounts = (grid: Axes, name: string): number[] =>
+  ((grid[name] ?? [0]) as number[]).toSorted((a, b) => a - b);
+
+function buildVariants(protocols: ComparedProtocols, grid: Axes): Variant[] {
+  const faultFree = Object.fromEntries(
+    listFaultNames(grid).map((name) => [name, name === 'strategy' ? 'strongest' : 0]),
+  );
+  const points = gridPoints({ ...grid, ...faultFree });
+  return labelProtocols(protocols).flatMap(([label, protocol]) =>
+    points.map((point) => {
+      const depth = typeof point.depth === 'number' ? point.depth : undefined;
+      try {
+        if (point === points[0]) warnOfRandomSystem(() => buildSystem(protocol, point, depth).system);
+        return { label, protocol, point, built: buildSystem(protocol, point, depth) };
+      } catch (error) {
+        throw nameProtocol(error, label);
+      }
+    }),
+  );
+}
+
+function labelProtocols(given: ComparedProtocols): [string, ComparedProtocol][] {
+  const hasLabels = isRecord(given) && !isSystem(given);
+  if (hasLabels && typeof Reflect.get(given, 'start') === 'function')
+    throw new ArgumentError(
+      'compare() was given a role. Wrap it in a function: ({ nodes }) => system({ nodes, role, inputs }).',
+    );
+  const protocols = (hasLabels ? Object.values(given) : [given].flat()) as ComparedProtocol[];
+  for (const protocol of protocols.length > 0 ? protocols : [given]) {
+    if (typeof protocol === 'function' || isSystem(protocol)) continue;
+    throw new ArgumentError(
+      `compare() takes built-in experiments such as paxos, or functions such as ({ nodes }) => system({ nodes, role, inputs }), but was given ${formatValue(protocol)}.`,
+    );
+  }
+  const labels = hasLabels
+    ? Object.keys(given)
+    : protocols.map((one) => experimentCalls.get(one)?.experiment.experiment ?? (one.name || 'protocol'));
+  if (new Set(labels).size < labels.length)
+    throw new ArgumentError(
+      'Two protocols of compare() have the same name. Label them: compare({ First: …, Second: … }, grid).',
+    );
+  return protocols.map((protocol, i) => [labels[i] as string, protocol]);
+}
+
+const takes = ({ taken }: BuiltSystem, name: string): boolean =>
+  taken.has(name) || (name === 'depth' && taken.has('traitors'));
+
+function checkParametersTaken(variants: readonly Variant[], grid: Axes): void {
+  // A fixed size only describes a system that has it.
+  const isTrueSize = variants.every(({ point, built }) => point.nodes === built.system.nodes);
+  const applied = [...listFaultNames(grid), ...(isTrueSize ? ['nodes'] : [])];
+  const unused = Object.keys(grid).find(
+    (name) => !applied.includes(name) && !variants.some(({ built }) => takes(built, name)),
+  );
+  if (unused === undefined) return;
+  const known = new Set([...variants.flatMap(({ built }) => [...built.taken]), ...FAULTS]);
+  throw new ArgumentError(
+    `The grid has \`${unused}\`, but no protocol takes it. The grid can have ${formatList([...known])}. ${adviseOnParameter(unused)}`.trimEnd(),
+  );
+}
+
+/** A grid over sizes may have corners without a correct node, which are left out. Each count must fit somewhere, though. */
+function checkCountsFit(variants: readonly Variant[], lines: readonly PlannedLine[], grid: Axes): void {
+  for (const label of new Set(variants.map((variant) => variant.label))) {
+    for (const name of ['traitors', 'crashed']) {
+      const count = grid[name]?.find(
+        (value) => !lines.some((line) => line.label === label && line.point[name] === value),
+      );
+      if (count !== undefined)
+        throw new ArgumentError(
+          `${label}: With ${name}: ${count}, no correct node is left to judge. Use fewer faulty nodes, or more nodes.`,
+        );
+    }
+  }
+}
+
+function* planVariant(
+  variant: Variant,
+  grid: Axes,
+  settings: Settings,
+  conditions: Conditions,
+  warn: Line['warn'],
+): Work<PlannedLine[]> {
+  const { label, protocol, built } = variant;
+  const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
+  const mostCrashed = readCounts(grid, 'crashed').at(-1) as number;
+  admitSystem('sample', built.system, 'compare()');
+  if (mostTraitors > 0) checkTraitorsApply(built.system);
+  const faultFree = setUp(built.system, settings, conditions);
+  const faultyNodes = [
+    ...(mostCrashed > 0 ? (['crashed'] as const) : []),
+    ...(mostTraitors > 0 ? (['byzantine'] as const) : []),
+  ];
+  const doubt = checkCriterion(faultFree, faultyNodes);
+  warn(findSystemMistake(faultFree.system, settings.until) ?? doubt);
+  if (mostTraitors > 0 && faultFree.values?.length === 1 && settings.values === undefined)
+    warn(
+      `The only input is ${JSON.stringify(faultFree.values[0])}, so attacks that need another are missed. List the possible inputs in the option \`values\`.`,
+    );
+  const givenDepth = variant.point.depth ?? (yield* findMostTolerated(variant, mostTraitors, settings));
+
+  const faults = Object.fromEntries(
+    listFaultNames(grid).map((name) => [name, name === 'traitors' ? readCounts(grid, name) : grid[name]]),
+  );
+  return gridPoints({ ...variant.point, ...faults, loss: 0 } as Grid).flatMap(({ loss: _, ...point }) => {
+    const { traitors = 0, crashed = 0 } = point as { readonly traitors?: number; readonly crashed?: number };
+    const faulty = traitors + crashed;
+    if (faulty >= built.system.nodes) return [];
+    const strategy = ((conditions.hasTraitors && point.strategy) || 'strongest') as Strategy;
+    const build = (changes: Parameters) =>
+      buildSystem(
+        protocol,
+        { ...point, ...changes },
+        givenDepth === 'traitors' ? traitors : (givenDepth as number | undefined),
+      );
+    const buildAt = (loss: number) => build('loss' in grid ? { loss } : {});
+    const { system, depth } = buildAt(0);
+    if (traitors > 0 && traitors >= listCorrectNodes(system).length) return [];
+    const setUpAt = (loss: number) => {
+      const lossy = buildAt(loss).system;
+      if (mostTraitors > 0) checkTraitorsApply(lossy);
+      return setUp(
+        lossy,
+        strategy === 'strongest' ? settings : { ...settings, malformed: false },
+        conditions,
+      );
+    };
+
+    const specification = specifications.get(system.outcomes);
+    const isProven =
+      faultFree.criterion.source === 'built-in' &&
+      faultFree.timing === specification?.timing &&
+      depth !== undefined &&
+      faulty <= depth &&
+      depth <= (specification.maxTraitors?.(system.nodes) ?? 0);
+    return {
+      label,
+      point,
+      traitors,
+      strategy,
+      depth,
+      warn,
+      ignored: Object.keys(point).filter((name) => !(name in faults) && !takes(built, name)),
+      setups: new Map(((grid.loss ?? [0]) as number[]).map((loss) => [loss, setUpAt(loss)])),
+      lossless: setUpAt(0),
+      isSearched: mostTraitors > 0 && strategy === 'strongest' && !isProven,
+      rebuild: (changes: Parameters) => build(changes).system,
+    };
+  });
+}
+
+/**
+ * Finds the number of traitors to build a protocol for. A built-in one declares it. A user's is built for fewer and fewer, until
+ * no attack is found. Only signatures allow a third of the nodes or more, so more are tried only if the grid has them.
+ */
+function* findMostTolerated(
+  { protocol, point, built }: Variant,
+  mostTraitors: number,
+  settings: Settings,
+): Work<number | undefined> {
+  if (!takes(built, 'depth')) return undefined;
+  const { nodes, outcomes } = built.system;
+  const declared = specifications.get(outcomes)?.maxTraitors?.(nodes);
+  if (declared !== undefined) return declared;
+  for (
+    let depth = Math.min(nodes - 2, Math.max(mostTraitors, Math.floor((nodes - 1) / 3)));
+    depth > 0;
+    depth--
+  ) {
+    let system: System;
+    try {
+      ({ system } = buildSystem(protocol, point, depth));
+    } catch {
+      // The function was built for no traitors without an error, so it refuses this many.
+      continue;
+    }
+    checkTraitorsApply(
+      system,
+      mostTraitors === 0
+        ? 'They are needed to find out how many the protocol tolerates, so give `depth` in the grid.'
+        : undefined,
+    );
+    const setup = setUp(system, settings, { hasTraitors: true, variesInputs: true });
+    if ((yield* searchAttacks(setup, depth, () => {})).length === 0) return depth;
+  }
+  return 0;
+}

@@ -1,0 +1,176 @@
+/* Decides how a built system is tested: its inputs, its timing and its criterion. Refuses the faults that it cannot take. */
+import { longestDelay } from '../../model/network.js';
+import type { End, System } from '../../model/system.js';
+import type { Value } from '../../model/value.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
+import { hasTimers } from '../fuzz/diagnostics/caveats.js';
+import type { Timing } from '../fuzz/options.js';
+import { BITS } from '../fuzz/restore-protocol.js';
+import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
+import { probe } from '../simulate/check-setup.js';
+import { specifications } from '../specification.js';
+import { evaluatePredicate, type Property } from '../state-space/properties.js';
+import type { FaultOption } from '../supported-faults.js';
+import { type Criterion, chooseCriterion } from './criterion.js';
+import type { Settings } from './options.js';
+
+/** Everything that determines the trials at one point, apart from the traitors. */
+export interface Setup {
+  readonly system: System;
+  readonly criterion: Criterion;
+  /** The possible inputs, or null if the system keeps its own. */
+  readonly values: readonly Value[] | null;
+  readonly timing: Timing;
+  readonly settings: Settings;
+}
+
+/** What a whole call asks for, so that all its rows are measured alike. */
+export interface Conditions {
+  readonly hasTraitors: boolean;
+  readonly variesInputs: boolean;
+}
+
+export function setUp(built: System, settings: Settings, { hasTraitors, variesInputs }: Conditions): Setup {
+  const values = chooseValues(built, settings, variesInputs);
+  const hasInputs = listInputValues(built).length > 0;
+  const inputs = values === null || hasInputs ? built.inputs : fillInputs(built, values[0] as Value);
+  const system = { ...built, inputs, until: settings.until ?? built.until };
+  const isByzantine = hasTraitors || Object.keys(system.faults.byzantine).length > 0;
+  const isSynchronous = hasTimers(system) && longestDelay(system.network.delay) < Infinity;
+  return {
+    system,
+    criterion: chooseCriterion(system, settings.properties, isByzantine),
+    values,
+    timing:
+      settings.timing ??
+      specifications.get(system.outcomes)?.timing ??
+      (isSynchronous ? 'synchronous' : 'asynchronous'),
+    settings,
+  };
+}
+
+export const needsWorstInputs = ({ outcomes, parameters }: System): boolean =>
+  specifications.get(outcomes)?.needsWorstInputs?.(parameters) ?? false;
+
+function chooseValues(
+  system: System,
+  { values, properties }: Settings,
+  variesInputs: boolean,
+): readonly Value[] | null {
+  const specification = specifications.get(system.outcomes);
+  // Such an experiment has no inputs of its own to keep, and the protocols that take no traitors depend on theirs.
+  if (needsWorstInputs(system)) return keepBits(values);
+  if (values === 'fixed' || (specification && !(specification.timing && listInputValues(system).length > 0)))
+    return null;
+  if (values !== undefined) return values;
+  // An outcome does not see the inputs, so it may count on the system's own.
+  if (!specification && !properties && 'success' in system.outcomes) return null;
+  const own = listInputValues(system);
+  if (own.length === 0) return readsInputs(system) ? BITS : null;
+  if (!variesInputs) return null;
+  return [BITS, [false, true]].find((pair: Value[]) => own.every((value) => pair.includes(value))) ?? own;
+}
+
+/** Other values are meant for the other protocols of the call. */
+const keepBits = (values: Settings['values']): readonly Value[] =>
+  Array.isArray(values) && values.every((value) => BITS.includes(value)) ? values : BITS;
+
+function readsInputs(system: System): boolean {
+  const [first, second] = BITS.map((bit) => {
+    const run = probe({ ...system, inputs: fillInputs(system, bit), outcomes: {} }, 0);
+    return JSON.stringify([run?.messages, run?.end]);
+  });
+  return first !== second;
+}
+
+/** @throws ArgumentError if the adversary cannot attack the system as it is */
+export function checkTraitorsApply(
+  { network, faults, outcomes }: System,
+  advice = 'Remove that from the system, or `traitors` from the grid.',
+): void {
+  const specification = specifications.get(outcomes);
+  if (specification && !specification.timing)
+    throw new ArgumentError(
+      '`traitors` cannot be applied, because this experiment defines success only for nodes that follow the protocol. Use `crashed` for nodes that say nothing, or a protocol such as oralMessages, phaseKing or floodSet.',
+    );
+  const obstacles: Record<FaultOption, string | false> = {
+    loss: typeof network.loss !== 'number' && 'a loss rate for each link',
+    delay: longestDelay(network.delay) === 0 && 'a delay of 0',
+    lifetime: network.lifetime < Infinity && 'a message lifetime',
+    fifo: network.fifo && 'FIFO channels',
+    duplication: network.duplication > 0 && 'duplication',
+    partitions: network.partitions.length > 0 && 'partitions',
+    crash:
+      faults.crash.some(
+        (one) => !('at' in one) || one.at > 0 || (one.chance ?? 1) < 1 || 'recoverAfter' in one,
+      ) && 'crashes other than of nodes that are down throughout',
+    byzantine: Object.keys(faults.byzantine).length > 0 && 'traitors of its own',
+  };
+  const found = Object.values(obstacles).filter((text) => text !== false);
+  if (found.length > 0)
+    throw new ArgumentError(
+      `\`traitors\` cannot be applied to a system with ${formatList(found)}. ${advice}`,
+    );
+}
+
+/**
+ * Tries a user's criterion on a run without faults. Returns a warning if even that fails.
+ *
+ * @param faults the kinds of faulty node that the grid adds
+ * @throws ArgumentError if the criterion asks something of a faulty node, so that one would always make it fail
+ */
+export function checkCriterion(
+  { system, criterion }: Setup,
+  faults: readonly ('crashed' | 'byzantine')[],
+): string | null {
+  if (criterion.source === 'built-in') return null;
+  const run = probe({ ...system, outcomes: {} }, 0, system.until, MAX_PROBE_EVENTS);
+  if (run === null) return null;
+  const { nodes } = run.end;
+  const judged = criterion.properties.filter(
+    (one) => one.kind === 'always' || !criterion.transient.includes(one),
+  );
+  const failed = judged.find(
+    (property) =>
+      (run.finished || property.kind === 'always') && !evaluatePredicate(property, run.end, system),
+  );
+
+  for (const fault of faults) {
+    const faulty = {
+      state: null,
+      decided: undefined,
+      decisions: [],
+      crashed: false,
+      byzantine: false,
+      [fault]: true,
+    };
+    const demanding = criterion.properties.find(
+      (property) =>
+        isTrueOf(property, run.end, system) &&
+        nodes.every((_, id) => !isTrueOf(property, { nodes: nodes.with(id, faulty) }, system)),
+    );
+    if (demanding && nodes.length > 1)
+      throw new ArgumentError(
+        `'${demanding.name}' also counts faulty nodes, which never decide and have no state, so a single one makes every run fail. ` +
+          'Skip them, as in end.nodes.every((node) => node.crashed || node.byzantine || …), or remove it to judge the protocol as consensus.',
+      );
+  }
+  if (failed === undefined) return null;
+  const decisions = nodes.map(({ decided }) => (decided === undefined ? 'nothing' : JSON.stringify(decided)));
+  const advice =
+    criterion.source === 'consensus'
+      ? ' It is judged as consensus. If it solves another problem, give its system an outcome `success`.'
+      : '';
+  return `A run violates '${failed.name}' even without the grid's faults: the nodes decide ${formatList([...new Set(decisions)].slice(0, 4))}.${advice}`;
+}
+
+const MAX_PROBE_EVENTS = 5_000;
+
+function isTrueOf(property: Property, end: End, system: System): boolean {
+  try {
+    return property.holds(end, system);
+  } catch {
+    return false;
+  }
+}

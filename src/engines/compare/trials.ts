@@ -1,0 +1,242 @@
+/* Runs the trials of one point: in the simulation of `sweep`, or, if traitors speak, with the adversary of `attackUnderLoss`. */
+
+import { formatKeyOrderWarning } from '../../model/key-order-check.js';
+import type { Local } from '../../model/local-step.js';
+import { countMessages } from '../../model/message-count.js';
+import type { AnyRole } from '../../model/role.js';
+import type { System } from '../../model/system.js';
+import { addToHistogram } from '../../stats/histogram.js';
+import { buildEnd } from '../end-state.js';
+import { throwWithTrace } from '../fuzz/counterexamples.js';
+import { type Problem, resolveOptions } from '../fuzz/options.js';
+import { Pacer } from '../fuzz/pacer.js';
+import type { Cast } from '../fuzz/timed/arena.js';
+import type { Chance } from '../fuzz/timed/network-adversary.js';
+import type { PlanKey } from '../fuzz/timed/plan.js';
+import { getMessage } from '../fuzz/timed/timed-run.js';
+import { TimedRunner } from '../fuzz/timed/timed-runner.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
+import { createStream, type StreamState, trialStreams } from '../simulate/random-streams.js';
+import { traceFailedTrial } from '../simulate/run.js';
+import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';
+import { Simulation } from '../simulate/simulation.js';
+import { expectsMalformed } from '../specification.js';
+import { applyFaults } from '../state-space/fault-rules.js';
+import { Random } from '../state-space/random.js';
+import { RunJudge, type Verdict } from './criterion.js';
+import type { Setup } from './set-up.js';
+
+/** The traitors of a run, what they do, and the inputs. */
+export type Scenario =
+  | { readonly kind: 'silent' | 'random'; readonly cast: Cast }
+  /** A 'schedule' is a plan that also chooses the delays of the loyal nodes' messages. */
+  | { readonly kind: 'plan' | 'schedule'; readonly plan: PlanKey; readonly traitors: number };
+
+/** Work that yields the number of trials that it has done since it last yielded. */
+export type Work<Result> = Generator<number, Result, undefined>;
+
+interface Trial {
+  readonly verdict: Verdict;
+  readonly time: number | null;
+  readonly messages: number;
+  /** 'error' means that a handler failed on a traitor's message. */
+  readonly ending: 'rest' | 'time limit' | 'event limit' | 'error';
+  /** If it drew no random number, all trials are the same. */
+  readonly isRandom: boolean;
+}
+
+export class Totals {
+  readonly verdicts = { success: 0, unsafe: 0, undecided: 0 };
+  readonly endings = { rest: 0, 'time limit': 0, 'event limit': 0, error: 0 };
+  readonly messages: { [value: string]: number } = {};
+  readonly time: { [value: string]: number } = {};
+  /** The trials that were stopped while they might still have succeeded. */
+  cutShort = 0;
+
+  add({ verdict, time, messages, ending }: Trial, times: number): void {
+    if (verdict !== null) this.verdicts[verdict] += times;
+    this.endings[ending] += times;
+    if (ending !== 'rest' && verdict !== 'success' && verdict !== 'unsafe') this.cutShort += times;
+    addToHistogram(this.messages, messages, times);
+    if (time !== null) addToHistogram(this.time, time, times);
+  }
+}
+
+/** Returns the problem that `tolerance` would search. The system's crashed nodes are down in every run. */
+export function createProblem(
+  { system, criterion, values, timing, settings }: Setup,
+  traitors: number,
+): Problem {
+  const down = system.faults.crash.map(({ node }) => node);
+  const { problem } = resolveOptions(system, {
+    properties: criterion.properties,
+    faults: { byzantine: traitors, ...(down.length > 0 && { crash: { nodes: down, atMost: down.length } }) },
+    values: values ?? 'fixed',
+    timing,
+    malformed: settings.malformed ?? expectsMalformed(system),
+    seed: settings.seed,
+    limits: { steps: settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE },
+  });
+  return { ...problem, timed: problem.timed && { ...problem.timed, down } };
+}
+
+/** Keeps the streams of the losses apart from those of the adversary's plans. */
+const FIRST_LUCK_PURPOSE = 100;
+
+/** Runs any scenario at one point. */
+export class TrialRunner {
+  private readonly setup: Setup;
+  private readonly point: number;
+  private readonly warn: (warning: string | null) => void;
+  private readonly adversaries = new Map<number, TimedRunner>();
+
+  /** @param point selects the random streams, as in a sweep */
+  constructor(setup: Setup, point: number, warn: (warning: string | null) => void) {
+    this.setup = setup;
+    this.point = point;
+    this.warn = warn;
+  }
+
+  *measure(scenario: Scenario, trials: number, from = 0): Work<Totals> {
+    const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
+    const runTrial = hasLies ? this.prepareAttack(scenario) : this.prepareSimulation(scenario.cast);
+    const totals = new Totals();
+    for (let done = 0; done < trials; ) {
+      const trial = runTrial(from + done);
+      const times = trial.isRandom ? 1 : trials - done;
+      totals.add(trial, times);
+      done += times;
+      yield 1;
+    }
+    return totals;
+  }
+
+  private prepareSimulation({ traitors, inputs }: Cast): (trial: number) => Trial {
+    const { setup, point } = this;
+    const { seed } = setup.settings;
+    const system = applyFaults(
+      { ...setup.system, inputs },
+      { byzantine: new Map(traitors.map((node) => [node, []])) },
+    );
+    const limits = resolveRunLimits(system, { maxEvents: setup.settings.limits.events });
+    const simulation = new Simulation(system, limits);
+    const streams = trialStreams(seed, point);
+    return (trial) => {
+      const stream = createStream();
+      streams(trial, stream);
+      simulation.trialNumber = trial;
+      try {
+        const result = simulateTrial(simulation, system, setup, stream);
+        const { keyOrder } = simulation.steps;
+        if (keyOrder.size > 0) this.warn(formatKeyOrderWarning([...keyOrder].sort()));
+        return result;
+      } catch (error) {
+        throw traceFailedTrial(error, system, limits, { seed, point, trial });
+      }
+    };
+  }
+
+  private prepareAttack(scenario: Scenario): (trial: number) => Trial {
+    const { setup } = this;
+    const { network } = setup.system;
+    const traitors = 'plan' in scenario ? scenario.traitors : scenario.cast.traitors.length;
+    const runner =
+      this.adversaries.get(traitors) ?? new TimedRunner(createProblem(setup, traitors), new Pacer());
+    this.adversaries.set(traitors, runner);
+    const random = new Random(setup.settings.seed, FIRST_LUCK_PURPOSE + this.point);
+    const chance = {
+      loss: network.loss as number,
+      random,
+      ...(scenario.kind !== 'schedule' && { delay: network.delay }),
+    };
+    return (trial) => {
+      const firstDraw = random.restart(trial).fraction();
+      random.restart(trial);
+      const plan = 'plan' in scenario ? scenario.plan : { number: trial, beginning: [], cast: scenario.cast };
+      const result = attackTrial(runner, setup, plan, chance);
+      for (const { text } of runner.notices.values()) this.warn(text);
+      return { ...result, isRandom: scenario.kind === 'random' || random.fraction() !== firstDraw };
+    };
+  }
+}
+
+function simulateTrial(
+  simulation: Simulation,
+  system: System,
+  { criterion }: Setup,
+  stream: StreamState,
+): Trial {
+  const judge = new RunJudge(criterion, system);
+  const readLocal = (node: number): Local =>
+    simulation.steps.cache.locals[simulation.states[node] as number] as Local;
+  const readEnd = () =>
+    buildEnd(
+      system,
+      judge.readsStates ? simulation.locals() : system.roles.map((_, node) => readLocal(node)),
+    );
+  const { s0: firstState } = stream;
+  let messages = 0;
+  let starts = 0;
+  let hasNews = true;
+  let last = null as { readonly time: number; readonly node: number; readonly before: Local } | null;
+
+  const isFinished = simulation.trial(stream, {
+    // The simulation announces a step before it takes it, so this is where the previous step is seen.
+    onStep(time, node, event, before) {
+      if (last !== null) {
+        const { decisions, up } = readLocal(last.node);
+        hasNews ||=
+          judge.readsStates || decisions.length > last.before.decisions.length || up !== last.before.up;
+        if (hasNews && starts >= system.nodes && (time > last.time || criterion.transient.length > 0)) {
+          judge.observe(readEnd(), last.time);
+          hasNews = false;
+        }
+      }
+      starts += Number(event.event === 'start');
+      last = { time, node, before };
+    },
+    onSend(_time, from, _to, event) {
+      if (event.event === 'message' && !(from in system.faults.byzantine))
+        messages += countMessages(system.roles[from] as AnyRole, event.message);
+    },
+  });
+  const end = readEnd();
+  judge.observe(end, last?.time ?? 0);
+  const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
+  return { ...judge.finish(end), messages, ending, isRandom: stream.s0 !== firstState };
+}
+
+function attackTrial(
+  runner: TimedRunner,
+  { system, criterion, settings }: Setup,
+  plan: PlanKey,
+  chance: Chance,
+): Omit<Trial, 'isRandom'> {
+  const { problem } = runner.arena;
+  const { until = Infinity } = system;
+  const usualLength = until < Infinity ? MAX_EVENTS : runner.profile.runLength;
+  let judge: RunJudge | undefined;
+  let seenChanges = -1;
+  let ending = 'rest' as Trial['ending'];
+
+  const { run, failure, hasCrashed } = runner.followPlan(plan, chance, (current) => {
+    const { execution, now, nextTime } = current;
+    judge ??= new RunJudge(criterion, current.system);
+    const changes = judge.readsStates ? execution.steps : execution.outcomeChanges;
+    if (changes > seenChanges) judge.observe(execution.end(), now);
+    seenChanges = changes;
+    // As in `fuzz`, a run that has yet to decide gets longer.
+    const maxEvents =
+      settings.limits.events ?? usualLength + (judge.isWaiting ? (problem.bound.steps ?? 0) : 0);
+    return nextTime > until || execution.steps >= maxEvents;
+  });
+  if (failure !== null) throwWithTrace(problem, failure);
+  if (hasCrashed) ending = 'error';
+  else if (run.execution.listPending().length > 0)
+    ending = run.nextTime > until ? 'time limit' : 'event limit';
+  const messages = run.sent.reduce(
+    (sum, event) => sum + countMessages(system.roles[event.kind.from] as AnyRole, getMessage(event)),
+    0,
+  );
+  return { ...(judge as RunJudge).finish(run.execution.end()), messages, ending };
+}

@@ -1,0 +1,278 @@
+/* Finds the inputs, positions and lies that leave the fewest successes, for a line of points that differ only in their loss. */
+import { deepEqual, type Value } from '../../model/value.js';
+import { Pacer } from '../fuzz/pacer.js';
+import { Search } from '../fuzz/search.js';
+import { type Competition, selectLowest } from '../fuzz/successive-halving.js';
+import type { Cast } from '../fuzz/timed/arena.js';
+import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
+import type { PlanKey } from '../fuzz/timed/plan.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
+import { Random } from '../state-space/random.js';
+import { listCorrectNodes } from './build-system.js';
+import type { Strategy } from './options.js';
+import type { Setup } from './set-up.js';
+import { createProblem, type Scenario, type Totals, TrialRunner, type Work } from './trials.js';
+
+export interface Line {
+  readonly traitors: number;
+  readonly strategy: Strategy;
+  /** The setup at each loss rate, in the order of the grid. */
+  readonly setups: ReadonlyMap<number, Setup>;
+  readonly lossless: Setup;
+  /** Whether `tolerance`'s search is run too. It is not where a theorem rules out an attack without loss. */
+  readonly isSearched: boolean;
+  readonly warn: (warning: string | null) => void;
+}
+
+export interface WorstCase {
+  readonly scenario: Scenario;
+  readonly totals: Totals;
+}
+
+/** The whole field competes at a few loss rates, and only its winners at every rate. Runs without lies are cheaper. */
+const SCREENING = { silent: { firstTrials: 24, winners: 3 }, lying: { firstTrials: 4, winners: 2 } };
+const FINAL = { silent: { firstTrials: 200, winners: 1 }, lying: { firstTrials: 24, winners: 1 } };
+
+/** Each screening is at this multiple of the previous one's loss, or more. */
+const SCREENING_FACTOR = 2.5;
+
+const LOSSLESS_PLAN_FACTOR = 16;
+
+/** Competitions use other trials than measurements do, so that a winner's luck does not count. */
+const FIRST_COMPETITION_TRIAL = 2 ** 24;
+
+/** The number of random casts, and the purpose of their stream. */
+const RANDOM_CASTS = 32;
+const CASTS = 99;
+
+/**
+ * Returns the worst case at each loss rate.
+ *
+ * @param attacks those that the search has found for fewer traitors. This line's are added.
+ */
+export function* findWorstCases(line: Line, attacks: Scenario[]): Work<WorstCase[]> {
+  const { traitors, strategy, lossless, warn } = line;
+  const { trials, plans } = lossless.settings;
+  if (line.isSearched) {
+    const found = yield* searchAttacks(lossless, traitors, warn);
+    if (found.length > 0 && traitors === 0)
+      warn(
+        `It fails without any traitor, for some inputs or delays that ${lossless.timing} timing allows. tolerance() shows such a run.`,
+      );
+    attacks.unshift(...found);
+  }
+
+  const kind = strategy === 'random' && traitors > 0 ? 'random' : 'silent';
+  const casts = listCasts(lossless, traitors).map((cast) => ({ kind, cast }) as const);
+  const castFinalists = new Set<Scenario>();
+  const planFinalists = [...attacks];
+  const screenings = listScreenings(line);
+  const breaking =
+    traitors > 0 && attacks.length > 0 && screenings.length > 1 ? yield* listBreakingPlans(line) : [];
+  for (const setup of screenings) {
+    const runner = new TrialRunner(setup, 0, warn);
+    const winners = yield* compete(runner, casts, SCREENING);
+    for (const winner of winners) castFinalists.add(winner);
+    if (strategy !== 'strongest' || traitors === 0) continue;
+    // Half of the plans start from the positions and inputs at which silence does the most harm.
+    const field = Array.from({ length: plans }, (_, number): Scenario => {
+      const cast = number % 2 === 1 ? winners[(number >> 1) % winners.length]?.cast : undefined;
+      return {
+        kind: 'plan',
+        traitors: capTraitors(lossless, traitors),
+        plan: { number, beginning: [], ...(cast && { cast }) },
+      };
+    });
+    planFinalists.push(...(yield* compete(runner, [...breaking, ...field], SCREENING)));
+  }
+
+  const cases: WorstCase[] = [];
+  for (const setup of line.setups.values()) {
+    const runner = new TrialRunner(setup, cases.length, warn);
+    let worst: WorstCase | undefined;
+    for (const finalists of [casts.filter((cast) => castFinalists.has(cast)), planFinalists]) {
+      for (const scenario of yield* compete(runner, finalists, FINAL)) {
+        const totals = yield* runner.measure(scenario, trials);
+        if (worst === undefined || isWorse(totals, worst.totals, trials)) worst = { scenario, totals };
+      }
+    }
+    cases.push(worst as WorstCase);
+  }
+  return cases;
+}
+
+/** The first attack found may be one that a single lost message spoils. Without loss a plan needs one run, so many more can be tried. */
+function* listBreakingPlans({ lossless, traitors, warn }: Line): Work<Scenario[]> {
+  const { plans } = lossless.settings;
+  const runner = new TrialRunner(lossless, 0, warn);
+  const found: Scenario[] = [];
+  for (let number = plans; number < LOSSLESS_PLAN_FACTOR * plans && found.length < plans / 2; number++) {
+    const scenario: Scenario = {
+      kind: 'plan',
+      traitors: capTraitors(lossless, traitors),
+      plan: { number, beginning: [] },
+    };
+    if (countHarmless(yield* runner.measure(scenario, 1, FIRST_COMPETITION_TRIAL)) === 0)
+      found.push(scenario);
+  }
+  return found;
+}
+
+function listScreenings({ setups, lossless }: Line): Setup[] {
+  const chosen = [lossless];
+  let last = 0;
+  for (const [loss, setup] of [...setups].sort(([a], [b]) => a - b)) {
+    if (loss <= SCREENING_FACTOR * last) continue;
+    chosen.push(setup);
+    last = loss;
+  }
+  return chosen;
+}
+
+function compete<Entrant extends Scenario>(
+  runner: TrialRunner,
+  field: readonly Entrant[],
+  rules: Record<'silent' | 'lying', Competition>,
+): Work<Entrant[]> {
+  return selectLowest(
+    field,
+    rules[field[0]?.kind === 'silent' ? 'silent' : 'lying'],
+    function* (entrant, trials) {
+      const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
+      // Of two scenarios with the same successes, the one that violates safety more often is worse.
+      return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 20;
+    },
+  );
+}
+
+/** As in `tolerance`, making a handler throw is no attack. */
+const countHarmless = ({ verdicts, endings }: Totals): number => verdicts.success + endings.error;
+
+/** A difference must exceed its standard error. Otherwise, choosing between equally strong attacks would bias the rate. */
+function isWorse(challenger: Totals, holder: Totals, trials: number): boolean {
+  const exceeds = (a: number, b: number): boolean =>
+    a - b > Math.sqrt(a * (1 - a / trials) + b * (1 - b / trials));
+  const [challengers, holders] = [countHarmless(challenger), countHarmless(holder)];
+  return (
+    exceeds(holders, challengers) ||
+    (!exceeds(challengers, holders) && exceeds(challenger.verdicts.unsafe, holder.verdicts.unsafe))
+  );
+}
+
+/** A single loyal node cannot disagree, so an attack gains nothing from the last traitor. */
+const capTraitors = ({ system }: Setup, traitors: number): number =>
+  Math.min(traitors, Math.max(1, listCorrectNodes(system).length - 2));
+
+/** Runs the search of `tolerance`, and returns its attacks: at most one on liveness, and one on safety. */
+export function* searchAttacks(setup: Setup, most: number, warn: Line['warn']): Work<Scenario[]> {
+  const traitors = capTraitors(setup, most);
+  const problem = createProblem(setup, traitors);
+  const plans: PlanKey[] = [];
+  let { properties } = problem;
+  let steps = countSearchSteps(setup, traitors);
+  while (properties.length > 0 && steps > 0) {
+    const search = new Search({ ...problem, properties }, steps, true, false, new Pacer());
+    let reported = 0;
+    for (const { runs } of search.run(null)) {
+      yield runs - reported;
+      reported = runs;
+    }
+    for (const { text } of search.notices.values()) warn(text);
+    const found = [...search.found.values()].map(({ witness }) => witness);
+    plans.unshift(...found.slice(0, 1).flatMap(({ plan }) => plan ?? []));
+    if (found.length === 0 || found.some(({ script }) => script?.by === 'state')) break;
+    properties = properties.filter(({ kind }) => kind === 'always');
+    steps -= search.steps;
+  }
+  return plans.flatMap((plan) => (['plan', 'schedule'] as const).map((kind) => ({ kind, plan, traitors })));
+}
+
+/** Without traitors, only inputs and delays are searched. */
+const countSearchSteps = ({ settings }: Setup, traitors: number): number =>
+  settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE / (traitors === 0 ? 10 : 1);
+
+/** Lists positions of up to so many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
+export function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
+  const correct = listCorrectNodes(system);
+  const random = new Random(settings.seed, CASTS);
+  const assign = (choose: (node: number) => Value): Value[] =>
+    system.inputs.map((_, node) => (takesInput(system, node) ? choose(node) : null));
+  const equalInputs = values?.toReversed().map((value) => fillInputs(system, value)) ?? [system.inputs];
+  const last = correct.slice(correct.length - traitors);
+
+  const casts: Cast[] = [];
+  // Leaders usually take turns, so neighbours are tried together.
+  const neighbours = correct.slice(traitors).map((_, first) => correct.slice(first, first + traitors));
+  const fewer = last.flatMap((_, count) => [last.slice(traitors - count), correct.slice(0, count)]).reverse();
+  for (const placed of [last, ...neighbours, ...fewer])
+    for (const inputs of equalInputs) casts.push({ traitors: placed, inputs });
+  if (values !== null) {
+    const [one, other = one] = values as [Value, Value?];
+    for (const split of correct)
+      casts.push({ traitors: last, inputs: assign((node) => (node < split ? one : other)) });
+    if (listInputValues(system).every((input) => values.some((value) => deepEqual(value, input))))
+      casts.push({ traitors: last, inputs: system.inputs });
+  }
+  for (let i = 0; i < RANDOM_CASTS; i++) {
+    const placed = new Set<number>();
+    while (placed.size < traitors) placed.add(random.pick(correct));
+    casts.push({
+      traitors: [...placed].sort((a, b) => a - b),
+      inputs: values === null ? system.inputs : assign(() => random.pick(values)),
+    });
+  }
+  return [...new Map(casts.map((cast) => [JSON.stringify(cast), cast])).values()];
+}
+
+/** The size of a line's work. It only informs the user, and never affects a result. */
+export interface Effort {
+  readonly trials: number;
+  readonly ms: number;
+}
+
+/** Estimates the work of {@link findWorstCases} by timing a few trials. */
+export function estimateEffort(line: Line, budgetMs: number): Effort {
+  const { traitors, strategy, setups } = line;
+  const rates = [...setups.keys()].sort((a, b) => a - b);
+  const setup = setups.get(rates[rates.length >> 1] as number) as Setup;
+  const { trials, plans } = setup.settings;
+  const casts = listCasts(setup, traitors);
+  const cast = casts[0] as Cast;
+  const runner = new TrialRunner(setup, 0, () => {});
+
+  const estimate = (scenario: Scenario, entrants: number): Effort => {
+    const rules = scenario.kind === 'silent' ? 'silent' : 'lying';
+    const times = [performance.now()];
+    const deadline = performance.now() + budgetMs;
+    for (const _ of runner.measure(scenario, 500))
+      if (times.push(performance.now()) > 2 && performance.now() > deadline) break;
+    // The first trials fill the caches, and are slower than the rest.
+    const half = (times.length - 1) >> 1;
+    const trialMs = ((times.at(-1) as number) - (times[half] as number)) / (times.length - 1 - half);
+    const screenings = Math.max(1, listScreenings(line).length - 1);
+    const finalists = Math.min(entrants, SCREENING[rules].winners * (screenings + 1));
+    // The later stages of a competition together cost about as much again as the first.
+    const competing =
+      entrants === 1
+        ? 0
+        : 2 *
+          (screenings * entrants * SCREENING[rules].firstTrials +
+            setups.size * finalists * FINAL[rules].firstTrials);
+    const isRandom = times.length > 2;
+    const count = isRandom ? competing + setups.size * trials : 2 * entrants;
+    return { trials: count, ms: count * trialMs };
+  };
+  const parts = [
+    estimate({ kind: strategy === 'random' && traitors > 0 ? 'random' : 'silent', cast }, casts.length),
+  ];
+  if (strategy === 'strongest' && traitors > 0)
+    parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
+  if (line.isSearched) {
+    const steps = countSearchSteps(setup, traitors);
+    parts.push({ trials: steps / TYPICAL_STEPS_PER_RUN, ms: steps / TYPICAL_STEPS_PER_MS });
+  }
+  return parts.reduce((a, b) => ({ trials: a.trials + b.trials, ms: a.ms + b.ms }));
+}
+
+const TYPICAL_STEPS_PER_RUN = 200;
+const TYPICAL_STEPS_PER_MS = 100;

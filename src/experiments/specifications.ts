@@ -1,0 +1,198 @@
+/* What success means for each built-in protocol. `compare` and `tolerance` judge by this, and the manual's table shows it. */
+import type { Specification } from '../engines/specification.js';
+import {
+  always,
+  atEnd,
+  consistency,
+  decisionsIn,
+  obedience,
+  type Property,
+  termination,
+  totality,
+  unanimity,
+  validity,
+} from '../engines/state-space/properties.js';
+import type { End, NodeEnd, System } from '../model/system.js';
+import type { GossipNode } from '../protocols/gossip.js';
+import type { MutualExclusionNode } from '../protocols/mutual-exclusion.js';
+import type { Service } from '../protocols/services/service-interface.js';
+
+const hasOutcome =
+  (name: string) =>
+  (end: End, { outcomes }: System): boolean =>
+    (outcomes[name] as (end: End) => boolean)(end);
+
+const keeps = (outcome: string): Property => always(outcome, hasOutcome(outcome));
+const avoids = (outcome: string): Property =>
+  always(`not ${outcome}`, (end, system) => !hasOutcome(outcome)(end, system));
+const reaches = (outcome: string): Property => atEnd(outcome, hasOutcome(outcome));
+
+const everyCorrectNode = <State>(
+  name: string,
+  holds: (node: NodeEnd<State | null>, id: number, system: System, end: End) => boolean,
+): Property =>
+  atEnd<State | null>(name, (end, system) =>
+    end.nodes.every((node, id) => node.crashed || node.byzantine || holds(node, id, system, end)),
+  );
+
+export const SNAPSHOT: Specification = {
+  success: 'every snapshot finishes, is consistent and accounts for all the money',
+  properties: [keeps('consistent'), keeps('conserved'), reaches('finished')],
+  closedForm: 'finished',
+};
+
+export const COMMIT: Specification = {
+  success: 'all correct nodes commit, or all abort',
+  properties: [consistency, termination],
+  timing: 'synchronous',
+  defaults: { crash: 0 },
+  resize: (nodes) => ({ participants: nodes - 1 }),
+};
+
+export const REPLICAS: Specification = {
+  success: 'all live replicas apply all updates in the same order',
+  properties: [
+    avoids('diverged'),
+    everyCorrectNode<{ service: Service<readonly unknown[]> }>(
+      'all updates applied',
+      ({ state }, _, { parameters }, { nodes }) => {
+        const writers = Array.from(
+          { length: Number(parameters.updates) },
+          (_, update) => nodes[update % nodes.length],
+        );
+        return (state?.service.copy.length ?? 0) >= writers.filter((writer) => !writer?.crashed).length;
+      },
+    ),
+  ],
+};
+
+const CONSENSUS: Specification = {
+  success: 'consensus is reached (agreement, validity and termination)',
+  // For bits, unanimity is the same as validity, and it also suits traitors.
+  properties: [consistency, unanimity, termination],
+};
+
+export const CANDIDATES: Specification = {
+  ...CONSENSUS,
+  timing: 'synchronous',
+  needsWorstInputs: ({ candidate }) => candidate === 'always-zero',
+};
+
+export const TWO_GENERALS: Specification = {
+  success: 'both generals attack',
+  properties: [avoids('alone'), reaches('both')],
+  closedForm: 'both',
+};
+
+export const PAXOS: Specification = {
+  success: 'the leader, if it is loyal, decides its proposal',
+  properties: [
+    obedience,
+    everyCorrectNode('the leader decides', ({ decided }, id) => id > 0 || decided !== undefined),
+  ],
+  closedForm: 'success',
+  timing: 'synchronous',
+};
+
+export const REFERENCE_PAXOS: Specification = {
+  success: 'a leader decides a proposed value, and nobody decides another',
+  properties: [consistency, validity, reaches('success')],
+};
+
+export const DUEL: Specification = {
+  success: 'a leader decides a proposed value within its rounds, and nobody decides another',
+  properties: [consistency, validity, reaches('decided')],
+  closedForm: 'decided',
+};
+
+export const FAILURE_DETECTOR: Specification = {
+  success: 'the live node is never suspected',
+  properties: [avoids('suspected-wrongly')],
+  crashes: 'refused',
+};
+
+export const FLOOD_SET: Specification = {
+  ...CONSENSUS,
+  properties: [
+    consistency,
+    unanimity,
+    // The experiment's own crashes stop a role, which the engines do not see as a crash.
+    everyCorrectNode(
+      'termination',
+      ({ decided }, id, { parameters }) => decided !== undefined || id < Number(parameters.crashed),
+    ),
+  ],
+  timing: 'synchronous',
+};
+
+export const BEN_OR: Specification = {
+  success: 'all live nodes decide the same bit',
+  properties: [consistency, termination],
+  crashes: 'own',
+};
+
+export const MAJORITY_VOTE: Specification = {
+  ...CONSENSUS,
+  timing: 'synchronous',
+  needsWorstInputs: () => true,
+};
+
+export const PHASE_KING: Specification = {
+  ...MAJORITY_VOTE,
+  maxTraitors: (nodes) => Math.floor((nodes - 1) / 4),
+};
+
+const countBelowThird = (nodes: number): number => Math.floor((nodes - 1) / 3);
+
+export const ORAL_MESSAGES: Specification = {
+  success: 'all loyal generals obey the same order, which is that of a loyal commander',
+  properties: [consistency, obedience, termination],
+  timing: 'synchronous',
+  maxTraitors: countBelowThird,
+  needsWorstInputs: () => true,
+};
+
+export const SIGNED_MESSAGES: Specification = {
+  ...ORAL_MESSAGES,
+  maxTraitors: (nodes) => nodes - 2,
+  defaults: { signatures: 'symbolic' },
+};
+
+export const BRACHA: Specification = {
+  success:
+    "all loyal nodes deliver a loyal sender's bit, and from a traitor all deliver the same bit or none",
+  properties: [
+    consistency,
+    obedience,
+    totality,
+    atEnd('delivery', (end) => end.nodes[0]?.byzantine === true || decisionsIn(end).length > 0),
+  ],
+  timing: 'asynchronous',
+  maxTraitors: countBelowThird,
+  needsWorstInputs: () => true,
+};
+
+/** Its protocols decide after a fixed number of rounds, so every complete run that fails is unsafe. */
+export const TRAITOR_PROBABILITY: Specification = {
+  success: 'the loyal nodes agree on a valid value',
+  properties: [keeps('both')],
+  defaults: { probability: 0 },
+};
+
+export const MUTUAL_EXCLUSION: Specification = {
+  success: 'every live node gets the resource, and no two have it at once',
+  properties: [
+    avoids('collided'),
+    everyCorrectNode<MutualExclusionNode>('served', ({ state }) => (state?.turns.length ?? 0) > 0),
+  ],
+};
+
+export const GOSSIP: Specification = {
+  success: 'every live node hears the rumour',
+  properties: [everyCorrectNode<GossipNode>('heard', ({ state }) => state?.heard === true)],
+};
+
+export const RAFT: Specification = {
+  success: "a live node commits an entry in time, and Raft's safety properties hold",
+  properties: [avoids('unsafe'), reaches('committed')],
+};

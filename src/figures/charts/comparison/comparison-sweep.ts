@@ -1,0 +1,154 @@
+/* The charts draw the rows of `compare` as a sweep in which the protocol is one more parameter. */
+import { VERDICTS } from '../../../engines/compare/criterion.js';
+import { type ComparisonResult, MEASURES, rowDetails } from '../../../engines/compare/rows.js';
+import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
+import type { Parameters, System } from '../../../model/system.js';
+import { distinct, groupBy } from '../../../util/collections.js';
+import { ArgumentError } from '../../../util/errors.js';
+import { formatList } from '../../../util/format-text.js';
+import { formatLineLabel, formatSettings } from '../../core/format-text.js';
+import { describeMethod } from './describe-method.js';
+
+export interface ComparisonSweep extends Sweep {
+  /** What success means, and how the faults were applied. */
+  readonly method: string;
+}
+
+/** A sweep keeps its parameters apart from its results, so only `protocol` can still clash. */
+export const nameParameter = (column: string): string => column.replace(/(?<!^protocol) \(parameter\)$/, '');
+
+/** Returns the columns that locate a row. A number that the user has added is a result, and a word is a label. */
+export function readPoint(row: ComparisonResult): Parameters {
+  const point = rowDetails.get(row.success)?.point;
+  const columns = Object.entries(row).map(([column, value]) => [nameParameter(column), value]);
+  return Object.fromEntries(
+    columns.filter(
+      ([name, value]) =>
+        typeof value === 'string' || (typeof value === 'number' && (!point || name in point)),
+    ),
+  );
+}
+
+const countValues = (points: readonly Parameters[], name: string): number =>
+  new Set(points.map((point) => point[name])).size;
+
+const listNames = (points: readonly Parameters[]): string[] =>
+  distinct(points.flatMap((point) => Object.keys(point)));
+
+/** Chooses `loss` if it varies, and otherwise the number with the most values. */
+export function chooseComparisonX(rows: readonly ComparisonResult[]): string | undefined {
+  const points = rows.map(readPoint);
+  const names = listNames(points).filter(
+    (name) => countValues(points, name) > 1 && points.every((point) => typeof point[name] === 'number'),
+  );
+  return names.includes('loss')
+    ? 'loss'
+    : names.sort((a, b) => countValues(points, a) - countValues(points, b)).at(-1);
+}
+
+/** Names the line of each row, by the parameters that the column `x` does not determine. */
+export function labelLines(rows: readonly ComparisonResult[], x: string): string[] {
+  const points = rows.map(readPoint);
+  const columns = [...groupBy(rows, (row) => Reflect.get(row, x)).values()].map((group) =>
+    group.map(readPoint),
+  );
+  const names = listNames(points).filter((name) =>
+    (typeof points[0]?.[name] === 'string' ? [points] : columns).some(
+      (group) => countValues(group, name) > 1,
+    ),
+  );
+  return points.map((point) =>
+    formatLineLabel(Object.fromEntries(names.map((name) => [name, point[name] ?? '']))),
+  );
+}
+
+/** Whether all these names are results of `compare`. */
+export const areResults = (
+  names: readonly unknown[],
+  results: readonly string[] = [...VERDICTS, ...MEASURES],
+): boolean => names.every((name) => results.includes(name as string));
+
+/**
+ * @param drawn the results that the figure shows
+ * @param x the axis of a line chart. Its lines are not repeated for a parameter that makes no difference to them.
+ * @throws ArgumentError if two rows, from different calls, have the same protocol and parameters
+ */
+export function toSweep(
+  rows: readonly ComparisonResult[],
+  drawn: readonly unknown[] = ['success'],
+  x?: string,
+): ComparisonSweep {
+  const all = rows.map(readPoint);
+  const repeated = [...groupBy(all, (point) => JSON.stringify(point)).values()].find(
+    (group) => group.length > 1,
+  )?.[0];
+  if (repeated)
+    throw new ArgumentError(
+      `Two rows have ${formatSettings(repeated)}. If they come from two calls of compare(), give the protocols different labels.`,
+    );
+  const empty = MEASURES.find((name) => drawn.includes(name) && rows.every((row) => row[name].trials === 0));
+  if (empty)
+    throw new ArgumentError(
+      `No row has a mean of \`${empty}\`, because runs were cut off${empty === 'time' ? ', or none succeeded with a decision' : ''}. Look at table(rows), and at the warnings of compare().`,
+    );
+  const names = listNames(all);
+  const varied = names.filter((name) => countValues(all, name) > 1);
+
+  const located = rows.map((row, i) => {
+    const point = all[i] as Parameters;
+    const ignored = [
+      ...(rowDetails.get(row.success)?.ignored ?? []),
+      ...(point.traitors === 0 && x !== 'traitors' ? ['strategy'] : []),
+    ];
+    const isBlank = (name: string): boolean =>
+      x !== undefined && name !== x && varied.includes(name) && ignored.includes(name);
+    return {
+      row,
+      parameters: Object.fromEntries(names.map((name) => [name, isBlank(name) ? '' : (point[name] ?? '')])),
+    };
+  });
+  // Without traitors, the strategies differ only if the strongest has found harmful delays.
+  const kept = [...groupBy(located, ({ parameters }) => JSON.stringify(parameters)).values()].map((group) =>
+    group.reduce((worst, one) => (one.row.success.rate < worst.row.success.rate ? one : worst)),
+  );
+  const findDetails = (wanted: Parameters, free?: string) => {
+    const found = kept.find(({ parameters }) =>
+      names.every((name) => name === free || parameters[name] === wanted[name]),
+    );
+    return found && rowDetails.get(found.row.success);
+  };
+  const seeds = distinct(
+    rows.map(({ success }) => rowDetails.get(success)?.setup.settings.seed ?? 'unknown'),
+  );
+  return {
+    name: formatList(distinct(rows.map(({ protocol }) => protocol))),
+    varied,
+    outcomes: VERDICTS,
+    points: kept.map(({ row, parameters }) => toPoint(row, parameters)),
+    trials: Math.max(...distinct(rows.map(({ success }) => success.trials))),
+    seed: seeds.length === 1 ? (seeds[0] as number | string) : formatList(seeds.map(String)),
+    method: describeMethod(rows, drawn),
+    systemAt: (parameters) => findDetails(parameters)?.solvable as System,
+    exactAt(parameters) {
+      const details = findDetails(parameters) ?? findDetails(parameters, x);
+      const success = details?.closedForm?.(x === undefined ? {} : { [x]: parameters[x] as number });
+      return success === undefined ? {} : { success };
+    },
+  };
+}
+
+function toPoint(row: ComparisonResult, parameters: Parameters): SweepPoint {
+  const details = rowDetails.get(row.success);
+  const success = details?.closedForm?.({});
+  const sample = {
+    ...row,
+    trials: row.success.trials,
+    measured: { messages: row.messages, time: row.time },
+    unfinished: details?.unfinished ?? 0,
+  };
+  return {
+    parameters,
+    sample: sample as unknown as SweepPoint['sample'],
+    exact: success === undefined ? {} : { success },
+  };
+}

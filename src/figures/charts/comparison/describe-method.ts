@@ -1,0 +1,141 @@
+/* The sentences of a caption that say how `compare` measured its rows. */
+import { type ComparisonResult, type RowDetails, rowDetails } from '../../../engines/compare/rows.js';
+import { type Delay, serializeDelay } from '../../../model/network.js';
+import { distinct, groupBy } from '../../../util/collections.js';
+import { formatList } from '../../../util/format-text.js';
+import { capitalize, formatNumeral, formatQuantity, formatSetting } from '../../core/format-text.js';
+
+const STRATEGY_TEXTS = {
+  strongest: 'make the strongest attack found',
+  silent: 'stay silent',
+  random: 'lie at random',
+};
+
+const RESULT_TEXTS = {
+  unsafe: 'An unsafe run violates a safety property.',
+  undecided: 'An undecided run is safe, but lacks a decision that success needs.',
+  messages: 'Messages are those that loyal nodes send to other nodes, whether or not the run succeeds.',
+  time: 'Time runs until the last decision that success needs, in the successful runs.',
+};
+
+/** @param drawn the results that the figure shows */
+export function describeMethod(rows: readonly ComparisonResult[], drawn: readonly unknown[]): string {
+  const protocols = [...groupBy(rows, ({ protocol }) => protocol)]
+    .map(([label, own]) => ({ label, details: own.flatMap(({ success }) => rowDetails.get(success) ?? []) }))
+    .filter(({ details }) => details.length > 0);
+  const all = protocols.flatMap(({ details }) => details);
+
+  /** States each fact once, and names its protocols unless it holds for all. */
+  const state = (describe: (details: readonly RowDetails[]) => string): string[] =>
+    [...groupBy(protocols, ({ details }) => describe(details))]
+      .filter(([text]) => text !== '')
+      .map(([text, group]) =>
+        group.length === protocols.length
+          ? `${capitalize(text)}.`
+          : `${formatList(group.map(({ label }) => label))}: ${text}.`,
+      );
+
+  const strategies = distinct(
+    all.filter(({ point }) => Number(point.traitors) > 0).map(({ strategy }) => STRATEGY_TEXTS[strategy]),
+  );
+  const isLossy = all.some(({ setup }) => setup.system.network.loss !== 0);
+  return [
+    ...Object.entries(RESULT_TEXTS).flatMap(([name, text]) => (drawn.includes(name) ? text : [])),
+    ...(drawn.every((name) => name === 'messages') ? [] : state(describeSuccess)),
+    ...state(describeConfiguration),
+    strategies.length > 0 &&
+      `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
+    ...(strategies.length > 0 || all.some(({ setup }) => setup.values !== null) ? state(describeInputs) : []),
+    ...state(describeCrashes),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+const describeSuccess = (details: readonly RowDetails[]): string =>
+  `success means that ${distinct(details.map(({ setup }) => setup.criterion.description)).join(', or ')}`;
+
+const describeInputs = (details: readonly RowDetails[]): string =>
+  details.some(({ setup }) => (setup.values?.length ?? 0) > 1)
+    ? 'the inputs are the worst found'
+    : 'the inputs are fixed';
+
+function describeCrashes(details: readonly RowDetails[]): string {
+  const crashing = details.filter(
+    ({ point, setup }) => Number(point.crashed) > 0 || setup.system.faults.crash.length > 0,
+  );
+  if (crashing.length === 0) return '';
+  const areLast = crashing.every(({ setup: { system } }) => {
+    const { crash } = system.faults;
+    return (
+      crash.length > 0 &&
+      crash.every((one) => 'at' in one && one.at === 0 && one.node >= system.nodes - crash.length)
+    );
+  });
+  return areLast
+    ? 'the crashed nodes are the last ones, and are down from the start'
+    : 'nodes crash as the system specifies';
+}
+
+/** Lists what the grid does not show. */
+function describeConfiguration(details: readonly RowDetails[]): string {
+  const list = (read: (one: RowDetails) => string | false): string =>
+    formatList(distinct(details.map(read)).filter((text) => text !== false));
+  const depths = distinct(
+    details.flatMap(({ depth, point }) => (depth === undefined || depth === point.depth ? [] : depth)),
+  );
+  const built =
+    depths.length === 1
+      ? formatQuantity(depths[0] as number, 'traitor')
+      : `${Math.min(...depths)} to ${Math.max(...depths)} traitors, depending on the point`;
+  return [
+    list(
+      ({ point, setup: { system } }) => point.nodes !== system.nodes && formatQuantity(system.nodes, 'node'),
+    ),
+    depths.length > 0 && `built for ${built}`,
+    list(
+      ({
+        point,
+        setup: {
+          system: { network },
+        },
+      }) =>
+        !('loss' in point) &&
+        network.loss !== 0 &&
+        (typeof network.loss === 'number' ? formatSetting('loss', network.loss) : 'loss by link'),
+    ),
+    list(({ point, ignored, setup: { system } }) => {
+      const delay = serializeDelay(system.network.delay);
+      return (
+        (!('delay' in point) || ignored.includes('delay')) &&
+        delay !== 'constant:1' &&
+        describeDelay(system.network.delay)
+      );
+    }),
+    list(
+      ({ setup: { system } }) =>
+        Object.keys(system.faults.byzantine).length > 0 && 'with traitors of its own',
+    ),
+    list(
+      ({ setup: { system } }) => system.until !== undefined && `judged at ${formatNumeral(system.until)} ms`,
+    ),
+    list(
+      ({ ignored }) => ignored.some((name) => name !== 'nodes') && `independent of ${formatList(ignored)}`,
+    ),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function describeDelay(delay: Delay): string {
+  switch (delay.law) {
+    case 'constant':
+      return `delays of ${delay.delay} ms`;
+    case 'uniform':
+      return `delays of ${delay.low} to ${delay.high} ms`;
+    case 'exponential':
+      return `exponential delays with a mean of ${delay.mean} ms`;
+    case 'pareto':
+      return `Pareto delays of at least ${delay.least} ms`;
+  }
+}

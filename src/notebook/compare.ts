@@ -1,0 +1,59 @@
+import { compareSteps } from '../engines/compare/compare.js';
+import type { ComparedProtocols, CompareOptions } from '../engines/compare/options.js';
+import type { ComparisonResult, ComparisonRow } from '../engines/compare/rows.js';
+import type { Grid } from '../engines/simulate/sweep.js';
+import { chooseComparisonX, toSweep } from '../figures/charts/comparison/comparison-sweep.js';
+import { lossCurve } from '../figures/charts/loss-curve/loss-curve.js';
+import { escapeMarkup } from '../figures/core/format-text.js';
+import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
+import { drainWithProgress } from './progress-bar.js';
+import { table } from './table.js';
+
+/**
+ * Measures the success, harm and cost of protocols under the same faults, at every point of a grid. In a cell, it shows its
+ * progress, and its result displays as a figure. `lossCurve`, `curve`, `heatMap` and `table` take the rows.
+ *
+ * It applies these parameters itself. A fault that the grid does not name is absent, unless your own system has it.
+ *
+ * - `loss`: the probability that a message is lost.
+ * - `crashed`: so many nodes, those with the highest ids, are down from the start.
+ * - `traitors`: up to so many nodes make the strongest attack found, over their lies, their positions and the inputs.
+ * - `strategy`: what the traitors do: 'strongest' (the default), 'silent' or 'random'.
+ *
+ * Other parameters go to the protocols that take them. A protocol is built for the most traitors that it tolerates, unless the
+ * grid gives that number as `depth`. Your own is judged as consensus, unless it has an outcome `success` or you give `properties`.
+ *
+ * @param protocols a built-in experiment or a function from parameters to a system; for several, an object whose keys are labels
+ * @param grid one value or a list of values for each parameter
+ * @returns a row for each protocol and point, with `protocol`, the parameters, the estimates `success`, `unsafe` and
+ *   `undecided`, and the measures `messages` and `time`
+ * @throws ArgumentError for a parameter that no protocol takes, a fault that cannot be applied, or an invalid option
+ * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor
+ * @example
+ * const rows = compare(
+ *   { 'Oral messages': oralMessages, 'Phase king': phaseKing },
+ *   { nodes: 4, traitors: [0, 1, 2] },
+ * );
+ * rows.map((row) => row.success.rate)   // [1, 1, 0, 1, 0, 0]
+ * show(curve(rows, { x: 'traitors', y: 'success' }));
+ */
+export function compare<G extends Grid>(
+  protocols: ComparedProtocols,
+  grid: G,
+  options: CompareOptions = {},
+): ComparisonRow<G>[] {
+  return drainWithProgress(compareSteps(protocols, grid, options));
+}
+
+/** Shows the rows as a figure, or as a table if no number varies. */
+export async function renderComparison(rows: readonly ComparisonResult[]): Promise<MimeBundle> {
+  if (rows.length === 0) return { 'text/plain': '[]' };
+  if (chooseComparisonX(rows) !== undefined)
+    return (lossCurve(rows) as unknown as Displayable)[displaySymbol]();
+  const { 'text/html': html, 'text/plain': text } = await table(rows)[displaySymbol]();
+  const { method } = toSweep(rows);
+  return {
+    'text/html': `${html}<p class="tex2jax_ignore mathjax_ignore">${escapeMarkup(method)}</p>`,
+    'text/plain': `${text}\n\n${method}`,
+  };
+}

@@ -1,0 +1,232 @@
+import { describe, expect, test } from 'vitest';
+import {
+  always,
+  alwaysZero,
+  bracha,
+  candidates,
+  commit,
+  compare,
+  compareSteps,
+  type End,
+  eventually,
+  generals,
+  measure,
+  oralMessages,
+  ownBit,
+  paxos,
+  paxosRound,
+  phaseKing,
+  phaseKingNode,
+  snapshot,
+  sweep,
+  system,
+  twoGenerals,
+  uniform,
+} from '../../../src/index.js';
+import { announce, beacon, captureWarnings, expectRate, listener } from './protocols.js';
+
+describe('rates', () => {
+  test('every row has the same columns, in the order of the protocols and the grid', () => {
+    const rows = compare(
+      { Paxos: paxos, Mine: announce() },
+      { loss: [0.1, 0], nodes: 3, rounds: [1, 2] },
+      { trials: 5 },
+    );
+    expect(rows.map(({ protocol, loss, rounds }) => `${protocol} ${loss} ${rounds}`)).toEqual(
+      ['Paxos', 'Mine'].flatMap((name) =>
+        ['0.1 1', '0.1 2', '0 1', '0 2'].map((point) => `${name} ${point}`),
+      ),
+    );
+    for (const row of rows)
+      expect(Object.keys(row).join(' ')).toBe(
+        'protocol loss nodes rounds success unsafe undecided messages time',
+      );
+  });
+
+  test('the two generals succeed, do harm and give up as their closed forms say', () => {
+    const [row] = compare(twoGenerals, { messages: 3, loss: 0.3 });
+    expect(row).toMatchObject({ 'messages (parameter)': 3 });
+    expectRate(row!.success, 0.7 ** 3);
+    expectRate(row!.unsafe, 0.3 * 0.7 ** 2);
+    expectRate(row!.undecided, 1 - 0.7 ** 2);
+  });
+
+  test('a line has the trials of the same sweep', () => {
+    const [grid, options] = [
+      { nodes: 5, loss: [0.1, 0.3] },
+      { trials: 300, seed: 9 },
+    ];
+    expect(compare(paxosRound, grid, options).map(({ success }) => success)).toEqual(
+      sweep(paxosRound, grid, options).points.map(({ sample }) => sample.success),
+    );
+  });
+
+  test('an order that equals the default does not count as success under total loss', () => {
+    const mine = ({ nodes }: { nodes: number }) =>
+      system({ nodes, role: phaseKingNode(1, 2), inputs: Array(nodes).fill(0) });
+    for (const row of compare({ oralMessages, generals, phaseKing, mine }, { nodes: 5, loss: 1 }))
+      expect(row.unsafe.rate, row.protocol).toBe(1);
+  });
+});
+
+describe('faults', () => {
+  test("an experiment's default faults are absent, also behind a function", () => {
+    const wrapped = ({ nodes }: { nodes: number }) => paxosRound({ nodes });
+    const spread = (parameters: object) => paxosRound({ ...parameters });
+    for (const row of compare(
+      { paxosRound, wrapped, spread, commit, oralMessages, bracha },
+      { nodes: 3, crashed: 0 },
+    ))
+      expect(row.success.rate, row.protocol).toBe(1);
+  });
+
+  test("a system's own loss stays, unless the grid names one", () => {
+    const lossy = announce({ network: { loss: 0.5 } });
+    expectRate(compare(lossy, { nodes: 3 })[0]!.success, 0.25);
+    expectRate(compare(lossy, { nodes: 3, loss: 0 })[0]!.success, 1);
+    expectRate(compare(() => twoGenerals({ messages: 1, loss: 0.5 }), {})[0]!.success, 0.5);
+  });
+
+  test('loss and crashes reach a function that reads neither', () => {
+    for (const { success, loss, crashed } of compare(announce(), {
+      nodes: 4,
+      crashed: [0, 2],
+      loss: [0, 0.3],
+    }))
+      expectRate(success, (1 - loss) ** (3 - crashed));
+  });
+
+  test('a fault that the protocol applies itself is not applied again', () => {
+    const halved = ({ loss }: { loss: number }) => announce({ network: { loss: loss / 2 } })({ nodes: 2 });
+    expectRate(compare(halved, { loss: 0.8 })[0]!.success, 0.6);
+    const second = ({ crashed }: { crashed: number }) =>
+      announce({ faults: { crash: crashed ? [{ node: 1, at: 0 }] : [] } })({ nodes: 3 });
+    expectRate(compare(second, { crashed: 1, loss: 0.5 })[0]!.success, 0.5);
+    expectRate(
+      compare(snapshot, { nodes: 3, topology: 'ring', loss: 0.2 }, { trials: 300 })[0]!.success,
+      0.8 ** 3,
+    );
+  });
+
+  test('Paxos needs a live majority', () => {
+    expect(compare(paxos, { nodes: 5, crashed: [0, 2, 3] }).map(({ undecided }) => undecided.rate)).toEqual([
+      0, 0, 1,
+    ]);
+  });
+
+  const everyone = { success: (end: End) => end.nodes.every((node) => node.decided === 1) };
+  test.each([
+    [paxos, { retries: [1, 2] }, /`retries`, but no protocol takes it.*rounds/],
+    [announce(), { nodes: 3, trials: 5 }, /It is an option/],
+    [announce(), { n: 3 }, /reads `nodes`, which the grid lacks/],
+    [announce(), { nodes: 3, depth: 1 }, /`depth`, but no protocol takes it/],
+    [oralMessages, { strategy: 'silent' }, /add `traitors`/],
+    [oralMessages, { traitors: 1, commander: 'loyal' }, /no protocol takes it/],
+    [() => oralMessages({ strategy: 'liar' }), { traitors: 1 }, /would have no effect/],
+    [oralMessages, { nodes: 4, traitors: [1, 4] }, /no correct node/],
+    [paxos, { nodes: 3, crashed: 3 }, /no correct node/],
+    [paxos, { loss: 10 }, /from 0 to 1/],
+    [snapshot, { traitors: 1 }, /cannot be applied/],
+    [announce({ network: { duplication: 0.1 } }), { nodes: 3, traitors: 1 }, /with duplication/],
+    [announce({ faults: { crash: [{ node: 1, at: 5 }] } }), { nodes: 4, traitors: 1 }, /with crashes/],
+    [announce({ outcomes: everyone }), { nodes: 3, crashed: [0, 1] }, /also counts faulty nodes/],
+    [announce({ outcomes: everyone }), { nodes: 3, traitors: 1 }, /also counts faulty nodes/],
+    [listener, { nodes: 3 }, /given a role/],
+  ])('a call that would mislead is refused: %#', (protocol, grid, message) => {
+    expect(() => compare(protocol as never, grid)).toThrow(message);
+  });
+});
+
+describe('success', () => {
+  test('consensus needs agreement and validity, and a failure without faults is explained', () => {
+    const read = captureWarnings();
+    const broken = {
+      stubborn: announce({ role: ownBit, inputs: [0, 1, 1] }),
+      trivial: announce({ role: alwaysZero }),
+    };
+    expect(compare(broken, { nodes: 3 }).map(({ unsafe }) => unsafe.rate)).toEqual([1, 1]);
+    expect(read()).toMatch(/stubborn: .*'consistency'.*\n.*trivial: .*'validity'/);
+    expect(compare(candidates, { candidate: 'always-zero' })[0]!.unsafe.rate).toBe(1);
+  });
+
+  test('an outcome replaces consensus, and properties replace the outcome', () => {
+    const own = announce({ outcomes: { success: ({ nodes }: End) => nodes[1]!.decided === 1 } });
+    expectRate(compare(own, { nodes: 4, loss: 0.5 })[0]!.success, 0.5);
+    const properties = [
+      eventually('two hear', ({ nodes }) => nodes.slice(2).every(({ decided }) => decided === 1)),
+    ];
+    expectRate(compare(own, { nodes: 4, loss: 0.5 }, { properties })[0]!.success, 0.25);
+  });
+
+  test('a violation counts even if the run recovers from it at the same instant', () => {
+    const properties = [always('in step', ({ nodes }) => nodes[1]!.decided === nodes[2]!.decided)];
+    expect(compare(announce(), { nodes: 3 }, { properties })[0]!.unsafe.rate).toBe(1);
+  });
+});
+
+describe('cost', () => {
+  test.each([9, 13])("messages and time are the textbook's at %i nodes", (n) => {
+    const rows = compare([paxosRound, oralMessages, phaseKing, bracha], { nodes: n, depth: 2 });
+    expect(rows.map(({ messages, time }) => [messages.mean, time.mean])).toEqual([
+      [4 * (n - 1), 4],
+      [n - 1 + (n - 1) * (n - 2) + (n - 1) * (n - 2) * (n - 3), 3 * 2],
+      [3 * (n + 1) * (n - 1), 6 * 2],
+      [(2 * n + 1) * (n - 1), 3],
+    ]);
+  });
+
+  test('time and messages are those of the recorded runs', () => {
+    const lossy = announce({ network: { loss: 0.2, delay: uniform(1, 5), duplication: 0.3 } })({ nodes: 4 });
+    const recorded = measure(
+      lossy,
+      {
+        messages: ({ messages }) => messages.length,
+        time: ({ events }) => {
+          const times = [0, 1, 2, 3].map(
+            (id) => events.find(({ node, decided }) => node === id && decided !== undefined)?.time,
+          );
+          return times.includes(undefined) ? null : Math.max(...(times as number[]));
+        },
+      },
+      { trials: 200 },
+    );
+    expect(compare(lossy, {}, { trials: 200 })[0]).toMatchObject({
+      messages: recorded.messages,
+      time: recorded.time,
+    });
+  });
+
+  test('time ends with the last decision that success needs', () => {
+    const time = (success: (end: End) => boolean) =>
+      compare(announce({ outcomes: { success }, network: { delay: uniform(0, 6) } }), { nodes: 6 })[0]!.time
+        .mean;
+    // The mean of one uniform delay, and of the largest of five.
+    expect(time(({ nodes }) => nodes[1]!.decided === 1)).toBeCloseTo(3, 0);
+    expect(time(({ nodes }) => nodes.every(({ decided }) => decided !== 0))).toBeCloseTo(5, 0);
+  });
+
+  test('runs that are cut off give no mean', () => {
+    const read = captureWarnings();
+    const endless = announce({ role: beacon });
+    const costs = (options: object) =>
+      compare(endless, { nodes: 2, loss: [0, 0.9] }, { trials: 50, ...options }).map(({ messages, time }) => [
+        messages.mean,
+        time.mean,
+      ]);
+    expect(costs({ until: 5 })).toEqual([
+      [3, 1],
+      [Number.NaN, Number.NaN],
+    ]);
+    expect(costs({ limits: { events: 10 } })).toEqual([
+      [Number.NaN, 1],
+      [Number.NaN, Number.NaN],
+    ]);
+    expect(read()).toMatch(/time was up[\s\S]*did not end/);
+  });
+});
+
+test('a comparison that would take hours says so before it has made any progress', () => {
+  const read = captureWarnings();
+  for (const { done } of compareSteps(paxos, { loss: 0.3 }, { trials: 1e11 })) if (done > 0) break;
+  expect(read()).toMatch(/may take roughly [\d,]+ minutes/);
+});

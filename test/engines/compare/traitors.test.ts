@@ -1,0 +1,140 @@
+import { expect, test } from 'vitest';
+import {
+  bracha,
+  brachaNode,
+  candidates,
+  commit,
+  compare,
+  consistency,
+  floodSet,
+  generals,
+  majorityVote,
+  obedience,
+  oralGeneral,
+  oralMessages,
+  type ProtocolSize,
+  paxos,
+  phaseKing,
+  phaseKingNode,
+  range,
+  signedMessages,
+  system,
+  tolerance,
+  totality,
+} from '../../../src/index.js';
+import { captureWarnings, expectRate } from './protocols.js';
+
+const limits = { steps: 30_000 };
+
+test.each([
+  ['oral messages', oralMessages, (nodes: number, traitors: number) => nodes > 3 * traitors],
+  ['signed messages', signedMessages, () => true],
+  ['the phase king', phaseKing, (nodes: number, traitors: number) => nodes > 4 * traitors],
+  ["Bracha's broadcast", bracha, (nodes: number, traitors: number) => nodes > 3 * traitors],
+] as const)(
+  'without loss, %s succeeds exactly within its threshold, as in tolerance',
+  (_, protocol, holds) => {
+    const read = captureWarnings();
+    const rows = compare(protocol, { nodes: range(3, 9, 1), traitors: [0, 1, 2, 3] }, { limits, plans: 16 });
+    // Three traitors leave none of three nodes loyal.
+    expect(rows).toHaveLength(7 * 4 - 1);
+    for (const { nodes, traitors, success } of rows)
+      expect(success.rate, `${nodes} nodes, ${traitors} traitors`).toBe(Number(holds(nodes, traitors)));
+    expect(read()).toBe('');
+    for (const { nodes, traitors, verdict } of tolerance(
+      protocol,
+      { nodes: [3, 4, 5], traitors: [1] },
+      { limits: { steps: 3000 } },
+    ))
+      expect(verdict).toBe(holds(nodes, traitors) ? 'open' : 'violated');
+  },
+);
+
+test.each([1, 2])('signed messages of depth %i fall to one more traitor', (depth) => {
+  const rows = compare(signedMessages, { nodes: 5, depth, traitors: [depth, depth + 1] });
+  expect(rows.map(({ unsafe }) => unsafe.rate)).toEqual([0, 1]);
+});
+
+test('a crashed node counts against the threshold like a traitor', () => {
+  const read = captureWarnings();
+  for (const { traitors, crashed, success } of compare(
+    [oralMessages, bracha],
+    { nodes: 7, traitors: [1, 2], crashed: [0, 1] },
+    { limits },
+  ))
+    expect(success.rate).toBe(Number(traitors + crashed <= 2));
+  expect(read()).toBe('');
+});
+
+test.each([1, 2])('under loss, OM(1) with a traitor needs all four loyal messages (seed %i)', (seed) => {
+  for (const { loss, success } of compare(
+    oralMessages,
+    { nodes: 4, traitors: 1, loss: [0.05, 0.2, 0.5, 1] },
+    { seed },
+  ))
+    expectRate(success, (1 - loss) ** 4);
+});
+
+test('a vote survives silent traitors, some random ones, and never the strongest', () => {
+  const [silent, random, strongest] = compare(
+    majorityVote,
+    { nodes: 5, traitors: 1, strategy: ['silent', 'random', 'strongest'] },
+    { trials: 200, limits },
+  ).map(({ success }) => success.rate);
+  expect([silent, strongest]).toEqual([1, 0]);
+  expect(random).toBeGreaterThan(0.1);
+  expect(random).toBeLessThan(0.9);
+});
+
+test.each(Object.entries({ floodSet, paxos, commit, candidates }))(
+  '%s, which is not built for traitors, falls to one',
+  (_, protocol) => {
+    expect(
+      compare(protocol, { nodes: 4, traitors: [0, 1] }, { limits }).map(({ unsafe }) => unsafe.rate),
+    ).toEqual([0, 1]);
+    expect(
+      tolerance(protocol as typeof paxos, { nodes: [4], traitors: [0, 1] }, { limits }).map(
+        ({ verdict }) => verdict,
+      ),
+    ).toEqual(['open', 'violated']);
+  },
+);
+
+test("a user's protocol is built for the most traitors that it tolerates, all along the axis", () => {
+  const protocols = {
+    king: ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) }),
+    oral: ({ nodes, depth }: { nodes: number; depth: number }) =>
+      system({ nodes, role: oralGeneral(depth, 2), inputs: [1, ...Array(nodes - 1).fill(null)] }),
+    wrapped: ({ nodes, traitors }: ProtocolSize) => generals({ nodes, depth: traitors, order: 1 }),
+  };
+  const rows = compare(protocols, { nodes: 7, traitors: [0, 1, 2, 3] }, { limits, plans: 16 });
+  expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 0, 0, 1, 1, 1, 0, 1, 1, 1, 0]);
+  // Rounds take 2 ms. Two phases have four of them, and OM(2) has three.
+  expect(rows.filter(({ success }) => success.rate === 1).map(({ time }) => time.mean)).toEqual([
+    8, 8, 6, 6, 6, 6, 6, 6,
+  ]);
+});
+
+test('an attack on an asynchronous protocol is found, and its correct version is not accused', () => {
+  const build = (amplify: boolean) =>
+    system({ nodes: 4, role: brachaNode(1, { amplify }), inputs: [1, null, null, null] });
+  const rows = compare(
+    { correct: build(true), broken: build(false) },
+    { traitors: 1 },
+    { properties: [consistency, obedience, totality], limits },
+  );
+  expect(rows.map(({ undecided }) => undecided.rate)).toEqual([0, 1]);
+  expect(rows[0]!.time.mean).toBe(3);
+});
+
+test('a seed repeats its rows, and another gives others', () => {
+  const measure = (seed: number) =>
+    compare(phaseKing, { traitors: 1, loss: [0.05, 0.1] }, { seed, trials: 100, plans: 8 });
+  expect(measure(1)).toEqual(measure(1));
+  expect(measure(2)).not.toEqual(measure(1));
+});
+
+test('a little loss does not rescue a phase king whose kings are all traitors', () => {
+  const [row] = compare(phaseKing, { nodes: 7, traitors: 2, loss: 0.05 }, { trials: 200 });
+  expect(row!.success.rate).toBeLessThan(0.02);
+});
