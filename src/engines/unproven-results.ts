@@ -143,7 +143,8 @@ function listNames(points: readonly UnprovenPoint[]): string[] {
   return distinct([...Object.keys(defaults).filter((name) => name === 'nodes' || set.has(name)), ...set]);
 }
 
-const readValue = ({ given, defaults }: UnprovenPoint, name: string) => given[name] ?? defaults[name] ?? 'unset';
+const readValue = ({ given, defaults }: UnprovenPoint, name: string) =>
+  given[name] ?? defaults[name] ?? 'unset';
 
 /** Such as ' at traitors 2, nodes 6 and 7', or ' at (nodes, traitors) = (3, 1) and (6, 2)'. */
 function describePoints(points: readonly UnprovenPoint[]): string {

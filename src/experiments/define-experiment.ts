@@ -29,7 +29,12 @@ export type ParameterSpec =
       readonly about: string;
     }
   /** An `optional` parameter appears in results and files only if it is given. */
-  | { readonly kind: 'probability'; readonly default: number; readonly about: string; readonly optional?: boolean }
+  | {
+      readonly kind: 'probability';
+      readonly default: number;
+      readonly about: string;
+      readonly optional?: boolean;
+    }
   /** A number of at least `least`, such as a time in ms. */
   | { readonly kind: 'number'; readonly least: number; readonly default: number; readonly about: string }
   /**
@@ -155,10 +160,19 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     return { values, delay, given: given as Fields };
   };
   const omitUnset = (values: Parameters, given: Fields): Parameters =>
-    Object.fromEntries(Object.entries(values).filter(([key]) => given[key] !== undefined || !isOptional(parameters[key])));
+    Object.fromEntries(
+      Object.entries(values).filter(([key]) => given[key] !== undefined || !isOptional(parameters[key])),
+    );
   const addDefaults = (values: object) =>
-    ({ ...Object.fromEntries(Object.entries(parameters).map(([key, spec]) => [key, spec.default])), ...values }) as ValuesOf<Specs>;
-  const findUnprovenPoint = ({ values, delay, given }: ReturnType<typeof resolve>): UnprovenPoint | undefined => {
+    ({
+      ...Object.fromEntries(Object.entries(parameters).map(([key, spec]) => [key, spec.default])),
+      ...values,
+    }) as ValuesOf<Specs>;
+  const findUnprovenPoint = ({
+    values,
+    delay,
+    given,
+  }: ReturnType<typeof resolve>): UnprovenPoint | undefined => {
     const declared = parts.unproven?.(values, delay) ?? null;
     if (declared === null) return undefined;
     const what = `\`unproven\` of experiment '${name}'`;
@@ -179,7 +193,7 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   };
   const build = (given: object = {}): System<Outcome> => {
     const resolved = resolve(given);
- const { values, delay } = resolved;
+    const { values, delay } = resolved;
     const options: unknown = parts.system(values, delay);
     const formula: unknown = exact(values, delay);
     checkReturned(`\`system\` of experiment '${name}'`, options, 'the options of a system');
@@ -205,7 +219,8 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     about,
     slide,
     parameters,
-    exact: (values: object, delay: Delay = readDelay(values as Parameters)) => exact(addDefaults(values), delay),
+    exact: (values: object, delay: Delay = readDelay(values as Parameters)) =>
+      exact(addDefaults(values), delay),
     means: (values: object, counted: Counted) => means(addDefaults(values), counted),
     unproven: (given: object = {}) => findUnprovenPoint(resolve(given)),
   });
@@ -298,7 +313,7 @@ export function checkSpec(name: string, given: unknown, of: string): void {
     checkInteger(label('least'), spec.least, Number.MIN_SAFE_INTEGER);
     checkInteger(label('most'), spec.most, spec.least);
   } else if (spec.kind === 'probability') {
- checkBoolean(label('optional'), spec.optional ?? false);
+    checkBoolean(label('optional'), spec.optional ?? false);
   } else if (spec.kind === 'number') {
     checkNumber(label('least'), spec.least, -Infinity);
   } else if (spec.kind === 'word') {

@@ -39,7 +39,8 @@ export const mutualExclusion = experiment({
     network: { loss, delay, fifo: channels === 'fifo' },
     outcomes: { collided: (end: End) => new Set(listTurns(end)).size < listTurns(end).length },
   }),
-  exact: ({ channels, loss }, delay) => (loss === 0 && (channels === 'fifo' || delay.law === 'constant') ? { collided: 0 } : {}),
+  exact: ({ channels, loss }, delay) =>
+    loss === 0 && (channels === 'fifo' || delay.law === 'constant') ? { collided: 0 } : {},
   unproven: ({ nodes, channels, loss }) => {
     if (nodes === 1) return null;
     const expected = { collided: false };

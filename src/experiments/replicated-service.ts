@@ -98,7 +98,5 @@ export const replicas = experiment({
     return { diverged: 1 - Math.max(0, 1 - ((updates - 1) * delay.delay) / WINDOW) ** updates };
   },
   unproven: ({ updates, ordered }) =>
-    ordered === 'yes' || updates === 1
-      ? null
-: { range: "ordered 'yes'", expected: { diverged: false } },
+    ordered === 'yes' || updates === 1 ? null : { range: "ordered 'yes'", expected: { diverged: false } },
 });

@@ -1,7 +1,7 @@
-import { mergeBundles } from './message-count.js';
 import { checkOptionNames } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Action } from './actions.js';
+import { mergeBundles } from './message-count.js';
 import { mergeNeeds } from './network-requirements.js';
 import {
   type AnyHandler,
@@ -61,7 +61,7 @@ function combineRoles(parts: ByPart<AnyRole>): AnyRole {
     runParts(parts, {}, (role, name) => restartRole(role, kept[name], self));
   return {
     ...mergeNeeds(...roles),
-...mergeBundles(...roles),
+    ...mergeBundles(...roles),
     start: markWrapper(start, startHandlers),
     on: combineHandlers(parts, 'on'),
     timer: combineHandlers(parts, 'timer'),

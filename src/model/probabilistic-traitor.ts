@@ -1,6 +1,6 @@
-import { mergeBundles } from './message-count.js';
 import { checkProbability } from '../util/argument-checks.js';
 import { flip } from './actions.js';
+import { mergeBundles } from './message-count.js';
 import { mergeNeeds } from './network-requirements.js';
 import {
   type AnyHandler,
@@ -92,7 +92,7 @@ export function perhaps<Strategy extends AnyRole, Loyal extends AnyRole>(
 
   return {
     ...mergeNeeds(role),
-...mergeBundles(strategy, role),
+    ...mergeBundles(strategy, role),
     start: flipLoyalty,
     on: handlers('on'),
     timer: handlers('timer'),

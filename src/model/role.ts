@@ -1,8 +1,8 @@
-import { mergeBundles } from './message-count.js';
 import { checkOptionNames, checkRecord, checkString, invalidArgument } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { markAsCache } from '../util/memoize.js';
 import type { Action } from './actions.js';
+import { mergeBundles } from './message-count.js';
 import { checkNeeds, type Needs } from './network-requirements.js';
 
 /** A node's identity and input, passed to every handler. */

@@ -1,8 +1,8 @@
-import { isOptional } from '../../experiments/define-experiment.js';
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { type Grid, gridPoints, type Sweep } from '../../engines/simulate/sweep.js';
+import { isOptional } from '../../experiments/define-experiment.js';
 import { extractKeyOrderWarning } from '../../model/key-order-check.js';
 import { sweepInParallel } from '../../parallel/sample-in-parallel.node.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
@@ -65,7 +65,7 @@ async function sweepCommand(target: Target, flags: Flags, excluded: readonly str
   const grid = Object.fromEntries(
     Object.entries(protocol.parameters).flatMap(([name, spec]) => {
       const text = texts.get(name);
- if (text === undefined && isOptional(spec)) return [];
+      if (text === undefined && isOptional(spec)) return [];
       const value = text === undefined ? spec.default : parseValueList(name, text, spec);
       if (value === undefined) return [];
       return [[name, typeof value === 'boolean' ? String(value) : value]];

@@ -4,12 +4,7 @@ import { standInFor } from '../../engines/state-space/loyal-roles.js';
 import { toss } from '../../model/actions.js';
 import type { NetworkOptions } from '../../model/network.js';
 import type { AnyRole, Self } from '../../model/role.js';
-import {
-  type Outcomes,
-  type System,
-  type SystemOptions,
-  system,
-} from '../../model/system.js';
+import { type Outcomes, type System, type SystemOptions, system } from '../../model/system.js';
 import { anything, bitsOf, scriptedTraitor } from '../../protocols/byzantine/traitors.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';

@@ -59,7 +59,8 @@ export const majorityVote = experiment({
     return { agreement: 1, validity, both: validity };
   },
   unproven: ({ nodes, traitors, strategy, loss }) => {
-    if (traitors === 0 || (strategy === 'silent' && nodes > 2 * traitors)) return unprovenUnderLoss(loss, { both: true });
+    if (traitors === 0 || (strategy === 'silent' && nodes > 2 * traitors))
+      return unprovenUnderLoss(loss, { both: true });
     return {
       range: 'silent traitors only, nodes > 2 × traitors',
       expected: { ...(strategy !== 'silent' && { agreement: true }), validity: true, both: true },

@@ -171,7 +171,8 @@ export const oralMessages = experiment({
       : {},
   unproven: ({ nodes, traitors, depth, loss }) => {
     // Lemma 1 of the paper gives this bound, which is 3k for OM(k).
-    if (traitors === 0 || (traitors <= depth && nodes > 2 * traitors + depth)) return unprovenUnderLoss(loss, { both: true });
+    if (traitors === 0 || (traitors <= depth && nodes > 2 * traitors + depth))
+      return unprovenUnderLoss(loss, { both: true });
     return {
       range: depth > traitors ? 'nodes > 2 × traitors + depth' : 'nodes > 3 × traitors, depth = traitors',
       expected: { ic1: true, ic2: true, both: true },

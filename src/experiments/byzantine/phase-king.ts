@@ -68,7 +68,9 @@ export const phaseKing = experiment({
       network: { loss, delay },
       outcomes: agreementOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, king, 'first king'),
-      worst: king === 'worst' && traitors > 0 && (loss > 0 || !isProven(nodes, traitors, depth)) && { leaders: depth + 1 },
+      worst: king === 'worst' &&
+        traitors > 0 &&
+        (loss > 0 || !isProven(nodes, traitors, depth)) && { leaders: depth + 1 },
       strategy,
       targeted: divideVotes,
       byClock: true,
@@ -78,7 +80,7 @@ export const phaseKing = experiment({
   exact: ({ nodes, traitors, depth, loss }) =>
     loss === 0 && traitors <= depth && nodes > 4 * depth ? { agreement: 1, validity: 1, both: 1 } : {},
   unproven: ({ nodes, traitors, depth, loss }) => {
- if (isProven(nodes, traitors, depth)) return unprovenUnderLoss(loss, { both: true });
+    if (isProven(nodes, traitors, depth)) return unprovenUnderLoss(loss, { both: true });
     return {
       range: depth > traitors ? 'nodes > 2 × (traitors + depth)' : 'nodes > 4 × traitors, depth = traitors',
       expected: { agreement: true, validity: true, both: true },

@@ -103,7 +103,9 @@ export const signedMessages = experiment({
     return addSignatures(unsigned, signingWith(signatures));
   },
   exact: ({ traitors, depth, loss }) => (loss === 0 && traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
-  unproven: ({ traitors, depth, loss }) => traitors <= depth ? unprovenUnderLoss(loss, { both: true })
- : { range: 'depth ≥ traitors', expected: { ic1: true, ic2: true, both: true } },
+  unproven: ({ traitors, depth, loss }) =>
+    traitors <= depth
+      ? unprovenUnderLoss(loss, { both: true })
+      : { range: 'depth ≥ traitors', expected: { ic1: true, ic2: true, both: true } },
   means: meanMessages,
 });

@@ -91,6 +91,12 @@ export const traitorProbability = experiment({
   exact: ({ nodes, probability, protocol }) => ({
     'within-threshold': binomialCdf(PROTOCOLS[protocol].threshold(nodes), nodes, probability),
   }),
-  unproven: ({ probability, loss }) => loss > 0 || probability === 0 ? unprovenUnderLoss(loss, { both: true })
- : { range: 'the trials that are within-threshold', expected: { both: true }, inside: 'within-threshold' },
+  unproven: ({ probability, loss }) =>
+    loss > 0 || probability === 0
+      ? unprovenUnderLoss(loss, { both: true })
+      : {
+          range: 'the trials that are within-threshold',
+          expected: { both: true },
+          inside: 'within-threshold',
+        },
 });

@@ -82,7 +82,10 @@ export const commit = experiment({
     // In Paxos, round numbers break the symmetry between nodes.
     symmetry: protocol === 'paxos' ? [] : [Array.from({ length: participants }, (_, i) => i + 1)],
   }),
-  exact: ({ crash, protocol, loss }) => ({ atomic: 1, ...(loss === 0 && { blocked: protocol === 'paxos' ? 0 : crash }) }),
+  exact: ({ crash, protocol, loss }) => ({
+    atomic: 1,
+    ...(loss === 0 && { blocked: protocol === 'paxos' ? 0 : crash }),
+  }),
 });
 
 /**

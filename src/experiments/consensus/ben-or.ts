@@ -75,7 +75,9 @@ export const benOr = experiment({
     };
   },
   exact: ({ nodes, crashed, loss }) => ({ agreed: 1, terminated: computeTermination(nodes, crashed, loss) }),
-  unproven: ({ nodes, crashed, loss }) => crashed <= maxTolerated(nodes) ? unprovenUnderLoss(loss, { terminated: true })
+  unproven: ({ nodes, crashed, loss }) =>
+    crashed <= maxTolerated(nodes)
+      ? unprovenUnderLoss(loss, { terminated: true })
       : { range: 'nodes > 2 × crashed', expected: { terminated: true } },
   // A node broadcasts twice per round, and twice more when it decides. Unless every run decides, there is no mean.
   means: ({ nodes, crashed, loss }, { trials, traffic }): { readonly [name: string]: number } =>

@@ -62,7 +62,8 @@ export const floodSet = experiment({
     const inSteps = loss === 0 && longestDelay(delay) < step;
     if (inSteps && rounds > crashed) return { agreed: 1 };
     if (inSteps && rounds === 1) return { agreed: 1 - (nodes - 1 - crashed) / nodes };
-    if (rounds === 1 && crashed === 0) return { agreed: ((1 - loss) * (1 - slowerThan(delay, step))) ** (nodes - 1) };
+    if (rounds === 1 && crashed === 0)
+      return { agreed: ((1 - loss) * (1 - slowerThan(delay, step))) ** (nodes - 1) };
     return {};
   },
   unproven: ({ nodes, rounds, crashed, step, loss }, delay) => {

@@ -100,7 +100,8 @@ export const candidates = experiment({
     }
   },
   unproven: ({ candidate, nodes, loss, crashed }) => {
-    if (candidate === 'always-zero') return { range: 'none: it is not consensus', expected: { consistent: true, terminated: true } };
+    if (candidate === 'always-zero')
+      return { range: 'none: it is not consensus', expected: { consistent: true, terminated: true } };
     const waits = candidate === 'wait-for-all' || candidate === 'leader-decides';
     const terminatesVacuously = waits && crashed === nodes && nodes > 1;
     if (!terminatesVacuously && (nodes - crashed < 2 || (loss === 0 && crashed === 0))) return null;

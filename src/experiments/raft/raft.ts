@@ -63,5 +63,6 @@ export const raft = experiment({
     },
     until: within,
   }),
-  unproven: ({ nodes, mutant }) => mutant === 'none' || nodes === 1 ? null : { range: "mutant 'none'", expected: { unsafe: false } },
+  unproven: ({ nodes, mutant }) =>
+    mutant === 'none' || nodes === 1 ? null : { range: "mutant 'none'", expected: { unsafe: false } },
 });
