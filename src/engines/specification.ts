@@ -1,4 +1,5 @@
 /* What the engines know about a built-in protocol: the problem that it solves, and the call that built a system of it. */
+import type { AnyRole } from '../model/role.js';
 import type { Parameters, System } from '../model/system.js';
 import { markAsCache } from '../util/memoize.js';
 import type { Timing } from './fuzz/options.js';
@@ -22,8 +23,10 @@ export interface Specification {
   readonly defaults?: Parameters;
   /** Returns the parameters for a number of nodes, if the experiment counts them differently. */
   readonly resize?: (nodes: number) => Parameters;
-  /** 'own' if the experiment's parameter `crashed` also configures the protocol, and 'refused' if success needs every node. */
-  readonly crashes?: 'own' | 'refused';
+  /** Returns the role for a number of nodes, if the experiment's own is built only for the crashes that it makes itself. */
+  readonly createRole?: (nodes: number) => AnyRole;
+  /** Set if success has no meaning once a node is down. */
+  readonly refusesCrashes?: true;
 }
 
 /** The call of an experiment, without the defaults. */
@@ -33,12 +36,13 @@ export interface ExperimentCall {
     readonly parameters: { readonly [name: string]: { readonly default: number | string } };
   };
   readonly given: { readonly [name: string]: unknown };
+  readonly system?: System;
 }
 
 /** Keyed by an experiment, or by the `outcomes` of its system, which a copy shares unless it asks another question. */
 export const specifications = markAsCache(new WeakMap<object, Specification>());
 
-/** Keyed by the system that a call returned, or by a function that stands for the experiment. */
+/** Keyed by the `roles` of the system that a call returned, which its copies share, or by a function that stands for the experiment. */
 export const experimentCalls = markAsCache(new WeakMap<object, ExperimentCall>());
 
 /** Wraps the function of an experiment, so that it and its systems are found in the two maps. */
@@ -46,20 +50,19 @@ export function declareExperiment<Built extends System>(
   build: (given: object) => Built,
   specification: Specification | undefined,
 ): (given?: object) => Built {
-  const record = (result: object, key: object, given: object): void => {
-    const defined = Object.entries(given).filter(([, value]) => value !== undefined);
-    experimentCalls.set(result, {
-      experiment: experiment as unknown as ExperimentCall['experiment'],
-      given: Object.fromEntries(defined),
-    });
-    if (specification) specifications.set(key, specification);
-  };
   const experiment = (given: object = {}): Built => {
     const system = build(given);
-    record(system, system.outcomes, given);
+    const defined = Object.entries(given).filter(([, value]) => value !== undefined);
+    experimentCalls.set(system.roles, {
+      experiment: experiment as never,
+      given: Object.fromEntries(defined),
+      system,
+    });
+    if (specification) specifications.set(system.outcomes, specification);
     return system;
   };
-  record(experiment, experiment, {});
+  experimentCalls.set(experiment, { experiment: experiment as never, given: {} });
+  if (specification) specifications.set(experiment, specification);
   return experiment;
 }
 

@@ -1,4 +1,5 @@
 /* What success means for each built-in protocol. `compare` and `tolerance` judge by this, and the manual's table shows it. */
+
 import type { Specification } from '../engines/specification.js';
 import {
   always,
@@ -12,7 +13,9 @@ import {
   unanimity,
   validity,
 } from '../engines/state-space/properties.js';
+import { longestDelay } from '../model/network.js';
 import type { End, NodeEnd, System } from '../model/system.js';
+import { benOrNode } from '../protocols/consensus/ben-or.js';
 import type { GossipNode } from '../protocols/gossip.js';
 import type { MutualExclusionNode } from '../protocols/mutual-exclusion.js';
 import type { Service } from '../protocols/services/service-interface.js';
@@ -41,9 +44,19 @@ export const SNAPSHOT: Specification = {
   closedForm: 'finished',
 };
 
+/** Every node votes yes if it can. So a commit needs them all, and an abort needs a fault. */
+const commitValidity = always('validity', (end, { network }) => {
+  const [decision] = decisionsIn(end);
+  if (decision === undefined || end.nodes.some(({ byzantine }) => byzantine)) return true;
+  if (decision === 'commit') return end.nodes.every(({ state }) => state !== null);
+  return (
+    network.loss !== 0 || longestDelay(network.delay) === Infinity || end.nodes.some(({ crashed }) => crashed)
+  );
+});
+
 export const COMMIT: Specification = {
-  success: 'all correct nodes commit, or all abort',
-  properties: [consistency, termination],
+  success: 'all correct nodes commit, or after a fault all abort',
+  properties: [consistency, commitValidity, termination],
   timing: 'synchronous',
   defaults: { crash: 0 },
   resize: (nodes) => ({ participants: nodes - 1 }),
@@ -108,7 +121,7 @@ export const DUEL: Specification = {
 export const FAILURE_DETECTOR: Specification = {
   success: 'the live node is never suspected',
   properties: [avoids('suspected-wrongly')],
-  crashes: 'refused',
+  refusesCrashes: true,
 };
 
 export const FLOOD_SET: Specification = {
@@ -128,7 +141,7 @@ export const FLOOD_SET: Specification = {
 export const BEN_OR: Specification = {
   success: 'all live nodes decide the same bit',
   properties: [consistency, termination],
-  crashes: 'own',
+  createRole: (nodes) => benOrNode({ tolerates: Math.ceil(nodes / 2) - 1 }),
 };
 
 export const MAJORITY_VOTE: Specification = {

@@ -16,8 +16,8 @@ import { table } from './table.js';
  * It applies these parameters itself. A fault that the grid does not name is absent, unless your own system has it.
  *
  * - `loss`: the probability that a message is lost.
- * - `crashed`: so many nodes, those with the highest ids, are down from the start.
- * - `traitors`: up to so many nodes make the strongest attack found, over their lies, their positions and the inputs.
+ * - `crashed`: this many nodes, those with the highest ids, are down from the start.
+ * - `traitors`: up to this many nodes make the strongest attack found, over their lies, their positions and the inputs.
  * - `strategy`: what the traitors do: 'strongest' (the default), 'silent' or 'random'.
  *
  * Other parameters go to the protocols that take them. A protocol is built for the most traitors that it tolerates, unless the

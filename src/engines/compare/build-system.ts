@@ -8,12 +8,14 @@ import { type ExperimentCall, experimentCalls, specifications } from '../specifi
 import { type ComparedProtocol, FAULTS } from './options.js';
 
 /** The parameters with which a Byzantine experiment scripts traitors of its own. */
-export const SCRIPTING_PARAMETERS = ['strategy', 'commander', 'king', 'sender'];
+const SCRIPTING_PARAMETERS = ['strategy', 'commander', 'king', 'sender'];
 
 export interface BuiltSystem {
   readonly system: System;
   /** The parameters that the protocol takes, whether or not the grid has them. */
   readonly taken: ReadonlySet<string>;
+  /** Those that the user's function has read. Its handlers may add more while they run. */
+  readonly read: ReadonlySet<string>;
   /** The number of traitors that it is built to tolerate, if it depends on one. */
   readonly depth: number | undefined;
 }
@@ -53,7 +55,7 @@ function applyLoss(system: System, loss: number): System {
 
 /** The last nodes crash, because node 0 usually leads, and few protocols can replace it. */
 function applyCrashes(system: System, crashed: number): System {
-  if (specifications.get(system.outcomes)?.crashes === 'refused')
+  if (specifications.get(system.outcomes)?.refusesCrashes)
     throw new ArgumentError(
       '`crashed` cannot be applied, because the experiment is about nodes that are up. Remove it from the grid.',
     );
@@ -75,16 +77,22 @@ function callProtocol(protocol: ComparedProtocol, point: Parameters, depth: numb
     isSystem(protocol) || experimentCalls.has(protocol)
       ? protocol
       : callFunction(protocol, point, depth ?? 0, read);
-  const call = experimentCalls.get(result);
+  const call = experimentCalls.get(isSystem(result) ? result.roles : result);
   const built = call
     ? repeatCall(call, point, depth, read)
     : {
         system: result as System,
         taken: read,
+        read,
         depth: read.has('depth') || read.has('traitors') ? (depth ?? 0) : undefined,
       };
-  const { system } = built;
-  if (!specifications.get(system.outcomes)?.needsWorstInputs) return built;
+  const system = call?.system ? repeatChanges(call.system, result as System, built.system) : built.system;
+  if (!specifications.get(built.system.outcomes)?.needsWorstInputs?.(system.parameters))
+    return { ...built, system };
+  if (system.outcomes !== built.system.outcomes)
+    throw new ArgumentError(
+      'compare() chooses the inputs of this experiment, which other `outcomes` cannot see. Use the option `properties` instead.',
+    );
 
   // A Byzantine experiment tosses its inputs and scripts its traitors. These stay only if the user has asked for them.
   const keepsTraitors =
@@ -95,6 +103,23 @@ function callProtocol(protocol: ComparedProtocol, point: Parameters, depth: numb
       `compare() chooses the traitors, so the experiment's \`${ignored}\` would have no effect. Remove it, or give the experiment a fixed number of \`traitors\` and the grid none.`,
     );
   return { ...built, system: restoreProtocol(system, keepsTraitors) ?? system };
+}
+
+/** Makes the changes to `rebuilt` that a copy such as `{ ...paxos(), until: 50 }` has made to its original. */
+function repeatChanges(original: System, copy: System, rebuilt: System): System {
+  if (copy === original) return rebuilt;
+  const merge = <Part extends object>(select: (system: System) => Part): Part => {
+    const changed = Object.entries(select(copy)).filter(
+      ([key, value]) => value !== Reflect.get(select(original), key),
+    );
+    return { ...select(rebuilt), ...Object.fromEntries(changed) };
+  };
+  return {
+    ...merge((system) => system),
+    network: merge(({ network }) => network),
+    faults: merge(({ faults }) => faults),
+    exact: {},
+  };
 }
 
 /** Calls a user's function, and records in `read` which parameters it looks at. */
@@ -109,11 +134,14 @@ function callFunction(
       'compare() passes the parameters as one object. Write ({ nodes }) => system({ … }).',
     );
   const values: Parameters = { loss: 0, crashed: 0, ...point, traitors: depth, depth };
-  // The faults can be read by name, but `{ ...parameters }` does not hand them to a function that would refuse them.
-  const isListed = (name: string): boolean =>
-    !FAULTS.includes(name) && !(name === 'strategy' && 'traitors' in point);
+  // `{ ...parameters }` hands on what the grid names, as in a sweep, with both names for the depth.
+  const listed = new Set([
+    ...Object.keys(point),
+    ...('traitors' in point || 'depth' in point ? ['traitors', 'depth'] : []),
+  ]);
+  if ('traitors' in point) listed.delete('strategy');
   const parameters = new Proxy(values, {
-    ownKeys: () => Object.keys(point).filter(isListed),
+    ownKeys: () => [...listed],
     get(target, name) {
       if (typeof name === 'string') read.add(name);
       return Reflect.get(target, name);
@@ -143,13 +171,8 @@ function repeatCall(
 ): BuiltSystem {
   const { parameters } = experiment;
   const specification = specifications.get(experiment);
-  const { maxTraitors, resize, crashes, defaults } = specification ?? {};
-  const withheld = [
-    'depth',
-    'traitors',
-    ...(specification ? SCRIPTING_PARAMETERS : []),
-    ...(specification && crashes !== 'own' ? ['crashed'] : []),
-  ];
+  const { maxTraitors, resize, createRole, defaults } = specification ?? {};
+  const withheld = ['depth', 'traitors', ...(specification ? [...SCRIPTING_PARAMETERS, 'crashed'] : [])];
   const open = [...Object.keys(parameters), 'delay'].filter(
     (name) => !withheld.includes(name) && !read.has(name) && !(name in given),
   );
@@ -169,7 +192,13 @@ function repeatCall(
     values[name] = depth ?? maxTraitors?.(nodes) ?? 0;
     taken.add('depth');
   }
-  const system = experiment({ ...values, ...given });
+  const plain = experiment({ ...values, ...given });
+  const system = createRole ? { ...plain, roles: Array(plain.nodes).fill(createRole(plain.nodes)) } : plain;
   const [depthName] = depthNames;
-  return { system, taken, depth: depthName === undefined ? undefined : Number(system.parameters[depthName]) };
+  return {
+    system,
+    taken,
+    read,
+    depth: depthName === undefined ? undefined : Number(system.parameters[depthName]),
+  };
 }

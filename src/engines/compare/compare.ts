@@ -1,4 +1,4 @@
-import type { End, Parameters, System } from '../../model/system.js';
+import type { End, Parameters } from '../../model/system.js';
 import { formatCount } from '../../util/format-text.js';
 import { attachDisplay } from '../../util/result-display.js';
 import { silenceSteps } from '../silence-search.js';
@@ -46,9 +46,9 @@ function* measureRows(
   const grid = resolveGrid(given);
   const points = gridPoints(grid);
   const warnings = new Set<string>();
-  const warn = (text: string): void => {
-    if (!warnings.has(text)) printWarning(text);
-    warnings.add(text);
+  const warn = (text: string, topic = text): void => {
+    if (!warnings.has(topic)) printWarning(text);
+    warnings.add(topic);
   };
   const lines = yield* track(planLines(protocols, grid, resolveSettings(options), warn), () => 0);
   const cases = yield* measureLines(lines);
@@ -61,12 +61,16 @@ function* measureRows(
     for (const [i, [loss, setup]] of [...line.setups].entries()) {
       const point = Object.fromEntries(Object.keys(grid).map((name) => [name, line.point[name] ?? loss]));
       const { totals } = found[i] as WorstCase;
-      const { label, strategy, depth, ignored } = line;
+      const { label, strategy, depth, ignored, defaults } = line;
       const exact = findExactSources(line, setup, found, point);
       line.warn(describeCutOff(totals));
+      if (line.traitors > 0 && VERDICTS.every((name) => totals.verdicts[name] === 0))
+        line.warn(
+          'With traitors, the outcome `success` fails although all loyal nodes agree. If it demands one particular value, note that a traitorous sender may choose another. Without that outcome, the protocol is judged as consensus.',
+        );
       rows.set(
         locate(label, point),
-        createRow(label, totals, { point, setup, strategy, depth, ignored, ...exact }),
+        createRow(label, totals, { point, setup, strategy, depth, ignored, defaults, ...exact }),
       );
     }
   }
@@ -155,7 +159,7 @@ function describeCutOff({ endings, cutShort }: Totals): string | null {
   if (endings['event limit'] > 0)
     return 'Some runs did not end, and were judged where they were cut off, so their rows have no mean of `messages`. Stop each run at a time in ms, as with the option { until: 100 }, or raise `limits.events`.';
   if (cutShort > 0)
-    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, raise the option `until`.';
+    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, give the runs more time.';
   return null;
 }
 
@@ -177,7 +181,8 @@ function findExactSources(
   const outcomes = Object.fromEntries(
     VERDICTS.map((name) => [name, (end: End) => judgeEnd(criterion, judged, end) === name]),
   );
-  const solvable: System = { ...judged, outcomes, exact: {} };
+  // An experiment's closed forms and proven range are about its own outcomes.
+  const solvable = { ...judged, outcomes, exact: {}, unproven: undefined };
   const outcome =
     criterion.source === 'built-in' ? specifications.get(system.outcomes)?.closedForm : undefined;
   return {

@@ -106,7 +106,8 @@ export class RunJudge {
   private readonly settled = new Map<Property, boolean>();
   private deciders = 0;
   private lastDecision: number | null = null;
-  private hasWaited = false;
+  /** Whether a liveness property has been false. Null before the first state. */
+  private hasWaited: boolean | null = null;
   /** Since when all liveness properties have held. Null if one does not. */
   private liveSince: number | null = null;
 
@@ -131,18 +132,32 @@ export class RunJudge {
     const deciders = end.nodes.filter(hasDecided).length;
     if (deciders > this.deciders) this.lastDecision = time;
     this.deciders = deciders;
-    const isLive = criterion.properties.every(
-      (one) => one.kind === 'always' || settled.has(one) || evaluatePredicate(one, end, system),
-    );
+    const isLiveAt = (at: End): boolean =>
+      criterion.properties.every(
+        (one) =>
+          one.kind === 'always' || evaluatePredicate(one, at, system) || (at === end && settled.has(one)),
+      );
+    const isLive = isLiveAt(end);
+    // A node may have decided at its start, before any state could be seen.
+    this.hasWaited ??=
+      !isLive ||
+      !isLiveAt({ nodes: end.nodes.map((node) => ({ ...node, decided: undefined, decisions: [] })) });
     this.hasWaited ||= !isLive;
     this.liveSince = isLive ? (this.liveSince ?? time) : null;
   }
 
-  finish(end: End): { readonly verdict: Verdict; readonly time: number | null } {
+  finish(end: End): {
+    readonly verdict: Verdict;
+    readonly time: number | null;
+    readonly isComplete: boolean;
+  } {
     const verdict = judgeEnd(this.criterion, this.system, end, this.settled);
     // A condition that holds from the start, such as agreement, says nothing about when the work was done.
     const time = this.readsStates && this.hasWaited ? this.liveSince : this.lastDecision;
-    return { verdict, time: verdict === 'success' ? time : null };
+    const isComplete = this.hasWaited
+      ? !this.isWaiting || verdict === null
+      : termination.holds(end, this.system);
+    return { verdict, time: verdict === 'success' ? time : null, isComplete };
   }
 }
 

@@ -40,7 +40,7 @@ export interface CompareOptions {
   readonly properties?: readonly Property[];
   /**
    * The possible inputs, of which the worst combination found is used. 'fixed' keeps each system's own inputs. Default: with
-   * traitors or beside a built-in Byzantine protocol, the system's distinct inputs, or 0 and 1; otherwise 'fixed'.
+   * `traitors` in the grid, the system's distinct inputs, or 0 and 1; otherwise 'fixed'.
    */
   readonly values?: readonly unknown[] | 'fixed';
   /**

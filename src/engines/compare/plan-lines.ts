@@ -1,13 +1,16 @@
 /* Turns the arguments of `compare` into lines of points. Every mistake in them shows here, before any trial is run. */
+
 import { isSystem, type Parameters, type System } from '../../model/system.js';
 import { formatValue, isRecord } from '../../util/argument-checks.js';
+import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { admitSystem } from '../admit-system.js';
-import { findSystemMistake, warnOfRandomSystem } from '../simulate/check-setup.js';
+import { findSystemMistake, probe, warnOfRandomSystem } from '../simulate/check-setup.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
 import { type BuiltSystem, buildSystem, listCorrectNodes } from './build-system.js';
+import { checkCriterion, findUnusedInputs } from './check-criterion.js';
 import {
   adviseOnParameter,
   type ComparedProtocol,
@@ -16,8 +19,8 @@ import {
   type Settings,
   type Strategy,
 } from './options.js';
-import { type Conditions, checkCriterion, checkTraitorsApply, needsWorstInputs, setUp } from './set-up.js';
-import type { Work } from './trials.js';
+import { type Conditions, checkTraitorsApply, type Setup, setUp } from './set-up.js';
+import type { Warn, Work } from './trials.js';
 import { type Line, searchAttacks } from './worst-case.js';
 
 export interface PlannedLine extends Line {
@@ -25,6 +28,7 @@ export interface PlannedLine extends Line {
   /** The parameters other than `loss`. */
   readonly point: Parameters;
   readonly ignored: readonly string[];
+  readonly defaults: Parameters;
   readonly depth: number | undefined;
   readonly rebuild: (changes: Parameters) => System;
 }
@@ -45,28 +49,50 @@ export function* planLines(
   protocols: ComparedProtocols,
   grid: Axes,
   settings: Settings,
-  warn: (text: string) => void,
+  warn: (text: string, topic?: string) => void,
 ): Work<PlannedLine[]> {
   const variants = buildVariants(protocols, grid);
   checkParametersTaken(variants, grid);
   const hasTraitors = 'traitors' in grid;
-  const conditions = {
-    hasTraitors,
-    variesInputs: hasTraitors || variants.some(({ built }) => needsWorstInputs(built.system)),
-  };
   const lines: PlannedLine[] = [];
-  for (const variant of variants) {
-    const warnOfVariant = (text: string | null): void => {
-      if (text) warn(`${variant.label}: ${text}`);
+  for (const [label, own] of groupBy(variants, (variant) => variant.label)) {
+    const warnOfProtocol: Warn = (text, topic) => {
+      if (text) warn(`${label}: ${text}`, `${label}: ${topic ?? text}`);
     };
+    const conditions = { hasTraitors, variesInputs: hasTraitors && !isAxis(own, 'inputs') };
     try {
-      lines.push(...(yield* planVariant(variant, grid, settings, conditions, warnOfVariant)));
+      if (settings.until !== undefined && isAxis(own, 'until'))
+        throw new ArgumentError(
+          'The grid varies the length of a run, which the option `until` would replace. Remove that option.',
+        );
+      for (const variant of own)
+        lines.push(...(yield* planVariant(variant, grid, settings, conditions, warnOfProtocol)));
     } catch (error) {
-      throw nameProtocol(error, variant.label);
+      throw nameProtocol(error, label);
     }
   }
   checkCountsFit(variants, lines, grid);
+
+  const worst = lines.find(({ lossless }) => lossless.values !== null);
+  const fixed = lines.find(
+    ({ lossless }) => lossless.values === null && lossless.criterion.source === 'consensus',
+  );
+  if (worst && fixed && 'loss' in grid && !hasTraitors && settings.values === undefined)
+    warn(
+      `${worst.label} is measured with its worst inputs, but ${fixed.label} with its own. To treat them alike, add \`traitors: 0\` to the grid.`,
+    );
   return lines;
+}
+
+/** Whether the grid varies a part of a protocol's system, other than through its size. */
+function isAxis(variants: readonly Variant[], part: 'inputs' | 'until'): boolean {
+  const sizes = groupBy(
+    variants.map(({ built }) => built.system),
+    ({ nodes }) => nodes,
+  );
+  return [...sizes.values()].some(
+    (systems) => new Set(systems.map((system) => JSON.stringify(system[part]))).size > 1,
+  );
 }
 
 /** Says in an error which of the protocols caused it. */
@@ -92,7 +118,11 @@ function buildVariants(protocols: ComparedProtocols, grid: Axes): Variant[] {
       const depth = typeof point.depth === 'number' ? point.depth : undefined;
       try {
         if (point === points[0]) warnOfRandomSystem(() => buildSystem(protocol, point, depth).system);
-        return { label, protocol, point, built: buildSystem(protocol, point, depth) };
+        const built = buildSystem(protocol, point, depth);
+        admitSystem('sample', built.system, 'compare()');
+        // A handler may be the first to read a parameter.
+        if (!specifications.has(built.system.outcomes)) for (const loss of [0, 1]) probe(built.system, loss);
+        return { label, protocol, point, built };
       } catch (error) {
         throw nameProtocol(error, label);
       }
@@ -155,30 +185,42 @@ function checkCountsFit(variants: readonly Variant[], lines: readonly PlannedLin
   }
 }
 
+function checkVariant({ read }: BuiltSystem, faultFree: Setup, grid: Axes, warn: Warn): void {
+  const { system, values, settings } = faultFree;
+  const [hasCrashes, hasTraitors] = ['crashed', 'traitors'].map((name) =>
+    readCounts(grid, name).some((count) => count > 0),
+  );
+  if (hasTraitors) checkTraitorsApply(system);
+  const doubt = checkCriterion(faultFree, [
+    ...(hasCrashes ? (['crashed'] as const) : []),
+    ...(hasTraitors ? (['byzantine'] as const) : []),
+  ]);
+  warn(
+    findSystemMistake(system, settings.until) ?? doubt ?? (hasTraitors ? findUnusedInputs(faultFree) : null),
+  );
+  if (hasTraitors && values?.length === 1 && settings.values === undefined)
+    warn(
+      `The only input is ${JSON.stringify(values[0])}, so attacks that need another are missed. List the possible inputs in the option \`values\`.`,
+    );
+  const missing = [...read].find((name) => !(name in grid) && ![...FAULTS, 'depth', 'toJSON'].includes(name));
+  if (missing !== undefined)
+    warn(
+      `The function reads \`${missing}\`, which the grid lacks. Unless it has a default, add it to the grid.`,
+    );
+}
+
 function* planVariant(
   variant: Variant,
   grid: Axes,
   settings: Settings,
   conditions: Conditions,
-  warn: Line['warn'],
+  warn: Warn,
 ): Work<PlannedLine[]> {
   const { label, protocol, built } = variant;
   const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
-  const mostCrashed = readCounts(grid, 'crashed').at(-1) as number;
-  admitSystem('sample', built.system, 'compare()');
-  if (mostTraitors > 0) checkTraitorsApply(built.system);
   const faultFree = setUp(built.system, settings, conditions);
-  const faultyNodes = [
-    ...(mostCrashed > 0 ? (['crashed'] as const) : []),
-    ...(mostTraitors > 0 ? (['byzantine'] as const) : []),
-  ];
-  const doubt = checkCriterion(faultFree, faultyNodes);
-  warn(findSystemMistake(faultFree.system, settings.until) ?? doubt);
-  if (mostTraitors > 0 && faultFree.values?.length === 1 && settings.values === undefined)
-    warn(
-      `The only input is ${JSON.stringify(faultFree.values[0])}, so attacks that need another are missed. List the possible inputs in the option \`values\`.`,
-    );
-  const givenDepth = variant.point.depth ?? (yield* findMostTolerated(variant, mostTraitors, settings));
+  checkVariant(built, faultFree, grid, warn);
+  const givenDepth = variant.point.depth ?? (yield* findMostTolerated(variant, mostTraitors, settings, warn));
 
   const faults = Object.fromEntries(
     listFaultNames(grid).map((name) => [name, name === 'traitors' ? readCounts(grid, name) : grid[name]]),
@@ -221,6 +263,9 @@ function* planVariant(
       strategy,
       depth,
       warn,
+      defaults: Object.fromEntries(
+        Object.entries(system.parameters).filter(([name]) => built.taken.has(name) && !(name in grid)),
+      ),
       ignored: Object.keys(point).filter((name) => !(name in faults) && !takes(built, name)),
       setups: new Map(((grid.loss ?? [0]) as number[]).map((loss) => [loss, setUpAt(loss)])),
       lossless: setUpAt(0),
@@ -238,16 +283,15 @@ function* findMostTolerated(
   { protocol, point, built }: Variant,
   mostTraitors: number,
   settings: Settings,
+  warn: Warn,
 ): Work<number | undefined> {
   if (!takes(built, 'depth')) return undefined;
   const { nodes, outcomes } = built.system;
   const declared = specifications.get(outcomes)?.maxTraitors?.(nodes);
   if (declared !== undefined) return declared;
-  for (
-    let depth = Math.min(nodes - 2, Math.max(mostTraitors, Math.floor((nodes - 1) / 3)));
-    depth > 0;
-    depth--
-  ) {
+  const usual = Math.floor((nodes - 1) / 3);
+  let depth = Math.max(0, Math.min(nodes - 2, Math.max(mostTraitors, usual)));
+  for (; depth > 0; depth--) {
     let system: System;
     try {
       ({ system } = buildSystem(protocol, point, depth));
@@ -262,7 +306,11 @@ function* findMostTolerated(
         : undefined,
     );
     const setup = setUp(system, settings, { hasTraitors: true, variesInputs: true });
-    if ((yield* searchAttacks(setup, depth, () => {})).length === 0) return depth;
+    if ((yield* searchAttacks(setup, depth, () => {})).length === 0) break;
   }
-  return 0;
+  if (depth < usual)
+    warn(
+      `With ${nodes} nodes, it is built for depth ${depth}, because it does not withstand more traitors than that. To choose yourself, give \`depth\` in the grid.`,
+    );
+  return depth;
 }

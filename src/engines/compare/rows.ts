@@ -47,6 +47,8 @@ export interface RowDetails {
   readonly depth: number | undefined;
   /** The parameters of the grid that make no difference to this row. */
   readonly ignored: readonly string[];
+  /** The parameters of an experiment that the grid could have named. */
+  readonly defaults: Parameters;
   /** The trials that were cut off, so that their cost is unknown. */
   readonly unfinished: number;
   /** A system whose outcomes are the row's three rates, if `solve` may give them. */

@@ -1,6 +1,6 @@
 /* Decides how a built system is tested: its inputs, its timing and its criterion. Refuses the faults that it cannot take. */
 import { longestDelay } from '../../model/network.js';
-import type { End, System } from '../../model/system.js';
+import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
@@ -10,7 +10,6 @@ import { BITS } from '../fuzz/restore-protocol.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
-import { evaluatePredicate, type Property } from '../state-space/properties.js';
 import type { FaultOption } from '../supported-faults.js';
 import { type Criterion, chooseCriterion } from './criterion.js';
 import type { Settings } from './options.js';
@@ -25,7 +24,7 @@ export interface Setup {
   readonly settings: Settings;
 }
 
-/** What a whole call asks for, so that all its rows are measured alike. */
+/** What the grid asks of a protocol, so that all its rows are measured alike. */
 export interface Conditions {
   readonly hasTraitors: boolean;
   readonly variesInputs: boolean;
@@ -50,7 +49,7 @@ export function setUp(built: System, settings: Settings, { hasTraitors, variesIn
   };
 }
 
-export const needsWorstInputs = ({ outcomes, parameters }: System): boolean =>
+const needsWorstInputs = ({ outcomes, parameters }: System): boolean =>
   specifications.get(outcomes)?.needsWorstInputs?.(parameters) ?? false;
 
 function chooseValues(
@@ -112,65 +111,4 @@ export function checkTraitorsApply(
     throw new ArgumentError(
       `\`traitors\` cannot be applied to a system with ${formatList(found)}. ${advice}`,
     );
-}
-
-/**
- * Tries a user's criterion on a run without faults. Returns a warning if even that fails.
- *
- * @param faults the kinds of faulty node that the grid adds
- * @throws ArgumentError if the criterion asks something of a faulty node, so that one would always make it fail
- */
-export function checkCriterion(
-  { system, criterion }: Setup,
-  faults: readonly ('crashed' | 'byzantine')[],
-): string | null {
-  if (criterion.source === 'built-in') return null;
-  const run = probe({ ...system, outcomes: {} }, 0, system.until, MAX_PROBE_EVENTS);
-  if (run === null) return null;
-  const { nodes } = run.end;
-  const judged = criterion.properties.filter(
-    (one) => one.kind === 'always' || !criterion.transient.includes(one),
-  );
-  const failed = judged.find(
-    (property) =>
-      (run.finished || property.kind === 'always') && !evaluatePredicate(property, run.end, system),
-  );
-
-  for (const fault of faults) {
-    const faulty = {
-      state: null,
-      decided: undefined,
-      decisions: [],
-      crashed: false,
-      byzantine: false,
-      [fault]: true,
-    };
-    const demanding = criterion.properties.find(
-      (property) =>
-        isTrueOf(property, run.end, system) &&
-        nodes.every((_, id) => !isTrueOf(property, { nodes: nodes.with(id, faulty) }, system)),
-    );
-    if (demanding && nodes.length > 1)
-      throw new ArgumentError(
-        `'${demanding.name}' also counts faulty nodes, which never decide and have no state, so a single one makes every run fail. ` +
-          'Skip them, as in end.nodes.every((node) => node.crashed || node.byzantine || …), or remove it to judge the protocol as consensus.',
-      );
-  }
-  if (failed === undefined) return null;
-  const decisions = nodes.map(({ decided }) => (decided === undefined ? 'nothing' : JSON.stringify(decided)));
-  const advice =
-    criterion.source === 'consensus'
-      ? ' It is judged as consensus. If it solves another problem, give its system an outcome `success`.'
-      : '';
-  return `A run violates '${failed.name}' even without the grid's faults: the nodes decide ${formatList([...new Set(decisions)].slice(0, 4))}.${advice}`;
-}
-
-const MAX_PROBE_EVENTS = 5_000;
-
-function isTrueOf(property: Property, end: End, system: System): boolean {
-  try {
-    return property.holds(end, system);
-  } catch {
-    return false;
-  }
 }

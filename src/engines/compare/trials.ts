@@ -35,10 +35,15 @@ export type Scenario =
 /** Work that yields the number of trials that it has done since it last yielded. */
 export type Work<Result> = Generator<number, Result, undefined>;
 
+/** Prints a warning, once for each topic. */
+export type Warn = (warning: string | null, topic?: string) => void;
+
 interface Trial {
   readonly verdict: Verdict;
   readonly time: number | null;
   readonly messages: number;
+  /** Whether it has all the decisions that it needs, right or wrong. */
+  readonly isComplete: boolean;
   /** 'error' means that a handler failed on a traitor's message. */
   readonly ending: 'rest' | 'time limit' | 'event limit' | 'error';
   /** If it drew no random number, all trials are the same. */
@@ -50,13 +55,13 @@ export class Totals {
   readonly endings = { rest: 0, 'time limit': 0, 'event limit': 0, error: 0 };
   readonly messages: { [value: string]: number } = {};
   readonly time: { [value: string]: number } = {};
-  /** The trials that were stopped while they might still have succeeded. */
+  /** The trials that were stopped before they were complete. */
   cutShort = 0;
 
-  add({ verdict, time, messages, ending }: Trial, times: number): void {
+  add({ verdict, time, messages, ending, isComplete }: Trial, times: number): void {
     if (verdict !== null) this.verdicts[verdict] += times;
     this.endings[ending] += times;
-    if (ending !== 'rest' && verdict !== 'success' && verdict !== 'unsafe') this.cutShort += times;
+    if (ending !== 'rest' && !isComplete) this.cutShort += times;
     addToHistogram(this.messages, messages, times);
     if (time !== null) addToHistogram(this.time, time, times);
   }
@@ -87,11 +92,11 @@ const FIRST_LUCK_PURPOSE = 100;
 export class TrialRunner {
   private readonly setup: Setup;
   private readonly point: number;
-  private readonly warn: (warning: string | null) => void;
+  private readonly warn: Warn;
   private readonly adversaries = new Map<number, TimedRunner>();
 
   /** @param point selects the random streams, as in a sweep */
-  constructor(setup: Setup, point: number, warn: (warning: string | null) => void) {
+  constructor(setup: Setup, point: number, warn: Warn) {
     this.setup = setup;
     this.point = point;
     this.warn = warn;
@@ -154,7 +159,7 @@ export class TrialRunner {
       random.restart(trial);
       const plan = 'plan' in scenario ? scenario.plan : { number: trial, beginning: [], cast: scenario.cast };
       const result = attackTrial(runner, setup, plan, chance);
-      for (const { text } of runner.notices.values()) this.warn(text);
+      for (const { text, topic } of runner.notices.values()) this.warn(text, topic);
       return { ...result, isRandom: scenario.kind === 'random' || random.fraction() !== firstDraw };
     };
   }

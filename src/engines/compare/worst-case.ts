@@ -11,7 +11,7 @@ import { Random } from '../state-space/random.js';
 import { listCorrectNodes } from './build-system.js';
 import type { Strategy } from './options.js';
 import type { Setup } from './set-up.js';
-import { createProblem, type Scenario, type Totals, TrialRunner, type Work } from './trials.js';
+import { createProblem, type Scenario, type Totals, TrialRunner, type Warn, type Work } from './trials.js';
 
 export interface Line {
   readonly traitors: number;
@@ -21,7 +21,7 @@ export interface Line {
   readonly lossless: Setup;
   /** Whether `tolerance`'s search is run too. It is not where a theorem rules out an attack without loss. */
   readonly isSearched: boolean;
-  readonly warn: (warning: string | null) => void;
+  readonly warn: Warn;
 }
 
 export interface WorstCase {
@@ -57,7 +57,7 @@ export function* findWorstCases(line: Line, attacks: Scenario[]): Work<WorstCase
     const found = yield* searchAttacks(lossless, traitors, warn);
     if (found.length > 0 && traitors === 0)
       warn(
-        `It fails without any traitor, for some inputs or delays that ${lossless.timing} timing allows. tolerance() shows such a run.`,
+        `It fails without any traitor, for some inputs or delays that ${lossless.timing} timing allows. To see such a run, give its properties and this timing to tolerance().`,
       );
     attacks.unshift(...found);
   }
@@ -101,7 +101,7 @@ export function* findWorstCases(line: Line, attacks: Scenario[]): Work<WorstCase
   return cases;
 }
 
-/** The first attack found may be one that a single lost message spoils. Without loss a plan needs one run, so many more can be tried. */
+/** The first attack found may be one that a single lost message spoils. Without loss a plan needs one run, this many more can be tried. */
 function* listBreakingPlans({ lossless, traitors, warn }: Line): Work<Scenario[]> {
   const { plans } = lossless.settings;
   const runner = new TrialRunner(lossless, 0, warn);
@@ -164,7 +164,7 @@ const capTraitors = ({ system }: Setup, traitors: number): number =>
   Math.min(traitors, Math.max(1, listCorrectNodes(system).length - 2));
 
 /** Runs the search of `tolerance`, and returns its attacks: at most one on liveness, and one on safety. */
-export function* searchAttacks(setup: Setup, most: number, warn: Line['warn']): Work<Scenario[]> {
+export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Scenario[]> {
   const traitors = capTraitors(setup, most);
   const problem = createProblem(setup, traitors);
   const plans: PlanKey[] = [];
@@ -177,7 +177,7 @@ export function* searchAttacks(setup: Setup, most: number, warn: Line['warn']): 
       yield runs - reported;
       reported = runs;
     }
-    for (const { text } of search.notices.values()) warn(text);
+    for (const { text, topic } of search.notices.values()) warn(text, topic);
     const found = [...search.found.values()].map(({ witness }) => witness);
     plans.unshift(...found.slice(0, 1).flatMap(({ plan }) => plan ?? []));
     if (found.length === 0 || found.some(({ script }) => script?.by === 'state')) break;
@@ -191,7 +191,7 @@ export function* searchAttacks(setup: Setup, most: number, warn: Line['warn']): 
 const countSearchSteps = ({ settings }: Setup, traitors: number): number =>
   settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE / (traitors === 0 ? 10 : 1);
 
-/** Lists positions of up to so many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
+/** Lists positions of up to this many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
 export function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
   const correct = listCorrectNodes(system);
   const random = new Random(settings.seed, CASTS);

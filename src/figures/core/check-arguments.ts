@@ -1,3 +1,4 @@
+import { isComparison } from '../../engines/compare/rows.js';
 import type { Run } from '../../engines/simulate/run.js';
 import type { Sweep } from '../../engines/simulate/sweep.js';
 import type { SweepData } from '../../sweep-files/tabulate-sweep.js';
@@ -38,6 +39,8 @@ export function suggestMissingCall(given: unknown, engine: 'run' | 'sweep' | 'ex
       ? ' Pass it to sweep first.'
       : ` Call it to get a system, and pass that to ${engine} first.`;
   }
+  if (engine === 'sweep' && isPlain(given) && Object.values(given).some(isComparison))
+    return ' To plot the rows of several calls of compare(), join them: [...first, ...second].';
   if (!isPlain(given) || !('roles' in given)) return '';
   return ` It is a system: pass ${engine === 'sweep' ? 'its experiment' : 'it'} to ${engine} first.`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compare, experiments } from '../../../src/index.js';
+import { benOr, compare, experiments, lossCurve, raft } from '../../../src/index.js';
 import { captureWarnings } from './protocols.js';
 
 test.each(experiments.map((one) => [one.experiment, one] as const))(
@@ -12,6 +12,7 @@ test.each(experiments.map((one) => [one.experiment, one] as const))(
       ...(name === 'gossip' && { nodes: 5 }),
     };
     const [reliable, silent] = compare(experiment, grid, { trials: 10 });
+    expect(lossCurve([reliable!, silent!]).caption).toContain('Success means');
     expect(reliable!.success.rate).toBeGreaterThan(0);
     // Two-phase commit aborts, and half of the random orders equal the default.
     if (name !== 'commit')
@@ -19,3 +20,17 @@ test.each(experiments.map((one) => [one.experiment, one] as const))(
     expect(silent!.success.count + silent!.unsafe.count + silent!.undecided.count).toBe(10);
   },
 );
+
+test('Ben-Or tolerates a minority of crashes, and each one leaves less room for loss', () => {
+  const measure = (loss: number) =>
+    compare(benOr, { nodes: 5, crashed: [0, 2, 3], loss }, { trials: 100 }).map(
+      ({ success }) => success.rate,
+    );
+  expect(measure(0)).toEqual([1, 1, 0]);
+  const [none, two] = measure(0.05);
+  expect(none).toBeGreaterThan(two! + 0.3);
+});
+
+test('the option until cannot erase an axis', () => {
+  expect(() => compare(raft, { within: [200, 1000] }, { until: 2000 })).toThrow(/varies the length of a run/);
+});

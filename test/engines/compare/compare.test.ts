@@ -64,7 +64,10 @@ describe('rates', () => {
   test('an order that equals the default does not count as success under total loss', () => {
     const mine = ({ nodes }: { nodes: number }) =>
       system({ nodes, role: phaseKingNode(1, 2), inputs: Array(nodes).fill(0) });
-    for (const row of compare({ oralMessages, generals, phaseKing, mine }, { nodes: 5, loss: 1 }))
+    for (const row of compare(
+      { oralMessages, generals, phaseKing, mine },
+      { nodes: 5, loss: 1, traitors: 0 },
+    ))
       expect(row.unsafe.rate, row.protocol).toBe(1);
   });
 });
@@ -74,8 +77,17 @@ describe('faults', () => {
     const wrapped = ({ nodes }: { nodes: number }) => paxosRound({ nodes });
     const spread = (parameters: object) => paxosRound({ ...parameters });
     for (const row of compare(
-      { paxosRound, wrapped, spread, commit, oralMessages, bracha },
-      { nodes: 3, crashed: 0 },
+      {
+        paxosRound,
+        wrapped,
+        spread,
+        copy: { ...oralMessages(), name: 'copy' },
+        limited: () => ({ ...paxosRound(), until: 50 }),
+        commit,
+        oralMessages,
+        bracha,
+      },
+      { nodes: 3 },
     ))
       expect(row.success.rate, row.protocol).toBe(1);
   });
@@ -131,6 +143,16 @@ describe('faults', () => {
     [announce({ faults: { crash: [{ node: 1, at: 5 }] } }), { nodes: 4, traitors: 1 }, /with crashes/],
     [announce({ outcomes: everyone }), { nodes: 3, crashed: [0, 1] }, /also counts faulty nodes/],
     [announce({ outcomes: everyone }), { nodes: 3, traitors: 1 }, /also counts faulty nodes/],
+    [
+      announce({ outcomes: { success: (end: End) => end.nodes[0]!.decided === 1 } }),
+      { nodes: 3, traitors: 1 },
+      /also counts faulty nodes/,
+    ],
+    [
+      announce({ outcomes: { success: (end: End) => everyone.success({ nodes: end.nodes.slice(1) }) } }),
+      { nodes: 3, crashed: 1 },
+      /also counts faulty nodes/,
+    ],
     [listener, { nodes: 3 }, /given a role/],
   ])('a call that would mislead is refused: %#', (protocol, grid, message) => {
     expect(() => compare(protocol as never, grid)).toThrow(message);
@@ -200,6 +222,7 @@ describe('cost', () => {
     const time = (success: (end: End) => boolean) =>
       compare(announce({ outcomes: { success }, network: { delay: uniform(0, 6) } }), { nodes: 6 })[0]!.time
         .mean;
+    expect(time(({ nodes }) => nodes[0]!.decided === 1)).toBe(0);
     // The mean of one uniform delay, and of the largest of five.
     expect(time(({ nodes }) => nodes[1]!.decided === 1)).toBeCloseTo(3, 0);
     expect(time(({ nodes }) => nodes.every(({ decided }) => decided !== 0))).toBeCloseTo(5, 0);
@@ -221,6 +244,9 @@ describe('cost', () => {
       [Number.NaN, 1],
       [Number.NaN, Number.NaN],
     ]);
+    expect(
+      compare(paxos, {}, { until: 1, properties: [always('safe', () => true)] })[0]!.messages.mean,
+    ).toBeNaN();
     expect(read()).toMatch(/time was up[\s\S]*did not end/);
   });
 });
@@ -229,4 +255,18 @@ test('a comparison that would take hours says so before it has made any progress
   const read = captureWarnings();
   for (const { done } of compareSteps(paxos, { loss: 0.3 }, { trials: 1e11 })) if (done > 0) break;
   expect(read()).toMatch(/may take roughly [\d,]+ minutes/);
+});
+
+test("a protocol's rows do not depend on the others in the call", () => {
+  const read = captureWarnings();
+  const mine = system({ nodes: 4, role: phaseKingNode(0, 2), inputs: [0, 0, 0, 0] });
+  expect(compare({ mine, oralMessages }, { loss: 1 })[0]).toEqual(compare({ mine }, { loss: 1 })[0]);
+  expect(read()).toContain('To treat them alike');
+});
+
+test('inputs that the grid chooses are kept', () => {
+  const build = ({ order }: { order: 0 | 1 }) => generals({ nodes: 4, depth: 1, order });
+  expect(compare(build, { order: [0, 1], traitors: 0, loss: 1 }).map(({ success }) => success.rate)).toEqual([
+    1, 0,
+  ]);
 });

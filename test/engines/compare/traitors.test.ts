@@ -138,3 +138,25 @@ test('a little loss does not rescue a phase king whose kings are all traitors', 
   const [row] = compare(phaseKing, { nodes: 7, traitors: 2, loss: 0.05 }, { trials: 200 });
   expect(row!.success.rate).toBeLessThan(0.02);
 });
+
+test('spread parameters carry the depth, and a lowered depth is announced', () => {
+  const read = captureWarnings();
+  const king = ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) });
+  const rows = compare(
+    (size: ProtocolSize) => king({ ...size }),
+    { nodes: [4, 5], traitors: 1 },
+    { limits, plans: 4 },
+  );
+  expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
+  expect(read()).toMatch(/^.*With 4 nodes, it is built for depth 0.*$/);
+});
+
+test('a broadcast whose receivers have inputs is told why a traitorous sender breaks it', () => {
+  const read = captureWarnings();
+  compare(
+    system({ nodes: 4, role: oralGeneral(1, 2), inputs: [1, 1, 1, 1] }),
+    { traitors: 1 },
+    { limits, plans: 4 },
+  );
+  expect(read()).toContain('If this is a broadcast');
+});

@@ -3,7 +3,13 @@ import { type ComparisonResult, type RowDetails, rowDetails } from '../../../eng
 import { type Delay, serializeDelay } from '../../../model/network.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
-import { capitalize, formatNumeral, formatQuantity, formatSetting } from '../../core/format-text.js';
+import {
+  capitalize,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatSettings,
+} from '../../core/format-text.js';
 
 const STRATEGY_TEXTS = {
   strongest: 'make the strongest attack found',
@@ -45,7 +51,7 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
     ...state(describeConfiguration),
     strategies.length > 0 &&
       `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
-    ...(strategies.length > 0 || all.some(({ setup }) => setup.values !== null) ? state(describeInputs) : []),
+    ...state(describeInputs),
     ...state(describeCrashes),
   ]
     .filter(Boolean)
@@ -55,16 +61,25 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
 const describeSuccess = (details: readonly RowDetails[]): string =>
   `success means that ${distinct(details.map(({ setup }) => setup.criterion.description)).join(', or ')}`;
 
-const describeInputs = (details: readonly RowDetails[]): string =>
-  details.some(({ setup }) => (setup.values?.length ?? 0) > 1)
-    ? 'the inputs are the worst found'
-    : 'the inputs are fixed';
+function describeInputs(details: readonly RowDetails[]): string {
+  const setups = details.map(({ setup }) => setup);
+  if (setups.some(({ values }) => (values?.length ?? 0) > 1)) return 'the inputs are the worst found';
+  const inputs = distinct(
+    setups.flatMap(({ system }) =>
+      system.inputs.flatMap((input) => (input === null ? [] : JSON.stringify(input))),
+    ),
+  );
+  if (inputs.length === 0 || setups.every(({ criterion }) => criterion.source === 'built-in')) return '';
+  return inputs.length === 1 ? `the only input is ${inputs[0]}` : 'the inputs are fixed';
+}
 
 function describeCrashes(details: readonly RowDetails[]): string {
   const crashing = details.filter(
     ({ point, setup }) => Number(point.crashed) > 0 || setup.system.faults.crash.length > 0,
   );
   if (crashing.length === 0) return '';
+  if (crashing.some(({ point, setup }) => setup.system.faults.crash.length > Number(point.crashed)))
+    return 'the system has crashes of its own, besides the stated number';
   const areLast = crashing.every(({ setup: { system } }) => {
     const { crash } = system.faults;
     return (
@@ -76,6 +91,17 @@ function describeCrashes(details: readonly RowDetails[]): string {
     ? 'the crashed nodes are the last ones, and are down from the start'
     : 'nodes crash as the system specifies';
 }
+
+const DESCRIBED_ELSEWHERE = [
+  'nodes',
+  'participants',
+  'depth',
+  'traitors',
+  'crashed',
+  'loss',
+  'delay',
+  'within',
+];
 
 /** Lists what the grid does not show. */
 function describeConfiguration(details: readonly RowDetails[]): string {
@@ -91,6 +117,11 @@ function describeConfiguration(details: readonly RowDetails[]): string {
   return [
     list(
       ({ point, setup: { system } }) => point.nodes !== system.nodes && formatQuantity(system.nodes, 'node'),
+    ),
+    list(({ defaults }) =>
+      formatSettings(
+        Object.fromEntries(Object.entries(defaults).filter(([name]) => !DESCRIBED_ELSEWHERE.includes(name))),
+      ),
     ),
     depths.length > 0 && `built for ${built}`,
     list(
