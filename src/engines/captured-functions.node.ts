@@ -9,7 +9,7 @@ import {
 import { analyseOuterWrites, type OuterWrites } from '../syntax/outer-writes.js';
 import { parseFunction } from '../syntax/parse-function.js';
 import { isCellScope, isNamespace } from './batches/serializer/allowlist.node.js';
-import { type Scopes, withScopes } from './batches/serializer/captured-variables.node.js';
+import type { Scopes } from './batches/serializer/captured-variables.node.js';
 
 /** Bounds a search through large captured tables. */
 export const MAX_FUNCTIONS = 500;
@@ -18,8 +18,6 @@ type GetScopes = (one: object) => Scopes;
 
 interface SourceAnalysis {
   readonly variables: FreeVariables;
-  /** The names of the variables and members that it uses. */
-  readonly names: ReadonlySet<unknown>;
   /** The names of the members that it reads or destructures, with the `#` of a private one. */
   readonly members: ReadonlySet<string>;
   /** The names of the members that it reads from `super`. */
@@ -34,7 +32,6 @@ interface SourceAnalysis {
 
 const NATIVE_CODE: SourceAnalysis = {
   variables: new Map(),
-  names: new Set(),
   members: new Set(),
   superMembers: [],
   events: [],
@@ -72,7 +69,6 @@ function parseAndAnalyse(source: string, skipped: string | undefined): SourceAna
   }
   const parents = mapParents(tree);
   const nodes = [...parents.keys()];
-  const used = nodes.filter((node) => node.type === 'Identifier' && parents.get(node)?.key !== node);
   const readMemberName = (node: SyntaxNode): string | [] => {
     const isDestructured = parents.get(node)?.type === 'ObjectPattern';
     const member = (isDestructured ? node.key : node.property) as SyntaxNode | undefined;
@@ -87,7 +83,6 @@ function parseAndAnalyse(source: string, skipped: string | undefined): SourceAna
   const bareCalls = nodes.filter((node) => (node.arguments as unknown[] | undefined)?.length === 0);
   return {
     variables: findFreeVariables(tree),
-    names: new Set(used.map(({ name }) => name)),
     members: new Set(nodes.flatMap(readMemberName)),
     superMembers: onSuper.flatMap(readMemberName),
     events: events.filter((event) => typeof event === 'string'),
@@ -218,23 +213,4 @@ export function listCapturedFunctions(
 function readFrozenGlobal(name: string): unknown {
   const value = name === 'Math' ? Math : name === 'Date' ? Date : undefined;
   return Object.isFrozen(value) ? value : undefined;
-}
-
-/**
- * Tests for each function whether it uses a variable or member called `name`, itself or through the functions that it refers to.
- * The answer is undefined if the search gives up.
- */
-export function mayUse(starts: readonly object[], name: string): (boolean | undefined)[] {
-  return withScopes((getScopes) =>
-    starts.map((start) => {
-      const functions = new Set([start]);
-      for (const current of functions) {
-        if (functions.size > MAX_FUNCTIONS) return undefined;
-        if (analyseSource(current).names.has(name)) return true;
-        for (const helper of listCapturedFunctions(current, getScopes).functions.keys())
-          functions.add(helper);
-      }
-      return false;
-    }),
-  );
 }

@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { explore } from '../../src/engines/explore/explore.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
-import { consistency } from '../../src/engines/state-space/properties.js';
 import { broadcast, decide, send, setTimer, toEveryone } from '../../src/model/actions.js';
 import { together } from '../../src/model/compose-roles.js';
 import { type Context, findReplacedParameter, type Machine, machine } from '../../src/model/machine.js';
@@ -107,21 +105,6 @@ describe('in a role defined with machine()', () => {
     expect(() => system({ nodes: 2, role: ordered, network: { duplication: 0.1 } })).toThrow(
       /it counts messages/,
     );
-  });
-
-  test('explore warns about a handler whose call to decide is never reached', () => {
-    const never = createPair((me, _hello, _from, node) => {
-      if (me.got > 0) node.decide('late');
-    });
-    expect(explore(never, { properties: [consistency] }).warning).toMatch(
-      /decide is never reached in 'on Hello'/,
-    );
-    expect(
-      explore(
-        createPair(() => {}),
-        { properties: [consistency] },
-      ).warning,
-    ).toBeUndefined();
   });
 });
 

@@ -115,10 +115,8 @@ export interface Exploration<Outcome extends string = string> extends ExplorePro
    * no role handles, a fault that cannot happen, or a handler that depends on the order of object keys. Also reports
    * a requested reduction that could not be applied. Absent if there is nothing to report.
    *
-   * The warning that no node decides needs a call of `decide` in the source of a message, timer or toss handler, or of
-   * up to 500 helpers that it names. Bound functions and those chosen by a computed key are not followed, nor is any
-   * helper in a web page, a bundle or the grader. A message type that reaches only nodes without a handler is not
-   * reported if a sender handles it and all message handlers of the receivers ran.
+   * A message type that reaches only nodes without a handler is not reported if a sender handles it and all message
+   * handlers of the receivers ran.
    */
   readonly warning?: string;
   readonly system: string;

@@ -224,7 +224,7 @@ function* runSearch<Outcome extends string>(
       isFromStart: true,
     }),
   ];
-  // That warning also names the handlers that should decide.
+  // The caveat would repeat that warning.
   const knowsOfNoDecision = vacuity.some((text) => text.startsWith(NO_DECISION));
   const warning = [
     policy.allWarnings ?? null,

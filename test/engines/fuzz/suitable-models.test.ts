@@ -277,7 +277,7 @@ describe('finding no attack comes with a caveat', () => {
   const onlyFirst: Build = ({ nodes }) =>
     system({ nodes, role: (id) => createVoter(([own]) => (id === 0 ? own : undefined)) });
   const cases: [string, Build, object, RegExp][] = [
-    ['no decisions', withRole(createVoter(() => undefined)), safety, /No node decides.*'timer count'/],
+    ['no decisions', withRole(createVoter(() => undefined)), safety, /No node decides/],
     [
       'no decisions',
       withRole(createVoter(() => undefined)),

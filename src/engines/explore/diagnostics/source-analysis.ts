@@ -1,6 +1,5 @@
-/** Analyses of a function's source, which are available only in Node. */
+/** An analysis of a function's source, which is available only in Node. */
 import { MUTATING_FUNCTIONS, MUTATING_METHODS } from '../../../util/mutating-methods.js';
-import type * as CapturedFunctions from '../../captured-functions.node.js';
 import { tryInNode } from '../../try-in-node.js';
 import type * as MutatedVariables from './mutated-variables.node.js';
 
@@ -18,15 +17,4 @@ export function findOuterState(source: string): string[] {
       ),
     ) ?? []
   );
-}
-
-/**
- * Tests for each handler whether it calls `decide`, itself or through helper functions. The answer is undefined if the
- * helpers are too many to follow. Where the analysis is unavailable, only the handler's own source counts.
- */
-export function mayDecide(handlers: readonly object[]): (boolean | undefined)[] {
-  const indirect = tryInNode((load) =>
-    (load('./captured-functions.node.js') as typeof CapturedFunctions).mayUse(handlers, 'decide'),
-  );
-  return indirect ?? handlers.map((handler) => /\bdecide\b/.test(String(handler)));
 }

@@ -1,4 +1,3 @@
-import { listEventHandlers } from '../../../model/role.js';
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/value.js';
 import { distinct } from '../../../util/collections.js';
@@ -10,7 +9,6 @@ import { consistency, obedience, type Property, unanimity, validity } from '../.
 import type { Verdict } from '../verdicts.js';
 import { type Coverage, listHandlers } from './coverage.js';
 import type { PurityMonitor } from './purity-monitor.js';
-import { mayDecide } from './source-analysis.js';
 
 /** A finished search. */
 export interface Findings {
@@ -186,14 +184,8 @@ function* checkDecisions(findings: Findings): Generator<string> {
   if (findings.activity.hasDecision || !findings.isFromStart) return;
   const trivial = listTrivialProperties(findings);
   if (trivial.length === 0) return;
-  // Many protocols make no decisions at all, so this is suspicious only if a handler calls decide.
-  const { deciding, unknown } = findDecidingHandlers(findings.system);
-  const problem = `${NO_DECISION}, so ${quote(trivial)} cannot fail.`;
-  if (deciding.size > 0) {
-    yield `${problem} Check why decide is never reached in ${quote(deciding)}.`;
-  } else if (unknown.size > 0) {
-    yield `${problem} Check whether ${quote(unknown)} should reach decide; there are too many helper functions to tell.`;
-  }
+  yield `${NO_DECISION}, so ${quote(trivial)} cannot fail. Check that a handler reaches decide(), or choose other ` +
+    'properties if the protocol makes no decisions.';
 }
 
 /** Names the properties that hold, and that only a decision could violate. */
@@ -207,17 +199,4 @@ function listTrivialProperties({ result, properties }: Findings): string[] {
     if (needsDecision && verdict.startsWith('holds')) names.push(name);
   }
   return names;
-}
-
-/** Names the handlers whose source calls `decide`, and those for which the analysis cannot tell. */
-function findDecidingHandlers({ roles }: System): { deciding: Set<string>; unknown: Set<string> } {
-  const handlers = distinct(roles).flatMap(listEventHandlers);
-  const answers = mayDecide(handlers.map(({ handler }) => handler));
-  const deciding = new Set<string>();
-  const unknown = new Set<string>();
-  for (const [index, { name }] of handlers.entries()) {
-    if (answers[index] === true) deciding.add(name);
-    if (answers[index] === undefined) unknown.add(name);
-  }
-  return { deciding, unknown };
 }

@@ -90,7 +90,7 @@ describe('explore warns of a vacuous search', () => {
     const misspelt: AnyRole = { ...idle, on: { Goo: (me: object) => [me, decide('go')] } };
     expect(explore(build(peer, misspelt), { properties }).warning).toMatch(/'Go' are only sent .*'on Goo'/);
     expect(explore(build(peer, listener), { properties })).not.toHaveProperty('warning');
-    expect(explore(build(peer, idle), { properties })).not.toHaveProperty('warning');
+    expect(explore(build(peer, idle))).not.toHaveProperty('warning');
   });
 
   test('if a configured fault can never occur', () => {
@@ -122,30 +122,17 @@ describe('explore warns of a vacuous search', () => {
       start: () => [{ votes: 0 }, broadcast({ type: 'Vote' })],
       on: { Vote: ({ votes }, _, from) => (votes === 2 ? [{ votes }, decide(from)] : { votes: votes + 1 }) },
     });
-    expect(explore(system({ nodes: 3, role: voter }), { properties }).warning).toMatch(
-      /^No node decides.*'on Vote'/,
-    );
+    expect(explore(system({ nodes: 3, role: voter }), { properties }).warning).toMatch(/^No node decides/);
   });
 
-  test('if no node decides and the unreachable decide() call is in a helper function', () => {
-    type Finish = (me: object) => unknown;
-    const search = (finish: Finish) => {
-      const Vote = (me: { votes: number }) => (me.votes === 2 ? finish(me) : { votes: me.votes + 1 });
-      const voter = { start: () => [{ votes: 0 }, broadcast({ type: 'Vote' })], on: { Vote } } as AnyRole;
-      return explore(system({ nodes: 3, role: voter }), { properties }).warning;
-    };
-    const commit: Finish = (me) => [me, decide(1)];
-    const helpers = { commit };
-    const wait: Finish = (me) => (Object.keys(me).length > 1 ? wait({}) : me);
-    expect(search(commit)).toMatch(/^No node decides.*'on Vote'/);
-    expect(search((me) => helpers.commit(me))).toMatch(/^No node decides.*'on Vote'/);
-    expect(search(wait)).toBeUndefined();
-    const wrap =
-      (inner: Finish): Finish =>
-      (me) =>
-        inner(me);
-    const deep = Array.from({ length: 600 }).reduce(wrap, commit);
-    expect(search(deep)).toMatch(/^No node decides.*'on Vote'.*too many helper functions/);
+  test('if the nodes only store their decisions, but only for a property about decisions', () => {
+    const voter = role<{ decided: number | null }, { type: 'Vote' }>({
+      start: () => [{ decided: null }, broadcast({ type: 'Vote' })],
+      on: { Vote: (_me, _vote, from) => ({ decided: from }) },
+    });
+    const voters = system({ nodes: 2, role: voter });
+    expect(explore(voters, { properties }).warning).toMatch(/^No node decides.*'consistency'.*decide\(\)/);
+    expect(explore(voters, { properties: [always('true', () => true)] }).warning).toBeUndefined();
   });
 
   test('by printing the warning once in a notebook, and not at all elsewhere', () => {
@@ -171,7 +158,9 @@ describe('explore gives no warning', () => {
     (name, experiment) => {
       // With its 50 nodes, a single step of gossip has too many outcomes.
       const model = experiment(name === 'gossip' ? { nodes: 4 } : {});
-      expect(explore(model, { properties, limits: { states: 300 } }).warning).toBeUndefined();
+      // A failure detector makes no decisions.
+      const checked = name === 'failure-detector' ? [] : properties;
+      expect(explore(model, { properties: checked, limits: { states: 300 } }).warning).toBeUndefined();
     },
   );
 
