@@ -95,7 +95,7 @@ const long = [
   'test/engines/explore/*/{layout-growth,*reductions,symmetry}.test.ts',
   'test/engines/{machine-equivalence,refuse-generators}.test.ts',
   'test/engines/fuzz/{against-explore,planted-bugs,suitable-models,tolerance,what-was-searched,workers}.test.ts',
-  'test/engines/fuzz/timed/{malformed-lies,planted-bugs,timing,traitors}.test.ts',
+  'test/engines/fuzz/timed/{malformed-lies,planted-bugs,reciting,timing,traitors,unusual-keys}.test.ts',
   'test/engines/linearizability/{hard-keys,minimal-conflict,observed,per-key}.test.ts',
   'test/engines/simulate/{against-reference,flips-and-random-crashes,heap-usage,precision}.test.ts',
   'test/engines/simulate/{random-streams,rare,uncached-steps}.test.ts',

@@ -1,5 +1,5 @@
 /* Takes messages apart and rebuilds them. Nothing is known about a message except that it has a `type`. */
-import type { Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/value.js';
 
 export interface Part {
   /** The keys that lead to it from the message. */
@@ -34,29 +34,36 @@ export function listParts(message: Value): Part[] {
   return parts;
 }
 
-/** Rebuilds a value. `replace` returns the replacement for a part, or undefined to look inside it. */
-export function rewrite(
-  value: Value,
-  replace: (part: Value, name: string) => Value | undefined,
-  name = '',
-): Value {
-  const replacement = replace(value, name);
-  if (replacement !== undefined) return replacement;
-  if (isLeaf(value)) return value;
-  if (Array.isArray(value)) return value.map((item) => rewrite(item, replace, `${name}[]`));
-  return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [
-      key,
-      name === '' && key === 'type' ? part : rewrite(part, replace, nameChild(name, key)),
-    ]),
-  );
+/**
+ * Rebuilds a message. `replace` returns the replacement for a part, or undefined to look inside it. As in `listParts`, neither the
+ * message itself nor its `type` is a part.
+ */
+export function rewrite(message: Value, replace: (part: Value, name: string) => Value | undefined): Value {
+  const visit = (part: Value, name: string): Value => {
+    const replacement = replace(part, name);
+    return replacement === undefined ? rebuild(part, name) : replacement;
+  };
+  const rebuild = (value: Value, name: string): Value => {
+    if (isLeaf(value)) return value;
+    if (Array.isArray(value)) return value.map((item) => visit(item, `${name}[]`));
+    return Object.fromEntries(
+      Object.entries(value).map(([key, part]) => [
+        key,
+        value === message && key === 'type' ? part : visit(part, nameChild(name, key)),
+      ]),
+    );
+  };
+  return rebuild(message, '');
 }
 
+/** Reads an entry, but not an inherited property such as `constructor`, or the `length` of a list. */
+const readEntry = (value: Value | undefined, key: string): Value | undefined =>
+  value !== undefined && !isLeaf(value) && Object.prototype.propertyIsEnumerable.call(value, key)
+    ? (value as Container)[key]
+    : undefined;
+
 export const readAt = (value: Value, path: readonly string[]): Value | undefined =>
-  path.reduce<Value | undefined>(
-    (part, key) => (part === undefined || isLeaf(part) ? undefined : (part as Container)[key]),
-    value,
-  );
+  path.reduce<Value | undefined>(readEntry, value);
 
 /** Returns a copy of a value with the part at `path` replaced, or removed if `replacement` is undefined. */
 export function replaceAt(value: Value, path: readonly string[], replacement: Value | undefined): Value {
@@ -101,12 +108,12 @@ export function reissue(certificate: Value, signers: readonly number[]): Value {
 
 /** Lists a list and its siblings of the same length, such as the signers and their signatures, which must change in step. */
 export function listParallel({ path, value }: Part, parts: readonly Part[]): Part[] {
-  const parent = path.slice(0, -1).join();
+  const parent = path.slice(0, -1);
   const { length } = value as readonly Value[];
   return parts.filter(
     (other) =>
       Array.isArray(other.value) &&
       other.value.length === length &&
-      other.path.slice(0, -1).join() === parent,
+      deepEqual(other.path.slice(0, -1), parent),
   );
 }

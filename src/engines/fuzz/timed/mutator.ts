@@ -11,6 +11,7 @@ import {
   listParallel,
   listParts,
   type Part,
+  readAt,
   reissue,
   replaceAt,
   rewrite,
@@ -151,7 +152,8 @@ export class Mutator {
       // A number is often a view, which should be the message's own, or a node id, which should be the sender's.
       const isAligned = typeof value === 'number' && !carriesValue && random.chance(2 / 3);
       if (!isWanted) replacements.set(name, undefined);
-      else replacements.set(name, isAligned ? (message[name] ?? from) : this.drawAnother(name, value));
+      else
+        replacements.set(name, isAligned ? (readAt(message, [name]) ?? from) : this.drawAnother(name, value));
     }
     return rewrite(message, (_, name) => replacements.get(name)) as Message;
   }
