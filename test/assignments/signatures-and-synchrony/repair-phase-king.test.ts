@@ -31,8 +31,9 @@ test('exercise 9b.1 refuses adoption on 2k proposals, which fails only with two 
     ['> traitors) me.bit', '>= 2 * traitors) me.bit'],
   ]);
   expect(points).toBe(2);
-  // Three loyal proposals and two lies make node 6 sure, while the king adopts nothing.
-  expect(message).toContain('Propose [– – 0 0 0], King [1 – – – –]. They decide [1 1 1 1 0]');
+  // Three loyal proposals and two lies make a node sure, while the loyal king adopts nothing.
+  expect(message).toContain('Propose [0 – 0 0 –], King [1 – – – –]');
+  expect(message).toContain('They decide [0 0 1 – –]');
 });
 
 test.each<[string, Edit]>([
