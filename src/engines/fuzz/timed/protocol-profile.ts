@@ -28,10 +28,7 @@ export interface ProtocolProfile {
   readonly messagesByType: ReadonlyMap<string, readonly Message[]>;
   /** Those of them with more than one signature. */
   readonly certified: readonly Message[];
-  /**
-   * The rounds of these runs and of one with mixed inputs, in order of time. Empty unless the timing is synchronous and the
-   * adversary plays the traitors.
-   */
+  /** The rounds of these runs and of one with mixed inputs, in order of time. Empty if the traitors should not recite. */
   readonly rounds: readonly Round[];
   /** The names of the fields that carry the value to agree on. */
   readonly valueFields: ReadonlySet<string>;
@@ -90,8 +87,6 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     values.length === 0
       ? [system.inputs]
       : values.slice(0, MAX_SAMPLES).map((value) => fillInputs(system, value));
-  const hasRounds = arena.model.timing === 'synchronous' && Boolean(arena.model.traitors);
-  const mixedInputs = hasRounds ? mixInputs(arena) : null;
   const onSign = (node: number, signature: string): void => {
     arena.onSign(node);
     signatures.add(signature);
@@ -100,7 +95,7 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
   arena.cache.isEnabled = false;
   const allSamples = yield* resumeWithin(
     (resume) => watchSignatures({ onSign }, resume),
-    takeSamples(arena, inputs, mixedInputs),
+    takeSamples(arena, inputs),
   );
   arena.cache.isEnabled = true;
 
@@ -120,8 +115,8 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     values,
     messages,
     messagesByType: new Map(types.map((type) => [type, messages.filter((one) => one.type === type)])),
-    certified: messages.filter((message) => findStrings(message, holdsSignature).length > 1),
-    rounds: hasRounds ? groupByRound(allSamples) : [],
+    certified: messages.filter(isCertified),
+    rounds: isRecitable(arena, samples) ? groupByRound(allSamples) : [],
     valueFields,
     valuePaths,
     phases: new Map(samples.flatMap(({ phases }) => [...phases])),
@@ -151,6 +146,14 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
 
 const countSteps = (samples: readonly Sample[]): number => samples.reduce((sum, { steps }) => sum + steps, 0);
 
+const isCertified = (message: Message): boolean => findStrings(message, holdsSignature).length > 1;
+
+/** Traitors seldom have the signatures for a certificate of another run, so reciting it would take steps from better tactics. */
+const isRecitable = ({ model }: Arena, samples: readonly Sample[]): boolean =>
+  model.timing === 'synchronous' &&
+  Boolean(model.traitors) &&
+  !samples.some(({ messages }) => messages.some(isCertified));
+
 /** Some messages, such as an abstention, are sent only if the inputs differ. Returns null if they cannot. */
 function mixInputs({ nodes, values, problem }: Arena): Value[] | null {
   const withInput = nodes.filter((node) => takesInput(problem.system, node));
@@ -161,19 +164,19 @@ function mixInputs({ nodes, values, problem }: Arena): Value[] | null {
 }
 
 /** The run with mixed inputs comes last, and gets only the steps that the others have left. */
-function* takeSamples(
-  arena: Arena,
-  inputs: readonly (readonly Value[])[],
-  mixedInputs: readonly Value[] | null,
-): Paced<Sample[]> {
+function* takeSamples(arena: Arena, inputs: readonly (readonly Value[])[]): Paced<Sample[]> {
   const samples: Sample[] = [];
   let maxSteps = Math.min(MAX_SAMPLE_STEPS, Math.floor(arena.model.profileSteps / inputs.length));
-  for (const one of mixedInputs === null ? inputs : [...inputs, mixedInputs]) {
-    const stepsBefore = countSteps(samples);
-    maxSteps = Math.min(maxSteps, arena.model.profileSteps - stepsBefore);
-    const sample = yield* runWithoutFaults(arena, one, maxSteps, stepsBefore);
+  for (const one of inputs) {
+    const sample = yield* runWithoutFaults(arena, one, maxSteps, countSteps(samples));
     if (sample.length === 0) maxSteps = Math.min(maxSteps, ENDLESS_SAMPLE_STEPS);
     samples.push(sample);
+  }
+  const mixedInputs = isRecitable(arena, samples) ? mixInputs(arena) : null;
+  if (mixedInputs !== null) {
+    const stepsBefore = countSteps(samples);
+    maxSteps = Math.min(maxSteps, arena.model.profileSteps - stepsBefore);
+    samples.push(yield* runWithoutFaults(arena, mixedInputs, maxSteps, stepsBefore));
   }
   return samples;
 }

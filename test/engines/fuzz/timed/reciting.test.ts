@@ -9,7 +9,11 @@ const model = { timing: 'synchronous', values: [0, 1] } as const;
 
 /** Attacks the solution of assignment 9b.1, which tolerates k traitors exactly if n > 3k. */
 function attackKing(nodes: number, traitors: number, options: { seed?: number; limits?: { steps: number } }) {
-  const createKing = evaluateAfter(applyEdits(DRAFT, Object.values(REPAIRS)), library, 'draftKing');
+  const createKing: (traitors: number) => library.AnyRole = evaluateAfter(
+    applyEdits(DRAFT, Object.values(REPAIRS)),
+    library,
+    'draftKing',
+  );
   return tolerance(
     () => system({ nodes, role: createKing(traitors) }),
     { nodes: [nodes], traitors: [traitors] },
