@@ -72,7 +72,7 @@ const long = [
 
   // These render figures or reports.
   'export/test/**/*.test.ts',
-  'test/figures/charts/{chart-options,level,mixed-units}.test.ts',
+  'test/figures/charts/{chart-options,level,message-measure,mixed-units}.test.ts',
   'test/stats/level-crossings.test.ts',
   'test/figures/diagrams/{proofs,state-graph}.test.ts',
   'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
@@ -101,7 +101,7 @@ const long = [
   'test/engines/simulate/{random-streams,rare,uncached-steps}.test.ts',
   'test/engines/solve/{*brute-force,event-counts,markov-chain,solve-steps,symmetry,work-limit}.test.ts',
   'test/engines/state-space/successors.test.ts',
-  'test/experiments/{closed-forms,declarations,solved-lines,snapshots/*,unproven-results}.test.ts',
+  'test/experiments/{builder-options,closed-forms,declarations,loss,solved-lines,snapshots/*,unproven-results}.test.ts',
   'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
   'test/grading/{answers,class/accounting,class/changed-grades,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,student-copy}.test.ts',
   'test/figures/figure-record.test.ts',

@@ -6,6 +6,7 @@ import { solve } from '../../src/engines/solve/solve.js';
 import { benOr, benOrRounds } from '../../src/experiments/consensus/ben-or.js';
 import { floodSet } from '../../src/experiments/consensus/flood-set.js';
 import { candidates } from '../../src/experiments/consensus/naive-protocols.js';
+import { isOptional } from '../../src/experiments/define-experiment.js';
 import { failureDetector } from '../../src/experiments/failure-detector.js';
 import { paxos, paxosCrash, paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { referencePaxos } from '../../src/experiments/paxos/reference-paxos.js';
@@ -352,10 +353,9 @@ describe('built-in experiments', () => {
       expect(() => experiment({ delay: 'gaussian:1' })).toThrow(/`delay` must be constant:MS.*'gaussian:1'/);
       expect(experiment({ delay: 'constant:2' }).network.delay).toEqual({ law: 'constant', delay: 2 });
       expect(() => experiment(null as never)).toThrow(/options as an object.*null/);
-      const defaults = Object.entries(experiment.parameters).map(([parameter, spec]) => [
-        parameter,
-        spec.default,
-      ]);
+      const defaults = Object.entries(experiment.parameters)
+        .filter(([, spec]) => !isOptional(spec))
+        .map(([parameter, spec]) => [parameter, spec.default]);
       expect(experiment()).toMatchObject({ name, parameters: Object.fromEntries(defaults) });
     },
   );

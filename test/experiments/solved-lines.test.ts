@@ -22,8 +22,6 @@ const sizes: { readonly [experiment: string]: Grid } = {
     crashed: [0, 1, 2],
   },
   snapshot: { nodes: [2, 3], topology: ['ring', 'line'], initiators: [1, 2] },
-  commit: { participants: [2, 3, 4], protocol: ['two-phase', 'paxos'] },
-  replicas: { nodes: 3, updates: [1, 2, 3], ordered: ['no', 'yes'] },
   'failure-detector': { delay: ['constant:1', 'constant:3'], timeout: [0, 1, 2.5] },
 };
 
@@ -44,8 +42,8 @@ const rateOf = ({ parameters }: Experiment) => ['loss', 'crash'].find((name) => 
 
 const RATES = [...range(0, 1, 0.05), 0.001, 0.123456789, 0.999];
 
-/** Experiments without a loss rate are compared with their closed forms in their own tests. */
-const lossy = experiments.filter(({ experiment, parameters }) => 'loss' in parameters && experiment in sizes);
+/** The other experiments are compared with their closed forms in their own tests. */
+const lossy = experiments.filter(({ experiment }) => experiment in sizes);
 
 describe.each(lossy.map((one): [string, Experiment] => [one.experiment, one]))(
   'the experiment %s',

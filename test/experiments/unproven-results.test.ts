@@ -1,4 +1,4 @@
-/** A result without a failure outside a protocol's proven range comes with a notice, whose call finds the failure. */
+/** A result without a failure outside a protocol's proven range comes with a notice. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,24 +25,8 @@ afterEach(() => vi.restoreAllMocks());
 const FEW = { trials: 50 };
 const NOTICE = 'outside its proven range';
 
-/** Runs each call of a notice as it is printed. */
-// biome-ignore lint/suspicious/noExplicitAny: each call has its own kind of result
-function runCalls(notice = ''): any[] {
-  const [, ...calls] = notice.split('\n  ');
-  expect(calls.length, notice).toBeGreaterThan(0);
-  return calls.map((call) =>
-    new Function(...Object.keys(library), `return ${call}`)(...Object.values(library)),
-  );
-}
-
 const findLowestRate = ({ outcomes }: library.Sample): number =>
   Math.min(...Object.values(outcomes).map(({ rate }) => rate));
-
-/** The parameters of the points at which the calls of a notice see a failure. */
-const listBroken = (notice?: string) =>
-  runCalls(notice).flatMap((swept: library.Sweep) =>
-    swept.points.filter((point) => findLowestRate(point.sample) < 1).map(({ parameters }) => parameters),
-  );
 
 const readAnnotations = ({ layout }: library.Figure): string =>
   (layout.annotations as { text: string }[]).map(({ text }) => text.replaceAll('<br>', ' ')).join('\n');
@@ -51,16 +35,11 @@ describe('a sweep with the defaults', () => {
   test('of the phase king keeps its counts, and names the breakable sizes once', () => {
     const swept = sweep(phaseKing, { nodes: [3, 4, 5] }, FEW);
     expect(swept.points.map(({ sample }) => sample.both.count)).toEqual([50, 50, 50]);
-    expect(swept.warning).toMatch(/at nodes 3 and 4, .*4 × traitors.*kings are loyal.*'random'.*tolerance/);
+    expect(swept.warning).toBe(
+      'No failure was found in phase-king at nodes 3 and 4, but that is outside its proven range (nodes > 4 × traitors, depth = traitors); compare() tests it against the faults that you name.',
+    );
     expect(swept.points.map(({ sample }) => sample.warning)).toEqual([undefined, undefined, undefined]);
     expect(printed).toEqual([`Warning: ${swept.warning}`]);
-    expect(listBroken(swept.warning).map(({ nodes }) => nodes)).toEqual([3, 4]);
-  });
-
-  test('of oral messages names the commander and the depth', () => {
-    const { warning } = sweep(oralMessages, { traitors: 2, nodes: [6, 7, 10] }, FEW);
-    expect(warning).toMatch(/commander is loyal; depth is fixed at 1/);
-    expect(listBroken(warning).map(({ nodes }) => nodes)).toEqual([6, 7, 10]);
   });
 
   test('has no notice inside the proven range, or where a failure shows', async () => {
@@ -75,16 +54,9 @@ describe('a sweep with the defaults', () => {
     expect(printed).toEqual([]);
   });
 
-  test('with a depth that follows the traitors gets a valid call for each number of traitors', () => {
-    const { warning } = sweep(
-      signedMessages,
-      { nodes: [5, 6], traitors: [1, 2, 3], signatures: 'symbolic' },
-      FEW,
-    );
-    expect(listBroken(warning)).toHaveLength(4);
+  test('with a depth that follows the traitors names that depth', () => {
     const following = sweep(phaseKing, { nodes: [8, 9], traitors: [1, 2], depth: 'traitors' }, FEW);
     expect(following.warning).toContain('nodes 8, traitors 2, depth 2');
-    expect(findLowestRate(runCalls(following.warning)[0])).toBeLessThan(1);
   });
 });
 
@@ -96,7 +68,7 @@ describe('the worst case', () => {
     [bracha, { sender: 'worst' }],
     [majorityVote, {}],
   ] as unknown as [library.Experiment, object][])(
-    'fails exactly where a notice promises it: %#',
+    'fails exactly outside the proven range, if enough nodes are loyal: %#',
     (protocol, worst) => {
       const depths = 'depth' in protocol.parameters ? [0, 1, 2] : [undefined];
       for (const nodes of [4, 5, 6, 7]) {
@@ -104,7 +76,9 @@ describe('the worst case', () => {
           for (const depth of depths) {
             const size = { nodes, traitors, ...(depth !== undefined && { depth }) };
             const rate = findLowestRate(sample(protocol({ ...size, ...worst, strategy: 'targeted' }), FEW));
-            expect(rate < 1, JSON.stringify(size)).toBe(protocol.unproven(size)?.attack !== undefined);
+            expect(rate < 1, JSON.stringify(size)).toBe(
+              protocol.unproven(size) !== undefined && nodes - traitors >= ('commander' in worst ? 2 : 1),
+            );
           }
         }
       }
@@ -131,12 +105,6 @@ describe('the worst case', () => {
     expect(Object.keys(faults.byzantine)).toContain('2');
     expect(parameters.depth).toBe(2);
   });
-
-  test('says so where too few nodes are loyal to disagree', () => {
-    const { warning } = sample(oralMessages({ nodes: 3, traitors: 2 }), FEW);
-    expect(warning).toContain('fewer than two nodes are loyal');
-    expect(warning).not.toContain('run:');
-  });
 });
 
 describe('every engine', () => {
@@ -148,7 +116,7 @@ describe('every engine', () => {
     ];
     for (const { warning } of results) expect(warning).toContain(NOTICE);
     await Promise.resolve();
-    expect(printed).toEqual([expect.stringContaining('at nodes 3 and 4')]);
+    expect(printed).toEqual([expect.stringMatching(/at nodes 3,.*\n.*'both'.* at nodes 4,/)]);
     expect(solve(phaseKing({ nodes: 3, king: 'traitor' })).warning).toBeUndefined();
   });
 
@@ -168,66 +136,34 @@ describe('every engine', () => {
     expect((await shown[displaySymbol]())['text/html']).toContain(NOTICE);
     for (const file of ['t.md', 't.tex'])
       expect(await readFile(await shown.save(join(folder, file)), 'utf8')).toContain(NOTICE);
-    expect(findLowestRate(runCalls(printed[0])[0])).toBeLessThan(1);
   });
 });
 
 describe('the other experiments', () => {
-  const isViolated = ({ properties }: library.Fuzzing) =>
-    properties.some(({ verdict }) => verdict === 'violated');
   const { candidates, floodSet, mutualExclusion, raft, referencePaxos, replicas, traitorProbability } =
     library;
-  test.each<[string, library.System, (result: never) => boolean]>([
-    [
-      'FloodSet with too few rounds',
-      floodSet({ nodes: 6, rounds: 4, crashed: 4 }),
-      (values: unknown[]) => values.length === 2,
-    ],
-    [
-      'FloodSet with more crashes',
-      floodSet({ nodes: 9, rounds: 5, crashed: 7 }),
-      (values: unknown[]) => values.length === 2,
-    ],
-    [
-      'FloodSet without a delay bound',
-      floodSet({ step: 20, delay: 'exponential:1' }),
-      (found) => findLowestRate(found) < 1,
-    ],
-    ['Paxos that forgets promises', referencePaxos({ mutant: 'forget-promise' }), isViolated],
-    [
-      'Paxos that takes the first Last',
-      referencePaxos({ leaders: 3, acceptors: 5, mutant: 'first-last' }),
-      isViolated,
-    ],
-    ['Paxos without loss', referencePaxos({ acceptors: 4, mutant: 'half-quorum', loss: 0 }), isViolated],
-    ['Raft that obeys old leaders', raft({ mutant: 'old-leader' }), isViolated],
-    ['Raft that forgets votes', raft({ nodes: 3, mutant: 'forgets-vote' }), isViolated],
+  test.each<[string, library.System]>([
+    ['FloodSet with too few rounds', floodSet({ nodes: 6, rounds: 4, crashed: 4 })],
+    ['FloodSet with more crashes', floodSet({ nodes: 9, rounds: 5, crashed: 7 })],
+    ['FloodSet without a delay bound', floodSet({ step: 20, delay: 'exponential:1' })],
+    ['Paxos that forgets promises', referencePaxos({ mutant: 'forget-promise' })],
+    ['Paxos that takes the first Last', referencePaxos({ leaders: 3, acceptors: 5, mutant: 'first-last' })],
+    ['Paxos without loss', referencePaxos({ acceptors: 4, mutant: 'half-quorum', loss: 0 })],
+    ['Raft that obeys old leaders', raft({ mutant: 'old-leader' })],
+    ['Raft that forgets votes', raft({ nodes: 3, mutant: 'forgets-vote' })],
     [
       'mutual exclusion with a constant delay',
       mutualExclusion({ nodes: 5, channels: 'unordered', delay: 'constant:1' }),
-      isViolated,
     ],
-    [
-      'replicas without a delay',
-      replicas({ delay: 'constant:0' }),
-      ({ diverged }: library.Sample) => diverged?.count !== 0,
-    ],
-    [
-      'a vote with early crashes',
-      candidates({ candidate: 'majority-by-deadline', loss: 0, crashed: 1 }),
-      (found) => findLowestRate(found) < 1,
-    ],
-    [
-      'always 0',
-      candidates({ candidate: 'always-zero' }),
-      (found: library.Judgement[]) => found.some(({ verdict }) => verdict === 'violated'),
-    ],
-    ['Ben-Or with every node down', library.benOr({ crashed: 5 }), (found) => findLowestRate(found) < 1],
-    ['waiting with every node down', candidates({ crashed: 3 }), (found) => findLowestRate(found) < 1],
-    ['only traitors', traitorProbability({ probability: 1 }), (found) => findLowestRate(found) < 1],
-    ['a little loss of orders', oralMessages({ loss: 1e-6 }), (found) => findLowestRate(found) < 1],
-  ])('%s', (_, system, isFailure) => {
-    expect(isFailure(runCalls(sample(system, { trials: 20 }).warning)[0] as never)).toBe(true);
+    ['replicas without a delay', replicas({ delay: 'constant:0' })],
+    ['a vote with early crashes', candidates({ candidate: 'majority-by-deadline', loss: 0, crashed: 1 })],
+    ['always 0', candidates({ candidate: 'always-zero' })],
+    ['Ben-Or with every node down', library.benOr({ crashed: 5 })],
+    ['waiting with every node down', candidates({ crashed: 3 })],
+    ['only traitors', traitorProbability({ probability: 1 })],
+    ['a little loss of orders', oralMessages({ loss: 1e-6 })],
+  ])('give the notice for %s', (_, system) => {
+    expect(sample(system, { trials: 20 }).warning).toContain(NOTICE);
   });
 
   test('trials that all have few enough traitors are inside the range', () => {
@@ -258,10 +194,8 @@ const myVote = experiment({
 });
 
 describe("a user's experiment", () => {
-  test('gets the notice that it declares', () => {
-    expect(sample(myVote(), FEW).warning).toMatch(
-      /\(one node\).*equal inputs.*\n {2}sample\(myVote\({ ones: 1 }\)/,
-    );
+  test('gets the notice that it declares, without its deprecated advice', () => {
+    expect(sample(myVote(), FEW).warning).toMatch(/\(one node\); compare[^.]*\.$/);
     expect(sample(myVote({ ones: 1 }), FEW).warning).toBeUndefined();
   });
 
@@ -269,7 +203,7 @@ describe("a user's experiment", () => {
     [false, 'must return an object with `range` and `expected`, or null'],
     [{ range: 'none', expected: { agred: true } }, 'agred'],
     [{ range: 'none', expected: { agreed: 1 } }, '`expected.agreed`'],
-    [{ range: 'none', expected: { agreed: true }, attack: { one: 1 } }, "'one'"],
+    [{ range: 'none', expected: { agreed: true }, insid: 'agreed' }, "'insid'"],
   ])('is refused if it declares %j', (declared, message) => {
     expect(() => experiment({ ...parts, unproven: () => declared as never })()).toThrow(message);
   });
@@ -295,9 +229,7 @@ describe('a figure', () => {
     const figure = draw();
     for (const text of [readAnnotations(figure), figure.caption, figure.alt]) {
       expect(text.split(NOTICE)).toHaveLength(2);
-      expect(text).toContain(
-        "sample(phaseKing({ nodes: 4, king: 'worst', strategy: 'targeted' }), { trials: 200 })",
-      );
+      expect(text).toContain('compare()');
     }
   });
 
@@ -311,11 +243,7 @@ describe('a figure', () => {
     const swept = sweep(oralMessages, { nodes: [3, 4] }, FEW);
     expect(swept.warning).toBeUndefined();
     const { alt } = lossCurve(swept, { x: 'nodes', outcomes: 'ic1' });
-    expect(alt).toMatch(
-      /No failure of 'ic1' was found .* at nodes 3,.* failures there are of 'ic2' and 'both'/,
-    );
-    // Three generals cannot violate ic1, so no call would find that failure.
-    expect(alt).not.toContain('To find a failure');
+    expect(alt).toMatch(/No failure of 'ic1' was found .* at nodes 3,/);
     expect(lossCurve(swept, { x: 'nodes' }).alt).not.toContain(NOTICE);
   });
 
@@ -372,6 +300,12 @@ test('the file of a built-in experiment stores no notice, and a damaged one is r
   expect(stored).not.toHaveProperty('unproven');
   await writeFile(path, JSON.stringify({ ...stored, unproven: { 3: { range: 7 } } }));
   expect(() => recorded(path)).toThrow('no valid "unproven"');
+});
+
+test('a file that stores the deprecated advice still loads', async () => {
+  const path = await saveSweep(sweep(myVote, { ones: [0] }, FEW), join(folder, 'advice.json'));
+  expect(await readFile(path, 'utf8')).toMatch(/"assumptions".*"attack"/s);
+  expect(recorded(path).warning).toContain(NOTICE);
 });
 
 test('a file without the field gets no notice where its closed form rules out the failure', async () => {

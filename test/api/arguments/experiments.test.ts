@@ -110,6 +110,10 @@ testRefusals('experiments', {
   IC2: 'a property',
   majorityVote: withTraitors('majorityVote'),
   generals: [
+    [
+      () => call.generals({ nodes: 4, depth: 1, traitors: 3 }),
+      /^`traitors` .* but is 3\. .*compare\(oralMessages/,
+    ],
     [() => call.generals(), /^generals\(\) takes its options as an object, but was given undefined\.$/],
     [() => call.generals({ nodes: 1, depth: 0 }), /^`nodes` of generals\(\) .* from 2 to 30, but is 1\.$/],
     [() => call.generals({ nodes: 4 }), /^`depth` of generals\(\) .* at least 0, but is undefined\.$/],
@@ -328,7 +332,7 @@ testRefusals('experiments', {
       /^`crashed` of floodset must be at most the number of nodes \(3\), but is 4\.$/,
     ],
     [() => call.floodSet({ step: -1 }), /^`step` of floodset must be a number of at least 0, but is -1\.$/],
-    [() => call.floodSet({ loss: 0.1 }), /no option 'loss': it takes nodes, rounds, crashed, step, delay/],
+    [() => call.floodSet({ lost: 0.1 }), /no option 'lost': it takes nodes, rounds, crashed, step, delay/],
   ],
   referencePaxos: [
     ...experimentRefusals('referencePaxos', 'acceptors'),
@@ -360,7 +364,10 @@ testRefusals('experiments', {
       /^`nodes` of replicas must be a whole number from 2 to 50, but is 1\.$/,
     ],
     [() => call.replicas({ ordered: true }), /^`ordered` of replicas must be one of no, yes, but is true\.$/],
-    [() => call.replicas({ loss: 0.1 }), /no option 'loss': it takes nodes, updates, ordered, delay\.$/],
+    [
+      () => call.replicas({ lost: 0.1 }),
+      /no option 'lost': it takes nodes, updates, ordered, loss, delay\.$/,
+    ],
     [
       () => call.replicas({ ordered: 'yes', delay: library.exponential(1) }),
       /^replicas derives its timeouts from the longest delay, so the delay must have a bound/,
@@ -395,8 +402,8 @@ testRefusals('experiments', {
       /^`protocol` of commit must be one of two-phase, paxos, but is 'raft'\.$/,
     ],
     [
-      () => call.commit({ loss: 0.1 }),
-      /^commit has no option 'loss': it takes participants, crash, protocol/,
+      () => call.commit({ lost: 0.1 }),
+      /^commit has no option 'lost': it takes participants, crash, protocol/,
     ],
   ],
   lockTimes: [

@@ -1,20 +1,11 @@
 import { expect, test } from 'vitest';
 import { quorumlab } from '../run-cli.js';
 
-const PREFIX = 'npx --no-install quorumlab ';
-
-/** Runs the command that a notice suggests, as it is printed. */
-const runSuggestion = (notice: string) => quorumlab((notice.split(PREFIX)[1] as string).trim().split(' '));
-
-test('a sweep without a failure outside the proven range suggests a command that finds one at each size', async () => {
+test('a sweep without a failure outside the proven range prints one notice', async () => {
   const { code, stdout, stderr } = await quorumlab('sweep phase-king --nodes 3,4,5 --trials 50'.split(' '));
   expect(code).toBe(0);
   expect(stdout).not.toContain('proven range');
   expect(stderr.match(/at nodes 3 and 4, but that is outside its proven range/g)).toHaveLength(1);
-
-  const found = await runSuggestion(stderr);
-  expect(found.stderr).toBe('');
-  expect(found.stdout.match(/^[34],.*,both,0,200,/gm)).toHaveLength(2);
 });
 
 test.each(['sample --trials 50', 'solve', 'rare --outcome both --population 10'])(
@@ -22,7 +13,7 @@ test.each(['sample --trials 50', 'solve', 'rare --outcome both --population 10']
   async (command) => {
     const [name = '', ...options] = command.split(' ');
     const { stdout } = await quorumlab([name, 'phase-king', '--nodes', '3', '--json', ...options]);
-    expect(JSON.parse(stdout).warning).toContain(`${PREFIX}sample phase-king --nodes 3 --king worst`);
+    expect(JSON.parse(stdout).warning).toContain('compare()');
   },
 );
 
