@@ -45,6 +45,8 @@ export interface Machine<State, Message extends { readonly type: string }, Input
   };
   /** The machine's assumptions about the network, each with its reason. A network that violates one is rejected. */
   readonly needs?: Needs;
+  /** The types of message that pack several into one, as in a `Role`. */
+  readonly bundles?: { readonly [type: string]: string };
 }
 
 /** The members of a union of messages that can have a type. Unlike `Extract`, it includes `{ type: 'Commit' | 'Abort' }`. */
@@ -67,6 +69,7 @@ interface Definition {
   readonly timer: Handlers;
   readonly toss: Handlers;
   readonly needs?: Needs;
+  readonly bundles?: AnyRole['bundles'];
 }
 
 /** Where a handler that `machine` has made comes from. */
@@ -132,7 +135,7 @@ export function machine<State, Message extends { readonly type: string }, Input 
   handlers: Machine<State, Message, Input>,
 ): Role<State, Message, Input> {
   const definition = checkMachine(handlers);
-  const { state, stable, start = doNothing, recover = start, needs } = definition;
+  const { state, stable, start = doNothing, recover = start, needs, bundles } = definition;
 
   const register = <Adapted extends object>(path: string[], calls: object[], adapted: Adapted): Adapted => {
     origins.set(adapted, { definition, path });
@@ -173,6 +176,7 @@ export function machine<State, Message extends { readonly type: string }, Input 
         runner.step(name, before, self, (me, node) => handler(me, face, node)),
     ),
     ...(needs && { needs }),
+    ...(bundles && { bundles }),
   };
   if (stable === undefined && definition.recover === undefined) return role as AnyRole;
 
@@ -210,7 +214,7 @@ const listHandlers = ({ start = doNothing, recover = start, ...tables }: Definit
 const selectFields = (state: Fields, isSelected: (field: string) => boolean): Fields =>
   Object.fromEntries(Object.entries(state).filter(([field]) => isSelected(field)));
 
-const MACHINE_KEYS = ['state', 'stable', 'start', 'recover', 'on', 'timer', 'toss', 'needs'];
+const MACHINE_KEYS = ['state', 'stable', 'start', 'recover', 'on', 'timer', 'toss', 'needs', 'bundles'];
 
 function checkMachine(given: unknown): Definition {
   const { state, stable, ...handlers } = checkOptionNames('machine()', given, MACHINE_KEYS);
@@ -224,7 +228,7 @@ function checkMachine(given: unknown): Definition {
   }
   if (stable !== undefined) checkStableFields(stable);
   // The other parts have the same shape as in a role.
-  const { start, recover, on, timer, toss, needs } = handlers;
+  const { start, recover, on, timer, toss, needs, bundles } = handlers;
   checkRole('The argument of machine()', { ...handlers, start: start === undefined ? doNothing : start });
 
   const definition = {
@@ -233,6 +237,7 @@ function checkMachine(given: unknown): Definition {
     start,
     recover,
     needs,
+    bundles,
     on: { ...(on as Handlers) },
     timer: { ...(timer as Handlers) },
     toss: { ...(toss as Handlers) },

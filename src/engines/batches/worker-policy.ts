@@ -144,6 +144,7 @@ export const areCountsEqual = (a: Counts, b: Counts): boolean =>
   a.trials === b.trials &&
   a.violations === b.violations &&
   a.unfinished === b.unfinished &&
+  (a.unbundled === undefined || b.unbundled === undefined || a.unbundled === b.unbundled) &&
   areHistogramsEqual(a.outcomes, b.outcomes) &&
   areHistogramsEqual({ ...a.traffic }, { ...b.traffic }) &&
   Object.keys({ ...a.measures, ...b.measures }).every((name) => {

@@ -119,6 +119,7 @@ export function countOutcomes(
   cache.simulation ??= new Simulation(system, { ...limits, maxCells: given.maxCells });
   const { simulation } = cache;
   Object.assign(simulation.tally, { sent: 0, lost: 0, delivered: 0 });
+  simulation.unbundled = 0;
   simulation.trialNumber = from;
   simulation.steps.keyOrder.clear();
 
@@ -183,6 +184,7 @@ export function countOutcomes(
     outcomes,
     measures: Object.fromEntries(measures.map(({ name, histogram }) => [name, histogram])),
     traffic: { ...simulation.tally },
+    ...(simulation.hasBundles && { unbundled: simulation.unbundled }),
     violations,
     unfinished,
     ...(simulation.steps.keyOrder.size > 0 && { keyOrder: [...simulation.steps.keyOrder].sort() }),
@@ -196,6 +198,8 @@ export interface Counts {
   /** A histogram for each of the system's measures. */
   readonly measures: { readonly [name: string]: Histogram };
   readonly traffic: Tally;
+  /** The messages sent, with a bundle counted by its items. Absent without bundles, and in older checkpoints. */
+  readonly unbundled?: number;
   /** The number of trials in which a non-Byzantine node decided two different values. */
   readonly violations: number;
   /** The number of trials that were cut off. They are evaluated in the state that they reached. */
@@ -222,6 +226,7 @@ export function addCounts(a: Counts, b: Counts): Counts {
       lost: a.traffic.lost + b.traffic.lost,
       delivered: a.traffic.delivered + b.traffic.delivered,
     },
+    ...(a.unbundled !== undefined && b.unbundled !== undefined && { unbundled: a.unbundled + b.unbundled }),
     violations: a.violations + b.violations,
     unfinished: a.unfinished + b.unfinished,
     ...(keyOrder.length > 0 && { keyOrder }),

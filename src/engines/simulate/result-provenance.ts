@@ -14,6 +14,9 @@ export interface SampleOrigin {
 /** Keyed by the estimate or measure, because users copy those into rows of their own before plotting them. */
 export const sampleOrigins = markAsCache(new WeakMap<object, SampleOrigin>());
 
+/** The messages of a sample, with a bundle counted by its items. Keyed by its `traffic`, which a copy of it shares. */
+export const messageTotals = markAsCache(new WeakMap<object, number>());
+
 /** The choices of a run that did not come from its seed. Keyed by its events, which a copy of the run shares. */
 export const forcedChoices = markAsCache(new WeakMap<object, Parameters>());
 

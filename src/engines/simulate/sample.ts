@@ -27,7 +27,7 @@ import {
   type SimulationCache,
 } from './count-outcomes.js';
 import type { Seed } from './random-streams.js';
-import { listSettings, recordOrigin } from './result-provenance.js';
+import { listSettings, messageTotals, recordOrigin } from './result-provenance.js';
 import { formatCutOffWarning, resolveRunLimits } from './run-limits.js';
 import type { Tally } from './simulation.js';
 
@@ -165,6 +165,10 @@ export function buildSample<Outcome extends string>(
     names.map((name) => [name, wilson(counts.outcomes[name] ?? 0, counts.trials, confidence)]),
   );
   const { trials, traffic, violations, unfinished } = counts;
+  const messages = system.roles.some(({ bundles }) => bundles !== undefined)
+    ? counts.unbundled
+    : traffic.sent;
+  if (messages !== undefined) messageTotals.set(traffic, messages);
   const unproven = recordUnproven(getUnprovenPoint(system), (name) => outcomes[name]?.rate, outcomes);
   const warning = [
     warnInCell(formatKeyOrderWarning(counts.keyOrder)),

@@ -4,9 +4,11 @@
  * For speed, events and local states are integers here. `steps.cache` maps each number back to its object. A field that
  * the constructor sets is marked `declare`: it would otherwise start as undefined, and V8 would check its type at every use.
  */
+
 import type { NodeEvent } from '../../model/event.js';
 import { freezeCanonical } from '../../model/freeze-canonical.js';
 import { type Local, localStep } from '../../model/local-step.js';
+import { countMessages, mergeBundles } from '../../model/message-count.js';
 import type { RandomDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import { EventQueue, NO_TICKET, Timers } from './event-queue.js';
@@ -66,6 +68,9 @@ export class Simulation {
   declare readonly states: Int32Array;
   /** The messages of all trials so far. */
   readonly tally: Tally = { sent: 0, lost: 0, delivered: 0 };
+  /** Like `tally.sent`, with a bundle counted by its items. Updated only if `hasBundles`. */
+  unbundled = 0;
+  declare readonly hasBundles: boolean;
   /** Whether `until` stopped the last trial while events were pending. */
   stopped = false;
   /** The number of the current or next trial. It selects the steps that are spot-checked. */
@@ -77,6 +82,8 @@ export class Simulation {
   declare private readonly system: System;
   declare private readonly options: SimulationOptions;
   declare private readonly network: SimulatedNetwork;
+  /** The bundles of all roles, because a traitor that is written from scratch sends those of the loyal nodes. */
+  declare private readonly bundling: ReturnType<typeof mergeBundles>;
 
   // The current trial.
   private stream: StreamState = createStream();
@@ -100,6 +107,8 @@ export class Simulation {
     this.options = options;
     this.steps = new StepExecutor(system, options.maxCells, step);
     this.network = new SimulatedNetwork(system);
+    this.hasBundles = system.roles.some(({ bundles }) => bundles !== undefined);
+    this.bundling = this.hasBundles ? mergeBundles(...system.roles) : {};
     this.states = new Int32Array(system.nodes);
     this.eventsUntilCrash = new Int32Array(system.nodes);
   }
@@ -227,6 +236,7 @@ export class Simulation {
     const { network, steps, stream, observer, clock } = this;
     const to = steps.cache.to[message] as number;
     const copies = network.drawCopies(stream);
+    if (this.hasBundles) this.unbundled += copies * this.countItems(message);
     for (let copy = 0; copy < copies; copy++) {
       // The loss is drawn even if the observer overrides it, so that later draws stay the same.
       const drawnLoss = network.drawLoss(from, to, stream);
@@ -239,6 +249,17 @@ export class Simulation {
       else ticket = this.queue.add(arrival, steps.retainMessage(message, index));
       observer?.onSend?.(clock, from, to, steps.cache.events[message] as NodeEvent, ticket, index);
     }
+  }
+
+  private countItems(message: number): number {
+    const { cache } = this.steps;
+    const known = cache.items[message] as number;
+    if (known > 0) return known;
+    const event = cache.events[message] as Extract<NodeEvent, { event: 'message' }>;
+    const items = countMessages(this.bundling, event.message);
+    // The number of an uncached message is reused for others.
+    if (!cache.isUncached(message)) cache.items[message] = items;
+    return items;
   }
 
   private applyLocalEffect(node: number, effect: LocalEffect): void {

@@ -64,6 +64,8 @@ export class StepCache {
   to: Int32Array = new Int32Array(64);
   /** An event's kind, such as {@link MESSAGE}. */
   kind: Int32Array = new Int32Array(64);
+  /** The number of items in a message, once the simulation has counted them. Otherwise 0. */
+  items: Int32Array = new Int32Array(64);
   /** The index of an event among those of its node. */
   column: Int32Array = new Int32Array(64);
   /** Where a local state's row begins in `memo`. */
@@ -155,6 +157,7 @@ export class StepCache {
     if (number >= this.to.length) {
       this.to = grow(this.to, number * 2, 0);
       this.kind = grow(this.kind, number * 2, 0);
+      this.items = grow(this.items, number * 2, 0);
       this.column = grow(this.column, number * 2, 0);
     }
     this.to[number] = node;

@@ -29,7 +29,7 @@ export function formatWarning(sweep: object): string {
   return warning && ` ${warning}`;
 }
 
-/** The notice on points without a failure outside the proven range. A figure has room for one call. */
+/** The notice on points without a failure outside the proven range. */
 export const formatFigureNotice = (results: readonly UnprovenResult[]): string | null =>
   formatNotice(results);
 

@@ -154,7 +154,9 @@ function plotSweep(swept: AnySweep, options: CurveOptions<PointRow>): Figure {
         'swept.points.map(({ parameters, sample }) => ({ ...parameters, ...sample })).',
     );
   }
-  const isMeasure = typeof y === 'string' && listMeasures(swept).includes(y);
+  const isMeasure =
+    typeof y === 'string' &&
+    (listMeasures(swept).includes(y) || (y === 'messages' && !swept.outcomes.includes(y)));
   return lossCurve([swept], { ...shared, [isMeasure ? 'measure' : 'outcomes']: y });
 }
 

@@ -7,6 +7,7 @@ import { ArgumentError } from '../../../util/errors.js';
 import { formatNumeral, formatShare, isShare, toAxisUnits, toPercent } from '../../core/format-text.js';
 import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/axes.js';
+import { hasInterval } from '../message-measure.js';
 import { type Drawn, evaluateFormula } from '../row-formula.js';
 
 /** A point of a sweep as `value` and `boundary` see it: its parameters and outcomes by name. */
@@ -122,7 +123,7 @@ export function buildCells<R extends PointRow>(
       ...at,
       value: share,
       isMean,
-      estimate: isEstimate(found) || isMean ? found : null,
+      estimate: isEstimate(found) || (isMean && hasInterval(found)) ? found : null,
     };
   });
 }

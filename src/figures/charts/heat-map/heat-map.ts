@@ -23,6 +23,7 @@ import {
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { describeSystem, formatFigureNotice, formatWarning } from '../captions.js';
+import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
 import { type Drawn, nameQuantity } from '../row-formula.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
@@ -112,11 +113,13 @@ export function heatMap(
       `heatMap takes a sweep or an array of rows, but was given ${formatValue(given)}.`,
     );
   checkSweep('heatMap', given);
-  const sweep = given as unknown as Sweep;
+  const swept = given as unknown as Sweep;
+  const measure = swept.outcomes.includes('messages') ? undefined : options.value;
+  const { sweep, note } = addMessageMeasure(swept, measure);
   const table = tabulateSweep(sweep, options);
   const omitted =
     options.value === undefined ? noteOmittedOutcomes([sweep], sweep.outcomes.slice(0, 1), 'value') : '';
-  return plotRows(table.rows, table.options, style, sweep, omitted);
+  return plotRows(table.rows, table.options, style, sweep, omitted + note);
 }
 
 function plotRows(

@@ -34,7 +34,7 @@ export function parseDatasets(given: unknown): Dataset[] {
   const isRecord =
     isPlain(given) && Object.values(given).some((value) => isPlain(value) && 'points' in value);
   const isList = Array.isArray(given) && given.length > 0;
-  // A loaded sweep lacks only what no figure reads, such as the traffic.
+  // A loaded sweep lacks only the traffic, which the measure `messages` checks for.
   const sweeps = (isRecord || isList ? Object.values(given) : [given]) as Sweep[];
   for (const sweep of sweeps) checkSweep('lossCurve', sweep);
   const labels = isRecord ? Object.keys(given) : chooseLabels(sweeps);

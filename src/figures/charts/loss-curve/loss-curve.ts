@@ -54,6 +54,7 @@ import {
   type PlottedLine,
   type Series,
 } from '../line-chart/series.js';
+import { addMessageMeasure, hasInterval, listPlottableMeasures } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
 import { buildReference, checkReference, describeReference, type ReferenceLine } from '../reference-line.js';
 import { isGuessComplete } from '../student-guess.js';
@@ -95,7 +96,10 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
    * at 10⁻¹¹, where rounding errors take over.
    */
   readonly failure?: boolean;
-  /** A measure whose mean is drawn instead of outcomes. Default: the first, if the sweep has no outcomes. */
+  /**
+   * A measure whose mean is drawn instead of outcomes: one of the system's, or 'messages'. Default: the system's first,
+   * if the sweep has no outcomes.
+   */
   readonly measure?: string;
   /**
    * The exact curve, as a function of all parameters; false for none. Default: solved from the protocol if
@@ -419,13 +423,14 @@ function complementRow(row: Row): Row {
 
 /** The mean of a measure against `x`, with a line for each combination of the other parameters. */
 function plotMeasure(
-  datasets: readonly Dataset[],
+  given: readonly Dataset[],
   measure: string,
   x: string,
   xAxis: ChartAxis,
   style: Style,
   options: LossCurveOptions,
 ): Figure {
+  const datasets = given.map((dataset) => ({ ...dataset, ...addMessageMeasure(dataset.sweep, measure) }));
   const parts = datasets.map((dataset) => buildMeasureSeries(dataset, measure, x, options.title));
   const series = parts.flatMap((part) => part.series);
   const drawn: Plotted = {
@@ -460,7 +465,7 @@ function plotMeasure(
 }
 
 function buildMeasureSeries(
-  dataset: Dataset,
+  dataset: Dataset & { readonly note: string },
   measure: string,
   x: string,
   title: string | undefined,
@@ -469,7 +474,7 @@ function buildMeasureSeries(
   const measures = listMeasures(sweep);
   if (!measures.includes(measure)) {
     throw new ArgumentError(
-      `This sweep has no values for the measure ${formatValue(measure)}. Available measures: ${formatList(measures) || 'none'}.`,
+      `This sweep has no values for the measure ${formatValue(measure)}. Available measures: ${formatList(listPlottableMeasures(sweep).filter((name) => name !== measure)) || 'none'}.`,
     );
   }
   const lines = groupPoints(sweep, x)
@@ -487,10 +492,17 @@ function buildMeasureSeries(
     }),
   );
   const samples = sweep.points.map(({ sample }) => sample);
-  const confidence = samples.map(({ measured }) => measured[measure]).find(isMeasured)?.confidence as number;
+  const bar = samples
+    .map(({ measured }) => measured[measure])
+    .filter(isMeasured)
+    .find(hasInterval);
   const omitted = samples.length - series.flatMap(({ points }) => points).length;
   const caption =
-    `${describeSystem(sweep, title)}: ${formatTrials(sweep)} per point, seed ${sweep.seed}. Bars show ${formatShare(confidence)} intervals of the mean.` +
+    `${describeSystem(sweep, title)}: ${formatTrials(sweep)} per point, seed ${sweep.seed}. ` +
+    (bar
+      ? `Bars show ${formatShare(bar.confidence)} intervals of the mean.`
+      : 'Points are means, without intervals.') +
+    dataset.note +
     (omitted > 0 ? ` Not shown: ${formatQuantity(omitted, 'point')} without a value.` : '') +
     formatCutoffNote(samples) +
     formatWarning(sweep);
@@ -502,6 +514,13 @@ function listMeans(points: readonly SweepPoint[], measure: string, x: string): D
     const measured = point.sample.measured[measure];
     if (!measured?.trials) return [];
     const basis = `mean of ${formatQuantity(measured.trials, 'trial')}`;
-    return [{ x: readParameter(point, x), y: measured.mean, interval: measured, basis }];
+    return [
+      {
+        x: readParameter(point, x),
+        y: measured.mean,
+        interval: hasInterval(measured) ? measured : null,
+        basis,
+      },
+    ];
   });
 }
