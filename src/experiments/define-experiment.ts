@@ -150,7 +150,7 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   checkParts(parts);
   const { name, about, slide, parameters, exact = () => ({}), means = defaultMeans } = parts;
   const resolve = (given: object) => {
-    checkOptionNames(name, given, [...Object.keys(parameters), 'delay']);
+    checkOptionNames(name, given, [...new Set([...Object.keys(parameters), 'delay'])]);
     const { delay: requested = parameters.delay?.default ?? constant(1), ...rest } = given as Given;
     const delay = typeof requested === 'string' ? parseDelay(requested) : checkDelay(requested as Delay);
     const values = checkParameterValues(name, parameters, {

@@ -1,4 +1,4 @@
-import { checkFunction } from '../util/argument-checks.js';
+import { checkFunction, invalidArgument } from '../util/argument-checks.js';
 import type { Value } from './value.js';
 
 /**
@@ -33,6 +33,9 @@ export function checkSequentialObject<State, Operation>(
   what: string,
   given: SequentialObject<State, Operation>,
 ): SequentialObject<State, Operation> {
+  // Every function inherits a method `apply`.
+  if (typeof given === 'function' && (given as { apply: unknown }).apply === Function.prototype.apply)
+    throw invalidArgument(`The object passed to ${what}`, '{ name, first, apply }', given);
   checkFunction(
     `apply of the object passed to ${what}`,
     given?.apply,

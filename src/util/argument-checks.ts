@@ -101,16 +101,20 @@ export type Fields = { readonly [name: string]: unknown };
 export const isRecord = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** The entries of a Map or a Set are not fields, so one would be read as an empty object. */
+const hasFields = (value: unknown): value is Fields =>
+  isRecord(value) && !(value instanceof Map || value instanceof Set);
+
 /** @param expected completes "must be", such as 'an object of functions by name' */
 export function checkRecord(what: string, value: unknown, expected: string): Fields {
-  if (isRecord(value)) return value;
+  if (hasFields(value)) return value;
   throw invalidArgument(what, expected, value);
 }
 
 /** Checks for an object whose keys are all in `allowed`. */
 export function checkOptionNames(what: string, options: unknown, allowed: readonly string[]): Fields {
   const owner = (): string => (what.includes(' of ') ? quoteName(what) : what);
-  if (!isRecord(options)) {
+  if (!hasFields(options)) {
     throw new ArgumentError(
       `${owner()} takes its options as an object, but was given ${formatValue(options)}.`,
     );

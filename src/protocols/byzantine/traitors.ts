@@ -8,7 +8,7 @@ import {
   type Step,
   wrapHandlers,
 } from '../../model/role.js';
-import { checkArray, checkFunction, formatValue } from '../../util/argument-checks.js';
+import { checkArray, checkFunction, checkInteger, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Bit } from '../consensus/naive-protocols.js';
 
@@ -94,7 +94,9 @@ function checkBit(told: unknown): Bit | null {
 export function anything(role: AnyRole, to: Listeners | null = null): AnyRole {
   checkRole('The role passed to anything()', role);
   if (to !== null) checkArray('to of anything()', to);
-  const groups = to?.map((one) => [one].flat()) ?? null;
+  const groups =
+    to?.map((one) => [one].flat().map((id) => checkInteger('Each node in `to` of anything()', id, 0))) ??
+    null;
   const next = (me: RandomTraitor): readonly [RandomTraitor, ...Action[]] => {
     const [first] = me.toSay;
     return first === undefined ? [me] : [me, toss(COINS, 2 ** Math.min(MAX_COINS, countCoinsLeft(first)))];

@@ -111,7 +111,7 @@ export const raftMutants = Object.freeze(Object.keys(broken)) as readonly RaftMu
 export interface RaftOptions {
   /** The election timeout, in ms. Default: `uniform(150, 300)`, which makes split votes rare. */
   readonly election?: Delay;
-  /** The time between two heartbeats of a leader, in ms. Default 50. */
+  /** The time between two heartbeats of a leader, in ms. With `terms` there are none. Default 50. */
   readonly heartbeat?: number;
   /**
    * The last term, which keeps the state space finite for `explore`. No election starts after it, and setting it
