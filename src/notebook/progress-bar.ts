@@ -9,7 +9,10 @@ import { ArgumentError } from '../util/errors.js';
 import { formatPercent } from '../util/format-text.js';
 
 /** Either a count out of a known total, or the statistics of a search whose size is unknown. */
-type Progress = { readonly done: number; readonly of: number } | ExploreProgress | SolveProgress;
+type Progress =
+  | { readonly done: number; readonly of: number; readonly unit?: '%' }
+  | ExploreProgress
+  | SolveProgress;
 
 /** A computation that yields its progress, such as `sampleSteps(…)`, `sweepSteps(…)` or `exploreSteps(…)`. */
 export type Steps<Result> = Generator<Progress, Result, undefined>;
@@ -67,6 +70,8 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
 export function drainWithProgress<Result>(steps: Steps<Result>): Result {
   if (!getKernel()) return drain(steps);
   const bar = new ProgressBar();
+  // An interrupt ends synchronous code without running its `finally`, and also cancels the cell's promises and timers.
+  AbortSignal.timeout(0).addEventListener('abort', () => bar.hide());
   try {
     for (let step = steps.next(); ; step = steps.next()) {
       if (step.done) return step.value;
@@ -87,6 +92,8 @@ class ProgressBar {
 
   update(progress: Progress): void {
     const now = performance.now();
+    // A comparison stays at 0% while it plans, which says nothing about its pace.
+    if ('unit' in progress && progress.done === 0) this.first = undefined;
     this.first ??= { done: 'done' in progress ? progress.done : 0, at: now };
     if (now - this.drawnAt < REDRAW_MS) return;
     this.drawnAt = now;
@@ -97,6 +104,7 @@ class ProgressBar {
   /** Jupyter cannot remove a single output, so this leaves an empty one. */
   hide(): void {
     if (this.isVisible) this.display.update({ [displaySymbol]: () => ({ 'text/plain': '' }) });
+    this.isVisible = false;
   }
 }
 
@@ -109,12 +117,14 @@ interface Baseline {
 function renderProgress(progress: Progress, now: number, started: number, first: Baseline): string {
   const formatCount = (number: number): string => Math.round(number).toLocaleString('en');
   if ('done' in progress) {
-    const { done, of } = progress;
-    const bar = `<progress max="${of}" value="${done}"></progress> ${formatCount(done)} of ${formatCount(of)}`;
+    const { done, of, unit } = progress;
+    const amount = unit ? `${formatCount(done)}${unit}` : `${formatCount(done)} of ${formatCount(of)}`;
+    const bar = `<progress max="${of}" value="${done}"></progress> ${amount}`;
     if (now - first.at < ESTIMATE_AFTER_MS || done === first.done || done === of) return bar;
     const rate = ((done - first.done) / (now - first.at)) * 1000;
-    const pace = rate >= 100 ? `, ${formatCount(rate)} a second` : '';
-    return `${bar}${pace}, about ${formatCount(Math.ceil((of - done) / rate))} s left`;
+    const pace = rate >= 100 && !unit ? `, ${formatCount(rate)} a second` : '';
+    const seconds = Math.ceil((of - done) / rate);
+    return `${bar}${pace}, about ${seconds < 120 ? `${seconds} s` : `${formatCount(seconds / 60)} minutes`} left`;
   }
   if ('undecided' in progress) {
     const { states, waiting, undecided } = progress;

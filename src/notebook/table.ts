@@ -18,6 +18,9 @@ import { hasSearches, type LabelledSearches, tabulateSearches } from './tabulate
 /** A table row: a number, string or boolean for each column. */
 export type TableRow = { readonly [column: string]: number | string | boolean };
 
+/** A row for `table`, whose cells may also be estimates and measures. */
+type TableRowInput = { readonly [column: string]: TableRow[string] | Estimate | Measured };
+
 /** A table that a cell can display, and that can be saved to a file. */
 export interface Table extends Displayable {
   /**
@@ -70,11 +73,7 @@ export function percent(share: number, digits = 1): string {
  * show(table({ none: search(0), one: search(1) }, { label: 'losses' }));
  */
 export function table(
-  rows:
-    | readonly { readonly [column: string]: TableRow[string] | Estimate | Measured }[]
-    | readonly ComparisonResult[]
-    | AnySweep
-    | LabelledSearches,
+  rows: readonly TableRowInput[] | readonly ComparisonResult[] | AnySweep | LabelledSearches,
   options: { readonly label?: string } = {},
 ): Table {
   if (isSweep(rows)) {

@@ -69,10 +69,13 @@ const REJECTED = [
   ]),
   ['table({ loss: [0.2, 0.5], rate: [0.98, 0.75] })', 'an array of rows'],
   ['table([[0.2, 0.98], [0.5, 0.75]])', 'an array of rows'],
-  ['table([{ loss: 0, simulated: swept.points[0].sample.success }])', 'such as .rate'],
   [
-    'const rows = [];\nrows.push({ simulated: swept.points[0].sample.success });\ntable(rows)',
-    'such as .rate',
+    'table([{ loss: 0, simulated: swept.points[0].sample.success, cost: swept.points[0].sample.traffic }])',
+    'such as .sent',
+  ],
+  [
+    'const rows = [];\nrows.push({ simulated: swept.points[0].sample.traffic });\ntable(rows)',
+    'such as .sent',
   ],
   ['declare const attack: Attack;\nspaceTime(attack)', 'Write attack.run'],
   ['swept.points[0].loss', 'Choose from: parameters'],

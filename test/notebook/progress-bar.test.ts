@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sweep, sweepSteps } from '../../src/engines/simulate/sweep.js';
+import { printWarning } from '../../src/engines/warn-in-cell.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import type { KernelBridge, MimeBundle } from '../../src/jupyter/kernel-contract.js';
 import { withProgress } from '../../src/notebook/progress-bar.js';
@@ -60,6 +61,17 @@ describe('withProgress() in a Jupyter kernel', () => {
     );
     expect(output.at(-1)).toBe('cleared');
     expect(output.filter((one) => one === 'cleared')).toHaveLength(1);
+  });
+
+  test('prints the warnings of a slow task again after clearing the output', async () => {
+    stepMs = 200;
+    vi.spyOn(console, 'warn').mockImplementation((line) => output.push(line));
+    function* warning() {
+      printWarning('Look here.');
+      return yield* steps(5);
+    }
+    await withProgress(warning());
+    expect(output.slice(-2)).toEqual(['cleared', 'Warning: Look here.']);
   });
 
   test('neither draws a bar nor clears the output for a quick task', async () => {

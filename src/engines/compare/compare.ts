@@ -1,5 +1,4 @@
 import type { End, Parameters } from '../../model/system.js';
-import { formatCount } from '../../util/format-text.js';
 import { attachDisplay } from '../../util/result-display.js';
 import { silenceSteps } from '../silence-search.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
@@ -17,7 +16,14 @@ import { type Effort, estimateEffort, findWorstCases, type WorstCase } from './w
 export interface CompareProgress {
   readonly done: number;
   readonly of: number;
+  readonly unit: '%';
 }
+
+const toProgress = (share: number): CompareProgress => ({
+  done: Math.min(100, 100 * share),
+  of: 100,
+  unit: '%',
+});
 
 type Steps<Result> = Generator<CompareProgress, Result, undefined>;
 
@@ -51,7 +57,7 @@ function* measureRows(
     warnings.add(topic);
   };
   const lines = yield* track(planLines(protocols, grid, resolveSettings(options), warn), () => 0);
-  const cases = yield* measureLines(lines);
+  const cases = yield* measureLines(lines, warn);
 
   const rows = new Map<string, ComparisonResult>();
   const locate = (label: string, point: Parameters): string =>
@@ -87,9 +93,12 @@ function identify({ label, point, ignored, depth }: PlannedLine, omitted?: strin
   ]);
 }
 
-function* measureLines(all: readonly PlannedLine[]): Steps<Map<string, WorstCase[]>> {
+function* measureLines(
+  all: readonly PlannedLine[],
+  warn: (text: string) => void,
+): Steps<Map<string, WorstCase[]>> {
   const lines = [...new Map(all.map((line) => [identify(line), line])).values()];
-  const efforts = yield* estimateEfforts(lines);
+  const efforts = yield* estimateEfforts(lines, warn);
   const totalMs = efforts.reduce((sum, { ms }) => sum + ms, Number.MIN_VALUE);
   const cases = new Map<string, WorstCase[]>();
   const attacks = new Map<string, Scenario[]>();
@@ -110,32 +119,37 @@ function* measureLines(all: readonly PlannedLine[]): Steps<Map<string, WorstCase
     }
     doneMs += ms;
   }
-  yield { done: 100, of: 100 };
+  yield toProgress(1);
   return cases;
 }
 
-/** The time for estimating all lines. A first look overestimates, because the code is still cold, so a long job gets a second. */
-const ESTIMATION_BUDGETS_MS = [300, 1500];
-const MANY_MINUTES = 5;
+/** A first look overestimates, because the code is still cold. So a job that seems long, but not by far, gets a second. */
+const LOOKS = [
+  { budgetMs: 300, warnsFromMinutes: 60 },
+  { budgetMs: 1500, warnsFromMinutes: 5 },
+] as const;
 
-function* estimateEfforts(lines: readonly PlannedLine[]): Steps<Effort[]> {
+const LONG_JOB_WARNING =
+  'This comparison may take many minutes. To shorten it, interrupt it, and use fewer points, nodes or `trials`. A protocol that never stops needs the option `until`.';
+
+function* estimateEfforts(lines: readonly PlannedLine[], warn: (text: string) => void): Steps<Effort[]> {
   const efforts: Effort[] = [];
-  let minutes = 0;
-  for (const budget of ESTIMATION_BUDGETS_MS) {
-    for (const [i, line] of lines.entries()) {
+  for (const { budgetMs, warnsFromMinutes } of LOOKS) {
+    let minutes = 0;
+    // The largest sizes usually come last.
+    for (const [i, line] of [...lines.entries()].reverse()) {
       try {
-        efforts[i] = estimateEffort(line, budget / Math.max(4, lines.length));
+        const effort = estimateEffort(line, budgetMs / Math.max(4, lines.length));
+        efforts[i] = effort;
+        minutes += effort.ms / 60_000;
       } catch (error) {
         throw nameProtocol(error, line.label);
       }
-      yield { done: 0, of: 100 };
+      if (minutes >= warnsFromMinutes) warn(LONG_JOB_WARNING);
+      yield toProgress(0);
     }
-    minutes = efforts.reduce((sum, { ms }) => sum + ms, 0) / 60_000;
-    if (minutes < MANY_MINUTES) return efforts;
+    if (minutes >= warnsFromMinutes || minutes < LOOKS[1].warnsFromMinutes) break;
   }
-  printWarning(
-    `This comparison may take roughly ${formatCount(Number(minutes.toPrecision(1)))} minutes. To shorten it, interrupt it, and use fewer points, nodes or \`trials\`. A protocol that never stops needs the option \`until\`.`,
-  );
   return efforts;
 }
 
@@ -149,7 +163,7 @@ function* track<Result>(work: Work<Result>, toShare: (trials: number) => number)
     if (step.done) return step.value;
     trials += step.value;
     if (performance.now() - yieldedAt < YIELD_INTERVAL_MS) continue;
-    yield { done: Math.min(100, 100 * toShare(trials)), of: 100 };
+    yield toProgress(toShare(trials));
     yieldedAt = performance.now();
   }
 }

@@ -91,7 +91,7 @@ const TIME_LIMIT_WARNING =
  *   tolerate, and also the number that attack it. A built-in experiment such as `phaseKing` is attacked without its own
  *   traitors and random inputs, so replay such an attack with its `play()`.
  * @param sizes the numbers of nodes and of traitors to combine
- * @param options without `properties`, a built-in protocol supplies its own, with its `timing` and `values`
+ * @param options without `properties`, a built-in protocol that takes traitors supplies its own, with its `timing` and `values`
  * @returns a row for each size, by traitors and then by nodes
  * @throws ArgumentError for an invalid size or option, or if `protocol` does not return a system of that many nodes
  * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor

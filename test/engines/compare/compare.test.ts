@@ -254,7 +254,7 @@ describe('cost', () => {
 test('a comparison that would take hours says so before it has made any progress', () => {
   const read = captureWarnings();
   for (const { done } of compareSteps(paxos, { loss: 0.3 }, { trials: 1e11 })) if (done > 0) break;
-  expect(read()).toMatch(/may take roughly [\d,]+ minutes/);
+  expect(read()).toMatch(/may take many minutes/);
 });
 
 test("a protocol's rows do not depend on the others in the call", () => {

@@ -101,6 +101,7 @@ test.each(Object.entries({ floodSet, paxos, commit, candidates }))(
 );
 
 test("a user's protocol is built for the most traitors that it tolerates, all along the axis", () => {
+  captureWarnings();
   const protocols = {
     king: ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) }),
     oral: ({ nodes, depth }: { nodes: number; depth: number }) =>

@@ -341,9 +341,10 @@ function adviseOnRows(call: Ts.CallExpression, source: TypedSource): Advice {
   for (const column of row?.getProperties() ?? []) {
     const type = checker.getTypeOfSymbolAtLocation(column, rows);
     const fields = source.classify(type) === 'object' ? listFields(type, 'number', rows, source) : [];
-    if (fields.length === 0) continue;
+    // A table accepts estimates and measures.
+    if (fields.length === 0 || fields.includes('confidence')) continue;
     return {
-      message: `The column '${column.name}' holds an object, but a table needs a number, string or boolean. Use one of its fields, such as .${fields.includes('rate') ? 'rate' : fields[0]}`,
+      message: `The column '${column.name}' holds an object, but a table needs a number, string or boolean. Use one of its fields, such as .${fields[0]}`,
       at: rows,
     };
   }

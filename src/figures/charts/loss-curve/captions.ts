@@ -71,6 +71,12 @@ export function describeOrigin<Outcome extends string>(lines: readonly Line<Outc
   return `${ORIGINS[origin]}${others.length > 0 ? ` (${formatList(others)}: by the closed form)` : ''}`;
 }
 
+/** Names the exact lines of a figure that also has others; null if there are none. */
+export function describeSomeExact(lines: readonly Line<string>[]): string | null {
+  const labels = lines.filter(({ exact }) => exact.length > 0).map(({ label }) => label);
+  return labels.length === 0 ? null : `exact for ${formatList(labels)}, and otherwise join the points`;
+}
+
 export function formatCaption(
   sweep: Sweep,
   x: string,

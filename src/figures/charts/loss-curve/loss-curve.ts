@@ -62,6 +62,7 @@ import { buildReference, checkReference, describeReference, type ReferenceLine }
 import { isGuessComplete } from '../student-guess.js';
 import {
   describeOrigin,
+  describeSomeExact,
   evaluateCurveGuess,
   formatAltText,
   formatCaption,
@@ -348,7 +349,14 @@ function plotOutcomes(
         .map((part) =>
           labelCaption(
             part,
-            formatCaption(part.sweep, x, chart, describeOrigin(part.lines), recorded, options.title),
+            formatCaption(
+              part.sweep,
+              x,
+              chart,
+              describeOrigin(part.lines) ?? ('method' in part.sweep ? describeSomeExact(part.lines) : null),
+              recorded,
+              options.title,
+            ),
           ),
         )
         .join(' ') +
