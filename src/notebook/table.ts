@@ -172,7 +172,11 @@ function appendNotice({ html, text }: ReturnType<typeof renderTable>, notice: st
 function formatCells(rows: readonly TableRow[]): TableText {
   const columns = Object.keys(rows[0] as TableRow);
   const cells = rows.map((row) => columns.map((column) => formatCell(column, row[column])));
-  const numeric = columns.flatMap((column, i) => (rows.every((row) => isNumeric(row[column])) ? [i] : []));
+  const numeric = columns.flatMap((column, i) => {
+    const values = rows.map((row) => row[column]);
+    const hasNumber = values.some((value) => typeof value === 'number');
+    return values.every((value) => isNumeric(value) || (hasNumber && value === '')) ? [i] : [];
+  });
   return { columns, cells, numeric };
 }
 

@@ -1,6 +1,6 @@
 /** What the engines see of code in the sandbox. */
 import { expect, test } from 'vitest';
-import { type AnyRole, majorityVoter, run, system } from '../../src/index.js';
+import { type AnyRole, compare, majorityVoter, oralMessages, run, system } from '../../src/index.js';
 import { CPU_LIMITS } from '../../src/sandbox/limits.js';
 import { activity, Sandbox } from '../../src/sandbox/quickjs-sandbox.node.js';
 
@@ -122,4 +122,13 @@ test('a handler in the sandbox may use an alias of Math.random only inside runUn
     role({ start: () => (isExempt ? runUnwatched(random) : random(), {}) }))(Math.random)`);
   expect(() => run(system({ nodes: 1, role: create(false) }))).toThrow('called Math.random().');
   expect(run(system({ nodes: 1, role: create(true) })).finished).toBe(true);
+});
+
+test('a comparison gives the same rows in the sandbox', async () => {
+  const [grid, options] = [
+    { nodes: 3, traitors: 1, strategy: 'random', loss: 0.2 },
+    { trials: 10, values: [1] },
+  ];
+  const { value } = await evaluate(`compare(oralMessages, ...${JSON.stringify([grid, options])}).slice()`);
+  expect(value).toEqual(compare(oralMessages, grid, options));
 });

@@ -1,4 +1,5 @@
 /* Builds a protocol's system for one point of the grid, with the loss and the crashes that the grid names and no others. */
+import type { Crash } from '../../model/faults.js';
 import { isSystem, type Parameters, type System } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
 import { formatValue } from '../../util/argument-checks.js';
@@ -59,16 +60,23 @@ function applyCrashes(system: System, crashed: number): System {
     throw new ArgumentError(
       '`crashed` cannot be applied, because the experiment is about nodes that are up. Remove it from the grid.',
     );
-  const added = listCorrectNodes(system)
-    .slice(-crashed)
-    .map((node) => ({ node, at: 0 }));
-  return { ...system, exact: {}, faults: { ...system.faults, crash: [...system.faults.crash, ...added] } };
+  const down = listLiveNodes(system).slice(-crashed);
+  const crash = [
+    ...system.faults.crash.filter(({ node }) => !down.includes(node)),
+    ...down.map((node) => ({ node, at: 0 })),
+  ];
+  return { ...system, exact: {}, faults: { ...system.faults, crash } };
 }
 
-/** Lists the nodes that are not Byzantine and never crash. */
-export const listCorrectNodes = ({ roles, faults }: System): number[] =>
+export const isDownThroughout = (crash: Crash): boolean =>
+  'at' in crash && crash.at === 0 && (crash.chance ?? 1) === 1 && crash.recoverAfter === undefined;
+
+/** Lists the nodes that are neither Byzantine nor down throughout. */
+export const listLiveNodes = ({ roles, faults }: System): number[] =>
   [...roles.keys()].filter(
-    (id) => !(id in faults.byzantine) && !faults.crash.some(({ node }) => node === id),
+    (id) =>
+      !(id in faults.byzantine) &&
+      !faults.crash.some((crash) => crash.node === id && isDownThroughout(crash)),
   );
 
 function callProtocol(protocol: ComparedProtocol, point: Parameters, depth: number | undefined): BuiltSystem {

@@ -1,4 +1,5 @@
 /* Finds a criterion that does not suit a user's protocol, and would give plausible rates instead of an error. */
+
 import type { End, System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
@@ -6,6 +7,7 @@ import { fillInputs } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { evaluatePredicate, type Property } from '../state-space/properties.js';
 import type { Setup } from './set-up.js';
+import { silenceNodes } from './trials.js';
 
 /**
  * Tries a user's criterion on a run without faults. Returns a warning if even that fails.
@@ -80,8 +82,8 @@ export function findUnusedInputs({ system, criterion, values }: Setup): string |
   if (system.inputs.slice(1).every((input) => input === null)) return null;
   const [before, after] = [one, other].map((value) => {
     const changed = { ...system, inputs: fillInputs(system, value).with(0, one), outcomes: {} };
-    // Under total loss, later leaders get their turn.
-    const runs = [0, 1].map((loss) => probe(changed, loss));
+    // Without node 0, later leaders get their turn.
+    const runs = [probe(changed, 0), probe(changed, 1), probe(silenceNodes(changed, [0]), 0)];
     return JSON.stringify(
       runs.map((run) => [run?.messages, run?.end.nodes.map(({ decisions }) => decisions)]),
     );

@@ -3,13 +3,14 @@ import { attachDisplay } from '../../util/result-display.js';
 import { silenceSteps } from '../silence-search.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { specifications } from '../specification.js';
+import { judgesOutcomes } from '../state-space/properties.js';
 import { printWarning } from '../warn-in-cell.js';
 import { judgeEnd, VERDICTS } from './criterion.js';
 import { type ComparedProtocols, type CompareOptions, resolveGrid, resolveSettings } from './options.js';
 import { nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
 import { type ComparisonResult, type ComparisonRow, createRow } from './rows.js';
 import type { Setup } from './set-up.js';
-import type { Scenario, Totals, Work } from './trials.js';
+import type { Attack, Totals, Work } from './trials.js';
 import { type Effort, estimateEffort, findWorstCases, type WorstCase } from './worst-case.js';
 
 /** The progress of `compare`: the estimated share of the work that is `done`, out `of` 100. */
@@ -66,17 +67,22 @@ function* measureRows(
     const found = cases.get(identify(line)) as WorstCase[];
     for (const [i, [loss, setup]] of [...line.setups].entries()) {
       const point = Object.fromEntries(Object.keys(grid).map((name) => [name, line.point[name] ?? loss]));
-      const { totals } = found[i] as WorstCase;
+      const { totals, scenario } = found[i] as WorstCase;
       const { label, strategy, depth, ignored, defaults } = line;
       const exact = findExactSources(line, setup, found, point);
-      line.warn(describeCutOff(totals));
-      if (line.traitors > 0 && VERDICTS.every((name) => totals.verdicts[name] === 0))
-        line.warn(
-          'With traitors, the outcome `success` fails although all loyal nodes agree. If it demands one particular value, note that a traitorous sender may choose another. Without that outcome, the protocol is judged as consensus.',
-        );
+      line.warn(describeCutOff(totals) ?? describeDoubt(line, totals));
       rows.set(
         locate(label, point),
-        createRow(label, totals, { point, setup, strategy, depth, ignored, defaults, ...exact }),
+        createRow(label, totals, {
+          point,
+          setup,
+          strategy,
+          depth,
+          ignored,
+          defaults,
+          isScheduled: scenario.kind === 'schedule',
+          ...exact,
+        }),
       );
     }
   }
@@ -101,7 +107,7 @@ function* measureLines(
   const efforts = yield* estimateEfforts(lines, warn);
   const totalMs = efforts.reduce((sum, { ms }) => sum + ms, Number.MIN_VALUE);
   const cases = new Map<string, WorstCase[]>();
-  const attacks = new Map<string, Scenario[]>();
+  const attacks = new Map<string, Attack[]>();
   let doneMs = 0;
   for (const [i, line] of lines.entries()) {
     const { trials, ms } = efforts[i] as Effort;
@@ -174,6 +180,17 @@ function describeCutOff({ endings, cutShort }: Totals): string | null {
     return 'Some runs did not end, and were judged where they were cut off, so their rows have no mean of `messages`. Stop each run at a time in ms, as with the option { until: 100 }, or raise `limits.events`.';
   if (cutShort > 0)
     return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, give the runs more time.';
+  return null;
+}
+
+function describeDoubt(
+  { traitors, lossless: { criterion } }: PlannedLine,
+  { verdicts, time }: Totals,
+): string | null {
+  if (traitors > 0 && VERDICTS.every((name) => verdicts[name] === 0))
+    return 'With traitors, the outcome `success` fails although all loyal nodes agree. If it demands one particular value, note that a traitorous sender may choose another. Without that outcome, the protocol is judged as consensus.';
+  if (verdicts.success > 0 && Object.keys(time).length === 0 && criterion.properties.every(judgesOutcomes))
+    return 'Some rows succeed only because no node decided. To count such runs as failures, add `termination` to the option `properties`.';
   return null;
 }
 

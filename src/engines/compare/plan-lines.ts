@@ -9,8 +9,9 @@ import { admitSystem } from '../admit-system.js';
 import { findSystemMistake, probe, warnOfRandomSystem } from '../simulate/check-setup.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
-import { type BuiltSystem, buildSystem, listCorrectNodes } from './build-system.js';
+import { type BuiltSystem, buildSystem, listLiveNodes } from './build-system.js';
 import { checkCriterion, findUnusedInputs } from './check-criterion.js';
+import { findMostTolerated } from './find-depth.js';
 import {
   adviseOnParameter,
   type ComparedProtocol,
@@ -19,9 +20,9 @@ import {
   type Settings,
   type Strategy,
 } from './options.js';
-import { type Conditions, checkTraitorsApply, type Setup, setUp } from './set-up.js';
+import { type Conditions, checkTraitorsApply, explainObstacle, type Setup, setUp } from './set-up.js';
 import type { Warn, Work } from './trials.js';
-import { type Line, searchAttacks } from './worst-case.js';
+import type { Line } from './worst-case.js';
 
 export interface PlannedLine extends Line {
   readonly label: string;
@@ -198,9 +199,9 @@ function checkVariant({ read }: BuiltSystem, faultFree: Setup, grid: Axes, warn:
   warn(
     findSystemMistake(system, settings.until) ?? doubt ?? (hasTraitors ? findUnusedInputs(faultFree) : null),
   );
-  if (hasTraitors && values?.length === 1 && settings.values === undefined)
+  if ('traitors' in grid && values?.length === 1 && settings.values === undefined)
     warn(
-      `The only input is ${JSON.stringify(values[0])}, so attacks that need another are missed. List the possible inputs in the option \`values\`.`,
+      `The only input is ${JSON.stringify(values[0])}, so failures that need another are missed. List the possible inputs in the option \`values\`.`,
     );
   const missing = [...read].find((name) => !(name in grid) && ![...FAULTS, 'depth', 'toJSON'].includes(name));
   if (missing !== undefined)
@@ -220,7 +221,13 @@ function* planVariant(
   const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
   const faultFree = setUp(built.system, settings, conditions);
   checkVariant(built, faultFree, grid, warn);
-  const givenDepth = variant.point.depth ?? (yield* findMostTolerated(variant, mostTraitors, settings, warn));
+  let givenDepth = variant.point.depth;
+  if (givenDepth === undefined && takes(built, 'depth'))
+    givenDepth = yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn);
+  if ('delay' in grid && !takes(built, 'delay'))
+    warn(
+      "The function does not read `delay`, so it keeps its own delays. For a value such as 'uniform:1:4', give its system network: { delay: parseDelay(delay) }.",
+    );
 
   const faults = Object.fromEntries(
     listFaultNames(grid).map((name) => [name, name === 'traitors' ? readCounts(grid, name) : grid[name]]),
@@ -238,7 +245,7 @@ function* planVariant(
       );
     const buildAt = (loss: number) => build('loss' in grid ? { loss } : {});
     const { system, depth } = buildAt(0);
-    if (traitors > 0 && traitors >= listCorrectNodes(system).length) return [];
+    if (faulty > 0 && traitors >= listLiveNodes(system).length) return [];
     const setUpAt = (loss: number) => {
       const lossy = buildAt(loss).system;
       if (mostTraitors > 0) checkTraitorsApply(lossy);
@@ -269,48 +276,9 @@ function* planVariant(
       ignored: Object.keys(point).filter((name) => !(name in faults) && !takes(built, name)),
       setups: new Map(((grid.loss ?? [0]) as number[]).map((loss) => [loss, setUpAt(loss)])),
       lossless: setUpAt(0),
-      isSearched: mostTraitors > 0 && strategy === 'strongest' && !isProven,
+      isSearched:
+        conditions.hasTraitors && explainObstacle(system) === null && strategy === 'strongest' && !isProven,
       rebuild: (changes: Parameters) => build(changes).system,
     };
   });
-}
-
-/**
- * Finds the number of traitors to build a protocol for. A built-in one declares it. A user's is built for fewer and fewer, until
- * no attack is found. Only signatures allow a third of the nodes or more, so more are tried only if the grid has them.
- */
-function* findMostTolerated(
-  { protocol, point, built }: Variant,
-  mostTraitors: number,
-  settings: Settings,
-  warn: Warn,
-): Work<number | undefined> {
-  if (!takes(built, 'depth')) return undefined;
-  const { nodes, outcomes } = built.system;
-  const declared = specifications.get(outcomes)?.maxTraitors?.(nodes);
-  if (declared !== undefined) return declared;
-  const usual = Math.floor((nodes - 1) / 3);
-  let depth = Math.max(0, Math.min(nodes - 2, Math.max(mostTraitors, usual)));
-  for (; depth > 0; depth--) {
-    let system: System;
-    try {
-      ({ system } = buildSystem(protocol, point, depth));
-    } catch {
-      // The function was built for no traitors without an error, so it refuses this many.
-      continue;
-    }
-    checkTraitorsApply(
-      system,
-      mostTraitors === 0
-        ? 'They are needed to find out how many the protocol tolerates, so give `depth` in the grid.'
-        : undefined,
-    );
-    const setup = setUp(system, settings, { hasTraitors: true, variesInputs: true });
-    if ((yield* searchAttacks(setup, depth, () => {})).length === 0) break;
-  }
-  if (depth < usual)
-    warn(
-      `With ${nodes} nodes, it is built for depth ${depth}, because it does not withstand more traitors than that. To choose yourself, give \`depth\` in the grid.`,
-    );
-  return depth;
 }

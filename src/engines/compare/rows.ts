@@ -45,6 +45,8 @@ export interface RowDetails {
   readonly setup: Setup;
   readonly strategy: Strategy;
   readonly depth: number | undefined;
+  /** Whether the attack chose the delays, in place of the network. */
+  readonly isScheduled: boolean;
   /** The parameters of the grid that make no difference to this row. */
   readonly ignored: readonly string[];
   /** The parameters of an experiment that the grid could have named. */

@@ -1,4 +1,5 @@
 /* Decides how a built system is tested: its inputs, its timing and its criterion. Refuses the faults that it cannot take. */
+
 import { longestDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
@@ -11,6 +12,7 @@ import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
 import type { FaultOption } from '../supported-faults.js';
+import { isDownThroughout } from './build-system.js';
 import { type Criterion, chooseCriterion } from './criterion.js';
 import type { Settings } from './options.js';
 
@@ -83,16 +85,11 @@ function readsInputs(system: System): boolean {
   return first !== second;
 }
 
-/** @throws ArgumentError if the adversary cannot attack the system as it is */
-export function checkTraitorsApply(
-  { network, faults, outcomes }: System,
-  advice = 'Remove that from the system, or `traitors` from the grid.',
-): void {
+/** Says why the adversary cannot attack a system as it is. Null if it can. */
+export function explainObstacle({ network, faults, outcomes }: System): string | null {
   const specification = specifications.get(outcomes);
   if (specification && !specification.timing)
-    throw new ArgumentError(
-      '`traitors` cannot be applied, because this experiment defines success only for nodes that follow the protocol. Use `crashed` for nodes that say nothing, or a protocol such as oralMessages, phaseKing or floodSet.',
-    );
+    return '`traitors` cannot be applied, because this experiment defines success only for nodes that follow the protocol. Use `crashed` for nodes that say nothing, or a protocol such as oralMessages, phaseKing or paxos.';
   const obstacles: Record<FaultOption, string | false> = {
     loss: typeof network.loss !== 'number' && 'a loss rate for each link',
     delay: longestDelay(network.delay) === 0 && 'a delay of 0',
@@ -100,15 +97,15 @@ export function checkTraitorsApply(
     fifo: network.fifo && 'FIFO channels',
     duplication: network.duplication > 0 && 'duplication',
     partitions: network.partitions.length > 0 && 'partitions',
-    crash:
-      faults.crash.some(
-        (one) => !('at' in one) || one.at > 0 || (one.chance ?? 1) < 1 || 'recoverAfter' in one,
-      ) && 'crashes other than of nodes that are down throughout',
+    crash: !faults.crash.every(isDownThroughout) && 'crashes other than of nodes that are down throughout',
     byzantine: Object.keys(faults.byzantine).length > 0 && 'traitors of its own',
   };
   const found = Object.values(obstacles).filter((text) => text !== false);
-  if (found.length > 0)
-    throw new ArgumentError(
-      `\`traitors\` cannot be applied to a system with ${formatList(found)}. ${advice}`,
-    );
+  if (found.length === 0) return null;
+  return `\`traitors\` cannot be applied to a system with ${formatList(found)}. Remove that from the system, or \`traitors\` from the grid.`;
+}
+
+export function checkTraitorsApply(system: System): void {
+  const obstacle = explainObstacle(system);
+  if (obstacle !== null) throw new ArgumentError(obstacle);
 }

@@ -27,10 +27,19 @@ import { RunJudge, type Verdict } from './criterion.js';
 import type { Setup } from './set-up.js';
 
 /** The traitors of a run, what they do, and the inputs. */
-export type Scenario =
-  | { readonly kind: 'silent' | 'random'; readonly cast: Cast }
+export type Scenario = { readonly kind: 'silent' | 'random'; readonly cast: Cast } | Attack;
+
+export interface Attack {
   /** A 'schedule' is a plan that also chooses the delays of the loyal nodes' messages. */
-  | { readonly kind: 'plan' | 'schedule'; readonly plan: PlanKey; readonly traitors: number };
+  readonly kind: 'plan' | 'schedule';
+  readonly plan: PlanKey;
+  readonly traitors: number;
+  /** The property that it violated when the search found it. */
+  readonly violates?: string;
+}
+
+export const silenceNodes = (system: System, traitors: readonly number[]): System =>
+  applyFaults(system, { byzantine: new Map(traitors.map((node) => [node, []])) });
 
 /** Work that yields the number of trials that it has done since it last yielded. */
 export type Work<Result> = Generator<number, Result, undefined>;
@@ -119,10 +128,7 @@ export class TrialRunner {
   private prepareSimulation({ traitors, inputs }: Cast): (trial: number) => Trial {
     const { setup, point } = this;
     const { seed } = setup.settings;
-    const system = applyFaults(
-      { ...setup.system, inputs },
-      { byzantine: new Map(traitors.map((node) => [node, []])) },
-    );
+    const system = silenceNodes({ ...setup.system, inputs }, traitors);
     const limits = resolveRunLimits(system, { maxEvents: setup.settings.limits.events });
     const simulation = new Simulation(system, limits);
     const streams = trialStreams(seed, point);

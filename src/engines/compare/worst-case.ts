@@ -1,17 +1,25 @@
 /* Finds the inputs, positions and lies that leave the fewest successes, for a line of points that differ only in their loss. */
 import { deepEqual, type Value } from '../../model/value.js';
+import { summarizeHistogram } from '../../stats/histogram.js';
 import { Pacer } from '../fuzz/pacer.js';
 import { Search } from '../fuzz/search.js';
 import { type Competition, selectLowest } from '../fuzz/successive-halving.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
-import type { PlanKey } from '../fuzz/timed/plan.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
 import { Random } from '../state-space/random.js';
-import { listCorrectNodes } from './build-system.js';
+import { listLiveNodes } from './build-system.js';
 import type { Strategy } from './options.js';
 import type { Setup } from './set-up.js';
-import { createProblem, type Scenario, type Totals, TrialRunner, type Warn, type Work } from './trials.js';
+import {
+  type Attack,
+  createProblem,
+  type Scenario,
+  type Totals,
+  TrialRunner,
+  type Warn,
+  type Work,
+} from './trials.js';
 
 export interface Line {
   readonly traitors: number;
@@ -50,22 +58,19 @@ const CASTS = 99;
  *
  * @param attacks those that the search has found for fewer traitors. This line's are added.
  */
-export function* findWorstCases(line: Line, attacks: Scenario[]): Work<WorstCase[]> {
+export function* findWorstCases(line: Line, attacks: Attack[]): Work<WorstCase[]> {
   const { traitors, strategy, lossless, warn } = line;
   const { trials, plans } = lossless.settings;
   if (line.isSearched) {
     const found = yield* searchAttacks(lossless, traitors, warn);
-    if (found.length > 0 && traitors === 0)
-      warn(
-        `It fails without any traitor, for some inputs or delays that ${lossless.timing} timing allows. To see such a run, give its properties and this timing to tolerance().`,
-      );
+    warn(explainAttack(line, found));
     attacks.unshift(...found);
   }
 
   const kind = strategy === 'random' && traitors > 0 ? 'random' : 'silent';
   const casts = listCasts(lossless, traitors).map((cast) => ({ kind, cast }) as const);
   const castFinalists = new Set<Scenario>();
-  const planFinalists = [...attacks];
+  const planFinalists: Scenario[] = [...attacks];
   const screenings = listScreenings(line);
   const breaking =
     traitors > 0 && attacks.length > 0 && screenings.length > 1 ? yield* listBreakingPlans(line) : [];
@@ -101,6 +106,17 @@ export function* findWorstCases(line: Line, attacks: Scenario[]): Work<WorstCase
     cases.push(worst as WorstCase);
   }
   return cases;
+}
+
+/** Points out an attack that may be due to the experiment, and not to the protocol. */
+function explainAttack({ traitors, lossless }: Line, [attack]: readonly Attack[]): string | null {
+  const { criterion, system, timing } = lossless;
+  if (attack === undefined) return null;
+  if (traitors === 0)
+    return `It violates '${attack.violates}' without any traitor, for some inputs or delays that ${timing} timing allows. To see such a run, give its properties and this timing to tolerance().`;
+  if (criterion.source !== 'consensus' || attack.violates === 'consistency' || system.nodes <= 3 * traitors)
+    return null;
+  return `It is judged as consensus, and traitors violate '${attack.violates}'. If it does not promise that, list what it does promise in the option \`properties\`.`;
 }
 
 /** The first attack found may be one that a single lost message spoils. Without loss a plan needs one run, this many more can be tried. */
@@ -141,8 +157,10 @@ function compete<Entrant extends Scenario>(
     rules[field[0]?.kind === 'silent' ? 'silent' : 'lying'],
     function* (entrant, trials) {
       const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
-      // Of two scenarios with the same successes, the one that violates safety more often is worse.
-      return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 20;
+      // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
+      const isDelaying = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
+      const time = (isDelaying && summarizeHistogram(totals.time, 0.95).mean) || 0;
+      return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 16 - time / (1 + time) / 2 ** 22;
     },
   );
 }
@@ -163,13 +181,13 @@ function isWorse(challenger: Totals, holder: Totals, trials: number): boolean {
 
 /** A single loyal node cannot disagree, so an attack gains nothing from the last traitor. */
 const capTraitors = ({ system }: Setup, traitors: number): number =>
-  Math.min(traitors, Math.max(1, listCorrectNodes(system).length - 2));
+  Math.min(traitors, Math.max(1, listLiveNodes(system).length - 2));
 
-/** Runs the search of `tolerance`, and returns its attacks: at most one on liveness, and one on safety. */
-export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Scenario[]> {
+/** Runs the search of `tolerance`, and returns its attacks. After one on liveness, it goes on to look for one on safety. */
+export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Attack[]> {
   const traitors = capTraitors(setup, most);
   const problem = createProblem(setup, traitors);
-  const plans: PlanKey[] = [];
+  const attacks: Attack[] = [];
   let { properties } = problem;
   let steps = countSearchSteps(setup, traitors);
   while (properties.length > 0 && steps > 0) {
@@ -181,12 +199,19 @@ export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Sce
     }
     for (const { text, topic } of search.notices.values()) warn(text, topic);
     const found = [...search.found.values()].map(({ witness }) => witness);
-    plans.unshift(...found.slice(0, 1).flatMap(({ plan }) => plan ?? []));
+    for (const { plan, property } of found) {
+      const violates = properties[property]?.name;
+      if (plan && violates)
+        attacks.unshift(
+          { kind: 'plan', plan, traitors, violates },
+          { kind: 'schedule', plan, traitors, violates },
+        );
+    }
     if (found.length === 0 || found.some(({ script }) => script?.by === 'state')) break;
     properties = properties.filter(({ kind }) => kind === 'always');
     steps -= search.steps;
   }
-  return plans.flatMap((plan) => (['plan', 'schedule'] as const).map((kind) => ({ kind, plan, traitors })));
+  return attacks;
 }
 
 /** Without traitors, only inputs and delays are searched. */
@@ -195,7 +220,7 @@ const countSearchSteps = ({ settings }: Setup, traitors: number): number =>
 
 /** Lists positions of up to this many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
 export function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
-  const correct = listCorrectNodes(system);
+  const correct = listLiveNodes(system);
   const random = new Random(settings.seed, CASTS);
   const assign = (choose: (node: number) => Value): Value[] =>
     system.inputs.map((_, node) => (takesInput(system, node) ? choose(node) : null));

@@ -270,3 +270,20 @@ test('inputs that the grid chooses are kept', () => {
     1, 0,
   ]);
 });
+
+test('the last nodes are down even if the system restarts them later', () => {
+  const crash = [1, 2].map((node) => ({ node, at: 20, recoverAfter: 1 }));
+  for (const { success, crashed } of compare(
+    announce({ faults: { crash } }),
+    { nodes: 3, crashed: [0, 1, 2], loss: 0.5 },
+    { trials: 300 },
+  ))
+    expectRate(success, 0.5 ** (2 - crashed));
+});
+
+test('a single input and an unread delay are pointed out', () => {
+  const read = captureWarnings();
+  const mine = announce({ inputs: ['retreat', null, null] });
+  compare({ mine, paxos }, { nodes: 3, traitors: 0, delay: 'constant:5' }, { limits: { steps: 100 } });
+  expect(read()).toMatch(/mine: The only input is "retreat".*\n.*mine: .*does not read `delay`/);
+});

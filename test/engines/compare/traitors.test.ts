@@ -19,9 +19,11 @@ import {
   range,
   signedMessages,
   system,
+  termination,
   tolerance,
   totality,
 } from '../../../src/index.js';
+import pbft from '../models/byzantine/pbft.mjs';
 import { captureWarnings, expectRate } from './protocols.js';
 
 const limits = { steps: 30_000 };
@@ -145,11 +147,11 @@ test('spread parameters carry the depth, and a lowered depth is announced', () =
   const king = ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) });
   const rows = compare(
     (size: ProtocolSize) => king({ ...size }),
-    { nodes: [4, 5], traitors: 1 },
+    { nodes: [4, 5, 7], traitors: 1 },
     { limits, plans: 4 },
   );
-  expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
-  expect(read()).toMatch(/^.*With 4 nodes, it is built for depth 0.*$/);
+  expect(rows.map(({ success }) => success.rate)).toEqual([0, 1, 1]);
+  expect(read()).toMatch(/With 4 nodes.*no smaller number.*\n.*With 7 nodes.*built for depth 1/);
 });
 
 test('a broadcast whose receivers have inputs is told why a traitorous sender breaks it', () => {
@@ -160,4 +162,41 @@ test('a broadcast whose receivers have inputs is told why a traitorous sender br
     { limits, plans: 4 },
   );
   expect(read()).toContain('If this is a broadcast');
+});
+
+test('a protocol is not built for so many traitors that it never decides', () => {
+  const build = ({ depth }: { depth: number }) =>
+    system({ nodes: 4, role: brachaNode(depth), inputs: [1, null, null, null] });
+  const options = { properties: [consistency], limits, plans: 4 };
+  expect(compare(build, { traitors: 2 }, options)[0]!.unsafe.rate).toBe(1);
+  const read = captureWarnings();
+  compare(build, { depth: 2 }, options);
+  expect(read()).toContain('only because no node decided');
+  expect(() => compare(build, { crashed: 1 })).toThrow(/Give `depth`/);
+});
+
+test('PBFT is told which property of consensus it lacks, and its silent leader costs a view change', () => {
+  const read = captureWarnings();
+  const four = pbft({ nodes: 4, traitors: 1 });
+  compare(four, { traitors: 1 }, { limits, plans: 4 });
+  expect(read()).toContain("traitors violate 'unanimity'");
+  expect(read()).not.toContain('broadcast');
+  const [none, one] = compare(
+    four,
+    { traitors: [0, 1], strategy: 'silent' },
+    { properties: [consistency, termination] },
+  );
+  expect(one!.time.mean).toBeGreaterThan(2 * none!.time.mean);
+});
+
+test("an experiment's own traitor stays where the user has put it", () => {
+  const place = (commander: 'loyal' | 'traitor') => () =>
+    oralMessages({ traitors: 1, commander, strategy: 'liar' });
+  // Among three generals, two loyal lieutenants see the same two orders, but a single one cannot tell who lies.
+  const rows = compare(
+    { commander: place('traitor'), lieutenant: place('loyal') },
+    { nodes: 3, depth: 1 },
+    { trials: 50 },
+  );
+  expect(rows.map(({ success }) => success.rate)).toEqual([1, 0]);
 });

@@ -78,3 +78,10 @@ test('the rows display as a figure, or as a table if nothing varies', async () =
     /<table>.*&lt;b&gt;.*Success means/,
   );
 });
+
+test('the caption says for how many traitors each size was built', () => {
+  const costs = compare(oralMessages, { nodes: [4, 5, 7] });
+  expect(curve(costs, { x: 'nodes', y: 'messages' }).caption).toContain(
+    '1 traitor (4, 5 nodes) and 2 traitors (7 nodes)',
+  );
+});

@@ -1,5 +1,7 @@
 /* The charts draw the rows of `compare` as a sweep in which the protocol is one more parameter. */
+
 import { VERDICTS } from '../../../engines/compare/criterion.js';
+import { FAULTS } from '../../../engines/compare/options.js';
 import { type ComparisonResult, MEASURES, rowDetails } from '../../../engines/compare/rows.js';
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
 import type { Parameters, System } from '../../../model/system.js';
@@ -78,7 +80,15 @@ export function toSweep(
   drawn: readonly unknown[] = ['success'],
   x?: string,
 ): ComparisonSweep {
-  const all = rows.map(readPoint);
+  const named = rows.map(readPoint);
+  // Among the rows of several calls, a fault that one call does not name is absent.
+  const faults = listNames(named).filter((name) => FAULTS.includes(name));
+  const all = named.map(
+    (point): Parameters => ({
+      ...point,
+      ...Object.fromEntries(faults.map((name) => [name, point[name] ?? 0])),
+    }),
+  );
   const repeated = [...groupBy(all, (point) => JSON.stringify(point)).values()].find(
     (group) => group.length > 1,
   )?.[0];

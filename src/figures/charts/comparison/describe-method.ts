@@ -1,5 +1,10 @@
 /* The sentences of a caption that say how `compare` measured its rows. */
-import { type ComparisonResult, type RowDetails, rowDetails } from '../../../engines/compare/rows.js';
+import {
+  type ComparisonResult,
+  MEASURES,
+  type RowDetails,
+  rowDetails,
+} from '../../../engines/compare/rows.js';
 import { type Delay, serializeDelay } from '../../../model/network.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
@@ -51,6 +56,9 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
     ...state(describeConfiguration),
     strategies.length > 0 &&
       `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
+    strategies.length > 0 &&
+      MEASURES.some((name) => drawn.includes(name)) &&
+      'They aim at failure, so other attacks may cost more.',
     ...state(describeInputs),
     ...state(describeCrashes),
   ]
@@ -107,13 +115,6 @@ const DESCRIBED_ELSEWHERE = [
 function describeConfiguration(details: readonly RowDetails[]): string {
   const list = (read: (one: RowDetails) => string | false): string =>
     formatList(distinct(details.map(read)).filter((text) => text !== false));
-  const depths = distinct(
-    details.flatMap(({ depth, point }) => (depth === undefined || depth === point.depth ? [] : depth)),
-  );
-  const built =
-    depths.length === 1
-      ? formatQuantity(depths[0] as number, 'traitor')
-      : `${Math.min(...depths)} to ${Math.max(...depths)} traitors, depending on the point`;
   return [
     list(
       ({ point, setup: { system } }) => point.nodes !== system.nodes && formatQuantity(system.nodes, 'node'),
@@ -123,7 +124,14 @@ function describeConfiguration(details: readonly RowDetails[]): string {
         Object.fromEntries(Object.entries(defaults).filter(([name]) => !DESCRIBED_ELSEWHERE.includes(name))),
       ),
     ),
-    depths.length > 0 && `built for ${built}`,
+    list(
+      ({ point, strategy, setup }) =>
+        Number(point.traitors) > 0 &&
+        strategy === 'strongest' &&
+        `${setup.timing.replace('partial', 'partially synchronous')} timing`,
+    ),
+    list(({ isScheduled }) => isScheduled && 'with an attack that chooses the delays'),
+    describeDepth(details),
     list(
       ({
         point,
@@ -151,11 +159,25 @@ function describeConfiguration(details: readonly RowDetails[]): string {
       ({ setup: { system } }) => system.until !== undefined && `judged at ${formatNumeral(system.until)} ms`,
     ),
     list(
-      ({ ignored }) => ignored.some((name) => name !== 'nodes') && `independent of ${formatList(ignored)}`,
+      ({ ignored }) =>
+        ignored.some((name) => name !== 'nodes') && `without the parameter ${formatList(ignored)}`,
     ),
   ]
     .filter(Boolean)
     .join(', ');
+}
+
+function describeDepth(details: readonly RowDetails[]): string {
+  const chosen = details.filter(({ depth, point }) => depth !== undefined && depth !== point.depth);
+  if (chosen.length === 0) return '';
+  if (chosen.every(({ point }) => point.depth === 'traitors'))
+    return 'built anew for each number of traitors';
+  const groups = [...groupBy(chosen, ({ depth }) => depth as number)];
+  const parts = groups.map(([depth, group]) => {
+    const sizes = distinct(group.map(({ setup }) => setup.system.nodes));
+    return formatQuantity(depth, 'traitor') + (groups.length > 1 ? ` (${sizes.join(', ')} nodes)` : '');
+  });
+  return `built for ${formatList(parts)}`;
 }
 
 function describeDelay(delay: Delay): string {
