@@ -34,6 +34,15 @@ vi.mock('../../../src/assignments/editions/current-edition.js', () => ({
   },
 }));
 
+/** The made-up edition follows `5e66c656`. It has assignments that later releases retired, so it cannot follow those. */
+vi.mock('../../../src/assignments/editions/released-editions.js', async (importOriginal) => {
+  const original =
+    await importOriginal<typeof import('../../../src/assignments/editions/released-editions.js')>();
+  const releases = Object.entries(original.RELEASED_EDITIONS);
+  const last = releases.findIndex(([commit]) => commit === '5e66c656');
+  return { ...original, RELEASED_EDITIONS: Object.fromEntries(releases.slice(0, last + 1)) };
+});
+
 const [FOUR, EIGHT, EIGHT_B, LAB] = [
   '04-two-generals',
   '08-asynchronous-consensus',
