@@ -1,6 +1,6 @@
 import { parse } from 'node:path';
 import { stderr } from 'node:process';
-import { lossCurve } from '../figures/charts/loss-curve/loss-curve.js';
+import { lossCurve } from '../figures/charts/loss-curve.js';
 import type { Figure } from '../figures/core/figure.js';
 import { slugify } from '../figures/core/format-text.js';
 import { loadSweepFile } from '../sweep-files/load-sweep.node.js';

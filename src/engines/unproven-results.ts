@@ -113,6 +113,11 @@ const MAX_LISTED_POINTS = 8;
 /** Removes the notice, which comes last, from a warning. */
 export const removeNotice = (warning: string): string => (warning.split(NOTICE_START)[0] as string).trim();
 
+const ADVICE = '; compare() tests it against the faults that you name';
+
+/** The notice for the reader of a report: on one line, and without the advice for its author. */
+export const removeAdvice = (notice: string): string => notice.replaceAll(ADVICE, '').replace(/\n */g, ' ');
+
 /** One sentence for each experiment with results that show no failure, or null if there are none. */
 export function formatNotice(results: readonly UnprovenResult[]): string | null {
   const groups = groupBy(
@@ -132,7 +137,7 @@ function describeExperiment(results: readonly UnprovenResult[]): string {
   const subject = results.some(isPartial) ? `of ${formatList(checked.map((name) => `'${name}'`))} ` : '';
   return (
     `${NOTICE_START}${subject}was found in ${points[0]?.experiment}${describePoints(points)}, but that is outside its proven range ` +
-    `(${distinct(points.map(({ range }) => range)).join('; ')}); compare() tests it against the faults that you name.`
+    `(${distinct(points.map(({ range }) => range)).join('; ')})${ADVICE}.`
   );
 }
 

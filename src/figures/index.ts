@@ -6,7 +6,7 @@
 
 export { type CurveOptions, curve, type Exactly } from './charts/curve.js';
 export { type HeatMapOptions, heatMap } from './charts/heat-map/heat-map.js';
-export { type LossCurveOptions, lossCurve } from './charts/loss-curve/loss-curve.js';
+export { type LossCurveOptions, lossCurve } from './charts/loss-curve.js';
 export { type PanelsOptions, panels } from './charts/panels.js';
 export type { ReferenceLine } from './charts/reference-line.js';
 export { Figure, type FigureParts, type PlotlyPart, type Row } from './core/figure.js';

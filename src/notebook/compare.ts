@@ -3,7 +3,7 @@ import type { ComparedProtocols, CompareOptions } from '../engines/compare/optio
 import type { ComparisonResult, ComparisonRow } from '../engines/compare/rows.js';
 import type { Grid } from '../engines/simulate/sweep.js';
 import { chooseComparisonX, toSweep } from '../figures/charts/comparison/comparison-sweep.js';
-import { lossCurve } from '../figures/charts/loss-curve/loss-curve.js';
+import { lossCurve } from '../figures/charts/loss-curve.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { drainWithProgress } from './progress-bar.js';

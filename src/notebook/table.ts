@@ -1,5 +1,5 @@
 import type { ComparisonResult } from '../engines/compare/rows.js';
-import { findUnproven, formatNotice } from '../engines/unproven-results.js';
+import { findUnproven, formatNotice, removeAdvice } from '../engines/unproven-results.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
@@ -143,7 +143,7 @@ function createTable(rows: readonly TableRow[], results: readonly object[]): Tab
       checkOptionNames('save of a table', options, []);
       const { saveFile } = await import('../figures/saving/save.node.js');
       const file = expandPath(path);
-      const footnote = notice === null ? '' : NOTICE_FORMATS[ending](notice.replace(/\n */g, ' '));
+      const footnote = notice === null ? '' : NOTICE_FORMATS[ending](removeAdvice(notice));
       await saveFile(file, FORMATS[ending](snapshot) + footnote);
       return file;
     },

@@ -3,7 +3,7 @@ import { type Grid, gridPoints, range, sweep } from '../../src/engines/simulate/
 import { solve } from '../../src/engines/solve/solve.js';
 import type { Experiment } from '../../src/experiments/define-experiment.js';
 import { experiments } from '../../src/experiments/registry.js';
-import { lossCurve } from '../../src/figures/charts/loss-curve/loss-curve.js';
+import { lossCurve } from '../../src/figures/charts/loss-curve.js';
 import { mutants } from '../../src/protocols/paxos/reference-paxos.js';
 
 /* Compares two independent results: the closed form derived on paper, and the exact solution of the protocol. */

@@ -225,11 +225,18 @@ describe('a figure', () => {
           lossCurve(sweep(phaseKing, grid, FEW), { x: 'nodes' }),
         ]),
     ],
-  ])('from %s draws the notice once, and has it in its caption and alt text', (_, draw) => {
+  ])('from %s marks the points and explains them in its caption, without the advice', (_, draw) => {
     const figure = draw();
-    for (const text of [readAnnotations(figure), figure.caption, figure.alt]) {
-      expect(text.split(NOTICE)).toHaveLength(2);
-      expect(text).toContain('compare()');
+    expect(readAnnotations(figure)).toContain('outside the proven range');
+    expect(readAnnotations(figure)).not.toContain('No failure');
+    for (const text of [figure.caption, figure.alt]) expect(text).toContain(NOTICE);
+    expect(JSON.stringify([figure.layout, figure.caption, figure.alt])).not.toContain('compare');
+  });
+
+  test('opens only the markers of the unproven points, also when it plots failures', () => {
+    for (const failure of [false, true]) {
+      const { data } = curve(listRows(), { x: 'nodes', y: 'both', failure, yType: 'linear' });
+      expect(data.filter(({ meta }) => meta === 'caveat')).toMatchObject([{ x: [4] }]);
     }
   });
 
@@ -270,7 +277,8 @@ describe('a figure', () => {
   test('of sliders shows the notice of the selected values', () => {
     const data = solveCurves(oralMessages, { nodes: [5], traitors: [1], depth: [0, 1] });
     const draw = (depth: number) => drawSliders({ data, values: { loss: 0, nodes: 5, traitors: 1, depth } });
-    expect(readAnnotations(draw(0))).toContain(NOTICE);
+    expect(draw(0).caption).toContain(NOTICE);
+    expect(draw(0).caption).not.toContain('compare');
     expect(draw(1).alt).not.toContain(NOTICE);
   });
 });

@@ -48,9 +48,11 @@ test('a guess of 100% is not right for a rate with failures', () => {
 
 test('the texts of a chart do not round a loss rate to 0%, or an axis to 100%', () => {
   const rows = [0.5, 0.9, 0.5].map((success, i) => ({ loss: 0.001 * (i + 1), success }));
-  expect(curve(rows, { x: 'loss', y: 'success' }).alt).toContain('to 90% at 0.2% loss');
+  expect(curve(rows, { x: 'loss', y: 'success', percent: true }).alt).toContain('to 90% at 0.2% loss');
   const high = [0.999991, 0.999999].map((success, nodes) => ({ nodes, success }));
-  expect(curve(high, { x: 'nodes', y: 'success', yRange: [99.999, 100] }).alt).toContain('99.999 to 100%');
+  expect(curve(high, { x: 'nodes', y: 'success', percent: true, yRange: [99.999, 100] }).alt).toContain(
+    '99.999 to 100%',
+  );
   expect([0.99994, 0.9999, 0.00004].map(formatShare)).toEqual(['> 99.99%', '99.99%', '< 0.01%']);
 });
 

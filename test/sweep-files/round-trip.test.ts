@@ -141,7 +141,7 @@ describe('saving and loading a sweep', () => {
     async (options) => {
       const loaded = recorded(await saveSweep(duels, join(folderWith({}), 'duel.json')));
       const { alt, caption } = lossCurve(duels, { x: 'leaders', exact: false, ...options });
-      expect(lossCurve(loaded, { x: 'leaders', ...options })).toMatchObject({ alt, caption });
+      expect(lossCurve(loaded, { x: 'leaders', exact: false, ...options })).toMatchObject({ alt, caption });
     },
   );
 

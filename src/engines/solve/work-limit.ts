@@ -16,6 +16,11 @@ interface Budget {
 /** Module state, so that the algebra needs no extra argument. It is set only while a solver's generator runs. */
 let active: Budget | undefined;
 
+let totalWork = 0;
+
+/** Returns the work of all solvers so far. It is a whole number, so a difference does not depend on earlier work. */
+export const readTotalWork = (): number => totalWork;
+
 /** Thrown when a system is too large to solve within the work limit. */
 export class WorkLimitError extends NoSolutionError {
   /** The message without the advice, which differs on the command line. */
@@ -48,12 +53,13 @@ export function* limitWork<Progress, Result, Request>(
 ): Generator<Progress, Result, Request | undefined> {
   const budget = { remaining: limit, limit, system };
   const resume = (request?: Request): IteratorResult<Progress, Result> => {
-    const outer = active;
+    const [outer, before] = [active, budget.remaining];
     active = budget;
     try {
       return steps.next(request);
     } finally {
       active = outer;
+      totalWork += Math.ceil(before - budget.remaining);
     }
   };
   let step = resume();

@@ -32,6 +32,32 @@ export function warnOfFraction(what: string, value: number, column: readonly num
   );
 }
 
+export const namesPercent = (title: string): boolean => /%|per ?cent/i.test(title);
+
+/** Whether plain numbers could be rates, and not counts. */
+export const areFractions = (values: readonly number[]): boolean =>
+  values.every((value) => value >= 0 && value <= 1) && !values.every(Number.isInteger);
+
+/**
+ * Converts a range that can only have been meant in per cent, such as [0, 100], for an axis that shows fractions as they
+ * are. Any other range is returned as it is.
+ */
+export function fitRangeToFractions(
+  name: string,
+  range: readonly number[],
+  values: readonly number[],
+): readonly number[] {
+  const top = Math.max(...range);
+  const isTooLarge = top > 1 && values.every((value) => 10 * value <= top);
+  const fitting = values.filter((value) => 100 * value <= top);
+  if (!areFractions(values) || !isTooLarge || top > 200 || fitting.length < values.length / 2) return range;
+  const meant = range.map((end) => roundValue(end / 100));
+  printWarning(
+    `\`${name}\` [${range.join(', ')}] is read as [${meant.join(', ')}], because the data are plain numbers of at most 1. If they are rates, add \`percent: true\`.`,
+  );
+  return meant;
+}
+
 /** What an axis or a colour scale shows. */
 export interface Scale {
   /** The values of each line, in the units of the axis. */
@@ -55,8 +81,7 @@ export function suggestRange(range: readonly number[], { lines, unit }: Scale): 
     return top > 0 && top <= 1.1 ? `For ${formatEnds(meant, '%')}, write [${meant.join(', ')}].` : '';
   }
   const values = lines.flat();
-  const areFractions = values.every((value) => value >= 0 && value <= 1) && !values.every(Number.isInteger);
-  if (top <= 1 || top > 110 || !(unit === 'fraction' || areFractions)) return '';
+  if (top <= 1 || top > 110 || !(unit === 'fraction' || areFractions(values))) return '';
   return `For ${formatEnds(range, '%')}, write [${range.map((end) => roundValue(end / 100)).join(', ')}].`;
 }
 

@@ -48,9 +48,6 @@ interface Finding {
   readonly farthest: number;
 }
 
-/** More lines of text than this would leave no room for the plot. */
-const MAX_SUMMARY_LINES = 7;
-
 /**
  * Finds and describes the crossings of each line.
  *
@@ -64,9 +61,9 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
   const level = failure ? Number((1 - given).toFixed(15)) : given;
   const label = shares ? `${toPercent(level)}%` : String(level);
   const findings = lines.map((line) => findPassages(line, level, plotted));
-  const crossings = findings.map(({ label: line, passages, isExact }) =>
+  const crossings = findings.map(({ passages, isExact }, i) =>
     passages.map(({ value, low, high, direction }) => ({
-      line,
+      line: lines[i]?.name as string,
       direction,
       value: roundValue(value),
       low: roundValue(isShare(x) ? Math.max(0, low) : low),
@@ -74,28 +71,30 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
       exact: isExact,
     })),
   );
-  const describeAll = (isBrief: boolean): string[] =>
-    findings.map((finding) => {
-      const text = describeFinding(finding, x, level, label, isBrief);
-      return lines.length > 1 ? `${finding.label}: ${text}` : `The curve ${text}`;
-    });
-  const texts = describeAll(false);
+  const texts = findings.map((finding) => {
+    const text = describeFinding(finding, x, level, label);
+    return lines.length > 1 ? `${finding.label}: ${text}` : `The curve ${text}`;
+  });
   const alt = texts.map((text) => ` ${text}.`).join('');
   const spots = crossings.flatMap((some, series) =>
-    some.map(({ value, low, high }) => ({
+    some.map(({ value, low, high }, i) => ({
       series,
+      label: labelCrossing(findings[series] as Finding, i, x),
       x: toAxisUnits(x, value),
       low: toAxisUnits(x, low),
       high: toAxisUnits(x, high),
       hover: texts[series] as string,
     })),
   );
-  const summary =
-    texts.length > MAX_SUMMARY_LINES
-      ? [`The caption lists the crossings of ${label}`]
-      : describeAll(lines.length > 1);
   return {
-    chart: { level: { y: shares ? toPercent(level) : level, label, summary, crossings: spots } },
+    chart: {
+      level: {
+        y: shares ? toPercent(level) : level,
+        label,
+        unit: isShare(x) ? ` ${x}` : '',
+        crossings: spots,
+      },
+    },
     alt,
     caption: alt + describeMethod(findings, lines),
     crossings: crossings.flat(),
@@ -149,7 +148,7 @@ function findPassages({ label, values, exact }: PlottedLine, level: number, { x,
     exact !== undefined &&
     values.every((value) => {
       const y = exact.at(value.x);
-      if (!exact.isGiven) return Number.isFinite(y);
+      if (exact.origin !== 'given') return Number.isFinite(y);
       const risk = FORMULA_RISK / values.length;
       if (isEstimate(value.interval)) return !rulesOut(value.interval, y, risk);
       const { low, high } = widenInterval(value, () => risk);
@@ -198,19 +197,12 @@ function widenInterval({ y, interval }: DataPoint, reduce: (risk: number) => num
   return { low: y - factor * (y - interval.low), high: y + factor * (interval.high - y) };
 }
 
-/** Such as `falls below 90% at 13.5% loss`, or briefly `90% at 13.5% loss`, which fits above a panel. */
-function describeFinding(
-  finding: Finding,
-  x: string,
-  level: number,
-  label: string,
-  isBrief: boolean,
-): string {
+/** Such as `falls below 90% at 13.5% loss`. */
+function describeFinding(finding: Finding, x: string, level: number, label: string): string {
   const { passages, points, isExact, farthest } = finding;
   const [first] = passages;
   if (first !== undefined) {
     const places = passages.map((passage) => describePlace(passage, x, finding));
-    if (isBrief) return `${label} ${formatList(places)}`;
     const verb =
       passages.length > 1 ? 'crosses' : first.direction === 'falls' ? 'falls below' : 'rises above';
     return `${verb} ${label} ${formatList(places)}`;
@@ -230,10 +222,22 @@ function describeFinding(
 const isUnsure = ({ low, high }: GridPoint, level: number, y: number): boolean =>
   low < high && (y > level ? low <= level : high >= level);
 
+/** Whether x takes only whole numbers, so that a line has no values between its points. */
+const isCounted = (x: string, points: readonly GridPoint[]): boolean =>
+  !isShare(x) && points.every((point) => Number.isInteger(point.x));
+
+/** Such as `13.5%`, `≈13.8%` for an estimate, or `2–3`. */
+function labelCrossing({ passages, points, isExact }: Finding, index: number, x: string): string {
+  const { value, low, high } = passages[index] as Passage;
+  if (isExact) return formatBareX(x, value);
+  if (isCounted(x, points) && high - low < Infinity) return `${formatBareX(x, low)}–${formatBareX(x, high)}`;
+  return `≈${formatBareX(x, value)}`;
+}
+
 function describePlace({ value, low, high }: Passage, x: string, { isExact, points }: Finding): string {
   if (isExact) return `at ${formatX(x, value)}`;
-  const isCount = !isShare(x) && points.every((point) => Number.isInteger(point.x));
-  if (isCount && high - low < Infinity) return `between ${formatBareX(x, low)} and ${formatX(x, high)}`;
+  if (isCounted(x, points) && high - low < Infinity)
+    return `between ${formatBareX(x, low)} and ${formatX(x, high)}`;
   const [from, to] = [low, high].map((end) => (Number.isFinite(end) ? formatBareX(x, end) : null));
   const interval =
     from && to

@@ -1,7 +1,6 @@
 import { checkArray, checkInteger, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { createFigure } from '../core/create-figure.js';
-import { appendNotice } from '../core/draw-notice.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart, Size } from '../core/figure-types.js';
 import { slugify } from '../core/format-text.js';
@@ -68,18 +67,12 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     );
   }
   const join = (key: 'alt' | 'caption'): string =>
-    figures
-      .map(
-        (figure, i) =>
-          `${formatPanelLabel(i)} ${withoutGuess(figure)[key].replace(appendNotice('', recipes[i]?.notice?.text), '')}`,
-      )
-      .join(' ');
+    figures.map((figure, i) => `${formatPanelLabel(i)} ${withoutGuess(figure)[key]}`).join(' ');
   return createFigure(
     {
       name: options.name ?? slugify(`${figures[0]?.name} panels`),
       alt: join('alt'),
       caption: join('caption'),
-      notice: joinNotices(recipes),
       rows: figures.flatMap(({ rows }, i) => rows.map((row) => ({ panel: formatPanelLabel(i), ...row }))),
       crossings: figures.flatMap(({ crossings = [] }, i) =>
         crossings.map((crossing) => ({ ...crossing, line: `${formatPanelLabel(i)} ${crossing.line}` })),
@@ -88,16 +81,6 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     },
     { style, draw: (current) => drawPanels(recipes, columns, current), resizable: fixed < 0 },
   );
-}
-
-/** Gives each notice once, after the labels of its panels. */
-function joinNotices(recipes: readonly Recipe[]): string {
-  const own = recipes.map(({ notice }) => notice?.text);
-  // A heat map starts the same notice with the mark of its cells.
-  const texts = own.map((text) => (own.includes(`† ${text}`) ? `† ${text}` : text));
-  const label = (text: string): string =>
-    texts.flatMap((one, i) => (one === text ? formatPanelLabel(i) : [])).join(', ');
-  return [...new Set(texts)].flatMap((text) => (text ? `${label(text)} ${text}` : [])).join('\n');
 }
 
 function preparePanel(figure: Figure, index: number): Recipe {
@@ -110,25 +93,17 @@ function preparePanel(figure: Figure, index: number): Recipe {
   const isCartesian = figure.data.every(({ type = 'scatter' }) =>
     /^(scatter|bar|box|violin|histogram)$/.test(type),
   );
-  if (
-    !isCartesian ||
-    'domain' in readPart(figure.layout, 'xaxis') ||
-    'xaxis2' in figure.layout ||
-    'yaxis2' in figure.layout
-  ) {
+  const recipe = findRecipe(figure);
+  const hasSubplots =
+    'domain' in readPart(figure.layout, 'xaxis') || 'xaxis2' in figure.layout || 'yaxis2' in figure.layout;
+  if (!isCartesian || (hasSubplots && !recipe?.hasFacets)) {
     throw new ArgumentError(
       `${subject} must have one x axis and one y axis. Instead of nesting panels, pass all figures in one array.`,
     );
   }
   const { data, layout } = withoutGuess(figure);
   const style = { layout: {}, title: String(readPart(layout, 'title').text ?? '') };
-  const recipe = findRecipe(figure);
-  if (recipe !== undefined)
-    return {
-      ...recipe,
-      draw: recipe.notice?.drawWithout ?? recipe.draw,
-      style: { ...style, ...recipe.style },
-    };
+  if (recipe !== undefined) return { ...recipe, style: { ...style, ...recipe.style } };
   return { style, draw: () => ({ data, layout: applyTheme(layout) }), resizable: false };
 }
 
@@ -141,7 +116,18 @@ const readFrame = ({ layout }: Plot): Frame => layout as unknown as Frame;
 const readPlotFontSize = ({ layout }: Plot): number => readPart(layout, 'font').size as number;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-function drawPanels(recipes: readonly Recipe[], columns: number, style: Style): Plot {
+export function choosePanelFontSize(
+  { fontSize, height = Infinity }: Style,
+  columnWidth: number,
+  rows: number,
+): number {
+  return (
+    fontSize ?? Math.max(4, Math.min(FONT_SIZE, Math.floor(columnWidth / 14), Math.floor(height / rows / 10)))
+  );
+}
+
+/** @param header the pixels to leave free below the title */
+export function drawPanels(recipes: readonly Recipe[], columns: number, style: Style, header = 0): Plot {
   const rows = Array.from({ length: Math.ceil(recipes.length / columns) }, (_, i) =>
     recipes.slice(i * columns, (i + 1) * columns),
   );
@@ -155,16 +141,7 @@ function drawPanels(recipes: readonly Recipe[], columns: number, style: Style): 
     );
   const width = style.width ?? columns * measure(recipes, 'width');
   const columnWidth = width / columns;
-  const fontSize =
-    style.fontSize ??
-    Math.max(
-      4,
-      Math.min(
-        FONT_SIZE,
-        Math.floor(columnWidth / 14),
-        Math.floor((style.height ?? Infinity) / rows.length / 10),
-      ),
-    );
+  const fontSize = choosePanelFontSize(style, columnWidth, rows.length);
   const title = wrapTitle(style, fontSize, width);
   const headings = rows.map((row, i) =>
     row.map((recipe, j) =>
@@ -177,7 +154,7 @@ function drawPanels(recipes: readonly Recipe[], columns: number, style: Style): 
   );
   const headingHeights = headings.map((row) => 6 + Math.max(...row.map((heading) => heading.height)));
   const rowHeights = rows.map((row) => measure(row, 'height'));
-  const reserved = title.height + sum(headingHeights);
+  const reserved = title.height + header + sum(headingHeights);
   const height = style.height ?? reserved + sum(rowHeights);
 
   const margin = { l: 0, r: 0, t: 0, b: 0, autoexpand: false };
@@ -186,7 +163,7 @@ function drawPanels(recipes: readonly Recipe[], columns: number, style: Style): 
     layout: applyTheme({ width, height, margin, font: { size: fontSize }, ...drawTitle(title) }),
   };
   const labels: PlotlyPart[] = [];
-  let top = title.height;
+  let top = title.height + header;
   for (const [i, row] of rows.entries()) {
     for (const [j, heading] of (headings[i] ?? []).entries()) {
       labels.push({ ...annotateAbove(heading, -top - 4), yanchor: 'top', x: j / columns, xshift: 6 });
@@ -207,7 +184,7 @@ function drawPanels(recipes: readonly Recipe[], columns: number, style: Style): 
 }
 
 function drawPanel({ draw, style }: Recipe, changes: Partial<Style>): Plot {
-  return draw(deepMerge(style, { ...changes, title: '', hideGuess: true }) as Style);
+  return draw(deepMerge(style, { ...changes, title: '', isPanel: true }) as Style);
 }
 
 /** Gives the charts of a row one font size, and aligns the tops and bottoms of their plot areas. */

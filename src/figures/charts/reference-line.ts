@@ -2,13 +2,8 @@ import { checkFunction, checkOptionNames, checkString, suggestFraction } from '.
 import { ArgumentError } from '../../util/errors.js';
 import { toAxisUnits, toPercent } from '../core/format-text.js';
 import { warnOfFraction, warnOfPercentages } from './check-units.js';
-import {
-  complementExact,
-  type LineChart,
-  type Plotted,
-  type Series,
-  spreadValues,
-} from './line-chart/series.js';
+import { findExtent } from './line-chart/axes.js';
+import { complementExact, type Plotted, type Series, spreadValues } from './line-chart/series.js';
 
 /** A labelled line to compare the data with. `x` and `y` are in the units of the data: 0.9 for 90%. */
 export interface ReferenceLine {
@@ -39,7 +34,7 @@ export function buildReference(reference: ReferenceLine | undefined, plotted: Pl
   const log = style.xType === 'log';
   const values = lines.flatMap((line) => line.values);
   const places = values.map((value) => value.x).filter((at) => !log || at > 0);
-  const path = spreadValues(Math.min(...places), Math.max(...places), REFERENCE_POINTS, log)
+  const path = spreadValues(...findExtent(places), REFERENCE_POINTS, log)
     .map((at) => ({ x: at, y: reference.y(at) }))
     .filter(({ y }) => Number.isFinite(y));
   const heights = path.map(({ y }) => y);
@@ -57,12 +52,5 @@ export function buildReference(reference: ReferenceLine | undefined, plotted: Pl
     const y = failure ? complementExact(spot.y) : spot.y;
     return { x: toAxisUnits(x, spot.x), y: shares ? toPercent(y) : y };
   });
-  return [{ label: reference.label, points: [], recorded: [], exact, isReference: true }];
-}
-
-/** A sentence to append to an alt text. Empty if there is no reference line, or the chart has left it out. */
-export function describeReference({ series }: LineChart): string {
-  return series
-    .flatMap(({ label, isReference }) => (isReference ? ` Reference line: ${label}.` : []))
-    .join('');
+  return [{ label: reference.label, factors: [], points: [], recorded: [], exact, isReference: true }];
 }

@@ -1,11 +1,77 @@
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
-import { formatAxisName } from '../core/format-text.js';
+import { isMeasured, type Measured } from '../../stats/histogram.js';
+import { formatValue } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
+import { formatAxisName, isShare } from '../core/format-text.js';
 
 /** A row as a formula receives it: each estimate is replaced by its rate. */
 export type Plain<R> = { readonly [column in keyof R]: R[column] extends Estimate ? number : R[column] };
 
+/** The name of a column. Any string compiles, because a row that spreads the parameters of a sweep loses their names. */
+export type Column<R> = (keyof R & string) | (string & {});
+
 /** A quantity to plot: a column name, or a formula over a row such as `r => r.alone / (r.alone + r.both)`. */
-export type Drawn<R> = (keyof R & string) | ((row: Plain<R>) => number);
+export type Drawn<R> = Column<R> | ((row: Plain<R>) => number);
+
+/** Null if there is nothing to plot. */
+export type Value = Estimate | Measured | number | null;
+
+/** Reads the number that stands for a value. */
+export const readNumber = (value: NonNullable<Value>): number =>
+  typeof value === 'number' ? value : isEstimate(value) ? value.rate : value.mean;
+
+/**
+ * Reads a column or a formula in each row. Null, undefined, NaN and a mean of no runs are no value.
+ *
+ * @throws ArgumentError for a column that no row has, or a value of another type
+ */
+export function readQuantity(rows: readonly object[], quantity: Drawn<never>): Value[] {
+  const found: unknown[] = rows.map((row) =>
+    typeof quantity === 'string'
+      ? Reflect.get(row, quantity)
+      : evaluateFormula(row, quantity as (row: object) => number),
+  );
+  const isAbsent = found.every((value) => value === undefined);
+  return found.map((value, i) => {
+    if (isEstimate(value)) return value;
+    if (isMeasured(value)) return Number.isFinite(value.mean) ? value : null;
+    if (typeof value === 'number') return Number.isFinite(value) ? value : null;
+    if (value === null || (value === undefined && !isAbsent)) return null;
+    const name = typeof quantity === 'string' ? quantity : nameQuantity(quantity);
+    return rejectValue(rows[i] as object, i, name, value);
+  });
+}
+
+export function rejectValue(row: object, i: number, column: string, value: unknown): never {
+  const columns = Object.entries(row).flatMap(([name, of]) =>
+    typeof of === 'number' || isEstimate(of) || isMeasured(of) ? [name] : [],
+  );
+  throw new ArgumentError(
+    `'${column}' must be a number, but is ${formatValue(value)} in row ${i}. The numeric columns of that row are: ${formatList(columns) || 'none'}.`,
+  );
+}
+
+/** Whether the values are estimates, probabilities such as `loss`, or fractions that a formula computes from estimates alone. */
+export function isKnownRate(
+  rows: readonly object[],
+  quantity: Drawn<never>,
+  values: readonly Value[],
+): boolean {
+  return values.every((value, i) => {
+    if (value === null || isEstimate(value)) return true;
+    if (typeof value !== 'number' || value < 0 || value > 1 + 1e-9) return false;
+    if (typeof quantity === 'string') return isShare(quantity);
+    const estimates = Object.entries(rows[i] as object).filter(([, column]) => isEstimate(column));
+    try {
+      const formula = quantity as (row: object) => number;
+      return estimates.length > 0 && evaluateFormula(Object.fromEntries(estimates), formula) === value;
+    } catch {
+      // The formula needs one of the other columns.
+      return false;
+    }
+  });
+}
 
 /**
  * Evaluates a formula on a row, with each estimate replaced by its rate. If the formula is a ratio of trial
@@ -15,13 +81,14 @@ export type Drawn<R> = (keyof R & string) | ((row: Plain<R>) => number);
  * count is part of a, and to p − p/(b + 1) if it is only part of b. If all probes imply the same integer b,
  * the Wilson interval for a out of b applies.
  */
-export function evaluateFormula(row: object, formula: (row: object) => number): number | Estimate {
+function evaluateFormula(row: object, formula: (row: object) => number): number | Estimate {
   const estimates = Object.entries(row).filter(([, value]) => isEstimate(value)) as [string, Estimate][];
   const value = formula({ ...row, ...Object.fromEntries(estimates.map(([name, { rate }]) => [name, rate])) });
   const counts = Object.fromEntries(estimates.map(([name, { count }]) => [name, count]));
   const onCounts = (changes: object = {}) => formula({ ...row, ...counts, ...changes });
   const share = onCounts();
-  if (!(value >= 0 && value <= 1) || Math.abs(share - value) > 1e-9) return value;
+  if (typeof value !== 'number' || !(value >= 0 && value <= 1) || Math.abs(share - value) > 1e-9)
+    return value;
 
   const totals = new Set<number>();
   for (const [name, { count }] of estimates) {

@@ -1,6 +1,5 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { appendNotice, drawWithNotice } from './draw-notice.js';
 import { Figure } from './figure.js';
 import type { FigureParts, FigureSource } from './figure-types.js';
 import { applyLayout, mapLeaves } from './layout-overrides.js';
@@ -11,12 +10,10 @@ import { drawRecipe, type Plot, type Recipe } from './redraw.js';
 /** The parts of a figure that do not depend on its size or style. */
 export interface Description extends Pick<FigureParts, 'name' | 'alt' | 'caption' | 'rows' | 'crossings'> {
   readonly sources?: readonly FigureSource[];
-  /** A caveat that must not be separated from the picture. It is drawn below the plot, and ends the caption and alt text. */
-  readonly notice?: string | null;
 }
 
 /** Creates a figure, applying the `layout` and `greyscale` options whenever it is drawn. */
-export function createFigure({ sources = [], notice, ...description }: Description, recipe: Recipe): Figure {
+export function createFigure({ sources = [], ...description }: Description, recipe: Recipe): Figure {
   const draw = (style: Style): Plot => {
     const plot = recipe.draw(style);
     const styled = { ...plot, layout: applyLayout(plot.layout, style.layout) };
@@ -25,17 +22,7 @@ export function createFigure({ sources = [], notice, ...description }: Descripti
   const unique = [...new Map(sources.map((source) => [JSON.stringify(source), source])).values()];
   return new Figure({
     ...description,
-    alt: appendNotice(description.alt, notice),
-    caption: appendNotice(description.caption, notice),
-    ...drawRecipe(
-      notice
-        ? {
-            ...recipe,
-            draw: (style) => drawWithNotice(draw, style, notice),
-            notice: { text: notice, drawWithout: draw },
-          }
-        : { ...recipe, draw },
-    ),
+    ...drawRecipe({ ...recipe, draw }),
     ...(unique.length > 0 && { provenance: createProvenance(unique) }),
   });
 }

@@ -13,6 +13,15 @@ export function escapeLines(text: string): string {
   return escapeMarkup(text).replace(/\n/g, '<br>');
 }
 
+/** Converts a title back from plotly's markup to one line of text. */
+export function unescapeTitle(markup: string): string {
+  const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#36': '$' };
+  return markup
+    .replace(/<br>/g, ' ')
+    .replace(/<[^>]*>/g, '')
+    .replace(/&(#?\w+);/g, (whole, name: string) => entities[name] ?? whole);
+}
+
 /** Formats `0.8` as `80%`. Near 0 and 1, it adds up to two decimals to distinguish the value from them. */
 export function formatShare(share: number): string {
   const gap = 100 * Math.min(Math.abs(share), Math.abs(1 - share));

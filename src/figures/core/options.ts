@@ -51,8 +51,10 @@ export interface ChartOptions extends FigureOptions {
 /** Validated options. Titles are plotly markup, and `layout` holds only what no other option expresses. */
 export interface Style extends ChartOptions {
   readonly layout: PlotlyPart;
-  /** These three are set by `panels`. */
-  readonly hideGuess?: boolean;
+  /** The others are set for a panel. It has one pair of axes, and no guess. */
+  readonly isPanel?: boolean;
+  readonly hideXTitle?: boolean;
+  readonly hideYTitle?: boolean;
   readonly maxFontSize?: number;
   readonly minMargin?: { readonly t: number; readonly b: number };
 }

@@ -11,8 +11,8 @@ export interface Recipe {
   readonly draw: (style: Style) => Plot;
   /** Whether `draw` follows the style's width, height and font size. */
   readonly resizable: boolean;
-  /** The notice that `draw` puts below the plot. `panels` draws those of all its figures together. */
-  readonly notice?: { readonly text: string; readonly drawWithout: (style: Style) => Plot };
+  /** Whether `draw` gives several pairs of axes, unless the style is that of a panel. */
+  readonly hasFacets?: boolean;
 }
 
 /** Keyed by the traces, which `{ ...figure }` shares. The snapshots reveal a user's edits. */

@@ -55,12 +55,27 @@ const STYLES: readonly SeriesStyle[] = [
   { colour: '#222222', text: '#222222', dash: '4px,9px', symbol: 'cross' },
 ];
 
-/** The style of series `i`, from 0. After seven, the colours repeat with a different dash and marker. */
-export function seriesStyle(i: number): SeriesStyle {
+/**
+ * The style of series `i`, from 0. After seven, the colours repeat with a different dash and marker, unless the `count` of
+ * the series is known: then they run from dark blue to orange.
+ */
+export function seriesStyle(i: number, count = 0): SeriesStyle {
   const of = (j: number) => STYLES[j % STYLES.length] as SeriesStyle;
   const { dash, symbol } = of(i + 3 * Math.floor(i / STYLES.length));
-  return { ...of(i), dash, symbol };
+  if (count <= STYLES.length) return { ...of(i), dash, symbol };
+  const place = (i / (count - 1)) * (RAMP.length - 1);
+  const [from, to] = [RAMP[Math.floor(place)], RAMP[Math.ceil(place)]] as [number[], number[]];
+  const colour = `rgb(${from.map((part, j) => Math.round(part + (place % 1) * ((to[j] as number) - part))).join(',')})`;
+  return { colour, text: INK, dash, symbol };
 }
+
+/** Red, green and blue of colours that grow lighter, so that their order survives in grey. */
+const RAMP = [
+  [0, 30, 80],
+  [110, 30, 150],
+  [205, 70, 100],
+  [245, 165, 30],
+];
 
 /** Bivalent states, in every kind of graph. */
 export const BIVALENT = { colour: '#f0c000', symbol: 'square' } as const;

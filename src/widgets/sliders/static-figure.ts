@@ -1,4 +1,4 @@
-import { appendNotice, drawWithNotice } from '../../figures/core/draw-notice.js';
+import { removeAdvice } from '../../engines/unproven-results.js';
 import { Figure } from '../../figures/core/figure.js';
 import { escapeMarkup } from '../../figures/core/format-text.js';
 import { applyTheme, FAINT, HAIRLINE, LINE, MARKER, seriesStyle } from '../../figures/core/theme.js';
@@ -40,12 +40,12 @@ export function describeSliders(state: SlidersState): string {
     ({ outcome, y }) => `${outcome} ${formatShortPercent((y[loss] as number) / 100, 1)}`,
   );
   const text = `Sliders at ${loss}% message loss${words ? `, ${words}` : ''}: ${readings.join(', ')}.`;
-  return appendNotice(text, notice);
+  return notice === undefined ? text : `${text} ${removeAdvice(notice)}`;
 }
 
 /** The selected curves, with the selected loss rate marked. */
 export function drawSliders(state: SlidersState): Figure {
-  const { curves, loss, notice } = selectCurves(state);
+  const { curves, loss } = selectCurves(state);
   const data = curves.flatMap(({ outcome, y }, i) => {
     const { colour: color, dash, symbol } = seriesStyle(i);
     const line = { color, dash, width: LINE };
@@ -72,9 +72,5 @@ export function drawSliders(state: SlidersState): Figure {
     shapes: [{ type: 'line', layer: 'below', x0: loss, x1: loss, y0: 0, y1: 100, line }],
   });
   const caption = describeSliders(state);
-  const plot =
-    notice === undefined
-      ? { data, layout }
-      : drawWithNotice(() => ({ data, layout }), { layout: {} }, notice);
-  return new Figure({ name: 'sliders', ...plot, alt: caption, caption, rows: [] });
+  return new Figure({ name: 'sliders', data, layout, alt: caption, caption, rows: [] });
 }

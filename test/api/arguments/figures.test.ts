@@ -64,8 +64,8 @@ testRefusals('figures', {
       /^'size' must be a number or a string .*, but is undefined in row 0\.$/,
     ],
     [
-      () => call.heatMap(rows, map({ value: 'nodes' })),
-      /^The value of a heat map must be a rate from 0 to 1 or a statistic returned by measure\(\), but 'nodes' is 3/,
+      () => call.heatMap(rows, map({ value: 'size' })),
+      /^'size' must be a number, but is undefined in row 0\. The numeric columns of that row are: nodes/,
     ],
     [() => call.heatMap([...rows, ...rows], map()), /^Two rows of a heat map have nodes 3 and rate 0\.5\. /],
     [

@@ -8,7 +8,7 @@ import { solve } from '../../../src/engines/solve/solve.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { curve } from '../../../src/figures/charts/curve.js';
 import { heatMap } from '../../../src/figures/charts/heat-map/heat-map.js';
-import { lossCurve } from '../../../src/figures/charts/loss-curve/loss-curve.js';
+import { lossCurve } from '../../../src/figures/charts/loss-curve.js';
 import { flip, setTimer } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';

@@ -7,7 +7,7 @@ import { range, sweep } from '../../../src/engines/simulate/sweep.js';
 import { solve } from '../../../src/engines/solve/solve.js';
 import { consistency, termination } from '../../../src/engines/state-space/properties.js';
 import { commit, lockTimes } from '../../../src/experiments/commit/atomic-commit.js';
-import { lossCurve } from '../../../src/figures/charts/loss-curve/loss-curve.js';
+import { lossCurve } from '../../../src/figures/charts/loss-curve.js';
 import { constant, exponential, pareto, uniform } from '../../../src/model/network.js';
 
 const protocols = ['two-phase', 'paxos'] as const;

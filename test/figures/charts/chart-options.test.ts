@@ -135,7 +135,7 @@ test('the y axis zooms in on the confidence intervals and is marked as zoomed, u
   const low = the(axisOf(figure, 'y').range[0]);
   expect(low).toBeGreaterThan(85);
   for (const row of figure.rows) expect(100 * Number(row.low)).toBeGreaterThan(low);
-  expect(labelsOf(figure).join()).toContain('zoomed');
+  expect(labelsOf(figure)).toEqual([]);
   expect(figure.caption).toContain('zoomed');
   expect(figure.layout.shapes).toMatchObject([{ name: 'axis break' }]);
   const full = lossCurve(rare, { outcomes: 'both', yRange: [0, 100] });

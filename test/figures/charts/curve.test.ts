@@ -42,7 +42,7 @@ describe('a curve of sampled rates', () => {
 
   test('states the chart type, axes, ranges and trend in its alt text', () => {
     expect(figure.alt).toMatch(
-      /^Line chart, 2 lines \(both and alone\): fraction of runs, 0 to 100%, against messages, 1 to 8\. Both falls from/,
+      /^Line chart of two-generals, 2 lines \(both and alone\): fraction of runs, 0 to 100%, against messages, 1 to 8\. Both falls from/,
     );
     expect(figure.caption).toMatch(/2,000 trials per point, seed 4.*95% intervals/);
   });
@@ -100,13 +100,15 @@ describe('a curve of plain numbers', () => {
     expect(axisOf(figure, 'y').title.text).toBe('messages sent');
   });
 
-  test('shows values between 0 and 1 as percentages, unless `percent` is false', () => {
+  test('shows values between 0 and 1 as percentages, only with `percent`', () => {
     const rows = [
       { loss: 0, p: 1 },
       { loss: 0.5, p: 0.25 },
     ];
-    expect(axisOf(curve(rows, { x: 'loss', y: 'p' }), 'y').tickvals).toEqual([0, 25, 50, 75, 100]);
-    expect(axisOf(curve(rows, { x: 'loss', y: 'p', percent: false }), 'y').range[1]).toBeLessThan(2);
+    expect(axisOf(curve(rows, { x: 'loss', y: 'p', percent: true }), 'y').tickvals).toEqual([
+      0, 25, 50, 75, 100,
+    ]);
+    expect(axisOf(curve(rows, { x: 'loss', y: 'p' }), 'y').range[1]).toBeLessThan(2);
   });
 
   test('sorts the points by x', () => {
@@ -148,14 +150,15 @@ describe('the `marks` option', () => {
     const shares = curve(rows, {
       x: 'loss',
       y: (r) => r.loss / 2,
+      percent: true,
       marks: [{ x: 0.5, y: 0.25, label: 'here' }],
     });
     expect(tracesOf(shares, 'marks')[0]?.y).toEqual([25]);
   });
 
   test('lists the markers in the alt text', () => {
-    expect(drawWithMarks([{ x: 0.5, y: 0, label: '50%' }]).alt).toMatch(/; marked: 50%\.$/);
-    expect(drawWithMarks([]).alt).not.toMatch(/marked/);
+    expect(drawWithMarks([{ x: 0.5, y: 0, label: '50%' }]).alt).toMatch(/ Marked: 50%\.$/);
+    expect(drawWithMarks([]).alt).not.toMatch(/marked/i);
   });
 
   test('leaves the figure unchanged when it is empty', () => {
@@ -232,7 +235,7 @@ describe('a curve of measured values', () => {
     expect(points?.error_y?.array).toEqual([0.5, 0.5, 0.5]);
     const [line] = tracesOf(figure, 'exact');
     expect([line?.x[0], line?.y[0], line?.x.at(-1), line?.y.at(-1)]).toEqual([0, 1, 20, 3]);
-    expect(figure.caption).toMatch(/Bars show 95% intervals.*Lines: exact\.$/);
+    expect(figure.caption).toMatch(/Lines are drawn by the given formula\. Bars show 95% intervals/);
   });
 
   test('exports the mean, interval and percentile in each data row', () => {
@@ -261,6 +264,6 @@ test('a reference line has a label, and the alt text describes the data', () => 
     'Message delay (ms)',
     'Time (ms)',
   ]);
-  expect(figure.alt).toContain('rises from 15 to 70; reference line: bound.');
+  expect(figure.alt).toContain('rises from 15 to 70. Reference line: bound.');
   expect(curve(rows, { x: 'delay', y: 'time', exact: (x) => x }).alt).toContain('rises from 15 to 70');
 });

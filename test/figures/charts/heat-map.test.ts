@@ -17,7 +17,7 @@ const shapesOf = (figure: ReturnType<typeof heatMap>) =>
   }[];
 
 test('draws a labelled cell for each row, darker for lower values', () => {
-  const figure = heatMap(rows, { x: 'nodes', y: 'loss', value: 'success' });
+  const figure = heatMap(rows, { x: 'nodes', y: 'loss', value: 'success', percent: true });
   const lightness = (nodes: number) =>
     Number(/\d+/.exec(shapesOf(figure).find(({ x0 }) => x0 === nodes - 3)?.fillcolor ?? '')?.[0]);
   expect(lightness(3)).toBeLessThan(lightness(4));
@@ -42,6 +42,7 @@ test('draws a boundary line only between cells for which the `boundary` predicat
     x: 'nodes',
     y: 'loss',
     value: 'success',
+    percent: true,
     boundary,
     boundaryLabel: 'enough',
   });
@@ -62,7 +63,14 @@ test('draws a boundary line only between cells for which the `boundary` predicat
 
 test('the legend says on which side of a vertical boundary the `boundary` condition holds', () => {
   const boundary = (row: { nodes: number }) => row.nodes < 5;
-  const figure = heatMap(rows, { x: 'nodes', y: 'loss', value: 'success', boundary, boundaryLabel: 'few' });
+  const figure = heatMap(rows, {
+    x: 'nodes',
+    y: 'loss',
+    value: 'success',
+    percent: true,
+    boundary,
+    boundaryLabel: 'few',
+  });
   expect(labelsOf(figure)).toContain('Success rate (%)<br>Left of the line: few');
 });
 
@@ -87,6 +95,7 @@ test('the legend says on which side of a horizontal boundary the `boundary` cond
     x: 'nodes',
     y: 'loss',
     value: 'success',
+    percent: true,
     boundary: ({ loss }) => loss < 0.15,
     boundaryLabel: 'low',
   });
@@ -100,6 +109,7 @@ test('the caption explains the boundary line and the asterisks, and a tiny rate 
     x: 'a',
     y: 'b',
     value: 'success',
+    percent: true,
     boundary: ({ b }) => b < 1,
     boundaryLabel: 'low',
     ...marked,

@@ -45,9 +45,10 @@ describe('a solved curve', () => {
     ]);
     expect(tracesOf(figure, 'level')).toMatchObject([{ x: [0, 50], y: [90, 90] }]);
     expect(tracesOf(figure, 'crossing')).toMatchObject([{ x: [expect.closeTo(100 * truth, 8)], y: [90] }]);
-    for (const text of [figure.alt, figure.caption, labelsOf(figure).join()]) {
+    for (const text of [figure.alt, figure.caption]) {
       expect(text).toContain('falls below 90% at 13.5% loss');
     }
+    expect(labelsOf(figure)).toEqual(['13.5% loss', '90%']);
     expect(warn).not.toHaveBeenCalled();
   });
 
@@ -87,7 +88,7 @@ describe('a solved curve', () => {
   test('says so if it does not cross, and keeps the level on a fitted axis', () => {
     const figure = lossCurve(sweep(paxosRound, { loss: [0, 0.01, 0.02] }, { trials: 2000 }), { level: 0.9 });
     expect(figure.crossings).toEqual([]);
-    expect(labelsOf(figure).join()).toContain('stays above 90% from 0% to 2% loss');
+    expect(figure.caption).toContain('stays above 90% from 0% to 2% loss');
     expect(axisOf(figure, 'y').range[0]).toBeLessThan(90);
   });
 
@@ -205,7 +206,7 @@ describe('rows', () => {
     ['steps', (rounds: number) => 1 - 0.4 ** Math.ceil(rounds)],
   ])('cross between two whole numbers if their formula has %s between them', (_, exact) => {
     const byRounds = [1, 2, 3].map((rounds) => ({ rounds, success: exact(rounds) }));
-    expect(curve(byRounds, { x: 'rounds', y: 'success', level: 0.9, exact }).alt).toContain(
+    expect(curve(byRounds, { x: 'rounds', y: 'success', level: 0.9, exact, percent: true }).alt).toContain(
       'rises above 90% between 2 and 3 rounds',
     );
   });
@@ -256,6 +257,5 @@ describe('other attempts to mark 90%', () => {
   test('the others name the way that works', () => {
     expect(() => crossing(rates, 0.9)).toThrow('lossCurve(swept, { level: 0.9 }).crossings');
     expect(() => lossCurve(rates, { reference: 0.9 as never })).toThrow('use { level: 0.9 }');
-    expect(() => curve(rates, { x: 'loss', y: (row) => row.success })).toThrow('swept.points.map(');
   });
 });

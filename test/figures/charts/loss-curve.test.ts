@@ -3,7 +3,7 @@ import { range, sweep } from '../../../src/engines/simulate/sweep.js';
 import { experiment } from '../../../src/experiments/define-experiment.js';
 import { paxos, paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { twoGenerals, twoGeneralsResend } from '../../../src/experiments/two-generals.js';
-import { lossCurve } from '../../../src/figures/charts/loss-curve/loss-curve.js';
+import { lossCurve } from '../../../src/figures/charts/loss-curve.js';
 import type { Figure } from '../../../src/figures/core/figure.js';
 import { cancelTimer, decide, send, setTimer } from '../../../src/model/actions.js';
 import { constant, type Delay, uniform } from '../../../src/model/network.js';
@@ -238,9 +238,7 @@ describe('the exact probability curve', () => {
     const large = sweep(paxos, { rounds: [1, 9], nodes: 5, loss: [0, 0.5, 1] }, { trials: 20 });
     const drawn = lossCurve(large);
     expect(heights(drawn)).toHaveLength(2);
-    expect(drawn.caption).toMatch(
-      /Lines are exact, solved from the protocol \(9 rounds: by the closed form\)\. Bars/,
-    );
+    expect(drawn.caption).toMatch(/Lines are exact, solved from the protocol or by the closed form\. Bars/);
   });
 
   test('is computed at each value of a parameter other than loss', () => {

@@ -12,7 +12,6 @@ import {
   sweep,
 } from '../../../src/index.js';
 import { called } from '../../cli/run-cli.js';
-import { labelsOf } from '../inspect-figure.js';
 
 const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
 afterAll(() => warn.mockRestore());
@@ -27,7 +26,7 @@ const rows = [0, 0.1, 0.3].map((loss) => ({
   rare: loss / 100,
   shown: 100 - 100 * loss,
 }));
-const plot = (options: object) => curve(rows, { x: 'loss', y: 'success', ...options });
+const plot = (options: object) => curve(rows, { x: 'loss', y: 'success', percent: true, ...options });
 const { success } = solve(paxosRound()).outcomes;
 const inPercent = ({ loss }: { loss: number }) => paxosRound({ loss: loss / 100 });
 
@@ -40,10 +39,10 @@ test.each<[string, () => unknown, string]>([
   ],
   [
     'reference to percentages',
-    () => plot({ y: 'shown', reference: { label: '90%', y: () => 0.9 } }),
+    () => plot({ y: 'shown', percent: false, reference: { label: '90%', y: () => 0.9 } }),
     'write 90.',
   ],
-  ['level of percentages', () => plot({ y: 'shown', level: 0.9 }), 'write 90.'],
+  ['level of percentages', () => plot({ y: 'shown', percent: false, level: 0.9 }), 'write 90.'],
   ['xRange', () => lossCurve(swept, { xRange: [0, 0.3] }), 'For 0% to 30%, write [0, 30].'],
   [
     'xRange on a log axis',
@@ -53,6 +52,11 @@ test.each<[string, () => unknown, string]>([
   ['yRange', () => lossCurve(swept, { yRange: [0, 1.05] }), 'write [0, 105].'],
   ['yRange with failure', () => lossCurve(swept, { failure: true, yRange: [0.1, 100] }), 'write [0.001, 1].'],
   ['yRange of fractions', () => plot({ percent: false, yRange: [0, 100] }), 'write [0, 1].'],
+  [
+    'a heat map',
+    () => heatMap(rows, { x: 'loss', y: 'rare', value: 'shown', percent: true }),
+    'For 100%, write 1.',
+  ],
   ['zRange', () => heatMap(grid, { zRange: [0, 1] }), 'write [0, 100].'],
   [
     'xRange of a heat map',
@@ -103,7 +107,6 @@ test.each<[string, () => unknown, string]>([
   ['a guess of curve', () => plot({ guess: 70 }), 'For 70%, write 0.7.'],
   ['a range without data', () => plot({ yRange: [0.9, 1] }), 'write [90, 100].'],
   ['a failure range without data', () => plot({ failure: true, yRange: [10, 30] }), 'write [0.1, 0.3].'],
-  ['a heat map', () => heatMap(rows, { x: 'loss', y: 'rare', value: 'shown' }), 'For 100%, write 1.'],
 ])('the error for %s says what to write', (_, call, advice) => {
   expect(call).toThrow(advice);
 });
@@ -120,7 +123,7 @@ test('a reference outside the plot is reported, and not announced as if it were 
   expect(figure.data.map(({ name }) => name)).not.toContain('target');
   expect(figure.alt).not.toContain('target');
   const note = "The reference line 'target' is outside the plot";
-  expect(labelsOf(figure).join()).toContain(note);
+  expect(figure.caption).toContain(note);
   expect(warn).toHaveBeenCalledWith(expect.stringContaining(note));
 });
 

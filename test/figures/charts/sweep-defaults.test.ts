@@ -50,12 +50,14 @@ test('omitted outcomes that exclude the drawn one get no warning', () => {
   expect(console.warn).not.toHaveBeenCalled();
 });
 
-test('the caption of an unnamed system starts with the title', () => {
+test('a caption says what is plotted against what, and names the system only if it has a name', () => {
   const build = ({ nodes }: { nodes: number }) =>
     system({ nodes, role: stubborn, inputs: Array(nodes).fill(0), outcomes: { done: () => true } });
   const own = sweep(build, { nodes: [2, 3] }, trials);
-  expect(lossCurve(own, { x: 'nodes', title: 'Own bit' }).caption).toMatch(/^Own bit: 50 trials/);
-  expect(lossCurve(oral, { exact: false, outcomes: 'both', title: 'OM' }).caption).toMatch(/^Oral-messages/);
+  expect(lossCurve(own, { x: 'nodes' }).caption).toMatch(/^Done against nodes\. 50 trials/);
+  expect(lossCurve(oral, { exact: false, outcomes: 'both', yTitle: 'IC1 & IC2 (%)' }).caption).toMatch(
+    /^IC1 & IC2 against message loss, by nodes, for oral-messages, 1 traitor\./,
+  );
 });
 
 test('a table of a sweep has a row for each outcome at each point', () => {

@@ -8,7 +8,7 @@ import type { Parameters, System } from '../../../model/system.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
-import { formatLineLabel, formatSettings } from '../../core/format-text.js';
+import { formatSettings } from '../../core/format-text.js';
 import { describeMethod } from './describe-method.js';
 
 export interface ComparisonSweep extends Sweep {
@@ -46,22 +46,6 @@ export function chooseComparisonX(rows: readonly ComparisonResult[]): string | u
   return names.includes('loss')
     ? 'loss'
     : names.sort((a, b) => countValues(points, a) - countValues(points, b)).at(-1);
-}
-
-/** Names the line of each row, by the parameters that the column `x` does not determine. */
-export function labelLines(rows: readonly ComparisonResult[], x: string): string[] {
-  const points = rows.map(readPoint);
-  const columns = [...groupBy(rows, (row) => Reflect.get(row, x)).values()].map((group) =>
-    group.map(readPoint),
-  );
-  const names = listNames(points).filter((name) =>
-    (typeof points[0]?.[name] === 'string' ? [points] : columns).some(
-      (group) => countValues(group, name) > 1,
-    ),
-  );
-  return points.map((point) =>
-    formatLineLabel(Object.fromEntries(names.map((name) => [name, point[name] ?? '']))),
-  );
 }
 
 /** Whether all these names are results of `compare`. */

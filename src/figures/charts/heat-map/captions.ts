@@ -1,4 +1,4 @@
-import { distinct } from '../../../util/collections.js';
+import type { Sweep } from '../../../engines/simulate/sweep.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
@@ -12,7 +12,8 @@ import {
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
-import { formatCutoffNote } from '../captions.js';
+import { describeSystem, formatCutoffNote, UNPROVEN_KEY } from '../captions.js';
+import { findExtent } from '../line-chart/axes.js';
 import { formatInterval } from '../line-chart/series.js';
 import type { Category, Cell, HeatMap } from './cells.js';
 
@@ -24,10 +25,10 @@ export const formatCategory = (column: string, value: Category): string =>
       : formatNumeral(value);
 
 export function formatHover<R>(
-  { column, line, value, isMean, estimate }: Cell<R>,
-  { x, y, xs, ys, label }: HeatMap<R>,
+  { column, line, value, estimate }: Cell<R>,
+  { x, y, xs, ys, label, scale }: HeatMap<R>,
 ): string {
-  const format = isMean ? formatNumeral : formatShare;
+  const format = scale.isPercent ? formatShare : formatNumeral;
   const interval = estimate === null ? '' : `\n${formatInterval(estimate, format)}`;
   return `${formatSetting(x, xs[column] as Category)}, ${formatSetting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
@@ -65,23 +66,21 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
 }
 
 /** The lines of the key, which explains the numbers and the boundary. */
-export function formatKey<R>(map: HeatMap<R>): string[] {
-  const { label, scale } = map;
-  const isRate = label === 'success' || label === 'failure';
-  const numbers = scale.isPercent
-    ? isRate
-      ? formatRateTitle([label])
-      : `${capitalize(label)} (%)`
-    : `Mean ${label}`;
-  return [numbers, ...listLegends(map)];
+export const formatKey = <R>(map: HeatMap<R>): string[] => [nameNumbers(map), ...listLegends(map)];
+
+function nameNumbers<R>({ label, scale, cells }: HeatMap<R>): string {
+  if (!scale.isPercent)
+    return cells.flat().some(({ isMean }) => isMean) ? `Mean ${label}` : capitalize(label);
+  return label === 'success' || label === 'failure' ? formatRateTitle([label]) : `${capitalize(label)} (%)`;
 }
 
-/** Explains the boundary and the asterisks. */
+/** Explains the boundary and the marks. */
 function listLegends<R>({ cells, boundary, boundaryLabel, flag, flagLabel }: HeatMap<R>): string[] {
   const all = cells.flat();
   return [
     ...(boundary && boundaryLabel ? [`${describeSide(all, boundary)} the line: ${boundaryLabel}`] : []),
     ...(flag && all.some(({ row }) => flag(row)) ? [`* ${flagLabel}`] : []),
+    ...(all.some(({ unproven }) => unproven.length > 0) ? [`† ${UNPROVEN_KEY}`] : []),
   ];
 }
 
@@ -102,16 +101,24 @@ function describeSide<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolea
   return 'On one side of';
 }
 
-export function formatCaption<R>(map: HeatMap<R>): string {
-  const { scale } = map;
+/** @param sweep the source of the cells, unless they are a user's rows */
+export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): string {
+  const { scale, x, y } = map;
   const cells = map.cells.flat();
-  const trials = distinct(cells.flatMap(({ estimate }) => (estimate === null ? [] : [estimate.trials])));
-  const from = trials.length === 1 ? ` ${formatQuantity(trials[0] as number, 'trial')} per cell.` : '';
-  return `${scale.isPercent ? 'Values in percent' : 'Means'}; dark is ${scale.low}, white is ${scale.high}.${from}${listLegends(
-    map,
-  )
-    .map((line) => ` ${line}.`)
-    .join('')}${formatCutoffNote(cells.map(({ row }) => row as object))}`;
+  const subject = sweep && describeSystem(sweep);
+  const [least, most] = findExtent(cells.flatMap(({ estimate }) => estimate?.trials ?? []));
+  const sampling = [
+    least <= most &&
+      `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, 'trial')} per cell`,
+    sweep && `seed ${sweep.seed}`,
+  ].filter(Boolean);
+  return [
+    `${nameNumbers(map)} against ${formatAxisName(x)} and ${formatAxisName(y)}${subject ? `, for ${subject}` : ''}.`,
+    ` Dark is ${scale.low}, white is ${scale.high}.`,
+    sampling.length > 0 ? ` ${capitalize(sampling.join(', '))}.` : '',
+    ...listLegends(map).map((line) => ` ${line}.`),
+    formatCutoffNote(cells.map(({ row }) => row as object)),
+  ].join('');
 }
 
 export function tabulateCell<R>(

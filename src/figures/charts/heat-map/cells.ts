@@ -1,20 +1,26 @@
 import { findHiddenFailures, type UnprovenResult } from '../../../engines/unproven-results.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
-import { formatValue, suggestFraction } from '../../../util/argument-checks.js';
+import { formatValue } from '../../../util/argument-checks.js';
 import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatNumeral, formatShare, isShare, toAxisUnits, toPercent } from '../../core/format-text.js';
-import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
+import {
+  checkParameterUnit,
+  checkRangeUnit,
+  fitRangeToFractions,
+  type Scale,
+  suggestRange,
+} from '../check-units.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/axes.js';
 import { hasInterval } from '../message-measure.js';
-import { type Drawn, evaluateFormula } from '../row-formula.js';
+import { readNumber, type Value } from '../row-formula.js';
 
 /** A point of a sweep as `value` and `boundary` see it: its parameters and outcomes by name. */
 // biome-ignore lint/suspicious/noExplicitAny: the type of a sweep does not name its parameters
 export type PointRow = { readonly [column: string]: any };
 
-/** A rate or a mean with its grid position: `column` counts from the left, `line` from the bottom. */
+/** A value with its grid position: `column` counts from the left, `line` from the bottom. */
 export interface Cell<R> {
   readonly row: R;
   /** Not empty if the cell shows no failure although it is outside the protocol's proven range. */
@@ -91,23 +97,15 @@ export function listCategories<R extends object>(
   return shown;
 }
 
+/** A row without a value leaves its cell empty. */
 export function buildCells<R extends PointRow>(
-  rows: readonly R[],
-  value: Drawn<R>,
-  { x, y, xs, ys, label }: Pick<HeatMap<R>, 'x' | 'y' | 'xs' | 'ys' | 'label'>,
-  read: (row: R, column: keyof R & string) => unknown = (row, column) => row[column],
+  items: readonly { readonly row: R; readonly found: Value }[],
+  { x, y, xs, ys }: Pick<HeatMap<R>, 'x' | 'y' | 'xs' | 'ys'>,
 ): Cell<R>[] {
   const taken = new Set<string>();
-  return rows.map((row) => {
-    const found =
-      typeof value === 'string' ? read(row, value) : evaluateFormula(row, value as (row: object) => number);
-    const isMean = isMeasured(found) && Number.isFinite(found.mean);
-    const share = isEstimate(found) ? found.rate : isMean ? found.mean : found;
-    if (typeof share !== 'number' || !(isMean || (share >= 0 && share <= 1))) {
-      throw new ArgumentError(
-        `The value of a heat map must be a rate from 0 to 1 or a statistic returned by measure(), but '${label}' is ${formatValue(share)} in one row. ${suggestFraction(share)}`.trimEnd(),
-      );
-    }
+  return items.flatMap(({ row, found }) => {
+    if (found === null) return [];
+    const isMean = isMeasured(found);
     const at = { column: xs.indexOf(row[x]), line: ys.indexOf(row[y]) };
     const key = `${at.column} ${at.line}`;
     if (taken.has(key)) {
@@ -121,7 +119,7 @@ export function buildCells<R extends PointRow>(
       row,
       unproven,
       ...at,
-      value: share,
+      value: readNumber(found),
       isMean,
       estimate: isEstimate(found) || (isMean && hasInterval(found)) ? found : null,
     };
@@ -136,9 +134,17 @@ export const mixColour = (lightness: number): string =>
 
 export function chooseScale(
   cells: readonly Cell<unknown>[],
-  range: readonly number[] | undefined,
+  given: readonly number[] | undefined,
+  isPercent: boolean,
 ): ColourScale {
-  const isPercent = !cells.some(({ isMean }) => isMean);
+  const range =
+    given && !isPercent
+      ? fitRangeToFractions(
+          'zRange',
+          given,
+          cells.map(({ value }) => value),
+        )
+      : given;
   // With the intervals included, sampling noise cannot fill the whole scale.
   const values = cells
     .flatMap(({ value, estimate }) => [estimate?.low ?? value, estimate?.high ?? value])

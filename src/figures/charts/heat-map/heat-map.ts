@@ -3,7 +3,13 @@ import type { Sweep } from '../../../engines/simulate/sweep.js';
 import { markRow } from '../../../engines/unproven-results.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { formatParameter, listMeasures } from '../../../sweep-files/tabulate-sweep.js';
-import { checkChoice, checkFunction, checkString, formatValue } from '../../../util/argument-checks.js';
+import {
+  checkBoolean,
+  checkChoice,
+  checkFunction,
+  checkString,
+  formatValue,
+} from '../../../util/argument-checks.js';
 import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
@@ -23,21 +29,24 @@ import {
 } from '../../core/options.js';
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
-import { describeSystem, formatFigureNotice, formatWarning } from '../captions.js';
+import { formatFigureNotice, formatWarning } from '../captions.js';
+import { warnOfPercentages } from '../check-units.js';
 import { areResults, toSweep } from '../comparison/comparison-sweep.js';
 import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
-import { type Drawn, nameQuantity } from '../row-formula.js';
+import { type Column, type Drawn, isKnownRate, nameQuantity, readQuantity } from '../row-formula.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
 import { buildCells, chooseScale, listCategories, type PointRow } from './cells.js';
 import { drawHeatMap } from './draw.js';
 
 export interface HeatMapOptions<R> extends Omit<ChartOptions, 'xType' | 'yType'> {
   /** The columns along the x and y axes. Their values are numbers, or strings for a categorical axis. */
-  readonly x: keyof R & string;
-  readonly y: keyof R & string;
-  /** The quantity shown by colour, a proportion from 0 to 1 or a measure: a column name, or a formula over a row. */
+  readonly x: Column<R>;
+  readonly y: Column<R>;
+  /** The quantity shown by colour: a column name, or a formula over a row. */
   readonly value: Drawn<R>;
+  /** Whether the value is a rate, shown in per cent. Default: as for `curve`. */
+  readonly percent?: boolean;
   /** Draws a line between the cells for which this is true and those for which it is not. */
   readonly boundary?: (row: R) => boolean;
   /** Describes the cells where `boundary` is true, such as 'more than 3k nodes', for the key, caption and alt text. */
@@ -47,7 +56,7 @@ export interface HeatMapOptions<R> extends Omit<ChartOptions, 'xType' | 'yType'>
   /** What the asterisk means, such as 'sampled, not searched'. Required with `flag`. */
   readonly flagLabel?: string;
   /** A column with two or three values; each gets its own map, side by side. */
-  readonly beside?: keyof R & string;
+  readonly beside?: Column<R>;
   /** Names the figure's files. Default: the columns, such as 'both-by-nodes-and-traitors'. */
   readonly name?: string;
   /** The values of the darkest and lightest colour, such as [90, 100] for rates. Default: as for `yRange` of a line chart. */
@@ -61,6 +70,7 @@ const OPTIONS: OptionTable<HeatMapOptions<PointRow>> = {
   x: {},
   y: {},
   value: {},
+  percent: { check: checkBoolean },
   boundary: { check: checkPredicate },
   boundaryLabel: {},
   flag: {},
@@ -76,12 +86,11 @@ function checkPredicate(name: string, value: unknown): void {
 }
 
 /**
- * Plots a rate or a mean over a grid, as colours and numbers: dark is low, white is high. A cell without a
- * row stays empty. The option `boundary` draws a line where a condition starts to hold.
+ * Plots a rate, a mean or a plain number over a grid, as colours and numbers: dark is low, white is high. A cell without a
+ * value stays empty. The option `boundary` draws a line where a condition starts to hold.
  *
  * @param rows for example, samples together with the parameters that were varied
- * @throws ArgumentError for an unknown option or column, two rows for one cell, or a plain number outside 0
- *   to 1
+ * @throws ArgumentError for an unknown option or column, or two rows for one cell
  * @example
  * const rows = [3, 4, 5].flatMap((nodes) =>
  *   [1, 2].map((traitors) => ({ ...sample(majorityVote({ nodes, traitors, strategy: 'silent' })), nodes, traitors })),
@@ -164,29 +173,38 @@ function plotRows(
     throw new ArgumentError(
       `heatMap draws at most three maps side by side, but '${beside}' has ${maps.length} values. Use it as x or y instead.`,
     );
+  const values = readQuantity(
+    sweep && typeof value === 'string' ? rows.map((row) => ({ [value]: readResult(row, value) })) : rows,
+    value,
+  );
+  if (values.every((found) => found === null))
+    throw new ArgumentError(`There is nothing to plot, because '${label}' has no value in any row.`);
+  const items = rows.map((row, i) => ({ row, found: values[i] ?? null }));
   const cells = maps.map((map) =>
     buildCells(
-      rows.filter((row) => map === null || row[beside as string] === map),
-      value,
-      { x, y, xs, ys, label },
-      sweep && readResult,
+      items.filter(({ row }) => map === null || row[beside as string] === map),
+      { x, y, xs, ys },
     ),
   );
+  const isRate = options.percent ?? isKnownRate(rows, value, values);
+  if (isRate)
+    warnOfPercentages(
+      `With \`percent\`, '${label}'`,
+      cells.flat().map((cell) => cell.value),
+      'Or remove that option.',
+    );
   const headings =
     beside === undefined
       ? []
       : maps.map((map) => formatSetting(beside, typeof map === 'number' ? map : String(map)));
-  const scale = chooseScale(cells.flat(), options.zRange);
+  const scale = chooseScale(cells.flat(), options.zRange, isRate);
   const map = { x, y, xs, ys, label, cells, headings, scale, boundary, boundaryLabel, flag, flagLabel };
   const notice = formatFigureNotice(cells.flat().flatMap(({ unproven }) => unproven));
   return createFigure(
     {
       name: options.name ?? slugify(`${typeof value === 'string' ? value : 'formula'} by ${x} and ${y}`),
-      alt: formatAltText(map) + omitted,
-      notice: notice && `† ${notice}`,
-      caption: sweep
-        ? `${describeSystem(sweep, options.title)}, seed ${sweep.seed}. ${formatCaption(map)}${omitted}${formatWarning(sweep)}`
-        : formatCaption(map),
+      alt: formatAltText(map) + omitted + notice,
+      caption: formatCaption(map, sweep) + omitted + (sweep ? formatWarning(sweep) : '') + notice,
       rows: cells.flatMap((group, i) =>
         group.map((cell) =>
           markRow(

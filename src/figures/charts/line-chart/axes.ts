@@ -1,4 +1,5 @@
 import { printWarning } from '../../../engines/warn-in-cell.js';
+import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { formatQuantity, roundValue } from '../../core/format-text.js';
@@ -6,11 +7,12 @@ import type { Point } from '../../core/geometry.js';
 import { readPart } from '../../core/layout-overrides.js';
 import type { Style } from '../../core/options.js';
 import { measureWidest } from '../../core/text-layout.js';
+import { HEIGHT, MARGIN, MARKER, WIDTH } from '../../core/theme.js';
 import { formatRange } from '../captions.js';
-import { checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
-import type { ChartAxis, ChartPoint, Level, LineChart, Series } from './series.js';
+import { checkRangeUnit, namesPercent, type Scale, suggestRange } from '../check-units.js';
+import type { ChartAxis, ChartPoint, LineChart, Series } from './series.js';
 
-/** Applies the axis options and fits the y axis. What a reader could overlook as a result is put in `notes`. */
+/** Applies the axis options and fits the y axis. What a reader could overlook as a result is put in `keys` and `notes`. */
 export function resolveAxes(given: LineChart, style: Style): LineChart {
   const isDrawable = ({ x, y }: Point): boolean =>
     (style.xType !== 'log' || x > 0) && (style.yType !== 'log' || y > 0);
@@ -60,24 +62,60 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
   ];
   for (const text of outside) printWarning(`${text}, whose y axis covers ${formatRange(y)}.`);
   const omitted = listPoints(given.series).length - points.length;
+  const visible = points.filter(isVisible);
+  const keys = [
+    ...(visible.some(({ isBound }) => isBound) ? ['Open triangles: upper bounds, none observed'] : []),
+    ...distinct(visible.flatMap(({ caveat }) => (caveat ? `Open markers: ${caveat}` : []))),
+  ];
   const notes = [
-    ...(y.fitted ? [`y axis zoomed to ${y.low}–${y.high}${y.unit ?? ''}`] : []),
-    ...(points.some((point) => point.isBound && isVisible(point))
-      ? ['Open triangles: upper bounds (count 0)']
-      : []),
-    ...(omitted > 0 ? [`Log axis omits ${formatQuantity(omitted, 'point')} ≤ 0`] : []),
+    ...(y.fitted ? [`The y axis is zoomed to ${y.low}–${y.high}${y.unit ?? ''}`] : []),
+    ...(omitted > 0 ? [`The log axis omits ${formatQuantity(omitted, 'point')} at or below 0`] : []),
     ...outside,
+    ...keys,
   ];
   return {
     ...given,
-    series: series.filter((one) => !hidden.includes(one)),
+    series: markDense(
+      series.filter((one) => !hidden.includes(one)),
+      { x, y },
+    ),
     x,
     y,
+    keys,
     notes,
     marks: (given.marks ?? []).filter(isVisible),
     ...(level && { level: { ...level, crossings, isHidden: isLevelHidden } }),
   };
 }
+
+/** Marks the series in which many markers would touch their neighbours in a plot of the default size. */
+function markDense(series: readonly Series[], axes: Pick<LineChart, 'x' | 'y'>): Series[] {
+  const measure = (name: 'x' | 'y', pixels: number): ((a: Point, b: Point) => number) => {
+    const axis = axes[name];
+    const [from, to] = computeRange(axis);
+    return (a, b) => (pixels * (toPosition(axis, a[name]) - toPosition(axis, b[name]))) / (to - from);
+  };
+  const across = measure('x', WIDTH - MARGIN.l - MARGIN.r);
+  const up = measure('y', HEIGHT - MARGIN.t - MARGIN.b);
+  return series.map((one) => {
+    const { points, isScattered } = one;
+    const touching = points.slice(1).filter((point, i) => {
+      const previous = points[i] as Point;
+      return Math.hypot(across(point, previous), up(point, previous)) < 1.2 * MARKER;
+    });
+    const isDense = !isScattered && (points.length > MAX_MARKERS || touching.length > MAX_TOUCHING);
+    return isDense ? { ...one, isDense } : one;
+  });
+}
+
+const MAX_MARKERS = 45;
+const MAX_TOUCHING = 10;
+
+/** Finds the least and the greatest value. `Math.min(...values)` overflows the stack with many rows. */
+export const findExtent = (values: readonly number[]): [number, number] => [
+  values.reduce((a, b) => Math.min(a, b), Infinity),
+  values.reduce((a, b) => Math.max(a, b), -Infinity),
+];
 
 /** Whether a value is on the axis, including its padding. */
 function isInRange(axis: ChartAxis, value: number): boolean {
@@ -141,7 +179,7 @@ function resolveAxis(
   style: Style,
 ): ChartAxis {
   const { ticks: _, ...base } = natural;
-  const [min, max] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
+  const [min, max] = findExtent(values);
   const log = style[`${name}Type`] === 'log';
   const range = style[`${name}Range`];
   if (readPart(style.layout, `${name}axis`).autorange) {
@@ -167,18 +205,23 @@ function resolveAxis(
   }
   if (log) return { ...base, log, low: min < max ? min : min / 2, high: min < max ? max : max * 2 };
   const share = (max - min) / (natural.high - natural.low);
-  // Below the lower limit, the differences are rounding errors.
-  if (name === 'x' || share >= FIT_BELOW || share < 1e-9) return natural;
+  // Below the lower limit, the differences are rounding errors. Rates that are all 0% or 100% leave nothing to zoom into.
+  const isExtreme = natural.unit === '%' && lines.flat().every((value) => value === 0 || value === 100);
+  if (name === 'x' || share >= FIT_BELOW || share < 1e-9 || isExtreme) return natural;
   return { ...base, ...roundOutwards(min, max), fitted: true };
 }
 
-export function computePlainAxis(series: readonly Series[], level?: Level): { low: number; high: number } {
+/** @param others the heights of whatever else the axis should cover */
+export function computePlainAxis(
+  series: readonly Series[],
+  others: readonly number[],
+): { low: number; high: number } {
   const values = series.flatMap(({ points, exact }) => [
     ...points.flatMap(({ y, low = y, high = y }) => [low, y, high]),
     ...exact.map(({ y }) => y),
   ]);
-  if (level) values.push(level.y);
-  const [least, most] = [Math.min(0, ...values), Math.max(...values)];
+  const [lowest, most] = findExtent([...values, ...others]);
+  const least = Math.min(0, lowest);
   return most > least
     ? { low: least, high: least + (most - least) * 1.06 }
     : { low: least - 1, high: most + 1 };
@@ -231,8 +274,24 @@ export interface Ticks {
   readonly layout: PlotlyPart;
 }
 
-/** The densest ticks whose labels do not collide on an axis of `length` pixels. */
-export function chooseTicks(axis: ChartAxis, length: number, fontSize: number, direction: 'x' | 'y'): Ticks {
+/**
+ * The densest ticks whose labels do not collide on an axis of `length` pixels.
+ *
+ * @param title the user's title of the axis. If it does not name the unit, the labels do.
+ */
+export function chooseTicks(
+  axis: ChartAxis,
+  length: number,
+  fontSize: number,
+  direction: 'x' | 'y',
+  title?: string,
+): Ticks {
+  const suffix = axis.unit === '%' && title !== undefined && !namesPercent(title) ? '%' : '';
+  const addSuffix = ({ values, labels, layout }: Ticks): Ticks => {
+    const texts = labels.map((label) => label + suffix);
+    const changes = 'tickvals' in layout ? { ticktext: texts } : { ticksuffix: suffix };
+    return { values, labels: texts, layout: { ...layout, ...(suffix && changes) } };
+  };
   const [from, to] = computeRange(axis).sort((a, b) => a - b);
   const fits = ({ values, labels }: Ticks): boolean => {
     const room = direction === 'y' ? 1.35 * fontSize : measureWidest(labels, fontSize) + 0.5 * fontSize;
@@ -240,7 +299,10 @@ export function chooseTicks(axis: ChartAxis, length: number, fontSize: number, d
     return pixels.every((pixel, i) => i === 0 || pixel - (pixels[i - 1] as number) >= room);
   };
   const preferred = axis.ticks ? [fixTicks(axis.ticks)] : [];
-  const candidates = [...preferred, ...(axis.log ? listLogTicks(axis, from, to) : listLinearTicks(from, to))];
+  const candidates = [
+    ...preferred,
+    ...(axis.log ? listLogTicks(axis, from, to) : listLinearTicks(from, to)),
+  ].map(addSuffix);
   const ticks = candidates.find(fits) ?? (candidates.at(-1) as Ticks);
   // The padding below a fitted range holds the break mark, so it gets no tick.
   const first = hasBreak(axis) ? ticks.values.findIndex((value) => value >= axis.low) : 0;
@@ -281,7 +343,9 @@ function listLogTicks(axis: ChartAxis, from: number, to: number): Ticks[] {
     listMultiples(stride, Math.floor(from), to)
       .flatMap((exponent) => mantissas.map((mantissa) => Number(`${mantissa}e${exponent}`)))
       .filter((value) => toPosition(axis, value) >= from && toPosition(axis, value) <= to);
+  const round = select([1, 2, 3, 5], 1);
   return [
+    ...(to - from < 1 && round.length >= 3 ? [round] : []),
     ...(to - from < 1 ? listLinearTicks(10 ** from, 10 ** to).map(({ values }) => values) : []),
     ...(to - from < 2.5 ? [select([1, 2, 5], 1), select([1, 3], 1)] : []),
     ...[1, 2, 3, 5, 10, 50].map((stride) => select([1], stride)),

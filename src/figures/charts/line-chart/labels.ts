@@ -21,6 +21,9 @@ import { type ChartPoint, getLevelPath, getPath, type LineChart, type Mark, type
 /** The width of secondary lines. */
 export const THIN_LINE = 1.6;
 
+/** Labels avoid this many markers of a series, which bounds the time for a large scatter plot. */
+const MAX_OBSTACLES = 200;
+
 /** The least distance between the centres of stacked labels, in em. */
 const SPACING = 1.2;
 
@@ -106,6 +109,10 @@ export function labelAlong(
     toPixels({ x, y: high }),
   ];
   const spots: readonly Mark[] = [
+    // A single line has no label to hold its crossings.
+    ...(level && series.length === 1
+      ? level.crossings.map(({ x, label }) => ({ x, y: level.y, label: label + level.unit }))
+      : []),
     ...marks,
     ...(guess === undefined ? [] : [{ ...guess, label: GUESS_LABEL }]),
   ];
@@ -122,7 +129,9 @@ export function labelAlong(
     size: frame.fontSize,
     lines: series.slice(styles.length).flatMap((one) => toSegments(trace(one))),
     marks: [
-      ...series.flatMap((one) => [...one.points, ...one.recorded].map(bar)),
+      ...series.flatMap((one) =>
+        one.isDense ? [] : [...one.points, ...one.recorded].slice(0, MAX_OBSTACLES).map(bar),
+      ),
       ...spots.map((spot): Segment => [toPixels(spot), toPixels(spot)]),
       ...(level?.crossings.map(({ x }) => bar({ x, y: level.y, hover: '' })) ?? []),
     ],

@@ -6,6 +6,7 @@ import type { Style } from '../../core/options.js';
 import { LINE_HEIGHT, measureWidest, type TextBlock, WIDEST_FONT, wrapText } from '../../core/text-layout.js';
 import { ANSWER_HEIGHT, FONT_SIZE, HEIGHT, INK, MARGIN, WIDTH } from '../../core/theme.js';
 import { chooseTicks, type Ticks } from './axes.js';
+import type { LegendEntries } from './encoding.js';
 import type { LineChart } from './series.js';
 
 /** Where the lines are labelled. */
@@ -27,6 +28,7 @@ export function planFrame(
   style: Style,
   labelPosition: LabelPosition,
   fontSize: number,
+  entries: LegendEntries,
 ): Plan {
   const scale = (pixels: number): number => Math.round((pixels * fontSize) / FONT_SIZE);
   const sizeOf = (path: string): number => readFontSize(style, path, fontSize);
@@ -38,20 +40,19 @@ export function planFrame(
       ? scale(18) + Math.ceil(WIDEST_FONT * measureWidest(labels, fontSize))
       : scale(MARGIN.r);
   const overrides = readPart(style.layout, 'margin');
-  const remarks = [...(chart.level?.summary ?? []), ...(chart.notes ?? [])];
 
   // Margins and wrapping depend on each other. The side margins only grow, so this ends.
   for (let sides = { l: scale(MARGIN.l), r: right, ...overrides }; ; ) {
     const plotWidth = width - sides.l - sides.r;
-    const notes = wrapText(remarks.map(escapeMarkup).join('<br>'), fontSize, width - sides.l);
+    const notes = wrapText((chart.keys ?? []).map(escapeMarkup).join('<br>'), fontSize, width - sides.l);
     const xTitle = wrapText(
-      style.xTitle ?? escapeMarkup(chart.x.title),
+      style.hideXTitle ? '' : (style.xTitle ?? escapeMarkup(chart.x.title)),
       sizeOf('xaxis.title.font'),
       plotWidth + 2 * Math.min(sides.l, sides.r),
     );
     const axisHeight = scale(20) + Math.ceil(LINE_HEIGHT * sizeOf('xaxis.tickfont')) + xTitle.height;
     const room = { plotWidth, rowWidth: width - sides.l, axisHeight };
-    const legend = planLegend(labelPosition === 'legend' ? labels : [], style, fontSize, room);
+    const legend = planLegend(labelPosition === 'legend' ? entries : { items: [] }, style, fontSize, room);
     const header =
       title.height + (chart.answer === undefined ? 0 : ANSWER_HEIGHT) + legend.above + notes.height;
     const height = style.height ?? HEIGHT + header + legend.below + legend.stretch;
@@ -62,12 +63,18 @@ export function planFrame(
     });
     const plotHeight = height - margin.t - margin.b;
     const yTitle = wrapText(
-      style.yTitle ?? escapeMarkup(chart.y.title),
+      style.hideYTitle ? '' : (style.yTitle ?? escapeMarkup(chart.y.title)),
       sizeOf('yaxis.title.font'),
       plotHeight + 2 * scale(MARGIN.t),
     );
-    const x = { title: xTitle, ticks: chooseTicks(chart.x, plotWidth, sizeOf('xaxis.tickfont'), 'x') };
-    const y = { title: yTitle, ticks: chooseTicks(chart.y, plotHeight, sizeOf('yaxis.tickfont'), 'y') };
+    const x = {
+      title: xTitle,
+      ticks: chooseTicks(chart.x, plotWidth, sizeOf('xaxis.tickfont'), 'x', style.xTitle),
+    };
+    const y = {
+      title: yTitle,
+      ticks: chooseTicks(chart.y, plotHeight, sizeOf('yaxis.tickfont'), 'y', style.yTitle),
+    };
     const needed = {
       l: Math.max(
         sides.l,
@@ -92,6 +99,7 @@ export function planFrame(
 interface LegendPlan {
   readonly entrywidth: number;
   readonly itemwidth: number;
+  readonly fontSize: number;
   /** The height of its title and entries. */
   readonly height: number;
   /** What it adds to the top margin, to the bottom margin and to the height of the plot. */
@@ -143,25 +151,32 @@ function readPosition({ layout }: Style) {
   return { isHorizontal, followsPlot, x, y, xanchor, yanchor };
 }
 
-/** @param labels plotly markup; none for a chart without a legend */
-function planLegend(
-  labels: readonly string[],
+/** @param entries without items for a chart that has no legend */
+export function planLegend(
+  entries: LegendEntries,
   style: Style,
   fontSize: number,
   room: LegendSpace,
 ): LegendPlan {
   const { plotWidth, rowWidth, axisHeight } = room;
+  const labels = entries.items.map(({ label }) => escapeMarkup(label));
   const position = readPosition(style);
-  const size = readFontSize(style, 'legend.font', fontSize);
-  const widest = measureWidest(labels, size);
   const itemwidth = Math.min(44, Math.max(30, Math.round((44 * fontSize) / FONT_SIZE)));
+  // Entries that must line up may use a slightly smaller font.
+  const fit =
+    (plotWidth / (entries.columns ?? 1) - itemwidth - LEGEND_GAP - 1) / measureWidest(labels, fontSize);
+  const shrinks = entries.columns !== undefined && style.fontSize === undefined && fit >= 0.8 && fit < 1;
+  const size = readFontSize(style, 'legend.font', shrinks ? Math.floor(fit * fontSize) : fontSize);
+  const widest = measureWidest(labels, size);
   const width = widest + itemwidth + LEGEND_GAP;
-  const columns = position?.isHorizontal === false ? 1 : Math.max(1, Math.floor(plotWidth / width));
+  const fitting = position?.isHorizontal === false ? 1 : Math.max(1, Math.floor(plotWidth / width));
+  const columns = Math.min(fitting, entries.columns ?? fitting);
   const rows = Math.ceil(labels.length / columns) + ('title' in readPart(style.layout, 'legend') ? 1 : 0);
   const height = Math.ceil(rows * measureLegendRow(size));
   // Spare room goes to the entries, because a browser may substitute a wider font.
-  const spare = Math.floor(Math.min(1.2 * widest, plotWidth / columns - itemwidth - LEGEND_GAP));
-  const sizes = { entrywidth: Math.max(widest, spare), itemwidth, height };
+  const full = plotWidth / columns - itemwidth - LEGEND_GAP;
+  const spare = Math.floor(columns === entries.columns ? full : Math.min(1.2 * widest, full));
+  const sizes = { entrywidth: Math.max(widest, spare), itemwidth, height, fontSize: size };
   const plan = { ...sizes, above: 0, below: 0, stretch: 0, right: 0, overflows: false };
   if (labels.length === 0) return plan;
   if (position === undefined) return { ...plan, above: height, overflows: width > rowWidth };
@@ -187,7 +202,6 @@ function planLegend(
 
 /** The figure around a planned legend, in pixels. */
 interface Surroundings {
-  readonly fontSize: number;
   readonly height: number;
   readonly plotHeight: number;
   readonly axisHeight: number;
@@ -198,7 +212,7 @@ export function drawLegend(plan: LegendPlan, style: Style, frame: Surroundings):
   const position = readPosition(style);
   const plotHeight = Math.max(1, frame.plotHeight);
   const common = {
-    font: { size: frame.fontSize, color: INK },
+    font: { size: plan.fontSize, color: INK },
     itemwidth: plan.itemwidth,
     traceorder: 'normal',
     // Without this, a long legend would scroll in a cell.

@@ -1,6 +1,4 @@
 import { ArgumentError } from '../../../util/errors.js';
-import { createFigure, type Description } from '../../core/create-figure.js';
-import type { Figure } from '../../core/figure.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
@@ -20,37 +18,44 @@ import {
   MARKER,
   PAPER,
   type SeriesStyle,
-  seriesStyle,
 } from '../../core/theme.js';
-import { createLegendTrace, createTrace } from '../../core/traces.js';
+import { createTrace } from '../../core/traces.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, hasBreak } from './axes.js';
+import { drawLegendEntries, type Encoding, encodeSeries } from './encoding.js';
 import { areEndsApart, labelAlong, labelEnds, THIN_LINE } from './labels.js';
 import { drawLegend, type LabelPosition, type Plan, planFrame } from './layout.js';
-import { type ChartPoint, getLevelPath, type LineChart, type Mark, type Series } from './series.js';
+import {
+  type ChartPoint,
+  getLevelPath,
+  type LineChart,
+  listCrossings,
+  type Mark,
+  type Series,
+} from './series.js';
 
 /** With more lines than this, a legend replaces the labels on the lines. */
 const MAX_LABELS = 4;
 
-/** @param chart the result of `resolveAxes` */
-export function createLineChart(chart: LineChart, style: Style, description: Description): Figure {
-  const { guess: _guess, answer: _answer, ...plain } = chart;
-  const draw = (current: Style): Plot => drawLineChart(current.hideGuess ? plain : chart, current);
-  return createFigure(description, { style, draw, resizable: true });
-}
-
-function drawLineChart(chart: LineChart, style: Style): Plot {
-  const colorway = (style.layout.colorway ?? []) as readonly string[];
-  const styles = chart.series.map((_, i): SeriesStyle => {
-    const colour = colorway[i % colorway.length];
-    return { ...seriesStyle(i), ...(colour && { colour, text: colour }) };
-  });
-  const { plan, labels, showlegend } = arrange(chart, style, styles);
+/**
+ * Draws a chart with one pair of axes.
+ *
+ * @param given the result of `resolveAxes`
+ * @param shared the styles of a panel whose lines the legend of the whole figure explains
+ */
+export function drawLineChart(given: LineChart, style: Style, shared?: readonly SeriesStyle[]): Plot {
+  const hasLabels = shared === undefined && given.series.length > 1;
+  const chart = hasLabels ? labelCrossings(given) : given;
+  const encoding = shared ? { styles: shared, items: [] } : encodeSeries(chart, style);
+  const { plan, labels, showlegend } = arrange(chart, style, encoding, hasLabels);
   const { width, height, margin, fontSize, notes, axisHeight } = plan;
   const plotHeight = measurePlotArea(plan).height;
-  const surroundings = { fontSize, height, plotHeight, axisHeight, notesHeight: notes.height };
+  const surroundings = { height, plotHeight, axisHeight, notesHeight: notes.height };
   return {
-    data: drawTraces(chart, styles, showlegend, Math.min(1, Math.max(0.5, fontSize / FONT_SIZE))),
+    data: scaleTraces(
+      [...drawTraces(chart, encoding.styles), ...(showlegend ? drawLegendEntries(encoding) : [])],
+      fontSize,
+    ),
     layout: applyTheme({
       width,
       height,
@@ -71,15 +76,32 @@ function drawLineChart(chart: LineChart, style: Style): Plot {
   };
 }
 
+/** Adds to each line's label where it crosses the level: '5 nodes (13.5% loss)'. */
+function labelCrossings(chart: LineChart): LineChart {
+  const { level, series } = chart;
+  if (level === undefined) return chart;
+  const unit = series.length > MAX_LABELS ? '' : level.unit;
+  return {
+    ...chart,
+    series: series.map((one, i) => {
+      const places = listCrossings(chart, i);
+      return places === '' ? one : { ...one, label: `${one.label} (${places}${unit})` };
+    }),
+  };
+}
+
 /** Tries labels at the ends of the lines, then labels along them, then a legend. */
 function arrange(
   chart: LineChart,
   style: Style,
-  styles: readonly SeriesStyle[],
+  encoding: Encoding,
+  hasLabels: boolean,
 ): { plan: Plan; labels: PlotlyPart[]; showlegend: boolean } {
-  const count = chart.series.length;
+  const { styles } = encoding;
+  const { series } = chart;
+  const count = series.length;
   const planFor = (labelPosition: LabelPosition): Plan =>
-    fitFrame(style, (size) => planFrame(chart, style, labelPosition, size));
+    fitFrame(style, (size) => planFrame(chart, style, labelPosition, size, encoding));
   const use = (labelPosition: LabelPosition) => {
     const plan = planFor(labelPosition);
     const ends = labelPosition === 'ends' ? labelEnds(chart, plan, styles) : [];
@@ -89,12 +111,15 @@ function arrange(
       showlegend: labelPosition === 'legend',
     };
   };
-  if (style.showlegend ?? (count > MAX_LABELS || 'legend' in style.layout)) return use('legend');
-  if (count === 1) return use('none');
+  // Labels that name two parameters, or stand in a cloud of points, are harder to read than a legend.
+  const prefersLegend =
+    count > MAX_LABELS || encoding.columns !== undefined || series.some((one) => one.isScattered);
+  if (style.showlegend ?? ((hasLabels && prefersLegend) || 'legend' in style.layout)) return use('legend');
+  if (!hasLabels) return use('none');
 
   const plan = planFor('along');
-  const withEnds = planFrame(chart, style, 'ends', plan.fontSize);
-  const hasRoom = measurePlotArea(withEnds).width >= 0.45 * plan.width && withEnds.margin.r > plan.margin.r;
+  const withEnds = planFrame(chart, style, 'ends', plan.fontSize, encoding);
+  const hasRoom = measurePlotArea(withEnds).width >= 0.6 * plan.width && withEnds.margin.r > plan.margin.r;
   if (hasRoom && areEndsApart(chart, withEnds)) return use('ends');
   const labels = count <= 2 * MAX_LABELS ? labelAlong(chart, plan, styles) : null;
   if (labels !== null) return { plan, labels, showlegend: false };
@@ -154,22 +179,20 @@ const STAR_SIZE = 22;
 const RING_SIZE = MARKER + 5;
 const RECORDED_DOT_SIZE = 5;
 
-/** @param scale of markers and lines, which shrink with the font */
-function drawTraces(
-  chart: LineChart,
-  styles: readonly SeriesStyle[],
-  legend: boolean,
-  scale: number,
-): PlotlyPart[] {
+function drawTraces(chart: LineChart, styles: readonly SeriesStyle[]): PlotlyPart[] {
   const { series, guess, marks = [] } = chart;
-  const traces = [
+  return [
     ...(guess === undefined ? [] : [drawGuess(guess)]),
     ...drawLevel(chart, styles),
     ...series.flatMap((one, i) => drawSeries(one, styles[i] as SeriesStyle, i)),
     ...drawCrossings(chart, styles),
     ...(marks.length === 0 ? [] : [drawMarks(marks)]),
-    ...(legend ? series.map((one, i) => drawLegendEntry(one, styles[i] as SeriesStyle)) : []),
   ];
+}
+
+/** Markers and lines shrink with the font. */
+export function scaleTraces(traces: PlotlyPart[], fontSize: number): PlotlyPart[] {
+  const scale = Math.min(1, Math.max(0.5, fontSize / FONT_SIZE));
   if (scale === 1) return traces;
   return mapLeaves(traces, (value, key) =>
     /^(size|width|thickness)$/.test(key) ? (value as number) * scale : value,
@@ -177,14 +200,14 @@ function drawTraces(
 }
 
 function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPart[] {
-  const { label, exact } = series;
+  const { label, exact, isDense, isScattered } = series;
   const points = series.points.filter(({ isBound }) => !isBound);
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
   const bounds = [...series.points, ...series.recorded].filter(({ isBound }) => isBound);
   const { colour, dash, symbol } = style;
   const sampled = points.some(({ low }) => low !== undefined);
   const common = { name: escapeMarkup(label), legendgroup: label, showlegend: false, cliponaxis: false };
-  const drawMarkers = (items: readonly ChartPoint[], attributes: PlotlyPart): PlotlyPart[] =>
+  const drawPoints = (items: readonly ChartPoint[], attributes: PlotlyPart): PlotlyPart[] =>
     items.length === 0
       ? []
       : [
@@ -195,22 +218,35 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
             ...attributes,
           }),
         ];
-  const exactLine = { color: colour, dash, width: LINE, simplify: false };
+  const exactLine = { color: colour, dash, width: series.isReference ? HAIRLINE : LINE, simplify: false };
+  const line = { color: colour, dash, width: sampled ? HAIRLINE : LINE };
+  const marker = { symbol, size: MARKER, color: colour, opacity: 1, line: { color: PAPER, width: 1 } };
+  const markers = {
+    // A white rim would erase the neighbours in a cloud of points.
+    marker: isScattered ? { symbol, size: MARKER - 3, color: colour, opacity: 0.6 } : marker,
+    ...(exact.length === 0 && !isScattered && { mode: 'lines+markers', line }),
+    ...(sampled && { error_y: drawErrorBars(points, colour) }),
+  };
+  // Beside an exact curve, the sampled values are a thin line of their own.
+  const dense = {
+    mode: 'lines',
+    line: exact.length > 0 ? { color: colour, width: 1 } : { ...line, width: LINE },
+  };
   return [
+    ...(isDense && sampled ? [drawBand(points, colour, common)] : []),
     ...(exact.length > 0
       ? [createTrace(exact, { ...common, meta: 'exact', mode: 'lines', line: exactLine })]
       : []),
-    ...drawMarkers(points, {
-      meta: sampled ? 'sampled' : 'computed',
-      ...(exact.length === 0 && {
-        mode: 'lines+markers',
-        line: { color: colour, dash, width: sampled ? HAIRLINE : LINE },
-      }),
-      marker: { symbol, size: MARKER, color: colour, opacity: 1, line: { color: PAPER, width: 1 } },
-      ...(sampled && { error_y: drawErrorBars(points, colour) }),
-    }),
+    ...drawPoints(points, { meta: sampled ? 'sampled' : 'computed', ...(isDense ? dense : markers) }),
+    ...drawPoints(
+      points.filter(({ caveat }) => caveat !== undefined),
+      {
+        meta: 'caveat',
+        marker: { ...marker, size: MARKER + 1, color: PAPER, line: { color: colour, width: HAIRLINE } },
+      },
+    ),
     // Small and on top, so that a second set of markers does not bury the curves.
-    ...drawMarkers(recorded, {
+    ...drawPoints(recorded, {
       meta: 'recorded',
       marker: {
         symbol: 'circle',
@@ -221,7 +257,7 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
       },
     }),
     // Series with the same number of trials have the same bound; different sizes keep each one visible.
-    ...drawMarkers(bounds, {
+    ...drawPoints(bounds, {
       meta: 'bound',
       marker: {
         symbol: 'triangle-down-open',
@@ -231,6 +267,22 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
       },
     }),
   ];
+}
+
+/** The intervals of a dense line, whose error bars would merge. */
+function drawBand(points: readonly ChartPoint[], colour: string, common: PlotlyPart): PlotlyPart {
+  const outline = [
+    ...points.map(({ x, y, high = y }) => ({ x, y: high })),
+    ...points.map(({ x, y, low = y }) => ({ x, y: low })).reverse(),
+  ];
+  return createTrace(outline, {
+    ...common,
+    meta: 'band',
+    mode: 'none',
+    fill: 'toself',
+    fillcolor: colour,
+    opacity: 0.25,
+  });
 }
 
 function drawErrorBars(points: readonly ChartPoint[], colour: string): PlotlyPart {
@@ -244,17 +296,6 @@ function drawErrorBars(points: readonly ChartPoint[], colour: string): PlotlyPar
     // No caps: they would be all that shows of an interval smaller than its marker.
     width: 0,
   };
-}
-
-/** An empty trace whose legend entry shows both the line and the marker. */
-function drawLegendEntry({ label }: Series, { colour, dash, symbol }: SeriesStyle): PlotlyPart {
-  return createLegendTrace({
-    mode: 'lines+markers',
-    name: escapeMarkup(label),
-    legendgroup: label,
-    line: { color: colour, dash, width: LINE },
-    marker: { symbol, size: MARKER, color: colour },
-  });
 }
 
 /** The line of the level, with the interval of each crossing as a band along it. */

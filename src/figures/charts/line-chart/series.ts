@@ -18,17 +18,25 @@ export interface ChartPoint {
   readonly high?: number;
   /** Whether `y` is the upper bound for a count of zero. */
   readonly isBound?: boolean;
+  /** Why the point has an open marker, in the words of the key. */
+  readonly caveat?: string;
   readonly hover: string;
 }
 
 export interface Series {
   readonly label: string;
+  /** The parts of the label, one for each column in which the series differ. A part is '' where it does not apply. */
+  readonly factors: readonly string[];
   readonly points: readonly ChartPoint[];
   /** The exact curve behind the points; empty if it is unknown. */
   readonly exact: readonly Point[];
   /** Points from a recorded sweep with more trials, drawn as small white dots. */
   readonly recorded: readonly ChartPoint[];
   readonly isReference?: boolean;
+  /** Whether an x has several values, so that a line through the points would be false. */
+  readonly isScattered?: boolean;
+  /** Whether the markers would cover the line. */
+  readonly isDense?: boolean;
 }
 
 /** A horizontal line and its crossings, in axis units. */
@@ -41,10 +49,12 @@ export interface Level {
     readonly x: number;
     readonly low: number;
     readonly high: number;
+    /** Such as '13.5%'. */
+    readonly label: string;
     readonly hover: string;
   }[];
-  /** The crossings in words. They go above the plot, because crossings are often too close together for labels. */
-  readonly summary: readonly string[];
+  /** What follows the labels of a line's crossings if there is room, such as ' loss'. */
+  readonly unit: string;
   /** Whether the line lies outside the plot. */
   readonly isHidden?: boolean;
 }
@@ -61,7 +71,7 @@ export interface ChartAxis {
   readonly high: number;
   /** Tick positions; by default plotly chooses them. */
   readonly ticks?: readonly number[];
-  /** Follows a value in a sentence. */
+  /** Follows a value in a sentence, and the labels of the ticks if the title does not name it. */
   readonly unit?: string;
   /** Whether it shows probabilities as fractions. */
   readonly isFraction?: boolean;
@@ -85,7 +95,9 @@ export interface LineChart {
   readonly guess?: Point;
   /** The feedback on the guess, shown above the plot. */
   readonly answer?: string;
-  /** How to read the axes; shown above the plot, because a saved picture has no caption. */
+  /** A few words on each special marker, shown above the plot. */
+  readonly keys?: readonly string[];
+  /** Sentences for the caption on what the axes leave out, without their full stops. */
   readonly notes?: readonly string[];
 }
 
@@ -105,20 +117,27 @@ export interface DataPoint extends Point {
   readonly interval: Interval | null;
   /** What the value was computed from, such as '3 of 40 trials'. */
   readonly basis?: string;
+  readonly caveat?: string;
+}
+
+/** The exact y along a line, in the units of the data. */
+export interface Exact {
+  /** NaN where it is unknown. */
+  readonly at: (x: number) => number;
+  /** Whether `at` is defined between the points. */
+  readonly isContinuous: boolean;
+  /** A given formula is the user's, and may be wrong. */
+  readonly origin: 'protocol' | 'closed form' | 'given';
 }
 
 /** A line in the units of the data. */
 export interface PlottedLine {
+  /** Identifies the line in `crossings`. */
+  readonly name: string;
   readonly label: string;
   /** In ascending order of x. */
   readonly values: readonly DataPoint[];
-  readonly exact?: {
-    readonly at: (x: number) => number;
-    /** Whether `at` is defined between the values. */
-    readonly isContinuous: boolean;
-    /** Whether it is the user's formula, which may be wrong. */
-    readonly isGiven: boolean;
-  };
+  readonly exact: Exact | undefined;
 }
 
 /** What a chart plots against the parameter `x`, for the options that are compared with it. */
@@ -139,10 +158,11 @@ export function buildPoints(
   values: readonly DataPoint[],
   { scale, format }: Unit,
 ): ChartPoint[] {
-  return values.map(({ x, y, interval, basis }) => ({
+  return values.map(({ x, y, interval, basis, caveat }) => ({
     x: toAxisUnits(parameter, x),
     y: scale(y),
     ...(interval && { low: scale(interval.low), high: scale(interval.high) }),
+    ...(caveat && { caveat }),
     hover: [
       `${label}, ${formatSetting(parameter, x)}`,
       basis === undefined ? format(y) : `${format(y)}: ${basis}`,
@@ -158,6 +178,11 @@ export function formatInterval({ low, high, confidence }: Interval, format: Unit
 /** The line that is drawn: the exact curve if there is one, otherwise the points. */
 export function getPath({ exact, points }: Series): readonly Point[] {
   return exact.length > 0 ? exact : points;
+}
+
+/** Where a series crosses the level, such as '20%, 80%'; empty if it does not. */
+export function listCrossings({ level }: LineChart, series: number): string {
+  return (level?.crossings ?? []).flatMap((spot) => (spot.series === series ? spot.label : [])).join(', ');
 }
 
 /** The ends of the level's line; none if it is not drawn. */

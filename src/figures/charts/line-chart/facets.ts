@@ -1,0 +1,146 @@
+/* Splits a chart with too many lines into panels that share their axes and their legend. */
+import { distinct } from '../../../util/collections.js';
+import { createFigure, type Description } from '../../core/create-figure.js';
+import type { Figure } from '../../core/figure.js';
+import { escapeMarkup } from '../../core/format-text.js';
+import { applyLayout } from '../../core/layout-overrides.js';
+import { wrapTitle } from '../../core/margins.js';
+import type { Style } from '../../core/options.js';
+import type { Plot, Recipe } from '../../core/redraw.js';
+import { annotateAbove, wrapText } from '../../core/text-layout.js';
+import { type SeriesStyle, WIDTH } from '../../core/theme.js';
+import { choosePanelFontSize, drawPanels } from '../panels.js';
+import {
+  countLevels,
+  drawLegendEntries,
+  encodeSeries,
+  type Factor,
+  listFactors,
+  pairFactors,
+} from './encoding.js';
+import { drawLegend, planLegend } from './layout.js';
+import { drawLineChart, scaleTraces } from './line-chart.js';
+import type { LineChart } from './series.js';
+
+const MAX_PANELS = 12;
+
+/** In pixels: the height of a panel, and what an axis title or a row of a legend adds. */
+const HEIGHTS = { ofTwo: 235, ofMore: 190, line: 26 };
+const PADDING = 6;
+
+interface Facets {
+  /** The title of each line's panel. */
+  readonly titles: Factor;
+  /** The parameters that vary within a panel. */
+  readonly factors: readonly Factor[];
+}
+
+/** @param chart the result of `resolveAxes` */
+export function createLineChart(chart: LineChart, style: Style, description: Description): Figure {
+  const { guess: _guess, answer: _answer, ...plain } = chart;
+  // A guess, the user's layout and labels on the lines all refer to one pair of axes.
+  const isSingle = chart.answer !== undefined || style.showlegend === false || hasAttributes(style.layout);
+  const facets = isSingle ? undefined : chooseFacets(listFactors(chart.series));
+  const draw = (current: Style): Plot =>
+    facets && !current.isPanel
+      ? drawFacets(chart, facets, current)
+      : drawLineChart(current.isPanel ? plain : chart, current);
+  return createFigure(description, { style, draw, resizable: true, hasFacets: facets !== undefined });
+}
+
+/** Options that were given through the layout leave empty objects behind. */
+const hasAttributes = (part: unknown): boolean =>
+  typeof part !== 'object' || part === null || Object.values(part).some(hasAttributes);
+
+/** Moves the parameters with the fewest values into panels, until the rest fits into one plot. */
+function chooseFacets(all: readonly Factor[]): Facets | undefined {
+  let factors = all;
+  const outer: Factor[] = [];
+  while (factors.length > 1 && pairFactors(factors) === undefined) {
+    const fewest = factors.reduce((a, b) => (countLevels(b) < countLevels(a) ? b : a));
+    outer.push(fewest);
+    factors = factors.filter((factor) => factor !== fewest);
+  }
+  const titles = outer[0]?.map((_, i) =>
+    outer
+      .map((factor) => factor[i])
+      .filter(Boolean)
+      .join(', '),
+  );
+  return titles && countLevels(titles) <= MAX_PANELS ? { titles, factors } : undefined;
+}
+
+function drawFacets(chart: LineChart, { titles, factors }: Facets, style: Style): Plot {
+  const encoding = encodeSeries(chart, style, factors);
+  const names = distinct(titles);
+  // In a column of a paper, a few panels are easier to read one above the other.
+  const columns = names.length <= 3 ? 1 : 2;
+  const lastRow = columns * Math.floor((names.length - 1) / columns);
+  // Crossings differ between the panels. Narrow panels have no room for them, and leave them to the caption.
+  const hasOwnLegends = columns === 1 && (chart.level?.crossings.length ?? 0) > 0;
+  const { title: _title, width = WIDTH, height: _height, showlegend: _showlegend, ...inherited } = style;
+  const recipes = names.map((name, i): Recipe => {
+    const members = [...chart.series.keys()].filter((series) => (titles[series] ?? name) === name);
+    const styles = members.map((series) => encoding.styles[series] as SeriesStyle);
+    const panel = selectSeries(chart, members, factors);
+    const legendRows = hasOwnLegends ? Math.ceil(members.length / 2) + factors.length - 1 : 0;
+    return {
+      style: {
+        ...inherited,
+        title: escapeMarkup(name),
+        width: width / columns,
+        height:
+          (names.length === 2 ? HEIGHTS.ofTwo : HEIGHTS.ofMore) +
+          HEIGHTS.line * (legendRows + (i >= lastRow ? 1 : 0)),
+        hideXTitle: i < names.length - columns,
+        hideYTitle: i % columns > 0,
+        ...(hasOwnLegends && { showlegend: true }),
+      },
+      draw: (current) => drawLineChart(panel, current, hasOwnLegends ? undefined : styles),
+      resizable: true,
+    };
+  });
+
+  const entries = hasOwnLegends ? { items: [] } : encoding;
+  const fontSize = choosePanelFontSize(style, width / columns, Math.ceil(names.length / columns));
+  const room = width - 2 * PADDING;
+  const legend = planLegend(entries, style, fontSize, { plotWidth: room, rowWidth: room, axisHeight: 0 });
+  const keys = wrapText((chart.keys ?? []).map(escapeMarkup).join('<br>'), fontSize, room);
+  const header = legend.height + keys.height + 2 * PADDING;
+  const { data, layout } = drawPanels(recipes, columns, { ...style, width }, header);
+  const height = layout.height as number;
+  const top = wrapTitle(style, fontSize, width).height;
+  const frame = { height, plotHeight: height, axisHeight: 0, notesHeight: 0 };
+  const key = { ...annotateAbove(keys, -top - legend.height - 2 * PADDING), yanchor: 'top', xshift: PADDING };
+  return {
+    data: [...data, ...scaleTraces(drawLegendEntries(entries), fontSize)],
+    layout: applyLayout(layout, {
+      ...(!hasOwnLegends && {
+        showlegend: true,
+        legend: { ...drawLegend(legend, style, frame), y: 1 - top / height, yanchor: 'top' },
+      }),
+      annotations: keys.text === '' ? [] : [key],
+    }),
+  };
+}
+
+/** The chart with only these series, labelled by `factors`. The whole figure shows the keys, once. */
+function selectSeries(
+  { keys: _keys, ...chart }: LineChart,
+  members: readonly number[],
+  factors: readonly Factor[],
+): LineChart {
+  const { level } = chart;
+  const series = chart.series.map((one, i) => {
+    const own = factors.flatMap((factor) => factor[i] ?? []);
+    return { ...one, factors: own, label: own.filter(Boolean).join(', ') || one.label };
+  });
+  const crossings = (level?.crossings ?? [])
+    .map((spot) => ({ ...spot, series: members.indexOf(spot.series) }))
+    .filter((spot) => spot.series >= 0);
+  return {
+    ...chart,
+    series: series.filter((_, i) => members.includes(i)),
+    ...(level && { level: { ...level, crossings } }),
+  };
+}

@@ -1,0 +1,182 @@
+import { type ComparisonResult, isComparison } from '../../engines/compare/rows.js';
+import type { Sweep } from '../../engines/simulate/sweep.js';
+import type { RecordedSweep } from '../../sweep-files/recorded-types.js';
+import { listMeasures } from '../../sweep-files/tabulate-sweep.js';
+import { checkBoolean, checkString, formatValue, invalidArgument } from '../../util/argument-checks.js';
+import { distinct } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
+import type { AnySweep } from '../core/check-arguments.js';
+import type { Figure } from '../core/figure.js';
+import { CHART_OPTIONS, type ChartOptions, type OptionTable, parseOptions } from '../core/options.js';
+import { chooseComparisonX, nameParameter, toSweep } from './comparison/comparison-sweep.js';
+import { checkReference, type ReferenceLine } from './reference-line.js';
+import { evaluatePointGuess, isGuessComplete } from './student-guess.js';
+import {
+  checkVaries,
+  parseDatasets,
+  type Recorded,
+  tabulateMeasure,
+  tabulateOutcomes,
+} from './table/from-sweeps.js';
+import { plotTable } from './table/plot-table.js';
+import type { ExactAt } from './table/solve-lines.js';
+import { QUANTITY } from './table/table.js';
+
+export interface LossCurveOptions<Outcome extends string = string> extends ChartOptions {
+  /** The parameter along the x axis. Default: 'loss', or 'crash' if that varies instead. */
+  readonly x?: string;
+  /**
+   * The outcomes to plot. Default: all, but only the first with several sweeps or swept parameters, or with `failure`.
+   * The caption then names the others, and a cell warns if their rates differ or there is a `level`. The rows of `compare` have
+   * 'success', which is their default, 'unsafe' and 'undecided'.
+   */
+  readonly outcomes?: Outcome | readonly Outcome[];
+  /**
+   * Draws the probability that the outcome does not occur, on a log axis unless `yType` is 'linear'. Exact curves stop
+   * at 10⁻¹¹, where rounding errors take over.
+   */
+  readonly failure?: boolean;
+  /**
+   * A measure whose mean is drawn instead of outcomes: one of the system's, or 'messages'. Default: the system's first,
+   * if the sweep has no outcomes.
+   */
+  readonly measure?: string;
+  /**
+   * The exact curve, as a function of all parameters; false for none. Default: solved from the protocol if
+   * its delays are constant and that is quick, otherwise the sweep's closed form.
+   */
+  readonly exact?: false | ExactAt<Outcome>;
+  /**
+   * Draws a horizontal line at this rate, such as 0.9, marks and labels where each curve crosses it, and lists these points in the
+   * figure's `crossings`. They are exact where the curve is, and otherwise have an interval. With `failure`, 0.9 is
+   * drawn at 0.1. For a measure, it is a value of the mean.
+   * A rate must be above 0 and below 1.
+   */
+  readonly level?: number;
+  /** A labelled line to compare the rates with, such as `{ label: '1 − p', y: (loss) => 1 - loss }`. */
+  readonly reference?: ReferenceLine;
+  /** A sweep over the same points with more trials, drawn as small white dots. */
+  readonly recorded?: Recorded<Outcome>;
+  /**
+   * A reader's guess, such as `{ loss: 0.2, success: 0.9 }`. With several lines, also name the line: `{
+   * nodes: 5, ... }`. While a field is null, no guess is drawn.
+   */
+  readonly guess?: { readonly [name: string]: number | string | null } | null;
+  /**
+   * The part of `guess` that the reader supplied: the outcome's rate (the default), or, if this is the name
+   * of `x`, the x value at which that rate is reached.
+   */
+  readonly asked?: string;
+  /** Names the figure's files. Default: the system's name and x, such as 'paxos-round-loss'. */
+  readonly name?: string;
+}
+
+const OPTIONS: OptionTable<LossCurveOptions> = {
+  x: { check: checkString },
+  outcomes: {},
+  measure: { check: checkString },
+  exact: {},
+  level: {},
+  reference: { check: (_, value) => checkReference('lossCurve', value) },
+  recorded: { check: checkRecorded },
+  guess: {},
+  asked: { check: checkString },
+  name: { check: checkString },
+  failure: { check: checkBoolean },
+  ...CHART_OPTIONS,
+};
+
+/**
+ * Plots the outcome rates of a sweep, or the rows of `compare`, against the loss rate: sampled points with confidence intervals, over
+ * the exact curve if the protocol can be solved or has a closed form. There is one line for each outcome
+ * and combination of the other parameters. One parameter gets colour, a second dash and marker, and more become panels.
+ *
+ * @param swept the result of `compare` or `sweep`, or a file loaded with `recorded`; for several sweeps, an array
+ *   or an object whose keys are their labels
+ * @throws ArgumentError if `swept` is not a sweep or `x` does not vary in it, or for an unknown option,
+ *   outcome or measure
+ * @example
+ * const swept = sweep(paxosRound, { nodes: [3, 5, 7], loss: range(0, 1, 0.1) }, { trials: 500 });
+ * const figure = lossCurve(swept, { level: 0.9 });
+ * show(figure);
+ * await figure.save('paxos-loss.svg');
+ * figure.crossings[1].value   // 0.1345…: up to this loss, 5 nodes succeed in 90% of runs
+ */
+export function lossCurve<Outcome extends string>(
+  swept:
+    | readonly ComparisonResult[]
+    | Sweep<Outcome>
+    | RecordedSweep
+    | readonly AnySweep[]
+    | { readonly [label: string]: AnySweep },
+  options: LossCurveOptions<Outcome> = {},
+): Figure {
+  if (isComparison(swept)) return plotComparison(swept, options);
+  const datasets = parseDatasets(swept);
+  const sweeps = datasets.map(({ sweep }) => sweep);
+  const style = parseOptions(
+    'lossCurve',
+    options?.failure ? { ...options, yType: options.yType ?? 'log' } : options,
+    OPTIONS,
+  );
+  checkCombinations(options, sweeps.length);
+  const x =
+    options.x ??
+    ['loss', 'crash'].find((name) => sweeps.every(({ varied }) => varied.includes(name))) ??
+    'loss';
+  checkVaries(datasets, x);
+  const measure = chooseMeasure(sweeps[0] as Sweep, options);
+  const table =
+    measure === undefined ? tabulateOutcomes(datasets, x, options) : tabulateMeasure(datasets, x, measure);
+  const { guess, asked } = options;
+  const askable = distinct([x, ...table.entries.map(({ key }) => key[QUANTITY])]);
+  if (asked !== undefined && !askable.includes(asked))
+    throw new ArgumentError(`\`asked\` must be one of ${askable.join(', ')}, but is ${formatValue(asked)}.`);
+  return plotTable(table, style, {
+    ...options,
+    evaluateGuess: (lines, series) =>
+      isGuessComplete(guess) ? evaluatePointGuess(lines, series, x, guess, asked) : {},
+  });
+}
+
+function plotComparison(rows: readonly ComparisonResult[], options: LossCurveOptions): Figure {
+  const { measure, outcomes = 'success' } = options;
+  const x = options.x === undefined ? chooseComparisonX(rows) : nameParameter(checkString('x', options.x));
+  if (x === undefined)
+    throw new ArgumentError(
+      'No number varies in these rows, so there is no x axis. Use table(rows), or give a parameter of the grid a list of values.',
+    );
+  return lossCurve(toSweep(rows, [measure ?? outcomes].flat(), x), {
+    ...options,
+    x,
+    ...(measure === undefined && { outcomes }),
+  });
+}
+
+function chooseMeasure(sweep: Sweep, options: LossCurveOptions): string | undefined {
+  const measure = options.measure ?? (sweep.outcomes.length === 0 ? listMeasures(sweep)[0] : undefined);
+  const conflict = (['outcomes', 'exact', 'recorded', 'guess', 'asked', 'failure'] as const).find(
+    (name) => options[name],
+  );
+  if (measure === undefined || conflict === undefined) return measure;
+  throw new ArgumentError(
+    `The option \`${conflict}\` does not apply to a measure: remove it to plot { measure: ${formatValue(measure)} }.`,
+  );
+}
+
+function checkCombinations(options: LossCurveOptions, sweepCount: number): void {
+  if (options.failure && options.guess) {
+    throw new ArgumentError('`guess` cannot be combined with `failure`. Remove one of them.');
+  }
+  const single = (['exact', 'recorded', 'guess'] as const).find((name) => options[name]);
+  if (sweepCount > 1 && single !== undefined) {
+    throw new ArgumentError(
+      `The option \`${single}\` applies to one sweep, but there are ${sweepCount}. Remove it, or plot each sweep in its own panel.`,
+    );
+  }
+}
+
+function checkRecorded(name: string, value: unknown): void {
+  if (Array.isArray((value as Partial<Recorded> | null)?.points)) return;
+  throw invalidArgument(name, "a sweep with more trials, such as recorded('paxos-round')", value);
+}

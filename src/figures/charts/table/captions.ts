@@ -1,0 +1,223 @@
+/* The caption and the alt text of a line chart. */
+import { isEstimate } from '../../../stats/confidence-interval.js';
+import { isMeasured } from '../../../stats/histogram.js';
+import { distinct } from '../../../util/collections.js';
+import { formatList } from '../../../util/format-text.js';
+import {
+  capitalize,
+  formatAxisName,
+  formatNumeral,
+  formatQuantity,
+  formatSetting,
+  formatShare,
+  isShare,
+  stripTitle,
+  unescapeTitle,
+} from '../../core/format-text.js';
+import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
+import type { Style } from '../../core/options.js';
+import { HEIGHT, MARGIN, MARKER } from '../../core/theme.js';
+import { formatRange } from '../captions.js';
+import { findExtent } from '../line-chart/axes.js';
+import { getPath, type LineChart, type Series } from '../line-chart/series.js';
+import { hasInterval } from '../message-measure.js';
+import { countTrials, type Line, QUANTITY, SWEEP, type Table } from './table.js';
+
+interface Description {
+  readonly table: Table;
+  readonly lines: readonly Line[];
+  readonly chart: LineChart;
+  readonly style: Style;
+}
+
+/** Names what an axis shows, in the user's words if there are any. */
+const nameAxis = (axis: 'x' | 'y', { chart, style }: Description): string =>
+  stripTitle(unescapeTitle(style[`${axis}Title`] ?? '') || chart[axis].title);
+
+/** Says what is plotted against what, and then how it was measured and drawn. */
+export function formatCaption(description: Description): string {
+  const { table, lines, chart, style } = description;
+  const quantities = distinct(lines.map(({ key }) => key[QUANTITY] as string));
+  const y = nameAxis('y', description);
+  const shown = quantities.length === 1 || style.yTitle ? y : `${y} (${formatList(quantities)})`;
+  // The subject has the sweeps and protocols.
+  const parameters = distinct(lines.flatMap(({ key }) => Object.keys(key))).filter(
+    (name) =>
+      ![SWEEP, QUANTITY].includes(name) &&
+      !(name === 'protocol' && table.subject) &&
+      new Set(lines.map(({ key }) => key[name])).size > 1,
+  );
+  const origin = describeOrigin(lines);
+  const missing = table.entries.filter(({ value }) => value === null).length;
+  return [
+    `${capitalize(shown)} against ${nameAxis('x', description)}`,
+    parameters.length > 0 ? `, by ${formatList(parameters.map(formatAxisName))}` : '',
+    table.subject ? `${parameters.length > 0 ? ',' : ''} for ${table.subject}.` : '.',
+    table.sampling,
+    origin !== null
+      ? ` Lines are ${origin}.`
+      : table.sampling && !chart.series.some((one) => one.isScattered)
+        ? ' Lines join the points.'
+        : '',
+    describeIntervals(description),
+    describeMeans(lines),
+    missing > 0 ? ` Not shown: ${formatQuantity(missing, 'point')} without a value.` : '',
+    table.remarks,
+    table.omitted ?? '',
+    ...(chart.notes ?? []).map((note) => ` ${note}.`),
+  ].join('');
+}
+
+const ORIGINS = {
+  protocol: 'exact, solved from the protocol',
+  'closed form': 'exact, by the closed form',
+  given: 'drawn by the given formula',
+} as const;
+
+/** Describes the origin of the exact curves; null if there are none. */
+function describeOrigin(lines: readonly Line[]): string | null {
+  const exact = lines.filter((line) => line.exact !== undefined);
+  const origin = (exact.find((line) => line.exact?.origin === 'protocol') ?? exact[0])?.exact?.origin;
+  if (origin === undefined) return null;
+  const list = (some: readonly Line[]): string => some.map(({ label }) => label).join('; ');
+  if (exact.length < lines.length)
+    return `${origin === 'given' ? ORIGINS.given : 'exact'} for ${list(exact)}, and otherwise join the points`;
+  // The two methods give the same curves.
+  return exact.every((line) => line.exact?.origin === origin)
+    ? ORIGINS[origin]
+    : `${ORIGINS.protocol} or by the closed form`;
+}
+
+function describeIntervals({ lines, chart }: Description): string {
+  const values = lines.flatMap(({ entries }) => entries.map(({ value }) => value));
+  const sampled = values.filter((value) => isEstimate(value) || isMeasured(value));
+  const first = sampled.find(hasInterval);
+  if (first === undefined) return sampled.length > 0 ? ' Points are means, without intervals.' : '';
+  const series = chart.series.filter(({ points }) => points.some(({ low }) => low !== undefined));
+  const shapes = formatList(distinct(series.map(({ isDense }) => (isDense ? 'bands' : 'bars')))) || 'bars';
+  const where = sampled.length < values.length ? ' on sampled values' : '';
+  const method = isEstimate(first) ? '(Wilson)' : 'of the mean';
+  return ` ${capitalize(shapes)}${where} show ${formatShare(first.confidence)} intervals ${method}${formatHiddenBarsNote(chart)}.`;
+}
+
+/** A run may have no value, such as the time of a decision that it never made. */
+function describeMeans(lines: readonly Line[]): string {
+  const means = lines.flatMap(({ entries }) =>
+    entries.flatMap(({ value, source }) =>
+      isMeasured(value) ? { runs: value.trials, of: countTrials(value, source) } : [],
+    ),
+  );
+  if (!means.some(({ runs, of }) => runs < of && of < Infinity)) return '';
+  const [least, most] = findExtent(means.map(({ runs }) => runs));
+  return ` Each mean is over the runs that have a value: ${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, 'run')}.`;
+}
+
+export function formatAltText(description: Description): string {
+  const { table, lines, chart } = description;
+  const { x, y, marks = [] } = chart;
+  const span = Math.abs(y.high - y.low);
+  const series = chart.series
+    .filter(({ isReference, points }) => !isReference && points.length > 0)
+    .map((one) => {
+      // A formula that misses the data must not stand in for them.
+      const fits = one.points.every(({ x, y, low = y, high = y }) => {
+        const height = findHeightAt(one.exact, x) ?? y;
+        return height >= low - 0.1 * span && height <= high + 0.1 * span;
+      });
+      return fits ? one : { ...one, exact: [] };
+    });
+  const found = describeTrends(series, {
+    subject: new Set(lines.map(({ key }) => key[QUANTITY])).size === 1 ? nameAxis('y', description) : null,
+    x: table.x,
+    y: (value) => (y.unit ? formatShare(value / 100) : formatNumeral(value)),
+    tolerance: y.log ? Math.min(y.low, y.high) : span / 50,
+    half: isShare(table.x) && y.unit ? 50 : null,
+  });
+  const count =
+    lines.length === 1
+      ? 'one line'
+      : `${lines.length} lines (${formatList(lines.map(({ label }) => label))})`;
+  const origin = lines.every(({ exact }) => exact !== undefined) ? `, ${describeOrigin(lines)}` : '';
+  const isScattered = series.some((one) => one.isScattered);
+  return [
+    isScattered ? 'Scatter plot' : 'Line chart',
+    table.subject ? ` of ${table.subject}` : '',
+    isScattered ? '' : `, ${count}${origin}`,
+    `: ${nameAxis('y', description)}, ${formatRange(y)}, against ${nameAxis('x', description)}, ${formatRange(x)}.`,
+    isScattered ? '' : ` ${capitalize(found)}.`,
+    marks.length === 0 ? '' : ` Marked: ${formatList(marks.map(({ label }) => label))}.`,
+    table.omitted ?? '',
+    ...chart.series.map(({ label, isReference }) => (isReference ? ` Reference line: ${label}.` : '')),
+  ].join('');
+}
+
+/** A caption note if some error bars are hidden by their markers. */
+function formatHiddenBarsNote({ series, y: axis }: LineChart): string {
+  const distance = (a: number, b: number): number => Math.abs(axis.log ? Math.log(a / b) : a - b);
+  const hidden = ((MARKER / 2) * distance(axis.high, axis.low)) / (HEIGHT - MARGIN.t - MARGIN.b);
+  const within = series.some(
+    ({ points, isDense }) =>
+      !isDense &&
+      points.some(
+        ({ y, low = y, high = y }) => high > low && Math.max(distance(high, y), distance(y, low)) <= hidden,
+      ),
+  );
+  return within ? '; some are smaller than their markers' : '';
+}
+
+/** How to name and format the axes in a description. */
+interface TrendTerms {
+  /** The quantity plotted, such as `success`; null if each line's label names it. */
+  readonly subject: string | null;
+  /** The parameter along the x axis. */
+  readonly x: string;
+  readonly y: (value: number) => string;
+  /** Differences in y below this are ignored. */
+  readonly tolerance: number;
+  /** A y value whose crossing is worth reporting, or null. */
+  readonly half: number | null;
+}
+
+/** Summarizes a chart in one clause for its alt text: the ends and peaks of its lines, and where they cross `half`. */
+function describeTrends(series: readonly Series[], terms: TrendTerms): string {
+  const { subject, half } = terms;
+  const described = series.length > 4 ? [series[0] as Series, series.at(-1) as Series] : series;
+  const shapes = described.map((one) => describeShape(getPath(one), terms));
+  const same = new Set(shapes).size === 1;
+  if (subject !== null && same) {
+    const where = described.map((one) => (half === null ? null : findCrossing(getPath(one), half)));
+    if (half === null || where.some((x) => x === null)) return `${subject} ${shapes[0]}`;
+    const at = where.map((x, i) => {
+      const place = formatX(terms.x, x as number, i > 0);
+      return described.length === 1 ? place : `${place} with ${described[i]?.label}`;
+    });
+    return `${subject} ${shapes[0]} and passes ${terms.y(half)} at ${formatList(at)}`;
+  }
+  if (subject === null) return formatList(described.map(({ label }, i) => `${label} ${shapes[i]}`));
+  return formatList(
+    described.map(({ label }, i) => `with ${label} ${i === 0 ? subject : 'it'} ${shapes[i]}`),
+  );
+}
+
+/** `32% loss`, or `32%` if `bare`. */
+function formatX(parameter: string, value: number, bare = false): string {
+  if (isShare(parameter)) return `${formatShare(value / 100)}${bare ? '' : ` ${parameter}`}`;
+  return bare ? formatNumeral(value) : formatSetting(parameter, value);
+}
+
+function describeShape(path: readonly Point[], { x, y, tolerance }: TrendTerms): string {
+  const first = path[0] as Point;
+  const last = path.at(-1) as Point;
+  const by = (better: (a: number, b: number) => boolean): Point =>
+    path.reduce((a, b) => (better(b.y, a.y) ? b : a));
+  const peak = by((a, b) => a > b);
+  const dip = by((a, b) => a < b);
+  if (peak.y - Math.max(first.y, last.y) > tolerance) {
+    return `rises from ${y(first.y)} to ${y(peak.y)} at ${formatX(x, peak.x)} and falls to ${y(last.y)}`;
+  }
+  if (Math.min(first.y, last.y) - dip.y > tolerance) {
+    return `falls from ${y(first.y)} to ${y(dip.y)} at ${formatX(x, dip.x)} and rises to ${y(last.y)}`;
+  }
+  if (Math.abs(first.y - last.y) < tolerance) return `stays at ${y(first.y)}`;
+  return `${last.y > first.y ? 'rises' : 'falls'} from ${y(first.y)} to ${y(last.y)}`;
+}

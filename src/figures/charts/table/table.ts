@@ -1,0 +1,119 @@
+/*
+ * Every line chart is drawn from one table in long form, with an entry for each value to plot. Sweeps, the rows of `compare`
+ * and a user's own rows are converted to it, so the same rules apply to all of them.
+ */
+import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
+import type { Parameters } from '../../../model/system.js';
+import type { Measured } from '../../../stats/histogram.js';
+import { distinct, groupBy } from '../../../util/collections.js';
+import type { FigureSource, Row } from '../../core/figure-types.js';
+import { formatLineLabel, formatSetting } from '../../core/format-text.js';
+import type { Exact } from '../line-chart/series.js';
+import type { Value } from '../row-formula.js';
+
+/** The columns of a key that are not parameters. */
+export const SWEEP = '(sweep)';
+export const QUANTITY = '(quantity)';
+
+export interface Entry {
+  /** The entries with equal keys form a line. A column that does not apply to an entry is ''. */
+  readonly key: Parameters;
+  readonly x: number;
+  readonly value: Value;
+  /** The sample or row that has the value. */
+  readonly source: object;
+  readonly exact?: Exact | undefined;
+  /** Whether it belongs to an earlier sweep with more trials. */
+  readonly isRecorded?: boolean;
+}
+
+export interface Table {
+  /** The name of the parameter along the x axis. */
+  readonly x: string;
+  readonly entries: readonly Entry[];
+  /** Whether the values are known to be rates. Their size does not tell. */
+  readonly isRate: boolean;
+  readonly yTitle: string;
+  /** The systems and their fixed parameters; empty if they have no names. */
+  readonly subject: string;
+  /** Sentences for the caption on the trials and seeds, and on whatever else the reader needs. Each starts with a space. */
+  readonly sampling: string;
+  readonly remarks: string;
+  /** A sentence on the outcomes that a default left out, for the caption and the alt text. */
+  readonly omitted?: string;
+  /** The default name of the figure. */
+  readonly name: string;
+  /** What the figure saves as CSV. */
+  readonly rows: readonly Row[];
+  readonly sources: readonly FigureSource[];
+}
+
+export interface Line {
+  readonly key: Parameters;
+  /** Identifies the line in `crossings`. */
+  readonly name: string;
+  /** The parts of the label, one for each column of the key in which the lines differ. */
+  readonly factors: readonly string[];
+  readonly label: string;
+  /** Those with a value, in ascending order of x. */
+  readonly entries: readonly Entry[];
+  readonly recorded: readonly Entry[];
+  readonly exact: Exact | undefined;
+}
+
+/** Splits the entries into lines. A line without any value is left out. */
+export function splitLines(entries: readonly Entry[]): Line[] {
+  const groups = [...groupBy(entries, ({ key }) => JSON.stringify(key)).values()];
+  const keys = groups.map((group) => (group[0] as Entry).key);
+  const varies = (column: string): boolean => new Set(keys.map((key) => key[column] ?? '')).size > 1;
+  const parameters = distinct(keys.flatMap((key) => Object.keys(key))).filter((name) => name !== QUANTITY);
+  const columns = [...parameters, QUANTITY].filter(varies).map((column) =>
+    removeSharedParts(
+      labelValues(
+        column,
+        keys.map((key) => key[column] ?? ''),
+      ),
+    ),
+  );
+  return groups.flatMap((group, i) => {
+    const { key, exact } = group[0] as Entry;
+    const drawn = group.filter(({ value }) => value !== null).sort((a, b) => a.x - b.x);
+    const own = drawn.filter(({ isRecorded }) => !isRecorded);
+    if (own.length === 0) return [];
+    const factors = columns.map((labels) => labels[i] as string);
+    const quantity = String(key[QUANTITY]);
+    return {
+      key,
+      name: formatLineLabel(varies(QUANTITY) ? key : { ...key, [QUANTITY]: '' }) || quantity,
+      factors,
+      label: factors.filter(Boolean).join(', ') || quantity,
+      entries: own,
+      recorded: drawn.filter(({ isRecorded }) => isRecorded),
+      exact,
+    };
+  });
+}
+
+/** A word usually speaks for itself, but these need the name of their column. */
+const ANSWERS: readonly unknown[] = ['true', 'false', 'yes', 'no', 'on', 'off', 'none'];
+
+function labelValues(column: string, values: readonly (number | string)[]): string[] {
+  const needsName =
+    column !== SWEEP && column !== QUANTITY && values.some((value) => ANSWERS.includes(value));
+  return values.map((value) => {
+    if (typeof value === 'number' && column === 'crashed') return `${value} crashed`;
+    return needsName && value !== '' ? `${column}: ${value}` : formatSetting(column, value);
+  });
+}
+
+/** Shortens 'paxos, 3 nodes' and 'paxos, 5 nodes' to '3 nodes' and '5 nodes'. */
+function removeSharedParts(labels: readonly string[]): readonly string[] {
+  const parts = labels.map((label) => label.split(', '));
+  const shared = (parts[0] ?? []).filter((part) => parts.every((others) => others.includes(part)));
+  const short = parts.map((own) => own.filter((part) => !shared.includes(part)).join(', '));
+  return short.includes('') ? labels : short;
+}
+
+/** The number of trials that a mean could have had, if every run had a value. Infinite if it is unknown. */
+export const countTrials = (mean: Measured, source: Entry['source']): number =>
+  sampleOrigins.get(mean)?.trials ?? Reflect.get(source, 'trials') ?? Infinity;
