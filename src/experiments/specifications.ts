@@ -101,7 +101,11 @@ export const PAXOS: Specification = {
   success: 'the leader, if it is loyal, decides its proposal',
   properties: [
     obedience,
-    everyCorrectNode('the leader decides', ({ decided }, id) => id > 0 || decided !== undefined),
+    // Nobody replaces the leader, so its crash before the decision is a failure.
+    atEnd(
+      'the leader decides',
+      ({ nodes: [leader] }) => leader?.byzantine === true || leader?.decided !== undefined,
+    ),
   ],
   closedForm: 'success',
   timing: 'synchronous',
@@ -185,10 +189,20 @@ export const BRACHA: Specification = {
   needsWorstInputs: () => true,
 };
 
-/** Its protocols decide after a fixed number of rounds, so every complete run that fails is unsafe. */
+/** Its nodes become traitors by a coin flip, which only their states show. A run without a loyal node solves nothing. */
+function haveLoyalNodesDecided({ nodes }: End): boolean {
+  const loyal = nodes.filter(
+    ({ crashed, state }) => !crashed && !(state as { traitor: boolean } | null)?.traitor,
+  );
+  return loyal.length > 0 && loyal.every(({ decided }) => decided !== undefined);
+}
+
 export const TRAITOR_PROBABILITY: Specification = {
   success: 'the loyal nodes agree on a valid value',
-  properties: [keeps('both')],
+  properties: [
+    always('both', (end, system) => !haveLoyalNodesDecided(end) || hasOutcome('both')(end, system)),
+    atEnd('termination', haveLoyalNodesDecided),
+  ],
   defaults: { probability: 0 },
 };
 

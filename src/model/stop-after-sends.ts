@@ -1,5 +1,6 @@
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { markAsCache } from '../util/memoize.js';
 import { type Action, listOtherNodes, send, toss } from './actions.js';
 import { mergeNeeds } from './network-requirements.js';
 import {
@@ -29,6 +30,9 @@ export type StoppingOptions =
   | { readonly after: number }
   /** Stop after a uniformly random number of messages from 0 to `within`, chosen by a toss. */
   | { readonly within: number };
+
+/** The roles that `stopping` has returned, whose crashes the engines do not see as faults. */
+export const stoppingRoles = markAsCache(new WeakSet<AnyRole>());
 
 /**
  * Wraps a role so that the node stops permanently after sending a number of messages, possibly in the middle of a
@@ -76,7 +80,7 @@ export function stopping<Part extends AnyRole>(
     if (me === null || me.left === 0) return me;
     return truncateActions(me.left, handler(me.state, ...rest), rest.at(-1) as Self);
   });
-  return {
+  const wrapped = {
     ...mergeNeeds(role),
     start,
     ...handlers,
@@ -96,6 +100,8 @@ export function stopping<Part extends AnyRole>(
     }),
     // biome-ignore lint/suspicious/noExplicitAny: as above
   } as unknown as Role<Stopping<StateOf<Part> | null> | null, any, any>;
+  stoppingRoles.add(wrapped);
+  return wrapped;
 }
 
 /** Drops the actions that follow the node's last message. */

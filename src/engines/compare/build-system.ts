@@ -1,5 +1,7 @@
 /* Builds a protocol's system for one point of the grid, with the loss and the crashes that the grid names and no others. */
 import type { Crash } from '../../model/faults.js';
+import { listEventHandlers } from '../../model/role.js';
+import { stoppingRoles } from '../../model/stop-after-sends.js';
 import { isSystem, type Parameters, type System } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
 import { formatValue } from '../../util/argument-checks.js';
@@ -19,6 +21,8 @@ export interface BuiltSystem {
   readonly read: ReadonlySet<string>;
   /** The number of traitors that it is built to tolerate, if it depends on one. */
   readonly depth: number | undefined;
+  /** Whether an experiment has built it, so that its roles and its depth are known. */
+  readonly isExperiment: boolean;
 }
 
 /** @param depth the number of traitors to tolerate. Without it, a built-in protocol takes its most, and any other 0. */
@@ -41,10 +45,26 @@ export function buildSystem(protocol: ComparedProtocol, point: Parameters, depth
     !appliesItself('loss', loss > 0 ? 0 : 0.1, ({ network }) => network.loss)
   )
     system = applyLoss(system, loss);
-  if (crashed > 0 && !appliesItself('crashed', 0, ({ faults }) => faults.crash))
+  if (crashed > 0 && !appliesItself('crashed', 0, describeFaultyNodes))
     system = applyCrashes(system, crashed);
   return { ...built, system };
 }
+
+const describeFaultyNodes = (system: System) => [
+  system.faults.crash,
+  Object.keys(system.faults.byzantine),
+  listStoppingNodes(system),
+];
+
+/** Lists the nodes whose role imitates a crash, as `stopping` and `silent` do. The engines consider them correct. */
+export const listStoppingNodes = ({ roles, faults }: System): number[] =>
+  roles.flatMap((role, id) =>
+    (stoppingRoles.has(role) || listEventHandlers(role).length === 0) &&
+    !(id in faults.byzantine) &&
+    !faults.crash.some(({ node }) => node === id)
+      ? id
+      : [],
+  );
 
 function applyLoss(system: System, loss: number): System {
   if (typeof system.network.loss !== 'number')
@@ -93,6 +113,7 @@ function callProtocol(protocol: ComparedProtocol, point: Parameters, depth: numb
         taken: read,
         read,
         depth: read.has('depth') || read.has('traitors') ? (depth ?? 0) : undefined,
+        isExperiment: false,
       };
   const system = call?.system ? repeatChanges(call.system, result as System, built.system) : built.system;
   if (!specifications.get(built.system.outcomes)?.needsWorstInputs?.(system.parameters))
@@ -116,6 +137,10 @@ function callProtocol(protocol: ComparedProtocol, point: Parameters, depth: numb
 /** Makes the changes to `rebuilt` that a copy such as `{ ...paxos(), until: 50 }` has made to its original. */
 function repeatChanges(original: System, copy: System, rebuilt: System): System {
   if (copy === original) return rebuilt;
+  if (copy.inputs !== original.inputs && copy.inputs.length !== rebuilt.nodes)
+    throw new ArgumentError(
+      `The system has ${copy.inputs.length} inputs, but ${rebuilt.nodes} nodes. Write a function of \`nodes\` that gives each node an input.`,
+    );
   const merge = <Part extends object>(select: (system: System) => Part): Part => {
     const changed = Object.entries(select(copy)).filter(
       ([key, value]) => value !== Reflect.get(select(original), key),
@@ -190,7 +215,8 @@ function repeatCall(
     ...(typeof point.nodes === 'number' && resize?.(point.nodes)),
     ...Object.fromEntries(Object.entries(point).filter(([name]) => open.includes(name))),
   };
-  const taken = new Set([...read, ...open, ...(resize ? ['nodes'] : [])]);
+  const isResized = resize && Object.keys(resize(0)).every((name) => open.includes(name) && !(name in point));
+  const taken = new Set([...read, ...open, ...(isResized ? ['nodes'] : [])]);
 
   const depthNames = specification
     ? Object.keys(sizeExperiment(experiment, { traitors: 0 }))
@@ -208,5 +234,6 @@ function repeatCall(
     taken,
     read,
     depth: depthName === undefined ? undefined : Number(system.parameters[depthName]),
+    isExperiment: true,
   };
 }

@@ -6,6 +6,7 @@ import { specifications } from '../specification.js';
 import {
   atEnd,
   consistency,
+  decisionsIn,
   evaluatePredicate,
   judgesOutcomes,
   type Property,
@@ -85,7 +86,8 @@ export function judgeEnd(
     settled?.get(property) ?? evaluatePredicate(property, end, system);
   if (source !== 'outcome') {
     const violated = properties.filter((property) => !holds(property));
-    if (violated.length === 0) return 'success';
+    if (violated.length === 0)
+      return properties.includes(termination) && isAbandoned(end) ? 'undecided' : 'success';
     return violated.some(({ kind }) => kind === 'always') ? 'unsafe' : 'undecided';
   }
   const askOutcome = (name: string): boolean | undefined => {
@@ -96,6 +98,10 @@ export function judgeEnd(
   if (askOutcome('unsafe') ?? !holds(consistency)) return 'unsafe';
   return (askOutcome('undecided') ?? !holds(termination)) ? 'undecided' : null;
 }
+
+/** Termination holds vacuously if every node fails before any has decided. */
+const isAbandoned = (end: End): boolean =>
+  end.nodes.every(({ crashed, byzantine }) => crashed || byzantine) && decisionsIn(end).length === 0;
 
 /** Follows one run, to find its verdict and the time that success took. */
 export class RunJudge {

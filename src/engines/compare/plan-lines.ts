@@ -9,7 +9,8 @@ import { admitSystem } from '../admit-system.js';
 import { findSystemMistake, probe, warnOfRandomSystem } from '../simulate/check-setup.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
-import { type BuiltSystem, buildSystem, listLiveNodes } from './build-system.js';
+import { termination } from '../state-space/properties.js';
+import { type BuiltSystem, buildSystem, listLiveNodes, listStoppingNodes } from './build-system.js';
 import { checkCriterion, findUnusedInputs } from './check-criterion.js';
 import { findMostTolerated } from './find-depth.js';
 import {
@@ -210,6 +211,17 @@ function checkVariant({ read }: BuiltSystem, faultFree: Setup, grid: Axes, warn:
     );
 }
 
+/** Termination would demand a decision from a node that crashes only through its role, so every run would fail. */
+function checkCrashesShow(system: System, faultFree: Setup): void {
+  const { source, properties } = faultFree.criterion;
+  if (source === 'built-in' || !properties.includes(termination)) return;
+  if (listStoppingNodes(system).length > listStoppingNodes(faultFree.system).length)
+    throw new ArgumentError(
+      "The function crashes nodes through their roles, as with stopping() or silent, but 'termination' counts such nodes as correct. " +
+        'Crash them with `faults: { crash: … }`, or define success without them, as in outcomes: { success: (end) => decisionsIn(end).length === 1 }.',
+    );
+}
+
 function* planVariant(
   variant: Variant,
   grid: Axes,
@@ -228,6 +240,8 @@ function* planVariant(
     warn(
       "The function does not read `delay`, so it keeps its own delays. For a value such as 'uniform:1:4', give its system network: { delay: parseDelay(delay) }.",
     );
+  if ('nodes' in grid && !takes(built, 'nodes') && built.system.nodes !== variant.point.nodes)
+    warn(`It does not take \`nodes\` from the grid, so it has ${built.system.nodes} nodes in all its rows.`);
 
   const faults = Object.fromEntries(
     listFaultNames(grid).map((name) => [name, name === 'traitors' ? readCounts(grid, name) : grid[name]]),
@@ -246,6 +260,7 @@ function* planVariant(
     const buildAt = (loss: number) => build('loss' in grid ? { loss } : {});
     const { system, depth } = buildAt(0);
     if (faulty > 0 && traitors >= listLiveNodes(system).length) return [];
+    if (crashed > 0) checkCrashesShow(system, faultFree);
     const setUpAt = (loss: number) => {
       const lossy = buildAt(loss).system;
       if (mostTraitors > 0) checkTraitorsApply(lossy);
@@ -258,6 +273,7 @@ function* planVariant(
 
     const specification = specifications.get(system.outcomes);
     const isProven =
+      built.isExperiment &&
       faultFree.criterion.source === 'built-in' &&
       faultFree.timing === specification?.timing &&
       depth !== undefined &&

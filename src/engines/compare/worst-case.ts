@@ -37,9 +37,12 @@ export interface WorstCase {
   readonly totals: Totals;
 }
 
-/** The whole field competes at a few loss rates, and only its winners at every rate. Runs without lies are cheaper. */
-const SCREENING = { silent: { firstTrials: 24, winners: 3 }, lying: { firstTrials: 4, winners: 2 } };
-const FINAL = { silent: { firstTrials: 200, winners: 1 }, lying: { firstTrials: 24, winners: 1 } };
+/**
+ * The whole field competes at a few loss rates, and only its winners at every rate. Casts are fewer than plans, and differ
+ * less from each other, so they get more trials.
+ */
+const SCREENING = { cast: { firstTrials: 24, winners: 3 }, plan: { firstTrials: 4, winners: 2 } };
+const FINAL = { cast: { firstTrials: 200, winners: 1 }, plan: { firstTrials: 24, winners: 1 } };
 
 /** Each screening is at this multiple of the previous one's loss, or more. */
 const SCREENING_FACTOR = 2.5;
@@ -150,11 +153,11 @@ function listScreenings({ setups, lossless }: Line): Setup[] {
 function compete<Entrant extends Scenario>(
   runner: TrialRunner,
   field: readonly Entrant[],
-  rules: Record<'silent' | 'lying', Competition>,
+  rules: Record<'cast' | 'plan', Competition>,
 ): Work<Entrant[]> {
   return selectLowest(
     field,
-    rules[field[0]?.kind === 'silent' ? 'silent' : 'lying'],
+    rules[field.some((entrant) => 'plan' in entrant) ? 'plan' : 'cast'],
     function* (entrant, trials) {
       const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
       // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
@@ -235,8 +238,10 @@ export function listCasts({ system, values, settings }: Setup, traitors: number)
     for (const inputs of equalInputs) casts.push({ traitors: placed, inputs });
   if (values !== null) {
     const [one, other = one] = values as [Value, Value?];
-    for (const split of correct)
-      casts.push({ traitors: last, inputs: assign((node) => (node < split ? one : other)) });
+    // A traitor that leads does the most harm if the loyal nodes start divided.
+    for (const placed of [last, correct.slice(0, traitors)])
+      for (const split of correct)
+        casts.push({ traitors: placed, inputs: assign((node) => (node < split ? one : other)) });
     if (listInputValues(system).every((input) => values.some((value) => deepEqual(value, input))))
       casts.push({ traitors: last, inputs: system.inputs });
   }
@@ -268,7 +273,7 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
   const runner = new TrialRunner(setup, 0, () => {});
 
   const estimate = (scenario: Scenario, entrants: number): Effort => {
-    const rules = scenario.kind === 'silent' ? 'silent' : 'lying';
+    const rules = 'plan' in scenario ? 'plan' : 'cast';
     const times = [performance.now()];
     const deadline = performance.now() + budgetMs;
     for (const _ of runner.measure(scenario, 500))

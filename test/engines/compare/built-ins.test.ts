@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { benOr, compare, experiments, lossCurve, raft } from '../../../src/index.js';
+import { benOr, compare, experiments, lossCurve, raft, traitorProbability } from '../../../src/index.js';
 import { captureWarnings } from './protocols.js';
 
 test.each(experiments.map((one) => [one.experiment, one] as const))(
@@ -29,6 +29,13 @@ test('Ben-Or tolerates a minority of crashes, and each one leaves less room for 
   expect(measure(0)).toEqual([1, 1, 0]);
   const [none, two] = measure(0.05);
   expect(none).toBeGreaterThan(two! + 0.3);
+});
+
+test('random traitors give no success without a loyal node, and a run that is cut off does no harm', () => {
+  captureWarnings();
+  const rows = compare(traitorProbability, { probability: [0, 1] }, { trials: 20 });
+  expect(rows.map(({ success }) => success.rate)).toEqual([1, 0]);
+  expect(compare(traitorProbability, {}, { trials: 20, until: 1 })[0]!.undecided.rate).toBe(1);
 });
 
 test('the option until cannot erase an axis', () => {

@@ -7,8 +7,11 @@ import {
   commit,
   compare,
   compareSteps,
+  decisionsIn,
   type End,
   eventually,
+  floodSet,
+  floodSetNode,
   generals,
   measure,
   oralMessages,
@@ -17,7 +20,10 @@ import {
   paxosRound,
   phaseKing,
   phaseKingNode,
+  referencePaxos,
+  silent,
   snapshot,
+  stopping,
   sweep,
   system,
   twoGenerals,
@@ -120,6 +126,52 @@ describe('faults', () => {
     );
   });
 
+  test('crashes through roles are not applied again, and are not judged as missing decisions', () => {
+    const flood =
+      (outcomes = {}) =>
+      ({ crashed }: { crashed: number }) =>
+        system({
+          nodes: 4,
+          inputs: [0, 1, 1, 1],
+          role: (id) => {
+            const role = floodSetNode({ rounds: 1, step: 2 });
+            return id < crashed ? stopping(role, { within: 3 }) : role;
+          },
+          outcomes,
+        });
+    expect(() => compare(flood(), { crashed: [0, 1] })).toThrow(/crashes nodes through their roles/);
+    // Node 0 reaches none, one, two or all three of the others with equal probability.
+    const agreed = { success: (end: End) => decisionsIn(end).length === 1 };
+    expectRate(compare(flood(agreed), { crashed: 1 })[0]!.success, 2 / 4);
+
+    const muted = ({ crashed }: { crashed: number }) =>
+      announce({
+        role: (id) => (id > 0 && id <= crashed ? silent : listener),
+        outcomes: { success: ({ nodes }: End) => nodes.filter(({ decided }) => decided === 1).length >= 3 },
+      })({ nodes: 5 });
+    expect(compare(muted, { crashed: [2, 3] }).map(({ success }) => success.rate)).toEqual([1, 0]);
+  });
+
+  test('a run in which every node crashes without a decision is no success', () => {
+    const crashing = ({ chance }: { chance: number }) =>
+      announce({ faults: { crash: [0, 1, 2].map((node) => ({ node, at: 0, chance })) } })({ nodes: 3 });
+    captureWarnings();
+    // Only the sender's crash matters.
+    for (const { chance, success, undecided } of compare(crashing, { chance: [0.5, 0.9, 1] })) {
+      expectRate(success, 1 - chance);
+      expectRate(undecided, chance);
+    }
+  });
+
+  test('Paxos fails if its leader crashes before it decides', () => {
+    const crashing = ({ at }: { at: number }) => {
+      const built = paxos();
+      return { ...built, faults: { ...built.faults, crash: [{ node: 0, at }] } };
+    };
+    // The decision takes two round trips of 2 ms.
+    expect(compare(crashing, { at: [0, 3, 5] }).map(({ success }) => success.rate)).toEqual([0, 0, 1]);
+  });
+
   test('Paxos needs a live majority', () => {
     expect(compare(paxos, { nodes: 5, crashed: [0, 2, 3] }).map(({ undecided }) => undecided.rate)).toEqual([
       0, 0, 1,
@@ -154,6 +206,9 @@ describe('faults', () => {
       /also counts faulty nodes/,
     ],
     [listener, { nodes: 3 }, /given a role/],
+    [commit, { nodes: [4, 9], participants: 3 }, /`nodes`, but no protocol takes it/],
+    [() => commit({ participants: 3 }), { nodes: 9 }, /`nodes`, but no protocol takes it/],
+    [{ ...floodSet(), inputs: [1, 1, 1, 0] }, { nodes: 3 }, /4 inputs, but 3 nodes/],
   ])('a call that would mislead is refused: %#', (protocol, grid, message) => {
     expect(() => compare(protocol as never, grid)).toThrow(message);
   });
@@ -279,6 +334,13 @@ test('the last nodes are down even if the system restarts them later', () => {
     { trials: 300 },
   ))
     expectRate(success, 0.5 ** (2 - crashed));
+});
+
+test("a protocol that keeps another size than the grid's is pointed out", () => {
+  const read = captureWarnings();
+  compare({ paxos, referencePaxos, sized: () => paxos({ nodes: 9 }) }, { nodes: 9 }, { trials: 1 });
+  // Two leaders and three acceptors.
+  expect(read()).toMatch(/^Warning: referencePaxos: .*has 5 nodes[^\n]*$/);
 });
 
 test('a single input and an unread delay are pointed out', () => {

@@ -88,6 +88,25 @@ test('a vote survives silent traitors, some random ones, and never the strongest
   expect(random).toBeLessThan(0.9);
 });
 
+test('random traitors get equally bad positions and inputs with every seed', () => {
+  const rates = [1, 4, 5].map(
+    (seed) => compare(phaseKing, { nodes: 4, traitors: 1, strategy: 'random' }, { seed })[0]!.success.rate,
+  );
+  // The standard error of a difference is at most 0.023.
+  expect(Math.max(...rates) - Math.min(...rates)).toBeLessThan(0.1);
+});
+
+test("a built-in protocol's theorem does not protect a copy with other roles from the search", () => {
+  const read = captureWarnings();
+  const hasty = ({ depth }: { depth: number }) => ({
+    ...generals({ nodes: 4, depth, order: 1 }),
+    // Rounds are shorter than the delay bound.
+    roles: Array(4).fill(oralGeneral(depth, 0.5)),
+  });
+  compare(hasty, { traitors: 0 }, { limits });
+  expect(read()).toContain('without any traitor');
+});
+
 test.each(Object.entries({ floodSet, paxos, commit, candidates }))(
   '%s, which is not built for traitors, falls to one',
   (_, protocol) => {
