@@ -3,13 +3,12 @@ import { ArgumentError } from '../../util/errors.js';
 import { createFigure, type Description } from '../core/create-figure.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
-import { escapeMarkup } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
 import { readList, readPart } from '../core/layout-overrides.js';
 import { type Frame, type Margin, wrapTitle } from '../core/margins.js';
 import { refuseLayout, type Style } from '../core/options.js';
 import type { Plot } from '../core/redraw.js';
-import { annotateAbove, type TextBlock, WIDEST_FONT, wrapText } from '../core/text-layout.js';
+import { annotateAbove } from '../core/text-layout.js';
 import { deepMerge, FONT_SIZE, INK } from '../core/theme.js';
 
 interface Diagram extends Description, Plot {
@@ -38,28 +37,17 @@ export function createDiagram(
   return createFigure(description, { style, draw, resizable: false });
 }
 
+/** Whether a result's system has only the default name, which says nothing in a caption. */
+export const isUnnamed = ({ system }: { readonly system: string }): boolean => system === 'system';
+
 /** An annotation that shows plotly markup at a point of the axes. */
 export function drawText(text: string, { x, y }: Point, colour = INK, anchors: PlotlyPart = {}): PlotlyPart {
   const font = { size: FONT_SIZE, color: colour };
   return { text, x, y, xref: 'x', yref: 'y', showarrow: false, ...anchors, font };
 }
 
-const NOTE_SIZE = 16;
-
-/** Wraps the small print below a diagram, with a paragraph for each note. */
-export function wrapNotes(notes: readonly string[], width: number): TextBlock {
-  const markup = notes.map((note) => escapeMarkup(note.replaceAll('`', ''))).join('<br>');
-  return wrapText(markup, NOTE_SIZE, width / WIDEST_FONT);
-}
-
-/** Draws wrapped notes from their top left corner. */
-export const drawNotes = ({ text, size }: TextBlock, corner: Point): PlotlyPart => ({
-  ...drawText(text, corner, INK, { xanchor: 'left', yanchor: 'top', align: 'left' }),
-  font: { size, color: INK },
-});
-
 /** The height of a slider and the gap below it, in pixels. */
-export const SLIDER_HEIGHT = 84;
+export const SLIDER_HEIGHT = 64;
 
 /** A slider at its last step. `place` is in paper coordinates, and the `padding` above it in pixels. */
 export function drawSlider(steps: readonly PlotlyPart[], place: PlotlyPart, padding: number): PlotlyPart {
@@ -85,9 +73,11 @@ function addTitle(plot: Plot, style: Style): Plot {
   if (title.text === '') return plot;
   const annotation = {
     ...annotateAbove(title, margin.t),
+    // Relative to the middle, so that it stays centred when `save` stretches the plot.
+    x: 0.5,
     xanchor: 'center',
     align: 'center',
-    xshift: width / 2 - margin.l,
+    xshift: (margin.r - margin.l) / 2,
   };
   const annotations = [...readList(plot.layout, 'annotations'), annotation];
   return {

@@ -1,26 +1,27 @@
 import type { ProtocolSize, ToleranceRow } from '../../engines/fuzz/tolerance.js';
+import { warnInCell } from '../../engines/warn-in-cell.js';
 import { checkFunction, checkString, formatValue, isRecord } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
-import type { FigureSource, PlotlyPart } from '../core/figure-types.js';
-import { escapeLines, escapeMarkup, formatQuantity } from '../core/format-text.js';
+import type { FigureSource } from '../core/figure-types.js';
+import { capitalize, escapeMarkup, formatQuantity } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, type OptionTable, parseOptions } from '../core/options.js';
-import { textWidth, WIDEST_FONT } from '../core/text-layout.js';
-import { applyTheme, FONT_SIZE, INK, pixelCanvas, WIDTH } from '../core/theme.js';
-import { createTrace } from '../core/traces.js';
 import {
-  describeSearched,
+  describeDoubts,
+  describeEffort,
+  describeModels,
   describeSize,
-  explainDoubts,
   isDoubtful,
+  listWeaknesses,
   type NamedRow,
   summarizeDoubts,
 } from '../narration/format-tolerance.js';
 import { summariseAttack } from '../narration/tell-attack.js';
-import { createDiagram, drawNotes, drawText, wrapNotes } from './create-diagram.js';
+import { createDiagram } from './create-diagram.js';
+import { type CellStyle, drawToleranceGrid } from './tolerance-grid.js';
 
 export interface ToleranceMapOptions extends FigureOptions {
   /**
@@ -49,24 +50,18 @@ export type ToleranceResults =
   | readonly ToleranceRow[]
   | { readonly [protocol: string]: readonly ToleranceRow[] };
 
-/** The fills differ in lightness too, for print. */
+/** The fills differ in lightness, so that they can be told apart in grey. */
 const STYLES = {
-  violated: { label: 'broken', fill: '#f6b895', ink: '#5c2100' },
-  withoutTraitors: { label: 'broken without traitors', fill: '#d9d9d9', ink: INK },
-  open: { label: 'no attack found', fill: '#eaf2f8', ink: '#004a75' },
+  violated: { label: 'broken', fill: '#e8925a', ink: '#1f0b00' },
+  withoutTraitors: { label: 'broken without traitors', fill: '#6b6b6b', ink: '#ffffff' },
+  open: { label: 'no attack found', fill: '#d9e9f5', ink: '#004a75' },
 };
 
-/** Lengths are in pixels. */
-const ROW_HEIGHT = 52;
-const LINE_HEIGHT = 28;
-const PROTOCOL_GAP = 14;
-const MARGIN = 8;
-const PADDING = 18;
-
 /**
- * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors. A cell says
- * "broken" or "needs no traitor", with the property, or "no attack found", with the effort. Notes say what was searched,
- * and why a marked cell may mislead. In JupyterLab, hovering over a broken cell tells its attack; `attackIn` returns the run.
+ * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors. A dark cell
+ * is broken, and has the letter of the property. In a pale one no attack was found, and a question mark says that the evidence
+ * is weak. The caption says what was searched, and with what effort. In JupyterLab, hovering over a cell gives its effort
+ * or tells its attack; `attackIn` returns the run.
  *
  * @param results the rows, or several results by name, such as a protocol and a broken control
  * @throws ArgumentError for anything but such rows, or an unknown option
@@ -85,79 +80,17 @@ export function toleranceMap(results: ToleranceResults, options: ToleranceMapOpt
   const style = parseOptions('toleranceMap()', options, OPTIONS);
   const { boundary, boundaryLabel = 'bound in theory' } = options;
 
-  const grid = layOutGrid(rows);
-  const { columns, sizes, top, cellWidth, width } = grid;
-  const bottom = top + sizes.length * ROW_HEIGHT;
-  const searched = describeSearched(rows);
-  const notes = wrapNotes([...listFootnotes(rows), ...searched], width - 2 * MARGIN);
-  const notesTop = bottom + MARGIN + (boundary ? LINE_HEIGHT : 0);
-  const height = notesTop + notes.height + MARGIN;
-  const locate = ({ protocol, traitors, nodes }: NamedRow) => ({
-    x:
-      (columns.find((one) => one.protocol === protocol && one.traitors === traitors) as Column).left +
-      cellWidth / 2,
-    y: top + (sizes.indexOf(nodes) + 0.5) * ROW_HEIGHT,
-  });
-  const write = (text: string, x: number, y: number, xanchor = 'center', ink = INK): PlotlyPart =>
-    drawText(escapeLines(text), { x, y }, ink, { xanchor, yanchor: 'middle' });
-  const protocols = [...new Set(rows.map(({ protocol }) => protocol))].filter((name) => name !== '');
-  const keyY = bottom + MARGIN + LINE_HEIGHT / 2;
-  const left = (columns[0] as Column).left;
+  // The search itself warns of the time limit only if it leaves too few runs.
+  if (rows.some((row) => row.verdict === 'open' && row.stopped && !row.caveats?.includes('few runs')))
+    warnInCell('The time limit ended a search before it had used up its steps. Raise `limits.seconds`.');
 
+  const { styleCell, key } = chooseStyles(rows);
+  const cells = rows.map((row) => ({ ...row, style: styleCell(row), hover: formatHover(row) }));
   return createDiagram(style, {
     name: options.name ?? 'tolerance-map',
-    data: [
-      createTrace(rows.map(locate), {
-        mode: 'markers',
-        marker: { symbol: 'square', size: ROW_HEIGHT - 4, opacity: 0 },
-        hoverlabel: { align: 'left' },
-        hovertext: rows.map(formatHover),
-      }),
-    ],
-    layout: applyTheme({
-      ...pixelCanvas(width, height),
-      shapes: [
-        ...rows.map((row) => {
-          const { x, y } = locate(row);
-          const [dx, dy] = [cellWidth / 2 - 1, ROW_HEIGHT / 2 - 1];
-          const fillcolor = STYLES[classify(row)].fill;
-          return {
-            type: 'rect',
-            layer: 'below',
-            x0: x - dx,
-            x1: x + dx,
-            y0: y - dy,
-            y1: y + dy,
-            fillcolor,
-            line: { width: 0 },
-          };
-        }),
-        ...(boundary ? [...drawBoundary(grid, boundary), drawLine(left, keyY, left + 30, keyY)] : []),
-      ],
-      annotations: [
-        ...protocols.map((name) => {
-          const own = columns.filter(({ protocol }) => protocol === name);
-          return write(
-            name,
-            (own[0] as Column).left + (own.length * cellWidth) / 2,
-            MARGIN + LINE_HEIGHT / 2,
-          );
-        }),
-        ...columns.map((one) =>
-          write(formatQuantity(one.traitors, 'traitor'), one.left + cellWidth / 2, top - LINE_HEIGHT / 2),
-        ),
-        ...sizes.map((nodes, i) =>
-          write(formatQuantity(nodes, 'node'), left - MARGIN, top + (i + 0.5) * ROW_HEIGHT, 'right'),
-        ),
-        ...rows.map((row) =>
-          write(labelCell(row).join('\n'), locate(row).x, locate(row).y, 'center', STYLES[classify(row)].ink),
-        ),
-        ...(boundary ? [write(boundaryLabel, left + 38, keyY, 'left')] : []),
-        ...(notes.text === '' ? [] : [drawNotes(notes, { x: MARGIN, y: notesTop })]),
-      ],
-    }),
+    ...drawToleranceGrid(cells, key, boundary && { isSafe: boundary, label: boundaryLabel }),
     alt: formatAltText(rows),
-    caption: `Random search, seed ${formatList([...new Set(rows.map(({ seed }) => String(seed)))])}. A size at which no attack was found is not proved safe.${searched.map((line) => ` ${line}`).join('')}`,
+    caption: formatCaption(rows),
     rows: tabulateToleranceRows(rows),
     sources: describeSources(rows),
   });
@@ -235,120 +168,85 @@ export function tabulateToleranceRows(rows: readonly NamedRow[]) {
 const classify = ({ verdict, withoutTraitors }: ToleranceRow): keyof typeof STYLES =>
   withoutTraitors ? 'withoutTraitors' : verdict;
 
-/** The footnote mark of a cell. */
-const getMark = (row: ToleranceRow): string => (!isDoubtful(row) ? '' : row.verdict === 'open' ? '*' : '†');
+/** Marks a cell whose verdict may mislead. */
+const getMark = (row: ToleranceRow): string =>
+  !isDoubtful(row) || row.withoutTraitors ? '' : row.verdict === 'open' ? '?' : '†';
 
-function labelCell(row: ToleranceRow): string[] {
-  const heading = `${row.withoutTraitors ? 'needs no traitor' : STYLES[row.verdict].label}${getMark(row)}`;
-  if (row.verdict === 'violated') return [heading, row.property as string];
-  const runs = formatQuantity(row.runs, 'run');
-  if (row.caveats?.includes('no decisions')) return [heading, 'nobody decided'];
-  return [heading, row.caveats?.includes('few runs') ? `in only ${runs}` : `in ${runs}`];
-}
-
-const listFootnotes = (rows: readonly NamedRow[]): string[] => [
-  ...new Set(rows.flatMap((row) => explainDoubts(row).map((text) => `${getMark(row)} ${text}`))),
-];
-
-interface Column {
-  readonly protocol: string;
-  readonly traitors: number;
-  readonly left: number;
-}
-
-interface Grid {
-  readonly columns: readonly Column[];
-  /** The number of nodes in each row. */
-  readonly sizes: readonly number[];
-  readonly top: number;
-  readonly cellWidth: number;
-  readonly width: number;
-}
-
-function layOutGrid(rows: readonly NamedRow[]): Grid {
-  const sortDistinct = (numbers: readonly number[]): number[] => [...new Set(numbers)].sort((a, b) => a - b);
-  const measure = (texts: readonly string[]): number =>
-    Math.ceil(Math.max(...texts.map((text) => textWidth(text, FONT_SIZE))));
-  const sizes = sortDistinct(rows.map(({ nodes }) => nodes));
-  const groups = [...new Set(rows.map(({ protocol }) => protocol))].map((protocol) => ({
-    protocol,
-    counts: sortDistinct(rows.flatMap((row) => (row.protocol === protocol ? row.traitors : []))),
-  }));
-  const rowLabels = sizes.map((nodes) => formatQuantity(nodes, 'node'));
-  const start = MARGIN + Math.ceil(WIDEST_FONT * measure(rowLabels)) + MARGIN;
-  const fixed = start + (groups.length - 1) * PROTOCOL_GAP + MARGIN;
-  const count = groups.reduce((sum, { counts }) => sum + counts.length, 0);
-  const cellWidth = Math.ceil(
-    Math.max(
-      measure(rows.flatMap(labelCell)) + PADDING,
-      Math.min(200, (WIDTH - fixed) / count),
-      ...groups.map(({ protocol, counts }) => measure([protocol]) / counts.length),
-    ),
-  );
-  const width = Math.max(WIDTH, fixed + count * cellWidth);
-  const margin = (width - fixed - count * cellWidth) / 2;
-  const columns = groups
-    .flatMap(({ protocol, counts }, group) => counts.map((traitors) => ({ protocol, traitors, group })))
-    .map(({ group, ...column }, i) => ({
-      ...column,
-      left: margin + start + i * cellWidth + group * PROTOCOL_GAP,
-    }));
-  const top = MARGIN + LINE_HEIGHT * (groups[0]?.protocol === '' ? 1 : 2);
-  return { columns, sizes, top, cellWidth, width };
-}
-
-const drawLine = (x0: number, y0: number, x1: number, y1: number): PlotlyPart => ({
-  type: 'line',
-  x0,
-  y0,
-  x1,
-  y1,
-  line: { color: INK, width: 3 },
-});
-
-/** Draws the edges between neighbouring cells on which `boundary` differs. */
-function* drawBoundary(
-  { columns, sizes, top, cellWidth }: Grid,
-  boundary: NonNullable<ToleranceMapOptions['boundary']>,
-) {
-  for (const [c, { protocol, traitors, left }] of columns.entries()) {
-    const next = columns[c + 1];
-    const right = left + cellWidth;
-    for (const [r, nodes] of sizes.entries()) {
-      const [isSafe, y] = [boundary({ protocol, nodes, traitors }), top + r * ROW_HEIGHT];
-      const above = sizes[r - 1];
-      if (above !== undefined && boundary({ protocol, nodes: above, traitors }) !== isSafe)
-        yield drawLine(left, y, right, y);
-      if (next?.protocol === protocol && boundary({ protocol, nodes, traitors: next.traitors }) !== isSafe)
-        yield drawLine(right, y, right, y + ROW_HEIGHT);
-    }
-  }
+/** Gives each cell its fill and symbol, and lists those that occur with their meanings. */
+function chooseStyles(rows: readonly NamedRow[]): {
+  styleCell: (row: NamedRow) => CellStyle;
+  key: [meaning: string, style: CellStyle][];
+} {
+  const properties = [...new Set(rows.flatMap(({ property }) => property ?? []))].sort();
+  const initials = properties.map((name) => ([...name][0] ?? '').toUpperCase());
+  const symbols =
+    new Set(initials).size === initials.length ? initials : properties.map((_, i) => `${i + 1}`);
+  const styleCell = (row: NamedRow): CellStyle => ({
+    ...STYLES[classify(row)],
+    symbol: `${symbols[properties.indexOf(row.property as string)] ?? ''}${getMark(row)}`,
+  });
+  const weaknesses = [...new Set(rows.flatMap(listWeaknesses))];
+  const explain = (row: NamedRow): string => {
+    const { label } = STYLES[classify(row)];
+    if (row.verdict === 'violated')
+      return `${row.property} ${label}${getMark(row) && ', but the model may be unsuitable'}`;
+    return isDoubtful(row)
+      ? `${label} (${weaknesses.length === 1 ? weaknesses[0] : 'weak evidence'})`
+      : label;
+  };
+  const rank = (row: NamedRow): string => `${row.verdict} ${explain(row)}`;
+  const sorted = rows.toSorted((a, b) => (rank(a) < rank(b) ? -1 : 1));
+  return { styleCell, key: [...new Map(sorted.map((row) => [explain(row), styleCell(row)]))] };
 }
 
 function formatHover(row: NamedRow): string {
-  const effort = `${formatQuantity(row.steps, 'step')} in ${formatQuantity(row.runs, 'run')}`;
-  const attack = row.attack?.run
-    ? summariseAttack(row.attack)
-    : [`${labelCell(row)[0]}: ${effort}.`, ...describeSearched([row])];
-  const lines = [
-    describeSize(row),
-    ...attack,
-    ...(row.verdict === 'open' && isDoubtful(row) ? [`Warning: ${row.warning}`] : []),
-  ].flatMap((sentence) => sentence.match(/\S.{0,70}(?=\s|$)|\S+/g) ?? []);
-  return lines.map(escapeMarkup).join('<br>');
+  const attack = row.attack?.run ? summariseAttack(row.attack) : [];
+  const search = [...describeEffort([row]), ...describeModels([row]), ...describeHandlers(row)];
+  const weaknesses = listWeaknesses(row).map((reason) => `${capitalize(reason)}.`);
+  return [describeSize(row), ...attack, ...search, ...weaknesses]
+    .flatMap((sentence) => sentence.match(/\S.{0,70}(?=\s|$)|\S+/g) ?? [])
+    .map(escapeMarkup)
+    .join('<br>');
+}
+
+function describeHandlers({ verdict, coverage }: NamedRow): string[] {
+  if (verdict !== 'open' || coverage === undefined) return [];
+  const { ran, neverRan } = coverage;
+  const idle = neverRan.length === 0 ? '' : ` Never ran: ${neverRan.join('; ')}.`;
+  return [`${ran.length} of ${formatQuantity(ran.length + neverRan.length, 'handler')} ran.${idle}`];
+}
+
+function formatCaption(rows: readonly NamedRow[]): string {
+  const seeds = [...new Set(rows.map(({ seed }) => String(seed)))];
+  const count = (values: readonly unknown[]): number => new Set(values).size;
+  const places =
+    count(rows.map(({ nodes }) => nodes)) * count(rows.map((row) => `${row.protocol} ${row.traitors}`));
+  return [
+    `Attacks found by random search (seed ${formatList(seeds)}), by the numbers of nodes and traitors.`,
+    ...describeModels(rows),
+    ...describeEffort(rows),
+    ...describeDoubts(rows),
+    ...(rows.length < places ? ['Blank cells were not searched.'] : []),
+  ].join(' ');
 }
 
 function formatAltText(rows: readonly NamedRow[]): string {
-  const findings = layOutGrid(rows).columns.map(({ protocol, traitors }) => {
-    const own = rows.filter((row) => row.protocol === protocol && row.traitors === traitors);
+  const columns = [...groupBy(rows, ({ protocol }) => protocol).values()].flatMap((own) => [
+    ...groupBy(
+      own.toSorted((a, b) => a.traitors - b.traitors),
+      ({ traitors }) => traitors,
+    ).values(),
+  ]);
+  const findings = columns.map((own) => {
+    const { protocol, traitors } = own[0] as NamedRow;
     const results = Object.entries(STYLES).flatMap(([kind, { label }]) => {
-      const sizes = own.filter((row) => classify(row) === kind).map((row) => `${row.nodes}${getMark(row)}`);
+      const sizes = own.filter((row) => classify(row) === kind).map(({ nodes }) => String(nodes));
       return sizes.length === 0 ? [] : [`${label} at ${formatList(sizes)} nodes`];
     });
     const heading = protocol === '' ? 'With' : `${protocol} with`;
     return `${heading} ${formatQuantity(traitors, 'traitor')}: ${results.join('; ')}.`;
   });
-  return ['Map of attacks by the numbers of nodes and traitors.', ...findings, ...listFootnotes(rows)].join(
+  return ['Map of attacks by the numbers of nodes and traitors.', ...findings, ...describeDoubts(rows)].join(
     ' ',
   );
 }

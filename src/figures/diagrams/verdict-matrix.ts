@@ -1,3 +1,4 @@
+import { warnInCell } from '../../engines/warn-in-cell.js';
 import {
   ALL_CLAIMS,
   type Claim,
@@ -8,7 +9,7 @@ import {
 import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatCount, formatList } from '../../util/format-text.js';
+import { formatList } from '../../util/format-text.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeLines, escapeMarkup, formatQuantity } from '../core/format-text.js';
@@ -16,7 +17,8 @@ import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/option
 import { textWidth } from '../core/text-layout.js';
 import { applyTheme, FONT_SIZE, INK, PAPER, pixelCanvas, WIDTH } from '../core/theme.js';
 import { createTrace } from '../core/traces.js';
-import { createDiagram, drawNotes, drawText, wrapNotes } from './create-diagram.js';
+import { formatSpan } from '../narration/format-tolerance.js';
+import { createDiagram, drawText } from './create-diagram.js';
 
 export interface VerdictMatrixOptions extends FigureOptions {
   /** Names the figure's files. Default 'verdict-matrix'. */
@@ -63,9 +65,10 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
   const width = Math.max(WIDTH, MARGIN + names + columns + MARGIN);
   const left = width - MARGIN - columns;
   const keyY = HEADER_HEIGHT + candidates.length * ROW_HEIGHT + 24;
-  const searched = describeSearched(judgements);
-  const notes = wrapNotes(searched, width - 2 * MARGIN);
-  const height = keyY + 20 + notes.height;
+  const height = keyY + 20;
+  const isIncomplete = judgements.some(({ verdict }) => verdict === 'open');
+  if (isIncomplete)
+    warnInCell('The search reached its limit, so some verdicts are open. Raise `limits.states` of judge().');
 
   const leftOf = (claim: Claim) => left + claims.indexOf(claim) * (faults.length * CELL_WIDTH + CLAIM_GAP);
   const placeOf = ({ candidate, claim, fault }: Judgement) => ({
@@ -101,14 +104,17 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
         ...candidates.map((name, i) =>
           text(name, left - 10, HEADER_HEIGHT + (i + 0.5) * ROW_HEIGHT, 'right'),
         ),
-        ...(searched.length > 0 ? [drawNotes(notes, { x: MARGIN, y: keyY + 14 })] : []),
         text(formatKey(judgements), width - MARGIN, keyY, 'right'),
       ],
     }),
     alt: formatAltText(candidates, claims, judgements),
-    caption: judgements.some(({ verdict }) => verdict === 'open')
-      ? 'The search reached its limit before it had tried every order of events. Raise `limits.states`.'
-      : 'Every order of events and every row of bits was tried.',
+    caption: [
+      'The properties that each protocol keeps, with no fault, one lost message and one crash.',
+      isIncomplete
+        ? 'Where a verdict is open, the search ended before it had tried every order of events.'
+        : 'Every order of events and every row of bits was tried.',
+      ...describeSearched(judgements),
+    ].join(' '),
     rows: judgements.map(({ candidate, claim, fault, verdict, bits }) => ({
       candidate,
       claim,
@@ -127,20 +133,20 @@ function formatKey(judgements: readonly Judgement[]): string {
   return used.map(([verdict, { sign }]) => `${sign} ${verdict}`).join('\u2003');
 }
 
-/** Says what the passes rest on. A handler is listed if it ran under none of the faults with which its candidate passes. */
+/** Says what the passes rest on. A handler is idle if it ran under none of the faults with which its candidate passes. */
 function describeSearched(judgements: readonly Judgement[]): string[] {
   const passes = judgements.filter(({ verdict, states }) => verdict === 'holds' && states !== undefined);
   if (passes.length === 0) return [];
-  const counts = passes.map(({ states }) => states);
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  const states = `${least === most ? '' : `${formatCount(least)} to `}${formatQuantity(most, 'state')}`;
-  const idle = [...groupBy(passes, ({ candidate }) => candidate)].flatMap(([candidate, own]) => {
-    const handlers =
-      own[0]?.neverRan.filter((name) => own.every(({ neverRan }) => neverRan.includes(name))) ?? [];
-    return handlers.length === 0 ? [] : [`Never ran in ${candidate}: ${handlers.join('; ')}.`];
-  });
-  const summary = `Each ✓ rests on ${states}.`;
-  return idle.length === 0 ? [`${summary} Every handler ran.`] : [summary, ...idle];
+  const idle = [...groupBy(passes, ({ candidate }) => candidate)].flatMap(([candidate, own]) =>
+    own[0]?.neverRan.some((name) => own.every(({ neverRan }) => neverRan.includes(name))) ? [candidate] : [],
+  );
+  return [
+    `Each property that holds was checked in ${formatSpan(
+      passes.map(({ states }) => states),
+      'state',
+    )}.`,
+    ...(idle.length > 0 ? [`Some handlers of ${formatList(idle)} never ran.`] : []),
+  ];
 }
 
 function formatHover({ candidate, claim, fault, verdict, bits, states, neverRan }: Judgement): string {

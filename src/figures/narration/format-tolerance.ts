@@ -1,10 +1,9 @@
 /* What the rows of `tolerance` rest on, for the map, the table, the cell and the command line. */
 import type { Caveat } from '../../engines/fuzz/diagnostics/caveats.js';
-import { UNKNOWN_CAUSE } from '../../engines/fuzz/diagnostics/explain-violation.js';
 import type { ProtocolSize, ToleranceRow } from '../../engines/fuzz/tolerance.js';
 import { groupBy } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
-import { capitalize, formatQuantity } from '../core/format-text.js';
+import { formatCount, formatList } from '../../util/format-text.js';
+import { formatQuantity } from '../core/format-text.js';
 import { describeNested } from './describe-value.js';
 
 /** A row with the name of its protocol, which is empty if there is only one result. */
@@ -41,20 +40,59 @@ export function summarizeDoubts(row: ToleranceRow): string {
   return row.withoutTraitors ? 'needs no traitor' : isDoubtful(row) ? 'see the warning' : '';
 }
 
-/** A longer warning would crowd the map. */
-const MAX_FOOTNOTE_LENGTH = 300;
-const LONG_WARNING = "Attacks may have been missed. The row's `warning` says why.";
+/** The caveats whose names would puzzle the reader of a report. */
+const WEAKNESSES: Partial<Record<Caveat, string>> = {
+  'no decisions': 'nobody decided',
+  'one decider': 'only one node decided',
+  'one input': 'only one input tried',
+  'handler failed': 'messages that crash a node left out',
+  'no timers': 'no delays tried',
+};
 
-/** Explains each reason why a row's verdict may mislead, with its remedy. */
-export function explainDoubts(row: ToleranceRow): string[] {
-  if (!isDoubtful(row)) return [];
-  if (row.verdict === 'violated')
-    return [
-      `${row.withoutTraitors ? 'Broken without any traitor. ' : ''}${row.attack?.cause ?? UNKNOWN_CAUSE}`,
-    ];
-  const { caveats, warning = '' } = row;
-  if (!caveats) return [warning.length <= MAX_FOOTNOTE_LENGTH ? warning : LONG_WARNING];
-  return caveats.map((caveat) => `${capitalize(formatCaveat(caveat, row))}.`);
+/** Says in a few words each, and without a remedy, why finding no attack is weak evidence. */
+export function listWeaknesses(row: ToleranceRow): string[] {
+  if (row.verdict !== 'open' || !isDoubtful(row)) return [];
+  const reasons = row.caveats?.map((caveat) => WEAKNESSES[caveat] ?? caveat);
+  return reasons ?? [row.stopped ? 'search cut short' : 'weak evidence'];
+}
+
+/** Qualifies the verdicts for the reader of a report. The remedies are in the warnings of the search. */
+export function describeDoubts(rows: readonly NamedRow[]): string[] {
+  const weak = rows.filter((row) => listWeaknesses(row).length > 0);
+  const reasons = [...new Set(weak.flatMap(listWeaknesses))].filter((reason) => reason !== 'weak evidence');
+  const suspect = rows.filter((row) => row.verdict === 'violated' && !row.withoutTraitors && isDoubtful(row));
+  const open = rows.filter(({ verdict }) => verdict === 'open');
+  const idle = open.filter(({ coverage }) => coverage?.neverRan.length > 0);
+  const count = (some: readonly NamedRow[]): string =>
+    rows.length === 1 ? '' : ` at ${formatQuantity(some.length, 'size')}`;
+  return [
+    weak.length > 0 &&
+      `The evidence is weak${count(weak)}${reasons.length > 0 ? `: ${reasons.join('; ')}` : ''}.`,
+    suspect.length > 0 && `The violation${count(suspect)} may stem from an unsuitable property or model.`,
+    idle.length > 0 && `Some of the protocol's handlers never ran${count(idle)}.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+/** Gives the runs and steps behind the verdicts. Among several sizes, only those without an attack depend on them. */
+export function describeEffort(rows: readonly NamedRow[]): string[] {
+  const counted = rows.length === 1 ? rows : rows.filter(({ verdict }) => verdict === 'open');
+  if (counted.length === 0) return [];
+  const effort = `${formatSpan(
+    counted.map(({ runs }) => runs),
+    'run',
+  )} (${formatSpan(
+    counted.map(({ steps }) => steps),
+    'step',
+  )})`;
+  return counted[0]?.verdict === 'open'
+    ? [`"No attack found" rests on ${effort}${counted.length > 1 ? ' per size' : ''}, and is not a proof.`]
+    : [`The search took ${effort}.`];
+}
+
+/** Formats the least and the greatest of some counts: '40 to 1,104 states'. */
+export function formatSpan(counts: readonly number[], noun: string): string {
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return `${least === most ? '' : `${formatCount(least)} to `}${formatQuantity(most, noun)}`;
 }
 
 /** Sizes with different idle handlers get a line each, up to this many. */
@@ -64,13 +102,10 @@ const MAX_COVERAGE_LINES = 3;
 export function describeSearched(rows: readonly NamedRow[]): string[] {
   // Rows that an earlier release has stored as JSON do not say.
   const open = rows.filter(({ verdict, coverage }) => verdict === 'open' && coverage !== undefined);
-  const models = [...groupBy(open, describeModel)];
   const idle = [...groupBy(open, ({ coverage }) => coverage.neverRan.join('; '))].filter(
     ([names]) => names !== '',
   );
-  const lines = models.map(([model, own]) =>
-    models.length === 1 ? `Checked ${model}.` : `${capitalize(locate(own, open))}, checked ${model}.`,
-  );
+  const lines = describeModels(open);
   if (idle.length === 0)
     return lines.map((line, i) => (i === lines.length - 1 ? `${line} Every handler ran.` : line));
   const untold = idle.slice(MAX_COVERAGE_LINES).flatMap(([, own]) => own).length;
@@ -85,7 +120,19 @@ export function describeSearched(rows: readonly NamedRow[]): string[] {
   ];
 }
 
-function describeModel({ timing, values, malformed, properties }: ToleranceRow): string {
+/** Says which properties were checked, in a sentence for each set of assumptions. */
+export function describeModels(rows: readonly NamedRow[]): string[] {
+  const known = rows.filter(({ properties }) => properties !== undefined);
+  const models = [...groupBy(known, describeModel)];
+  return models.map(([model, own]) => {
+    const lists = [...groupBy(own, ({ properties }) => formatList(properties))];
+    const isUniform = models.length === 1 && lists.length === 1;
+    const checked = lists.map(([names, some]) => (isUniform ? names : `${names} ${locate(some, known)}`));
+    return `Checked ${checked.join('; ')}: ${model}.`;
+  });
+}
+
+function describeModel({ timing, values, malformed }: ToleranceRow): string {
   const inputs =
     values === 'fixed'
       ? 'fixed inputs'
@@ -93,7 +140,7 @@ function describeModel({ timing, values, malformed, properties }: ToleranceRow):
         ? 'no inputs'
         : `${values.length === 1 ? 'input' : 'inputs'} ${formatList(values.map(describeNested))}`;
   const clock = timing === 'partial' ? 'partially synchronous' : timing;
-  return `${formatList(properties)}: ${clock} timing, ${inputs}, no losses or crashes${malformed === false ? ', no malformed messages' : ''}`;
+  return `${clock} timing, ${inputs}, no losses or crashes${malformed === false ? ', no malformed messages' : ''}`;
 }
 
 /** Names some rows: by their protocol if they are all of its rows, and otherwise by their sizes. */

@@ -219,16 +219,17 @@ describe('a violation that needs no traitor', () => {
     expect(attackIn(results.right).story).not.toContain('No traitor');
     const map = toleranceMap(results);
     expect(JSON.stringify(map.layout.annotations)).toMatch(
-      /needs no traitor†<br>obedience.*"broken<br>.*†.*unanimity/,
+      /"\w+ broken".*"obedience broken without traitors"/,
     );
-    expect(map.alt).toContain('wrong with 1 traitor: broken without traitors at 5† nodes.');
+    expect(map.alt).toContain('wrong with 1 traitor: broken without traitors at 5 nodes.');
     expect(map.rows.map(({ note }) => note)).toEqual(['needs no traitor', '']);
   });
 
   test('is marked without a warning if it comes from the partial synchrony that was asked for', () => {
     const row = attackOne(king, 5, { timing: 'partial' });
     expect([row.withoutTraitors, row.warning]).toEqual([true, undefined]);
-    expect(toleranceMap([row]).alt).toContain('Late messages are enough');
+    expect(toleranceMap([row]).alt).toContain('broken without traitors');
+    expect(attackIn([row]).story).toContain('Late messages are enough');
   });
 
   test('names the other faults if they are enough', () => {
@@ -316,8 +317,8 @@ describe('finding no attack comes with a caveat', () => {
       warning: expect.stringMatching(warning),
     });
     const map = toleranceMap([row]);
-    expect(JSON.stringify(map.layout.annotations).toLowerCase()).toMatch(
-      new RegExp(`no attack found\\*.*\\* ${caveat}: `),
+    expect(JSON.stringify(map.layout.annotations)).toMatch(
+      /"\?".*"no attack found \((?!weak evidence)[a-z ]+\)"/,
     );
     expect(map.rows[0]?.note).toContain(caveat);
   });

@@ -72,8 +72,8 @@ describe('the attack found for a system size that violates a property', () => {
 test('toleranceMap says "broken" or "no attack found", and never gives a percentage', () => {
   const map = toleranceMap({ 'OM(k)': rows }, { boundary: ({ nodes, traitors }) => nodes > 3 * traitors });
   const texts = (map.layout.annotations as { text: string }[]).map(({ text }) => text);
-  expect(texts.filter((text) => /^broken<br>(consistency|obedience)$/.test(text))).toHaveLength(1);
-  expect(texts.filter((text) => /^no attack found<br>in [\d,]+ runs$/.test(text))).toHaveLength(4);
+  expect(texts.filter((text) => /^(consistency|obedience) broken$/.test(text))).toHaveLength(1);
+  expect(texts).toContain('no attack found');
   expect(texts.join()).not.toContain('%');
   expect(map.alt).toContain('OM(k) with 1 traitor: broken at 3 nodes; no attack found at 4 nodes.');
 });
@@ -97,9 +97,7 @@ test('tolerance warns if only one input value is tried, and toleranceMap shows t
   );
   expect(warned[0]?.warning).toMatch(/gives only the input 1.*`values`/);
   const map = toleranceMap(warned);
-  expect(JSON.stringify(map.layout.annotations)).toMatch(
-    /no attack found\*.*\* One input: list the possible inputs/,
-  );
+  expect(JSON.stringify(map.layout.annotations)).toMatch(/"\?".*no attack found \(only one input tried\)/);
   expect(map.rows).toMatchObject([{ warning: 'yes' }]);
 });
 

@@ -57,19 +57,23 @@ describe('tolerance', () => {
 
   test('says so in one line of the table and the caption if all is well', async () => {
     const line =
-      'Checked consistency and unanimity: synchronous timing, inputs 0 and 1, no losses or crashes. Every handler ran.';
-    expect((await display(toleranceTable(rows)))?.toString().split('\n').slice(2)).toEqual([line]);
+      'Checked consistency and unanimity: synchronous timing, inputs 0 and 1, no losses or crashes.';
+    expect((await display(toleranceTable(rows)))?.toString().split('\n').slice(2)).toEqual([
+      `${line} Every handler ran.`,
+    ]);
     expect(toleranceMap(rows).caption).toContain(line);
   });
 
-  test('names the handlers that never ran, and where', () => {
+  test('names the handlers that never ran, and where', async () => {
     const idle = tolerance(
       hastyNodes,
       { nodes: [3, 4], traitors: [1] },
       { properties: [consistency], limits },
     );
-    expect(toleranceMap(idle).caption).toMatch(/Never ran: on Cancel; timer retry\.$/);
-    expect(toleranceMap({ king: rows, hasty: idle }).caption).toMatch(
+    expect(toleranceMap(idle).caption).toMatch(/handlers never ran at 2 sizes\.$/);
+    expect(JSON.stringify(toleranceMap(idle).data)).toContain('Never ran: on Cancel; timer retry.');
+    expect(await display(toleranceTable(idle))).toMatch(/Never ran: on Cancel; timer retry\.$/);
+    expect(await display(toleranceTable({ king: rows, hasty: idle }))).toMatch(
       /Never ran in hasty: on Cancel; timer retry\.$/,
     );
   });
@@ -82,7 +86,7 @@ describe('tolerance', () => {
     expect(await display(found)).toContain('up to 1 traitor; no malformed messages.');
   });
 
-  test('a star that stems from a warning says what to change', () => {
+  test('a warning without a caveat marks the cell as weak evidence', () => {
     const fickle = machine({
       state: () => ({}),
       start(_, node) {
@@ -98,7 +102,8 @@ describe('tolerance', () => {
         { properties: [always('anything', () => true)], limits },
       ),
     );
-    expect(map.alt).toMatch(/\* .*A node decided two different values.*Add `consistency`/);
+    expect(JSON.stringify(map.layout.annotations)).toContain('no attack found (weak evidence)');
+    expect(map.caption).toContain('The evidence is weak.');
     expect(map.rows[0]?.note).toBe('see the warning');
   });
 
@@ -239,8 +244,8 @@ describe('explore', () => {
       states: 4 * states,
       neverRan: ['on Cancel', 'timer retry'],
     });
-    expect(JSON.stringify(verdictMatrix(judged).layout.annotations)).toMatch(
-      /states.*Never ran in hasty: on Cancel; timer retry/,
-    );
+    const matrix = verdictMatrix(judged);
+    expect(matrix.caption).toMatch(/states\. Some handlers of hasty never ran\.$/);
+    expect(JSON.stringify(matrix.data)).toContain('never ran: on Cancel; timer retry');
   });
 });

@@ -35,6 +35,11 @@ test('the matrix explains its verdicts in the legend, the hover text and the alt
   expect(figure.alt).toContain('leader decides breaks termination (one loss and one crash).');
 });
 
+test('the effort is in the caption, and not in the picture', () => {
+  expect(figure.caption).toMatch(/checked in \d+ to [\d,]+ states/);
+  expect(labelsOf(figure).join()).not.toMatch(/states|handler/);
+});
+
 test('exports a data row for each verdict', () => {
   expect(figure.rows).toHaveLength(27);
   expect(figure.rows[9]).toMatchObject({
@@ -55,6 +60,8 @@ test('the matrix widens for long protocol names, and its legend explains inconcl
   expect(wide.layout.width).toBeGreaterThan(figure.layout.width as number);
   expect(labelsOf(wide).at(-1)).toBe('? open');
   expect(wide.alt).toMatch(/could not be searched completely\.$/);
+  expect(wide.caption).toContain('the search ended before');
+  expect(wide.caption).not.toMatch(/limits|Raise/);
 });
 
 test('the matrix has columns for the claims that were judged, and for no others', () => {

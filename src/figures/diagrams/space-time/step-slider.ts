@@ -174,6 +174,8 @@ export function createStepSlider(stops: readonly SliderStep[], layout: PlotlyPar
       y: 1 - (top + height + SLIDER_HEIGHT) / (height + more + top),
       yref: 'container',
       yanchor: 'top',
+      // Plotly anchors a single line by its top, and several by their first baseline.
+      pad: { t: lines > 1 ? TEXT_SIZE : 0 },
       font: { size: TEXT_SIZE, color: INK },
     },
   };
