@@ -44,8 +44,8 @@ describe('the diagram of a replayed Paxos run with two rounds', () => {
   });
 
   test('labels every arrow, and shows the accepted value that each Last (promise) message reports', () => {
-    expect(labelsOf(figure).filter((text) => /^(Collect|Last|Begin|Accept) /.test(text))).toHaveLength(16);
     const labels = labelsOf(figure).map((text) => text.replace('<br>', ' '));
+    expect(labels.filter((text) => /^(Collect|Last|Begin|Accept) /.test(text))).toHaveLength(16);
     expect(labels).toEqual(expect.arrayContaining(['Last 2, (1, x)', 'Begin 2, x', 'decides x']));
   });
 

@@ -455,3 +455,13 @@ test('a graph coloured by valency names the events that lead from a bivalent to 
   expect(marked.map(({ name }) => name).sort()).toEqual(['Begin 1, 1', 'Collect 2']);
   expect(findTraces(stateGraph(all), 'decisive')).toEqual([]);
 });
+
+test('the caption and alt text do not call an unnamed protocol "system"', () => {
+  const greeter = role<{ heard: number }, { type: 'Hello' }>({
+    start: () => [{ heard: 0 }, broadcast({ type: 'Hello' })],
+    on: { Hello: (me) => ({ heard: me.heard + 1 }) },
+  });
+  const { caption, alt } = stateGraph(explore(system({ nodes: 2, role: greeter })));
+  expect(caption).toMatch(/^Every state of the protocol/);
+  expect(`${caption} ${alt}`).not.toContain('system');
+});

@@ -10,6 +10,7 @@ import {
   isShare,
 } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
+import { isUnnamed } from '../create-diagram.js';
 import { getTimeAxis, isExplored } from '../time-axis.js';
 import type { ArrangedRow, Subject } from './arrange-row.js';
 import { listDecisions } from './event-markers.js';
@@ -65,7 +66,7 @@ export function formatAltText(
       ? ''
       : `, ${formatList(run.byzantine.map((node) => String(names[node])))} a traitor`;
   return (
-    `Space-time diagram of a run of ${run.system}: a line for each of ${formatQuantity(run.nodes, 'node')}${traitors}, time from left to ` +
+    `Space-time diagram of a run${isUnnamed(run) ? '' : ` of ${run.system}`}: a line for each of ${formatQuantity(run.nodes, 'node')}${traitors}, time from left to ` +
     `right from ${isPart ? describeWindow(window) : axis.span(0, length)}, ${formatQuantity(run.messages.length, 'message')} as arrows${edges}. ` +
     `${capitalize(summary)}.`
   );
@@ -169,7 +170,7 @@ export function formatCaption(
   const part = isPart ? ` Shown: ${describeWindow(window)}${crossed}.` : '';
   const key = keys.join(', ');
   return (
-    `One run of ${run.system}${parameters}; ${origin}.${cut}${part}` +
+    `One run of ${isUnnamed(run) ? formatQuantity(run.nodes, 'node') : run.system}${parameters}; ${origin}.${cut}${part}` +
     (key === '' ? '' : ` ${capitalize(key)}.`)
   );
 }

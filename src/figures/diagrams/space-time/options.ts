@@ -11,6 +11,8 @@ type OfState<Result> = (state: never, node: number) => Result;
 export interface SpaceTimeOptions extends FigureOptions {
   /** The title of the time axis. Default: 'Time (ms)' or 'Step'. */
   readonly xTitle?: string;
+  /** The width in pixels, such as 420 for two diagrams side by side in `panels`. Default: 640 to 840, as the run needs. */
+  readonly width?: number;
   /** One name per node. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /**
@@ -137,5 +139,6 @@ export const SPACE_TIME_OPTIONS: OptionTable<SpaceTimeOptions> = {
   atCut: {},
   name: {},
   xTitle: CHART_OPTIONS.xTitle,
+  width: CHART_OPTIONS.width,
   ...FIGURE_OPTIONS,
 };

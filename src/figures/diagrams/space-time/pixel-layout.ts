@@ -1,5 +1,6 @@
 import type { Run } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/value.js';
+import { checkNumber } from '../../../util/argument-checks.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeLines } from '../../core/format-text.js';
 import type { Box, Point, Region } from '../../core/geometry.js';
@@ -23,6 +24,8 @@ const AXIS_HEIGHT = 44;
 /** With uneven steps, the space before the first one and after the last. */
 const LEADING_SPACE = 22;
 const TRAILING_SPACE = 44;
+/** A narrower plot has no room for an arrow between those two spaces. */
+const MIN_PLOT_WIDTH = 150;
 /** Margins, in pixels. */
 export const RIGHT = 24;
 export const BOTTOM = 70;
@@ -66,6 +69,7 @@ export function chooseDimensions(
   cuts: readonly AnalysedCut[],
   notes: readonly Note[],
   divisions: Divisions,
+  givenWidth: number | undefined,
 ): Dimensions {
   const { run, arrows } = window;
   const widest = Math.max(...names.map((_, node) => textWidth(formatNodeName(run, names, node), FONT_SIZE)));
@@ -79,7 +83,9 @@ export function chooseDimensions(
     // A traitor's name is long, and its messages need their labels.
     (run.byzantine.length > 0 && run.nodes > 3 ? 80 : 5) * run.messages.length,
   );
-  const width = Math.min(MAX_WIDTH, Math.max(WIDTH, left + crowd + RIGHT));
+  const width = givenWidth ?? Math.min(MAX_WIDTH, Math.max(WIDTH, left + crowd + RIGHT));
+  if (givenWidth !== undefined)
+    checkNumber('width of spaceTime()', givenWidth, left + MIN_PLOT_WIDTH + RIGHT);
   const plotWidth = width - left - RIGHT;
   const noteHeight = (node?: number) =>
     1.3 *
@@ -120,12 +126,17 @@ export function chooseDimensions(
   };
 }
 
-/** With up to three nodes, the distance between their lines leaves space for the longest label. */
+/**
+ * With up to three nodes, the distance between their lines leaves space for the longest label. With up to five, the
+ * diagram must still fit a laptop's screen together with its legend, slider and caption.
+ */
 function computeSpacing({ nodes, messages }: Run, label: (message: Value) => string, size: number): number {
   const longest = messages.reduce((most, { message }) => Math.max(most, textWidth(label(message), size)), 0);
+  if (nodes <= 3 && longest === 0) return 72;
   if (nodes <= 3)
     return Math.min(size < FONT_SIZE ? 140 : 190, Math.max(nodes === 3 ? 110 : 130, longest + 50));
-  if (nodes === 4) return 108;
+  if (nodes === 4) return 96;
+  if (nodes === 5) return 84;
   return nodes <= 6 ? (size < FONT_SIZE ? 104 : 84) : Math.min(60, Math.max(30, 840 / nodes));
 }
 

@@ -48,9 +48,11 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
   const isPart = last < latest || first > 0;
   const endsEarly = last < latest || stoppedAt !== undefined;
   const all = { from: first, to: last, length, endsEarly, isPart };
-  if (!isPart && !endsEarly) return { ...all, run, arrows };
+  const fitted = run.messages.map((message, i) => fitCross(message, arrows[i] as Arrow, first, last));
+  if (!isPart && !endsEarly) return { ...all, run, arrows: fitted as Arrow[] };
   const inside = run.messages.flatMap((message, i) => {
-    const arrow = clipArrow(arrows[i] as Arrow, first, last, isExplored(run));
+    const whole = fitted[i];
+    const arrow = whole ? clipArrow(whole, first, last, isExplored(run)) : null;
     return arrow === null ? [] : [{ message, arrow }];
   });
   return {
@@ -61,6 +63,29 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
       messages: inside.map(({ message }) => message),
     },
     arrows: inside.map(({ arrow }) => arrow),
+  };
+}
+
+/**
+ * A message that is lost at sending has no time for its cross, so it is drawn whole in the window in which it is sent,
+ * and is null in any other. Other arrows are returned unchanged.
+ */
+function fitCross(
+  { lost, lostAt, sent }: RunMessage,
+  arrow: Arrow,
+  first: number,
+  last: number,
+): Arrow | null {
+  if (!lost || lostAt !== undefined) return arrow;
+  if (sent < first || sent > last) return null;
+  const scale = Math.min(1, (last - sent) / (arrow.to.x - sent));
+  const shorten = ({ x, y }: Point): Point => ({ x: scale < 1 ? sent + scale * (x - sent) : x, y });
+  const to = shorten(arrow.to);
+  return {
+    from: arrow.from,
+    // Rounding must not push the cross beyond the edge.
+    to: { ...to, x: Math.min(last, to.x) },
+    alternatives: (arrow.alternatives ?? []).map(shorten).filter(({ x }) => x <= last),
   };
 }
 

@@ -112,11 +112,19 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
     ...listMarkNotes(whole, options, 'notes'),
     ...listSelfMessageNotes(whole, options, label),
   ];
-  const size = chooseDimensions(window, names, label, cuts, notes, {
-    isAttack: times !== undefined,
-    rounds,
-    clock,
-  });
+  const size = chooseDimensions(
+    window,
+    names,
+    label,
+    cuts,
+    notes,
+    {
+      isAttack: times !== undefined,
+      rounds,
+      clock,
+    },
+    style.width,
+  );
   const edges = [window.from, ...size.breaks, window.to];
   const parts = edges.slice(1).map((to, i) => {
     const part = size.breaks.length === 0 ? window : selectWindow(visible, arrows, edges[i], to);

@@ -13,6 +13,7 @@ import type { Value } from '../../../model/value.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize, formatQuantity, formatSettings, isShare, truncate } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
+import { isUnnamed } from '../create-diagram.js';
 import type { Classes, StateClass } from './classify-states.js';
 
 export interface Labels {
@@ -130,7 +131,7 @@ export function formatAltText(exploration: Exploration, graph: StateGraph, class
     ...(open > 0 ? [`${formatQuantity(open, 'state')} ${open === 1 ? 'was' : 'were'} not expanded`] : []),
   ].join('; ');
   return (
-    `State graph of ${exploration.system}: ${formatQuantity(states.length, 'state')} as dots, the initial state at the left, and ` +
+    `State graph${isUnnamed(exploration) ? '' : ` of ${exploration.system}`}: ${formatQuantity(states.length, 'state')} as dots, the initial state at the left, and ` +
     `${formatQuantity(edges.length, 'arrow')} for ${formatQuantity(exploration.transitions, 'transition')} between them. ${capitalize(last)}.`
   );
 }
@@ -157,7 +158,7 @@ export function formatCaption(
       ? 'The states within the constraint, and those one step outside,'
       : `The states up to ${formatQuantity(depth, 'step')} from the initial state`;
   return (
-    `${complete ? 'Every state' : part} of ${system}${given}` +
+    `${complete ? 'Every state' : part} of ${isUnnamed(exploration) ? 'the protocol' : system}${given}` +
     `${faults.length > 0 ? `; ${formatList(faults)}` : ''}: ${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}. ` +
     `${reductions.map((why) => `Left out: ${why}. `).join('')}${capitalize(keys.join(', '))}.`
   );
