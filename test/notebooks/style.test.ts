@@ -15,7 +15,11 @@ interface Diagram {
     meta?: string;
     line?: { dash?: string; color?: string; width?: number };
   }[];
-  readonly layout: { readonly meta: { readonly alt: string } };
+  readonly layout: {
+    readonly meta: { readonly alt: string };
+    readonly height: number;
+    readonly font: { readonly size: number };
+  };
 }
 
 describe.each(notebooks)('$file', ({ file, cells }) => {
@@ -85,6 +89,13 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
     expect(captions.map(([, number]) => number)).toEqual(captions.map(() => chapter));
     expect(captions.map(([, , number]) => Number(number))).toEqual(captions.map((_, i) => i + 1));
     expect(captions.length).toBe(plots.length);
+  });
+
+  test('has only figures that fit a laptop screen with their caption, when their text is 15 px', () => {
+    for (const { data = {} } of plots) {
+      const { height, font, meta } = (data[PLOT] as Diagram).layout;
+      expect((15 * height) / font.size, meta.alt).toBeLessThanOrEqual(560);
+    }
   });
 
   test('gives each figure a unique name', () => {
