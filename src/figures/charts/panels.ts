@@ -166,7 +166,13 @@ export function drawPanels(recipes: readonly Recipe[], columns: number, style: S
   let top = title.height + header;
   for (const [i, row] of rows.entries()) {
     for (const [j, heading] of (headings[i] ?? []).entries()) {
-      labels.push({ ...annotateAbove(heading, -top - 4), yanchor: 'top', x: j / columns, xshift: 6 });
+      labels.push({
+        ...annotateAbove(heading, -4),
+        yanchor: 'top',
+        x: j / columns,
+        y: 1 - top / height,
+        xshift: 6,
+      });
     }
     top += headingHeights[i] as number;
     const rowHeight = ((rowHeights[i] as number) * (height - reserved)) / sum(rowHeights);
