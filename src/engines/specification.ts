@@ -25,6 +25,10 @@ export interface Specification {
   readonly resize?: (nodes: number) => Parameters;
   /** Returns the role for a number of nodes, if the experiment's own is built only for the crashes that it makes itself. */
   readonly createRole?: (nodes: number) => AnyRole;
+  /** Returns the closed forms for when some nodes other than node 0 are down from the start. */
+  readonly exactWithCrashes?: (parameters: Parameters, crashed: number) => System['exact'];
+  /** A warning for a protocol that is meant for worse crashes than those of `compare`. */
+  readonly crashWarning?: string;
   /** Set if success has no meaning once a node is down. */
   readonly refusesCrashes?: true;
 }

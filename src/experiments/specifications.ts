@@ -139,6 +139,9 @@ export const FLOOD_SET: Specification = {
       ({ decided }, id, { parameters }) => decided !== undefined || id < Number(parameters.crashed),
     ),
   ],
+  crashWarning:
+    'In compare(), crashed nodes are down from the start, which FloodSet survives even with one round. ' +
+    'For crashes in the middle of a broadcast, pass it ({ crashed }: { crashed: number }) => floodSet({ crashed }).',
   timing: 'synchronous',
 };
 

@@ -8,6 +8,7 @@ import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { restoreProtocol, sizeExperiment } from '../fuzz/restore-protocol.js';
 import { type ExperimentCall, experimentCalls, specifications } from '../specification.js';
+import { printWarning } from '../warn-in-cell.js';
 import { type ComparedProtocol, FAULTS } from './options.js';
 
 /** The parameters with which a Byzantine experiment scripts traitors of its own. */
@@ -76,7 +77,9 @@ function applyLoss(system: System, loss: number): System {
 
 /** The last nodes crash, because node 0 usually leads, and few protocols can replace it. */
 function applyCrashes(system: System, crashed: number): System {
-  if (specifications.get(system.outcomes)?.refusesCrashes)
+  const { refusesCrashes, crashWarning, exactWithCrashes } = specifications.get(system.outcomes) ?? {};
+  if (crashWarning) printWarning(crashWarning);
+  if (refusesCrashes)
     throw new ArgumentError(
       '`crashed` cannot be applied, because the experiment is about nodes that are up. Remove it from the grid.',
     );
@@ -85,7 +88,10 @@ function applyCrashes(system: System, crashed: number): System {
     ...system.faults.crash.filter(({ node }) => !down.includes(node)),
     ...down.map((node) => ({ node, at: 0 })),
   ];
-  return { ...system, exact: {}, faults: { ...system.faults, crash } };
+  // A system that has been changed has already lost its closed forms.
+  const isPlain = Object.keys(system.exact).length > 0 && crash.length === crashed && !down.includes(0);
+  const exact = isPlain ? exactWithCrashes?.(system.parameters, crashed) : undefined;
+  return { ...system, exact: exact ?? {}, faults: { ...system.faults, crash } };
 }
 
 export const isDownThroughout = (crash: Crash): boolean =>

@@ -1,4 +1,5 @@
 import type { Run } from '../../engines/simulate/run.js';
+import type { Specification } from '../../engines/specification.js';
 import { together } from '../../model/compose-roles.js';
 import type { Delay } from '../../model/network.js';
 import type { End } from '../../model/system.js';
@@ -56,6 +57,16 @@ export const replyProbability = (least: number, of: number, loss: number): numbe
 const quorumProbability = (nodes: number, loss: number, down = 0) =>
   replyProbability(Math.floor(nodes / 2), nodes - 1 - down, loss);
 
+const computeSuccess = (nodes: number, crashed: number, rounds: number, loss: number): number =>
+  crashed >= nodes ? 0 : 1 - (1 - quorumProbability(nodes, loss, crashed) ** 2) ** rounds;
+
+const SPECIFICATION: Specification = {
+  ...PAXOS,
+  exactWithCrashes: ({ nodes, rounds = 1, loss }, crashed) => ({
+    success: computeSuccess(Number(nodes), crashed, Number(rounds), Number(loss)),
+  }),
+};
+
 /**
  * One round of Paxos (slide "Paxos Algorithm"). Node 0 leads and is also an acceptor; its messages to itself are never
  * lost. With q = 1 − loss, each of the two phases succeeds with probability S = P(Binomial(n − 1, q²) ≥ ⌊n/2⌋), so
@@ -70,7 +81,7 @@ export const paxosRound = experiment({
   name: 'paxos-round',
   about: 'one round of Paxos, led by one of the nodes: does it succeed?',
   slide: 'Paxos Algorithm',
-  specification: PAXOS,
+  specification: SPECIFICATION,
   parameters: { nodes: NODES, loss: LOSS },
   system: ({ nodes, loss }, delay) => createOptions(nodes, 1, loss, delay),
   exact: ({ nodes, loss }) => ({ success: quorumProbability(nodes, loss) ** 2 }),
@@ -90,10 +101,10 @@ export const paxos = experiment({
   name: 'paxos',
   about: 'Paxos in several rounds: the leader starts a new one when one fails',
   slide: 'Paxos Algorithm',
-  specification: PAXOS,
+  specification: SPECIFICATION,
   parameters: { nodes: NODES, rounds: ROUNDS, loss: LOSS },
   system: ({ nodes, rounds, loss }, delay) => createOptions(nodes, rounds, loss, delay),
-  exact: ({ nodes, rounds, loss }) => ({ success: 1 - (1 - quorumProbability(nodes, loss) ** 2) ** rounds }),
+  exact: ({ nodes, rounds, loss }) => ({ success: computeSuccess(nodes, 0, rounds, loss) }),
 });
 
 /**
@@ -110,7 +121,7 @@ export const paxosCrash = experiment({
   name: 'paxos-crash',
   about: 'Paxos while some nodes are down: how many crashes does it tolerate?',
   slide: 'Paxos Algorithm (Lamport)',
-  specification: PAXOS,
+  specification: SPECIFICATION,
   parameters: {
     nodes: NODES,
     crashed: {
@@ -135,9 +146,7 @@ export const paxosCrash = experiment({
     const crash = Array.from({ length: crashed }, (_, i) => ({ node: nodes - 1 - i, at: 0 }));
     return { ...createOptions(nodes, rounds, loss, delay), faults: { crash } };
   },
-  exact: ({ nodes, crashed, rounds, loss }) => ({
-    success: crashed >= nodes ? 0 : 1 - (1 - quorumProbability(nodes, loss, crashed) ** 2) ** rounds,
-  }),
+  exact: ({ nodes, crashed, rounds, loss }) => ({ success: computeSuccess(nodes, crashed, rounds, loss) }),
 });
 
 /**

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { benOr, compare, experiments, lossCurve, raft, traitorProbability } from '../../../src/index.js';
+import {
+  benOr,
+  compare,
+  experiments,
+  floodSet,
+  lossCurve,
+  paxos,
+  raft,
+  traitorProbability,
+} from '../../../src/index.js';
 import { captureWarnings } from './protocols.js';
 
 test.each(experiments.map((one) => [one.experiment, one] as const))(
@@ -40,4 +49,26 @@ test('random traitors give no success without a loyal node, and a run that is cu
 
 test('the option until cannot erase an axis', () => {
   expect(() => compare(raft, { within: [200, 1000] }, { until: 2000 })).toThrow(/varies the length of a run/);
+});
+
+test('Paxos with crashed nodes keeps a closed form, which agrees with the samples', () => {
+  const rows = compare(
+    paxos,
+    { nodes: 41, rounds: 2, crashed: 9, loss: [0.15, 0.2] },
+    { trials: 200, confidence: 0.999 },
+  );
+  for (const [i, { exact }] of lossCurve(rows).rows.entries()) {
+    expect(exact).toBeGreaterThan(rows[i]!.success.low);
+    expect(exact).toBeLessThan(rows[i]!.success.high);
+  }
+});
+
+test("FloodSet warns that the grid's crashes are milder than its own, unless it gets its own", () => {
+  const readWarnings = captureWarnings();
+  const grid = { nodes: 4, rounds: 1, crashed: 1 };
+  const [own] = compare(({ crashed }: { crashed: number }) => floodSet({ crashed }), grid, { trials: 50 });
+  expect(own!.unsafe.count).toBeGreaterThan(0);
+  expect(readWarnings()).toBe('');
+  expect(compare(floodSet, grid, { trials: 50 })[0]!.success.rate).toBe(1);
+  expect(readWarnings()).toContain('in the middle of a broadcast');
 });

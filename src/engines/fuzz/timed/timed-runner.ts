@@ -434,5 +434,5 @@ const addSteps = <Result extends RunResult>(result: Result, steps: number): Resu
 });
 
 const describeTie = (property: string, delayBound: number): string =>
-  `The verdict on '${property}' depends on a tie: a timer is due just when a message that takes the whole delay bound of ${delayBound} ms arrives. ` +
-  'The search delivers the message first, but `run` and a real system may not. Make the timer a little longer.';
+  `The run that violates '${property}' depends on a tie: a timer is due just when a message that takes the whole delay bound of ${delayBound} ms arrives. ` +
+  'The search delivers the message first, but `run` and a real system may not. Make the timer a little longer and search again: another violation may remain.';
