@@ -14,19 +14,52 @@ const EMPTY_GUESS = /= null;\s*\/\/ yours/;
 
 /**
  * Folds the text that discusses each guess, and clears the outputs that answer a guess which is still empty. Both reach
- * from the guess to the next heading, guess or assignment. A notebook that has been treated stays as it is.
+ * from the guess to the next heading, guess or assignment. Consecutive text cells share one fold, in the first of them.
+ * A notebook that has been treated stays as it is.
  */
 export function hideGuessResults<Given extends Notebook>(notebook: Given): Given {
-  const cells = findResults(notebook.cells).map(({ cell, spoilerLength, isUnguessed }) => {
+  const cells = mergeSpoilers(findResults(notebook.cells)).map(({ cell, spoilerLength, isUnguessed }) => {
     if (isUnguessed) return clearOutputs(cell);
     if (cell.cell_type !== 'markdown') return cell;
-    const text = unfoldSpoiler(getSource(cell));
+    const text = readText(cell);
     const spoiler = spoilerLength === 0 ? '' : foldSpoiler(text.slice(0, spoilerLength));
     const source = spoiler + text.slice(spoilerLength);
     return source === getSource(cell) ? cell : { ...cell, source };
   });
   return { ...notebook, cells };
 }
+
+/** Moves each spoiler that directly follows another into that one's cell. A cell that has nothing else is dropped. */
+function mergeSpoilers(results: readonly Result[]): Result[] {
+  const merged: Result[] = [];
+  for (const result of results) {
+    const above = merged.at(-1);
+    if (!above || !continuesSpoiler(above, result)) {
+      merged.push(result);
+      continue;
+    }
+    const { cell, spoilerLength } = result;
+    const text = readText(cell);
+    const source = `${readText(above.cell).trim()}\n\n${text.slice(0, spoilerLength).trim()}`;
+    merged[merged.length - 1] = { ...above, cell: { ...above.cell, source }, spoilerLength: source.length };
+    const rest = text.slice(spoilerLength);
+    if (rest !== '') merged.push({ ...result, cell: { ...cell, source: rest }, spoilerLength: 0 });
+  }
+  return merged;
+}
+
+/** Tags and attachments belong to their cell, so its text cannot leave it. */
+const continuesSpoiler = (above: Result, { cell, spoilerLength }: Result): boolean =>
+  spoilerLength > 0 &&
+  above.spoilerLength > 0 &&
+  above.spoilerLength === readText(above.cell).length &&
+  cell.attachments === undefined &&
+  readTags(cell) === readTags(above.cell);
+
+const readTags = ({ metadata }: Cell): string =>
+  String((metadata as { tags?: unknown } | undefined)?.tags ?? '');
+
+const readText = (cell: Cell): string => unfoldSpoiler(getSource(cell));
 
 /** Clears the outputs that answer an empty guess in a student's copy. Cells that differ from the release keep theirs. */
 export function clearUnguessedResults(cells: readonly Cell[], release: readonly Cell[]): Cell[] {
@@ -76,6 +109,6 @@ const isWrittenAnswer = (cell: Cell | undefined): boolean =>
 /** Returns the position in a text cell at which a question or its answer begins, or -1. Neither is ever a spoiler. */
 function findTask(cell: Cell, next: Cell | undefined): number {
   if (isWrittenAnswer(cell)) return 0;
-  const heading = unfoldSpoiler(getSource(cell)).search(ASSIGNMENT_HEADING);
+  const heading = readText(cell).search(ASSIGNMENT_HEADING);
   return heading === -1 && isWrittenAnswer(next) ? 0 : heading;
 }

@@ -1,6 +1,6 @@
 /** Computes the next version of a student's copy. The command line and the site differ only in how they store it. */
 
-import { unfoldSpoiler } from '../assignments/authoring/notebook-text.js';
+import { foldSpoiler, unfoldSpoiler } from '../assignments/authoring/notebook-text.js';
 import { clearUnguessedResults } from '../grading/hide-guess-results.js';
 import { fingerprintCell } from '../jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type Notebook } from '../jupyter/notebook.js';
@@ -159,14 +159,25 @@ export async function planUpdate(request: UpdateRequest): Promise<UpdatePlan> {
   return { ...counts, status, needsBackup: !isPristine };
 }
 
-/** A plain copy of an original lacks the folds of its release. That is no edit, even if the copy's base is unknown. */
+/**
+ * A plain copy of an original lacks the folds of its release, each of which may hold the text of several cells. That is no
+ * edit, even if the copy's base is unknown.
+ */
 function adoptFolds(copy: Notebook, release: Notebook, base: Base): readonly Cell[] {
   if (base.isExact) return copy.cells;
   const folded = new Map(release.cells.map(getSource).map((source) => [unfoldSpoiler(source), source]));
-  return copy.cells.map((cell) => {
-    const source = folded.get(getSource(cell));
-    return source === undefined || source === getSource(cell) ? cell : { ...cell, source };
-  });
+  const cells: Cell[] = [];
+  for (let first = 0; first < copy.cells.length; first++) {
+    const cell = copy.cells[first] as Cell;
+    let source = folded.get(getSource(cell));
+    let text = unfoldSpoiler(getSource(cell)).trim();
+    for (let last = first + 1; source === undefined && copy.cells[last]?.cell_type === 'markdown'; last++) {
+      text += `\n\n${unfoldSpoiler(getSource(copy.cells[last] as Cell)).trim()}`;
+      if (folded.get(text) === foldSpoiler(text)) [source, first] = [folded.get(text), last];
+    }
+    cells.push(source === undefined || source === getSource(cell) ? cell : { ...cell, source });
+  }
+  return cells;
 }
 
 /** Removes the cells that have moved, and leaves one note for each notebook that they went to. */

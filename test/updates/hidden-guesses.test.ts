@@ -2,8 +2,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { foldSpoiler } from '../../src/assignments/authoring/notebook-text.js';
 import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
+import { planUpdate, type Update } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { updateFolder } from '../../src/updates/update-folder.node.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
@@ -19,6 +21,7 @@ const original = createNotebook(
   code('guess', 'const count = null; // yours: a number'),
   shown('result', 'guessed(count, 1 + 1);'),
   text('explanation', 'It is two.'),
+  text('reason', 'One and one make two.'),
   text('next', '## Next'),
   shown('after', 'sample();'),
 );
@@ -26,6 +29,12 @@ const edit = (notebook: Notebook, id: string, source: string): Notebook => ({
   ...notebook,
   cells: notebook.cells.map((cell) => (cell.id === id ? { ...cell, source } : cell)),
 });
+
+const foldedApart = edit(
+  edit(original, 'explanation', foldSpoiler('It is two.')),
+  'reason',
+  foldSpoiler('One and one make two.'),
+);
 
 let folder: string;
 beforeEach(() => {
@@ -41,7 +50,9 @@ async function update(copy?: Notebook) {
   }
   await updateFolder(join(folder, 'notebooks'), join(folder, 'work'), {}, () => {});
   const { cells }: Notebook = JSON.parse(readFileSync(join(folder, 'work', '01.ipynb'), 'utf8'));
-  expect(cells.map(({ id }) => id)).toEqual(original.cells.map(({ id }) => id));
+  // The explanation and its reason share a fold.
+  expect(cells.map(({ id }) => id)).toEqual(original.cells.flatMap(({ id }) => (id === 'reason' ? [] : id)));
+  expect(cells.map(getSource)).toContain(foldSpoiler('It is two.\n\nOne and one make two.'));
   const list = (isListed: (cell: Cell) => unknown) => cells.filter(isListed).map(({ id }) => id);
   return {
     outputs: list(({ outputs }) => outputs?.length),
@@ -53,6 +64,8 @@ test.each([
   ['a new copy', undefined],
   ['a copy that an earlier version made', stampRelease(original)],
   ['a plain copy of the original', original],
+  ['a copy with a fold per cell', stampRelease(foldedApart)],
+  ['a copy with a fold per cell and no stamp', foldedApart],
 ])('%s shows neither the result of a guess nor its explanation', async (_, copy) => {
   expect(await update(copy)).toEqual({ outputs: ['before', 'after'], folded: ['explanation'] });
 });
@@ -65,8 +78,25 @@ test.each([
   expect(outputs).toEqual(['before', 'result', 'after']);
 });
 
+test("a student's note in the second of two folds survives their merging", async () => {
+  const note = foldSpoiler('One and one make two. Ask about this.');
+  const copy = JSON.stringify(edit(stampRelease(foldedApart), 'reason', note));
+  const plan = await planUpdate({ release: hideGuessResults(original), copy, loadHistory: async () => [] });
+  expect((plan as Update).notebook.cells.map(getSource)).toContain(note);
+});
+
+test('a question that shares a cell with the second fold keeps that cell', () => {
+  const question = '**A.1 (2 points).** Why?';
+  const { cells } = hideGuessResults(edit(original, 'reason', `Add them.\n\n${question}`));
+  expect(cells.slice(4, 6).map((cell) => [cell.id, getSource(cell)])).toEqual([
+    ['explanation', foldSpoiler('It is two.\n\nAdd them.')],
+    ['reason', question],
+  ]);
+});
+
 test.each(notebooks)('a copy of $file shows no result of a guess', (notebook) => {
   const copy = hideGuessResults(notebook as never as Notebook);
   expect(JSON.stringify(copy.cells.map(({ outputs }) => outputs))).not.toMatch(/"Result: /);
+  expect(copy.cells.map(getSource).join('')).not.toMatch(/<\/details>\s*<details><summary>Run the cell/);
   expect(hideGuessResults(copy)).toEqual(copy);
 });
