@@ -139,14 +139,14 @@ function toFinding(role: AnyRole, judged: readonly Judgement[]): Finding {
     return {
       verdict: 'right',
       message:
-        "Your candidate is non-trivial, which the check accepts. But it violates validity: in this run it decides a value that is no node's input.",
+        "Your candidate is non-trivial, which the check accepts. But it violates validity: in some run it decides a value that is no node's input.",
       ...getEvidence(invalid),
     };
   }
   return {
     verdict: 'right',
     message:
-      'Eight of nine: more than any of the five candidates. No candidate can have all nine, because a node that seems to have crashed may only be slow. In this run a node waits forever.',
+      'Eight of nine: more than any of the five candidates. No candidate can have all nine, because a node that seems to have crashed may only be slow. In some run, a node waits forever.',
     ...getEvidence(judgementOf('termination', 'one crash')),
   };
 }

@@ -134,8 +134,10 @@ function checkRuns(answer: unknown, levelCase: LevelCase): Finding {
     const message = `The outcomes are right, but ${who} can distinguish the runs: in round ${round} it receives ${before} in the first, and ${after} in the second, shown here.`;
     return { ...report('known mistake', message, second), share: 1 / 3 };
   }
-  const message = `${who} receives the same messages in both runs, so it cannot know whether ${other} attacks. This is the second run.`;
-  return report('right', message, second);
+  const message = `${who} receives the same messages in both runs, so it cannot know whether ${other} attacks.`;
+  const passed = report('right', message, second);
+  // A pass folds its diagram away, so the message cannot introduce it.
+  return { ...passed, diagram: { ...passed.diagram, title: 'The second run' } };
 }
 
 const attacks = ({ end }: Run, node: number): boolean => end.nodes[node]?.decided === 'attack';

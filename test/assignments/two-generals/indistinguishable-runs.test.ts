@@ -27,6 +27,12 @@ test.each([
   },
 );
 
+test('a pass, whose diagram is folded away, names the run in the diagram and not in the message', () => {
+  const { message, diagram } = indistinguishableRuns(() => ({ first: ['B3'], second: ['B3', 'A2', 'A3'] }));
+  expect(message).not.toContain('second run');
+  expect(diagram?.title).toContain('second run');
+});
+
 test("each student's variant is solvable, but not by the answer to the default variant", () => {
   const texts = new Set<string>();
   for (let student = 0; student < 30; student++) {
