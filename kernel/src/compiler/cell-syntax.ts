@@ -11,7 +11,7 @@ export function findSyntaxErrors(tslab: Tslab, code: string): CellDiagnostic[] {
   const { ts } = tslab;
   const source = parseCell(tslab, code);
   const { parseDiagnostics } = source as unknown as { parseDiagnostics: Diagnostic[] };
-  return explainSyntaxErrors(source, parseDiagnostics).map((diagnostic) => {
+  return explainSyntaxErrors(ts, source, parseDiagnostics).map((diagnostic) => {
     const { messageText, start = 0, length = 0 } = diagnostic;
     const message = ts.flattenDiagnosticMessageText(messageText, '\n');
     return {

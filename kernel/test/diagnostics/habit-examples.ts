@@ -16,6 +16,10 @@ type Example = readonly [code: string, advice: string];
 
 /** These run, and give a wrong answer. */
 export const SILENT: readonly Example[] = [
+  ['{ nodes: n }', 'parentheses: ({ nodes: n })'],
+  ['{ n, loss }', 'parentheses: ({ n, loss })'],
+  ['{ n };', 'parentheses: ({ n })'],
+  ['const size = 5\n{ size } // the result', 'semicolon'],
   ['function median(votes) { votes.sort(); return votes[1]; }', 'a - b'],
   ['function median(votes) { return [...votes].sort()[1]; }', 'a - b'],
   ['function median(votes) { votes.sort(); return votes[1]; }\nmedian([5, 10, 20])', 'a - b'],
@@ -190,6 +194,11 @@ export const SILENT: readonly Example[] = [
 
 /** The compiler rejects these. */
 export const REJECTED: readonly Example[] = [
+  ['const size = 5;\n{ nodes: size, quorum: 3 }', 'parentheses: ({ nodes: size, quorum: 3 })'],
+  ['{ n, rate: loss }', 'parentheses: ({ n, rate: loss })'],
+  ['{ ...point, c: 3 }', 'parentheses: ({ ...point, c: 3 })'],
+  ["{ 'nodes': 5 }", "parentheses: ({ 'nodes': 5 })"],
+  ['{\n  nodes: n,\n  inner: { a: 1, b: [2] },\n};\n', 'parentheses: ({ … })'],
   ['maybe !== None', 'maybe != null'],
   ['None == maybe', 'maybe == null'],
   ['`${loss:.1%}`', '${(100 * loss).toFixed(1)}%'],
@@ -443,6 +452,13 @@ export const REPLACED: readonly (readonly [code: string, mistake: string, value:
 
 /** These are right, and get no advice. */
 export const RIGHT: readonly string[] = [
+  '({ nodes: n, quorum: 3 })',
+  '{ n = 1 }',
+  '{ scale(n) }',
+  '{ if (flag) { n++; } }',
+  '{ const size = 5; console.log(size); }',
+  '{ outer: for (const one of xs) break outer; }',
+  'if (flag)\n{ n }',
   'function order(names) { return [...names].sort(); }',
   'function order(items) { return items.sort(); }\norder(words)',
   '(me) => me.decided !== null',

@@ -54,6 +54,17 @@ test.each([
   expect((await run(code)).errors).toEqual([expect.stringMatching(advice)]);
 });
 
+test('an object that ends a cell is answered with the form that displays it, and a block still runs', async () => {
+  const [error = ''] = (await run('const size = 5;\n{ nodes: size, quorum: 3 }')).errors;
+  const [, advised] = /parentheses: (.*)/.exec(error) ?? [];
+  const { outputs } = await kernel.run(`const size = 5;\n${advised}`);
+  expect(JSON.stringify(outputs.filter(({ type }) => type === 'execute_result'))).toMatch(
+    /nodes.*5.*quorum.*3/,
+  );
+  expect((await run('const quorum = 3;\n{ quorum }')).stderr).toContain('({ quorum })');
+  expect(await run('{ console.log(size) }')).toEqual({ errors: [], stdout: '5\n', stderr: '' });
+});
+
 test('errors that the advice does not explain remain', async () => {
   expect((await run('len(missing);')).errors).toEqual([
     expect.stringContaining('missing.length'),

@@ -7,6 +7,7 @@ import type { Ts } from '../../compiler/typescript-api.js';
 import { ARITHMETIC } from './arithmetic.js';
 import { COLLECTIONS } from './collections.js';
 import { COMPARISONS } from './comparisons.js';
+import { adviseOnFinalObject, FINAL_OBJECT } from './final-object.js';
 import { FOREIGN_MEMBERS } from './foreign-members.js';
 import { FOREIGN_NAMES } from './foreign-names.js';
 import { FOREIGN_SYNTAX } from './foreign-syntax.js';
@@ -22,6 +23,7 @@ const HABITS: readonly Habit[] = [
   ...STRINGS,
   ...FOREIGN_SYNTAX,
   ...FOREIGN_NAMES,
+  ...FINAL_OBJECT,
   ...STATEMENTS,
   ...FOREIGN_MEMBERS,
   ...ARITHMETIC,
@@ -82,7 +84,7 @@ export function reviewFile(
   errors: readonly Ts.Diagnostic[],
 ): Review {
   if (program.getSyntacticDiagnostics(file).length > 0) {
-    return { errors: explainSyntaxErrors(file, errors), warnings: [] };
+    return { errors: explainSyntaxErrors(ts, file, errors), warnings: [] };
   }
   const explained = new Set<Ts.Diagnostic>();
   const advice: Ts.Diagnostic[] = [];
@@ -114,10 +116,17 @@ export function reviewFile(
 
 /** Replaces syntax errors with advice. Errors after the first mistake are dropped, because the parser has lost its way. */
 export function explainSyntaxErrors(
+  ts: typeof Ts,
   file: Ts.SourceFile,
   errors: readonly Ts.Diagnostic[],
 ): readonly Ts.Diagnostic[] {
   if (errors.length === 0) return errors;
+  for (const statement of file.statements) {
+    const start = statement.getStart(file);
+    if (errors.some((error) => (error.start ?? 0) < start)) break;
+    const message = adviseOnFinalObject(ts, statement);
+    if (message) return [createAdvice(file, start, start + 1, message)];
+  }
   const lineOf = ({ start = 0 }: Ts.Diagnostic): number => file.getLineAndCharacterOfPosition(start).line;
   const failed = new Set(errors.map(lineOf));
   const blanked = blankLiterals(file.text);

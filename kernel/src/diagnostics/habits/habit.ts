@@ -40,6 +40,7 @@ export type Advice = Finding | string | false | undefined;
 interface Nodes {
   ArrowFunction: Ts.ArrowFunction;
   BinaryExpression: Ts.BinaryExpression;
+  Block: Ts.Block;
   CallExpression: Ts.CallExpression;
   DeleteExpression: Ts.DeleteExpression;
   ElementAccessExpression: Ts.ElementAccessExpression;

@@ -1,5 +1,6 @@
 /** Indentation, line breaks, commas, loops and calls that mean something else in Python. */
 import type { Ts } from '../../compiler/typescript-api.js';
+import { adviseOnFinalObject } from './final-object.js';
 import { type Advice, type Habit, onError, onNode, onOperator } from './habit.js';
 import type { TypedSource } from './typed-source.js';
 
@@ -169,6 +170,7 @@ function adviseOnComma(node: Ts.BinaryExpression, source: TypedSource): Advice {
   const { ts } = source;
   const parent = source.parentOf(node);
   if (source.asBinary(parent, ', in') || ts.isForStatement(parent)) return undefined;
+  if (adviseOnFinalObject(ts, source.statementOf(node).parent)) return undefined;
   const flatten = (one: Ts.Expression): Ts.Expression[] =>
     ts.isBinaryExpression(one) && source.operatorOf(one) === ',' ? [...flatten(one.left), one.right] : [one];
   const items = flatten(node);
