@@ -8,7 +8,7 @@ import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import { verdictMatrix } from '../figures/diagrams/verdict-matrix.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { ArgumentError } from '../util/errors.js';
-import { type Play, play } from '../widgets/game/play.js';
+import { type Play, reviewCounterexample } from '../widgets/game/play.js';
 import {
   drawFailedRun,
   NOTHING,
@@ -53,11 +53,10 @@ function playWitness({ assignment, verdict, witness, names }: Feedback): Play {
     );
   }
   const { system, faults, property, moves } = witness;
-  return play(system, {
+  return reviewCounterexample(system, moves, {
     faults,
     // A game is finite, so it cannot check liveness.
     properties: property.kind === 'eventually' ? [] : [property],
-    from: moves,
     goal: `This run violates '${property.name}'. Step back to see how it came about.`,
     ...(names ? { names } : {}),
   });

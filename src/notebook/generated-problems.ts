@@ -114,7 +114,8 @@ const playProblem = (problem: Problem, { hints }: { readonly hints: boolean }): 
   play(createSystem(problem, loadRoles(problem)), {
     names: listNames(problem),
     faults: getFaults(problem),
-    properties: [consistency],
+    // The result then uses the goal's word.
+    properties: [{ ...consistency, name: 'agreement' }],
     goal: GOAL,
     hints,
   });

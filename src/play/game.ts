@@ -59,6 +59,8 @@ export interface Game {
   readonly asks: string;
   /** Whether the handlers are complete. A saved game may hold only part of their behaviour. */
   readonly isAll: boolean;
+  /** Whether the game shows a failure of the player's own protocol, so that a violation is no win. */
+  readonly isReview?: boolean;
 }
 
 /**

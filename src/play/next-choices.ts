@@ -4,11 +4,12 @@ import type { Position } from '../engines/state-space/fault-rules.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
 import { capitalize } from '../figures/core/format-text.js';
-import { describeMessage, messageLabel } from '../figures/narration/describe-value.js';
+import { describeMessage, formatCompact, listFieldsRoundFirst } from '../figures/narration/describe-value.js';
 import { narrateRun } from '../figures/narration/narrate-run.js';
 import type { NodeEvent } from '../model/event.js';
 import { type Local, localStep } from '../model/local-step.js';
-import { canonicalJson, deepEqual } from '../model/value.js';
+import { canonicalJson, deepEqual, type Value } from '../model/value.js';
+import { groupBy } from '../util/collections.js';
 import type { Game } from './game.js';
 
 /** An event that the player can choose next: a start, timer, recovery, delivery or lie. */
@@ -20,6 +21,7 @@ export interface Choice {
   readonly from: number | null;
   /** The recipient of a Byzantine node's message, or null for other events. */
   readonly to: number | null;
+  /** The event's name, or a message's type and all its values. Different messages have different labels. */
   readonly label: string;
   /** The numbers of all identical copies of the message that are in flight. */
   readonly numbers: readonly number[];
@@ -65,6 +67,9 @@ export function listChoices(
   };
 
   const inFlight = run.messages.filter(({ lost, arrived }) => !lost && arrived === null);
+  const possible = possibleMoves(game.given, moves, { faults: game.faults });
+  const lies = possible.flatMap((move) => (move.move === 'lie' ? [move.message] : []));
+  const labelMessage = createLabeller([...inFlight.map(({ message }) => message), ...lies]);
   for (const { from, to, message, number } of inFlight) {
     const key = keyOf({ from, to, message });
     const known = choices.get(key);
@@ -76,13 +81,13 @@ export function listChoices(
       add(key, to, {
         numbers: [number],
         from,
-        label: messageLabel(message),
+        label: labelMessage(message),
         thread: threads.get(number) as number,
         tells: blockedReason,
       });
     }
   }
-  for (const move of possibleMoves(game.given, moves, { faults: game.faults })) {
+  for (const move of possible) {
     const faces = 'faces' in move && move.faces ? move.faces : [];
     const tosses = faces.length > 0 ? ` · ${faces.join(' ')}` : '';
     switch (move.move) {
@@ -98,7 +103,7 @@ export function listChoices(
       case 'lie':
         add(`lie ${keyOf(move)}`, move.from, {
           to: move.to,
-          label: messageLabel(move.message),
+          label: labelMessage(move.message),
           move,
           tells: `${capitalize(names[move.from] as string)} sends ${describeMessage(move.message)} to ${names[move.to]}.`,
           // Whether it would have no effect if it were delivered now.
@@ -113,7 +118,7 @@ export function listChoices(
         const message = choices.get(key) as Draft;
         const { from, to, message: content } = move;
         const next = previewEvent(game, locals, to, { event: 'message', from, message: content });
-        const label = `${messageLabel(content)}${tosses}`;
+        const label = `${labelMessage(content)}${tosses}`;
         const delivery = { ...next, move, label };
         if (message.move === null) Object.assign(message, delivery);
         else {
@@ -138,6 +143,26 @@ export function listChoices(
     }
   }
   return { choices: [...choices.values()], crashes };
+}
+
+/** Formats a message's type and values, the round first: `Last 2, (1, north)`. */
+function formatValues(message: Value): string {
+  const { type, ...fields } = message as { readonly type: string; readonly [name: string]: Value };
+  const values = listFieldsRoundFirst(fields).map(([, value]) => formatCompact(value));
+  return `${type} ${values.join(', ')}`.trimEnd();
+}
+
+/** Returns a function that labels one of `messages`, in the shortest form that tells it from the others. */
+function createLabeller(messages: readonly Value[]): (message: Value) => string {
+  const toJson = (message: Value): string => canonicalJson(message, 'a message');
+  const distinct = [...new Map(messages.map((message) => [toJson(message), message])).values()];
+  const forms = [formatValues, describeMessage].map((format) => ({
+    format,
+    groups: groupBy(distinct, format),
+  }));
+  return (message) =>
+    forms.find(({ format, groups }) => (groups.get(format(message))?.length ?? 0) <= 1)?.format(message) ??
+    toJson(message);
 }
 
 const keyOf = ({ from, to, message }: Pick<RunMessage, 'from' | 'to' | 'message'>): string =>

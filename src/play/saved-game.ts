@@ -24,6 +24,8 @@ export interface SavedGame {
   readonly moves: readonly Move[];
   /** Present only if the hints were turned off. */
   readonly hints?: false;
+  /** Present only for a check's counterexample. */
+  readonly isReview?: true;
   /** Absent unless the game is a challenge, and in the games of earlier releases. */
   readonly challenge?: ChallengeInfo;
 }
@@ -32,8 +34,6 @@ export interface SavedGame {
 export interface ChallengeInfo {
   /** The length of the shortest solution. */
   readonly fewest: number;
-  /** Whether the player wins by lasting that many moves, and loses by violating a property. */
-  readonly isLasting: boolean;
   /** The name of the next challenge, or null after the last. */
   readonly next: string | null;
 }
@@ -52,7 +52,8 @@ export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
   const ends = sampleStates(game);
   const saveProperty = (property: Property): SavedProperty => {
     const { name, kind } = property;
-    if (BUILT_IN[name as keyof typeof BUILT_IN] === property) return { name, kind, holds: name };
+    const builtIn = Object.values(BUILT_IN).find((one) => one.holds === property.holds);
+    if (builtIn) return { name, kind, holds: builtIn.name };
     const holds = String(property.holds);
     return { name, kind, holds: isSelfContained(holds, property, ends, game.system) ? holds : null };
   };
@@ -68,6 +69,7 @@ export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
     properties: game.properties.map(saveProperty),
     atRest: game.atRest.map(saveProperty),
     ...(!game.hints && { hints: false }),
+    ...(game.isReview && { isReview: true }),
   };
 }
 
@@ -106,7 +108,11 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
   const restoreProperties = (given: readonly SavedProperty[]): readonly Property[] =>
     given.flatMap(({ name, kind, holds }) => {
       if (holds === null) return [];
-      return BUILT_IN[holds as keyof typeof BUILT_IN] ?? { name, kind, holds: compilePredicate(holds) };
+      return {
+        name,
+        kind,
+        holds: BUILT_IN[holds as keyof typeof BUILT_IN]?.holds ?? compilePredicate(holds),
+      };
     });
   const { system, faults, names, goal, lasting, shows, hints = true } = saved;
   const game = gameOf(restoreSystem(system), {
@@ -119,5 +125,5 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
     ...(lasting && { lasting }),
     ...(shows && { shows }),
   });
-  return { game: { ...game, isAll: system.isAll }, lost };
+  return { game: { ...game, isAll: system.isAll, ...(saved.isReview && { isReview: true }) }, lost };
 }

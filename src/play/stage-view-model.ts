@@ -78,6 +78,8 @@ export interface Ended {
   readonly name: string;
   readonly kind: 'always' | 'sometimes' | 'eventually';
   readonly after: number;
+  /** The player wins by triggering a property, or by lasting without that. A check's counterexample is only shown. */
+  readonly result: 'won' | 'lasted' | 'lost' | 'shown';
 }
 
 /**
@@ -91,8 +93,11 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const findEnding = (after: number): Ended | null => {
     const { messages, timers } = replayed.position();
     const by = findEndingProperty(game, replayed.end(), messages.length + timers.length === 0);
-    if (by) return { name: by.name, kind: by.kind, after };
-    return after === game.lasting ? { name: `${after} moves`, kind: 'sometimes', after } : null;
+    const result = game.isReview ? 'shown' : game.lasting === null ? 'won' : 'lost';
+    if (by) return { name: by.name, kind: by.kind, after, result };
+    return after === game.lasting
+      ? { name: `${after} moves`, kind: 'sometimes', after, result: 'lasted' }
+      : null;
   };
   let before = replayed.position();
   let end = findEnding(0);

@@ -219,9 +219,9 @@ game`,
     page.evaluate("jupyterapp.shell.currentWidget.model.toJSON().cells[0].outputs[0].data['text/plain']");
   await withScreenshot(page, 'play', async () => {
     await run(page, 0);
-    await page.locator('.ql-play .choice .go').first().click();
-    await page.locator('.ql-play .lose:visible').first().click();
-    await page.locator('.ql-play .said').filter({ hasText: 'is lost' }).waitFor();
+    await page.locator('.ql-game .choice .go').first().click();
+    await page.locator('.ql-game .lose:visible').first().click();
+    await page.locator('.ql-game .said').filter({ hasText: 'is lost' }).waitFor();
     await expect.poll(readCaption).toContain('Moves played: 2');
     // Keys must not reach JupyterLab, where x would cut the cell.
     await page.keyboard.press('ArrowLeft');
@@ -229,14 +229,14 @@ game`,
     await expect.poll(readCaption).toContain('Moves played: 1');
     await run(page, 1);
     expect(await outputs(page, 1).textContent()).toBe("'start'");
-    await page.locator('.ql-play .asks').click();
+    await page.locator('.ql-game .asks').click();
     await page
-      .locator('.ql-play .said')
+      .locator('.ql-game .said')
       .filter({ hasText: 'Yes, the shortest way takes 9 more moves' })
       .waitFor();
     await page.keyboard.press('End');
     await page
-      .locator('.ql-play .ended')
+      .locator('.ql-game .ended')
       .filter({ hasText: 'You won in 10 moves, the fewest possible' })
       .waitFor();
     await run(page, 2);
@@ -277,7 +277,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await page.unrouteAll({ behavior: 'wait' });
   expect(await prompt(page, 2).textContent()).toBe('[3]:');
 
-  const game = page.locator('.ql-play:visible').first();
+  const game = page.locator(':is(.ql-game, .ql-play):visible').first();
   const click = (label: string, button = '.go') =>
     game.locator('.choice', { hasText: label }).first().locator(button).click();
   await click('start');
@@ -302,17 +302,17 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
     await page.keyboard.press('End');
     await game.locator('.ended', { hasText: 'You won in 4 moves, the fewest possible' }).waitFor();
   };
-  await page.locator('.jp-RenderedHTML .ql-play').waitFor();
+  await page.locator('.jp-RenderedHTML .ql-game').waitFor();
   await win();
 
   await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
   await withScreenshot(page, 'next-day', async () => {
     await win();
     await game.locator('.next').click();
-    await page.locator('.ql-play .goal', { hasText: 'Two accounts hold 2 each' }).waitFor();
+    await page.locator('.ql-game .goal', { hasText: 'Two accounts hold 2 each' }).waitFor();
   });
   await page.locator('.ql-generals .told').click();
-  await page.locator('.ql-generals .broken').waitFor();
+  await page.locator('.ql-generals .won').waitFor();
   await page.locator('.ql-sliders input').first().fill('50');
   await page.locator('.ql-sliders', { hasText: /25\s?%/ }).waitFor();
 
@@ -325,7 +325,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await page.evaluate(
     `jupyterapp.shell.currentWidget.model.cells.get(0).outputs.fromJSON([${JSON.stringify(old)}])`,
   );
-  await page.locator('.ql-play:not(:has(.result))').waitFor();
+  await page.locator('.ql-play').waitFor();
   await click('start');
   await click('Propose', '.lose');
   await game.locator('.said', { hasText: 'is lost' }).waitFor();
@@ -364,9 +364,9 @@ test("a student's widget state is saved, and the export menu includes it in repo
   const picture = (cell: number) => expect.poll(() => saved(cell, 'image/svg+xml'), { interval: 500 });
 
   await run(page, 0);
-  await page.locator('.ql-play .asks').click();
+  await page.locator('.ql-game .asks').click();
   await page
-    .locator('.ql-play .said')
+    .locator('.ql-game .said')
     .filter({ hasText: 'Yes, the shortest way takes 4 more moves' })
     .waitFor();
   await page.keyboard.press('ArrowRight');

@@ -153,7 +153,7 @@ test('the hint finds a shortest path to a violation, which the End key plays', a
     .poll(readNarration)
     .toMatch(/^Yes, the shortest way takes 9 more moves \([\d,]+ states searched\)/);
   await page.keyboard.press('End');
-  expect(await page.locator('.ended').textContent()).toBe('Broken: consistency');
+  expect(await page.locator('.ended').textContent()).toBe("You won in 10 moves: you broke 'consistency'");
   expect(await page.locator('.decided:visible').allTextContents()).toContain('decides 1');
 });
 
@@ -183,7 +183,7 @@ test('winning a challenge shows whether the fewest possible moves were used, and
   expect(await page.locator('.steps').boundingBox()).toEqual(controls);
   await page.click('.next');
   await page.keyboard.press('Enter');
-  const next = page.locator('.ql-play').nth(1);
+  const next = page.locator('.ql-game').nth(1);
   expect(await next.locator('.note').textContent()).toContain("challenge('money from nowhere')");
   expect(await next.locator('.ways button').count()).toBe(2);
 });
@@ -213,7 +213,7 @@ test.each([900, 390])(
           const changed = [...measure()].filter(([one, place]) => (before.get(one) ?? place) !== place);
           return changed.map(([one]) => `move ${move}: ${one.textContent}`);
         }).flat();
-      }, width < 720);
+      }, width < 650);
       expect(moved, name).toEqual([]);
     }
     await page.setViewportSize({ width: 900, height: 700 });
@@ -221,18 +221,21 @@ test.each([900, 390])(
 );
 
 test.each([900, 390])(
-  'at a width of %i px, a large node state and the description of the move are not clipped',
+  'at a width of %i px, a large node state is not clipped, and a long description of the move scrolls',
   async (width) => {
     await page.setViewportSize({ width, height: 700 });
     await page.evaluate('showLongState()');
     const clipped = await page
-      .locator('.node, .state span, .said, .printed')
+      .locator('.node, .state span, .printed')
       .evaluateAll(
         (all) =>
           all.filter((one) => one.scrollHeight > one.clientHeight || one.scrollWidth > one.clientWidth)
             .length,
       );
     expect(clipped).toBe(0);
+    await page.locator('.said').hover();
+    await page.mouse.wheel(0, 20);
+    await expect.poll(() => page.locator('.said').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
     expect(await page.locator('.state span').count()).toBe(41);
     expect(await page.locator('.group ~ .new').allTextContents()).toEqual(['cField 0 2']);
     expect(await page.locator('.printed').textContent()).toBe('<i>going</i>');

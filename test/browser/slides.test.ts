@@ -92,9 +92,12 @@ async function openExport(file: string): Promise<Page> {
   return page;
 }
 
+/** A notebook may have stored its game with an earlier release. */
+const GAME = '.ql-game, .ql-play';
+
 /** Wins `challenge('lone attack')` by playing the hinted moves. */
 async function winLoneAttack(page: Page): Promise<string> {
-  const play = page.locator('.ql-play');
+  const play = page.locator(GAME);
   await play.locator('.asks').click();
   await play.locator('.said').filter({ hasText: 'Yes, the shortest way takes 4 more moves' }).waitFor();
   for (let move = 0; move < 4; move++) await page.keyboard.press('ArrowRight');
@@ -125,7 +128,7 @@ const readSlides = (page: Page) =>
         overflows: slide.scrollHeight > slide.clientHeight || slide.scrollWidth > slide.clientWidth,
         smallest: Math.min(99, ...sizes),
         picture: picture && { width: picture.width, height: picture.height },
-        hasGame: body.querySelector('.ql-play') !== null,
+        hasGame: body.querySelector('.ql-game, .ql-play') !== null,
       };
     }),
   );
@@ -187,7 +190,7 @@ test('a game on a slide can be played, and its arrow keys do not change the slid
   const page = await openSlides(NOTEBOOK);
   await page.evaluate(`Reveal.slide(${(await readSlides(page)).findIndex(({ hasGame }) => hasGame)})`);
   expect(await winLoneAttack(page)).toMatch(/^You won in 4 moves/);
-  expect(await page.locator('.slides > .present .ql-play').count()).toBe(1);
+  expect(await page.locator('.slides > .present').locator(GAME).count()).toBe(1);
   await page.screenshot({ path: join(root, 'artifacts', 'slide.png') });
   expect(await page.locator('math').count()).toBeGreaterThan(5);
 });

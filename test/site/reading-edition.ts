@@ -155,10 +155,10 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
       expect(await page.textContent('.ql-sliders .reading')).toContain('success 0%');
 
       // Start, deliver two messages, and lose the third.
-      await page.locator('.ql-play .go:visible').first().focus();
+      await page.locator('.ql-game .go:visible').first().focus();
       for (const key of ['Enter', 'Enter', 'Enter', 'x']) await page.keyboard.press(key);
       await page
-        .locator('.ql-play')
+        .locator('.ql-game')
         .getByText(/won|broken/i)
         .first()
         .waitFor();

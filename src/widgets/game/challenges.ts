@@ -192,6 +192,5 @@ export function createChallengeGame(name: ChallengeName): Game {
 /** Returns what the end of a challenge reports: the fewest moves, and the challenge to try next. */
 export function describeChallenge(name: ChallengeName): ChallengeInfo {
   const names = Object.keys(challenges);
-  const { options, fewest }: Challenge = challenges[name];
-  return { fewest, isLasting: options.lasting !== undefined, next: names[names.indexOf(name) + 1] ?? null };
+  return { fewest: challenges[name].fewest, next: names[names.indexOf(name) + 1] ?? null };
 }

@@ -95,6 +95,11 @@ export function challenge(name: keyof typeof challenges): Play {
   return createPlay(createChallengeGame(name), [], describeChallenge(name));
 }
 
+/** Opens a check's counterexample. The protocol is the student's own, so the violation is not shown as a win. */
+export function reviewCounterexample(system: System, moves: readonly Move[], options: GameOptions): Play {
+  return createPlay({ ...gameOf(system, options), isReview: true }, moves);
+}
+
 function createPlay<Outcome extends string>(
   game: Game,
   from: readonly Move[],

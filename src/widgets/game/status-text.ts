@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../figures/core/format-text.js';
 import type { WayOn } from '../../play/hint-search.js';
 import type { Choice } from '../../play/next-choices.js';
 import type { ChallengeInfo } from '../../play/saved-game.js';
@@ -28,23 +29,20 @@ export function previewChoice(
   return choice.move === null ? choice.tells : `Next: ${choice.tells}`;
 }
 
-/** Tests whether the game has ended in the player's favour. Outside a challenge, a violation is only a finding. */
-export const isWon = ({ ended }: Stage, challenge: ChallengeInfo | null): boolean =>
-  ended !== null && (ended.kind === 'sometimes' || challenge?.isLasting === false);
+export const isWon = ({ ended }: Stage): boolean => ended?.result === 'won' || ended?.result === 'lasted';
 
-export function describeEnding(stage: Stage, challenge: ChallengeInfo | null): string {
-  const { ended, moves } = stage;
+export function describeEnding({ ended }: Stage, challenge: ChallengeInfo | null): string {
   if (!ended) return '';
-  if (challenge) {
-    const { name, after } = ended;
-    if (!isWon(stage, challenge)) return `You lost at move ${after}: '${name}' no longer holds`;
-    if (challenge.isLasting) return `You won: you lasted ${after} moves`;
-    const rating =
-      after === challenge.fewest ? ', the fewest possible' : ` (the minimum is ${challenge.fewest})`;
-    return `You won in ${after} moves${rating}: you broke '${name}'`;
-  }
-  const since = ended.after < moves.length ? ` since move ${ended.after}` : '';
-  return `${ended.kind === 'always' ? 'Broken' : 'Reached'}${since}: ${ended.name}`;
+  const { name, kind, after, result } = ended;
+  const moves = formatQuantity(after, 'move');
+  if (result === 'lasted') return `You won: you lasted ${moves}`;
+  if (result === 'shown') return `'${name}' is violated at move ${after}`;
+  const deed = `you ${kind === 'always' ? 'broke' : 'reached'} '${name}'`;
+  if (result === 'lost') return `You lost at move ${after}: ${deed}`;
+  if (!challenge) return `You won in ${moves}: ${deed}`;
+  const rating =
+    after === challenge.fewest ? ', the fewest possible' : ` (the minimum is ${challenge.fewest})`;
+  return `You won in ${moves}${rating}: ${deed}`;
 }
 
 export function describeHint({ moves, never, states }: WayOn): string {

@@ -107,6 +107,8 @@ test('feedback names the violated property, and play() replays its counterexampl
   expect(feedback).toMatchObject({ verdict: 'wrong', property: 'consistency' });
   const decided = feedback?.play().run.end.nodes.flatMap(({ decisions }) => decisions);
   expect(new Set(decided)).toEqual(new Set([0, 1]));
+  // A failure of the student's own protocol is no win.
+  expect(feedback?.play().html).toContain('"isReview":true');
 });
 
 test('verify() reports the size of its search, and by default does not pass an incomplete search', () => {

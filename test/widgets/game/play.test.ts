@@ -21,6 +21,7 @@ import {
 } from '../../../src/index.js';
 import { gameOf } from '../../../src/play/game.js';
 import { wayOn } from '../../../src/play/hint-search.js';
+import { restoreGame, saveGame } from '../../../src/play/saved-game.js';
 import { stageOf } from '../../../src/play/stage-view-model.js';
 import {
   type Challenge,
@@ -28,9 +29,9 @@ import {
   createChallengeGame,
   describeChallenge,
 } from '../../../src/widgets/game/challenges.js';
-import { assignSlots } from '../../../src/widgets/game/page/node-lanes.js';
+import { assignSlots, type Slot } from '../../../src/widgets/game/page/node-lanes.js';
 import type { PlayOptions } from '../../../src/widgets/game/play.js';
-import { describeEnding } from '../../../src/widgets/game/status-text.js';
+import { describeEnding, isWon } from '../../../src/widgets/game/status-text.js';
 
 describe('a built-in challenge game', () => {
   test.each(Object.entries(challenges))(
@@ -52,13 +53,12 @@ describe('a built-in challenge game', () => {
     },
   );
 
-  test("shows the minimum number of moves after a longer win, and reports a defeat if the player's goal fails", () => {
+  test('shows the minimum number of moves after a longer win', () => {
     const stage = stageOf(createChallengeGame('lone attack'), []);
-    const describe = (name: keyof typeof challenges, kind: 'always' | 'sometimes', after: number) =>
-      describeEnding({ ...stage, ended: { name: 'p', kind, after } }, describeChallenge(name));
-    expect(describe('two leaders', 'always', 11)).toMatch(/^You won in 11 moves \(the minimum is 8\)/);
-    expect(describe('nobody decides', 'always', 9)).toMatch(/^You lost at move 9/);
-    expect(describe('nobody decides', 'sometimes', 20)).toMatch(/^You won/);
+    const ended = { name: 'p', kind: 'always', after: 11, result: 'won' } as const;
+    expect(describeEnding({ ...stage, ended }, describeChallenge('two leaders'))).toMatch(
+      /^You won in 11 moves \(the minimum is 8\)/,
+    );
     expect(describeChallenge('nobody decides').next).toBeNull();
   });
 
@@ -205,13 +205,61 @@ test('play() rejects eventually() properties and a wrong number of node names', 
 });
 
 test('a move button keeps its position while other buttons are added and removed', () => {
-  const places = new Map<string, number>();
-  assignSlots(places, ['a', 'b', 'c']);
-  assignSlots(places, ['b', 'c']);
-  expect([...places]).toEqual([
-    ['b', 1],
-    ['c', 2],
-  ]);
-  assignSlots(places, ['b', 'c', 'd', 'e']);
-  expect(Object.fromEntries(places)).toEqual({ b: 1, c: 2, d: 0, e: 3 });
+  const slots = new Map<string, Slot>();
+  const assign = (...labels: string[]) => {
+    assignSlots(
+      slots,
+      labels.map((label) => ({ key: label.charAt(0), label })),
+    );
+    return Object.fromEntries([...slots].map(([key, { place }]) => [key, place]));
+  };
+  assign('a', 'b', 'c');
+  expect(assign('b', 'c')).toEqual({ b: 1, c: 2 });
+  // A long label takes the first row that is free.
+  expect(assign('b', 'c', 'x'.repeat(40), 'd', 'e', 'f')).toEqual({ b: 1, c: 2, x: 4, d: 0, e: 3, f: 6 });
+});
+
+test.each([
+  [
+    [
+      { round: 2, accepted: null },
+      { round: 2, accepted: { round: 1, value: 'north' } },
+    ],
+    ['Promise 2, none', 'Promise 2, (1, north)'],
+  ],
+  [[{ value: 'a rather long value', round: 1 }], ['Promise 1, a rather long value']],
+  [
+    [{ votes: { A: 1 } }, { votes: { B: 1 } }],
+    ['Promise(votes (A 1))', 'Promise(votes (B 1))'],
+  ],
+  [
+    [{ value: 1 }, { value: '1' }],
+    [expect.stringContaining(':1'), expect.stringContaining(':"1"')],
+  ],
+])('the buttons of the messages %j show every value, and differ', (contents, labels) => {
+  const sender = {
+    start: () => [{}, ...contents.map((fields) => broadcast({ type: 'Promise', ...fields }))],
+  };
+  const game = gameOf(system({ nodes: 2, role: sender as never }), {});
+  const { choices } = stageOf(game, [{ move: 'start', node: 0 }]);
+  expect(choices.filter(({ from }) => from === 0).map(({ label }) => label)).toEqual(labels);
+});
+
+describe('the result of a game', () => {
+  const paxos = referencePaxos({ leaders: 2, acceptors: 2, mutant: 'half-quorum' });
+  const properties = [{ ...consistency, name: 'agreement' }];
+  const moves = wayOn(gameOf(paxos, { properties }), []).moves as readonly Move[];
+
+  test.each([
+    [{}, /^You won in 10 moves: you broke 'agreement'/, true],
+    [{ lasting: 20 }, /^You lost at move 10/, false],
+    [{ lasting: 5 }, /^You won: you lasted 5 moves/, true],
+    [{ isReview: true }, /^'agreement' is violated/, false],
+  ])('with the rules %j is the same in a saved game', (rules, text, isWin) => {
+    const game = { ...gameOf(paxos, { properties }), ...rules };
+    for (const one of [game, restoreGame(JSON.parse(JSON.stringify(saveGame(game, [])))).game]) {
+      const stage = stageOf(one, moves);
+      expect([describeEnding(stage, null), isWon(stage)]).toEqual([expect.stringMatching(text), isWin]);
+    }
+  });
 });

@@ -21,10 +21,15 @@ export interface Lanes {
 /** Returns the CSS class of a message's colour. */
 export const colour = (thread: number): string => `thread-${thread % 6}`;
 
+/** With more nodes than these, the buttons are lower, and then have fewer rows, so that the board fits a laptop's screen. */
+const MAX_ROOMY_LANES = 4;
+const MAX_TALL_LANES = 6;
+
 export function createLanes(nodes: number): Lanes {
   const root = html('div', 'lanes');
   // The room for choices is fixed, so that a new choice never pushes other buttons away.
-  root.style.setProperty('--rows', nodes > 2 ? '3' : '2');
+  root.style.setProperty('--rows', nodes > 2 && nodes <= MAX_TALL_LANES ? '3' : '2');
+  root.classList.toggle('dense', nodes > MAX_ROOMY_LANES);
   const lanes = Array.from({ length: nodes }, (_, node) => createLane(node));
   root.append(...lanes.map((lane) => lane.root));
   let longest = 0;
@@ -76,7 +81,7 @@ function createLane(node: number) {
     waiting.append(made.root);
     return made;
   });
-  const places = new Map<string, number>();
+  const places = new Map<string, Slot>();
   /** Every lie that has been offered. One that is unavailable keeps its place. */
   const knownLies = new Map<string, Choice>();
   let shown = '';
@@ -105,9 +110,9 @@ function createLane(node: number) {
       shown = known;
       const waits = all.filter(({ to }) => to === null);
       const keys = waits.map(({ key }) => key);
-      assignSlots(places, keys);
+      assignSlots(places, waits);
       for (const [i, part] of choices.reconcile(keys).entries()) {
-        part.draw(waits[i] as Choice, places.get(keys[i] as string) as number, shortNames);
+        part.draw(waits[i] as Choice, places.get(keys[i] as string) as Slot, shortNames);
       }
       for (const choice of all) if (choice.to !== null) knownLies.set(choice.key, choice);
       const possibleLies = [...knownLies.values()].map((lie) =>
@@ -124,16 +129,29 @@ function createLane(node: number) {
   };
 }
 
+/** A choice's position in a grid of two columns, counted row by row, and the number of columns that it takes. */
+export interface Slot {
+  readonly place: number;
+  readonly span: 1 | 2;
+}
+
+/** A longer label takes a whole row, and wraps if that is not enough. */
+const MAX_NARROW_LABEL_LENGTH = 21;
+
 /** Assigns slots to choices. Existing choices keep theirs, so that no button moves under the pointer. */
-export function assignSlots(places: Map<string, number>, keys: readonly string[]): void {
-  for (const key of places.keys()) if (!keys.includes(key)) places.delete(key);
-  const taken = new Set(places.values());
-  for (const key of keys) {
-    if (places.has(key)) continue;
-    let free = 0;
-    while (taken.has(free)) free++;
-    taken.add(free);
-    places.set(key, free);
+export function assignSlots(
+  slots: Map<string, Slot>,
+  choices: readonly Pick<Choice, 'key' | 'label'>[],
+): void {
+  for (const key of slots.keys()) if (!choices.some((choice) => choice.key === key)) slots.delete(key);
+  const listCells = ({ place, span }: Slot): number[] => [place, place + span - 1];
+  for (const { key, label } of choices) {
+    if (slots.has(key)) continue;
+    const taken = new Set([...slots.values()].flatMap(listCells));
+    const span = label.length > MAX_NARROW_LABEL_LENGTH ? 2 : 1;
+    let place = 0;
+    while (listCells({ place, span }).some((cell) => taken.has(cell))) place += span;
+    slots.set(key, { place, span });
   }
 }
 
@@ -190,7 +208,7 @@ function createChoiceButton(key: string) {
   root.append(go, twice, lose);
   return {
     root,
-    draw(choice: Choice, place: number, shortNames: readonly string[]): void {
+    draw(choice: Choice, { place, span }: Slot, shortNames: readonly string[]): void {
       const { thread, idle, early, move, numbers } = choice;
       const classes = [
         idle && 'idle',
@@ -201,7 +219,7 @@ function createChoiceButton(key: string) {
       setAttributes(root, { class: ['choice', colour(thread), ...classes.filter(Boolean)].join(' ') });
       setAttributes(root, {
         'data-place': place,
-        style: `--place: ${place + 1}; --row: ${Math.floor(place / 2) + 1}; --column: ${(place % 2) + 1}`,
+        style: `--place: ${place + 1}; --row: ${Math.floor(place / 2) + 1}; --column: ${(place % 2) + 1}; --span: ${span}`,
       });
       setText(label, `${choice.label}${numbers.length > 1 ? ` (${numbers.length})` : ''}`);
       setText(from, choice.from === null ? '' : ` \u2190 ${shortNames[choice.from]}`);

@@ -1,6 +1,6 @@
 import type { Move } from '../../../engines/state-space/moves.js';
 import type { Choice } from '../../../play/next-choices.js';
-import { html, keepHeights, setText } from '../../page/dom.js';
+import { html, setText } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';
 import {
   CONFIRM_EARLY_TIMER,
@@ -38,12 +38,12 @@ export function renderGame(
   const challenge = model.get('challenge');
   const initial = model.get('stage');
   const names = initial.nodes.map(({ name }) => name);
-  const root = html('div', 'ql-page ql-play');
+  const root = html('div', 'ql-page ql-game');
   // JupyterLab's shortcuts could otherwise delete the cell.
   root.dataset.lmSuppressShortcuts = 'true';
   root.tabIndex = -1;
   const goal = html('p', 'goal', model.get('goal'));
-  const [result, ended] = [html('div', 'result'), html('span', 'ended')];
+  const [result, ended] = [html('div', 'result banner'), html('span', 'ended')];
   ended.setAttribute('role', 'status');
   const nextButton = html('button', 'next', 'Next challenge');
   result.append(ended, nextButton);
@@ -52,12 +52,12 @@ export function renderGame(
   const diagram = createDiagram(lanes);
   const stage = html('div', 'stage');
   stage.append(lanes.root, diagram.root);
+  const board = html('div', 'board');
+  board.append(stage);
   const [status, previewLine] = [html('p', 'said'), html('p', 'would')];
   status.setAttribute('aria-live', 'polite');
   const printed = html('pre', 'printed');
   printed.setAttribute('aria-label', 'Printed in this move');
-  const story = html('div', 'story');
-  story.append(status, printed);
   const controls = html('div', 'steps');
   const [undo, redo] = [html('button', 'undo', '← Back'), html('button', 'redo', 'Forward →')];
   const history = createHistoryBar();
@@ -67,8 +67,10 @@ export function renderGame(
   const keys = html('p', 'keys');
   for (const [key, action] of KEYS)
     if (key !== 'w' || !hintButton.hidden) keys.append(html('kbd', '', key), ` ${action} \u2003`);
-  // States and texts vary in length, so they are below the controls, which then stay under the pointer.
-  root.append(goal, note, controls, stage, story, previewLine, result, keys);
+  const story = html('div', 'story');
+  story.append(result, status, previewLine, keys);
+  // Everything above the board has a fixed height, so that no button moves from under the pointer.
+  root.append(goal, note, controls, story, board, printed);
   el.replaceChildren(root);
 
   const stages = new Map([[keyOf(initial.moves), initial]]);
@@ -119,12 +121,11 @@ export function renderGame(
     history.draw(moves.length, moves.length + future.length);
     setText(ended, describeEnding(now, challenge));
     root.classList.toggle('over', now.ended !== null);
-    root.classList.toggle('won', isWon(now, challenge));
-    nextButton.hidden = !(isWon(now, challenge) && challenge?.next);
+    result.classList.toggle('won', isWon(now));
+    nextButton.hidden = !(isWon(now) && challenge?.next);
     setText(status, notice || now.said || INSTRUCTIONS);
     setText(printed, now.printed?.join('\n') ?? '');
     printed.hidden = now.printed === undefined;
-    keepHeights([story]);
     setText(previewLine, '');
     undo.disabled = moves.length === 0;
     redo.disabled = future.length === 0;

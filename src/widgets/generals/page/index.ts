@@ -15,7 +15,7 @@ function render({ model, el }: RenderContext<GeneralsState>): void {
   const plan = model.get('plan');
   const root = html('div', 'ql-page ql-generals');
   root.dataset.lmSuppressShortcuts = 'true';
-  const [verdict, trees] = [html('p', 'verdict'), html('div', 'trees')];
+  const [verdict, trees] = [html('p', 'verdict banner'), html('div', 'trees board')];
   verdict.setAttribute('aria-live', 'polite');
   root.append(verdict, trees, html('p', 'how', INSTRUCTIONS));
   el.replaceChildren(root);
@@ -40,8 +40,8 @@ function render({ model, el }: RenderContext<GeneralsState>): void {
     );
     const bits = heard.map(({ tree }) => tree.bit);
     const { text, isBroken } = judgeDecisions(plan, bits);
-    setText(verdict, text);
-    verdict.classList.toggle('broken', isBroken);
+    setText(verdict, isBroken ? `You won. ${text}` : text);
+    verdict.classList.toggle('won', isBroken);
     if (focused) root.querySelector<SVGElement>(`[data-key="${focused}"]`)?.focus();
   }
 

@@ -1,0 +1,105 @@
+/** Games on a laptop's screen: their size, their labels and their result. */
+// @module-tag browser
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { challenge, play, playGenerals, practiceProblem, referencePaxos } from '../../src/index.js';
+import { displaySymbol } from '../../src/jupyter/display.js';
+import { type ChallengeName, challenges } from '../../src/widgets/game/challenges.js';
+import type { PlayGeneralsOptions } from '../../src/widgets/generals/play-generals.js';
+import { PATIENCE } from '../patience.js';
+import { openBrowser } from './launch-browser.js';
+
+/** The height of JupyterLab's notebook pane in a window of 1366 × 768, in pixels. */
+const PANE_HEIGHT = 647;
+
+let browser: Browser;
+let page: Page;
+beforeAll(async () => {
+  browser = await openBrowser();
+  page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+  page.setDefaultTimeout(PATIENCE);
+});
+afterAll(() => browser?.close());
+
+async function showGame(html: string, width = 700): Promise<void> {
+  await page.setContent(`<!doctype html><main style="width: ${width}px">${html}</main>`);
+  await page.locator('.board').waitFor();
+}
+
+async function renderGenerals(options: PlayGeneralsOptions): Promise<string> {
+  return (await playGenerals(options)[displaySymbol]())['text/html'] as string;
+}
+
+/** Makes up to 30 moves, and returns the largest sizes that occur, and the labels that are cut off. */
+const measureGame = () =>
+  page.evaluate(() => {
+    const [root, board] = ['.ql-page', '.board'].map((name) => document.querySelector(name)) as [
+      HTMLElement,
+      HTMLElement,
+    ];
+    const worst = { height: 0, hiddenHeight: 0, hiddenWidth: 0, cut: [] as string[] };
+    for (let move = 0; move < 30; move++) {
+      const buttons = [...root.querySelectorAll<HTMLElement>('.go:enabled:not([aria-disabled=true])')];
+      worst.height = Math.max(worst.height, root.offsetHeight);
+      worst.hiddenHeight = Math.max(worst.hiddenHeight, board.scrollHeight - board.clientHeight);
+      worst.hiddenWidth = Math.max(worst.hiddenWidth, root.scrollWidth - root.clientWidth);
+      for (const one of buttons) if (one.scrollWidth > one.clientWidth) worst.cut.push(one.textContent);
+      buttons[(move * 7) % buttons.length]?.click();
+    }
+    return worst;
+  });
+
+async function expectWholeGameInPane(html: string): Promise<void> {
+  for (const width of [700, 1000]) {
+    await showGame(html, width);
+    const { height, ...hidden } = await measureGame();
+    expect.soft(height, `${width} px`).toBeLessThanOrEqual(PANE_HEIGHT);
+    expect.soft(hidden, `${width} px`).toEqual({ hiddenHeight: 0, hiddenWidth: 0, cut: [] });
+  }
+}
+
+test.each(Object.keys(challenges) as ChallengeName[])("the challenge '%s' fits the pane", (name) =>
+  expectWholeGameInPane(challenge(name).html),
+);
+
+test.each([
+  ['example', 1],
+  ['paxos', 1],
+  ['commit', 1],
+  ['broadcast', 1],
+])('the practice game %s %i fits the pane', async (family, number) =>
+  expectWholeGameInPane((await practiceProblem(family, number)).play().html),
+);
+
+test('of a game that is too large for the pane, only the board scrolls', async () => {
+  const games = [
+    play(referencePaxos({ leaders: 2, acceptors: 9 })).html,
+    await renderGenerals({ nodes: 7, depth: 2, traitors: [5, 6] }),
+  ];
+  for (const html of games) {
+    await showGame(html);
+    const { height, hiddenHeight } = await measureGame();
+    expect(height).toBeLessThanOrEqual(PANE_HEIGHT);
+    expect(hiddenHeight).toBeGreaterThan(0);
+  }
+});
+
+test("a win has the same banner in every game, and a practice game names its goal's property", async () => {
+  const readBanner = () =>
+    page.locator('.banner', { hasText: /^You won/ }).evaluate((one) => {
+      const { color, backgroundColor, font } = getComputedStyle(one);
+      return { color, backgroundColor, font: font.split('"')[0] };
+    });
+  await showGame(await renderGenerals({ nodes: 3, depth: 1, traitors: [2] }));
+  await page.click('.told');
+  const expected = await readBanner();
+  for (const { html } of [challenge('lone attack'), (await practiceProblem('example', 1)).play()]) {
+    await showGame(html);
+    await page.click('.asks');
+    await page.locator('.said', { hasText: 'the shortest way' }).waitFor();
+    await page.keyboard.press('End');
+    expect(await readBanner()).toEqual(expected);
+  }
+  expect(await page.textContent('.goal')).toContain('agreement');
+  expect(await page.textContent('.ended')).toContain('agreement');
+});
