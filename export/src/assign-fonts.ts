@@ -1,6 +1,7 @@
 import { describeMissingGlyphs, isAvailable } from './font-fallback.js';
 import { type Face, findMissingGlyphs, fontFamily } from './fonts.js';
-import { findBaseline, findStart, type Run, runsOf } from './measure-svg-text.js';
+import { findStart, type Run, runsOf } from './measure-svg-text.js';
+import { type Fragment, positionText, RIGHT_TO_LEFT, wrapInSpan } from './position-text.js';
 
 /**
  * Replaces the font lists under `root` by the family that each stretch of text was measured in, so that the SVG, PNG and
@@ -27,58 +28,39 @@ export function assignFonts(root: Element): { characters: Map<Face, Set<string>>
   if (missing.size > 0) warnings.add(describeMissingGlyphs([...missing]));
 
   for (const [text, itsRuns] of texts) {
-    if (RIGHT_TO_LEFT.test(text.textContent ?? '') && !resolveShifts(text)) {
+    const content = text.textContent;
+    positionText(text, rewriteText(text, itsRuns));
+    // The PNG and PDF renderers apply a shift from left to right, so in right-to-left text it moves only one letter.
+    if (text.querySelector('[dy]')) {
       warnings.add(
-        `PNG and PDF files misplace subscripts and superscripts in the right-to-left text '${text.textContent}'. Use Unicode characters such as ² instead.`,
+        `PNG and PDF files misplace subscripts and superscripts in the right-to-left text '${content}'. Use Unicode characters such as ² instead.`,
       );
     }
-    rewriteText(text, itsRuns);
   }
   return { characters, warnings: [...warnings] };
 }
 
-const RIGHT_TO_LEFT = /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u;
 const BEGIN_RIGHT_TO_LEFT = '\u202b';
 const END_DIRECTION = '\u202c';
 
-/**
- * Replaces `dy` by an absolute `y`. The PNG and PDF renderers apply a shift from left to right, so in right-to-left
- * text it would move only the first letter.
- * @returns whether no shift is left
- */
-function resolveShifts(text: Element): boolean {
-  for (const element of [text, ...text.querySelectorAll('[dy]')]) {
-    const baseline = findBaseline(element);
-    if (baseline === undefined) continue;
-    element.setAttribute('y', String(baseline));
-    element.removeAttribute('dy');
-  }
-  return text.querySelector('[dy]') === null;
-}
-
-function rewriteText(text: Element, runs: readonly Run[]): void {
+/** Replaces the text nodes by one for each run, and returns those. */
+function rewriteText(text: Element, runs: readonly Run[]): Fragment[] {
   const content = text.textContent ?? '';
-  // The PNG and PDF renderers would set a whole line in its fallback font, unless each run has a position of its own.
-  // Right-to-left text is left to them, since its runs must be reordered.
-  const isPositioned = new Set(runs.map(({ face }) => face.family)).size > 1 && !RIGHT_TO_LEFT.test(content);
-  // They also ignore plotly's `white-space: pre`.
-  if (isPositioned || /^ | {2}| $/.test(content)) {
+  // The PNG and PDF renderers ignore plotly's `white-space: pre`.
+  if (/^ | {2}| $/.test(content)) {
     text.setAttributeNS('http://www.w3.org/XML/1998/namespace', 'xml:space', 'preserve');
   }
   const isRightToLeft = RIGHT_TO_LEFT.test(/\p{L}/u.exec(content)?.[0] ?? '');
-  for (const [index, run] of runs.entries()) {
+  const fragments = runs.map((run, index) => {
     // Renderers assume that a line runs from left to right, which would put a final "(%)" at its beginning.
     const opens = isRightToLeft && runs[index - 1]?.chunk !== run.chunk;
     const closes = isRightToLeft && runs[index + 1]?.chunk !== run.chunk;
     const words = (opens ? BEGIN_RIGHT_TO_LEFT : '') + run.words + (closes ? END_DIRECTION : '');
-    const span = text.ownerDocument.createElementNS(text.namespaceURI, 'tspan');
-    span.textContent = words;
-    if (isPositioned) {
-      span.setAttribute('x', String(findStart(run)));
-      span.setAttribute('text-anchor', 'start');
-    }
-    if (run.face.family !== fontFamily) span.setAttribute('font-family', `'${run.face.family}'`);
-    run.node.before(span.hasAttributes() ? span : words);
-  }
+    const node = text.ownerDocument.createTextNode(words);
+    run.node.before(node);
+    if (run.face.family !== fontFamily) wrapInSpan(node).setAttribute('font-family', `'${run.face.family}'`);
+    return { node, x: findStart(run), y: run.baseline };
+  });
   for (const { node } of runs) node.remove();
+  return fragments;
 }

@@ -26,6 +26,7 @@ export interface Run {
   readonly chunk: Chunk;
   readonly left: number;
   readonly width: number;
+  readonly baseline: number;
   readonly top: number;
   readonly bottom: number;
 }
@@ -85,20 +86,25 @@ export function runsOf(element: Element): Run[] {
       chunk ??= { start: pen.x, anchor: style.anchor, end: pen.x };
       const top = pen.y - ascent * style.size;
       const bottom = pen.y + descent * style.size;
-      runs.push({ node, owner, request, face, words, chunk, left: pen.x, width, top, bottom });
+      runs.push({
+        node,
+        owner,
+        request,
+        face,
+        words,
+        chunk,
+        left: pen.x,
+        width,
+        baseline: pen.y,
+        top,
+        bottom,
+      });
       pen.x += width;
       chunk.end = pen.x;
     }
   };
   walk(text, inherited(text));
   return text === element ? runs : runs.filter((run) => element.contains(run.owner));
-}
-
-/** The y of an element's baseline, if it gives one. */
-export function findBaseline(element: Element): number | undefined {
-  const { size } = inherited(element);
-  const y = lengthOf(element, 'y', size);
-  return y === undefined ? undefined : y + (lengthOf(element, 'dy', size) ?? 0);
 }
 
 /** The x at which a run begins, once its line is anchored. */

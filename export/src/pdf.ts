@@ -30,8 +30,8 @@ export function renderPdf(picture: Picture, { name, alt, caption }: Drawing): Ui
   const typst = getCompiler(listFontFiles(picture.characters.keys()));
   const { width, height } = measureInMillimetres(picture);
   const inputs = { name, alt, caption, svg: picture.svg, width: String(width), height: String(height) };
-  // A fixed time: the same figure gives the same bytes.
-  const made = typst.pdf({ mainFileContent: page, inputs }, { creationTimestamp: 0 });
+  // A fixed time: the same figure gives the same bytes. pdfLaTeX warns about any version above 1.5.
+  const made = typst.pdf({ mainFileContent: page, inputs }, { creationTimestamp: 0, pdfStandard: '1.5' });
   typst.evictCache(10);
   return made;
 }

@@ -51,10 +51,14 @@ export async function embedFonts({ svg, name, characters, page }: Picture): Prom
   const alias = (family: string): string =>
     family === fontFamily ? `figure-${name}` : `figure-${name} ${family}`;
   const rules = await fontRules(characters, alias);
-  const embedded = svg.replace(/(<(svg|tspan) [^>]*font-family=)"'([^']*)'">/g, (_, start, tag, family) => {
-    const style = tag === 'svg' && rules !== '' ? `<style>${rules}</style>` : '';
-    return `${start}"'${alias(family)}','${family}',sans-serif">${style}`;
-  });
+  const embedded = svg.replace(
+    /(<(svg|tspan) [^>]*font-family=)"'([^']*)'"([^>]*>)/g,
+    (_, start, tag, family, end) => {
+      const style = tag === 'svg' && rules !== '' ? `<style>${rules}</style>` : '';
+      // LibreOffice ignores embedded fonts, and looks only for the first family.
+      return `${start}"'${family}','${alias(family)}',sans-serif"${end}${style}`;
+    },
+  );
   return page ? resizeSvg(embedded, page) : embedded;
 }
 

@@ -24,6 +24,10 @@ const layouts: Record<string, PlotlyPart> = {
     margin: { t: 5 },
     title: { text: 'Two<br>lines', automargin: true, x: 0.1 },
   },
+  'subscripts and superscripts on several lines': {
+    title: { text: 'p<sup>3</sup> and <b>q</b><sub>i</sub> of five<br>a plain line<br><i>n</i> nodes' },
+    annotations: [{ text: '2<sup>k</sup> runs<br>or more', x: 1, y: -3, xanchor: 'right', align: 'right' }],
+  },
   'legend with a title': { legend: { title: { text: 'Protocol' }, x: 1, xanchor: 'right', borderwidth: 1 } },
   'horizontal legend': {
     legend: { orientation: 'h', x: 0.5, xanchor: 'center', title: { text: 'Protocol' } },

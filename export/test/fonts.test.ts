@@ -95,9 +95,10 @@ test('a right-to-left title has the usual baseline and an explicit direction', a
   };
   const [latin, hebrew] = [await findTitle('Loss (%)'), await findTitle('אובדן (%)')];
   const read = (text: Element, name: string): number => Number.parseFloat(text.getAttribute(name) ?? '0');
-  expect(read(latin, 'dy')).toBeGreaterThan(0);
+  // The title hangs from the top edge, so its baseline is below that.
+  expect(read(latin, 'y')).toBeGreaterThan(10);
   expect(hebrew.outerHTML).not.toContain('dy=');
-  expect(read(hebrew, 'y')).toBeCloseTo(read(latin, 'y') + 20 * read(latin, 'dy'));
+  expect(read(hebrew, 'y')).toBeCloseTo(read(latin, 'y'));
   expect(hebrew.textContent).toBe('\u202bאובדן (%)\u202c');
   expect(await checkPicture(createDrawing('אובדן<sup>2</sup>'), size)).toContainEqual(
     expect.stringContaining('misplace subscripts'),

@@ -60,6 +60,34 @@ test('special characters and links are written as XML, and plotly styles as a br
   expect(svg).toContain('stroke-dasharray:4px, 2px;stroke-width:1.23457px');
 });
 
+// LibreOffice ignores `dy` beside a `y`, anchors each fragment of a line separately, and drops spaces between them.
+test('lines, subscripts and superscripts have absolute positions, and a line of several styles starts at its left end', async () => {
+  const font = { size: 20 };
+  const annotations = ['upper<br>lower', 'p<sup>cubed</sup> and <b>q</b><sub>index</sub>'].map((text) => ({
+    text,
+    font,
+  }));
+  const svg = await drawn(example({}, { annotations }));
+  expect(svg).not.toContain(' dy=');
+  const root = await elements(svg);
+  const find = (selector: string, words: string) =>
+    [...root.querySelectorAll(selector)].find(({ textContent }) => textContent?.includes(words)) as Element;
+  const readY = (words: string) => Number(find('tspan[y]', words).getAttribute('y'));
+  // Plotly spaces lines by 1.3 em, and shifts text of 70% size by 0.6 em up or 0.3 em down.
+  expect(readY('lower') - readY('upper')).toBeCloseTo(1.3 * 20, 1);
+  expect(find('text', 'upper').getAttribute('text-anchor')).toBe('middle');
+  const styled = find('text', 'cubed');
+  const baseline = Number(styled.getAttribute('y'));
+  expect(readY('cubed') - baseline).toBeCloseTo(-0.6 * 14, 1);
+  expect(readY('index') - baseline).toBeCloseTo(0.3 * 14, 1);
+  expect(styled.getAttribute('text-anchor')).toBeNull();
+  expect(styled.getAttribute('xml:space')).toBe('preserve');
+});
+
+test('the real name of the font comes first, so that LibreOffice finds it if it is installed', async () => {
+  expect((await elements(await drawn(example()))).getAttribute('font-family')).toMatch(/^'Source Sans 3',/);
+});
+
 test('a control character, which XML forbids, is replaced', async () => {
   const text = 'a\0b\u001bc&#1;';
   const svg = await drawn(example({ alt: text, caption: text }, { annotations: [{ text }] }));

@@ -72,7 +72,8 @@ function inflatePdf(pdf: Buffer): string {
 
 test('a PDF is a single column-wide vector page with embedded fonts', async () => {
   const text = inflatePdf(await readFile(await saved('.pdf')));
-  expect(text).toMatch(/^%PDF-1\.7/);
+  // The highest version that pdfLaTeX includes without a warning.
+  expect(text).toMatch(/^%PDF-1\.5/);
   const pages = [...text.matchAll(/\/MediaBox\s*\[\s*0 0 ([\d.]+) ([\d.]+)\s*\]/g)];
   expect(pages).toHaveLength(1);
   const millimetres = pages[0]?.slice(1).map((points) => (Number(points) / 72) * 25.4) ?? [];
