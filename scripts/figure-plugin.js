@@ -1,8 +1,10 @@
 /**
- * A JupyterLab plugin that gives figures a name and a step slider for the keyboard. It changes only what is displayed:
- * the stored output keeps plotly's own slider, for front ends without this extension.
+ * A JupyterLab plugin that shows figures in their own font and at the size of the text, and gives them a name, a step
+ * slider for the keyboard and an SVG download. It changes only what is displayed: the stored output keeps plotly's own
+ * slider, for front ends without this extension.
  */
 import {
+  addSvgButton,
   createStepSlider,
   findSlider,
   makePlotAccessible,
@@ -10,30 +12,39 @@ import {
   STEP_SLIDER_CSS,
   showStep,
 } from '../export/src/live-figure.js';
+import { completeSvg } from './complete-svg.js';
+import { addFont, loadFont } from './figure-font.js';
+import { fitImages, fitPlot } from './fit-figures.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
+/** @typedef {import('./figure-font.js').LocateFace} LocateFace */
 
 const PLOT = 'application/vnd.plotly.v1+json';
 
-// A plot that is scaled down to its cell must not leave scroll bars for its full size.
 const CSS = `${STEP_SLIDER_CSS}
-.jp-OutputArea .ql-figure.jp-OutputArea-output { overflow: hidden; }
-.ql-figure .step-slider { color: var(--jp-content-font-color1); font: 15px/1.35 var(--jp-content-font-family); }`;
+.ql-figure .step-slider {
+  min-width: min(100%, 30em);
+  color: var(--jp-content-font-color1);
+  font: var(--jp-content-font-size1)/1.35 var(--jp-content-font-family);
+}`;
 
 /**
  * @param {string} name the extension's name
  * @param {(name: string) => Promise<Lab>} getSharedModule loads one of JupyterLab's modules
+ * @param {LocateFace} locateFace
  * @returns {Promise<object>}
  */
-export async function createFigurePlugin(name, getSharedModule) {
+export async function createFigurePlugin(name, getSharedModule, locateFace) {
   const { RenderMimeRegistry } = await getSharedModule('@jupyterlab/rendermime');
-  const FigureRenderer = defineFigureRenderer(await getSharedModule('@lumino/widgets'));
+  const FigureRenderer = defineFigureRenderer(await getSharedModule('@lumino/widgets'), locateFace);
   return {
     id: `${name}:figures`,
-    description: 'Makes figures usable with a keyboard and a screen reader.',
+    description: 'Fits figures to the page, and makes them usable with a keyboard and a screen reader.',
     autoStart: true,
     activate() {
       document.head.append(Object.assign(document.createElement('style'), { textContent: CSS }));
+      addFont(locateFace);
+      fitImages();
       // Each notebook has its own copy of the registry, and plotly's extension may be activated after this one.
       const { createRenderer } = RenderMimeRegistry.prototype;
       RenderMimeRegistry.prototype.createRenderer = function (/** @type {string} */ type) {
@@ -44,8 +55,11 @@ export async function createFigurePlugin(name, getSharedModule) {
   };
 }
 
-/** @param {Lab} widgets the module `@lumino/widgets` */
-function defineFigureRenderer({ Panel, Widget }) {
+/**
+ * @param {Lab} widgets the module `@lumino/widgets`
+ * @param {LocateFace} locateFace
+ */
+function defineFigureRenderer({ Panel, Widget }, locateFace) {
   /** Holds plotly's renderer and the slider, which is neither scaled nor inverted with the plot. */
   return class FigureRenderer extends Panel {
     /** The specification that is drawn. */
@@ -70,20 +84,33 @@ function defineFigureRenderer({ Panel, Widget }) {
       return this.drawing;
     }
 
-    /** @param {{ layout?: Record<string, any> }} specification */
+    /** @param {{ layout?: Record<string, any>, config?: object }} specification */
     async draw(specification) {
       for (const widget of [...this.widgets]) widget.dispose();
       const plot = this.createPlotRenderer();
-      this.addWidget(plot);
-      const { layout = {} } = specification;
+      const frame = new Panel();
+      frame.addWidget(plot);
+      this.addWidget(frame);
+      const { layout = {}, config = {} } = specification;
       const name = findName(layout.meta, this.output.data['text/plain']);
-      if (name === undefined) return plot.renderModel(this.output);
+      if (name === undefined) {
+        fitPlot(frame.node, plot.node, layout);
+        return plot.renderModel(this.output);
+      }
 
       // Without access to plotly, only its own slider can move the plot.
       const slider = 'Plotly' in plot.constructor ? findSlider(layout) : undefined;
+      const shown = {
+        ...specification,
+        layout: slider ? removeSlider(layout) : layout,
+        config: addSvgButton(config, () => this.getSvg(plot.constructor.Plotly)),
+      };
+      fitPlot(frame.node, plot.node, shown.layout, slider !== undefined);
+      await loadFont();
+      if (plot.isDisposed) return;
       await plot.renderModel({
         // Given a stored PNG, plotly's renderer would show that until a mouse enters it.
-        data: { [PLOT]: { ...specification, layout: slider ? removeSlider(layout) : layout } },
+        data: { [PLOT]: shown },
         setData: (/** @type {Lab} */ { data }) => {
           if (!plot.isDisposed) this.storePng(data['image/png']);
         },
@@ -94,8 +121,22 @@ function defineFigureRenderer({ Panel, Widget }) {
       const node = createStepSlider(slider, name, (step) =>
         showStep(plot.constructor.Plotly, plot.node, step),
       );
-      if (layout.width) node.style.maxWidth = `${layout.width}px`;
+      node.style.width = frame.node.style.width;
       this.addWidget(new Widget({ node }));
+    }
+
+    /**
+     * Returns the picture that `save` would write. The kernel stores it in the output, except on the site.
+     * @param {Lab} Plotly
+     * @returns {Promise<string>}
+     */
+    async getSvg(Plotly) {
+      const stored = this.output.data['image/svg+xml'];
+      if (stored !== undefined) return [stored].flat().join('');
+      const { data, layout = {} } = JSON.parse(this.json);
+      const still = { ...layout, ...layout.meta?.still };
+      const options = { format: 'svg', imageDataOnly: true, width: still.width, height: still.height };
+      return completeSvg(await Plotly.toImage({ data, layout: still }, options), locateFace);
     }
 
     /**

@@ -1,40 +1,75 @@
+/** Shows figures in JupyterLab with text of the size of the prose, and small enough for their cell and the window. */
+import { FONT_FAMILY } from './figure-font.js';
+
+/** The size of a figure's text, which src/figures/core/theme.ts chooses for print. */
+const FIGURE_FONT_SIZE = 19;
+/** The height of JupyterLab's bars above and below a notebook, in pixels. */
+const BARS_HEIGHT = 130;
+/** The heights of a caption of five lines and of a step slider, in multiples of the prose's font size. */
+const CAPTION_HEIGHT = 9;
+const SLIDER_HEIGHT = 5;
+/** A figure that is too tall for the window shrinks at most to this share, so that it stays legible. */
+const MIN_SHARE = 0.6;
+
 /**
- * Scales a figure in JupyterLab down to the width of its cell. It runs as it is, without a build.
- *
- * Plotly's own `responsive` mode would squeeze the plot under labels that were placed for its full width. The transform
- * goes on the plot's element, the only place where plotly corrects mouse positions for it.
+ * Returns the width at which to show a figure. As a CSS length, it follows the window and the user's font size.
+ * @param {number} width
+ * @param {number} height
+ * @param {{ fontSize?: number, hasSlider?: boolean }} [options]
  */
-{
-  /** @param {HTMLElement} plot */
-  const fitToCell = (plot) => {
-    const paper = plot.querySelector('.svg-container');
-    if (!paper || plot.clientWidth === 0) return;
-    const scale = plot.clientWidth / paper.clientWidth;
-    const isTooWide = scale < 1;
-    Object.assign(plot.style, {
-      transform: isTooWide ? `scale(${scale})` : '',
-      transformOrigin: '0 0',
-      overflow: isTooWide ? 'visible' : '',
-      minWidth: '0',
-      // A transform does not free the space below.
-      marginBottom: isTooWide ? `${(scale - 1) * paper.clientHeight}px` : '',
-    });
-  };
+function formatWidth(width, height, { fontSize = FIGURE_FONT_SIZE, hasSlider = false } = {}) {
+  const below = `${CAPTION_HEIGHT + (hasSlider ? SLIDER_HEIGHT : 0)} * var(--jp-content-font-size1)`;
+  // Text that the user has enlarged stays larger than the prose.
+  const atTextSize = `${width / Math.min(fontSize, FIGURE_FONT_SIZE)} * var(--jp-content-font-size1)`;
+  const atWindowHeight = `${width / height} * (100vh - ${BARS_HEIGHT}px - ${below})`;
+  return `min(100%, ${width}px, ${atTextSize}, max(${atWindowHeight}, ${MIN_SHARE} * ${atTextSize}))`;
+}
 
-  const sizes = new ResizeObserver((entries) => {
-    for (const { target } of entries) {
-      const plot = target.closest('.js-plotly-plot');
-      if (plot instanceof HTMLElement) fitToCell(plot);
-    }
+/**
+ * Scales a plot as a whole. Plotly's `responsive` mode would squeeze it under labels that were placed for its full size.
+ * @param {HTMLElement} frame takes the plot's place in the page, since a transform frees no space
+ * @param {HTMLElement} plot its only child; plotly corrects mouse positions only for a transform of this element
+ * @param {{ width?: number, height?: number, font?: { size?: number } }} layout the defaults are those of plotly's renderer
+ * @param {boolean} [hasSlider]
+ */
+export function fitPlot(frame, plot, { width, height = 360, font }, hasSlider = false) {
+  // Without a width, plotly fills the cell.
+  if (!width) return;
+  Object.assign(frame.style, {
+    width: formatWidth(width, height, { fontSize: font?.size ?? 12, hasSlider }),
+    aspectRatio: `${width} / ${height}`,
+    position: 'relative',
+    overflow: 'clip',
   });
+  Object.assign(plot.style, {
+    position: 'absolute',
+    width: `${width}px`,
+    height: `${height}px`,
+    minHeight: '0',
+    transformOrigin: '0 0',
+  });
+  new ResizeObserver(([entry]) => {
+    if (entry?.contentRect.width) plot.style.transform = `scale(${entry.contentRect.width / width})`;
+  }).observe(frame);
+}
 
-  const PARTS = '.jp-OutputArea :is(.plot-container, .svg-container)';
-  /** @param {Node} node */
-  const findParts = (node) =>
-    node instanceof Element ? [...(node.matches(PARTS) ? [node] : []), ...node.querySelectorAll(PARTS)] : [];
-
+/** Gives static figures, such as the diagrams in feedback, the same size as plots, whenever they appear. */
+export function fitImages() {
   new MutationObserver((changes) => {
-    for (const part of changes.flatMap(({ addedNodes }) => [...addedNodes]).flatMap(findParts))
-      sizes.observe(part);
-  }).observe(document.documentElement, { childList: true, subtree: true });
+    for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes])) {
+      if (!(node instanceof Element)) continue;
+      const images = node instanceof HTMLImageElement ? [node] : node.querySelectorAll('img');
+      // An image that cannot be decoded has no size to fit.
+      for (const image of images) fitImage(image).catch(() => {});
+    }
+  }).observe(document.body, { childList: true, subtree: true });
+}
+
+/** @param {HTMLImageElement} image */
+async function fitImage(image) {
+  const [, isBase64, content = ''] = /^data:image\/svg\+xml(;base64)?,(.*)/s.exec(image.src) ?? [];
+  const isFigure = (isBase64 ? atob(content) : decodeURIComponent(content)).includes(FONT_FAMILY);
+  if (!isFigure || image.hasAttribute('width') || !image.closest('.jp-OutputArea-output')) return;
+  await image.decode();
+  image.style.width = formatWidth(image.naturalWidth, image.naturalHeight);
 }

@@ -8,9 +8,10 @@ const WIDGET_VIEW = 'application/vnd.jupyter.widget-view+json';
 /**
  * @param {string} name the extension's name
  * @param {(name: string) => Promise<Lab>} getSharedModule loads one of JupyterLab's modules
+ * @param {{ css: string, locateFace: import('./figure-font.js').LocateFace }} assets `css` is the text of notebook.css
  * @returns {Promise<object[]>}
  */
-export async function createNotebookPlugins(name, getSharedModule) {
+export async function createNotebookPlugins(name, getSharedModule, { css, locateFace }) {
   const { INotebookCellExecutor, runCell } = await getSharedModule('@jupyterlab/notebook');
   const { RenderMimeRegistry } = await getSharedModule('@jupyterlab/rendermime');
   return [
@@ -36,7 +37,15 @@ export async function createNotebookPlugins(name, getSharedModule) {
         };
       },
     },
-    await createFigurePlugin(name, getSharedModule),
+    {
+      id: `${name}:style`,
+      description: 'Sets the font and width of prose, and adapts figures to the dark theme.',
+      autoStart: true,
+      activate() {
+        document.head.append(Object.assign(document.createElement('style'), { textContent: css }));
+      },
+    },
+    await createFigurePlugin(name, getSharedModule, locateFace),
   ];
 }
 

@@ -26,7 +26,7 @@ const policy = [
 /** Latin characters are always embedded, because hover text may need them. */
 const usual = String.fromCharCode(...Array.from({ length: 0x17f - 0x20 }, (_, index) => 0x20 + index));
 
-/** Renders the interactive plot, with the static picture as a `noscript` fallback. */
+/** Renders the interactive plot, with the static picture as a `noscript` fallback and for the toolbar's download. */
 export async function renderHtml(
   drawing: Drawing,
   picture: Picture,
@@ -41,7 +41,7 @@ export async function renderHtml(
   const layout = slider ? removeSlider(liveLayout) : liveLayout;
   // The interactive plot may be taller than the static one, to make room for its toolbar.
   const more = Number(layout.height) - Number(drawing.layout.height) || 0;
-  const plot = [data, { ...layout, width, height: height + more }, config];
+  const plot = [data, { ...layout, width, height: height + more }];
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -74,7 +74,8 @@ const frame = document.getElementById('frame');
 frame.style.aspectRatio = '${width} / ${height + more}';
 const fit = () => { frame.firstChild.style.transform = 'scale(' + frame.getBoundingClientRect().width / ${width} + ')'; };
 await Promise.allSettled([...document.fonts].map((font) => font.load()));
-const plot = await Plotly.newPlot('plot', ${plot.map(escapeJson).join(', ')});
+const config = addSvgButton(${escapeJson(config)}, () => document.querySelector('noscript').textContent);
+const plot = await Plotly.newPlot('plot', ${plot.map(escapeJson).join(', ')}, config);
 makePlotAccessible(plot, name);
 if (slider) frame.after(createStepSlider(slider, name, (step) => showStep(Plotly, plot, step)));
 new ResizeObserver(fit).observe(frame);

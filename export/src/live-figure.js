@@ -19,6 +19,9 @@ const STEP_METHODS = ['relayout', 'restyle', 'update'];
 const SENTENCE = 'title.text';
 const NAVIGATION_KEYS = /^(Arrow|Home$|End$)/;
 
+/** An arrow that points down into a tray. */
+const DOWNLOAD_ICON = { width: 16, height: 16, path: 'M6 1h4v5h3.5L8 11.5 2.5 6H6zM1 11h2v2h10v-2h2v4H1z' };
+
 export const STEP_SLIDER_CSS = `
 .step-slider { box-sizing: border-box; padding: 4px; }
 .step-slider label { display: flex; gap: 12px; align-items: center; white-space: nowrap; }
@@ -125,6 +128,25 @@ export function createStepSlider({ steps, active }, figureName, onStep) {
   const controls = Object.assign(document.createElement('div'), { className: 'step-slider' });
   controls.append(label, output);
   return controls;
+}
+
+/**
+ * Returns a plot's configuration with a toolbar button that downloads an SVG, under the same name as the PNG.
+ * @param {Readonly<Record<string, any>>} config
+ * @param {() => string | Promise<string>} getSvg
+ */
+export function addSvgButton(config, getSvg) {
+  const click = async () => {
+    const href = URL.createObjectURL(new Blob([await getSvg()], { type: 'image/svg+xml' }));
+    const download = `${config.toImageButtonOptions?.filename ?? 'figure'}.svg`;
+    Object.assign(document.createElement('a'), { href, download }).click();
+    // Some browsers read the file only after the click has returned.
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  };
+  const button = { name: 'downloadSvg', title: 'Download plot as an SVG', icon: DOWNLOAD_ICON, click };
+  const added = config.modeBarButtonsToAdd ?? [];
+  // Plotly takes either buttons or groups of buttons.
+  return { ...config, modeBarButtonsToAdd: [...added, Array.isArray(added[0]) ? [button] : button] };
 }
 
 /**

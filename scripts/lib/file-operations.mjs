@@ -67,14 +67,14 @@ export async function replaceFolder(staged, target) {
 }
 
 /**
- * Writes a file and its folder. Readers see either the old text or the new one.
+ * Writes a file and its folder. Readers see either the old content or the new one.
  * @param {string} file
- * @param {string} text
+ * @param {string | Uint8Array} content
  */
-export async function replaceFile(file, text) {
+export async function replaceFile(file, content) {
   const staged = `${file}.${process.pid}.tmp`;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(staged, text);
+  writeFileSync(staged, content);
   await renameWithRetries(staged, file);
 }
 

@@ -43,7 +43,7 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
   '--LabApp.news_url=None',
   '--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate',
   '--LabApp.extension_manager=readonly', // otherwise it queries PyPI
-  '--LabApp.custom_css=True', // for the dark theme
+  '--LabApp.custom_css=True', // for the user's own style sheet
   '--LanguageServerManager.autodetect=False', // otherwise it probes dozens of programs
   // Jupyter refuses to run as root unless told; in a container root is often the only user.
   ...(process.getuid?.() === 0 ? ['--allow-root'] : []),

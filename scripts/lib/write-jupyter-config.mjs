@@ -1,13 +1,16 @@
 /** The kernelspec and settings for Jupyter in .venv. Nothing is written outside the project. */
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
+import { FACES, getFacePath } from '../figure-font.js';
 import { replaceFile, tryReadFile } from './file-operations.mjs';
 import { kernelCommand } from './kernel-command.mjs';
 
 /** The release series of the JupyterLab in requirements.txt. The plugins use two of its private members. */
 const JUPYTERLAB_RANGE = '~4.6.0';
+
+const EXTENSION = 'quorumlab-figures';
 
 /**
  * Writes the files that are missing or out of date.
@@ -18,6 +21,22 @@ export async function writeJupyterFiles(places, node) {
   for (const [file, text] of Object.entries(listJupyterFiles(places, node))) {
     if (tryReadFile(file) !== text) await replaceFile(file, text);
   }
+  await copyFont(places);
+}
+
+/**
+ * Copies the bundled font into the extension. If its package is missing, the page uses a fallback font.
+ * @param {import('./paths.mjs').Places} places
+ */
+async function copyFont({ venv, nodeModules }) {
+  const folder = join(venv, 'share', 'jupyter', 'labextensions', EXTENSION, 'static', 'fonts');
+  for (const face of FACES) {
+    const source = join(nodeModules, getFacePath(face));
+    const target = join(folder, `${face.name}.ttf`);
+    if (!existsSync(source)) continue;
+    const font = readFileSync(source);
+    if (!existsSync(target) || !font.equals(readFileSync(target))) await replaceFile(target, font);
+  }
 }
 
 /**
@@ -25,7 +44,7 @@ export async function writeJupyterFiles(places, node) {
  * @param {string} node
  * @returns {Record<string, string>} path → content
  */
-function listJupyterFiles({ root, venv, state, jupyterState }, node) {
+function listJupyterFiles({ root, venv, state }, node) {
   const share = join(venv, 'share', 'jupyter');
   const slides = {
     template_name: 'slides',
@@ -68,11 +87,6 @@ function listJupyterFiles({ root, venv, state, jupyterState }, node) {
       SlidesExporter: slides,
       ExecutePreprocessor: { store_widget_state: false },
     }),
-    // JupyterLab's path for a custom style sheet.
-    [join(jupyterState, 'custom', 'custom.css')]: readFileSync(
-      new URL('../dark.css', import.meta.url),
-      'utf8',
-    ),
     // JupyterLab runs a CommonJS script at startup. Without this file, Node would find our package.json and treat the
     // script as an ES module.
     [join(venv, 'package.json')]: formatJupyterJson({ type: 'commonjs' }),
@@ -80,29 +94,41 @@ function listJupyterFiles({ root, venv, state, jupyterState }, node) {
 }
 
 /**
- * The files that install ../fit-figures.js and ../notebook-plugins.js as a prebuilt JupyterLab extension.
+ * The files that install ../notebook-plugins.js and ../notebook.css as a prebuilt JupyterLab extension.
  * @param {string} share Jupyter's data folder
  * @returns {Record<string, string>} path → content
  */
 function listExtensionFiles(share) {
-  const name = 'quorumlab-figures';
+  const name = EXTENSION;
   const folder = join(share, 'labextensions', name);
   const read = (/** @type {string} */ file) => readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
   // Browsers cache an extension's files indefinitely, so each name includes a hash.
   const hash = (/** @type {string} */ text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
   // The modules keep their relative paths, so that they can import each other.
-  const paths = ['notebook-plugins.js', 'figure-plugin.js', '../export/src/live-figure.js'];
+  const paths = [
+    'notebook-plugins.js',
+    'figure-plugin.js',
+    'figure-font.js',
+    'fit-figures.js',
+    'complete-svg.js',
+    '../export/src/live-figure.js',
+    '../export/src/position-text.js',
+  ];
   const modules = `${hash(paths.map(read).join())}/scripts`;
   // JupyterLab expects a module federation container.
-  const script = `${read('fit-figures.js')}
-{
+  const script = `{
   const url = new URL('${modules}/notebook-plugins.js', document.currentScript.src);
+  const fonts = new URL('fonts/', document.currentScript.src);
+  const assets = {
+    css: ${JSON.stringify(read('notebook.css'))},
+    locateFace: (face) => new URL(face.name + '.ttf', fonts),
+  };
   let shared;
   const getSharedModule = async (name) => (await Object.values(shared[name])[0].get())();
   (globalThis._JUPYTERLAB ??= {})['${name}'] = {
     init: (modules) => void (shared = modules),
     async get() {
-      const plugins = await (await import(url)).createNotebookPlugins('${name}', getSharedModule);
+      const plugins = await (await import(url)).createNotebookPlugins('${name}', getSharedModule, assets);
       return () => ({ __esModule: true, default: plugins });
     },
   };

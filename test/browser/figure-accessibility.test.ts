@@ -25,7 +25,7 @@ import { python, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { type Lab, startLab } from './jupyterlab-fixture.js';
 import { openBrowser } from './launch-browser.js';
-import { cellAt } from './notebook-helpers.js';
+import { cellAt, downloadSvg } from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 const PIXEL =
@@ -226,6 +226,12 @@ describe('in a page without a kernel', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.press('Tab');
     await expectSteps(page, page.locator('figure'));
+  });
+
+  test('the toolbar of a saved HTML figure downloads the same SVG as `save`', async () => {
+    await page.goto(pathToFileURL(await chart.save(join(folder, 'chart.html'))).href);
+    const downloaded = await downloadSvg(page.locator('figure'));
+    expect(downloaded).toEqual({ name: `${chart.name}.svg`, text: await chart.svg() });
   });
 
   test('a diagram on a slide has a name, and its slider announces each step', async () => {

@@ -70,9 +70,14 @@ async function expectLegiblePlots(page: Page): Promise<void> {
   expect(await page.locator('[data-mime-type="application/vnd.jupyter.stderr"]').count()).toBe(0);
   for (const plot of await page.locator('.js-plotly-plot').all()) {
     await plot.locator('.scatterlayer .trace path').first().waitFor({ state: 'attached' });
-    const box = await plot.boundingBox();
-    expect(box?.width).toBeGreaterThan(300);
-    expect(box?.height).toBeGreaterThan(150);
+    const { width, height, scale } = await plot.evaluate((one: HTMLElement) => ({
+      width: one.offsetWidth,
+      height: one.offsetHeight,
+      scale: one.getBoundingClientRect().width / one.offsetWidth,
+    }));
+    expect(width).toBeGreaterThan(300);
+    expect(height).toBeGreaterThan(150);
+    expect(scale).toBeGreaterThan(0.5);
   }
 }
 

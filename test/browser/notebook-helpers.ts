@@ -38,6 +38,14 @@ export function withoutOutputs(folder: string, file: string): string {
   return file;
 }
 
+/** Presses a figure's SVG button with the keyboard, and returns the downloaded file. */
+export async function downloadSvg(figure: Locator): Promise<{ name: string; text: string }> {
+  const started = figure.page().waitForEvent('download', { timeout: PATIENCE });
+  await figure.getByRole('button', { name: 'Download plot as an SVG' }).press('Enter');
+  const download = await started;
+  return { name: download.suggestedFilename(), text: readFileSync(await download.path(), 'utf8') };
+}
+
 const WIDGET = 'application/vnd.jupyter.widget-view+json';
 
 /**

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
-import { choose, exportAs } from '../browser/notebook-helpers.js';
+import { choose, downloadSvg, exportAs } from '../browser/notebook-helpers.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
@@ -240,7 +240,7 @@ describe('in a notebook on the site', () => {
     const printed = await runCode(
       page,
       `import { curve as drawCurve } from 'quorumlab';
-const sized = drawCurve([{ x: 0, y: 0 }, { x: 1, y: 1 }], { x: 'x', y: 'y', xTitle: 'loss 丢' });
+const sized = drawCurve([{ x: 0, y: 0 }, { x: 1, y: 1 }], { x: 'x', y: 'y', xTitle: 'loss 丢', layout: { title: { text: 'p<sup>2</sup><br>below' } } });
 await sized.save('sized.png', { width: '4in', height: '3in', dpi: 150 });
 for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '4in', height: '3in' });`,
     );
@@ -254,6 +254,8 @@ for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '
     const png = await read('sized.png');
     expect([16, 20, 41].map((at) => png.readUInt32BE(at))).toEqual([600, 450, Math.round(150 / 0.0254)]);
     expect(String(await read('sized.svg'))).toContain('width="101.6mm" height="76.2mm"');
+    // LibreOffice would print shifted lines on top of each other.
+    expect(String(await read('sized.svg'))).not.toContain(' dy=');
     const box = /MediaBox \[0 0 (\S+) (\S+)\]/.exec(String(await read('sized.pdf')));
     expect(box?.slice(1).map(Number)).toEqual([expect.closeTo(4 * 72), expect.closeTo(3 * 72)]);
   });
@@ -343,6 +345,16 @@ for (const isRandom of [false, true]) {
 console.log(search(model({ leaders: 1, acceptors: 3 }), { workers: 2 }).states);`,
     );
     expect(printed.join('').trim()).toBe('210');
+  });
+
+  test("prose and figures have the workbook's font, which the toolbar's SVG embeds", async () => {
+    const figure = page.locator('.ql-figure:visible').last();
+    await figure.scrollIntoViewIfNeeded();
+    const { text } = await downloadSvg(figure);
+    expect(text).toMatch(/@font-face\{font-family:'Source Sans 3';[^}]*data:font\/woff2;base64,d09GMg/);
+    expect(text).not.toContain(' dy=');
+    const prose = page.locator('.jp-RenderedMarkdown p').first();
+    expect(await prose.evaluate((one) => getComputedStyle(one).font)).toMatch(/^16px .*"Source Sans 3"/);
   });
 
   test('a figure shrinks to fit a narrow window', async () => {

@@ -1,5 +1,5 @@
 /** Bundles the JupyterLite extension from the kernel's sources and the built library. */
-import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative, sep } from 'node:path';
 import { parse } from 'acorn';
@@ -7,6 +7,7 @@ import { build } from 'esbuild';
 import MagicString from 'magic-string';
 import subsetFont from 'subset-font';
 import manifest from '../../package.json' with { type: 'json' };
+import { FACES, getFacePath } from '../../scripts/figure-font.js';
 import { listBundledFiles, readBundledFiles } from '../../scripts/lib/licence-notices.mjs';
 import { COUNTER, instrumentLoops } from '../src/worker/interruptible-loops.ts';
 import { root, web } from './paths.mjs';
@@ -15,10 +16,7 @@ import { declarations, typescript } from './type-declarations.mjs';
 
 const NAME = 'quorumlab-lite';
 
-const font = createRequire(import.meta.url).resolve(
-  '@expo-google-fonts/source-sans-3/400Regular/SourceSans3_400Regular.ttf',
-);
-/** The characters that figures use: Latin, Greek and symbols. The whole font is six times as large. */
+/** The characters that figures and prose use: Latin, Greek and symbols. The whole font is six times as large. */
 const LETTERS = [
   [0x20, 0x17f],
   [0x370, 0x3ff],
@@ -78,10 +76,6 @@ const createBrowserPlugin = (standIns, unused) => ({
       contents: JSON.stringify(readTextFiles(join(root, 'data'), /\.csv/)),
       loader: 'json',
     }));
-    onLoad({ filter: /^site:font$/, namespace: 'site' }, async () => ({
-      contents: await subsetFont(readFileSync(font), LETTERS, { targetFormat: 'woff2' }),
-      loader: 'file',
-    }));
     onLoad({ filter: /^site:typescript$/, namespace: 'site' }, () => ({
       contents: JSON.stringify(typescript),
       loader: 'json',
@@ -112,6 +106,23 @@ const createBrowserPlugin = (standIns, unused) => ({
 function readTextFiles(folder, wanted) {
   const files = readdirSync(folder).filter((file) => wanted.test(file));
   return Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
+}
+
+/**
+ * Writes a subset of each face of the bundled font.
+ * @param {string} folder
+ * @returns {Promise<string[]>} the files that they were made from
+ */
+async function writeFont(folder) {
+  mkdirSync(folder, { recursive: true });
+  const sources = [];
+  for (const face of FACES) {
+    const source = createRequire(import.meta.url).resolve(getFacePath(face));
+    const subset = await subsetFont(readFileSync(source), LETTERS, { targetFormat: 'woff2' });
+    writeFileSync(join(folder, `${face.name}.woff2`), subset);
+    sources.push(source);
+  }
+  return sources;
 }
 
 /**
@@ -166,6 +177,7 @@ export async function bundle(folder) {
       external: ['canvg', 'dompurify', 'html2canvas'],
     }),
   ]);
+  const fonts = await writeFont(join(out, 'static', 'fonts'));
   // Fetched only for a notebook that an earlier release of the site stored.
   copyFileSync(join(dist, 'updates', 'earlier-releases.json'), join(out, 'static', 'earlier-releases.json'));
   const stale = [
@@ -185,10 +197,10 @@ export async function bundle(folder) {
     jupyterlab: { extension: true, _build: { load: 'static/remoteEntry.js', extension: './extension' } },
   };
   writeFileSync(join(out, 'package.json'), JSON.stringify(about));
-  // esbuild sees neither the font's file nor the packages that the library's own build inlined.
+  // esbuild sees neither the font's files nor the packages that the library's own build inlined.
   return [
     ...results.flatMap(({ metafile }) => listBundledFiles(metafile, web)),
-    font,
+    ...fonts,
     ...readBundledFiles(dist),
   ];
 }

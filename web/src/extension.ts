@@ -1,7 +1,8 @@
 /** The JupyterLite extension: registers the kernel and the site's plugins. */
 
-import dark from '../../scripts/dark.css';
+import css from '../../scripts/notebook.css';
 import { createNotebookPlugins } from '../../scripts/notebook-plugins.js';
+import { base } from './page/base-urls.js';
 import type {
   Application,
   KernelClient,
@@ -43,7 +44,6 @@ async function createKernelPlugin(): Promise<object> {
       rendermime.addFactory(renderer, 0);
       const loadMathJax = typesetLazily(rendermime);
       await installLinkHandler(rendermime);
-      document.head.append(Object.assign(document.createElement('style'), { textContent: dark }));
       cacheSiteFiles();
       const { contents } = application.serviceManager;
       let widgets: Promise<void> | undefined;
@@ -100,7 +100,10 @@ containers[NAME] = {
       __esModule: true,
       default: [
         await createKernelPlugin(),
-        ...(await createNotebookPlugins(NAME, getSharedModule)),
+        ...(await createNotebookPlugins(NAME, getSharedModule, {
+          css,
+          locateFace: ({ name }) => new URL(`fonts/${name}.woff2`, base),
+        })),
         await createPrintPlugin(`${NAME}:print`),
         await createUpdatePlugin(`${NAME}:updates`),
       ],

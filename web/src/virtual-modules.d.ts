@@ -36,9 +36,3 @@ declare module '*.ttf' {
   const file: string;
   export default file;
 }
-
-/** The subset of the font that figures use. */
-declare module 'site:font' {
-  const file: string;
-  export default file;
-}

@@ -10,8 +10,6 @@ export const loadPlotly = async (): Promise<typeof Plotly> =>
 
 /** Creates JupyterLab's MIME renderer for plots. */
 export async function createPlotRenderer(): Promise<object> {
-  // The bundler would drop a static import, since the package declares that it has no side effects.
-  await import('../../../scripts/fit-figures.js');
   const { Widget } = await getSharedModule<{ Widget: new () => { readonly node: HTMLElement } }>(
     '@lumino/widgets',
   );

@@ -1,13 +1,12 @@
 /** Plotly, with the font that figures are laid out for. */
 
-import regular from 'site:font';
 import Plotly from 'plotly.js-basic-dist-min';
+import { addFont, type LocateFace, loadFont } from '../../../scripts/figure-font.js';
 
-export const fontUrl = new URL(regular, import.meta.url);
+export const locateFace: LocateFace = ({ name }) => new URL(`fonts/${name}.woff2`, import.meta.url);
 
-const font = new FontFace('Source Sans 3', `url(${fontUrl})`);
-document.fonts.add(font);
-// Plotly measures text while drawing, so the font must be loaded first.
-await font.load().catch(() => {});
+// The reading edition loads this bundle without the extension.
+addFont(locateFace);
+await loadFont();
 
 export default Plotly;

@@ -1,13 +1,14 @@
 /** Renders figures for the kernel's worker, which has no DOM. */
 import type { Output } from '../../../export/src/figure-types.js';
 import { fitToRaster, measureRaster, resizeSvg, setResolution } from '../../../export/src/print-size.js';
+import { completeSvg } from '../../../scripts/complete-svg.js';
 import { base } from '../page/base-urls.js';
 import type { Picture, Rendered } from '../worker-messages.js';
-import { encodeBase64, fetchBase64 } from './base64.js';
+import { encodeBase64 } from './base64.js';
 
 export async function draw(picture: Picture): Promise<Rendered> {
   const { format, plot, width, height, page } = picture;
-  const { default: plotly, fontUrl } = (await import(
+  const { default: plotly, locateFace } = (await import(
     new URL('plotly.js', base).href
   )) as typeof import('./plotly-bundle.js');
   const plotted = await plotly.toImage(plot, { format: 'svg', imageDataOnly: true, width, height });
@@ -15,9 +16,7 @@ export async function draw(picture: Picture): Promise<Rendered> {
     const { svgToPdf } = (await import(new URL('pdf.js', base).href)) as typeof import('./svg-to-pdf.js');
     return svgToPdf(plotted, picture);
   }
-  // An image cannot use the page's fonts.
-  const font = `@font-face{font-family:'Source Sans 3';src:url(data:font/woff2;base64,${await fetchBase64(fontUrl)})}`;
-  const svg = plotted.replace('>', `><style>${font}</style>`);
+  const svg = await completeSvg(plotted, locateFace);
   return {
     content: format === 'png' ? await rasterize(svg, picture) : resizeSvg(svg, page ?? picture),
     warnings: [],

@@ -1,0 +1,217 @@
+/** The size and font of prose and figures in JupyterLab on a laptop's screen, and the toolbar's SVG download. */
+// @module-tag browser
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { FONT, FONT_SIZE } from '../../src/figures/core/theme.js';
+import { livePlot } from '../../src/figures/core/to-plotly.js';
+import { Figure } from '../../src/index.js';
+import { renderImage } from '../../src/notebook/display-run.js';
+import { folder as committed, root } from '../notebooks/load-notebooks.js';
+import { type Lab, startLab } from './jupyterlab-fixture.js';
+import { downloadSvg } from './notebook-helpers.js';
+
+const PLOT = 'application/vnd.plotly.v1+json';
+const PROSE_SIZE = 16;
+
+function createChart(name: string, height: number, more: object = {}): Figure {
+  const title = { text: 'p<sup>2</sup> of <b>all</b> runs<br>and a second line' };
+  return new Figure({
+    name,
+    data: [{ x: [0, 5, 10], y: [1, 3, 2], text: ['first', 'second', 'third'], hoverinfo: 'text' }],
+    layout: { width: 640, height, font: { family: FONT, size: FONT_SIZE }, title, ...more },
+    alt: `The chart ${name}.`,
+    caption: '',
+    rows: [],
+  });
+}
+
+const chart = createChart('usual', 400);
+const sliders = [{ steps: ['start', 'end'].map((label) => ({ label, method: 'relayout', args: [{}] })) }];
+
+let folder: string;
+let lab: Lab;
+let page: Page;
+
+beforeAll(async () => {
+  mkdirSync(join(root, 'artifacts'), { recursive: true });
+  folder = mkdtempSync(join(root, 'artifacts', 'layout-'));
+  lab = await startLab(folder);
+  page = await lab.start();
+  await page.setViewportSize({ width: 1366, height: 768 });
+});
+
+afterAll(async () => {
+  await lab?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const measure = (element: Locator) =>
+  element.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
+const measurePane = () => measure(page.locator('.jp-Notebook:visible'));
+const execute = (command: string, options: object) =>
+  page.evaluate(`jupyterapp.commands.execute('${command}', ${JSON.stringify(options)}).then(() => {})`);
+
+describe('in a notebook with figures and captions', () => {
+  const cellAt = (index: number) => page.locator('.jp-Cell').nth(index);
+  /** Each output is followed by its caption. */
+  const captionOf = (index: number) => cellAt(2 * index + 1).locator('.jp-RenderedMarkdown p');
+  const pictureOf = (index: number) => cellAt(2 * index).locator('.svg-container, .jp-RenderedHTML img');
+
+  async function scrollTo(index: number): Promise<Locator> {
+    await cellAt(2 * index).scrollIntoViewIfNeeded();
+    await pictureOf(index).waitFor();
+    return cellAt(2 * index);
+  }
+
+  /** The size on screen of the text of a figure that is 640 pixels wide. */
+  async function measureText(index: number): Promise<number> {
+    await scrollTo(index);
+    return (FONT_SIZE * (await measure(pictureOf(index))).width) / 640;
+  }
+
+  beforeAll(async () => {
+    const bundles = [
+      { [PLOT]: livePlot(chart), 'image/svg+xml': await chart.svg() },
+      { 'text/html': await renderImage(chart) },
+      { [PLOT]: livePlot(createChart('tall', 800)) },
+      { [PLOT]: livePlot(createChart('steps', 700, { sliders })) },
+      { [PLOT]: livePlot(createChart('endless', 3000)) },
+    ];
+    const caption = `**Figure 1.** ${'A majority of the nodes must answer before the round can succeed. '.repeat(5)}`;
+    const cells = bundles.flatMap((data, i) => [
+      {
+        cell_type: 'code',
+        id: `figure-${i}`,
+        source: '',
+        metadata: {},
+        execution_count: null,
+        outputs: [{ output_type: 'display_data', metadata: {}, data }],
+      },
+      { cell_type: 'markdown', id: `caption-${i}`, source: caption, metadata: {} },
+    ]);
+    const metadata = { kernelspec: { name: 'quorumlab', display_name: 'TypeScript (Quorumlab)' } };
+    writeFileSync(
+      join(folder, 'sizes.ipynb'),
+      JSON.stringify({ cells, metadata, nbformat: 4, nbformat_minor: 5 }),
+    );
+    await lab.open('sizes.ipynb', { kernel: 'shared' });
+  });
+
+  test('a plot and a picture in feedback have text of the size of the prose', async () => {
+    expect(await captionOf(0).evaluate((one) => getComputedStyle(one).fontSize)).toBe(`${PROSE_SIZE}px`);
+    for (const index of [0, 1]) await expect.poll(() => measureText(index)).toBeCloseTo(PROSE_SIZE, 1);
+  });
+
+  test('prose and plots are drawn in the bundled font', async () => {
+    await scrollTo(0);
+    const session = await page.context().newCDPSession(page);
+    await session.send('DOM.enable');
+    await session.send('CSS.enable');
+    for (const selector of ['.xtick text', '.jp-RenderedMarkdown p']) {
+      const { root: document } = await session.send('DOM.getDocument');
+      const { nodeId } = await session.send('DOM.querySelector', { nodeId: document.nodeId, selector });
+      await expect
+        .poll(async () => (await session.send('CSS.getPlatformFontsForNode', { nodeId })).fonts)
+        .toContainEqual(
+          expect.objectContaining({
+            familyName: expect.stringContaining('Source Sans 3'),
+            isCustomFont: true,
+          }),
+        );
+    }
+    await session.detach();
+  });
+
+  test('a line of prose has 60 to 100 characters', async () => {
+    await captionOf(0).scrollIntoViewIfNeeded();
+    const perLine = await captionOf(0).evaluate(
+      (one) =>
+        (one.textContent ?? '').length /
+        (one.clientHeight / Number.parseFloat(getComputedStyle(one).lineHeight)),
+    );
+    expect(perLine).toBeGreaterThan(60);
+    expect(perLine).toBeLessThan(100);
+  });
+
+  test.each([
+    ['a tall chart', 2],
+    ['a tall figure with a step slider', 3],
+  ])('%s and its caption fit the pane', async (_, index) => {
+    await scrollTo(index);
+    await captionOf(index).scrollIntoViewIfNeeded();
+    const { height } = await measurePane();
+    await expect
+      .poll(async () => (await measure(captionOf(index))).bottom - (await measure(pictureOf(index))).top)
+      .toSatisfy((used: number) => used > 0.8 * height && used < height);
+  });
+
+  test('a figure that cannot fit keeps legible text', async () => {
+    await expect.poll(() => measureText(4)).toBeCloseTo(0.6 * PROSE_SIZE, 1);
+  });
+
+  test('hovering and dragging in a scaled plot act on the points under the mouse', async () => {
+    const cell = await scrollTo(2);
+    await pictureOf(2).hover({ trial: true });
+    const middle = await measure(cell.locator('.scatterlayer .point').nth(1));
+    const last = await measure(cell.locator('.scatterlayer .point').nth(2));
+    await page.mouse.move(middle.x + middle.width / 2, middle.y + middle.height / 2);
+    await cell.locator('.hoverlayer').getByText('second').waitFor();
+    await page.mouse.down();
+    await page.mouse.move(last.x + last.width / 2, last.y + last.height / 2, { steps: 5 });
+    await page.mouse.up();
+    const readRange = () =>
+      cell
+        .locator('.js-plotly-plot')
+        .evaluate((one) => (one as unknown as { layout: { xaxis: { range: number[] } } }).layout.xaxis.range);
+    await expect.poll(readRange).toEqual([expect.closeTo(5, 0), expect.closeTo(10, 0)]);
+  });
+
+  test('the toolbar downloads the same SVG as `save`', async () => {
+    expect(await downloadSvg(await scrollTo(0))).toEqual({ name: 'usual.svg', text: await chart.svg() });
+  });
+
+  test('without a stored picture, the downloaded SVG has its fonts, and its text is where `save` puts it', async () => {
+    const { name, text } = await downloadSvg(await scrollTo(2));
+    expect(name).toBe('tall.svg');
+    expect(text.match(/(?<=@font-face\{[^}]*font-weight:)\d+/g)).toEqual(['400', '700']);
+    expect(text).not.toContain(' dy=');
+    const readTitle = (svg: string) =>
+      page.evaluate((source) => {
+        const texts = new DOMParser().parseFromString(source, 'image/svg+xml').querySelectorAll('text');
+        const title = [...texts].find(({ textContent }) => textContent?.includes('second line'));
+        return [...(title?.querySelectorAll('tspan[y]') ?? [])].flatMap((span) =>
+          ['x', 'y'].map((attribute) => Number(span.getAttribute(attribute))),
+        );
+      }, svg);
+    const saved = await readTitle(await createChart('tall', 800).svg());
+    const downloaded = await readTitle(text);
+    expect(saved.length).toBeGreaterThan(4);
+    expect(downloaded).toHaveLength(saved.length);
+    for (const [i, position] of saved.entries()) expect(Math.abs(position - downloaded[i]!)).toBeLessThan(2);
+  });
+
+  test("figures follow the user's font size, which the dark theme keeps", async () => {
+    await execute('apputils:decr-font-size', { key: 'content-font-size1' });
+    await expect.poll(() => measureText(0)).toBeCloseTo(PROSE_SIZE - 1, 1);
+    await execute('apputils:change-theme', { theme: 'JupyterLab Dark' });
+    const plot = cellAt(0).locator('.js-plotly-plot');
+    await expect.poll(() => plot.evaluate((one) => getComputedStyle(one).filter)).toContain('invert');
+    expect(await captionOf(0).evaluate((one) => getComputedStyle(one).font)).toMatch(
+      /^15px .*"Source Sans 3"/,
+    );
+    await execute('apputils:incr-font-size', { key: 'content-font-size1' });
+    await expect.poll(() => measureText(0)).toBeCloseTo(PROSE_SIZE, 1);
+  });
+});
+
+test('the first screen of notebook 00 shows its plot down to the title of the x axis', async () => {
+  const file = '00-start-here.ipynb';
+  copyFileSync(join(committed, file), join(folder, file));
+  await lab.open(file, { kernel: 'shared' });
+  const { top, bottom } = await measurePane();
+  const title = page.locator('.jp-CodeCell').first().locator('.xtitle');
+  await expect.poll(async () => (await measure(title)).bottom).toBeLessThan(bottom);
+  expect((await measure(page.getByRole('heading', { name: 'Start here' }))).top).toBeGreaterThan(top);
+});
