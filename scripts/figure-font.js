@@ -1,6 +1,7 @@
 /** The bundled font, as JupyterLab and the site load it. */
 
 export const FONT_FAMILY = 'Source Sans 3';
+export const FONT_PACKAGE = '@expo-google-fonts/source-sans-3';
 
 /** @typedef {{ name: string, weight: string, style: string }} Face `name` is its folder in the font's package. */
 /** @typedef {(face: Face) => URL} LocateFace returns the address of a face's file */
@@ -15,7 +16,7 @@ export const FACES = ['400Regular', '600SemiBold', '700Bold'].flatMap((name) => 
  * Returns the path of a face's file below `node_modules`.
  * @param {Face} face
  */
-export const getFacePath = ({ name }) => `@expo-google-fonts/source-sans-3/${name}/SourceSans3_${name}.ttf`;
+export const getFacePath = ({ name }) => `${FONT_PACKAGE}/${name}/SourceSans3_${name}.ttf`;
 
 /**
  * Adds the font to the page. A face is fetched when it is first used.

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
-import { FACES, getFacePath } from '../figure-font.js';
+import { FACES, FONT_PACKAGE, getFacePath } from '../figure-font.js';
 import { replaceFile, tryReadFile } from './file-operations.mjs';
 import { kernelCommand } from './kernel-command.mjs';
 
@@ -25,17 +25,20 @@ export async function writeJupyterFiles(places, node) {
 }
 
 /**
- * Copies the bundled font into the extension. If its package is missing, the page uses a fallback font.
+ * Copies the bundled font and its licence into the extension. If its package is missing, the page uses a fallback font.
  * @param {import('./paths.mjs').Places} places
  */
 async function copyFont({ venv, nodeModules }) {
   const folder = join(venv, 'share', 'jupyter', 'labextensions', EXTENSION, 'static', 'fonts');
-  for (const face of FACES) {
-    const source = join(nodeModules, getFacePath(face));
-    const target = join(folder, `${face.name}.ttf`);
+  const files = {
+    ...Object.fromEntries(FACES.map((face) => [`${face.name}.ttf`, getFacePath(face)])),
+    LICENSE: `${FONT_PACKAGE}/LICENSE_FONT`,
+  };
+  for (const [name, path] of Object.entries(files)) {
+    const [source, target] = [join(nodeModules, path), join(folder, name)];
     if (!existsSync(source)) continue;
-    const font = readFileSync(source);
-    if (!existsSync(target) || !font.equals(readFileSync(target))) await replaceFile(target, font);
+    const content = readFileSync(source);
+    if (!existsSync(target) || !content.equals(readFileSync(target))) await replaceFile(target, content);
   }
 }
 
