@@ -8,18 +8,23 @@ import {
 } from '../../engines/unproven-results.js';
 import { isEstimate } from '../../stats/confidence-interval.js';
 import { formatNumeral, formatQuantity, formatSettings, formatShare } from '../core/format-text.js';
+import { describeSweepSource } from '../core/provenance.js';
 import type { ChartAxis } from './line-chart/series.js';
 
 /** The name of a system for a caption; empty if the user has given it none. */
 export const nameSystem = (name: string): string => (name === 'system' ? '' : name);
 
 /** The system and its fixed parameters, such as 'paxos, 5 nodes'. */
-export function describeSystem({ name, points, varied }: Sweep): string {
+export function describeSystem(sweep: Sweep): string {
+  const { name, points, varied } = sweep;
   const isFixed = (key: string, value: unknown): boolean =>
     !varied.includes(key) || points.every(({ parameters }) => parameters[key] === value);
   const fixed = Object.entries(points[0]?.parameters ?? {}).filter(
     ([key, value]) => isFixed(key, value) && !(key === 'protocol' && value === name),
   );
+  // Some experiments lose messages unasked, which a reader could not guess.
+  const loss = describeSweepSource(sweep).parameters?.loss;
+  if (typeof loss === 'number' && loss > 0 && !('method' in sweep)) fixed.push(['loss', loss]);
   return [nameSystem(name), formatSettings(Object.fromEntries(fixed))].filter(Boolean).join(', ');
 }
 
@@ -29,9 +34,13 @@ export function formatTrials(sweep: {
   readonly trials: number;
 }): string {
   const own = sweep.points.flatMap(({ sample }) => Object.values(sample).find(isEstimate)?.trials ?? []);
-  const least = Math.min(sweep.trials, ...own);
-  const most = Math.max(least, ...own);
-  return `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, 'trial')}`;
+  return formatSpan([Math.min(sweep.trials, ...own), ...own], 'trial');
+}
+
+/** Formats the range of some counts: `3 to 500 runs`, or `500 runs` if they are equal. */
+export function formatSpan(counts: readonly number[], noun: string): string {
+  const [least, most] = [counts.reduce((a, b) => Math.min(a, b)), counts.reduce((a, b) => Math.max(a, b))];
+  return `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, noun)}`;
 }
 
 /** The method of a comparison, or the warning of a sweep that was loaded from a file, to end a caption with. */

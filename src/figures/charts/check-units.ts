@@ -32,10 +32,20 @@ export function warnOfFraction(what: string, value: number, column: readonly num
   );
 }
 
-export const namesPercent = (title: string): boolean => /%|per ?cent/i.test(title);
+/** Whether a title gives per cent as its unit, as 'Success (%)' does, and 'Seconds at 10% loss' does not. */
+export const namesPercent = (title: string): boolean => /(?<!\d\s?)%|\bper ?cent(age)?\b/i.test(title);
+
+/** Whether a user's label says that plain fractions are rates. They might be small percentages, so this warns. */
+export function isLabelledAsRate(label: string, values: readonly number[]): boolean {
+  if (!areFractions(values) || !namesPercent(label)) return false;
+  printWarning(
+    'The values are labelled in per cent and are at most 1, so 0.5 is shown as 50%. Add `percent: true` if that is right, and `percent: false` if they are already percentages.',
+  );
+  return true;
+}
 
 /** Whether plain numbers could be rates, and not counts. */
-export const areFractions = (values: readonly number[]): boolean =>
+const areFractions = (values: readonly number[]): boolean =>
   values.every((value) => value >= 0 && value <= 1) && !values.every(Number.isInteger);
 
 /**
@@ -48,12 +58,15 @@ export function fitRangeToFractions(
   values: readonly number[],
 ): readonly number[] {
   const top = Math.max(...range);
-  const isTooLarge = top > 1 && values.every((value) => 10 * value <= top);
-  const fitting = values.filter((value) => 100 * value <= top);
-  if (!areFractions(values) || !isTooLarge || top > 200 || fitting.length < values.length / 2) return range;
+  const misses = values.every((value) => value < Math.min(...range));
+  // A top of 5 or 10 may be meant as it is, unless all the data fit below it in per cent.
+  const isPercent = values.every(Number.isInteger)
+    ? top >= 100
+    : top > 10 || (top > 1 && misses) || (top > 2 && values.every((value) => 100 * value <= top));
+  if (!isPercent || top > 200 || values.some((value) => value < 0 || value > 1)) return range;
   const meant = range.map((end) => roundValue(end / 100));
   printWarning(
-    `\`${name}\` [${range.join(', ')}] is read as [${meant.join(', ')}], because the data are plain numbers of at most 1. If they are rates, add \`percent: true\`.`,
+    `\`${name}\` [${range.join(', ')}] is read as [${meant.join(', ')}], because the data are plain numbers of at most 1. Add \`percent: true\` if they are rates, and otherwise \`percent: false\`.`,
   );
   return meant;
 }

@@ -1,7 +1,6 @@
 import { VERDICTS } from '../../engines/compare/criterion.js';
 import { isComparison, MEASURES } from '../../engines/compare/rows.js';
 import type { Sweep } from '../../engines/simulate/sweep.js';
-import { printWarning } from '../../engines/warn-in-cell.js';
 import { listMeasures } from '../../sweep-files/tabulate-sweep.js';
 import {
   checkArray,
@@ -22,7 +21,7 @@ import {
   parseOptions,
   type Style,
 } from '../core/options.js';
-import { areFractions, fitRangeToFractions, namesPercent } from './check-units.js';
+import { fitRangeToFractions, isLabelledAsRate } from './check-units.js';
 import { areResults, nameParameter, readPoint, toSweep } from './comparison/comparison-sweep.js';
 import type { PointRow } from './heat-map/cells.js';
 import type { Mark } from './line-chart/series.js';
@@ -45,8 +44,8 @@ export interface CurveOptions<R> extends ChartOptions {
   /** A reader's guess about the first line: its trend ('more', 'fewer' or 'same'), or its last value. */
   readonly guess?: Guess | null;
   /**
-   * The exact curve behind the points. For several lines, an array in the same order, with null for a line
-   * that has none.
+   * The exact curve behind the points. For several columns in `y`, an array in the same order, with null for one
+   * that has none. If other columns split the rows, give one for each line.
    */
   readonly exact?: Exactly | readonly (Exactly | null)[];
   /** A labelled line to compare the data with, such as `{ label: 'GST', y: (x) => x }`, in the units of the columns. */
@@ -104,9 +103,14 @@ export function curve<R extends object = PointRow>(
     options?.failure ? { ...options, yType: options.yType ?? 'log' } : options,
     OPTIONS,
   );
-  const given = options as CurveOptions<PointRow>;
+  // A sweep has defaults for both axes, which programs without types may rely on.
+  const defaults = isSweep(rows) && {
+    x: options.x ?? 'loss',
+    y: options.y ?? (rows.outcomes.length > 0 ? rows.outcomes : listMeasures(rows).slice(0, 1)),
+  };
+  const given = { ...options, ...defaults } as CurveOptions<PointRow>;
   const fitted = fitUnits(tabulate(rows, given), style, given);
-  const shares = fitted.table.isRate && !options.failure;
+  const shares = fitted.table.isRate && (!options.failure || options.percent === true);
   return plotTable(fitted.table, fitted.style, {
     ...options,
     formulas: validateExact(options.exact),
@@ -180,13 +184,11 @@ function fitUnits(
   };
   if (percent !== undefined) return { table: setUnit(percent), style };
   const values = table.entries.flatMap(({ value }) => (value === null ? [] : readNumber(value)));
-  if (table.isRate || failure || !areFractions(values)) return { table, style };
-  if (namesPercent(`${style.yTitle} ${readPart(style.layout, 'yaxis').ticksuffix}`)) {
-    printWarning(
-      'The y axis is labelled in per cent and the data are at most 1, so 0.5 is shown as 50%. Add `percent: true` if that is right, and `percent: false` if they are already percentages.',
-    );
+  if (table.isRate || failure) return { table, style };
+  const { ticksuffix, tickvals } = readPart(style.layout, 'yaxis');
+  const hasPercentTicks = Array.isArray(tickvals) && tickvals.some((tick) => tick > 10);
+  if (isLabelledAsRate(`${style.yTitle} ${hasPercentTicks ? '%' : ticksuffix}`, values))
     return { table: setUnit(true), style };
-  }
   const { yRange } = style;
   return {
     table,

@@ -136,9 +136,13 @@ const SCAN_POINTS = 101;
 /** The chance of rejecting a user's formula although it is right. */
 const FORMULA_RISK = 1e-4;
 
-function findPassages({ label, values, exact }: PlottedLine, level: number, { x, style }: Plotted): Finding {
+function findPassages(
+  { label, values, isScattered, exact }: PlottedLine,
+  level: number,
+  { x, style }: Plotted,
+): Finding {
   const repeated = values.find((value, i) => value.x === values[i - 1]?.x);
-  if (repeated !== undefined) {
+  if (isScattered && repeated !== undefined) {
     throw new ArgumentError(
       `\`level\` needs one value for each x, but '${label}' has several at ${formatSetting(x, repeated.x)}. Keep the rows of one curve, or give each curve its own column.`,
     );
@@ -209,7 +213,7 @@ function describeFinding(finding: Finding, x: string, level: number, label: stri
   }
   const span = (some: readonly GridPoint[]): string => {
     const [from, to] = [some[0]?.x as number, some.at(-1)?.x as number];
-    return from === to ? `at ${formatX(x, from)}` : `from ${formatBareX(x, from)} to ${formatX(x, to)}`;
+    return from === to ? `at ${formatX(x, from)}` : `from ${formatEnds(x, from, to).join(' to ')}`;
   };
   const unsure = isExact ? [] : points.filter((point) => isUnsure(point, level, farthest));
   if (unsure.length > 0) return `is too close to ${label} to tell ${span(unsure)}`;
@@ -237,7 +241,7 @@ function labelCrossing({ passages, points, isExact }: Finding, index: number, x:
 function describePlace({ value, low, high }: Passage, x: string, { isExact, points }: Finding): string {
   if (isExact) return `at ${formatX(x, value)}`;
   if (isCounted(x, points) && high - low < Infinity)
-    return `between ${formatBareX(x, low)} and ${formatX(x, high)}`;
+    return `between ${formatEnds(x, low, high).join(' and ')}`;
   const [from, to] = [low, high].map((end) => (Number.isFinite(end) ? formatBareX(x, end) : null));
   const interval =
     from && to
@@ -259,6 +263,12 @@ function formatBareX(x: string, value: number): string {
 
 const formatX = (x: string, value: number): string =>
   isShare(x) ? `${formatBareX(x, value)} ${x}` : formatSetting(x, value);
+
+/** Names the parameter once: '2' and '3 rounds', or 'timeout 3' and '8'. */
+function formatEnds(x: string, from: number, to: number): [string, string] {
+  const isNameLast = formatX(x, to).startsWith(formatBareX(x, to));
+  return isNameLast ? [formatBareX(x, from), formatX(x, to)] : [formatX(x, from), formatBareX(x, to)];
+}
 
 function describeMethod(findings: readonly Finding[], lines: readonly PlottedLine[]): string {
   const crossed = findings.filter(({ passages }) => passages.length > 0);

@@ -22,7 +22,7 @@ export const readNumber = (value: NonNullable<Value>): number =>
   typeof value === 'number' ? value : isEstimate(value) ? value.rate : value.mean;
 
 /**
- * Reads a column or a formula in each row. Null, undefined, NaN and a mean of no runs are no value.
+ * Reads a column or a formula in each row. Null, undefined, NaN, infinity and a mean of no runs are no value.
  *
  * @throws ArgumentError for a column that no row has, or a value of another type
  */
@@ -65,7 +65,11 @@ export function isKnownRate(
     const estimates = Object.entries(rows[i] as object).filter(([, column]) => isEstimate(column));
     try {
       const formula = quantity as (row: object) => number;
-      return estimates.length > 0 && evaluateFormula(Object.fromEntries(estimates), formula) === value;
+      // A cost per success, such as 0.05 / success, is no rate, and grows without bound.
+      const isBounded = !(formula(Object.fromEntries(estimates.map(([name]) => [name, 0]))) > 1);
+      return (
+        estimates.length > 0 && isBounded && evaluateFormula(Object.fromEntries(estimates), formula) === value
+      );
     } catch {
       // The formula needs one of the other columns.
       return false;

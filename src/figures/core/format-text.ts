@@ -81,10 +81,14 @@ export function formatAxisName(parameter: string): string {
   );
 }
 
-/** The default title of a parameter's axis: `Message loss (%)`, `Message delay (ms)`, `Nodes`. */
-export function formatAxisTitle(parameter: string): string {
+/**
+ * The default title of a parameter's axis: `Message loss (%)`, `Message delay (ms)`, `Nodes`.
+ *
+ * @param isSimulated false for a user's own numbers, whose times may be in any unit
+ */
+export function formatAxisTitle(parameter: string, isSimulated = true): string {
   const name = parameter === 'delay' ? 'message delay' : formatAxisName(parameter);
-  return `${capitalize(name)}${isShare(parameter) ? ' (%)' : TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
+  return `${capitalize(name)}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
 }
 
 /** The default title of an axis that shows how often these outcomes occurred. */

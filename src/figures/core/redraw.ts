@@ -57,7 +57,7 @@ export function applyFontSize(parts: FigureParts): FigureParts {
   };
   return {
     ...parts,
-    ...drawRecipe({ draw, style: { ...recipe.style, ...size, fontSize }, resizable: true }),
+    ...drawRecipe({ ...recipe, draw, style: { ...recipe.style, ...size, fontSize } }),
   };
 }
 

@@ -261,8 +261,8 @@ test('a reference line has a label, and the alt text describes the data', () => 
   const figure = curve(rows, { x: 'delay', y: 'time', reference: { label: 'bound', y: (x) => x } });
   expect(JSON.stringify(figure.layout.annotations)).toContain('bound');
   expect([axisOf(figure, 'x'), axisOf(figure, 'y')].map(({ title }) => title.text)).toEqual([
-    'Message delay (ms)',
-    'Time (ms)',
+    'Message delay',
+    'Time',
   ]);
   expect(figure.alt).toContain('rises from 15 to 70. Reference line: bound.');
   expect(curve(rows, { x: 'delay', y: 'time', exact: (x) => x }).alt).toContain('rises from 15 to 70');

@@ -106,7 +106,11 @@ test.each<[string, () => unknown, string]>([
   ['a guessed loss', () => lossCurve(swept, { guess: { loss: 20, success: 0.9 } }), 'For 20%, write 0.2.'],
   ['a guess of curve', () => plot({ guess: 70 }), 'For 70%, write 0.7.'],
   ['a range without data', () => plot({ yRange: [0.9, 1] }), 'write [90, 100].'],
-  ['a failure range without data', () => plot({ failure: true, yRange: [10, 30] }), 'write [0.1, 0.3].'],
+  [
+    'a failure range without data',
+    () => plot({ failure: true, percent: false, yRange: [10, 30] }),
+    'write [0.1, 0.3].',
+  ],
 ])('the error for %s says what to write', (_, call, advice) => {
   expect(call).toThrow(advice);
 });

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { readTotalWork } from '../../../src/engines/solve/work-limit.js';
 import {
+  compare,
   curve,
   type Figure,
   heatMap,
@@ -45,7 +46,8 @@ describe('the unit of y', () => {
   const plot = (options: object) => curve(rows, { x: 'nodes', y: 'took', ...options });
 
   test('is that of the data for plain numbers, however small, also beside a rate and in a heat map', () => {
-    expect(listLines(plot({ yTitle: 'Time (s)' }))[0]?.y).toEqual([0.04, 0.15, 0.7]);
+    for (const yTitle of ['Time (s)', '99th percentile (s)', 'Seconds at 10% loss'])
+      expect(listLines(plot({ yTitle }))[0]?.y).toEqual([0.04, 0.15, 0.7]);
     expect(listLines(plot({ y: ['took', 'success'] }))[0]?.y).toEqual([0.04, 0.15, 0.7]);
     expect(
       listLines(plot({ y: (row: { took: number; success: number }) => row.took + row.success / 10 }))[0]
@@ -110,12 +112,52 @@ describe('rows that repeat an x', () => {
     expect(warn).toHaveBeenCalledWith(expect.stringContaining('no column tells them apart'));
   });
 
-  test('and rows of two protocols that alternate along x get a line each', () => {
-    const rows = [4, 5, 7, 9].map((nodes, i) => ({ nodes, name: i % 2 ? 'king' : 'oral', cost: nodes }));
-    expect(listLines(curve(rows, { x: 'nodes', y: 'cost' })).map(({ x }) => x)).toEqual([
-      [4, 7],
-      [5, 9],
+  test.each([[['oral', 'king']], [[1, 64]]])(
+    'and rows of the variants %j that alternate along x get a line each, unless they form no saw',
+    (names) => {
+      const plot = (cost: (i: number) => number) =>
+        listLines(
+          curve(
+            [4, 5, 7, 9].map((nodes, i) => ({ nodes, name: names[i % 2], cost: cost(i) })),
+            { x: 'nodes', y: 'cost' },
+          ),
+        ).map(({ x }) => x);
+      expect(plot((i) => i + 10 * (i % 2))).toEqual([
+        [4, 7],
+        [5, 9],
+      ]);
+      expect(plot((i) => i * i)).toEqual([[4, 5, 7, 9]]);
+    },
+  );
+
+  test('are split by a parameter and not by a result that happens to separate them, with a warning', () => {
+    const rows = [3, 5].flatMap((nodes) =>
+      [1, 2, 3].map((k) => ({ k, ok: (nodes === 3) === k < 3, nodes, cost: k * nodes })),
+    );
+    expect(listLines(curve(rows, { x: 'k', y: 'cost' })).map(({ y }) => y)).toEqual([
+      [3, 6, 9],
+      [5, 10, 15],
     ]);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("by 'nodes', but 'ok'"));
+  });
+
+  test('form one line if they are a cumulative distribution with ties', () => {
+    const rows = [2, 3, 3, 3, 8].map((ms, i) => ({ ms, share: (i + 1) / 5 }));
+    const figure = curve(rows, { x: 'ms', y: 'share', level: 0.5 });
+    expect(listLines(figure)).toMatchObject([{ mode: 'lines+markers' }]);
+    expect(figure.crossings).toMatchObject([{ value: 3 }]);
+  });
+
+  test('keep each formula with its column, and the name of the only line that has values', () => {
+    const rows = createRows({ name: ['paxos', 'raft'] }).map((row) => ({
+      ...row,
+      time: row.name === 'raft' ? 9 : null,
+    }));
+    const figure = curve(rows, { x: 'loss', y: ['time', 'cost'], exact: [() => 9] });
+    expect(tracesOf(figure, 'exact').map(({ name }) => name)).toEqual(['raft, time']);
+    const alone = curve(rows, { x: 'loss', y: 'time' });
+    expect(labelsOf(alone)).toEqual(['raft']);
+    expect(alone.caption).toContain('including all of paxos');
   });
 
   test('give the same points and labels as the sweep that they came from, which also takes marks and formulas', () => {
@@ -213,14 +255,14 @@ test('a point without a value is left out, and a mean of few runs is marked', ()
 });
 
 test.each([null, undefined, Number.NaN, Infinity])(
-  'the value %s leaves a gap in the data, and is no error',
+  'the value %s leaves a gap in the line, and is no error',
   (cost) => {
     const rows = [
       { loss: 0, cost: 2 },
       { loss: 0.1, cost },
       { loss: 0.2, cost: 3 },
     ];
-    expect(listLines(curve(rows, BY_LOSS))[0]?.x).toEqual([0, 20]);
+    expect(listLines(curve(rows, BY_LOSS)).map(({ x }) => x)).toEqual([[0], [20]]);
   },
 );
 
@@ -244,4 +286,18 @@ test('the search for exact lines stays within its budget, and a large protocol l
   const figure = lossCurve(swept, { outcomes: 'both' });
   expect(readTotalWork() - before).toBeLessThan(5_000_000);
   expect(tracesOf(figure, 'exact').map(({ name }) => name)).toEqual(['4 nodes']);
+});
+
+test('a heat map keeps the row in which no run has a value, and marks a mean of few runs', () => {
+  const rows = compare(paxosRound, { nodes: 5, crashed: [0, 3], loss: [0, 0.5] }, { trials: 100 });
+  const figure = heatMap(rows, { x: 'loss', y: 'crashed', value: 'time' });
+  expect(labelsOf(figure).filter((text) => text === '–')).toHaveLength(2);
+  expect(labelsOf(figure).filter((text) => text.includes('<sup>‡'))).toHaveLength(1);
+  expect(figure.caption).toMatch(/100 trials per cell.*A dash stands for no value/);
+});
+
+test('a caption gives the loss that an experiment has unasked', () => {
+  expect(lossCurve(sweep(paxosRound, { nodes: [3, 5] }, { trials: 10 }), { x: 'nodes' }).caption).toContain(
+    'loss 20%',
+  );
 });

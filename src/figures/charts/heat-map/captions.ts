@@ -1,20 +1,20 @@
 import type { Sweep } from '../../../engines/simulate/sweep.js';
+import { isMeasured } from '../../../stats/histogram.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
   capitalize,
   formatAxisName,
   formatNumeral,
-  formatQuantity,
   formatRateTitle,
   formatSetting,
   formatShare,
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
-import { describeSystem, formatCutoffNote, UNPROVEN_KEY } from '../captions.js';
-import { findExtent } from '../line-chart/axes.js';
+import { describeSystem, formatCutoffNote, formatSpan, UNPROVEN_KEY } from '../captions.js';
 import { formatInterval } from '../line-chart/series.js';
+import { countTrials, FEW_RUNS_KEY } from '../table/table.js';
 import type { Category, Cell, HeatMap } from './cells.js';
 
 export const formatCategory = (column: string, value: Category): string =>
@@ -68,9 +68,11 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
 /** The lines of the key, which explains the numbers and the boundary. */
 export const formatKey = <R>(map: HeatMap<R>): string[] => [nameNumbers(map), ...listLegends(map)];
 
-function nameNumbers<R>({ label, scale, cells }: HeatMap<R>): string {
+function nameNumbers<R>({ label, scale, cells, isSimulated }: HeatMap<R>): string {
   if (!scale.isPercent)
-    return cells.flat().some(({ isMean }) => isMean) ? `Mean ${label}` : capitalize(label);
+    return cells.flat().some(({ isMean }) => isMean)
+      ? `Mean ${label}${isSimulated && label === 'time' ? ' (ms)' : ''}`
+      : capitalize(label);
   return label === 'success' || label === 'failure' ? formatRateTitle([label]) : `${capitalize(label)} (%)`;
 }
 
@@ -81,6 +83,7 @@ function listLegends<R>({ cells, boundary, boundaryLabel, flag, flagLabel }: Hea
     ...(boundary && boundaryLabel ? [`${describeSide(all, boundary)} the line: ${boundaryLabel}`] : []),
     ...(flag && all.some(({ row }) => flag(row)) ? [`* ${flagLabel}`] : []),
     ...(all.some(({ unproven }) => unproven.length > 0) ? [`† ${UNPROVEN_KEY}`] : []),
+    ...(all.some(({ hasFewRuns }) => hasFewRuns) ? [`‡ ${FEW_RUNS_KEY}`] : []),
   ];
 }
 
@@ -106,10 +109,13 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const { scale, x, y } = map;
   const cells = map.cells.flat();
   const subject = sweep && describeSystem(sweep);
-  const [least, most] = findExtent(cells.flatMap(({ estimate }) => estimate?.trials ?? []));
+  const trials = cells.flatMap(({ estimate, row }) =>
+    isMeasured(estimate) && countTrials(estimate, row as object) < Infinity
+      ? countTrials(estimate, row as object)
+      : (estimate?.trials ?? []),
+  );
   const sampling = [
-    least <= most &&
-      `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, 'trial')} per cell`,
+    trials.length > 0 && `${formatSpan(trials, 'trial')} per cell`,
     sweep && `seed ${sweep.seed}`,
   ].filter(Boolean);
   return [
@@ -117,6 +123,7 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
     ` Dark is ${scale.low}, white is ${scale.high}.`,
     sampling.length > 0 ? ` ${capitalize(sampling.join(', '))}.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
+    cells.length < map.cells.length * map.xs.length * map.ys.length ? ' A dash stands for no value.' : '',
     formatCutoffNote(cells.map(({ row }) => row as object)),
   ].join('');
 }

@@ -5,16 +5,11 @@ import { formatValue } from '../../../util/argument-checks.js';
 import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatNumeral, formatShare, isShare, toAxisUnits, toPercent } from '../../core/format-text.js';
-import {
-  checkParameterUnit,
-  checkRangeUnit,
-  fitRangeToFractions,
-  type Scale,
-  suggestRange,
-} from '../check-units.js';
+import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/axes.js';
 import { hasInterval } from '../message-measure.js';
 import { readNumber, type Value } from '../row-formula.js';
+import { hasFewRuns } from '../table/table.js';
 
 /** A point of a sweep as `value` and `boundary` see it: its parameters and outcomes by name. */
 // biome-ignore lint/suspicious/noExplicitAny: the type of a sweep does not name its parameters
@@ -29,6 +24,7 @@ export interface Cell<R> {
   readonly line: number;
   readonly value: number;
   readonly isMean: boolean;
+  readonly hasFewRuns: boolean;
   readonly estimate: Estimate | Measured | null;
 }
 
@@ -47,6 +43,8 @@ export interface HeatMap<R> {
   readonly y: string;
   readonly xs: readonly Category[];
   readonly ys: readonly Category[];
+  /** Whether the rows come from a simulation, so that their times are in ms. */
+  readonly isSimulated: boolean;
   /** The name of what the cells show. */
   readonly label: string;
   /** One group of cells for each map; they have headings only with the option `beside`. */
@@ -121,6 +119,7 @@ export function buildCells<R extends PointRow>(
       ...at,
       value: readNumber(found),
       isMean,
+      hasFewRuns: isMean && hasFewRuns(found, row),
       estimate: isEstimate(found) || (isMean && hasInterval(found)) ? found : null,
     };
   });
@@ -134,17 +133,9 @@ export const mixColour = (lightness: number): string =>
 
 export function chooseScale(
   cells: readonly Cell<unknown>[],
-  given: readonly number[] | undefined,
+  range: readonly number[] | undefined,
   isPercent: boolean,
 ): ColourScale {
-  const range =
-    given && !isPercent
-      ? fitRangeToFractions(
-          'zRange',
-          given,
-          cells.map(({ value }) => value),
-        )
-      : given;
   // With the intervals included, sampling noise cannot fill the whole scale.
   const values = cells
     .flatMap(({ value, estimate }) => [estimate?.low ?? value, estimate?.high ?? value])

@@ -64,11 +64,12 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
     };
   };
   const numbers = cells.flatMap((group, i) =>
-    group.map(({ column, line, value, row, unproven }) => ({
+    group.map(({ column, line, value, row, unproven, hasFewRuns }) => ({
       text:
         (plan.hasNumbers ? escapeMarkup(formatCell(scale, value)) : '') +
         formatFlag(map, row) +
-        (unproven.length > 0 ? '<sup>†</sup>' : ''),
+        (unproven.length > 0 ? '<sup>†</sup>' : '') +
+        (hasFewRuns ? '<sup>‡</sup>' : ''),
       x: startOf(i) + column + 0.5,
       y: line + 0.5,
       xref: 'x',
@@ -80,6 +81,22 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
       },
     })),
   );
+  // An empty cell is white, like the highest value.
+  const dashes = cells.flatMap((group, i) => {
+    const filled = new Set(group.map(({ column, line }) => `${column} ${line}`));
+    return map.ys.flatMap((_, line) =>
+      [...xs.keys()]
+        .filter((column) => !filled.has(`${column} ${line}`))
+        .map((column) => ({
+          text: '–',
+          x: startOf(i) + column + 0.5,
+          y: line + 0.5,
+          xref: 'x',
+          yref: 'y',
+          showarrow: false,
+        })),
+    );
+  });
   const headings = plan.headings.map((heading, i) => ({
     ...annotateAbove(heading, 4),
     xref: 'x',
@@ -128,6 +145,7 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
       ],
       annotations: [
         ...numbers.filter(({ text }) => text !== ''),
+        ...dashes,
         annotateAbove(plan.key, plan.keyOffset),
         ...headings,
         ...bar.annotations,
@@ -146,7 +164,7 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   const overrides = readPart(style.layout, 'margin');
   const yRoom = (style.height ?? ys.length * scale(CELL.maxHeight) + scale(130)) - scale(40);
   const yTitle = wrapText(
-    style.yTitle ?? escapeMarkup(formatAxisTitle(y)),
+    style.yTitle ?? escapeMarkup(formatAxisTitle(y, map.isSimulated)),
     sizeOf('yaxis.title.font'),
     yRoom,
   );
@@ -165,7 +183,7 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   const xWidest = measureWidest(xLabels, xFont) + scale(8);
   const rotates = xWords && xWidest > cellWidth;
   const xTitle = wrapText(
-    style.xTitle ?? escapeMarkup(formatAxisTitle(x)),
+    style.xTitle ?? escapeMarkup(formatAxisTitle(x, map.isSimulated)),
     sizeOf('xaxis.title.font'),
     width - l - r,
   );

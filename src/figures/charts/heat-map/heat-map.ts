@@ -30,7 +30,7 @@ import {
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { formatFigureNotice, formatWarning } from '../captions.js';
-import { warnOfPercentages } from '../check-units.js';
+import { fitRangeToFractions, isLabelledAsRate, warnOfPercentages } from '../check-units.js';
 import { areResults, toSweep } from '../comparison/comparison-sweep.js';
 import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
@@ -186,19 +186,36 @@ function plotRows(
       { x, y, xs, ys },
     ),
   );
-  const isRate = options.percent ?? isKnownRate(rows, value, values);
-  if (isRate)
-    warnOfPercentages(
-      `With \`percent\`, '${label}'`,
-      cells.flat().map((cell) => cell.value),
-      'Or remove that option.',
-    );
+  const numbers = cells.flat().map((cell) => cell.value);
+  const isRate =
+    options.percent ?? (isKnownRate(rows, value, values) || isLabelledAsRate(style.title ?? '', numbers));
+  if (isRate) warnOfPercentages(`With \`percent\`, '${label}'`, numbers, 'Or remove that option.');
   const headings =
     beside === undefined
       ? []
       : maps.map((map) => formatSetting(beside, typeof map === 'number' ? map : String(map)));
-  const scale = chooseScale(cells.flat(), options.zRange, isRate);
-  const map = { x, y, xs, ys, label, cells, headings, scale, boundary, boundaryLabel, flag, flagLabel };
+  const zRange =
+    options.zRange && !isRate && options.percent === undefined
+      ? fitRangeToFractions('zRange', options.zRange, numbers)
+      : options.zRange;
+  const scale = chooseScale(cells.flat(), zRange, isRate);
+  const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
+  const isSimulated = sources.length > 0;
+  const map = {
+    x,
+    y,
+    xs,
+    ys,
+    isSimulated,
+    label,
+    cells,
+    headings,
+    scale,
+    boundary,
+    boundaryLabel,
+    flag,
+    flagLabel,
+  };
   const notice = formatFigureNotice(cells.flat().flatMap(({ unproven }) => unproven));
   return createFigure(
     {
@@ -216,7 +233,7 @@ function plotRows(
           ),
         ),
       ),
-      sources: sweep ? [describeSweepSource(sweep)] : describeRowSources(rows),
+      sources,
     },
     { style, draw: (current) => drawHeatMap(map, current), resizable: true },
   );
@@ -262,11 +279,8 @@ function tabulateSweep(
   if (value === undefined)
     throw new ArgumentError(`The system '${sweep.name}' has no outcomes or measures to draw.`);
   if (typeof value !== 'function') checkChoice('value of a heat map', value, results);
-  const hasValue = (row: PointRow): boolean =>
-    typeof value === 'function' ||
-    (outcomes.includes(value) ? value in row : row.measured[value]?.trials > 0);
   return {
-    rows: rows.filter(hasValue),
+    rows,
     options: { ...options, x, y, value, ...(beside !== undefined && { beside }) },
   };
 }

@@ -20,6 +20,7 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
     (style.yType === 'log' ? points.map(boundZeroCount) : points).filter(isDrawable);
   const series = given.series.map((one) => ({
     ...one,
+    gaps: [...(one.gaps ?? []), ...one.points.flatMap((point) => (isDrawable(point) ? [] : point.x))],
     points: prepare(one.points),
     recorded: prepare(one.recorded),
     exact: one.exact.filter(isDrawable),

@@ -77,7 +77,10 @@ function drawFacets(chart: LineChart, { titles, factors }: Facets, style: Style)
   const columns = names.length <= 3 ? 1 : 2;
   const lastRow = columns * Math.floor((names.length - 1) / columns);
   // Crossings differ between the panels. Narrow panels have no room for them, and leave them to the caption.
-  const hasOwnLegends = columns === 1 && (chart.level?.crossings.length ?? 0) > 0;
+  // A panel that lacks a line would give the others new colours.
+  const isComplete =
+    titles.length === names.length * factors.reduce((product, factor) => product * countLevels(factor), 1);
+  const hasOwnLegends = columns === 1 && isComplete && (chart.level?.crossings.length ?? 0) > 0;
   const { title: _title, width = WIDTH, height: _height, showlegend: _showlegend, ...inherited } = style;
   const recipes = names.map((name, i): Recipe => {
     const members = [...chart.series.keys()].filter((series) => (titles[series] ?? name) === name);

@@ -16,7 +16,15 @@ import { textWidth } from '../../core/text-layout.js';
 import { INK, type SeriesStyle } from '../../core/theme.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, toPosition } from './axes.js';
-import { type ChartPoint, getLevelPath, getPath, type LineChart, type Mark, type Series } from './series.js';
+import {
+  type ChartPoint,
+  getLevelPath,
+  getPath,
+  isUnnamed,
+  type LineChart,
+  type Mark,
+  type Series,
+} from './series.js';
 
 /** The width of secondary lines. */
 export const THIN_LINE = 1.6;
@@ -110,7 +118,7 @@ export function labelAlong(
   ];
   const spots: readonly Mark[] = [
     // A single line has no label to hold its crossings.
-    ...(level && series.length === 1
+    ...(level && isUnnamed(chart)
       ? level.crossings.map(({ x, label }) => ({ x, y: level.y, label: label + level.unit }))
       : []),
     ...marks,

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';
@@ -28,6 +29,7 @@ import { drawLegend, type LabelPosition, type Plan, planFrame } from './layout.j
 import {
   type ChartPoint,
   getLevelPath,
+  isUnnamed,
   type LineChart,
   listCrossings,
   type Mark,
@@ -44,7 +46,7 @@ const MAX_LABELS = 4;
  * @param shared the styles of a panel whose lines the legend of the whole figure explains
  */
 export function drawLineChart(given: LineChart, style: Style, shared?: readonly SeriesStyle[]): Plot {
-  const hasLabels = shared === undefined && given.series.length > 1;
+  const hasLabels = shared === undefined && !isUnnamed(given);
   const chart = hasLabels ? labelCrossings(given) : given;
   const encoding = shared ? { styles: shared, items: [] } : encodeSeries(chart, style);
   const { plan, labels, showlegend } = arrange(chart, style, encoding, hasLabels);
@@ -204,6 +206,9 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
   const points = series.points.filter(({ isBound }) => !isBound);
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
   const bounds = [...series.points, ...series.recorded].filter(({ isBound }) => isBound);
+  // A line across a gap would suggest a value there.
+  const gaps = exact.length > 0 || isScattered ? [] : (series.gaps ?? []);
+  const stretches = [...groupBy(points, ({ x }) => gaps.filter((gap) => gap < x).length).values()];
   const { colour, dash, symbol } = style;
   const sampled = points.some(({ low }) => low !== undefined);
   const common = { name: escapeMarkup(label), legendgroup: label, showlegend: false, cliponaxis: false };
@@ -225,7 +230,6 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
     // A white rim would erase the neighbours in a cloud of points.
     marker: isScattered ? { symbol, size: MARKER - 3, color: colour, opacity: 0.6 } : marker,
     ...(exact.length === 0 && !isScattered && { mode: 'lines+markers', line }),
-    ...(sampled && { error_y: drawErrorBars(points, colour) }),
   };
   // Beside an exact curve, the sampled values are a thin line of their own.
   const dense = {
@@ -233,11 +237,18 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
     line: exact.length > 0 ? { color: colour, width: 1 } : { ...line, width: LINE },
   };
   return [
-    ...(isDense && sampled ? [drawBand(points, colour, common)] : []),
+    ...(isDense && sampled ? stretches.map((some) => drawBand(some, colour, common)) : []),
     ...(exact.length > 0
       ? [createTrace(exact, { ...common, meta: 'exact', mode: 'lines', line: exactLine })]
       : []),
-    ...drawPoints(points, { meta: sampled ? 'sampled' : 'computed', ...(isDense ? dense : markers) }),
+    ...stretches.flatMap((some) =>
+      drawPoints(some, {
+        meta: sampled ? 'sampled' : 'computed',
+        ...(isDense && some.length > 1
+          ? dense
+          : { ...markers, ...(sampled && { error_y: drawErrorBars(some, colour) }) }),
+      }),
+    ),
     ...drawPoints(
       points.filter(({ caveat }) => caveat !== undefined),
       {

@@ -32,6 +32,8 @@ export interface Series {
   readonly exact: readonly Point[];
   /** Points from a recorded sweep with more trials, drawn as small white dots. */
   readonly recorded: readonly ChartPoint[];
+  /** The x values of the points that are left out. The line is broken there. */
+  readonly gaps?: readonly number[];
   readonly isReference?: boolean;
   /** Whether an x has several values, so that a line through the points would be false. */
   readonly isScattered?: boolean;
@@ -137,6 +139,8 @@ export interface PlottedLine {
   readonly label: string;
   /** In ascending order of x. */
   readonly values: readonly DataPoint[];
+  /** Whether an x has several values that no curve connects. */
+  readonly isScattered: boolean;
   readonly exact: Exact | undefined;
 }
 
@@ -179,6 +183,10 @@ export function formatInterval({ low, high, confidence }: Interval, format: Unit
 export function getPath({ exact, points }: Series): readonly Point[] {
   return exact.length > 0 ? exact : points;
 }
+
+/** Whether the chart has a single line, which needs no label because it was never one of several. */
+export const isUnnamed = ({ series }: LineChart): boolean =>
+  series.length === 1 && series[0]?.factors.length === 0;
 
 /** Where a series crosses the level, such as '20%, 80%'; empty if it does not. */
 export function listCrossings({ level }: LineChart, series: number): string {

@@ -17,8 +17,7 @@ import {
 import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { HEIGHT, MARGIN, MARKER } from '../../core/theme.js';
-import { formatRange } from '../captions.js';
-import { findExtent } from '../line-chart/axes.js';
+import { formatRange, formatSpan } from '../captions.js';
 import { getPath, type LineChart, type Series } from '../line-chart/series.js';
 import { hasInterval } from '../message-measure.js';
 import { countTrials, type Line, QUANTITY, SWEEP, type Table } from './table.js';
@@ -26,6 +25,8 @@ import { countTrials, type Line, QUANTITY, SWEEP, type Table } from './table.js'
 interface Description {
   readonly table: Table;
   readonly lines: readonly Line[];
+  /** The lines without any value. */
+  readonly empty: readonly Line[];
   readonly chart: LineChart;
   readonly style: Style;
 }
@@ -36,7 +37,7 @@ const nameAxis = (axis: 'x' | 'y', { chart, style }: Description): string =>
 
 /** Says what is plotted against what, and then how it was measured and drawn. */
 export function formatCaption(description: Description): string {
-  const { table, lines, chart, style } = description;
+  const { table, lines, empty, chart, style } = description;
   const quantities = distinct(lines.map(({ key }) => key[QUANTITY] as string));
   const y = nameAxis('y', description);
   const shown = quantities.length === 1 || style.yTitle ? y : `${y} (${formatList(quantities)})`;
@@ -51,7 +52,9 @@ export function formatCaption(description: Description): string {
   const missing = table.entries.filter(({ value }) => value === null).length;
   return [
     `${capitalize(shown)} against ${nameAxis('x', description)}`,
-    parameters.length > 0 ? `, by ${formatList(parameters.map(formatAxisName))}` : '',
+    parameters.length > 0
+      ? `, by ${formatList(parameters.map((name) => (name === 'crashed' ? 'crashed nodes' : formatAxisName(name))))}`
+      : '',
     table.subject ? `${parameters.length > 0 ? ',' : ''} for ${table.subject}.` : '.',
     table.sampling,
     origin !== null
@@ -61,12 +64,24 @@ export function formatCaption(description: Description): string {
         : '',
     describeIntervals(description),
     describeMeans(lines),
-    missing > 0 ? ` Not shown: ${formatQuantity(missing, 'point')} without a value.` : '',
+    missing > 0
+      ? ` Not shown: ${formatQuantity(missing, 'point')} without a value${empty.length > 0 ? `, including all of ${listLabels(empty)}` : ''}.`
+      : '',
+    describeReference(chart),
     table.remarks,
     table.omitted ?? '',
     ...(chart.notes ?? []).map((note) => ` ${note}.`),
   ].join('');
 }
+
+/** A label may have commas of its own. */
+function listLabels(lines: readonly Line[]): string {
+  const labels = lines.map(({ label }) => label);
+  return labels.some((label) => label.includes(',')) ? labels.join('; ') : formatList(labels);
+}
+
+const describeReference = ({ series }: LineChart): string =>
+  series.map(({ label, isReference }) => (isReference ? ` Reference line: ${label}.` : '')).join('');
 
 const ORIGINS = {
   protocol: 'exact, solved from the protocol',
@@ -79,13 +94,15 @@ function describeOrigin(lines: readonly Line[]): string | null {
   const exact = lines.filter((line) => line.exact !== undefined);
   const origin = (exact.find((line) => line.exact?.origin === 'protocol') ?? exact[0])?.exact?.origin;
   if (origin === undefined) return null;
-  const list = (some: readonly Line[]): string => some.map(({ label }) => label).join('; ');
+  const where = exact.every((line) => line.exact?.isContinuous) ? '' : ' at the points';
   if (exact.length < lines.length)
-    return `${origin === 'given' ? ORIGINS.given : 'exact'} for ${list(exact)}, and otherwise join the points`;
+    return `${origin === 'given' ? ORIGINS.given : `exact${where}`} for ${listLabels(exact)}, and otherwise join the points`;
   // The two methods give the same curves.
-  return exact.every((line) => line.exact?.origin === origin)
-    ? ORIGINS[origin]
-    : `${ORIGINS.protocol} or by the closed form`;
+  const isUniform = exact.every((line) => line.exact?.origin === origin);
+  return (isUniform ? ORIGINS[origin] : `${ORIGINS.protocol} or by the closed form`).replace(
+    'exact',
+    `exact${where}`,
+  );
 }
 
 function describeIntervals({ lines, chart }: Description): string {
@@ -108,8 +125,10 @@ function describeMeans(lines: readonly Line[]): string {
     ),
   );
   if (!means.some(({ runs, of }) => runs < of && of < Infinity)) return '';
-  const [least, most] = findExtent(means.map(({ runs }) => runs));
-  return ` Each mean is over the runs that have a value: ${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, 'run')}.`;
+  return ` Each mean is over the runs that have a value: ${formatSpan(
+    means.map(({ runs }) => runs),
+    'run',
+  )}.`;
 }
 
 export function formatAltText(description: Description): string {
@@ -147,7 +166,7 @@ export function formatAltText(description: Description): string {
     isScattered ? '' : ` ${capitalize(found)}.`,
     marks.length === 0 ? '' : ` Marked: ${formatList(marks.map(({ label }) => label))}.`,
     table.omitted ?? '',
-    ...chart.series.map(({ label, isReference }) => (isReference ? ` Reference line: ${label}.` : '')),
+    describeReference(chart),
   ].join('');
 }
 

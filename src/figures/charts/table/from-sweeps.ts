@@ -17,6 +17,7 @@ import { checkSweep } from '../../core/check-arguments.js';
 import type { Row } from '../../core/figure-types.js';
 import {
   formatAxisName,
+  formatAxisTitle,
   formatLineLabel,
   formatRateTitle,
   isShare,
@@ -163,12 +164,10 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
     rows.push(...labelRows(dataset, tabulated));
   }
 
-  const described = describeSweeps(datasets);
+  const described = describeSweeps(datasets, x, entries);
   const points = (recorded?.points ?? []).filter((point) => matched.has(point));
   return {
     ...described,
-    x,
-    entries,
     isRate: true,
     yTitle: formatRateTitle(outcomes),
     name: slugify(`${nameSystems(datasets)} ${failure ? 'failure' : ''} ${x}`),
@@ -293,12 +292,10 @@ export function tabulateMeasure(given: readonly Dataset[], x: string, measure: s
       };
     });
   });
-  const described = describeSweeps(datasets);
+  const described = describeSweeps(datasets, x, entries);
   const isTime = measure === 'time' && datasets.every(({ sweep }) => 'method' in sweep);
   return {
     ...described,
-    x,
-    entries,
     isRate: false,
     yTitle: `Mean ${formatAxisName(measure)}${isTime ? ' (ms)' : ''}`,
     name: slugify(`${nameSystems(datasets)} ${measure} ${x}`),
@@ -313,14 +310,23 @@ export function tabulateMeasure(given: readonly Dataset[], x: string, measure: s
   };
 }
 
-function describeSweeps(datasets: readonly Dataset[]): Pick<Table, 'subject' | 'sampling' | 'remarks'> {
+function describeSweeps(
+  datasets: readonly Dataset[],
+  x: string,
+  entries: readonly Entry[],
+): Pick<Table, 'x' | 'xTitle' | 'entries' | 'subject' | 'sampling' | 'remarks'> {
   const subjects = datasets.map(({ sweep, label }) => {
     const system = describeSystem(sweep);
     return system.includes(label) ? system : system ? `${label} (${system})` : label;
   });
   const samplings = groupBy(datasets, ({ sweep }) => `${formatTrials(sweep)} per point, seed ${sweep.seed}`);
-  const samples = datasets.flatMap(({ sweep }) => sweep.points.map(({ sample }) => sample));
+  const samples = distinct(
+    entries.flatMap(({ value, source, isRecorded }) => (value === null || isRecorded ? [] : source)),
+  );
   return {
+    x,
+    xTitle: formatAxisTitle(x),
+    entries,
     subject: formatList(subjects),
     sampling: Array.from(samplings, ([text, group]) =>
       samplings.size === 1 ? ` ${text}.` : ` ${formatList(group.map(({ label }) => label))}: ${text}.`,

@@ -4,14 +4,13 @@ import { printWarning } from '../../../engines/warn-in-cell.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { suggestFraction } from '../../../util/argument-checks.js';
-import { groupBy } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { Figure } from '../../core/figure.js';
 import {
-  formatAxisTitle,
+  formatAxisName,
   formatNumeral,
   formatQuantity,
-  formatSetting,
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
@@ -44,22 +43,28 @@ import { buildReference, type ReferenceLine } from '../reference-line.js';
 import { readNumber } from '../row-formula.js';
 import type { Feedback } from '../student-guess.js';
 import { formatAltText, formatCaption } from './captions.js';
-import { countTrials, type Entry, type Line, QUANTITY, splitLines, type Table } from './table.js';
+import {
+  type Entry,
+  FEW_RUNS_KEY,
+  hasFewRuns,
+  type Line,
+  QUANTITY,
+  splitLines,
+  type Table,
+} from './table.js';
 
 /** The options of `curve` and `lossCurve` that apply to any table. */
 export interface TableOptions {
   readonly name?: string | undefined;
   readonly failure?: boolean | undefined;
+  readonly percent?: boolean | undefined;
   readonly level?: number | undefined;
   readonly reference?: ReferenceLine | undefined;
   readonly marks?: readonly Mark[] | undefined;
-  /** A user's formula for each line, in their order, in place of the table's exact values. */
+  /** A user's formulas, in place of the table's exact values. */
   readonly formulas?: readonly (((x: number) => number) | null)[];
   readonly evaluateGuess?: (lines: readonly Line[], series: readonly Series[]) => Feedback;
 }
-
-/** A mean is marked if some runs have no value and leave fewer than this. Its interval is then too narrow. */
-const FEW_RUNS = 30;
 
 /** The number of points on an exact curve. */
 const CURVE_POINTS = 101;
@@ -67,14 +72,15 @@ const CURVE_POINTS = 101;
 export function plotTable(table: Table, style: Style, options: TableOptions): Figure {
   const { x } = table;
   const { failure = false, marks = [] } = options;
-  const shares = table.isRate && !failure;
-  const lines = applyFormulas(
+  const shares = table.isRate && (!failure || options.percent === true);
+  const split = applyFormulas(
     splitLines(failure ? table.entries.map(renameAsFailure) : table.entries),
     options,
   );
+  const lines = split.filter(({ entries }) => entries.length > 0);
   if (lines.length === 0) {
     throw new ArgumentError(
-      `There is nothing to plot, because '${table.entries[0]?.key[QUANTITY]}' has no value at any point. If it is a mean, check that some runs give it a number.`,
+      `There is nothing to plot, because '${table.entries[0]?.key[QUANTITY]}' has no value at any point. If it is a mean, check that some runs give it a number. In a formula, write a measure as \`row.messages.mean\`.`,
     );
   }
   const unproven = findUnproven(lines.flatMap(({ entries }) => entries));
@@ -90,17 +96,12 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const all = [...series, ...buildReference(options.reference, plotted)];
   const level = evaluateLevel(options.level, plotted);
   const { more = '', ...guessed } = options.evaluateGuess?.(lines, series) ?? {};
-  const y = failure
-    ? FAILURE_AXIS
-    : {
-        title: table.yTitle,
-        ...(shares
-          ? PERCENT_AXIS
-          : computePlainAxis(
-              all,
-              [...marks, level.chart.level, guessed.guess].flatMap((spot) => spot?.y ?? []),
-            )),
-      };
+  const heights = [...marks, level.chart.level, guessed.guess].flatMap((spot) => spot?.y ?? []);
+  const y = shares
+    ? { title: failure ? 'Failure rate (%)' : table.yTitle, ...PERCENT_AXIS }
+    : failure
+      ? FAILURE_AXIS
+      : { title: table.yTitle, ...computePlainAxis(all, heights) };
   const chart = resolveAxes(
     {
       series: all,
@@ -109,7 +110,7 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
       marks: marks.map((mark) => ({
         ...mark,
         x: toAxisUnits(x, mark.x),
-        y: failure ? 1 - mark.y : shares ? PERCENT_UNIT.scale(mark.y) : mark.y,
+        y: (shares ? PERCENT_UNIT : PLAIN_UNIT).scale(failure ? 1 - mark.y : mark.y),
       })),
       ...guessed,
       ...level.chart,
@@ -117,7 +118,7 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
     style,
   );
   const notice = formatFigureNotice([...unproven.values()].flat());
-  const description = { table, lines, chart, style };
+  const description = { table, lines, empty: split.filter((line) => !lines.includes(line)), chart, style };
   return createLineChart(chart, style, {
     name: options.name ?? table.name,
     alt: formatAltText(description) + level.alt + notice,
@@ -143,14 +144,16 @@ function renameAsFailure(entry: Entry): Entry {
   return { ...entry, key: { ...key, [QUANTITY]: nameFailure(String(key[QUANTITY])) } };
 }
 
+/** A formula belongs to a quantity, unless there are more formulas than quantities: then each belongs to a line. */
 function applyFormulas(lines: readonly Line[], { formulas = [] }: TableOptions): Line[] {
   if (formulas.length > lines.length) {
     throw new ArgumentError(
       `The option \`exact\` has ${formulas.length} functions, but curve() draws ${formatQuantity(lines.length, 'line')}. Give at most one per line.`,
     );
   }
+  const quantities = distinct(lines.map(({ key }) => key[QUANTITY]));
   return lines.map((line, i) => {
-    const at = formulas[i];
+    const at = formulas[formulas.length > quantities.length ? i : quantities.indexOf(line.key[QUANTITY])];
     if (at) return { ...line, exact: { at, isContinuous: true, origin: 'given' } };
     // A closed form may cover only some outcomes or sizes.
     const known = line.entries.map(({ x }) => Number.isFinite(line.exact?.at(x)));
@@ -179,7 +182,20 @@ function readLine(
     ...readPoint(entry, failure),
     ...(unproven.has(entry) && { caveat: UNPROVEN_KEY }),
   }));
-  return { name, label, values, exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact };
+  // Plain numbers that only rise or only fall are a curve with vertical steps, such as a cumulative distribution.
+  const steps = values.slice(1).map(({ y }, i) => Math.sign(y - (values[i] as DataPoint).y));
+  const isStaircase =
+    values.every(({ interval }) => interval === null) &&
+    !(steps.includes(1) && steps.includes(-1)) &&
+    values[0]?.x !== values.at(-1)?.x;
+  const isScattered = !isStaircase && values.some(({ x }, i) => x === values[i - 1]?.x);
+  return {
+    name,
+    label,
+    values,
+    isScattered,
+    exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact,
+  };
 }
 
 function readPoint({ x, value, source }: Entry, failure: boolean): DataPoint {
@@ -190,24 +206,23 @@ function readPoint({ x, value, source }: Entry, failure: boolean): DataPoint {
   }
   if (!isMeasured(value))
     return { x, y: failure ? 1 - (value as number) : (value as number), interval: null };
-  const isFew = value.trials < Math.min(FEW_RUNS, countTrials(value, source));
   return {
     x,
     y: value.mean,
     interval: hasInterval(value) ? value : null,
     basis: `mean of ${formatQuantity(value.trials, 'trial')}`,
-    ...(isFew && { caveat: `mean of fewer than ${FEW_RUNS} runs` }),
+    ...(hasFewRuns(value, source) && { caveat: FEW_RUNS_KEY }),
   };
 }
 
 function buildSeries(line: Line, own: PlottedLine, plotted: Plotted): Series {
-  const { label, factors, entries } = line;
+  const { label, factors, gaps } = line;
   const { x, shares, failure } = plotted;
   const unit = shares ? PERCENT_UNIT : PLAIN_UNIT;
-  const repeated = entries.find((entry, i) => entry.x === entries[i - 1]?.x);
-  if (repeated !== undefined) {
+  const { isScattered } = own;
+  if (isScattered) {
     printWarning(
-      `Several rows have ${formatSetting(x, repeated.x)}, and no column tells them apart, so the points are not joined. For lines, add a column that names each row's line.`,
+      `Several rows have the same ${formatAxisName(x)}, and no column tells them apart, so the points are not joined. For lines, add a column that names each row's line.`,
     );
   }
   const curve = traceExactCurve(own, plotted);
@@ -230,9 +245,10 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted): Series {
     ),
     exact: curve.map((spot) => ({
       x: toAxisUnits(x, spot.x),
-      y: failure ? complementExact(1 - spot.y) : unit.scale(spot.y),
+      y: unit.scale(failure ? complementExact(1 - spot.y) : spot.y),
     })),
-    isScattered: repeated !== undefined,
+    gaps: gaps.map((at) => toAxisUnits(x, at)),
+    isScattered,
   };
 }
 
@@ -254,9 +270,8 @@ function traceExactCurve({ values, exact }: PlottedLine, { x, style }: Plotted):
     .filter(({ y }) => Number.isFinite(y));
 }
 
-/** The axis covers the points without a value too. A probability that spans more than 60 points gets the full 0 to 100%. */
-function computeXAxis({ x, entries }: Table): ChartAxis {
-  const title = formatAxisTitle(x);
+/** The axis covers the points without a value too. A probability that spans more than 60 percentage points gets the full 0 to 100%. */
+function computeXAxis({ x, xTitle: title, entries }: Table): ChartAxis {
   const values = entries.map((entry) => toAxisUnits(x, entry.x));
   const [low, high] = findExtent(values);
   if (!isShare(x)) return { title, low, high, ...placeTicksAt(values) };

@@ -33,6 +33,7 @@ export interface Table {
   readonly entries: readonly Entry[];
   /** Whether the values are known to be rates. Their size does not tell. */
   readonly isRate: boolean;
+  readonly xTitle: string;
   readonly yTitle: string;
   /** The systems and their fixed parameters; empty if they have no names. */
   readonly subject: string;
@@ -55,13 +56,15 @@ export interface Line {
   /** The parts of the label, one for each column of the key in which the lines differ. */
   readonly factors: readonly string[];
   readonly label: string;
-  /** Those with a value, in ascending order of x. */
+  /** The x values at which it has no value. */
+  readonly gaps: readonly number[];
+  /** Those with a value, in ascending order of x. There may be none. */
   readonly entries: readonly Entry[];
   readonly recorded: readonly Entry[];
   readonly exact: Exact | undefined;
 }
 
-/** Splits the entries into lines. A line without any value is left out. */
+/** Splits the entries into lines. */
 export function splitLines(entries: readonly Entry[]): Line[] {
   const groups = [...groupBy(entries, ({ key }) => JSON.stringify(key)).values()];
   const keys = groups.map((group) => (group[0] as Entry).key);
@@ -75,11 +78,9 @@ export function splitLines(entries: readonly Entry[]): Line[] {
       ),
     ),
   );
-  return groups.flatMap((group, i) => {
+  return groups.map((group, i) => {
     const { key, exact } = group[0] as Entry;
     const drawn = group.filter(({ value }) => value !== null).sort((a, b) => a.x - b.x);
-    const own = drawn.filter(({ isRecorded }) => !isRecorded);
-    if (own.length === 0) return [];
     const factors = columns.map((labels) => labels[i] as string);
     const quantity = String(key[QUANTITY]);
     return {
@@ -87,7 +88,8 @@ export function splitLines(entries: readonly Entry[]): Line[] {
       name: formatLineLabel(varies(QUANTITY) ? key : { ...key, [QUANTITY]: '' }) || quantity,
       factors,
       label: factors.filter(Boolean).join(', ') || quantity,
-      entries: own,
+      gaps: group.flatMap(({ x, value }) => (value === null ? x : [])),
+      entries: drawn.filter(({ isRecorded }) => !isRecorded),
       recorded: drawn.filter(({ isRecorded }) => isRecorded),
       exact,
     };
@@ -117,3 +119,11 @@ function removeSharedParts(labels: readonly string[]): readonly string[] {
 /** The number of trials that a mean could have had, if every run had a value. Infinite if it is unknown. */
 export const countTrials = (mean: Measured, source: Entry['source']): number =>
   sampleOrigins.get(mean)?.trials ?? Reflect.get(source, 'trials') ?? Infinity;
+
+/** With fewer runs, the interval of a mean is too narrow. */
+const FEW_RUNS = 30;
+export const FEW_RUNS_KEY = `mean of fewer than ${FEW_RUNS} runs`;
+
+/** Whether so many runs had no value that few are left. */
+export const hasFewRuns = (mean: Measured, source: Entry['source']): boolean =>
+  mean.trials < Math.min(FEW_RUNS, countTrials(mean, source));
