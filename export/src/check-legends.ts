@@ -35,13 +35,19 @@ function findCovered(root: Element, box: Box): string | undefined {
   const marks = [...root.querySelectorAll('.plot .point, .overplot .point')];
   const lines = [...root.querySelectorAll('.plot .js-line, .overplot .js-line')];
   const coversData =
-    marks.some((mark) => isCovered(pictureBox(mark)) && isCovered(visibleBox(mark))) ||
+    marks.some((mark) => isCovered(findCore(mark)) && isCovered(visibleBox(mark))) ||
     lines.some((line) => {
       const visible = visibleBox(line);
       const shared = visible && intersection(box, shrink(visible, -1, -1));
       return shared && crosses(picturePoints(line), shared);
     });
   return coversData ? 'some of the data' : undefined;
+}
+
+/** The middle of a marker. The rim of one at the top of a plot may reach into the empty part of a legend above it. */
+function findCore(mark: Element): Box | undefined {
+  const whole = pictureBox(mark);
+  return whole && shrink(whole, (whole.right - whole.left) / 3, (whole.bottom - whole.top) / 3);
 }
 
 /** The box of a text without the empty space above and below its letters. */

@@ -40,6 +40,12 @@ test.each([
   },
 );
 
+test('the ring of a crossing at the top of a low plot does not count as covered by the legend above it', async () => {
+  const rows = [0, 1].map((x) => ({ x, a: 1 - x, b: 1 - x / 2 }));
+  const options = { x: 'x', y: ['a', 'b'], percent: true, level: 0.999, showlegend: true, height: 220 };
+  expect(await check(curve(rows, options))).toEqual([]);
+});
+
 test('repositioned legends in a multi-panel figure overlap neither the axes nor each other', async () => {
   const figure = panels([createChart(3, { orientation: 'v' }), createChart(5, { orientation: 'h' })]);
   expect(await check(figure)).toEqual([]);
