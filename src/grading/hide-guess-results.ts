@@ -1,12 +1,13 @@
 /** Keeps the result of a guess off the screen until the student has run its cell. */
 
 import {
+  ANSWER_PLACEHOLDER,
   ASSIGNMENT_HEADING,
   foldSpoiler,
   parseWrittenAnswer,
   unfoldSpoiler,
 } from '../assignments/authoring/notebook-text.js';
-import { type Cell, getSource, type Notebook } from '../jupyter/notebook.js';
+import { type Cell, getNbgrader, getSource, type Notebook } from '../jupyter/notebook.js';
 
 const GUESS = '**Guess.**';
 export const GUESS_MARK = '// yours';
@@ -48,16 +49,28 @@ function mergeSpoilers(results: readonly Result[]): Result[] {
   return merged;
 }
 
-/** Tags and attachments belong to their cell, so its text cannot leave it. */
+/** Metadata, attachments and an answer belong to their cell, so its text cannot leave it. */
 const continuesSpoiler = (above: Result, { cell, spoilerLength }: Result): boolean =>
   spoilerLength > 0 &&
   above.spoilerLength > 0 &&
   above.spoilerLength === readText(above.cell).length &&
   cell.attachments === undefined &&
-  readTags(cell) === readTags(above.cell);
+  !holdsAnswer(cell) &&
+  !holdsAnswer(above.cell) &&
+  readRole(cell) === readRole(above.cell);
 
-const readTags = ({ metadata }: Cell): string =>
-  String((metadata as { tags?: unknown } | undefined)?.tags ?? '');
+const holdsAnswer = (cell: Cell): boolean =>
+  getSource(cell).includes(ANSWER_PLACEHOLDER) || getNbgrader(cell)?.solution === true;
+
+/** What a cell's metadata tell other tools. */
+function readRole({ metadata }: Cell): string {
+  const { tags, quorumlab, slideshow } = (metadata ?? {}) as Record<
+    string,
+    { slide_type?: string } | undefined
+  >;
+  const isOffSlides = /^(skip|notes)$/.test(slideshow?.slide_type ?? '');
+  return JSON.stringify([String(tags ?? ''), quorumlab, isOffSlides]);
+}
 
 const readText = (cell: Cell): string => unfoldSpoiler(getSource(cell));
 

@@ -34,6 +34,8 @@ export interface SavedGame {
 export interface ChallengeInfo {
   /** The length of the shortest solution. */
   readonly fewest: number;
+  /** For the script of an earlier release, which mounts all the games of a page if one of its own comes first. */
+  readonly isLasting?: boolean;
   /** The name of the next challenge, or null after the last. */
   readonly next: string | null;
 }

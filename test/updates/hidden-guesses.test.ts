@@ -100,3 +100,15 @@ test.each(notebooks)('a copy of $file shows no result of a guess', (notebook) =>
   expect(copy.cells.map(getSource).join('')).not.toMatch(/<\/details>\s*<details><summary>Run the cell/);
   expect(hideGuessResults(copy)).toEqual(copy);
 });
+
+test.each([
+  ['is graded', 'Your answer.', { nbgrader: { solution: true, grade: true, points: 2, grade_id: 'why' } }],
+  ['asks for an answer', '*Write your answer here.*', {}],
+  ['is a note for the speaker', 'Pause here.', { slideshow: { slide_type: 'notes' } }],
+])('a cell that %s is not merged into the fold above it', (_, source, metadata) => {
+  const at = original.cells.findIndex(({ id }) => id === 'explanation');
+  const cells = original.cells.toSpliced(at + 1, 0, { ...text('own', source), metadata });
+  expect(hideGuessResults({ ...original, cells }).cells.find(({ id }) => id === 'own')).toMatchObject({
+    metadata,
+  });
+});

@@ -192,5 +192,6 @@ export function createChallengeGame(name: ChallengeName): Game {
 /** Returns what the end of a challenge reports: the fewest moves, and the challenge to try next. */
 export function describeChallenge(name: ChallengeName): ChallengeInfo {
   const names = Object.keys(challenges);
-  return { fewest: challenges[name].fewest, next: names[names.indexOf(name) + 1] ?? null };
+  const { fewest, options }: Challenge = challenges[name];
+  return { fewest, isLasting: options.lasting !== undefined, next: names[names.indexOf(name) + 1] ?? null };
 }
