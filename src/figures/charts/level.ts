@@ -96,7 +96,7 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
       },
     },
     alt,
-    caption: alt + describeMethod(findings, lines),
+    caption: alt + (spots.length > 0 ? ' Rings mark the crossings.' : '') + describeMethod(findings, lines),
     crossings: crossings.flat(),
   };
 }

@@ -87,6 +87,7 @@ export function formatAxisName(parameter: string): string {
  * @param isSimulated false for a user's own numbers, whose times may be in any unit
  */
 export function formatAxisTitle(parameter: string, isSimulated = true): string {
+  if (/^[mun]s$/.test(parameter)) return `Time (${parameter})`;
   const name = parameter === 'delay' ? 'message delay' : formatAxisName(parameter);
   return `${capitalize(name)}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
 }

@@ -67,7 +67,8 @@ describe('a chart of success against loss rate for three cluster sizes', () => {
     }
   });
 
-  test('labels each line directly, with no legend or title', () => {
+  test('labels each line directly if the legend is turned off, and has no title', () => {
+    const figure = lossCurve(paxosSweep, { showlegend: false });
     expect(labelsOf(figure)).toEqual(expect.arrayContaining(['3 nodes', '5 nodes', '7 nodes']));
     expect(figure.layout.showlegend).toBe(false);
     expect(figure.layout).not.toHaveProperty('title');
@@ -316,6 +317,7 @@ describe('lossCurve() with default options', () => {
   });
 
   test('keeps every label clear of the exact curves', () => {
+    const figure = lossCurve(paxosSweep, { showlegend: false });
     const labels = figure.layout.annotations as { text: string; x: number; y: number }[];
     for (const label of labels.filter(({ text }) => text !== '')) {
       for (const { x, y } of tracesOf(figure, 'exact')) {

@@ -291,13 +291,23 @@ test('the search for exact lines stays within its budget, and a large protocol l
 test('a heat map keeps the row in which no run has a value, and marks a mean of few runs', () => {
   const rows = compare(paxosRound, { nodes: 5, crashed: [0, 3], loss: [0, 0.5] }, { trials: 100 });
   const figure = heatMap(rows, { x: 'loss', y: 'crashed', value: 'time' });
-  expect(labelsOf(figure).filter((text) => text === '–')).toHaveLength(2);
+  expect(JSON.stringify(figure.layout.shapes).match(/no value/g)).toHaveLength(2);
   expect(labelsOf(figure).filter((text) => text.includes('<sup>‡'))).toHaveLength(1);
-  expect(figure.caption).toMatch(/100 trials per cell.*A dash stands for no value/);
+  expect(figure.caption).toMatch(/100 trials per cell.*struck out has no value/);
 });
 
 test('a caption gives the loss that an experiment has unasked', () => {
   expect(lossCurve(sweep(paxosRound, { nodes: [3, 5] }, { trials: 10 }), { x: 'nodes' }).caption).toContain(
     'loss 20%',
   );
+});
+
+test('lines that are too close to label directly get a legend, and no leader lines', () => {
+  const rows = createRows({ name: ['first', 'second', 'third'] }).map((row, i) => ({
+    ...row,
+    cost: 100 * (i % 3) + i / 10,
+  }));
+  const figure = curve(rows, BY_LOSS);
+  expect(readLegend(figure)).toEqual(['first', 'second', 'third']);
+  expect(figure.layout.annotations).toEqual([]);
 });

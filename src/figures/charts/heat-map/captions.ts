@@ -5,6 +5,7 @@ import type { Row } from '../../core/figure-types.js';
 import {
   capitalize,
   formatAxisName,
+  formatAxisTitle,
   formatNumeral,
   formatRateTitle,
   formatSetting,
@@ -72,7 +73,7 @@ function nameNumbers<R>({ label, scale, cells, isSimulated }: HeatMap<R>): strin
   if (!scale.isPercent)
     return cells.flat().some(({ isMean }) => isMean)
       ? `Mean ${label}${isSimulated && label === 'time' ? ' (ms)' : ''}`
-      : capitalize(label);
+      : formatAxisTitle(label, false);
   return label === 'success' || label === 'failure' ? formatRateTitle([label]) : `${capitalize(label)} (%)`;
 }
 
@@ -123,7 +124,9 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
     ` Dark is ${scale.low}, white is ${scale.high}.`,
     sampling.length > 0 ? ` ${capitalize(sampling.join(', '))}.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
-    cells.length < map.cells.length * map.xs.length * map.ys.length ? ' A dash stands for no value.' : '',
+    cells.length < map.cells.length * map.xs.length * map.ys.length
+      ? ' A cell that is struck out has no value.'
+      : '',
     formatCutoffNote(cells.map(({ row }) => row as object)),
   ].join('');
 }

@@ -82,18 +82,21 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
     })),
   );
   // An empty cell is white, like the highest value.
-  const dashes = cells.flatMap((group, i) => {
+  const strokes = cells.flatMap((group, i) => {
     const filled = new Set(group.map(({ column, line }) => `${column} ${line}`));
     return map.ys.flatMap((_, line) =>
       [...xs.keys()]
         .filter((column) => !filled.has(`${column} ${line}`))
         .map((column) => ({
-          text: '–',
-          x: startOf(i) + column + 0.5,
-          y: line + 0.5,
+          type: 'line',
+          name: 'no value',
           xref: 'x',
           yref: 'y',
-          showarrow: false,
+          x0: startOf(i) + column,
+          x1: startOf(i) + column + 1,
+          y0: line,
+          y1: line + 1,
+          line: { color: FAINT, width: HAIRLINE },
         })),
     );
   });
@@ -140,12 +143,12 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
         ...cells.flatMap((group, i) =>
           group.map((one) => drawCell(one, startOf(i), mixColour(computeLightness(scale, one.value)))),
         ),
+        ...strokes,
         ...(boundary ? cells.flatMap((group, i) => drawBoundary(group, boundary, startOf(i))) : []),
         ...bar.shapes,
       ],
       annotations: [
         ...numbers.filter(({ text }) => text !== ''),
-        ...dashes,
         annotateAbove(plan.key, plan.keyOffset),
         ...headings,
         ...bar.annotations,

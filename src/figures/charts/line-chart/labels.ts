@@ -103,11 +103,13 @@ export function labelEnds(chart: LineChart, frame: Frame, styles: readonly Serie
  * Labels beside the lines, the marks and the guess, or null if there is no room for the label of a line.
  *
  * @param styles of the lines; empty to leave the lines unlabelled
+ * @param allowsLeaders whether a line's label may stand apart from it. Its leader is easily taken for data, or for another line's.
  */
 export function labelAlong(
   chart: LineChart,
   frame: Frame,
   styles: readonly SeriesStyle[],
+  allowsLeaders = false,
 ): PlotlyPart[] | null {
   const { series, marks = [], guess, level } = chart;
   const { toPixels, fromPixels, width, height } = createProjection(chart, frame);
@@ -144,7 +146,9 @@ export function labelAlong(
       ...(level?.crossings.map(({ x }) => bar({ x, y: level.y, hover: '' })) ?? []),
     ],
   });
-  if (places.slice(0, styles.length).includes(null)) return null;
+  const isUsable = (place: Placement | null, i: number): boolean =>
+    place !== null && (place.leader === null || allowsLeaders || series[i]?.isReference === true);
+  if (!places.slice(0, styles.length).every(isUsable)) return null;
   return requests.flatMap(({ text }, i) => {
     const place = places[i];
     if (!place) return [];

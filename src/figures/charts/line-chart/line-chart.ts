@@ -123,7 +123,7 @@ function arrange(
   const withEnds = planFrame(chart, style, 'ends', plan.fontSize, encoding);
   const hasRoom = measurePlotArea(withEnds).width >= 0.6 * plan.width && withEnds.margin.r > plan.margin.r;
   if (hasRoom && areEndsApart(chart, withEnds)) return use('ends');
-  const labels = count <= 2 * MAX_LABELS ? labelAlong(chart, plan, styles) : null;
+  const labels = count <= 2 * MAX_LABELS ? labelAlong(chart, plan, styles, style.showlegend === false) : null;
   if (labels !== null) return { plan, labels, showlegend: false };
   if (style.showlegend === undefined) return use('legend');
   if (count * plan.fontSize <= measurePlotArea(withEnds).height) return use('ends');

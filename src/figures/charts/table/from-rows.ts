@@ -146,6 +146,11 @@ function checkRows(rows: readonly PointRow[], x: string): void {
         `Row ${i} passed to curve() must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
       );
     }
+    if (typeof row[x] === 'string') {
+      throw new ArgumentError(
+        `The x axis of curve() needs numbers, but '${x}' is ${formatValue(row[x])} in row ${i}. Put a numeric column on it, and '${x}' names the lines. For words on an axis, use heatMap or table.`,
+      );
+    }
     if (!Number.isFinite(row[x])) rejectValue(row, i, x, row[x]);
   }
 }
