@@ -8,7 +8,7 @@ import { NoSolutionError } from './errors.js';
 export const DEFAULT_WORK_LIMIT = 150_000_000;
 
 interface Budget {
-  remaining: number;
+  spent: number;
   readonly limit: number;
   readonly system: string;
 }
@@ -41,8 +41,8 @@ export class WorkLimitError extends NoSolutionError {
 /** Charges the running solver, if there is one. @throws WorkLimitError when its budget is spent */
 export function chargeWork(units: number): void {
   if (active === undefined) return;
-  active.remaining -= units;
-  if (active.remaining < 0) throw new WorkLimitError(active.system, active.limit);
+  active.spent += units;
+  if (active.spent > active.limit) throw new WorkLimitError(active.system, active.limit);
 }
 
 /** Runs a generator on its own budget. Code that runs between its steps, such as another solver, is not charged to it. */
@@ -51,15 +51,15 @@ export function* limitWork<Progress, Result, Request>(
   limit: number,
   system: string,
 ): Generator<Progress, Result, Request | undefined> {
-  const budget = { remaining: limit, limit, system };
+  const budget = { spent: 0, limit, system };
   const resume = (request?: Request): IteratorResult<Progress, Result> => {
-    const [outer, before] = [active, budget.remaining];
+    const [outer, before] = [active, budget.spent];
     active = budget;
     try {
       return steps.next(request);
     } finally {
       active = outer;
-      totalWork += Math.ceil(before - budget.remaining);
+      totalWork += Math.ceil(budget.spent - before);
     }
   };
   let step = resume();

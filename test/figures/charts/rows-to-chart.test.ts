@@ -15,6 +15,7 @@ import {
   paxosRound,
   type Run,
   range,
+  solve,
   sweep,
   wilson,
 } from '../../../src/index.js';
@@ -282,6 +283,8 @@ test('a line has no markers if they would cover it, and its intervals become a b
 
 test('the search for exact lines stays within its budget, and a large protocol leaves enough for a small one', () => {
   const swept = sweep(oralMessages, { nodes: [8, 7, 4], traitors: 1, loss: [0, 0.1, 0.2] }, { trials: 5 });
+  // An earlier solver without a limit must not use up the budget.
+  solve(paxosRound(), { limits: { work: Infinity } });
   const before = readTotalWork();
   const figure = lossCurve(swept, { outcomes: 'both' });
   expect(readTotalWork() - before).toBeLessThan(5_000_000);
