@@ -239,8 +239,8 @@ test('save() explains that a path is a folder, lies below a file, or has too lon
 
 test("omits the reader's guess from a saved file unless `guess` is true", async () => {
   const rows = [0, 0.5, 1].map((loss) => ({ loss, both: 1 - loss }));
-  const guess = curve(rows, { x: 'loss', y: 'both', guess: 0.4, name: 'guess' });
-  const plain = curve(rows, { x: 'loss', y: 'both', name: 'guess' });
+  const guess = curve(rows, { x: 'loss', y: 'both', percent: true, guess: 0.4, name: 'guess' });
+  const plain = curve(rows, { x: 'loss', y: 'both', percent: true, name: 'guess' });
   const stored = async (figure: Figure, options = {}) =>
     JSON.parse(await readFile(await figure.save(join(folder, 'guess.json'), options), 'utf8'));
   expect(await stored(guess)).toEqual(await stored(plain));
