@@ -147,7 +147,7 @@ export function listEntries(table: object): unknown[] {
 /** Node's own modules are recognized by their private copies of the built-ins. */
 const NODE_PRIMORDIAL = /^((Array|Function|Object|String)Prototype[A-Z]|ObjectDefinePropert|ReflectApply$)/;
 
-const isNodeModule = (scope: Scopes[number] | undefined): boolean =>
+export const isNodeModule = (scope: Scopes[number] | undefined): boolean =>
   scope?.description.startsWith('Closure') === true &&
   Object.keys(scope.object).some((name) => NODE_PRIMORDIAL.test(name));
 

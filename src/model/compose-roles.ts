@@ -1,5 +1,7 @@
 import { checkOptionNames } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { markAsCache } from '../util/memoize.js';
+import { deepEqual } from './value.js';
 import type { Action } from './actions.js';
 import { mergeBundles } from './message-count.js';
 import { mergeNeeds } from './network-requirements.js';
@@ -49,7 +51,20 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
   checkOptionNames('together()', parts, Object.keys(parts ?? {}));
   const roles = new Map(Object.entries(parts));
   for (const [name, role] of roles) checkRole(`The part '${name}' passed to together()`, role);
-  return combineRoles(roles);
+  const role = combineRoles(roles);
+  const handlers = { ...role, on: { ...role.on }, timer: { ...role.timer }, toss: { ...role.toss } };
+  combinations.set(role, { parts: { ...parts }, handlers });
+  return role;
+}
+
+type NamedRoles = { readonly [name: string]: AnyRole };
+
+const combinations = markAsCache(new WeakMap<object, { readonly parts: NamedRoles; readonly handlers: AnyRole }>());
+
+/** Returns the argument of `together`, if that has made the role and no handler has been replaced since. */
+export function findCombinedParts(role: object): NamedRoles | undefined {
+  const known = combinations.get(role);
+  return known && deepEqual(role, known.handlers) ? known.parts : undefined;
 }
 
 /** The handlers are serialized for worker threads, so they must not modify anything that they capture. */

@@ -193,7 +193,7 @@ export const isCanonicalPrimitive = (value: unknown): value is Value =>
   value === null;
 
 /** Uses insertion sort for short key lists, where it takes a third of the time. */
-function sortKeys(keys: string[]): string[] {
+export function sortKeys(keys: string[]): string[] {
   if (keys.length > 16) return keys.sort();
   for (let i = 1; i < keys.length; i++) {
     const key = keys[i] as string;
@@ -209,7 +209,7 @@ function isSorted(keys: readonly string[]): boolean {
   return true;
 }
 
-function copyInOrder(value: Entries, keys: readonly string[]): Entries {
+export function copyInOrder(value: Entries, keys: readonly string[]): Entries {
   const copy: Entries = {};
   for (const key of keys) {
     // An assignment to __proto__ would add no entry.

@@ -22,7 +22,7 @@ export class Copier {
       if (copied !== undefined) return copied;
     }
     const checked = freezeChanges(value, previous);
-    if (canGenerate && this.copies.length < MAX_SHAPES && isSmallRecord(checked)) {
+    if (canGenerateCode && this.copies.length < MAX_SHAPES && isSmallRecord(checked)) {
       this.copies.push(generateCopy(Object.keys(checked), Object.getPrototypeOf(value)));
     }
     return checked;
@@ -30,7 +30,7 @@ export class Copier {
 }
 
 /** A page's Content Security Policy may forbid `new Function`. `freezeChanges` is the fallback. */
-const canGenerate = ((): boolean => {
+export const canGenerateCode = ((): boolean => {
   try {
     return new Function('return true')() as boolean;
   } catch {

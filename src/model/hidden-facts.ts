@@ -302,14 +302,20 @@ export class Backup {
       .map(([object, { path }]) => ({ object, path }));
   }
 
-  putBack(): void {
-    if (this.saved === null) return;
-    for (const [object, { contents }] of this.saved)
-      if (!haveSameEntries(object, contents)) replaceContents(object, contents);
+  /** Returns whether any had changed. */
+  putBack(): boolean {
+    let hasChanged = false;
+    for (const [object, { contents }] of this.saved ?? []) {
+      if (haveSameEntries(object, contents)) continue;
+      replaceContents(object, contents);
+      hasChanged = true;
+    }
+    return hasChanged;
   }
 }
 
 function haveSameEntries(a: Fields, b: Fields): boolean {
+  if (Array.isArray(a)) return a.length === b.length && a.every((item, i) => Object.is(item, b[i]));
   const keys = Object.keys(a);
   return keys.length === Object.keys(b).length && keys.every((key) => Object.is(a[key], b[key]));
 }

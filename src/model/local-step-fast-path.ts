@@ -46,8 +46,8 @@ type CopyMode = 'copy' | 'copy changes' | 'freeze';
 export class DirectStepper {
   /** The messages that the node sent itself in the last step. */
   readonly selfMessages: NodeEvent[] = [];
-  private readonly system: System;
-  private readonly tables: readonly HandlerTable[];
+  protected readonly system: System;
+  protected readonly tables: readonly HandlerTable[];
   private readonly sink: EffectSink;
   private readonly messages = new Map<string, Copier>();
   private readonly mode: CopyMode;
@@ -136,7 +136,7 @@ export class DirectStepper {
   }
 
   /** Forwards an action to the sink. Returns false if the action is invalid. */
-  private request(table: HandlerTable, action: Exclude<Action, { readonly action: 'decide' }>): boolean {
+  protected request(table: HandlerTable, action: Exclude<Action, { readonly action: 'decide' }>): boolean {
     const { sink } = this;
     const { nodes } = this.system;
     const { id } = table.self;

@@ -69,7 +69,7 @@ export const describeAccessor = (path: Path): string =>
   'Use a helper function instead, such as countVotes(me).';
 
 /** Deeper values are rare, and may be circular. */
-const MAX_COPY_DEPTH = 32;
+export const MAX_COPY_DEPTH = 32;
 
 /**
  * Copies the usual values quickly. Returns undefined for any other, which `freezeCanonical` then accepts or describes.

@@ -175,7 +175,7 @@ function createContext(
 }
 
 /** The number of members of a {@link Context}. */
-const CONTEXT_SIZE = 11;
+export const CONTEXT_SIZE = 11;
 
 /** Rejects the uses of `node` as memory. */
 function checkContext(node: Context<unknown>, me: Fields, self: Self): void {

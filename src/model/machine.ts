@@ -56,11 +56,11 @@ type MessageOfType<Message, Type> = Message extends { readonly type: infer Types
     : never
   : never;
 
-type Handler = (me: Fields, ...rest: unknown[]) => unknown;
+export type Handler = (me: Fields, ...rest: unknown[]) => unknown;
 type Handlers = { readonly [name: string]: Handler };
 
 /** A validated copy of the argument of `machine`. */
-interface Definition {
+export interface Definition {
   readonly state: (self: Self) => unknown;
   readonly stable?: readonly string[];
   readonly start?: Handler;
@@ -75,7 +75,7 @@ interface Definition {
 /** Where a handler that `machine` has made comes from. */
 export interface MachineOrigin {
   /** `machine(definition)` makes an equal role. */
-  readonly definition: object;
+  readonly definition: Definition;
   /** The keys that lead from that role to the handler, such as `['on', 'Vote']`. */
   readonly path: readonly string[];
 }
@@ -152,7 +152,7 @@ export function machine<State, Message extends { readonly type: string }, Input 
       ]),
     );
 
-  const looping = listHandlers(definition).filter(([, handler]) => OPEN_LOOP.test(String(handler)));
+  const looping = listHandlers(definition).filter(([, handler]) => hasOpenLoop(handler));
   const runner = new MachineRunner(new Set(looping.map(([name]) => name)));
   const role = {
     start: register(['start'], [state, start], (self: Self) =>
@@ -197,8 +197,8 @@ export function machine<State, Message extends { readonly type: string }, Input 
   } as AnyRole;
 }
 
-/** A `while` loop, or a `for` loop without a condition. */
-const OPEN_LOOP = /\bwhile\s*\(|;\s*;/;
+/** Whether a handler has a `while` loop, or a `for` loop without a condition. */
+export const hasOpenLoop = (handler: object): boolean => /\bwhile\s*\(|;\s*;/.test(String(handler));
 
 function doNothing(): void {}
 

@@ -92,7 +92,7 @@ export const runningHandler: { counter: ActionCounter | null } = { counter: null
 const OBJECT_SIZE = 6;
 
 /** An array that doubles at each step must be stopped early: V8 aborts if one outgrows its own limit, however large the heap is. */
-const MAX_ENTRIES = 1_500_000;
+export const MAX_ENTRIES = 1_500_000;
 
 const GROWTH_ADVICE = 'Look for a state or a message that keeps growing, and for messages that multiply.';
 
@@ -155,7 +155,9 @@ const GUARDED_PUSH: PropertyDescriptor = {
 };
 
 /** Gives the arrays among the fields of a state a hidden `push` that stops an endless loop. The engines' copies do not keep it. */
-export function guardArrays(state: { readonly [field: string]: unknown }): void {
-  for (const field in state)
-    if (Array.isArray(state[field])) Object.defineProperty(state[field], 'push', GUARDED_PUSH);
+export function guardArrays(state: { readonly [field: string]: unknown }, except?: ReadonlySet<object>): void {
+  for (const field in state) {
+    const part = state[field];
+    if (Array.isArray(part) && part.push !== GUARDED_PUSH.value && !except?.has(part)) Object.defineProperty(part, 'push', GUARDED_PUSH);
+  }
 }

@@ -76,7 +76,8 @@ export async function runJob(
   for (const { system } of points) admitSystem('sample', system);
   const systems = new Map(points.map(({ point, system }) => [point, system]));
   const givenAt = new Map(points.map(({ point, given }) => [point, given]));
-  const simulate = createRangeSimulator((point) => systems.get(point) as System, options);
+  const getSystem = (point: number): System => systems.get(point) as System;
+  let simulate = createRangeSimulator(getSystem, options);
   const source = target.source instanceof SerializationError ? undefined : target.source;
   const checkpoint =
     path === undefined
@@ -129,10 +130,16 @@ export async function runJob(
 
   const silenced = countSilencedCalls();
   try {
-    const result = await tryWorkers();
-    if (result !== undefined) return { result, warning: policy.allWarnings };
-    checkpoint?.rollBack();
-    return { result: await run(undefined), warning: policy.allWarnings };
+    const runHere = (): Promise<Counts[]> => {
+      checkpoint?.rollBack();
+      return run(undefined);
+    };
+    let result = (await tryWorkers()) ?? (await runHere());
+    if (result.some((counts) => counts?.isDisputed)) {
+      simulate = createRangeSimulator(getSystem, options, true);
+      result = await runHere();
+    }
+    return { result, warning: policy.allWarnings };
   } finally {
     // This thread repeats some trials of each worker, so it notices a handler that prints.
     if (countSilencedCalls() > silenced) reportSilencedOutput();

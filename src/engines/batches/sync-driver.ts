@@ -29,7 +29,7 @@ export interface TrialsDone {
 }
 
 /** Simulates ranges of trials, and returns the result of each. */
-type SimulateRanges<Result> = (ranges: readonly TrialRange[]) => Generator<TrialsDone, Result[]>;
+export type SimulateRanges<Result> = (ranges: readonly TrialRange[]) => Generator<TrialsDone, Result[]>;
 
 /** A worker receives a batch split by `splitHead`, and returns a result for each piece. */
 type Pool<Result> = WorkerPool<readonly TrialRange[], readonly Result[]>;

@@ -16,10 +16,11 @@ import type { PlanKey } from '../fuzz/timed/plan.js';
 import { getMessage } from '../fuzz/timed/timed-run.js';
 import { TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
-import { createStream, type StreamState, trialStreams } from '../simulate/random-streams.js';
+import { AuditedSimulation, type SimulateTrial } from '../simulate/audited-simulation.js';
+import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';
-import { Simulation } from '../simulate/simulation.js';
+import type { Simulation } from '../simulate/simulation.js';
 import { expectsMalformed } from '../specification.js';
 import { applyFaults } from '../state-space/fault-rules.js';
 import { Random } from '../state-space/random.js';
@@ -113,10 +114,12 @@ export class TrialRunner {
 
   *measure(scenario: Scenario, trials: number, from = 0): Work<Totals> {
     const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
-    const runTrial = hasLies ? this.prepareAttack(scenario) : this.prepareSimulation(scenario.cast);
+    const simulated = hasLies ? null : this.prepareSimulation(scenario.cast);
+    const runTrial = simulated?.runTrial ?? this.prepareAttack(scenario);
     const totals = new Totals();
     for (let done = 0; done < trials; ) {
       const trial = runTrial(from + done);
+      if (simulated?.simulation.isDisputed) return yield* this.measure(scenario, trials, from);
       const times = trial.isRandom ? 1 : trials - done;
       totals.add(trial, times);
       done += times;
@@ -125,26 +128,25 @@ export class TrialRunner {
     return totals;
   }
 
-  private prepareSimulation({ traitors, inputs }: Cast): (trial: number) => Trial {
+  private prepareSimulation({ traitors, inputs }: Cast): { readonly simulation: AuditedSimulation; runTrial(trial: number): Trial } {
     const { setup, point } = this;
     const { seed } = setup.settings;
     const system = silenceNodes({ ...setup.system, inputs }, traitors);
     const limits = resolveRunLimits(system, { maxEvents: setup.settings.limits.events });
-    const simulation = new Simulation(system, limits);
+    const simulation = new AuditedSimulation(system, limits);
     const streams = trialStreams(seed, point);
-    return (trial) => {
-      const stream = createStream();
-      streams(trial, stream);
-      simulation.trialNumber = trial;
+    const simulate: SimulateTrial<Trial> = (chosen, stream) => simulateTrial(chosen, system, setup, stream);
+    const runTrial = (trial: number): Trial => {
       try {
-        const result = simulateTrial(simulation, system, setup, stream);
-        const { keyOrder } = simulation.steps;
+        const result = simulation.run(trial, streams, simulate);
+        const { keyOrder } = simulation.checked.steps;
         if (keyOrder.size > 0) this.warn(formatKeyOrderWarning([...keyOrder].sort()));
         return result;
       } catch (error) {
         throw traceFailedTrial(error, system, limits, { seed, point, trial });
       }
     };
+    return { simulation, runTrial };
   }
 
   private prepareAttack(scenario: Scenario): (trial: number) => Trial {
@@ -211,7 +213,8 @@ function simulateTrial(
         messages += countMessages(system.roles[from] as AnyRole, event.message);
     },
   });
-  const end = readEnd();
+  // States that were changed in place are validated only when they are read.
+  const end = simulation.isCaching ? readEnd() : buildEnd(system, simulation.locals());
   judge.observe(end, last?.time ?? 0);
   const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
   return { ...judge.finish(end), messages, ending, isRandom: stream.s0 !== firstState };

@@ -7,10 +7,11 @@ import { silenceHandlers } from '../../util/mute-console.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { RowInterner } from '../interner.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import { createStream, type Seed, trialStreams } from './random-streams.js';
+import { AuditedSimulation, type SimulateTrial } from './audited-simulation.js';
+import { type Seed, trialStreams } from './random-streams.js';
 import { traceFailedTrial } from './run.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
-import { Simulation, type Tally } from './simulation.js';
+import type { Tally } from './simulation.js';
 
 /**
  * The options of `sample` and `sweep`.
@@ -101,7 +102,9 @@ const MAX_END_CELLS = 1 << 20;
 
 /** Holds a simulation and its step cache for the next batch with the same system and options. */
 export interface SimulationCache {
-  simulation?: Simulation;
+  simulation?: AuditedSimulation;
+  /** Keeps machines from running in place. */
+  readonly checksAll?: boolean;
 }
 
 /** Simulates trials `from` to `from + trials − 1` and counts their outcomes. See {@link sample}. */
@@ -116,11 +119,10 @@ export function countOutcomes(
   const from = checkInteger('from', given.from ?? 0, 0);
   const limits = resolveRunLimits(system, given);
   const stream = trialStreams(given.seed ?? 1, given.point);
-  cache.simulation ??= new Simulation(system, { ...limits, maxCells: given.maxCells });
-  const { simulation } = cache;
-  Object.assign(simulation.tally, { sent: 0, lost: 0, delivered: 0 });
-  simulation.unbundled = 0;
-  simulation.trialNumber = from;
+  cache.simulation ??= new AuditedSimulation(system, { ...limits, maxCells: given.maxCells }, cache.checksAll);
+  const { simulation: audited } = cache;
+  const { checked: simulation } = audited;
+  simulation.clearTally();
   simulation.steps.keyOrder.clear();
 
   // Trials are grouped by end state, so that outcomes are evaluated once per distinct state.
@@ -154,15 +156,19 @@ export function countOutcomes(
   };
   simulation.beforeCacheReset = flush;
 
-  const state = createStream();
   let unfinished = 0;
+  let isFinished = true;
+  const simulate: SimulateTrial<Local[] | null> = (chosen, state) => {
+    isFinished = chosen.trial(state);
+    return chosen.isCaching ? null : chosen.locals();
+  };
   const count = (trial: number) => {
-    stream(trial, state);
-    if (!simulation.trial(state)) unfinished++;
-    if (!simulation.isCaching) {
+    const locals = audited.run(trial, stream, simulate);
+    if (!isFinished) unfinished++;
+    if (locals !== null) {
       // Uncached end states cannot be grouped. Earlier trials are evaluated first, to keep the sums in trial order.
       if (ends.size > 0) flush();
-      evaluate(simulation.locals(), 1);
+      evaluate(locals, 1);
       return;
     }
     const end = ends.number(simulation.states);
@@ -179,6 +185,10 @@ export function countOutcomes(
     throw traceFailedTrial(error, system, limits, { seed: given.seed ?? 1, point: given.point ?? 0, trial });
   }
   flush();
+  if (audited.isDisputed) {
+    audited.isDisputed = false;
+    return { ...countOutcomes(system, options, cache), isDisputed: true };
+  }
   return {
     trials,
     outcomes,
@@ -206,6 +216,8 @@ export interface Counts {
   readonly unfinished: number;
   /** The handlers that were found to depend on key order, sorted; absent if there are none. */
   readonly keyOrder?: readonly string[];
+  /** Present if a machine has failed an audit after running in place, so that other batches must be counted again. */
+  readonly isDisputed?: true;
 }
 
 /** Adds the counts of two batches. */
@@ -230,5 +242,6 @@ export function addCounts(a: Counts, b: Counts): Counts {
     violations: a.violations + b.violations,
     unfinished: a.unfinished + b.unfinished,
     ...(keyOrder.length > 0 && { keyOrder }),
+    ...((a.isDisputed || b.isDisputed) && { isDisputed: true }),
   };
 }

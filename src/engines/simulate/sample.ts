@@ -12,7 +12,7 @@ import { checkInteger } from '../../util/argument-checks.js';
 import { drain } from '../../util/drain-generator.js';
 import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
-import { runWithWorkers, type TrialsDone } from '../batches/sync-driver.js';
+import { runWithWorkers, type SimulateRanges, type TrialsDone } from '../batches/sync-driver.js';
 import { areCountsEqual, type JobResult } from '../batches/worker-policy.js';
 import { silenceSteps } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
@@ -112,8 +112,7 @@ export function* simulatePointSteps(
   checkInteger('from', from, 0);
   for (const point of points) admitSystem('sample', systemAt(point));
   const target = { precision, confidence, trials };
-  const begin = () => createRangeSimulator(systemAt, options);
-  const job = runWithWorkers({ begin, add: addCounts, isEqual: areCountsEqual }, workers, function* (count) {
+  const simulateStages = function* (count: SimulateRanges<Counts>): Generator<TrialsDone, Counts[]> {
     const sums: Counts[] = [];
     for (;;) {
       const stage = planStage(points, sums, from, target);
@@ -130,18 +129,24 @@ export function* simulatePointSteps(
       }
       addStage(sums, stage, step.value);
     }
-  });
-  return yield* silenceSteps(job);
+  };
+  const runJob = (checksAll: boolean) => {
+    const begin = () => createRangeSimulator(systemAt, options, checksAll);
+    return silenceSteps(runWithWorkers({ begin, add: addCounts, isEqual: areCountsEqual }, workers, simulateStages));
+  };
+  const first = yield* runJob(false);
+  return first.result.some(({ isDisputed }) => isDisputed) ? yield* runJob(true) : first;
 }
 
 /** Returns a function that simulates a range of trials. It caches the steps of the latest point, which the next range usually shares. */
 export function createRangeSimulator(
   systemAt: (point: number) => System,
   options: SampleOptions,
+  checksAll = false,
 ): (range: TrialRange) => Counts {
   let cache: SimulationCache & { readonly point?: number } = {};
   return ({ point, from, trials }) => {
-    const current = cache.point === point ? cache : { point };
+    const current = cache.point === point ? cache : { point, checksAll };
     // A simulation that throws stops in the middle of a trial, and must not be reused.
     cache = {};
     const counts = countOutcomes(systemAt(point), { ...options, point, from, trials }, current);

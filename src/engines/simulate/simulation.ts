@@ -75,11 +75,14 @@ export class Simulation {
   stopped = false;
   /** The number of the current or next trial. It selects the steps that are spot-checked. */
   trialNumber = 0;
+  /** The number of events of the current or last trial, and its limit on them. */
+  eventCount = 0;
+  maxEvents = 0;
   /** Called before the step cache is replaced, while its numbers are still valid. */
   beforeCacheReset: () => void = () => {};
   declare readonly steps: StepExecutor;
 
-  declare private readonly system: System;
+  declare protected readonly system: System;
   declare private readonly options: SimulationOptions;
   declare private readonly network: SimulatedNetwork;
   /** The bundles of all roles, because a traitor that is written from scratch sends those of the loyal nodes. */
@@ -90,12 +93,11 @@ export class Simulation {
   private observer: TrialObserver | null = null;
   /** The simulated time in ms. */
   private clock = 0;
-  private eventCount = 0;
   private startedNodes = 0;
   private readonly queue = new EventQueue();
   /** Events that precede everything in the queue: toss results, and crashes that are due now. */
-  private readonly immediate: number[] = [];
-  private readonly timers = new Timers();
+  protected readonly immediate: number[] = [];
+  protected readonly timers = new Timers();
   /** The queue's ticket for the current event. */
   private ticket = NO_TICKET;
   /** For each node that crashes after a number of events, how many are left. Otherwise 0. */
@@ -123,7 +125,8 @@ export class Simulation {
    *
    * @returns false if the trial was cut off at the event limit
    */
-  trial(stream: StreamState, observer: TrialObserver | null = null): boolean {
+  trial(stream: StreamState, observer: TrialObserver | null = null, maxEvents = this.options.maxEvents): boolean {
+    this.maxEvents = maxEvents;
     this.beginTrial(stream, observer);
     const ending = this.runEvents();
     this.steps.endTrial(this.eventCount);
@@ -138,6 +141,22 @@ export class Simulation {
       const local = this.steps.cache.locals[number] as Local;
       return { ...local, state: freezeCanonical(local.state, 'a state') };
     });
+  }
+
+  /** Lets an observer end the trial after the step that it is shown. */
+  cutOff(): void {
+    this.maxEvents = this.eventCount + 1;
+  }
+
+  clearTally(): void {
+    this.tally.sent = this.tally.lost = this.tally.delivered = this.unbundled = 0;
+  }
+
+  addTally({ tally, unbundled }: Pick<Simulation, 'tally' | 'unbundled'>): void {
+    this.tally.sent += tally.sent;
+    this.tally.lost += tally.lost;
+    this.tally.delivered += tally.delivered;
+    this.unbundled += unbundled;
   }
 
   private beginTrial(stream: StreamState, observer: TrialObserver | null): void {
@@ -161,12 +180,12 @@ export class Simulation {
 
   /** The event loop. Returns why it ended. */
   private runEvents(): 'no events' | 'time limit' | 'event limit' {
-    const { until, maxEvents } = this.options;
+    const { until } = this.options;
     for (;;) {
       const event = this.takeNextEvent();
       if (event === NO_EVENT) return 'no events';
       if (this.clock > until) return 'time limit';
-      if (this.eventCount === maxEvents) return 'event limit';
+      if (this.eventCount === this.maxEvents) return 'event limit';
       this.handleEvent(event);
       if (this.steps.needsNewCache) this.replaceCache();
     }
@@ -190,7 +209,6 @@ export class Simulation {
     return NO_EVENT;
   }
 
-  /** Lets a node take one step, and carries out the effects that its handler asked for. */
   private handleEvent(event: number): void {
     const { cache } = this.steps;
     const node = cache.to[event] as number;
@@ -203,7 +221,13 @@ export class Simulation {
     }
     if (kind === MESSAGE) this.tally.delivered++;
     this.eventCount++;
+    this.takeStep(node, before, event);
+    this.countDownToCrash(node);
+  }
 
+  /** Lets a node take one step, and carries out the effects that its handler asked for. */
+  protected takeStep(node: number, before: number, event: number): void {
+    const { cache } = this.steps;
     const result = this.steps.execute(node, before, event, this.eventCount);
     this.states[node] = cache.next[result] as number;
 
@@ -214,7 +238,6 @@ export class Simulation {
       if (isSend(effect)) this.sendMessage(node, effect, i - first);
       else this.applyLocalEffect(node, cache.localEffect(effect));
     }
-    this.countDownToCrash(node);
   }
 
   /** Returns false if the observer drops the event. */
@@ -232,7 +255,7 @@ export class Simulation {
    * @param message the event that delivers it
    * @param index its position among the effects of the step
    */
-  private sendMessage(from: number, message: number, index: number): void {
+  protected sendMessage(from: number, message: number, index: number): void {
     const { network, steps, stream, observer, clock } = this;
     const to = steps.cache.to[message] as number;
     const copies = network.drawCopies(stream);
@@ -246,9 +269,14 @@ export class Simulation {
       let ticket = NO_TICKET;
       this.tally.sent++;
       if (arrival === LOST) this.tally.lost++;
-      else ticket = this.queue.add(arrival, steps.retainMessage(message, index));
+      else ticket = this.queue.add(arrival, this.retainMessage(message, index));
       observer?.onSend?.(clock, from, to, steps.cache.events[message] as NodeEvent, ticket, index);
     }
+  }
+
+  /** Returns an event number for one copy of a message, which stays valid until it is delivered. */
+  protected retainMessage(message: number, index: number): number {
+    return this.steps.retainMessage(message, index);
   }
 
   private countItems(message: number): number {
@@ -262,15 +290,15 @@ export class Simulation {
     return items;
   }
 
-  private applyLocalEffect(node: number, effect: LocalEffect): void {
+  protected applyLocalEffect(node: number, effect: LocalEffect): void {
     switch (effect.action) {
       case 'setTimer':
-        this.setTimer(effect.timer, effect.delay);
+        this.startTimer(effect.timer, effect.delay);
         break;
       case 'setRandomTimer': {
         const drawn = drawDelay(effect.delay, this.stream);
         const chosen = this.observer?.randomTimer?.(node, effect.name, effect.delay);
-        this.setTimer(effect.timer, chosen ?? drawn);
+        this.startTimer(effect.timer, chosen ?? drawn);
         break;
       }
       case 'cancelTimer':
@@ -282,12 +310,12 @@ export class Simulation {
     }
   }
 
-  private setTimer(timer: number, delay: number): void {
+  protected startTimer(timer: number, delay: number): void {
     this.timers.set(timer, this.queue.add(this.clock + delay, timer));
   }
 
   /** Draws the result of a toss. A flip is a toss that shows 1 with probability `chance`, and otherwise 0. */
-  private drawFace({ sides, chance }: TossEffect): number {
+  protected drawFace({ sides, chance }: Pick<TossEffect, 'sides' | 'chance'>): number {
     if (chance === 0) return 0;
     if (chance === 1) return 1;
     const random = drawFrom(this.stream);

@@ -29,7 +29,7 @@ export interface TossEffect {
 }
 
 /** The kinds of event that the simulation tells apart. Comparing integers is faster than reading the event's object. */
-const OTHER = 0;
+export const OTHER = 0;
 export const MESSAGE = 1;
 export const TIMER = 2;
 export const CRASH = 3;

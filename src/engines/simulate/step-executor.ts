@@ -34,6 +34,8 @@ export class StepExecutor {
   needsNewCache = false;
   /** The handlers that depended on key order in a spot-checked step. */
   readonly keyOrder = new Set<string>();
+  /** The number of steps that the cache did not have. */
+  misses = 0;
 
   declare private readonly system: System;
   declare private readonly maxCells: number | undefined;
@@ -52,6 +54,11 @@ export class StepExecutor {
     this.cache = new StepCache(system, maxCells, step);
     this.uncached = new UncachedSteps(system, this.cache, step);
     this.lifecycles = this.internLifecycles();
+  }
+
+  /** Whether any checked step has depended on key order, even one that `keyOrder` does not report. */
+  get dependsOnKeyOrder(): boolean {
+    return this.cache.keyOrder !== null || this.keyOrder.size > 0;
   }
 
   lifecycleOf(node: number): Lifecycle {
@@ -105,6 +112,7 @@ export class StepExecutor {
   }
 
   private handleMiss(node: number, local: number, event: number, stepNumber: number): number {
+    this.misses++;
     if (!this.isCaching) {
       const findings = isSpotChecked(this.trialNumber, stepNumber) ? this.keyOrder : null;
       return this.uncached.take(node, local, event, findings);

@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { findCombinedParts } from '../../../model/compose-roles.js';
 import { findMachineOrigin, type MachineOrigin } from '../../../model/machine.js';
 import { LEXICAL_KEYWORDS, type Reference } from '../../../syntax/free-variables.js';
 import { isCache } from '../../../util/memoize.js';
@@ -131,7 +132,10 @@ class Serializer {
     const name = `q$${this.names.size}`;
     this.names.set(value, name);
     this.ancestors.add(value);
-    if (typeof value === 'function') this.declareFunction(name, value, at);
+    const parts = findCombinedParts(value);
+    // A copy that `together` has made again can run in place.
+    if (parts !== undefined) this.declarations.push(`const ${name} = quorumlab$.together(${this.serialize(parts, at)});`);
+    else if (typeof value === 'function') this.declareFunction(name, value, at);
     else this.declarations.push(`const ${name} = ${this.record(at, this.serializeObject(value, at))};`);
     this.ancestors.delete(value);
     if (!Object.isExtensible(value)) {

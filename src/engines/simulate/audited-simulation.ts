@@ -1,0 +1,182 @@
+/*
+ * Chooses the path of each sampled trial. Machines run in place, which is as fast as a hand-written loop, and the checked
+ * path is their referee:
+ *
+ * - A trial that throws in place, or uses chance or a clock, is repeated on the checked path, which gives the result or the error.
+ * - Trials that are chosen by their numbers take both paths. If these differ, the machines never run in place again.
+ * - Nor do they if a trial changes an object outside them, which is then restored.
+ *
+ * The audits also fill the step cache. Once most steps are found there, the checked path is the faster one, and takes over.
+ */
+import { Backup } from '../../model/hidden-facts.js';
+import { listFunctions, listMachines, type PlainMachine } from '../../model/plain-machines.js';
+import type { Fields } from '../../model/machine-data.js';
+import { countCopiedValues } from '../../model/step-limits.js';
+import type { System } from '../../model/system.js';
+import { deepEqual } from '../../model/value.js';
+import { countSourceUses } from '../../util/nondeterminism.js';
+import type * as CapturedConstants from '../captured-constants.node.js';
+import { tryInNode } from '../try-in-node.js';
+import { InPlaceSimulation } from './in-place-simulation.js';
+import { createStream, type StreamState } from './random-streams.js';
+import { Simulation, type SimulationOptions } from './simulation.js';
+
+const FIRST_AUDITS = 2;
+const AUDIT_INTERVAL = 256;
+
+/**
+ * An audit ends early once it has copied this many values, at first and for each step, because checks take longer as a state grows.
+ * Every second audit may copy twice as many per step, every fourth four times as many, and so on.
+ */
+const AUDIT_BUDGET = { first: 100_000, perStep: 200 };
+
+/** A step that misses the cache costs as much as this many that are found there save. */
+const MISS_COST = 100;
+const MAX_CREDIT = 50_000;
+
+/** By their definitions: the machines that have passed an audit, and those that must stay on the checked path. */
+const audited = new WeakSet<object>();
+const excluded = new WeakSet<object>();
+
+interface InPlacePath {
+  readonly simulation: Simulation;
+  readonly constants: Backup;
+}
+
+/** Runs a trial on a simulation whose stream is at its start. Unless that `isCaching`, it must call `locals()` at the end. */
+export type SimulateTrial<Result> = (simulation: Simulation, stream: StreamState) => Result;
+
+export class AuditedSimulation {
+  /** Its `tally` also counts the trials that ran in place, and not the audits. */
+  readonly checked: Simulation;
+  /** Whether an audit has failed after trials had run in place. The caller must then discard their results. */
+  isDisputed = false;
+  private readonly system: System;
+  private readonly options: SimulationOptions;
+  private readonly machines: readonly (readonly PlainMachine[] | null)[];
+  private readonly definitions: readonly object[];
+  /** Undefined until it is needed. Null if all trials take the checked path. */
+  private inPlace: InPlacePath | null | undefined;
+  private hasRunInPlace = false;
+  /** The steps that the cache has saved, less the cost of its misses. */
+  private credit = 0;
+  private readonly stream = createStream();
+
+  /** @param checksAll whether all trials take the checked path */
+  constructor(system: System, options: SimulationOptions, checksAll = false) {
+    this.system = system;
+    this.options = options;
+    this.checked = new Simulation(system, options);
+    const byRole = new Map([...new Set(system.roles)].map((role) => [role, listMachines(role)]));
+    this.machines = system.roles.map((role) => byRole.get(role) ?? null);
+    this.definitions = [...byRole.values()].flatMap((own) => own?.map(({ definition }) => definition) ?? []);
+    const isAllowed = !checksAll && this.definitions.length > 0 && !this.definitions.some((one) => excluded.has(one));
+    if (!isAllowed) this.inPlace = null;
+  }
+
+  /** @param seed sets a stream to the start of the trial */
+  run<Result>(trial: number, seed: (trial: number, stream: StreamState) => void, simulate: SimulateTrial<Result>): Result {
+    const { checked, stream } = this;
+    if (this.inPlace !== null && this.credit <= 0) {
+      const isDue = trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0;
+      if (isDue || (!this.hasRunInPlace && !this.definitions.every((one) => audited.has(one)))) this.audit(trial, seed);
+      seed(trial, stream);
+      const taken = this.tryInPlace(trial, simulate);
+      if (taken !== null) {
+        this.hasRunInPlace = true;
+        checked.addTally((this.inPlace as InPlacePath).simulation);
+        return taken.result;
+      }
+    }
+    seed(trial, stream);
+    checked.trialNumber = trial;
+    if (this.inPlace === null) return simulate(checked, stream);
+    const misses = checked.steps.misses;
+    const result = simulate(checked, stream);
+    this.review(misses);
+    return result;
+  }
+
+  /** Returns null if the trial needs the checked path. */
+  private tryInPlace<Result>(trial: number, simulate: SimulateTrial<Result>): { readonly result: Result } | null {
+    if (this.inPlace === undefined) this.inPlace = this.prepare();
+    if (this.inPlace === null) return null;
+    const { simulation, constants } = this.inPlace;
+    const sourceUses = countSourceUses();
+    simulation.trialNumber = trial;
+    simulation.clearTally();
+    let taken: { readonly result: Result } | null = null;
+    try {
+      taken = { result: simulate(simulation, this.stream) };
+    } catch {
+      // The checked path throws it again if it is a mistake.
+    }
+    if (constants.putBack()) this.exclude(false);
+    else if (simulation.steps.keyOrder.size > 0) this.exclude(true);
+    return this.inPlace !== null && countSourceUses() === sourceUses ? taken : null;
+  }
+
+  private prepare(): InPlacePath | null {
+    const functions = [...new Set(this.machines)].flatMap((own) => own?.flatMap(listFunctions) ?? []);
+    const captured = tryInNode((load) =>
+      (load('./captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(functions),
+    );
+    if (!captured) return null;
+    const constants = new Backup();
+    for (const object of captured) constants.add(object as Fields, []);
+    return { simulation: new InPlaceSimulation(this.system, this.options, this.machines, new Set(captured)), constants };
+  }
+
+  /** @throws ProtocolError if a handler breaks a rule */
+  private audit(trial: number, seed: (trial: number, stream: StreamState) => void): void {
+    const { checked, stream } = this;
+    const summarize = (simulation: Simulation): unknown => [simulation.locals(), { ...simulation.tally }, { ...stream }, simulation.eventCount];
+    const round = trial / AUDIT_INTERVAL;
+    const perStep = AUDIT_BUDGET.perStep * Math.max(1, round & -round);
+    const start = countCopiedValues();
+    const earlier = { tally: { ...checked.tally }, unbundled: checked.unbundled };
+    const { misses } = checked.steps;
+    seed(trial, stream);
+    checked.trialNumber = trial;
+    checked.clearTally();
+    checked.trial(stream, {
+      onStep: () => {
+        if (countCopiedValues() - start > AUDIT_BUDGET.first + perStep * checked.eventCount) checked.cutOff();
+      },
+    });
+    const expected = summarize(checked);
+    checked.clearTally();
+    checked.addTally(earlier);
+    this.review(misses);
+
+    const repeat: SimulateTrial<unknown> = (simulation) => {
+      simulation.trial(stream, null, checked.maxEvents);
+      return summarize(simulation);
+    };
+    // The first attempt may only find out which fields need sorting.
+    for (let attempt = 0; attempt < 2; attempt++) {
+      seed(trial, stream);
+      const taken = this.tryInPlace(trial, repeat);
+      if (taken === null) continue;
+      if (!deepEqual(taken.result, expected)) this.exclude(true);
+      break;
+    }
+    for (const definition of this.definitions) audited.add(definition);
+  }
+
+  /** Looks at the last trial of the checked path. */
+  private review(earlierMisses: number): void {
+    const { steps, eventCount } = this.checked;
+    // Large dictionaries are not sorted in place.
+    if (steps.dependsOnKeyOrder) this.exclude(true);
+    const saved = eventCount - MISS_COST * (steps.misses - earlierMisses);
+    this.credit = Math.min(MAX_CREDIT, Math.max(0, this.credit) + saved);
+  }
+
+  /** @param isDoubt whether earlier trials may have differed from the checked path too */
+  private exclude(isDoubt: boolean): void {
+    this.inPlace = null;
+    this.isDisputed ||= isDoubt && this.hasRunInPlace;
+    for (const definition of this.definitions) excluded.add(definition);
+  }
+}
