@@ -87,7 +87,7 @@ export const ATTACKS: { readonly [name: string]: () => unknown } = {
   'compare: oral messages, one traitor': () => readRates(compare(oralMessages, { nodes: 4, traitors: 1, loss })),
   'compare: two built-in protocols': () => readRates(compare({ oralMessages, phaseKing }, { nodes: 7, traitors: [0, 1, 2], loss })),
   'tolerance: own king': () =>
-    tolerance(buildKing, { nodes: [4, 5, 8, 9], traitors: [1, 2] }, king).map(({ verdict, steps }) => `${verdict} ${steps}`),
+    tolerance(buildKing, { nodes: [4, 5, 8, 9], traitors: [1, 2] }, { ...king, limits: { steps: 100_000 } }).map(({ verdict, steps }) => `${verdict} ${steps}`),
   'fuzz: own echoes': () =>
-    fuzz(buildEchoes({ nodes: 7, traitors: 2 }), { properties: [consistency], faults: { byzantine: 2 }, values: [0, 1], limits: { steps: 300_000 } }).runs,
+    fuzz(buildEchoes({ nodes: 7, traitors: 2 }), { properties: [consistency], faults: { byzantine: 2 }, values: [0, 1], limits: { steps: 100_000 } }).runs,
 };

@@ -28,7 +28,7 @@ export interface EffectSink {
  * state, or one with the same fields, leaves the node identical; the caller must not step from the old state again.
  * 'freeze' suits a caller that passes a value to several calls.
  */
-type CopyMode = 'copy' | 'copy changes' | 'freeze';
+export type CopyMode = 'copy' | 'copy changes' | 'freeze';
 
 /**
  * A fast path for `localStep`, for engines that take millions of steps that never recur. It calls the handler once,
@@ -50,7 +50,7 @@ export class DirectStepper {
   protected readonly tables: readonly HandlerTable[];
   private readonly sink: EffectSink;
   private readonly messages = new Map<string, Copier>();
-  private readonly mode: CopyMode;
+  protected readonly mode: CopyMode;
   /** One-entry caches: the last message type with its copier, and the last random delay. */
   private type = '';
   private copier = new Copier();

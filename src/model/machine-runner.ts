@@ -121,6 +121,11 @@ export class MachineRunner {
     this.openLoops = openLoops;
   }
 
+  /** Whether its first calls, which get every check, are over. */
+  get isPastFirstChecks(): boolean {
+    return this.calls > FIRST_SPOT_CHECKS;
+  }
+
   /** Runs the handler of a message, timer or toss. */
   step(name: string, before: Fields, self: Self, handle: Handle): Result {
     const step = this.createStep(name, before, self, handle);
@@ -159,7 +164,8 @@ export class MachineRunner {
     return Object.fromEntries(Object.keys(kept).map((field) => [field, memory.me[field]]));
   }
 
-  private hasFacts(): boolean {
+  /** Whether any step has left facts: of the current run, if there is one. */
+  hasFacts(): boolean {
     return currentRun === null ? this.lastEntry !== NO_VARIANTS : currentRun.tables.has(this);
   }
 

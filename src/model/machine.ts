@@ -78,6 +78,7 @@ export interface MachineOrigin {
   readonly definition: Definition;
   /** The keys that lead from that role to the handler, such as `['on', 'Vote']`. */
   readonly path: readonly string[];
+  readonly runner: MachineRunner;
 }
 
 const origins = new WeakMap<object, MachineOrigin>();
@@ -138,7 +139,7 @@ export function machine<State, Message extends { readonly type: string }, Input 
   const { state, stable, start = doNothing, recover = start, needs, bundles } = definition;
 
   const register = <Adapted extends object>(path: string[], calls: object[], adapted: Adapted): Adapted => {
-    origins.set(adapted, { definition, path });
+    origins.set(adapted, { definition, path, runner });
     return markWrapper(adapted, calls);
   };
   const adaptAll = (

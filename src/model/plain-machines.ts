@@ -2,6 +2,7 @@
 import { findCombinedParts } from './compose-roles.js';
 import { type Definition, findMachineOrigin, type Handler, hasOpenLoop } from './machine.js';
 import type { AnyRole } from './role.js';
+import type { System } from './system.js';
 
 /** The user's own handlers behind a role, or behind one part of a role that `together` has made. */
 export interface PlainMachine {
@@ -11,21 +12,33 @@ export interface PlainMachine {
   readonly handlers: { readonly [kind in 'message' | 'timer' | 'toss']: ReadonlyMap<string, Handler> };
   /** Whether a handler has a loop that may never end. */
   readonly hasOpenLoop: boolean;
+  /** Whether its adapters have checked many steps, and none has left any of the facts of hidden-facts.ts. */
+  isFreeOfFacts(): boolean;
   /** The fields in which objects with unsorted keys have been seen. */
   readonly unsortedFields: Set<string>;
 }
 
 const unsortedFields = new WeakMap<Definition, Set<string>>();
 
+/** The machines of each node; null for a node that has other handlers. */
+export type SystemMachines = readonly (readonly PlainMachine[] | null)[];
+
+export function listSystemMachines({ roles }: System): SystemMachines {
+  const byRole = new Map([...new Set(roles)].map((role) => [role, listMachines(role)]));
+  return roles.map((role) => byRole.get(role) ?? null);
+}
+
 /** Lists the machines of a role, in the order in which they run. Returns null if it has any other handler, such as a wrapper. */
-export function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine[] | null {
+function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine[] | null {
   const parts = findCombinedParts(role);
   if (parts !== undefined) {
     const lists = Object.entries(parts).map(([name, part]) => listMachines(part, [...path, name]));
     return lists.length === 0 || lists.includes(null) ? null : (lists as PlainMachine[][]).flat();
   }
-  const { definition, path: [startName] = [] } = findMachineOrigin(role.start) ?? {};
-  if (definition === undefined || startName !== 'start') return null;
+  const start = findMachineOrigin(role.start);
+  if (start?.path[0] !== 'start') return null;
+  const { definition } = start;
+  const runners = [start.runner];
   const restarts = definition.stable !== undefined || definition.recover !== undefined;
   let isPlain = (['stable', 'recover'] as const).every((name) => {
     const origin = role[name] && findMachineOrigin(role[name]);
@@ -36,6 +49,7 @@ export function listMachines(role: AnyRole, path: readonly string[] = []): Plain
     const entries = Object.entries(role[kind] ?? {}).map(([name, adapted]): [string, Handler] => {
       const origin = findMachineOrigin(adapted);
       isPlain &&= origin?.path[0] === kind;
+      if (origin && !runners.includes(origin.runner)) runners.push(origin.runner);
       return [name, origin?.definition[kind][origin.path[1] as string] as Handler];
     });
     return new Map(entries);
@@ -44,7 +58,8 @@ export function listMachines(role: AnyRole, path: readonly string[] = []): Plain
   const unsorted = unsortedFields.get(definition) ?? new Set<string>();
   unsortedFields.set(definition, unsorted);
   const machine = { path, definition, handlers: { message, timer, toss }, unsortedFields: unsorted };
-  return [{ ...machine, hasOpenLoop: listFunctions(machine).some(hasOpenLoop) }];
+  const isFreeOfFacts = (): boolean => runners.some((runner) => runner.isPastFirstChecks) && !runners.some((runner) => runner.hasFacts());
+  return [{ ...machine, isFreeOfFacts, hasOpenLoop: listFunctions(machine).some(hasOpenLoop) }];
 }
 
 export const listFunctions = ({ definition, handlers }: Pick<PlainMachine, 'definition' | 'handlers'>): object[] => [

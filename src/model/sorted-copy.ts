@@ -1,28 +1,31 @@
-/* Copies and sorts the data of machines that run in place, so that it has the order of keys that the checked path gives it. */
+/* Copies and sorts the data of machines on their fast paths, so that it has the order of keys that the checked path gives it. */
 import { copyInOrder, sortKeys } from './freeze-canonical.js';
 import { canGenerateCode } from './generated-copier.js';
 import { type Fields, isObject, MAX_COPY_DEPTH } from './machine-data.js';
 import { chargeCopy } from './step-limits.js';
 import type { Value } from './value.js';
 
-/** Abandons a trial that runs in place. The checked path repeats it, and explains the mistake if there is one. */
-export function abandonTrial(): never {
-  throw new RangeError('This trial needs the checked path.');
+/** Gives up a step or a trial. The checked path repeats it, and explains the mistake if there is one. */
+export function leaveFastPath(): never {
+  throw new RangeError('This step needs the checked path.');
 }
 
 /** Returns a primitive as the engines store it, with −0 as 0. */
 export function checkPrimitive(value: unknown): Value {
-  if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : abandonTrial();
-  return typeof value === 'string' || typeof value === 'boolean' || value === null ? value : abandonTrial();
+  if (typeof value === 'number') return Number.isFinite(value) ? value + 0 : leaveFastPath();
+  return typeof value === 'string' || typeof value === 'boolean' || value === null ? value : leaveFastPath();
 }
 
 /** JavaScript lists the keys that are array indexes first and by value, whatever the order of their insertion. */
-const isIndex = (key: string): boolean => key.charCodeAt(0) <= 57 && String(Number(key) >>> 0) === key;
+const isIndex = (key: string): boolean => key.charCodeAt(0) <= 57 && String(Number(key) >>> 0) === key && key !== '4294967295';
 
 const isOutOfOrder = (previous: string, key: string): boolean => previous > key && !isIndex(previous);
 
 const areSorted = (keys: readonly string[]): boolean =>
-  !keys.some((key, i) => i > 0 && isOutOfOrder(keys[i - 1] as string, key));
+  isIndex(keys.at(-1) ?? '0') || !keys.some((key, i) => i > 0 && isOutOfOrder(keys[i - 1] as string, key));
+
+/** The objects that the current call of `copyTree` has met. */
+let visited: object[] = [];
 
 const unsorted = { count: 0 };
 
@@ -40,6 +43,14 @@ const MAX_SHAPE_KEYS = 24;
 const generated = new Map<string, (parts: readonly SortingCopier[]) => CopyShape>();
 const MAX_GENERATED = 1_000;
 
+interface CopierOptions {
+  readonly freezes?: boolean;
+  /** See {@link SortingCopier.copyTree}. */
+  readonly refusesSharing?: boolean;
+  /** Whether the values are known to be valid and sorted. Listing the keys of a dictionary takes longer than copying it. */
+  readonly isTrusted?: boolean;
+}
+
 /**
  * Validates and copies the values that occur at one place, such as the messages of one type. They have few shapes, so each shape
  * gets a generated function, in which every property access is monomorphic.
@@ -48,29 +59,44 @@ export class SortingCopier {
   private readonly shapes: CopyShape[] = [];
   /** Copies the items of arrays and dictionaries. */
   private items: SortingCopier | null = null;
-  private readonly freezes: boolean;
+  private isDictionary = false;
+  private readonly options: Required<CopierOptions>;
   private readonly depth: number;
 
-  constructor(freezes: boolean, depth = 0) {
-    if (depth > MAX_COPY_DEPTH) abandonTrial();
-    this.freezes = freezes;
+  constructor({ freezes = false, refusesSharing = false, isTrusted = false }: CopierOptions = {}, depth = 0) {
+    if (depth > MAX_COPY_DEPTH) leaveFastPath();
+    this.options = { freezes, refusesSharing, isTrusted };
     this.depth = depth;
   }
 
   copy(value: unknown): Value {
     if (!isObject(value)) return checkPrimitive(value);
+    if (this.options.refusesSharing) visited.push(value);
     const copy = Array.isArray(value) ? this.copyArray(value) : this.copyObject(value);
-    return (this.freezes ? Object.freeze(copy) : copy) as Value;
+    return (this.options.freezes ? Object.freeze(copy) : copy) as Value;
+  }
+
+  /** Like `copy`, but with `refusesSharing` it gives up if an object is in two places. */
+  copyTree(value: unknown): Value {
+    const objects: object[] = [];
+    visited = objects;
+    const copy = this.copy(value);
+    const isTree = objects.length < 24 ? objects.every((one, i) => objects.indexOf(one) === i) : new Set(objects).size === objects.length;
+    return isTree ? copy : leaveFastPath();
+  }
+
+  private createPart(): SortingCopier {
+    return new SortingCopier(this.options, this.depth + 1);
   }
 
   private copyItem(item: unknown): Value {
     if (!isObject(item)) return checkPrimitive(item);
-    this.items ??= new SortingCopier(this.freezes, this.depth + 1);
+    this.items ??= this.createPart();
     return this.items.copy(item);
   }
 
   private copyArray(array: readonly unknown[]): unknown[] {
-    if ((array.constructor as unknown) !== Array) abandonTrial();
+    if ((array.constructor as unknown) !== Array) leaveFastPath();
     chargeCopy(array.length);
     const copy = new Array(array.length);
     for (let i = 0; i < array.length; i++) copy[i] = this.copyItem(array[i]);
@@ -83,20 +109,28 @@ export class SortingCopier {
       const copy = (this.shapes[i] as CopyShape)(object);
       if (copy !== undefined) return copy;
     }
+    if (this.isDictionary && this.options.isTrusted) {
+      const copy = { ...object };
+      if (!Object.values(copy).some(isObject)) return copy;
+    }
     const keys = Object.keys(object);
-    if (Object.getPrototypeOf(object) !== Object.prototype || keys.includes('__proto__')) abandonTrial();
+    if (Object.getPrototypeOf(object) !== Object.prototype || Object.hasOwn(object, '__proto__')) leaveFastPath();
     chargeCopy(keys.length);
     const isRecord = keys.length > 0 && keys.length <= MAX_SHAPE_KEYS && !isIndex(keys[0] as string);
     if (isRecord && canGenerateCode && this.shapes.length < MAX_SHAPES) {
-      this.shapes.push(generateCopy(keys)(keys.map(() => new SortingCopier(this.freezes, this.depth + 1))));
-      return (this.shapes.at(-1) as CopyShape)(object) ?? abandonTrial();
+      this.shapes.push(generateCopy(keys)(keys.map(() => this.createPart())));
+      return (this.shapes.at(-1) as CopyShape)(object) ?? leaveFastPath();
     }
-    if (!areSorted(keys)) {
-      keys.sort();
-      unsorted.count++;
+    this.isDictionary ||= keys.length > 0;
+    const isSorted = areSorted(keys);
+    if (!isSorted) unsorted.count++;
+    // A spread is much faster than adding the entries one by one.
+    const copy = isSorted ? { ...object } : copyInOrder(object, keys.toSorted());
+    const values = Object.values(object);
+    for (let i = 0; i < values.length; i++) {
+      const item = this.copyItem(values[i]);
+      if (!Object.is(item, values[i])) copy[keys[i] as string] = item;
     }
-    const copy: Fields = {};
-    for (const key of keys) copy[key] = this.copyItem(object[key]);
     return copy;
   }
 }
@@ -166,6 +200,6 @@ export class KeySorter {
 
 /** Returns an object with the same parts under sorted keys. */
 export function sortEntries(object: Fields): Fields {
-  if (Object.getPrototypeOf(object) !== Object.prototype) abandonTrial();
+  if (Object.getPrototypeOf(object) !== Object.prototype) leaveFastPath();
   return copyInOrder(object, sortKeys(Object.keys(object)));
 }

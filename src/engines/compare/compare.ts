@@ -1,17 +1,19 @@
 import type { End, Parameters } from '../../model/system.js';
 import { attachDisplay } from '../../util/result-display.js';
+import { SpareCores } from '../batches/spare-cores.js';
 import { silenceSteps } from '../silence-search.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { specifications } from '../specification.js';
 import { judgesOutcomes } from '../state-space/properties.js';
 import { printWarning } from '../warn-in-cell.js';
 import { judgeEnd, VERDICTS } from './criterion.js';
-import { type ComparedProtocols, type CompareOptions, resolveGrid, resolveSettings } from './options.js';
+import { createRateRunner } from './rate-tasks.js';
+import { type ComparedProtocol, type ComparedProtocols, type CompareOptions, resolveGrid, resolveSettings } from './options.js';
 import { nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
 import { type ComparisonResult, type ComparisonRow, createRow } from './rows.js';
 import type { Setup } from './set-up.js';
 import type { Attack, Totals, Work } from './trials.js';
-import { type Effort, estimateEffort, findWorstCases, type WorstCase } from './worst-case.js';
+import { type Effort, estimateEffort, findWorstCases, type RateCores, type WorstCase } from './worst-case.js';
 
 /** The progress of `compare`: the estimated share of the work that is `done`, out `of` 100. */
 export interface CompareProgress {
@@ -57,8 +59,12 @@ function* measureRows(
     if (!warnings.has(topic)) printWarning(text);
     warnings.add(topic);
   };
-  const lines = yield* track(planLines(protocols, grid, resolveSettings(options), warn), () => 0);
-  const cases = yield* measureLines(lines, warn);
+  const settings = resolveSettings(options);
+  const byLabel = new Map<string, ComparedProtocol>();
+  const cores = new SpareCores(() => createRateRunner(byLabel, settings), options.workers);
+  const lines = yield* track(planLines(protocols, grid, settings, warn), () => 0);
+  for (const { label, protocol } of lines) byLabel.set(label, protocol);
+  const cases = yield* measureLines(lines, cores, warn);
 
   const rows = new Map<string, ComparisonResult>();
   const locate = (label: string, point: Parameters): string =>
@@ -101,6 +107,7 @@ function identify({ label, point, ignored, depth }: PlannedLine, omitted?: strin
 
 function* measureLines(
   all: readonly PlannedLine[],
+  cores: RateCores,
   warn: (text: string) => void,
 ): Steps<Map<string, WorstCase[]>> {
   const lines = [...new Map(all.map((line) => [identify(line), line])).values()];
@@ -115,7 +122,7 @@ function* measureLines(
     const known = attacks.get(axis) ?? [];
     attacks.set(axis, known);
     try {
-      const work = findWorstCases(line, known);
+      const work = findWorstCases(line, known, cores);
       cases.set(
         identify(line),
         yield* track(work, (done) => (doneMs + ms * Math.min(1, done / trials)) / totalMs),

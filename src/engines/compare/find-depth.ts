@@ -7,11 +7,11 @@ import { buildSystem } from './build-system.js';
 import type { ComparedProtocol, Settings } from './options.js';
 import { checkTraitorsApply, explainObstacle, setUp } from './set-up.js';
 import { silenceNodes, type Warn, type Work } from './trials.js';
-import { searchAttacks } from './worst-case.js';
+import { type SearchResult, searchAttacks } from './worst-case.js';
 
 /**
  * Finds the number of traitors to build a protocol for. A built-in one declares it. A user's is built for fewer and fewer, until
- * no attack is found. Only signatures allow a third of the nodes or more, so more are tried only if the grid has them.
+ * no attack is found; that last `search` is returned too. Only signatures allow a third of the nodes or more, so more are tried only if the grid has them.
  */
 export function* findMostTolerated(
   protocol: ComparedProtocol,
@@ -19,11 +19,11 @@ export function* findMostTolerated(
   mostTraitors: number,
   settings: Settings,
   warn: Warn,
-): Work<number> {
+): Work<{ readonly depth: number; readonly search?: SearchResult }> {
   const plain = buildSystem(protocol, point).system;
   const { nodes } = plain;
   const declared = specifications.get(plain.outcomes)?.maxTraitors?.(nodes);
-  if (declared !== undefined) return declared;
+  if (declared !== undefined) return { depth: declared };
   if (mostTraitors === 0 && ('crashed' in point || explainObstacle(plain) !== null))
     throw new ArgumentError(
       'The function reads `depth` or `traitors`, but compare() cannot tell how many faults it should tolerate here. Give `depth` in the grid.',
@@ -49,16 +49,17 @@ export function* findMostTolerated(
     const setup = setUp(system, settings, { hasTraitors: true, variesInputs: true });
     // A quorum that can never be reached would pass every safety property.
     if (depth > usual && !decidesWithout(setup.system, depth)) continue;
-    const [attack] = yield* searchAttacks(setup, depth, () => {});
+    const search = yield* searchAttacks(setup, depth);
+    const [attack] = search.attacks;
     if (attack === undefined) {
       report(`so it is built for depth ${depth}`);
-      return depth;
+      return { depth, search };
     }
     if (depth <= usual) broken ??= { depth, property: attack.violates };
   }
   // At depth 0, a protocol with a bug would show failures that the bug does not cause.
   report('and it withstands no smaller number either. It is measured at that depth');
-  return broken?.depth ?? 0;
+  return { depth: broken?.depth ?? 0 };
 }
 
 const MAX_PROBE_EVENTS = 20_000;

@@ -13,6 +13,7 @@ import {
   invalidArgument,
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { MAX_WORKERS } from '../../util/worker-count.js';
 import { TIMINGS, type Timing } from '../fuzz/options.js';
 import { checkViolableProperties } from '../fuzz/tolerance.js';
 import type { Seed } from '../simulate/random-streams.js';
@@ -54,6 +55,8 @@ export interface CompareOptions {
   readonly plans?: number;
   /** The time in ms at which each run is stopped and judged. Default: the system's `until`, or no limit. */
   readonly until?: number;
+  /** The number of threads, which does not affect the result. Default: one per core, once the call has taken a second. */
+  readonly workers?: number;
   readonly limits?: {
     /** A run with more events is cut off. Default: 100,000, and with lying traitors a number that grows with the protocol. */
     readonly events?: number;
@@ -78,6 +81,7 @@ export const OPTION_NAMES = [
   'malformed',
   'plans',
   'until',
+  'workers',
   'limits',
 ];
 
@@ -98,6 +102,7 @@ export function resolveSettings(options: CompareOptions): Settings {
   for (const [name, limit] of Object.entries(limits)) checkInteger(`limits.${name}`, limit ?? 1, 1);
   if (options.properties !== undefined) checkViolableProperties('compare()', options.properties);
   if (options.timing !== undefined) checkChoice('timing of compare()', options.timing, TIMINGS);
+  if (options.workers !== undefined) checkInteger('workers of compare()', options.workers, 1, MAX_WORKERS);
   if (options.until !== undefined) checkNumber('until of compare()', options.until, 0);
   return {
     ...options,

@@ -21,12 +21,13 @@ import {
   type Settings,
   type Strategy,
 } from './options.js';
-import { type Conditions, checkTraitorsApply, explainObstacle, type Setup, setUp } from './set-up.js';
+import { buildSetup, type Conditions, checkTraitorsApply, explainObstacle, type Setup, setUp } from './set-up.js';
 import type { Warn, Work } from './trials.js';
 import type { Line } from './worst-case.js';
 
 export interface PlannedLine extends Line {
   readonly label: string;
+  readonly protocol: ComparedProtocol;
   /** The parameters other than `loss`. */
   readonly point: Parameters;
   readonly ignored: readonly string[];
@@ -233,9 +234,9 @@ function* planVariant(
   const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
   const faultFree = setUp(built.system, settings, conditions);
   checkVariant(built, faultFree, grid, warn);
-  let givenDepth = variant.point.depth;
-  if (givenDepth === undefined && takes(built, 'depth'))
-    givenDepth = yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn);
+  const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
+  const tolerated = needsDepth ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn) : undefined;
+  const givenDepth = tolerated?.depth ?? variant.point.depth;
   if ('delay' in grid && !takes(built, 'delay'))
     warn(
       "The function does not read `delay`, so it keeps its own delays. For a value such as 'uniform:1:4', give its system network: { delay: parseDelay(delay) }.",
@@ -251,24 +252,21 @@ function* planVariant(
     const faulty = traitors + crashed;
     if (faulty >= built.system.nodes) return [];
     const strategy = ((conditions.hasTraitors && point.strategy) || 'strongest') as Strategy;
-    const build = (changes: Parameters) =>
-      buildSystem(
-        protocol,
-        { ...point, ...changes },
-        givenDepth === 'traitors' ? traitors : (givenDepth as number | undefined),
-      );
-    const buildAt = (loss: number) => build('loss' in grid ? { loss } : {});
-    const { system, depth } = buildAt(0);
+    const recipe = {
+      label,
+      point: { ...point, ...('loss' in grid && { loss: 0 }) },
+      depth: givenDepth === 'traitors' ? traitors : (givenDepth as number | undefined),
+      strategy,
+      conditions,
+    };
+    const build = (changes: Parameters) => buildSystem(protocol, { ...point, ...changes }, recipe.depth);
+    const { system, depth } = build(recipe.point);
     if (faulty > 0 && traitors >= listLiveNodes(system).length) return [];
     if (crashed > 0) checkCrashesShow(system, faultFree);
     const setUpAt = (loss: number) => {
-      const lossy = buildAt(loss).system;
-      if (mostTraitors > 0) checkTraitorsApply(lossy);
-      return setUp(
-        lossy,
-        strategy === 'strongest' ? settings : { ...settings, malformed: false },
-        conditions,
-      );
+      const setup = buildSetup(protocol, recipe, loss, settings);
+      if (mostTraitors > 0) checkTraitorsApply(setup.system);
+      return setup;
     };
 
     const specification = specifications.get(system.outcomes);
@@ -294,6 +292,9 @@ function* planVariant(
       lossless: setUpAt(0),
       isSearched:
         conditions.hasTraitors && explainObstacle(system) === null && strategy === 'strongest' && !isProven,
+      knownSearch: traitors === givenDepth && crashed === 0 && conditions.variesInputs ? tolerated?.search : undefined,
+      recipe,
+      protocol,
       rebuild: (changes: Parameters) => build(changes).system,
     };
   });

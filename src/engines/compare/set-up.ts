@@ -1,7 +1,7 @@
 /* Decides how a built system is tested: its inputs, its timing and its criterion. Refuses the faults that it cannot take. */
 
 import { longestDelay } from '../../model/network.js';
-import type { System } from '../../model/system.js';
+import type { Parameters, System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
@@ -12,9 +12,9 @@ import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
 import type { FaultOption } from '../supported-faults.js';
-import { isDownThroughout } from './build-system.js';
+import { buildSystem, isDownThroughout } from './build-system.js';
 import { type Criterion, chooseCriterion } from './criterion.js';
-import type { Settings } from './options.js';
+import type { ComparedProtocol, Settings, Strategy } from './options.js';
 
 /** Everything that determines the trials at one point, apart from the traitors. */
 export interface Setup {
@@ -30,6 +30,21 @@ export interface Setup {
 export interface Conditions {
   readonly hasTraitors: boolean;
   readonly variesInputs: boolean;
+}
+
+/** How to build the setups of a line, as plain data. */
+export interface Recipe {
+  readonly label: string;
+  /** It has `loss` only if the grid does. */
+  readonly point: Parameters;
+  readonly depth: number | undefined;
+  readonly strategy: Strategy;
+  readonly conditions: Conditions;
+}
+
+export function buildSetup(protocol: ComparedProtocol, { point, depth, strategy, conditions }: Recipe, loss: number, settings: Settings): Setup {
+  const { system } = buildSystem(protocol, 'loss' in point ? { ...point, loss } : point, depth);
+  return setUp(system, strategy === 'strongest' ? settings : { ...settings, malformed: false }, conditions);
 }
 
 export function setUp(built: System, settings: Settings, { hasTraitors, variesInputs }: Conditions): Setup {

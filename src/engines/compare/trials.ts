@@ -16,7 +16,7 @@ import type { PlanKey } from '../fuzz/timed/plan.js';
 import { getMessage } from '../fuzz/timed/timed-run.js';
 import { TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
-import { AuditedSimulation, type SimulateTrial } from '../simulate/audited-simulation.js';
+import { AuditedSimulation, listConstants, type SimulateTrial } from '../simulate/audited-simulation.js';
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';
@@ -100,9 +100,14 @@ const FIRST_LUCK_PURPOSE = 100;
 
 /** Runs any scenario at one point. */
 export class TrialRunner {
+  /** The number of trials that it has run. */
+  trials = 0;
   private readonly setup: Setup;
   private readonly point: number;
   private readonly warn: Warn;
+  /** Asking V8 is slow, and all scenarios have the same handlers. */
+  private readonly listConstants = () => (this.constants ??= { list: listConstants(this.setup.system) }).list;
+  private constants: { readonly list: readonly object[] | null } | undefined;
   private readonly adversaries = new Map<number, TimedRunner>();
 
   /** @param point selects the random streams, as in a sweep */
@@ -123,6 +128,7 @@ export class TrialRunner {
       const times = trial.isRandom ? 1 : trials - done;
       totals.add(trial, times);
       done += times;
+      this.trials++;
       yield 1;
     }
     return totals;
@@ -133,7 +139,7 @@ export class TrialRunner {
     const { seed } = setup.settings;
     const system = silenceNodes({ ...setup.system, inputs }, traitors);
     const limits = resolveRunLimits(system, { maxEvents: setup.settings.limits.events });
-    const simulation = new AuditedSimulation(system, limits);
+    const simulation = new AuditedSimulation(system, { ...limits, listConstants: this.listConstants });
     const streams = trialStreams(seed, point);
     const simulate: SimulateTrial<Trial> = (chosen, stream) => simulateTrial(chosen, system, setup, stream);
     const runTrial = (trial: number): Trial => {
@@ -166,7 +172,7 @@ export class TrialRunner {
       const firstDraw = random.restart(trial).fraction();
       random.restart(trial);
       const plan = 'plan' in scenario ? scenario.plan : { number: trial, beginning: [], cast: scenario.cast };
-      const result = attackTrial(runner, setup, plan, chance);
+      const result = attackTrial(runner, setup, plan, { ...chance, trial });
       for (const { text, topic } of runner.notices.values()) this.warn(text, topic);
       return { ...result, isRandom: scenario.kind === 'random' || random.fraction() !== firstDraw };
     };

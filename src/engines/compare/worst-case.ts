@@ -1,16 +1,16 @@
 /* Finds the inputs, positions and lies that leave the fewest successes, for a line of points that differ only in their loss. */
 import { deepEqual, type Value } from '../../model/value.js';
-import { summarizeHistogram } from '../../stats/histogram.js';
+import type { SpareCores } from '../batches/spare-cores.js';
 import { Pacer } from '../fuzz/pacer.js';
 import { Search } from '../fuzz/search.js';
-import { type Competition, selectLowest } from '../fuzz/successive-halving.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
 import { Random } from '../state-space/random.js';
 import { listLiveNodes } from './build-system.js';
 import type { Strategy } from './options.js';
-import type { Setup } from './set-up.js';
+import { countHarmless, FINAL, FIRST_COMPETITION_TRIAL, type RateResult, type RateTask, runRateTask, SCREENING } from './rate-tasks.js';
+import type { Recipe, Setup } from './set-up.js';
 import {
   type Attack,
   createProblem,
@@ -29,7 +29,16 @@ export interface Line {
   readonly lossless: Setup;
   /** Whether `tolerance`'s search is run too. It is not where a theorem rules out an attack without loss. */
   readonly isSearched: boolean;
+  /** The result of that search, if it has been run already. */
+  readonly knownSearch: SearchResult | undefined;
+  readonly recipe: Recipe;
   readonly warn: Warn;
+}
+
+export interface SearchResult {
+  readonly attacks: readonly Attack[];
+  /** By their topics. */
+  readonly warnings: ReadonlyMap<string, string>;
 }
 
 export interface WorstCase {
@@ -37,20 +46,10 @@ export interface WorstCase {
   readonly totals: Totals;
 }
 
-/**
- * The whole field competes at a few loss rates, and only its winners at every rate. Casts are fewer than plans, and differ
- * less from each other, so they get more trials.
- */
-const SCREENING = { cast: { firstTrials: 24, winners: 3 }, plan: { firstTrials: 4, winners: 2 } };
-const FINAL = { cast: { firstTrials: 200, winners: 1 }, plan: { firstTrials: 24, winners: 1 } };
-
 /** Each screening is at this multiple of the previous one's loss, or more. */
 const SCREENING_FACTOR = 2.5;
 
 const LOSSLESS_PLAN_FACTOR = 16;
-
-/** Competitions use other trials than measurements do, so that a winner's luck does not count. */
-const FIRST_COMPETITION_TRIAL = 2 ** 24;
 
 /** The number of random casts, and the purpose of their stream. */
 const RANDOM_CASTS = 32;
@@ -61,54 +60,56 @@ const CASTS = 99;
  *
  * @param attacks those that the search has found for fewer traitors. This line's are added.
  */
-export function* findWorstCases(line: Line, attacks: Attack[]): Work<WorstCase[]> {
-  const { traitors, strategy, lossless, warn } = line;
-  const { trials, plans } = lossless.settings;
+export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores): Work<WorstCase[]> {
+  const { traitors, strategy, lossless, setups, recipe, warn } = line;
   if (line.isSearched) {
-    const found = yield* searchAttacks(lossless, traitors, warn);
+    const { attacks: found, warnings } = line.knownSearch ?? (yield* searchAttacks(lossless, traitors));
+    for (const [topic, text] of warnings) warn(text, topic);
     warn(explainAttack(line, found));
     attacks.unshift(...found);
   }
 
   const kind = strategy === 'random' && traitors > 0 ? 'random' : 'silent';
   const casts = listCasts(lossless, traitors).map((cast) => ({ kind, cast }) as const);
-  const castFinalists = new Set<Scenario>();
-  const planFinalists: Scenario[] = [...attacks];
   const screenings = listScreenings(line);
   const breaking =
     traitors > 0 && attacks.length > 0 && screenings.length > 1 ? yield* listBreakingPlans(line) : [];
-  for (const setup of screenings) {
-    const runner = new TrialRunner(setup, 0, warn);
-    const winners = yield* compete(runner, casts, SCREENING);
-    for (const winner of winners) castFinalists.add(winner);
-    if (strategy !== 'strongest' || traitors === 0) continue;
-    // Half of the plans start from the positions and inputs at which silence does the most harm.
-    const field = Array.from({ length: plans }, (_, number): Scenario => {
-      const cast = number % 2 === 1 ? winners[(number >> 1) % winners.length]?.cast : undefined;
-      return {
-        kind: 'plan',
-        traitors: capTraitors(lossless, traitors),
-        plan: { number, beginning: [], ...(cast && { cast }) },
-      };
-    });
-    planFinalists.push(...(yield* compete(runner, [...breaking, ...field], SCREENING)));
-  }
+  const planTraitors = strategy === 'strongest' && traitors > 0 ? capTraitors(lossless, traitors) : 0;
+  const screening = { recipe, stage: 'screening', point: 0, casts, attacks: breaking, planTraitors } as const;
+  const screened = yield* runTasks(line, cores, screenings.map((loss) => ({ ...screening, loss })));
 
-  const cases: WorstCase[] = [];
-  for (const setup of line.setups.values()) {
-    const runner = new TrialRunner(setup, cases.length, warn);
-    let worst: WorstCase | undefined;
-    for (const finalists of [casts.filter((cast) => castFinalists.has(cast)), planFinalists]) {
-      // The grader's QuickJS cannot compile a `yield*` in the head of a loop.
-      const winners = yield* compete(runner, finalists, FINAL);
-      for (const scenario of winners) {
-        const totals = yield* runner.measure(scenario, trials);
-        if (worst === undefined || isWorse(totals, worst.totals, trials)) worst = { scenario, totals };
-      }
+  const final = {
+    ...screening,
+    stage: 'final',
+    casts: casts.filter((_, i) => screened.some((result) => result.casts.includes(i))),
+    attacks: [...attacks, ...screened.flatMap((result) => result.attacks)],
+  } as const;
+  const results = yield* runTasks(line, cores, [...setups.keys()].map((loss, point) => ({ ...final, loss, point })));
+  return results.map(({ casts: [cast], attacks: [attack], totals }) => ({
+    scenario: attack ?? (final.casts[cast as number] as Scenario),
+    totals: totals as Totals,
+  }));
+}
+
+export type RateCores = SpareCores<RateTask, RateResult>;
+
+function* runTasks({ setups, lossless, warn }: Line, cores: RateCores, tasks: readonly RateTask[]): Work<RateResult[]> {
+  cores.offer(tasks);
+  const results: RateResult[] = [];
+  for (const [index, task] of tasks.entries()) {
+    const work = cores.complete(index, runRateTask(task, setups.get(task.loss) ?? lossless));
+    let reported = 0;
+    let step = work.next();
+    for (; !step.done; step = work.next()) {
+      reported += step.value;
+      yield step.value;
     }
-    cases.push(worst as WorstCase);
+    // A worker may have done the rest.
+    yield step.value.trials - reported;
+    for (const [topic, text] of step.value.warnings) warn(text, topic);
+    results.push(step.value);
   }
-  return cases;
+  return results;
 }
 
 /** Points out an attack that may be due to the experiment, and not to the protocol. */
@@ -139,47 +140,12 @@ function* listBreakingPlans({ lossless, traitors, warn }: Line): Work<Scenario[]
   return found;
 }
 
-function listScreenings({ setups, lossless }: Line): Setup[] {
-  const chosen = [lossless];
-  let last = 0;
-  for (const [loss, setup] of [...setups].sort(([a], [b]) => a - b)) {
-    if (loss <= SCREENING_FACTOR * last) continue;
-    chosen.push(setup);
-    last = loss;
-  }
+/** Lists the loss rates at which the whole field competes. */
+function listScreenings({ setups }: Line): number[] {
+  const chosen = [0];
+  for (const loss of [...setups.keys()].sort((a, b) => a - b))
+    if (loss > SCREENING_FACTOR * (chosen.at(-1) as number)) chosen.push(loss);
   return chosen;
-}
-
-function compete<Entrant extends Scenario>(
-  runner: TrialRunner,
-  field: readonly Entrant[],
-  rules: Record<'cast' | 'plan', Competition>,
-): Work<Entrant[]> {
-  return selectLowest(
-    field,
-    rules[field.some((entrant) => 'plan' in entrant) ? 'plan' : 'cast'],
-    function* (entrant, trials) {
-      const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
-      // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
-      const isDelaying = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
-      const time = (isDelaying && summarizeHistogram(totals.time, 0.95).mean) || 0;
-      return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 16 - time / (1 + time) / 2 ** 22;
-    },
-  );
-}
-
-/** As in `tolerance`, making a handler throw is no attack. */
-const countHarmless = ({ verdicts, endings }: Totals): number => verdicts.success + endings.error;
-
-/** A difference must exceed its standard error. Otherwise, choosing between equally strong attacks would bias the rate. */
-function isWorse(challenger: Totals, holder: Totals, trials: number): boolean {
-  const exceeds = (a: number, b: number): boolean =>
-    a - b > Math.sqrt(a * (1 - a / trials) + b * (1 - b / trials));
-  const [challengers, holders] = [countHarmless(challenger), countHarmless(holder)];
-  return (
-    exceeds(holders, challengers) ||
-    (!exceeds(challengers, holders) && exceeds(challenger.verdicts.unsafe, holder.verdicts.unsafe))
-  );
 }
 
 /** A single loyal node cannot disagree, so an attack gains nothing from the last traitor. */
@@ -187,10 +153,11 @@ const capTraitors = ({ system }: Setup, traitors: number): number =>
   Math.min(traitors, Math.max(1, listLiveNodes(system).length - 2));
 
 /** Runs the search of `tolerance`, and returns its attacks. After one on liveness, it goes on to look for one on safety. */
-export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Attack[]> {
+export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
   const traitors = capTraitors(setup, most);
   const problem = createProblem(setup, traitors);
   const attacks: Attack[] = [];
+  const warnings = new Map<string, string>();
   let { properties } = problem;
   let steps = countSearchSteps(setup, traitors);
   while (properties.length > 0 && steps > 0) {
@@ -200,7 +167,7 @@ export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Att
       yield runs - reported;
       reported = runs;
     }
-    for (const { text, topic } of search.notices.values()) warn(text, topic);
+    for (const { text, topic } of search.notices.values()) if (!warnings.has(topic)) warnings.set(topic, text);
     const found = [...search.found.values()].map(({ witness }) => witness);
     for (const { plan, property } of found) {
       const violates = properties[property]?.name;
@@ -214,7 +181,7 @@ export function* searchAttacks(setup: Setup, most: number, warn: Warn): Work<Att
     properties = properties.filter(({ kind }) => kind === 'always');
     steps -= search.steps;
   }
-  return attacks;
+  return { attacks, warnings };
 }
 
 /** Without traitors, only inputs and delays are searched. */

@@ -211,7 +211,7 @@ class SuccessiveHalving {
     const counts = { successes: 0, unsafe: 0 };
     for (let trial = 0; trial < trials; trial++) {
       if (this.nextTrial % 64 === 0) yield progress;
-      const chance = { loss, random: this.luck.restart(this.nextTrial++) };
+      const chance = { loss, trial: this.nextTrial, random: this.luck.restart(this.nextTrial++) };
       const { witnesses, failure, isUnfinished, hasCrashed } = this.runner.runWithChance(
         plan,
         this.open,

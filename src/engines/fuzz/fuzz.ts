@@ -163,11 +163,16 @@ export function* fuzzSteps<Outcome extends string>(
 export const fuzzWithoutAdvice = (system: System, options: FuzzOptions): Fuzzing =>
   drain(silenceSteps(traceFailedStart(system, runSearch(system, options, false)), listWitnesses));
 
+/** Like {@link fuzzSteps}, but adds its warnings to a list instead of printing them. */
+export const fuzzQuietly = (system: System, options: FuzzOptions, givesAdvice: boolean, warnings: string[]): Generator<FuzzProgress, Fuzzing, undefined> =>
+  silenceSteps(runSearch(system, options, givesAdvice, undefined, (text) => warnings.push(text)));
+
 function* runSearch<Outcome extends string>(
   given: System<Outcome>,
   options: FuzzOptions,
   givesAdvice: boolean,
   running?: Pacer,
+  warn: (text: string) => void = warnInCell,
 ): Generator<FuzzProgress, Fuzzing<Outcome>, 'stop' | undefined> {
   const { system, problem, faults, rules, maxSteps, seconds, failFast, finishLastRun, workers } =
     resolveOptions(given, options);
@@ -226,7 +231,7 @@ function* runSearch<Outcome extends string>(
   ];
   // The caveat would repeat that warning.
   const knowsOfNoDecision = vacuity.some((text) => text.startsWith(NO_DECISION));
-  const warning = [
+  const warnings = [
     policy.allWarnings ?? null,
     ...properties.map((verdict) => formatCause(verdict, options.timing)),
     ...vacuity,
@@ -243,9 +248,9 @@ function* runSearch<Outcome extends string>(
     ...monitors.map((monitor) => monitor.findWarning()),
     formatKeyOrderWarning(new Set([...search.activity.keyOrder].sort())),
   ]
-    .filter((text) => text !== null)
-    .map(warnInCell)
-    .join(' ');
+    .filter((text) => text !== null);
+  for (const text of warnings) warn(text);
+  const warning = warnings.join(' ');
   return attachDisplay('fuzz', {
     ...(warning !== '' && { warning }),
     system: system.name,

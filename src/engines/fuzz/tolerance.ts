@@ -10,6 +10,7 @@ import {
 import { drain } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { attachDisplay } from '../../util/result-display.js';
+import { SpareCores } from '../batches/spare-cores.js';
 import type { Coverage } from '../explore/diagnostics/coverage.js';
 import type { Run } from '../run-record.js';
 import type { Seed } from '../simulate/random-streams.js';
@@ -21,6 +22,7 @@ import { type FuzzVerdict, fuzzSteps } from './fuzz.js';
 import type { FuzzOptions, Timing } from './options.js';
 import { BITS, sizeExperiment } from './restore-protocol.js';
 import type { FuzzProgress } from './search.js';
+import { createSizeRunner, type Search, type SizeResult } from './size-tasks.js';
 
 /** One size of a Byzantine protocol. */
 export interface ProtocolSize {
@@ -30,9 +32,11 @@ export interface ProtocolSize {
 
 /** Options of {@link tolerance}. They mean what they mean for `fuzz`, and apply to each size. */
 export interface ToleranceOptions
-  extends Pick<FuzzOptions, 'timing' | 'values' | 'malformed' | 'seed' | 'bound' | 'workers'> {
+  extends Pick<FuzzOptions, 'timing' | 'values' | 'malformed' | 'seed' | 'bound'> {
   /** The properties that the traitors try to violate. */
   readonly properties: readonly Property[];
+  /** The number of threads, which does not affect the result. Default: one per core, once the call has taken a second. */
+  readonly workers?: number;
   /** The effort for each size. Default: 250,000 steps, in any number of seconds. */
   readonly limits?: { readonly steps?: number; readonly seconds?: number };
 }
@@ -147,15 +151,19 @@ export function* toleranceSteps(
   // All systems are built first, so that a mistake at the last size does not waste the searches before it.
   const systems = cells.map((size) => buildSystem(protocol, size));
 
+  const searches = cells.map(({ traitors }, i): Search => [
+    systems[i] as System,
+    { ...options, faults: { byzantine: traitors }, limits: { ...options.limits, steps }, failFast: true },
+  ]);
+  // Given `workers` share each search instead. What fits into a time limit depends on the thread.
+  const isAutomatic = options.workers === undefined && options.limits?.seconds === undefined;
+  const cores = new SpareCores(() => createSizeRunner(searches), isAutomatic ? undefined : 1);
+  cores.offer([...searches.keys()]);
+
   const rows: ToleranceRow[] = [];
   let runs = 0;
   for (const [i, size] of cells.entries()) {
-    const search = fuzzSteps(systems[i] as System, {
-      ...options,
-      faults: { byzantine: size.traitors },
-      limits: { ...options.limits, steps },
-      failFast: true,
-    });
+    const search = cores.complete(i, searchHere(...(searches[i] as Search)));
     let step = search.next();
     try {
       while (!step.done) {
@@ -165,7 +173,8 @@ export function* toleranceSteps(
     } finally {
       search.return(undefined as never);
     }
-    const result = step.value;
+    const { result, warnings } = step.value;
+    warnings.forEach(warnInCell);
     if (result.stopped === 'interrupted') break;
     const violated = result.properties.filter(({ verdict }) => verdict === 'violated');
     const attack = violated.find(({ kind }) => kind === 'always') ?? violated[0] ?? null;
@@ -209,6 +218,10 @@ export function* toleranceSteps(
     });
   }
   return attachDisplay('tolerance', rows);
+}
+
+function* searchHere(system: System, options: FuzzOptions): Generator<FuzzProgress, SizeResult, 'stop' | undefined> {
+  return { result: yield* fuzzSteps(system, options), warnings: [] };
 }
 
 /** Completes the options with the model that a built-in protocol declares. */

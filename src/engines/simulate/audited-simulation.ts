@@ -9,7 +9,7 @@
  * The audits also fill the step cache. Once most steps are found there, the checked path is the faster one, and takes over.
  */
 import { Backup } from '../../model/hidden-facts.js';
-import { listFunctions, listMachines, type PlainMachine } from '../../model/plain-machines.js';
+import { listFunctions, listSystemMachines, type SystemMachines } from '../../model/plain-machines.js';
 import type { Fields } from '../../model/machine-data.js';
 import { countCopiedValues } from '../../model/step-limits.js';
 import type { System } from '../../model/system.js';
@@ -46,14 +46,29 @@ interface InPlacePath {
 /** Runs a trial on a simulation whose stream is at its start. Unless that `isCaching`, it must call `locals()` at the end. */
 export type SimulateTrial<Result> = (simulation: Simulation, stream: StreamState) => Result;
 
+/** Lists the objects outside a system's machines that their states could hold. Returns null if it cannot be sure, as in a web page. */
+export function listConstants(system: System): readonly object[] | null {
+  const functions = [...new Set(listSystemMachines(system))].flatMap((own) => own?.flatMap(listFunctions) ?? []);
+  const find = (load: (path: string) => unknown) =>
+    (load('./captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(functions);
+  return tryInNode(find) ?? null;
+}
+
+interface AuditOptions extends SimulationOptions {
+  /** Whether all trials take the checked path. */
+  readonly checksAll?: boolean | undefined;
+  /** For a caller that knows the result already. */
+  readonly listConstants?: typeof listConstants;
+}
+
 export class AuditedSimulation {
   /** Its `tally` also counts the trials that ran in place, and not the audits. */
   readonly checked: Simulation;
   /** Whether an audit has failed after trials had run in place. The caller must then discard their results. */
   isDisputed = false;
   private readonly system: System;
-  private readonly options: SimulationOptions;
-  private readonly machines: readonly (readonly PlainMachine[] | null)[];
+  private readonly options: AuditOptions;
+  private readonly machines: SystemMachines;
   private readonly definitions: readonly object[];
   /** Undefined until it is needed. Null if all trials take the checked path. */
   private inPlace: InPlacePath | null | undefined;
@@ -62,21 +77,20 @@ export class AuditedSimulation {
   private credit = 0;
   private readonly stream = createStream();
 
-  /** @param checksAll whether all trials take the checked path */
-  constructor(system: System, options: SimulationOptions, checksAll = false) {
+  constructor(system: System, options: AuditOptions) {
     this.system = system;
     this.options = options;
     this.checked = new Simulation(system, options);
-    const byRole = new Map([...new Set(system.roles)].map((role) => [role, listMachines(role)]));
-    this.machines = system.roles.map((role) => byRole.get(role) ?? null);
-    this.definitions = [...byRole.values()].flatMap((own) => own?.map(({ definition }) => definition) ?? []);
-    const isAllowed = !checksAll && this.definitions.length > 0 && !this.definitions.some((one) => excluded.has(one));
+    this.machines = listSystemMachines(system);
+    this.definitions = [...new Set(this.machines)].flatMap((own) => own?.map(({ definition }) => definition) ?? []);
+    const isAllowed = !options.checksAll && this.definitions.length > 0 && !this.definitions.some((one) => excluded.has(one));
     if (!isAllowed) this.inPlace = null;
   }
 
   /** @param seed sets a stream to the start of the trial */
   run<Result>(trial: number, seed: (trial: number, stream: StreamState) => void, simulate: SimulateTrial<Result>): Result {
     const { checked, stream } = this;
+    if (this.inPlace === undefined) this.inPlace = this.prepare();
     if (this.inPlace !== null && this.credit <= 0) {
       const isDue = trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0;
       if (isDue || (!this.hasRunInPlace && !this.definitions.every((one) => audited.has(one)))) this.audit(trial, seed);
@@ -99,8 +113,7 @@ export class AuditedSimulation {
 
   /** Returns null if the trial needs the checked path. */
   private tryInPlace<Result>(trial: number, simulate: SimulateTrial<Result>): { readonly result: Result } | null {
-    if (this.inPlace === undefined) this.inPlace = this.prepare();
-    if (this.inPlace === null) return null;
+    if (!this.inPlace) return null;
     const { simulation, constants } = this.inPlace;
     const sourceUses = countSourceUses();
     simulation.trialNumber = trial;
@@ -117,10 +130,7 @@ export class AuditedSimulation {
   }
 
   private prepare(): InPlacePath | null {
-    const functions = [...new Set(this.machines)].flatMap((own) => own?.flatMap(listFunctions) ?? []);
-    const captured = tryInNode((load) =>
-      (load('./captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(functions),
-    );
+    const captured = (this.options.listConstants ?? listConstants)(this.system);
     if (!captured) return null;
     const constants = new Backup();
     for (const object of captured) constants.add(object as Fields, []);

@@ -1,9 +1,10 @@
 import type { NodeEvent } from '../../model/event.js';
-import { InPlaceStepper, type MessageSink } from '../../model/in-place-step.js';
+import { InPlaceStepper } from '../../model/in-place-step.js';
+import type { MessageSink } from '../../model/machine-stepper.js';
 import type { Local } from '../../model/local-step.js';
 import { isSpotChecked } from '../../model/local-step-fast-path.js';
 import type { RandomDelay } from '../../model/network.js';
-import type { PlainMachine } from '../../model/plain-machines.js';
+import type { SystemMachines } from '../../model/plain-machines.js';
 import type { SortingCopier } from '../../model/sorted-copy.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
@@ -34,7 +35,7 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
   private readonly slots: number[] = [];
   private free: number[] = [];
 
-  constructor(system: System, options: SimulationOptions, machines: readonly (readonly PlainMachine[] | null)[], constants: ReadonlySet<object>) {
+  constructor(system: System, options: SimulationOptions, machines: SystemMachines, constants: ReadonlySet<object>) {
     super(system, options);
     const { cache } = this.steps;
     this.stepper = new InPlaceStepper(system, this, machines, constants);

@@ -1,6 +1,7 @@
 import { type Effect, handlerName, type NodeEvent } from '../../model/event.js';
 import { createImpurityError, findKeyOrderHandlers, type Local, localStep } from '../../model/local-step.js';
-import { DirectStepper, type EffectSink } from '../../model/local-step-fast-path.js';
+import { CopyingStepper } from '../../model/copying-step.js';
+import type { DirectStepper, EffectSink } from '../../model/local-step-fast-path.js';
 import type { NodeEnd, System } from '../../model/system.js';
 import { firstDifference, type Value } from '../../model/value.js';
 import { runMuted } from '../../util/mute-console.js';
@@ -29,6 +30,8 @@ interface Variant {
   readonly locals: readonly Interner<CachedLocal>[];
   /** Those of them that are the `beginning`, as far as they have been needed. */
   readonly first: (CachedLocal | null)[];
+  /** The start of each node, for runs without caching. */
+  readonly starts: (Transition | null)[];
 }
 
 export interface Transition {
@@ -68,6 +71,7 @@ export class TransitionCache {
   private readonly variants: readonly Variant[];
   private readonly policy = new CachePolicy(MAX_MISS_RATE);
   private effects: Effect[] = [];
+  private last: { readonly before: CachedLocal; readonly event: AddressedEvent; readonly transition: Transition } | null = null;
   private bytes = 0;
   private nextId = 0;
 
@@ -75,8 +79,9 @@ export class TransitionCache {
    * @param checksAll whether every miss goes through all the checks of `localStep`
    * @param variants copies of the system with other inputs or roles, whose nodes may take part in a run. With any, a state
    *   stays valid after a step even while the cache is disabled, so that a caller can try several steps from it.
+   * @param showsStates whether the user's properties may read the states
    */
-  constructor(system: System, checksAll = false, variants: readonly System[] = []) {
+  constructor(system: System, checksAll = false, variants: readonly System[] = [], showsStates = true) {
     this.system = system;
     this.events = new EventTable(system.nodes);
     const sink: EffectSink = {
@@ -87,9 +92,9 @@ export class TransitionCache {
         this.effects.push({ action: 'toss', name, sides, ...(chance !== undefined && { chance }) }),
     };
     this.variants = [system, ...variants].map((one) => {
-      const freezing = checksAll ? null : new DirectStepper(one, sink, 'freeze');
+      const freezing = checksAll ? null : new CopyingStepper(one, sink, 'freeze', showsStates);
       const copying =
-        checksAll || variants.length > 0 ? freezing : new DirectStepper(one, sink, 'copy changes');
+        checksAll || variants.length > 0 ? freezing : new CopyingStepper(one, sink, 'copy changes', showsStates);
       return {
         system: one,
         beginning: initialLocals(one),
@@ -97,6 +102,7 @@ export class TransitionCache {
         copying,
         locals: one.roles.map(() => new Interner()),
         first: one.roles.map(() => null),
+        starts: one.roles.map(() => null),
       };
     });
   }
@@ -153,7 +159,7 @@ export class TransitionCache {
 
   /** @throws ProtocolError if the handler breaks a rule */
   step(before: CachedLocal, event: AddressedEvent): Transition {
-    if (!this.isEnabled) return this.compute(before, event);
+    if (!this.isEnabled) return this.variants.length > 1 ? this.recall(before, event) : this.compute(before, event);
     before.transitions ??= new Map();
     let transition = before.transitions.get(event);
     if (transition === undefined) {
@@ -181,6 +187,17 @@ export class TransitionCache {
     if (changed !== null) throw createImpurityError(node, handler, changed);
     for (const name of findKeyOrderHandlers(checked)) keyOrder.add(name);
     return transition;
+  }
+
+  /** Computes a step, unless it is a start or repeats the last step: a traitor tries a lie on its receiver before telling it. */
+  private recall(before: CachedLocal, event: AddressedEvent): Transition {
+    if (!before.started && before.up && event.event.event === 'start') {
+      const { starts } = before.variant;
+      starts[event.kind.node] ??= this.compute(before, event);
+      return starts[event.kind.node] as Transition;
+    }
+    if (this.last?.before !== before || this.last.event !== event) this.last = { before, event, transition: this.compute(before, event) };
+    return this.last.transition;
   }
 
   private compute(before: CachedLocal, addressed: AddressedEvent): Transition {

@@ -59,7 +59,7 @@ export class Arena implements SignatureWatcher {
     this.cache = new TransitionCache(system, false, [
       applyFaults(system, { byzantine: everyone }),
       ...variants,
-    ]);
+    ], !problem.judgesOnlyOutcomes);
     // A start without effects is no step of any run.
     this.watch(() => {
       for (const node of system.roles.keys())

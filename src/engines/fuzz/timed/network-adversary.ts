@@ -28,6 +28,8 @@ export interface NetworkObserver {
 export interface Chance {
   readonly loss: number;
   readonly random: Random;
+  /** Numbers the repetitions of a plan, so that each has other steps checked. */
+  readonly trial?: number;
   /** If given, it also draws the delays of those messages, and the adversary holds none back. */
   readonly delay?: Delay;
 }

@@ -285,7 +285,7 @@ export class TimedRunner implements Runner {
       rung = 0,
       range = 'usual',
       lengthFactor,
-      chance = { loss: 0, random: this.coins },
+      chance = { loss: 0, random: this.coins } as Chance,
     } = request;
     const streams: number[] = [];
     const beginStream = (): void => {
@@ -357,7 +357,7 @@ export class TimedRunner implements Runner {
       const ending = yield* judgeRunPaced(run, problem, {
         open,
         shouldStop: (isWaiting) => {
-          execution.keyOrder = isVerified(number, execution.steps) ? this.keyOrder : null;
+          execution.keyOrder = isVerified(chance.trial ?? number, execution.steps) ? this.keyOrder : null;
           meter?.update();
           if (countSteps() >= maxSteps || (open.length > 0 && witnesses.length === open.length)) return true;
           if (isFlooded()) return true;

@@ -1,0 +1,137 @@
+/* The work of a comparison at one loss rate. Tasks and their results are plain data, so that any thread can run them. */
+import { summarizeHistogram } from '../../stats/histogram.js';
+import { drain } from '../../util/drain-generator.js';
+import { silenceHandlers } from '../../util/mute-console.js';
+import type { TaskRunner } from '../batches/spare-cores.js';
+import { type Competition, selectLowest } from '../fuzz/successive-halving.js';
+import { listLiveNodes } from './build-system.js';
+import type { ComparedProtocol, Settings } from './options.js';
+import { buildSetup, type Recipe, type Setup } from './set-up.js';
+import { type Scenario, type Totals, TrialRunner, type Work } from './trials.js';
+
+/**
+ * The whole field competes at a few loss rates, and only its winners at every rate. Casts are fewer than plans, and differ
+ * less from each other, so they get more trials.
+ */
+export const SCREENING = { cast: { firstTrials: 24, winners: 3 }, plan: { firstTrials: 4, winners: 2 } };
+export const FINAL = { cast: { firstTrials: 200, winners: 1 }, plan: { firstTrials: 24, winners: 1 } };
+
+/** Competitions use other trials than measurements do, so that a winner's luck does not count. */
+export const FIRST_COMPETITION_TRIAL = 2 ** 24;
+
+export interface RateTask {
+  readonly recipe: Recipe;
+  readonly loss: number;
+  /** A screening finds the finalists. The final measures the worst of them. */
+  readonly stage: 'screening' | 'final';
+  /** Selects the random streams. */
+  readonly point: number;
+  readonly casts: readonly Scenario[];
+  readonly attacks: readonly Scenario[];
+  /** The number of traitors of the random plans that join a screening, if any do. */
+  readonly planTraitors: number;
+}
+
+export interface RateResult {
+  /** The positions of the winners among the task's `casts`, and the winners among its attacks. A final has one winner. */
+  readonly casts: readonly number[];
+  readonly attacks: readonly Scenario[];
+  readonly totals: Totals | null;
+  /** The warnings by their topics. */
+  readonly warnings: ReadonlyMap<string, string>;
+  /** The number of trials, for the progress bar. */
+  readonly trials: number;
+}
+
+export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
+  const warnings = new Map<string, string>();
+  const runner = new TrialRunner(setup, task.point, (text, topic) => {
+    if (text && !warnings.has(topic ?? text)) warnings.set(topic ?? text, text);
+  });
+  const { winners, totals } = yield* (task.stage === 'screening' ? screen : findWorst)(task, runner, setup.settings);
+  return {
+    casts: winners.map((one) => task.casts.indexOf(one)).filter((index) => index >= 0),
+    attacks: winners.filter((one) => 'plan' in one),
+    totals,
+    warnings,
+    trials: runner.trials,
+  };
+}
+
+type Ranking = Work<{ readonly winners: readonly Scenario[]; readonly totals: Totals | null }>;
+
+function* screen({ casts, attacks, planTraitors }: RateTask, runner: TrialRunner, { plans }: Settings): Ranking {
+  const winners = yield* compete(runner, casts, SCREENING);
+  if (planTraitors === 0) return { winners, totals: null };
+  // Half of the plans start from the positions and inputs at which silence does the most harm.
+  const field = Array.from({ length: plans }, (_, number): Scenario => {
+    const winner = number % 2 === 1 ? winners[(number >> 1) % winners.length] : undefined;
+    const cast = winner && 'cast' in winner && { cast: winner.cast };
+    return { kind: 'plan', traitors: planTraitors, plan: { number, beginning: [], ...cast } };
+  });
+  const strongest = yield* compete(runner, [...attacks, ...field], SCREENING);
+  return { winners: [...winners, ...strongest], totals: null };
+}
+
+function* findWorst({ casts, attacks }: RateTask, runner: TrialRunner, { trials }: Settings): Ranking {
+  let worst: { readonly winners: readonly Scenario[]; readonly totals: Totals } | undefined;
+  for (const finalists of [casts, attacks]) {
+    // The grader's QuickJS cannot compile a `yield*` in the head of a loop.
+    const winners = yield* compete(runner, finalists, FINAL);
+    for (const scenario of winners) {
+      const totals = yield* runner.measure(scenario, trials);
+      if (worst === undefined || isWorse(totals, worst.totals, trials)) worst = { winners, totals };
+    }
+  }
+  return worst as NonNullable<typeof worst>;
+}
+
+function compete<Entrant extends Scenario>(
+  runner: TrialRunner,
+  field: readonly Entrant[],
+  rules: Record<'cast' | 'plan', Competition>,
+): Work<Entrant[]> {
+  return selectLowest(
+    field,
+    rules[field.some((entrant) => 'plan' in entrant) ? 'plan' : 'cast'],
+    function* (entrant, trials) {
+      const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
+      // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
+      const isDelaying = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
+      const time = (isDelaying && summarizeHistogram(totals.time, 0.95).mean) || 0;
+      return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 16 - time / (1 + time) / 2 ** 22;
+    },
+  );
+}
+
+/** As in `tolerance`, making a handler throw is no attack. */
+export const countHarmless = ({ verdicts, endings }: Totals): number => verdicts.success + endings.error;
+
+/** A difference must exceed its standard error. Otherwise, choosing between equally strong attacks would bias the rate. */
+function isWorse(challenger: Totals, holder: Totals, trials: number): boolean {
+  const exceeds = (a: number, b: number): boolean =>
+    a - b > Math.sqrt(a * (1 - a / trials) + b * (1 - b / trials));
+  const [challengers, holders] = [countHarmless(challenger), countHarmless(holder)];
+  return (
+    exceeds(holders, challengers) ||
+    (!exceeds(challengers, holders) && exceeds(challenger.verdicts.unsafe, holder.verdicts.unsafe))
+  );
+}
+
+const PROBE_TRIALS = 4;
+
+/** Runs tasks on systems that it builds itself, as a worker must. */
+export function createRateRunner(protocols: ReadonlyMap<string, ComparedProtocol>, settings: Settings): TaskRunner<RateTask, RateResult> {
+  const build = ({ recipe, loss }: RateTask): Setup => buildSetup(protocols.get(recipe.label) as ComparedProtocol, recipe, loss, settings);
+  return {
+    run: (task) => runRateTask(task, build(task)),
+    probe: (task) =>
+      silenceHandlers(() => {
+        const setup = build(task);
+        const runner = new TrialRunner(setup, task.point, () => {});
+        const scenarios = [...task.casts.slice(0, 1), ...task.attacks.slice(0, 1)];
+        const totals = scenarios.map((scenario) => ({ ...drain(runner.measure(scenario, PROBE_TRIALS)) }));
+        return [totals, setup.criterion.description, setup.values, setup.timing, listLiveNodes(setup.system)];
+      }),
+  };
+}

@@ -1,0 +1,69 @@
+import { countSourceUses } from '../util/nondeterminism.js';
+import type { NodeEvent } from './event.js';
+import type { Local } from './local-step.js';
+import type { CopyMode, EffectSink } from './local-step-fast-path.js';
+import { type Fields, isObject } from './machine-data.js';
+import { type Instance, MachineStepper } from './machine-stepper.js';
+import { listSystemMachines } from './plain-machines.js';
+import { SortingCopier } from './sorted-copy.js';
+import type { System } from './system.js';
+import { deepEqual, type Value } from './value.js';
+
+/**
+ * The fast path for searches, which try several steps from one state. It calls a machine's own handler on a copy of the state,
+ * and copies the result. A step that leaves any of the facts of hidden-facts.ts goes to the checked path, and from then on the
+ * machine goes through its adapter, which keeps track of them.
+ */
+export class CopyingStepper extends MachineStepper {
+  /** For each machine, the copiers of the states that its handlers get, and of those that they leave. */
+  private readonly copiers = new Map<object, { readonly given: SortingCopier; readonly left: SortingCopier }>();
+  /** The state of the node that is running. */
+  private state: Value = null;
+
+  /** @param freezesStates whether the user's properties may see the states. Frozen ones are slower to copy. */
+  constructor(system: System, sink: EffectSink, mode: CopyMode, freezesStates: boolean) {
+    // A handler that changes its input leaves a fact too.
+    const machines = listSystemMachines(system).map((own, id) => (isObject(system.inputs[id]) ? null : own));
+    super(system, sink, machines, { mode, sharesMessages: true });
+    for (const machine of machines.flatMap((own) => own ?? [])) {
+      const left = new SortingCopier({ freezes: freezesStates, refusesSharing: true });
+      this.copiers.set(machine, { given: new SortingCopier({ isTrusted: true }), left });
+    }
+  }
+
+  override take(id: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local | null {
+    const instances = this.instances[id];
+    const isOrdinary = before.up && before.started && event.event !== 'crash' && event.event !== 'recover';
+    if (!instances || !isOrdinary || !instances.every(({ machine }) => machine.isFreeOfFacts()))
+      return super.take(id, before, event, keyOrder);
+    const sourceUses = countSourceUses();
+    this.state = before.state;
+    try {
+      const decisions = this.callHandlers(id, instances, event, before.decisions);
+      if (countSourceUses() !== sourceUses) return null;
+      const isSame = this.mode === 'copy changes' && deepEqual(this.state, before.state);
+      return { state: isSame ? before.state : this.state, decisions, up: true, started: true };
+    } catch {
+      return null;
+    }
+  }
+
+  protected override prepare(instance: Instance, id: number): void {
+    const { machine } = instance;
+    let part = this.state;
+    for (const name of machine.path) part = (part as Fields)[name] as Value;
+    instance.me = this.copiers.get(machine)?.given.copy(part) as Fields;
+    instance.node = this.createContext(id, this.system.inputs[id] ?? null);
+  }
+
+  protected override settle({ machine, me }: Instance): void {
+    const part = this.copiers.get(machine)?.left.copyTree(me) as Value;
+    this.state = replacePart(this.state, machine.path, part);
+  }
+}
+
+function replacePart(whole: Value, path: readonly string[], part: Value): Value {
+  if (path.length === 0) return part;
+  const [name, ...rest] = path as [string, ...string[]];
+  return Object.freeze({ ...(whole as object), [name]: replacePart((whole as Fields)[name] as Value, rest, part) });
+}
