@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { remove, tryReadFile } from './file-operations.mjs';
+import { remove, replaceFile, tryReadFile } from './file-operations.mjs';
 
 /**
  * A hash of files' names and contents.
@@ -22,6 +22,9 @@ export function hashFiles(root, paths, settings = '') {
   return hash.digest('hex').slice(0, 32);
 }
 
+/** What Python, the Finder and the Explorer leave beside the sources. */
+const LEFTOVER = /^(__pycache__|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini)$/;
+
 /**
  * @param {string} path
  * @returns {string[]} the file itself, or all below the folder, sorted
@@ -29,8 +32,7 @@ export function hashFiles(root, paths, settings = '') {
 export function listFiles(path) {
   const found = statSync(path, { throwIfNoEntry: false });
   if (!found?.isDirectory()) return found ? [path] : [];
-  // Python writes its caches beside its sources.
-  const names = readdirSync(path).filter((name) => name !== '__pycache__');
+  const names = readdirSync(path).filter((name) => !LEFTOVER.test(name));
   return names.sort().flatMap((name) => listFiles(join(path, name)));
 }
 
@@ -48,6 +50,13 @@ export const readStamp = (folder) => tryReadFile(stampPath(folder));
  * @param {string} sources
  */
 export const writeStamp = (folder, sources) => writeFileSync(stampPath(folder), sources);
+
+/**
+ * Writes the stamp of a folder that is in use, where an interruption must leave the old stamp.
+ * @param {string} folder
+ * @param {string} sources
+ */
+export const replaceStamp = (folder, sources) => replaceFile(stampPath(folder), sources);
 
 /** @param {string} folder */
 export const removeStamp = (folder) => remove(stampPath(folder));

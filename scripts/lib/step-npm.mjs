@@ -82,7 +82,6 @@ export function npmStep(name, { root, setup }, listNames, command) {
       const { packages, wanted, missing, obsolete } = inspect();
       // This is npm's cache of the folder's contents, which we are about to change.
       await remove(join(root, 'node_modules', '.package-lock.json'));
-      for (const path of obsolete) await remove(join(root, path));
 
       // A package is replaced together with those inside it.
       const outermost = new Set(missing.filter((path) => !packages[path]?.link).map(getOutermost));
@@ -98,6 +97,8 @@ export function npmStep(name, { root, setup }, listNames, command) {
           await remove(staging);
         }
       }
+      // Only now, because the old packages need these if the download fails.
+      for (const path of obsolete) await remove(join(root, path));
       for (const path of missing) {
         const { link, resolved = '' } = packages[path] ?? {};
         if (link) await linkWorkspace(join(root, path), join(root, resolved));

@@ -2,12 +2,15 @@
  * The set-up steps that create virtual environments. .venv has JupyterLab, and Node if the system's is too old. The
  * others are separate, so that a student's JupyterLab shows no grading tools. .venv-test and .venv-nbgrader import the
  * packages of .venv, and hold only those that it lacks.
+ *
+ * A step may fail or be interrupted at any point, so it never deletes an environment before its replacement is complete.
  */
 import { existsSync, mkdirSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { hashFiles, listFiles, readStamp, removeStamp, writeStamp } from './build-stamp.mjs';
+import { fileURLToPath } from 'node:url';
+import { hashFiles, listFiles, readStamp, removeStamp, replaceStamp } from './build-stamp.mjs';
 import { CommandError, UserError } from './errors.mjs';
-import { copyFile, remove, supportsSymlinks, tryReadFile } from './file-operations.mjs';
+import { copyFile, remove, renameWithRetries, supportsSymlinks, tryReadFile } from './file-operations.mjs';
 import { pythonOf, sitePackagesOf } from './paths.mjs';
 import { readInstallEnvironment, restrictToFirstIndex } from './pip-settings.mjs';
 import { capture } from './subprocess.mjs';
@@ -22,6 +25,8 @@ const papermill = 'kernel/python';
 /** The exporters behind JupyterLab's export menu. */
 const exporters = 'export/python';
 
+const RELOCATE = fileURLToPath(new URL('../relocate-venv.py', import.meta.url));
+
 /**
  * @param {import('./paths.mjs').Places} places
  * @param {boolean} ownNode
@@ -29,33 +34,40 @@ const exporters = 'export/python';
  */
 export function pythonStep(places, ownNode) {
   const { root, venv, python } = places;
-  const requirements = ['requirements.txt', ...(ownNode ? ['scripts/python/requirements-node.txt'] : [])];
-  const current = () =>
-    hashFiles(root, [installer, constraints, excludes, ...requirements, papermill, exporters]);
+  const withNode = ['requirements.txt', 'scripts/python/requirements-node.txt'];
+  const requirements = ownNode ? withNode : ['requirements.txt'];
+  const hashSources = (/** @type {string[]} */ files) =>
+    hashFiles(root, [installer, constraints, excludes, ...files, papermill, exporters]);
+  // An environment that has Node still serves once the system's Node has been upgraded.
+  const isDone = () => [requirements, withNode].some((files) => isStamped(venv, root, hashSources(files)));
   return {
     name: 'Python packages',
-    isDone: () => readStamp(venv) === computeStamp(venv, root, current()),
+    isDone,
     async run(exec) {
-      const hash = current();
-      // Update a complete environment in place, because JupyterLab may be running in it and the user may have added
-      // packages. Recreate an incomplete or moved one.
-      const inPlace = foldCase(readStamp(venv) ?? '').startsWith(computeStamp(venv, root));
-      await removeStamp(venv);
-      if (!inPlace) {
-        const base = await findPython();
-        await checkPathLength(base, places);
+      const isUsable = await reuseVenv(exec, places, venv);
+      if (isDone()) return;
+      const installPackages = async () => {
+        const hash = hashSources(requirements);
+        const env = await readInstallEnvironment(python, root);
+        // If uv has no wheel for this platform, pip installs the rest.
+        await succeeds(pipInstall(exec, python, env, ['--only-binary=:all:', '-r', installer]));
+        const wanted = [...requirementArguments(requirements), `./${papermill}`, `./${exporters}`];
+        const reinstall = ['papermill', 'nbconvert'].map((name) => `--reinstall-package=quorumlab-${name}`);
+        await install(exec, places, venv, env, wanted, {
+          uvOptions: [...reinstall, '--excludes', excludes],
+          hasPip: true,
+        });
+        await writeVenvStamp(venv, root, hash);
+      };
+      // Update in place, because JupyterLab may be running here and the user may have added packages. Both installers
+      // finish their downloads before they change anything, so the old stamp stays true if one fails.
+      if (isUsable) return installPackages();
+      const base = await findPython();
+      await checkPathLength(base, places);
+      await replaceVenv(venv, async () => {
         await createVenv(exec, base, venv);
-      }
-      const env = await readInstallEnvironment(python, root);
-      // If uv has no wheel for this platform, pip installs the rest.
-      await succeeds(pipInstall(exec, python, env, ['--only-binary=:all:', '-r', installer]));
-      const wanted = [...requirementArguments(requirements), `./${papermill}`, `./${exporters}`];
-      const reinstall = ['papermill', 'nbconvert'].map((name) => `--reinstall-package=quorumlab-${name}`);
-      await install(exec, places, venv, env, wanted, {
-        uvOptions: [...reinstall, '--excludes', excludes],
-        hasPip: true,
+        await installPackages();
       });
-      writeStamp(venv, computeStamp(venv, root, hash));
     },
   };
 }
@@ -98,25 +110,28 @@ export function venvStep(places, name, venv, contents) {
   const { requirements = [], packages = [], sharesPackages = false, copies = [] } = contents;
   const { root, python } = places;
   const listShared = () => (sharesPackages ? listPinnedPackages(places) : []);
-  const current = () => {
-    const hash = hashFiles(root, [constraints, ...requirements], [...packages, ...listShared()].join());
-    return computeStamp(venv, root, hash);
-  };
+  const hashSources = () =>
+    hashFiles(root, [constraints, ...requirements], [...packages, ...listShared()].join());
+  const isDone = () => isStamped(venv, root, hashSources());
   return {
     name,
-    isDone: () => readStamp(venv) === current(),
+    isDone,
     async run(exec) {
+      await reuseVenv(exec, places, venv);
+      if (isDone()) return;
       const env = await readInstallEnvironment(python, root);
-      await createVenv(exec, python, venv, ['--without-pip']);
-      const stamp = current();
-      for (const file of copies.flatMap((folder) => listFiles(join(places.venv, folder))))
-        copyFile(file, join(venv, relative(places.venv, file)));
-      const uvOptions = sharesPackages ? sharePackages(places, venv, listShared()) : [];
-      await install(exec, places, venv, env, [...requirementArguments(requirements), ...packages], {
-        uvOptions,
-        hasPip: sharesPackages,
+      await replaceVenv(venv, async () => {
+        await createVenv(exec, python, venv, ['--without-pip']);
+        const hash = hashSources();
+        for (const file of copies.flatMap((folder) => listFiles(join(places.venv, folder))))
+          copyFile(file, join(venv, relative(places.venv, file)));
+        const uvOptions = sharesPackages ? sharePackages(places, venv, listShared()) : [];
+        await install(exec, places, venv, env, [...requirementArguments(requirements), ...packages], {
+          uvOptions,
+          hasPip: sharesPackages,
+        });
+        await writeVenvStamp(venv, root, hash);
       });
-      writeStamp(venv, stamp);
     },
   };
 }
@@ -154,15 +169,67 @@ function sharePackages({ root, venv: source }, venv, names) {
 }
 
 /**
- * Creates an empty environment in place of any old one.
+ * Makes an existing environment usable without a download: after an interrupted replacement, a move of the project, or
+ * a patch release of Python.
+ * @param {import('./setup.mjs').Exec} exec
+ * @param {import('./paths.mjs').Places} places
+ * @param {string} venv
+ * @returns {Promise<boolean>} false if it is missing, incomplete or made for a Python that is gone
+ */
+async function reuseVenv(exec, places, venv) {
+  await settleReplacement(venv);
+  const sources = readStamp(venv)?.split('\n').at(-1);
+  if (!sources || !existsSync(pythonOf(venv))) return false;
+  if (isStamped(venv, places.root, sources)) return true;
+  // Some commands may be rewritten and others not, so an interruption must lead here again at any path.
+  await replaceStamp(venv, `relocating\n${sources}`);
+  if (!(await succeeds(exec(pythonOf(venv), [RELOCATE, sitePackagesOf(places.venv) ?? ''])))) return false;
+  await writeVenvStamp(venv, places.root, sources);
+  return true;
+}
+
+/** @param {string} venv */
+const getBackupPath = (venv) => `${venv}.replaced`;
+
+/**
+ * Keeps the old environment aside until the new one is complete. It is not built elsewhere and renamed, because an
+ * environment records its own path.
+ * @param {string} venv
+ * @param {() => Promise<void>} create writes the stamp last
+ */
+async function replaceVenv(venv, create) {
+  if (existsSync(venv)) await renameWithRetries(venv, getBackupPath(venv));
+  try {
+    await create();
+  } finally {
+    await settleReplacement(venv);
+  }
+}
+
+/**
+ * Deletes the old environment if its replacement is complete, and otherwise puts it back.
+ * @param {string} venv
+ */
+async function settleReplacement(venv) {
+  const backup = getBackupPath(venv);
+  if (!existsSync(backup)) return;
+  if (readStamp(venv) === undefined) {
+    await remove(venv);
+    await renameWithRetries(backup, venv);
+  } else {
+    await removeStamp(backup);
+    await remove(backup);
+  }
+}
+
+/**
  * @param {import('./setup.mjs').Exec} exec
  * @param {string} python
  * @param {string} venv
  * @param {string[]} [options]
  */
 async function createVenv(exec, python, venv, options = []) {
-  await removeStamp(venv);
-  await remove(venv);
+  await remove(venv); // a link whose target is gone
   mkdirSync(venv, { recursive: true });
   // On Linux, venv fails if it cannot create lib64 as a link to lib. It accepts an existing folder.
   if (process.platform === 'linux' && !supportsSymlinks(venv)) mkdirSync(join(venv, 'lib64'));
@@ -219,16 +286,21 @@ async function succeeds(command) {
 }
 
 /**
- * Returns the stamp of an environment. It includes the project's and the interpreter's paths, because moving the
- * project or upgrading Python breaks the environment.
+ * Returns the stamp of an environment. It includes the project's and the interpreter's paths, because the environment
+ * must be checked and adapted if either changes.
  * @param {string} venv
  * @param {string} root
- * @param {string} [sources] a hash
+ * @param {string} sources a hash
  */
-function computeStamp(venv, root, sources = '') {
-  const python = pythonOf(venv);
-  return existsSync(python) ? foldCase(`${root}\n${realpathSync(python)}\n${sources}`) : 'no Python';
-}
+const computeStamp = (venv, root, sources) =>
+  foldCase(`${root}\n${realpathSync(pythonOf(venv))}\n${sources}`);
+
+/** @type {(venv: string, root: string, sources: string) => boolean} */
+const isStamped = (venv, root, sources) =>
+  existsSync(pythonOf(venv)) && readStamp(venv) === computeStamp(venv, root, sources);
+
+/** @type {(venv: string, root: string, sources: string) => Promise<void>} */
+const writeVenvStamp = (venv, root, sources) => replaceStamp(venv, computeStamp(venv, root, sources));
 
 /**
  * On Windows, terminals spell the same folder differently: c:\users and C:\Users.

@@ -1,4 +1,5 @@
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -7,6 +8,7 @@ import {
   realpathSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,6 +24,7 @@ import {
 import { hashFiles, writeStamp } from '../../scripts/lib/build-stamp.mjs';
 import { commandsOf, type Places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { setUp, WORKBOOK } from '../../scripts/lib/setup.mjs';
+import { folderWith } from '../support/temp-folder.js';
 import { refuseLinks } from './file-system-traits.ts';
 
 /** Runs the real set-up steps in a temporary folder, with fake pip, uv, npm and build commands. */
@@ -77,6 +80,7 @@ async function execute(_file: string, args: string[], { cwd = places.root }: { c
 
 function nameOf(args: string[]): string {
   const test = args.some((word) => word.startsWith(places.testVenv)) ? ' test' : '';
+  if (args[0]?.endsWith('relocate-venv.py')) return 'relocate';
   if (args.includes('venv')) return `venv${test}`;
   if (args.includes('ensurepip')) return 'ensurepip';
   if (args.includes('uv')) return `uv${test}`;
@@ -178,29 +182,137 @@ test.each([
   expect(await run()).toEqual(again);
 });
 
-test('recreates .venv after the checkout is moved', async () => {
-  await run();
-  const moved = resolvePaths(`${places.root} moved`);
-  renameSync(places.root, moved.root);
-  places = moved;
-  // The build step renews the kernel's snapshot, which has paths too.
-  expect(await run()).toEqual(['build', ...python]);
+function moveCheckout(root: string): void {
+  renameSync(places.root, root);
+  places = resolvePaths(root);
+}
+
+function replacePython(): void {
+  renameSync(places.python, `${places.python}3.13`);
+  symlinkSync(`${places.python}3.13`, places.python);
+}
+
+/** Marks an environment, and returns whether the mark is still there. */
+function markVenv(venv: string): () => boolean {
+  put('mark', '', venv);
+  return () => existsSync(join(venv, 'mark'));
+}
+
+test('downloads nothing after the checkout is moved, or moved back', async () => {
+  const parts = [...WORKBOOK, 'pythonTestTools', 'nbgrader'] as const;
+  await run(parts);
+  for (const root of [`${places.root} moved`, places.root]) {
+    moveCheckout(root);
+    // The build step renews the kernel's snapshot, which has paths too.
+    expect(await run(parts)).toEqual(['build', 'relocate', 'relocate', 'relocate']);
+    expect(await run(parts)).toEqual([]);
+  }
 });
 
-test.skipIf(process.platform === 'win32')('recreates .venv after its Python is replaced', async () => {
+test.skipIf(process.platform === 'win32')(
+  'keeps .venv if it works with a Python that was replaced',
+  async () => {
+    await run();
+    replacePython();
+    expect(await run()).toEqual(['relocate']);
+    expect(await run()).toEqual([]);
+  },
+);
+
+test.skipIf(process.platform === 'win32')(
+  'recreates .venv if it does not work with a new Python',
+  async () => {
+    await run();
+    const isOld = markVenv(places.venv);
+    replacePython();
+    failing = ['relocate'];
+    expect(await run()).toEqual([...python, 'relocate'].sort());
+    expect(isOld()).toBe(false);
+    expect(readdirSync(places.root).filter((name) => name.startsWith('.venv'))).toEqual(['.venv']);
+  },
+);
+
+test.each([
+  ['new requirements', 'requirements.txt', 'another'],
+  ['a Node of its own', 'package.json', '{"engines":{"node":">=999.0.0"}}'],
+])('a failure to download %s leaves .venv working, however often it is repeated', async (_, path, text) => {
+  put('requirements.txt', '');
+  put('scripts/python/requirements-node.txt', 'node');
   await run();
-  renameSync(places.python, `${places.python}3.13`);
-  const { symlinkSync } = await import('node:fs');
-  symlinkSync(`${places.python}3.13`, places.python);
-  expect(await run()).toEqual(python);
+  const isOld = markVenv(places.venv);
+  const before = readFileSync(join(places.root, path), 'utf8');
+  put(path, text);
+  for (const _ of [1, 2]) {
+    failing = ['pip uv', 'uv', 'pip'];
+    await expect(run()).rejects.toThrow('it broke');
+  }
+  put(path, before);
+  expect(await run()).toEqual([]);
+  expect(isOld()).toBe(true);
 });
+
+test('puts the old .venv back if it cannot be recreated', async () => {
+  await run();
+  moveCheckout(`${places.root} moved`);
+  const isOld = markVenv(places.venv);
+  failing = ['relocate', 'pip uv', 'uv', 'pip'];
+  await expect(run()).rejects.toThrow('it broke');
+  expect(isOld()).toBe(true);
+  expect(await run()).toEqual(['build', 'relocate']);
+});
+
+test.each(['failed', 'killed'])('keeps an additional environment whose update has %s', async (ending) => {
+  put('scripts/python/requirements-test.txt', 'old');
+  await run(['pythonTestTools']);
+  const isOld = markVenv(places.testVenv);
+  put('scripts/python/requirements-test.txt', 'new');
+  // A killed process cleans up nothing, so it leaves the files as they are during the download.
+  const duringDownload = join(folderWith({}), 'checkout');
+  failing = ['uv test', 'pip'];
+  const update = setUp(['pythonTestTools'], {
+    places,
+    execute: (file, args, options) => {
+      if (nameOf(args) === 'uv test') cpSync(places.root, duringDownload, { recursive: true });
+      return execute(file, args, options);
+    },
+  });
+  await expect(update).rejects.toThrow('it broke');
+  if (ending === 'killed') {
+    rmSync(places.root, { recursive: true });
+    renameSync(duringDownload, places.root);
+    rmSync(places.lock, { recursive: true });
+  }
+  put('scripts/python/requirements-test.txt', 'old');
+  expect(await run(['pythonTestTools'])).toEqual([]);
+  expect(isOld()).toBe(true);
+});
+
+test("installs nothing after the system's Node is upgraded to a supported version", async () => {
+  put('scripts/python/requirements-node.txt', 'node');
+  put('kernel/package.json', '{"engines":{"node":">=999.0.0"}}');
+  await run();
+  put('kernel/package.json', '{"engines":{"node":">=18.0.0"}}');
+  expect(await run(['jupyter'])).toEqual([]);
+});
+
+test.each(['src/.DS_Store', 'src/._index.ts', 'src/Thumbs.db', 'kernel/python/.DS_Store'])(
+  "a file manager's %s makes nothing out of date",
+  async (path) => {
+    await run();
+    put(path, 'icons');
+    expect(await run()).toEqual([]);
+  },
+);
 
 test('keeps the old npm packages if installing a new lockfile fails', async () => {
   await run();
+  // The new lockfile has dropped this dependency.
+  put('typescript/node_modules/helper/package.json', '{"version":"0.1.0"}', places.nodeModules);
   lockfile({ typescript: '2.0.0' });
   failing = ['ci'];
   await expect(run()).rejects.toThrow('it broke');
   expect(readVersion('typescript')).toBe('1.0.0');
+  expect(readVersion('typescript/node_modules/helper')).toBe('0.1.0');
   expect(await run()).toEqual(['build', ...packages]);
   expect(readVersion('typescript')).toBe('2.0.0');
 });

@@ -1,9 +1,9 @@
 /** The Python steps of the set-up, with the real pip and uv and with indexes of this test's own. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
+import { commandsOf, places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { readInstallEnvironment, restrictToFirstIndex } from '../../scripts/lib/pip-settings.mjs';
 import { runPendingSteps } from '../../scripts/lib/setup.mjs';
 import { testStep, venvStep } from '../../scripts/lib/step-python.mjs';
@@ -16,7 +16,8 @@ function createWheel(name: string, version: string, dependencies: string[] = [])
   const info = `${name}-${version}.dist-info`;
   const requires = dependencies.map((dependency) => `Requires-Dist: ${dependency}\n`).join('');
   const files = {
-    [`${name}.py`]: strToU8(`version = '${version}'`),
+    [`${name}.py`]: strToU8(`version = '${version}'\ndef main(): print(__file__)`),
+    [`${info}/entry_points.txt`]: strToU8(`[console_scripts]\n${name} = ${name}:main\n`),
     [`${info}/METADATA`]: strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n${requires}`),
     [`${info}/WHEEL`]: strToU8('Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n'),
     [`${info}/RECORD`]: strToU8(''),
@@ -201,6 +202,24 @@ test.each([
   for (const text of spellings) expect(message).not.toContain(text);
   expect(findText(project.setup, spellings)).toEqual([]);
   expect(findText(home, spellings).filter((file) => !file.endsWith('pip.conf'))).toEqual([]);
+});
+
+test('after the project is moved, the commands of an environment run without a download', async () => {
+  configure({ pip: `no-index = true\nfind-links = ${join(home, 'wheels')}` });
+  const install = (project: typeof places) =>
+    runPendingSteps([[venvStep(project, 'tools', project.siteVenv, { packages: ['tiny'] })]], project);
+  let project = createProject();
+  await install(project);
+  configure({ pip: 'no-index = true' });
+  for (const name of ['plain', 'a(1)', "Zoë's (copy) $HOME"]) {
+    const root = join(project.root, '..', name);
+    renameSync(project.root, root);
+    project = { ...resolvePaths(root), venv: places.venv, python: places.python };
+    await install(project);
+    const { output } = await capture(join(commandsOf(project.siteVenv), 'tiny'), []);
+    expect(output.trim()).toBe(join(sitePackagesOf(project.siteVenv)!, 'tiny.py'));
+    expect(findText(commandsOf(project.siteVenv), ['Müller'])).toEqual([]);
+  }
 });
 
 describe.each(['uv', 'pip'])(

@@ -1,6 +1,6 @@
 /** Builds the start-up snapshot for this version of Node, in the kernel's dist folder. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadTslab } from '../compiler/load-tslab.js';
@@ -9,7 +9,13 @@ import { isProvidedType, providedTypes, providePackages } from '../modules/provi
 import { stampFile } from '../util/file-changes.js';
 import { removeTree, renameWithRetries, tempPathFor } from '../util/temp-files.js';
 import type { SnapshotInput } from './snapshot-contents.js';
-import { buildLockFolder, canUseSnapshot, snapshotFile, stampsFile } from './snapshot-files.js';
+import {
+  buildLockFolder,
+  canUseSnapshot,
+  isOfOtherNode,
+  snapshotFile,
+  stampsFile,
+} from './snapshot-files.js';
 
 /** Written by `kernel/bundle.mjs`. */
 const MINIFIED_COMPILER = fileURLToPath(distUrl('snapshot/compiler.cjs'));
@@ -83,6 +89,8 @@ export async function buildSnapshot(packages: readonly string[]): Promise<void> 
     renameWithRetries(blob, snapshotFile);
     renameWithRetries(stamps, stampsFile);
     await removeTree(buildLockFolder);
+    const folder = dirname(snapshotFile);
+    for (const file of readdirSync(folder).filter(isOfOtherNode)) await removeTree(join(folder, file));
   } finally {
     await removeTree(scratch);
   }

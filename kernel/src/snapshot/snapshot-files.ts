@@ -17,6 +17,10 @@ const ownTypes = fileURLToPath(distUrl('types/cell/index.d.ts'));
 /** Exists during a background build, and after a failed one. */
 export const buildLockFolder = `${snapshotFile}.begun`;
 
+/** Whether a file in the kernel's folder belongs to the snapshot of another version of Node. */
+export const isOfOtherNode = (file: string): boolean =>
+  /^snapshot-v\d/.test(file) && !file.startsWith(`snapshot-${process.version}-`);
+
 /** Windows cannot replace a running process. */
 export const canUseSnapshot = process.platform !== 'win32' && process.execve !== undefined;
 

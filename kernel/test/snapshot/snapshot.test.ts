@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { hostname, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { isOfOtherNode, snapshotFile, stampsFile } from '../../src/snapshot/snapshot-files.js';
 import { tempPathFor } from '../../src/util/temp-files.js';
 import { Client } from '../support/kernel-client.js';
 
@@ -38,6 +39,18 @@ test('tempPathFor() removes temporary files left by dead local processes, but no
   const left = [...names.slice(1).map((name) => `a.${name}`), basename(own)];
   expect(readdirSync(folder).sort()).toEqual(left.sort());
   rmSync(folder, { recursive: true });
+});
+
+test("a new snapshot makes only those of other Node versions obsolete, and none of the kernel's other files", () => {
+  const obsolete = [
+    'snapshot-v22.0.0-1.blob',
+    'snapshot-v22.0.0-1.json',
+    `snapshot-${process.version}0-1.blob`,
+  ];
+  // Machines with different processors may share the folder.
+  const current = [basename(snapshotFile), basename(stampsFile), `snapshot-${process.version}-1.blob`];
+  const files = [...obsolete, ...current, 'snapshot', 'snapshot-made-from', 'main.js'];
+  expect(files.filter(isOfOtherNode)).toEqual(obsolete);
 });
 
 test.runIf(process.platform === 'linux')(
