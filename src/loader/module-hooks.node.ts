@@ -16,7 +16,9 @@ export function resolve(
   context: ResolveHookContext,
   nextResolve: Next<ResolveHookContext, ResolveFnOutput>,
 ): ResolveFnOutput {
-  if (specifier === 'quorumlab' && context.conditions.includes('require')) {
+  // Node 22.18 and early releases of 24 pass a set.
+  const isRequired = [...context.conditions].includes('require');
+  if (specifier === 'quorumlab' && isRequired) {
     return { url: new URL('../index.js', import.meta.url).href, format: 'module', shortCircuit: true };
   }
   // A `data:` module has no location to resolve from.
@@ -27,8 +29,7 @@ export function resolve(
   if (!isPath || isInPackage(context.parentURL ?? '')) return nextResolve(specifier, context);
   const file = resolveFile(specifier, context.parentURL) ?? specifier;
   // `require` does not accept URLs.
-  const isRequired = context.conditions.includes('require') && file.startsWith('file:');
-  return nextResolve(isRequired ? fileURLToPath(file) : file, context);
+  return nextResolve(isRequired && file.startsWith('file:') ? fileURLToPath(file) : file, context);
 }
 
 export function load(

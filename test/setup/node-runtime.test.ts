@@ -37,7 +37,7 @@ function listConflicts(paths: string[], versions: string[]): string[] {
   });
 }
 
-test.each(['>=22.22.2', '^22.22.2 || ^24.15.0 || >=26.0.0'])(
+test.each(['>=22.18.0', '^22.22.2 || ^24.0.0 || >=26.0.0'])(
   'interprets the version range %s as npm does',
   (range) => {
     const expected = VERSIONS.filter((version) => semver.satisfies(version, range));
@@ -51,8 +51,20 @@ test('rejects an unsupported version range syntax', () => {
 
 test('the set-up uses the system Node only if every package in the lockfile supports it', () => {
   const accepted = VERSIONS.filter((version) => isSystemNodeSupported(places.root, version));
-  expect(accepted).toEqual(expect.arrayContaining(['22.22.2', '24.15.0', '26.0.0']));
+  expect(accepted).not.toEqual([]);
   expect(listConflicts(Object.keys(packages), accepted)).toEqual([]);
+});
+
+test('the set-up installs a second Node only if a package refuses the first, or it cannot run TypeScript files', () => {
+  const demands = Object.entries(packages).flatMap(([path, { engines }]) =>
+    path.includes('node_modules/') ? (engines?.node ?? []) : [],
+  );
+  const ranges = [...new Set(demands)].map((range) => new semver.Range(range, { loose: true }));
+  const working = VERSIONS.filter(
+    (version) => semver.gte(version, '22.18.0') && ranges.every((range) => range.test(version)),
+  );
+  expect(working).toEqual(expect.arrayContaining(['22.18.0', '24.0.0', '26.0.0']));
+  expect(working.filter((version) => !isSystemNodeSupported(places.root, version))).toEqual([]);
 });
 
 test("the Node version pinned in requirements-node.txt passes the set-up's own version check", () => {

@@ -262,7 +262,9 @@ function withImportCondition<T>(specifier: string, path: string, work: () => T):
           return next(wanted, context);
         }
         importing = undefined;
-        const conditions = context.conditions.map((name) => (name === 'require' ? 'import' : name));
+        const names = [...context.conditions].map((name) => (name === 'require' ? 'import' : name));
+        // Node 22.18 and early releases of 24 pass a set, and need one back.
+        const conditions = (Array.isArray(context.conditions) ? names : new Set(names)) as string[];
         return next(wanted, { ...context, conditions });
       },
     });
