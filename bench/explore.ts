@@ -1,6 +1,6 @@
 /*
- * Benchmarks `explore` on the reference model against a hand-optimized search, SPIN and a naive search. Process startup
- * is excluded. All must find the same numbers of states and transitions.
+ * Benchmarks `explore` on the reference model against SPIN and a naive search. Process startup is excluded.
+ * All must find the same numbers of states and transitions.
  */
 import { fail } from 'node:assert';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -66,7 +66,6 @@ export function benchExplore(): void {
 function contenders(size: Size & { readonly plain: boolean }): Contender[] {
   const all = [
     { name: 'explore', file: 'measure-explore.ts', rounds: ROUNDS },
-    { name: 'hand-optimized search', file: 'optimized-search.ts', rounds: ROUNDS },
     ...(size.plain
       ? [{ name: 'naive: objects, JSON strings', file: 'naive-search.ts', rounds: PLAIN_ROUNDS }]
       : []),
@@ -215,13 +214,8 @@ export function benchLarge(): void {
 /** Measures the latency on a small model after JIT warm-up. */
 function reportWarm(): void {
   console.log(`\n${titleOf(SMALL)}, after ${WARM_UPS} warm-up searches: milliseconds\n`);
-  for (const [name, file] of [
-    ['explore (target: 15)', 'measure-explore.ts'],
-    ['hand-optimized search', 'optimized-search.ts'],
-  ] as const) {
-    const runs = Array.from({ length: ROUNDS }, () => inChild(file, SMALL, WARM_UPS));
-    row(name, (1000 * median(runs.map(({ seconds }) => seconds))).toFixed(1));
-  }
+  const runs = Array.from({ length: ROUNDS }, () => inChild('measure-explore.ts', SMALL, WARM_UPS));
+  row('explore (target: 15)', (1000 * median(runs.map(({ seconds }) => seconds))).toFixed(1));
 }
 
 function titleOf({ leaders, acceptors, lose }: Size): string {

@@ -41,7 +41,7 @@ import { onTimeout } from './two-phase-commit-timeouts.js';
 
 /**
  * Assignments that no current notebook contains. Each keeps its check and its id, so that students' older copies still
- * run and grade. Nothing else depends on this folder, apart from the public type `AcceptorHandlers`.
+ * run and grade. This folder also has the written answer `paxosReport`, and the public type `AcceptorHandlers`.
  */
 export const RETIRED = {
   /** Retired. The marker rule. */

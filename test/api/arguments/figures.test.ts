@@ -1,6 +1,7 @@
 /** The invalid arguments that the functions of `quorumlab/figures` refuse. */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { expect, test } from 'vitest';
 import * as library from '../../../src/index.js';
 import { Figure, lossCurve, paxosRound, run, sweep } from '../../../src/index.js';
 import { asked, graphed, one, open, register, rows, swept } from './fixtures.js';
@@ -91,6 +92,7 @@ testRefusals('figures', {
       /^`lieutenant` of orderTree .* from 1 to 3, but is 0\.$/,
     ],
     [() => call.orderTree(plotted, { lieutenant: 1, names: ['A'] }), /names/],
+    [() => call.orderTree(plotted, { lieutenant: 1, depth: 1 }), /has no option 'depth'/],
     [
       () => call.orderTree(one, { lieutenant: 1 }),
       /^orderTree needs a run of the oral messages .* a message of type 'Collect'/,
@@ -268,4 +270,39 @@ testRefusals('figures', {
     [() => call.verdictMatrix([{ candidate: 'own bit' }]), /but was given an array of length 1\.$/],
     [() => call.verdictMatrix(judged, { nam: 'x' }), /no option 'nam': it takes name/],
   ],
+});
+
+const DRAW = {
+  lossCurve: (options: object) => call.lossCurve(swept, options),
+  curve: (options: object) => call.curve(rows, { x: 'nodes', y: 'rate', percent: true, ...options }),
+  heatMap: (options: object) => call.heatMap(rows, map(options)),
+  panels: (options: object) => call.panels([figure], options),
+  spaceTime: (options: object) => call.spaceTime(one, options),
+  timeline: (options: object) => call.timeline([asked], register, options),
+  acceptorGrid: (options: object) => call.acceptorGrid(one, options),
+  judgedRun: (options: object) =>
+    call.judgedRun(judged, { candidate: 'always 0', claim: 'validity', ...options }),
+  toleranceMap: (options: object) => call.toleranceMap([open], options),
+};
+
+test.each<[keyof typeof DRAW, string[]]>([
+  ['lossCurve', ['measure', 'asked', 'title', 'xTitle', 'yTitle', 'xRange', 'yRange', 'xType', 'yType']],
+  ['lossCurve', ['showlegend', 'fontSize', 'width', 'height', 'greyscale', 'layout']],
+  ['curve', ['exact', 'reference', 'guess', 'failure']],
+  ['heatMap', ['x', 'y', 'value', 'flag', 'name', 'zRange']],
+  ['panels', ['name']],
+  ['spaceTime', ['timerNames', 'selfMessages', 'from']],
+  ['timeline', ['label', 'points']],
+  ['acceptorGrid', ['quorum', 'highlight']],
+  ['judgedRun', ['candidate']],
+  ['toleranceMap', ['boundary', 'boundaryLabel']],
+])('%s refuses an unknown option, and -1 for each of %j', (name, options) => {
+  expect(() => DRAW[name]({ unknown: 1 })).toThrow("has no option 'unknown'");
+  for (const option of options)
+    expect(() => DRAW[name]({ [option]: -1 })).toThrow(new RegExp(`\\b${option}\\b.* -1\\b`));
+});
+
+test('heatMap refuses a label for a flag that it was not given, and the options of a numeric axis', () => {
+  expect(() => DRAW.heatMap({ flagLabel: 'unsafe' })).toThrow(/`flag`.*undefined/);
+  expect(() => DRAW.heatMap({ xType: 'log' })).toThrow("has no option 'xType'");
 });
