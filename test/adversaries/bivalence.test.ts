@@ -15,6 +15,7 @@ import {
   waitForAll,
 } from '../../src/protocols/consensus/naive-protocols.js';
 import { paxosLedBy, raftDeciding } from '../../src/protocols/consensus/single-value-paxos-raft.js';
+import { requireCases } from '../support/require-cases.js';
 import { randomTable } from './random-protocols.js';
 
 /** To run more cases: CASES=5000 npx vitest run bivalence. */
@@ -109,9 +110,11 @@ describe('bivalence() names the assumption of the FLP theorem that is not met', 
 
 describe(`bivalence on ${CASES} random protocols`, () => {
   test.each([2, 3])('is inconclusive for at most one protocol in a hundred with %i nodes', (nodes) => {
+    const meet = requireCases('a defeat');
     const found = Array.from({ length: CASES }, (_, seed) => {
       const protocol = randomTable(seed, { nodes, values: [0, 1], states: 3, coins: seed % 10 === 0 });
       const one = bivalence(protocol, { nodes, steps: 50, limits: { states: 2_000 } });
+      meet('a defeat', one.verdict === 'defeated');
       if (one.verdict === 'defeated') expectViolation(one);
       return one.verdict;
     });

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { freezeCanonical } from '../../src/model/freeze-canonical.js';
 import { canonicalJson, firstDifference, type Value } from '../../src/model/value.js';
+import { requireCases } from '../support/require-cases.js';
 
 /** Any value the model allows. */
 const value = fc.letrec<{ value: Value }>((tie) => ({
@@ -33,8 +34,13 @@ describe('values are compared by structure', () => {
   });
 
   test('two values have the same canonical JSON if and only if they are equal', () => {
+    const meet = requireCases('equal objects', 'different values');
     fc.assert(
-      fc.property(value, value, (a, b) => {
+      fc.property(value, value, fc.boolean(), (a, other, isEqual) => {
+        // Two independent values are hardly ever equal.
+        const b = isEqual ? reversed(a) : other;
+        meet('equal objects', typeof a === 'object' && a !== null && firstDifference(a, b, '') === null);
+        meet('different values', firstDifference(a, b, '') !== null);
         expect(canonicalJson(a, '') === canonicalJson(b, '')).toBe(firstDifference(a, b, '') === null);
       }),
     );

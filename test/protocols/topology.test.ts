@@ -8,6 +8,7 @@ import {
   type Topology,
   topology,
 } from '../../src/protocols/topology.js';
+import { requireCases } from '../support/require-cases.js';
 
 const SIZES = [1, 2, 3, 4, 7];
 
@@ -61,10 +62,13 @@ function allDistances({ out }: Topology): number[][] {
 }
 
 test('distances and strong connectivity match the Floyd–Warshall algorithm', () => {
+  const meet = requireCases('a connected graph', 'a disconnected graph');
   fc.assert(
     fc.property(digraphs, (graph) => {
       const all = allDistances(graph);
       for (const from of graph.out.keys()) expect(distancesFrom(graph, from)).toEqual(all[from]);
+      meet('a connected graph', graph.out.length > 2 && isStronglyConnected(graph));
+      meet('a disconnected graph', !isStronglyConnected(graph));
       expect(isStronglyConnected(graph)).toBe(all.flat().every(Number.isFinite));
     }),
   );

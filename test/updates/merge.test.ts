@@ -6,6 +6,7 @@ import { parseNotebook } from '../../src/jupyter/parse-ipynb.js';
 import { planUpdate } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { isNote } from '../../src/updates/update-notes.js';
+import { requireCases } from '../support/require-cases.js';
 import { SEED } from '../support/seed.js';
 import { code, createNotebook, text, update } from './sample-notebooks.js';
 
@@ -302,6 +303,7 @@ describe('with random edits by both the student and the teacher,', () => {
       .match(new RegExp(`${author}\\d+;`, 'g')) ?? [];
 
   test('no text that the student typed is ever lost', async () => {
+    const meet = requireCases('edits on both sides', 'an edited copy without its stamp');
     const round = fc.record({ mine: changes, elsewhere: changes, theirs: changes, losesStamp: fc.boolean() });
     const property = fc.asyncProperty(fc.array(round, { minLength: 1, maxLength: 4 }), async (rounds) => {
       const student = createEditor('student');
@@ -322,6 +324,8 @@ describe('with random edits by both the student and the teacher,', () => {
         expect(findWords(copy, '[a-z]+')).toEqual(expect.arrayContaining([...typed, ...added]));
         // The student's cells are kept whole, and not just quoted, unless they were imported.
         const own = edited.cells.filter((cell) => /student\d/.test(getSource(cell)));
+        meet('edits on both sides', own.length > 0 && added.length > 0);
+        meet('an edited copy without its stamp', own.length > 0 && losesStamp);
         expect(copy.cells.map(getSource)).toEqual(expect.arrayContaining(own.map(getSource)));
         const again = await planUpdate({
           release,

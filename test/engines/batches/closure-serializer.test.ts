@@ -16,6 +16,7 @@ import { experiments, recorded, sample, solve } from '../../../dist/index.js';
 import { ed25519 } from '../../../dist/protocols/byzantine/ed25519.js';
 import * as protocols from '../../../dist/protocols/index.js';
 import { root } from '../../cli/run-cli.js';
+import { requireCases } from '../../support/require-cases.js';
 import { buildClosure, COPYABLE, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
 
 afterEach(removeGlobals);
@@ -185,9 +186,12 @@ test('preserves the strict mode of a function defined in an ES module', () => {
 });
 
 test('a generated closure is either refused or copied exactly', async () => {
+  const meet = requireCases('a copy', 'a refusal');
   await fc.assert(
     fc.asyncProperty(shapeChains, fc.integer({ min: 1, max: 99 }), async (shapes, value) => {
       const copy = await copyOf(buildClosure(shapes, value)).catch((error: unknown) => error);
+      meet('a copy', typeof copy === 'function');
+      meet('a refusal', typeof copy !== 'function');
       if (typeof copy === 'function') expect(copy()).toBe(value);
       else expect(copy).toBeInstanceOf(SerializationError);
     }),

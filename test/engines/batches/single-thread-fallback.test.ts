@@ -13,6 +13,7 @@ import {
   toss,
 } from '../../../dist/index.js';
 import { sampleInParallel, sweepInParallel } from '../../../dist/parallel.node.js';
+import { requireCases } from '../../support/require-cases.js';
 import { buildClosure, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
 import { waitForWorkers } from './wait-for-workers.js';
 
@@ -39,6 +40,7 @@ const dice = (threshold: () => number) =>
   });
 
 test('sample gives equal counts with one and two workers for protocols that use randomly generated closures', () => {
+  const meet = requireCases('two workers', 'the fallback');
   const batches = waitForWorkers();
   fc.assert(
     fc.property(shapeChains, fc.integer({ min: 1, max: 5 }), (shapes, threshold) => {
@@ -49,6 +51,8 @@ test('sample gives equal counts with one and two workers for protocols that use 
       expect(two.high.rate).toBeCloseTo(1 - threshold / 6, 1);
       // The serializer must be right without the help of the audit.
       expect(warning).not.toContain('discarded');
+      meet('two workers', warning === '');
+      meet('the fallback', warning !== '');
       if (warning === '') expect(batches.answered).toBeGreaterThan(before);
     }),
     { numRuns: 15 },

@@ -147,12 +147,15 @@ type Graph = ReturnType<typeof buildGraph>;
 
 const CASES = Number(process.env.CASES ?? 40);
 const SMALL = 150;
+/** Few small protocols have a fair cycle. These do. */
+const CYCLIC_SEEDS = [42, 94, 105, 166, 193];
+const SEEDS = new Set([...Array.from({ length: CASES }, (_, i) => i + 1), ...CYCLIC_SEEDS]);
 
 test('liveness verdicts match a brute-force check, and counterexamples are fair lassos, on random protocols', () => {
   let holds = 0;
   let ends = 0;
   let cycles = 0;
-  for (let seed = 1; seed <= CASES; seed++) {
+  for (const seed of SEEDS) {
     const { system, faults } = randomCase(seed);
     const { states, transitions } = explore(system, { faults, limits: { states: SMALL } });
     if (states > SMALL) continue;
@@ -180,7 +183,7 @@ test('liveness verdicts match a brute-force check, and counterexamples are fair 
     }
   }
   expect(Math.min(holds, ends)).toBeGreaterThan(CASES / 20);
-  if (CASES >= 100) expect(cycles).toBeGreaterThan(0);
+  expect(cycles).toBeGreaterThanOrEqual(CYCLIC_SEEDS.length);
 });
 
 const holdsAt = ({ behaviour, states }: Graph, key: string, property: Property, system: System): boolean =>

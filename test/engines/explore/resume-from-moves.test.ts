@@ -15,6 +15,7 @@ import {
   twoGenerals,
 } from '../../../src/index.js';
 import { canonicalJson } from '../../../src/model/value.js';
+import { requireCases } from '../../support/require-cases.js';
 import { Draw } from '../draw.js';
 import {
   type Faults,
@@ -58,6 +59,7 @@ function plainState(system: System, faults: Faults, moves: readonly Move[]): Sta
 }
 
 test(`possibleMoves and a resumed search match the reference search on ${CASES} random protocols`, () => {
+  const meet = requireCases('a trace after the first moves');
   const kinds = new Set<string>();
   let inTheMiddle = 0;
   for (let seed = 1; seed <= CASES; seed++) {
@@ -92,6 +94,7 @@ test(`possibleMoves and a resumed search match the reference search on ${CASES} 
     expect(shorter.properties.map(({ steps }) => steps)).toEqual(verdicts.map(({ steps }) => steps));
     for (const one of result.properties) {
       if (one.moves === null) continue;
+      meet('a trace after the first moves', moves.length > 0 && one.moves.length > 0);
       expect(one.moves).toHaveLength(one.steps as number);
       expect(replay(system, [...moves, ...one.moves])).toEqual(one.run);
     }

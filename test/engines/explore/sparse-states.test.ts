@@ -20,6 +20,7 @@ import {
   setTimer,
   system,
 } from '../../../src/index.js';
+import { requireCases } from '../../support/require-cases.js';
 import raft from '../models/raft.js';
 import { type Found, plainSearch } from './oracles/plain-search.js';
 import { randomCase } from './random-protocols.js';
@@ -69,6 +70,7 @@ test('state counts and shortest traces match the reference search, no matter whe
 });
 
 test('a search with sparse state encoding matches the reference search under a `within` constraint', () => {
+  const meet = requireCases('a state outside the constraint');
   vi.spyOn(walks, 'numberEventsByWalks').mockReturnValue();
   for (let seed = 1; seed <= CASES / 2; seed++) {
     const { system, faults, properties } = randomCase(seed);
@@ -76,12 +78,14 @@ test('a search with sparse state encoding matches the reference search under a `
     const found = plainSearch(system, faults, properties, Infinity, undefined, undefined, ({ locals }) =>
       within(buildEnd(system, locals) as never),
     );
+    meet('a state outside the constraint', Number(found?.outside) > 0);
     for (const events of [-1, 4])
       expectFound(exploreWith(events, system, { faults, properties, within }), found as Found, seed);
   }
 });
 
 test('sparse and packed state encodings give the same results with symmetry reduction, Byzantine nodes, `from` and `limits.copies`', () => {
+  const meet = requireCases('a resumed search', 'a traitor');
   const summarize = (events: number, model: System, options: ExploreOptions) => {
     const { states, transitions, outside, depth, properties } = exploreWith(events, model, options);
     return { states, transitions, outside, depth, steps: properties.map(({ steps }) => steps) };
@@ -98,6 +102,8 @@ test('sparse and packed state encodings give the same results with symmetry redu
       limits: { copies: 1 + (seed % 2), depth: 7 },
     });
     const moves = explore(system, { faults, properties }).properties.find((one) => one.moves)?.moves;
+    meet('a resumed search', Boolean(moves?.length));
+    meet('a traitor', !system.network.fifo);
     if (moves) compare(system, { faults, properties, from: moves });
     const byzantine = { 0: [{ type: 'X', hops: 0 }] };
     if (!system.network.fifo) compare(system, { faults: { byzantine }, properties, limits: { depth: 7 } });

@@ -9,6 +9,7 @@ import { send } from '../../../src/model/actions.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
 import { the } from '../../figures/inspect-figure.js';
+import { requireCases } from '../../support/require-cases.js';
 import { randomCase } from './random-protocols.js';
 
 const graph = (exploration: Exploration) => buildStateGraph(the(getSearchSetup(exploration)), exploration);
@@ -54,10 +55,12 @@ test('the graph of Paxos with one leader and one acceptor is a chain of a start 
 });
 
 test('the graph has as many states and transitions as the search counted, on random protocols', () => {
+  const meet = requireCases('over 100 states');
   for (let seed = 1; seed <= 15; seed++) {
     const { system: random, faults } = randomCase(seed);
     const exploration = explore(random, { faults });
     if (exploration.states > 2000) continue;
+    meet('over 100 states', exploration.states > 100);
     expect({ seed, ...countGraph(exploration) }).toEqual({ seed, ...countsOf(exploration) });
   }
 });

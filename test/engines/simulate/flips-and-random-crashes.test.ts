@@ -10,6 +10,7 @@ import { broadcast, decide, flip, toss } from '../../../src/model/actions.js';
 import type { Crash } from '../../../src/model/faults.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
+import { requireCases } from '../../support/require-cases.js';
 import { systems } from '../random-systems.js';
 import { isLikely } from '../statistics.js';
 
@@ -192,12 +193,17 @@ describe('a random crash', () => {
   const text = (one: System, options: object) => JSON.stringify(run(one, { ...options, mostEvents: 150 }));
 
   test('with probability 1 equals an unconditional crash, and with probability 0 equals no crash', () => {
+    const meet = requireCases('a crash that matters');
     fc.assert(
       fc.property(systems(), where, (one, options) => {
         const { crash } = one.faults;
         const sure = crash.map(({ chance: _, ...rest }) => rest);
         const always = sure.map((rest) => ({ ...rest, chance: 1 }));
         expect(text(withCrash(one, always), options)).toBe(text(withCrash(one, sure), options));
+        meet(
+          'a crash that matters',
+          text(withCrash(one, sure), options) !== text(withCrash(one, []), options),
+        );
         const never = sure.map((rest) => ({ ...rest, chance: 0 }));
         expect(text(withCrash(one, never), options)).toBe(text(withCrash(one, []), options));
       }),

@@ -15,6 +15,7 @@ import { constant, exponential } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
 import { sampleInParallel, sweepInParallel } from '../../../src/parallel/sample-in-parallel.node.js';
+import { requireCases } from '../../support/require-cases.js';
 import { systems } from '../random-systems.js';
 import { isLikely } from '../statistics.js';
 import { referenceRun } from './reference-simulator.js';
@@ -119,11 +120,14 @@ test('measure receives runs that are stopped at `until`', () => {
 });
 
 test('the run of a random system stopped at `until` matches the reference simulator', () => {
+  const meet = requireCases('a run that is stopped', 'a run that ends earlier');
   const where = fc.record({ seed: fc.integer(), until: fc.constantFrom(0, 0.5, 1, 2, 3.5, 8) });
   fc.assert(
     fc.property(systems(), where, (one, options) => {
       const found = run(one, { ...options, maxEvents: 150 });
       const expected = referenceRun(one, { ...options, mostEvents: 150 });
+      meet('a run that is stopped', found.stoppedAt === options.until);
+      meet('a run that ends earlier', found.finished && found.stoppedAt !== options.until);
       expect(found.events).toEqual(expected.events);
       expect(found.messages).toEqual(expected.messages);
       expect([found.finished, found.stoppedAt]).toEqual([expected.finished, expected.stoppedAt]);

@@ -6,6 +6,7 @@ import { broadcast, decide, flip, send, setTimer, toss } from '../../../src/mode
 import { role } from '../../../src/model/role.js';
 import { type System, system } from '../../../src/model/system.js';
 import { ArgumentError } from '../../../src/util/errors.js';
+import { requireCases } from '../../support/require-cases.js';
 import { election, ticking, untilAcknowledged, untilHeads } from './cyclic-protocols.js';
 import { randomEndless } from './random-cyclic-systems.js';
 import { withoutSymmetry } from './solve-without-symmetry.js';
@@ -341,6 +342,7 @@ const SMALL = [
 ];
 
 test('bounds from truncated runs enclose and approach the exact solution on random cyclic protocols', () => {
+  const meet = requireCases('tight bounds');
   let found = 0;
   let involved = 0;
   // Other seeds may be rejected, but only because a run never ends.
@@ -371,6 +373,7 @@ test('bounds from truncated runs enclose and approach the exact solution on rand
       const open = 1 - (cut.outcomes.all?.lower.at(loss).value as number);
       const messages = exact.expected.messages?.at(loss).value as number;
       expect(messages).toBeGreaterThanOrEqual(counted - 1e-9);
+      meet('tight bounds', open < 1e-6);
       if (open < 1e-6) expect(messages).toBeCloseTo(counted, 3);
     }
     const plain = withoutSymmetry(one, { counts: { messages: messagesSent } });

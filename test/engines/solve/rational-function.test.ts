@@ -27,6 +27,7 @@ import {
   valueAt,
 } from '../../../src/engines/solve/algebra/rational-function.js';
 import { type Rational, rational } from '../../../src/engines/solve/algebra/rational-number.js';
+import { requireCases } from '../../support/require-cases.js';
 
 const whole = fc.bigInt({ min: -9n, max: 9n });
 const fraction = fc.tuple(whole, fc.bigInt({ min: 1n, max: 9n })).map(([a, b]) => rational(a, b));
@@ -70,6 +71,7 @@ describe.each([1, 2, 3])('for polynomials in %i unknowns', (unknowns) => {
   const last = unknowns - 1;
 
   test('the GCD divides both arguments and leaves coprime quotients', () => {
+    const meet = requireCases('a common divisor that is not constant');
     fc.assert(
       fc.property(
         wholePolynomials(unknowns),
@@ -83,6 +85,7 @@ describe.each([1, 2, 3])('for polynomials in %i unknowns', (unknowns) => {
           const left = divide(x, found);
           const right = divide(y, found);
           if (left === null || right === null) throw new Error('it does not divide them');
+          meet('a common divisor that is not constant', totalDegree(shared) > 0);
           // Every common divisor divides the GCD.
           expect(divide(found, shared)).not.toBeNull();
           expect(totalDegree(polynomialGcd(left, right, last))).toBe(0);
@@ -92,17 +95,20 @@ describe.each([1, 2, 3])('for polynomials in %i unknowns', (unknowns) => {
   });
 
   test('division inverts multiplication, and returns null if there is a remainder', () => {
+    const meet = requireCases('a remainder');
     fc.assert(
       fc.property(wholePolynomials(unknowns), wholePolynomials(unknowns), (a, b) => {
         if (isZero(b)) return;
         const back = divide(multiply(a, b), b);
         expect(back === null ? null : isZero(add(back, negative(a)))).toBe(true);
+        meet('a remainder', totalDegree(b) > 0);
         if (totalDegree(b) > 0) expect(divide(add(multiply(a, b), ONE), b)).toBeNull();
       }),
     );
   });
 
   test('reducing a rational function preserves its value and leaves it in lowest terms', () => {
+    const meet = requireCases('a factor to cancel', 'a polynomial');
     fc.assert(
       fc.property(
         polynomials(unknowns, fraction),
@@ -115,6 +121,7 @@ describe.each([1, 2, 3])('for polynomials in %i unknowns', (unknowns) => {
           if (isZero(below)) return;
           const small = lowestTerms(ratioOf(above, below));
           const value = evaluate(below, at);
+          meet('a factor to cancel', totalDegree(shared) > 0 && value.numerator !== 0n && !isZero(above));
           if (value.numerator !== 0n) {
             expect(valueAt(small, at)).toEqual(quotient(evaluate(above, at), value));
           }
@@ -124,6 +131,7 @@ describe.each([1, 2, 3])('for polynomials in %i unknowns', (unknowns) => {
             last,
           );
           if (!isZero(small.numerator)) expect(totalDegree(rest)).toBe(0);
+          meet('a polynomial', isPolynomial(small));
           if (isPolynomial(small)) expect(small.denominator).toEqual(ONE);
           const lowest = Math.min(...small.denominator.terms.keys());
           expect((small.denominator.terms.get(lowest) as bigint) > 0n).toBe(true);
@@ -168,6 +176,7 @@ describe('rational functions', () => {
     .map(([above, below]) => lowestTerms(ratioOf(above, below)));
 
   test('support sums, products and geometric series consistently with evaluation', () => {
+    const meet = requireCases('a geometric series');
     fc.assert(
       fc.property(some, some, points, (a, b, at) => {
         const x = valueAt(a, at);
@@ -176,6 +185,7 @@ describe('rational functions', () => {
         expect(valueAt(plus(a, b), at)).toEqual(sum(x, y));
         expect(valueAt(times(a, b), at)).toEqual(product(x, y));
         const rest = sum(rational(1n), product(rational(-1n), x));
+        meet('a geometric series', rest.numerator !== 0n && x.numerator !== 0n);
         if (rest.numerator !== 0n)
           expect(valueAt(geometricSeries(a), at)).toEqual(quotient(rational(1n), rest));
       }),

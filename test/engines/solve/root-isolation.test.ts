@@ -17,6 +17,7 @@ import {
   toRational,
 } from '../../../src/engines/solve/algebra/rational-number.js';
 import { findRoots } from '../../../src/engines/solve/algebra/root-isolation.js';
+import { requireCases } from '../../support/require-cases.js';
 
 /** Builds a polynomial from ascending coefficients. Decimals are exact, so 0.5 is 1/2. */
 const of = (...ascending: (number | bigint)[]): Polynomial =>
@@ -119,6 +120,7 @@ describe('findRoots on random polynomials', () => {
   });
 
   test('finds exactly the planted roots, each inside its isolating interval', () => {
+    const meet = requireCases('several roots');
     fc.assert(
       fc.property(fc.array(fc.tuple(fractions, powers), { maxLength: 6 }), hills, (linear, without) => {
         const made = product(
@@ -129,6 +131,7 @@ describe('findRoots on random polynomials', () => {
           .filter((root) => root > 0 && root < 1)
           .sort((x, y) => x - y);
         const found = roots(made);
+        meet('several roots', known.length > 1);
         expect(found.map(({ value }) => value)).toEqual(known);
         for (const { between, value } of found) {
           const exact = linear
@@ -142,6 +145,7 @@ describe('findRoots on random polynomials', () => {
   });
 
   test("finds a root at every sign change, and no more than Descartes' rule of signs allows", () => {
+    const meet = requireCases('a sign change');
     fc.assert(
       fc.property(fc.array(fc.integer({ min: -9, max: 9 }), { minLength: 2, maxLength: 8 }), (ascending) => {
         fc.pre(ascending.some((one) => one !== 0));
@@ -156,6 +160,7 @@ describe('findRoots on random polynomials', () => {
           );
         for (let i = 1; i < 996; i++) {
           if (signAt(i) * signAt(i + 1) >= 0) continue;
+          meet('a sign change');
           expect(found.some(({ value }) => value * 997 >= i && value * 997 <= i + 1)).toBe(true);
         }
         // Descartes: of (1 + x)^n f(1/(1 + x)), whose positive roots are those of f between 0 and 1.
@@ -173,6 +178,7 @@ describe('findRoots on random polynomials', () => {
   });
 
   test('returns each root with a polynomial that changes sign across its isolating interval', () => {
+    const meet = requireCases('an interval', 'an exact root');
     fc.assert(
       fc.property(fc.array(fc.integer({ min: -9, max: 9 }), { minLength: 2, maxLength: 8 }), (ascending) => {
         fc.pre(ascending.some((one) => one !== 0));
@@ -180,6 +186,8 @@ describe('findRoots on random polynomials', () => {
           const [low, high] = between.map((end) =>
             sign(evaluate(of(...polynomial.map(BigInt)), [end]).numerator),
           ) as [number, number];
+          meet('an interval', less(...between));
+          meet('an exact root', !less(...between));
           if (less(...between)) expect(low * high).toBe(-1);
           else expect(low).toBe(0);
         }

@@ -8,6 +8,7 @@ import type { NetworkOptions } from '../../../src/model/network.js';
 import { role, type Step } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
 import type { Acceptor } from '../../../src/protocols/paxos/paxos.js';
+import { requireCases } from '../../support/require-cases.js';
 import { Draw } from '../draw.js';
 import { randomStar } from './random-star-systems.js';
 import { randomSystem } from './random-systems.js';
@@ -86,10 +87,15 @@ describe('symmetry reduction preserves the solved polynomials', () => {
   });
 
   test('for unrestricted random protocols', () => {
+    const meet = requireCases('a degree above 2');
     for (let seed = 0; seed < 150; seed++) {
       const one = randomSystem(`plain ${seed}`);
       const plain = solveUnreduced(one);
       if (!plain.complete) continue;
+      meet(
+        'a degree above 2',
+        Object.values(plain.outcomes).some(({ degree }) => degree > 2),
+      );
       expect(polynomials(solve(one, { limits: LIMITS })), `seed ${seed}`).toEqual(polynomials(plain));
     }
   });

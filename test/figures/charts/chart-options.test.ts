@@ -30,6 +30,7 @@ import {
   twoGenerals,
   uniform,
 } from '../../../src/index.js';
+import { requireCases } from '../../support/require-cases.js';
 import { axisOf, labelsOf, the, tracesOf } from '../inspect-figure.js';
 
 const swept = sweep(twoGenerals, { messages: [1, 2, 4], loss: range(0, 1, 0.25) }, { trials: 100, seed: 3 });
@@ -105,6 +106,7 @@ test('spaceTime() keeps its step slider when given a title, and refuses unsuppor
 });
 
 test('at any size and font size, no curve runs through a label', () => {
+  const meet = requireCases('labels on the curves');
   const sizes = fc.record({
     width: fc.integer({ min: 380, max: 1200 }),
     height: fc.integer({ min: 280, max: 700 }),
@@ -118,6 +120,7 @@ test('at any size and font size, no curve runs through a label', () => {
     const yScale = (size.height - margin.t - margin.b) / span('y');
     const labels = readList(figure.layout, 'annotations').filter(({ text }) => text !== '');
     expect(labels).toHaveLength(figure.layout.showlegend ? 0 : 3);
+    meet('labels on the curves', labels.length > 0);
     for (const label of labels) {
       const covers = (x: unknown, y: unknown): boolean =>
         Math.abs(Number(x) - Number(label.x)) * xScale < textWidth(String(label.text), fontSize) / 2 &&
@@ -127,7 +130,9 @@ test('at any size and font size, no curve runs through a label', () => {
       );
     }
   });
-  fc.assert(property, { numRuns: 8, examples: [[{ width: 400, height: 280, fontSize: 19 }]] });
+  // Most sizes leave no room for labels, and get a legend.
+  const roomy = { width: 1000, height: 600, fontSize: 12 };
+  fc.assert(property, { numRuns: 8, examples: [[{ width: 400, height: 280, fontSize: 19 }], [roomy]] });
 });
 
 test('the y axis zooms in on the confidence intervals and is marked as zoomed, unless `yRange` is given', () => {

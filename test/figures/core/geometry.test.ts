@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Box, boxesOverlap, corners, distanceTo, isWithin } from '../../../src/figures/core/geometry.js';
+import { requireCases } from '../../support/require-cases.js';
 
 const box = (x: number, y: number, width: number, height: number, angle = 0): Box => ({
   x,
@@ -30,7 +31,14 @@ test('the overlap test accounts for rotation', () => {
 });
 
 test('the overlap test is symmetric', () => {
-  fc.assert(fc.property(anyBox, anyBox, (a, b) => boxesOverlap(a, b) === boxesOverlap(b, a)));
+  const meet = requireCases('an overlap', 'no overlap');
+  fc.assert(
+    fc.property(anyBox, anyBox, (a, b) => {
+      meet('an overlap', boxesOverlap(a, b));
+      meet('no overlap', !boxesOverlap(a, b));
+      expect(boxesOverlap(a, b)).toBe(boxesOverlap(b, a));
+    }),
+  );
 });
 
 test('measures the distance from a box to a segment, which is 0 if they intersect', () => {

@@ -16,6 +16,7 @@ import { system } from '../../../src/model/system.js';
 import { randomBank } from '../../../src/protocols/snapshots/bank.js';
 import { topology } from '../../../src/protocols/topology.js';
 import { ArgumentError } from '../../../src/util/errors.js';
+import { requireCases } from '../../support/require-cases.js';
 import { axisOf, labelsOf, pathsOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 
 const names = ['A', 'B'];
@@ -213,6 +214,7 @@ const withCuts = (count: number) =>
 
 describe('for random runs and cuts', () => {
   test('a cut crosses each node between the correct two events, and messages that cross it are highlighted', () => {
+    const meet = requireCases('a message in transit', 'an orphan');
     fc.assert(
       fc.property(withCuts(1), ([execution, [before = []]]) => {
         const figure = spaceTime(execution, { cuts: { cut: cutFrom(execution, before) } });
@@ -246,6 +248,8 @@ describe('for random runs and cuts', () => {
           sides.flatMap(({ sent, received, arrow }) =>
             sent === wanted && received !== wanted ? [arrow] : [],
           );
+        meet('a message in transit', listArrows(true).length > 0);
+        meet('an orphan', listArrows(false).length > 0);
         expect(listBands(figure, 'in channel')).toEqual(listArrows(true));
         expect(listBands(figure, 'orphan')).toEqual(listArrows(false));
         expect(figure.alt).toContain(
@@ -257,6 +261,7 @@ describe('for random runs and cuts', () => {
   });
 
   test('the earlier of two cuts stays on the left, and they touch only between simultaneous events', () => {
+    const meet = requireCases('different cuts', 'cuts in the same gap');
     fc.assert(
       fc.property(withCuts(2), fc.boolean(), ([execution, [a = [], b = []]], reversed) => {
         const early = a.map((count, id) => Math.min(count, b[id] as number));
@@ -279,6 +284,8 @@ describe('for random runs and cuts', () => {
         for (const [id, count] of early.entries()) {
           const [before, after] = [count - 1, count].map((place) => ownEvents(execution, id)[place]?.time);
           if (before === after) continue;
+          meet('different cuts', count !== late[id]);
+          meet('cuts in the same gap', count === late[id]);
           expect(findCrossing(left, id)).toBeLessThan(findCrossing(right, id));
           // Each is still between its own events.
           if (before !== undefined) expect(findCrossing(left, id)).toBeGreaterThan(before);

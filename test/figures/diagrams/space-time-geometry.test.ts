@@ -95,6 +95,7 @@ describe.each([
   });
 
   test("no cross that marks a lost message lies on another message's arrow", () => {
+    expect(pictures.flatMap(({ lost }) => lost)).not.toEqual([]);
     const covering = pictures.filter(({ arrows, lost }) =>
       lost.some((own) => arrows.filter((path) => measureDistance(the(own.at(-1)), path) < 6).length > 1),
     );

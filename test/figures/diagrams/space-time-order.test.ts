@@ -11,6 +11,7 @@ import {
   run,
   spaceTime,
 } from '../../../src/index.js';
+import { requireCases } from '../../support/require-cases.js';
 
 const halves = referencePaxos({ acceptors: 4, mutant: 'half-quorum' });
 const found = counterexample(halves, consistency, { reduce: { dropDead: true, symmetry: true } });
@@ -24,6 +25,7 @@ test('`orderBy` draws independent rounds one after the other', () => {
 });
 
 test('orderSteps() turns a run with faults into a valid run in which each node sees the same events', () => {
+  const meet = requireCases('a new order');
   const system = referencePaxos({ leaders: 3 });
   const faults = { lose: 2, duplicate: 2, crash: { nodes: [3], atMost: 1 }, recover: 1 };
   const listViews = ({ events }: Run) =>
@@ -37,6 +39,10 @@ test('orderSteps() turns a run with faults into a valid run in which each node s
     }
     const original = replay(system, moves);
     const ordered = orderSteps(original, 'round');
+    meet(
+      'a new order',
+      ordered.events.some(({ node }, i) => node !== original.events[i]?.node),
+    );
     expect(listViews(ordered)).toEqual(listViews(original));
     for (const { sent, arrived, lostAt, duplicatedAt, receivedBy } of ordered.messages) {
       expect(arrived ?? lostAt ?? Infinity).toBeGreaterThan(duplicatedAt ?? sent);

@@ -12,6 +12,7 @@ import {
 } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { nameStudentPages, renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { groupBy } from '../../../src/util/collections.js';
+import { requireCases } from '../../support/require-cases.js';
 import { createCourse, flagged, generals, grade, HEADER, moodle, paxos, wrong } from './grade-class.js';
 import { grader } from './stand-in.js';
 import { createFolder, notebook, zip } from './support.js';
@@ -349,6 +350,7 @@ describe('manual grade overrides', () => {
 });
 
 test('in a randomly generated class, every file and student is accounted for, and no student is merged or split', async () => {
+  const meet = requireCases('a student with two uploads', 'a student who may be split', 'an absent student');
   const names = [
     ['Wei', 'Chen'],
     ['Zoë', 'Müller'],
@@ -442,6 +444,8 @@ test('in a randomly generated class, every file and student is accounted for, an
       const parts = [...new Set(own.map(({ student }) => student))];
       const hasNamesake = people.filter(({ name }) => name === people[owner]!.name).length > 1;
       const isClear = layout === 'Canvas' || (!hasNamesake && own.every(isIdentified));
+      meet('a student with two uploads', isClear && own.length > 1);
+      meet('a student who may be split', !isClear && parts.length > 1);
       if (isClear) expect(parts).toHaveLength(1);
       else if (parts.length > 1) for (const part of parts) expect(warningText.normalize()).toContain(part);
     }
@@ -451,6 +455,7 @@ test('in a randomly generated class, every file and student is accounted for, an
     );
     for (const { name, entry, mayHaveSubmitted } of students.filter(({ uploads }) => uploads.length === 0)) {
       expect(warningText).toContain(name);
+      meet('an absent student', !mayHaveSubmitted);
       if (!mayHaveSubmitted) expect(inputs.map(({ owner }) => `${owner}@x.org`)).not.toContain(entry?.email);
     }
   });

@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { requireCases } from '../../support/require-cases.js';
 import { append, createCopy, createEssayCourse, MISPLACEMENTS, reword, solve } from './essay-course.js';
 
 /** Moodle's time of a submission, and the share of the points that it leaves. */
@@ -92,51 +93,76 @@ async function runCourse({ uploads, hasGroups, hasClassList, isReworded, newPoin
   return runs;
 }
 
-describe.each(fc.sample(plans, { seed: 7, numRuns: Number(process.env.CLASSES ?? 12) }))(
-  'generated class %#',
-  (plan) => {
-    let graded: ReturnType<typeof runCourse> | undefined;
-    const listRuns = () => (graded ??= runCourse(plan));
+const PLANS = fc.sample(plans, { seed: 7, numRuns: Number(process.env.CLASSES ?? 12) });
 
-    test('everything that was handed in is accounted for', async () => {
-      for (const { students, files, getPoints, readCard } of await listRuns()) {
-        for (const { name, place, extra, answer, upload, time, hasMark, isResubmitted } of students) {
-          const listed = files.filter(
-            ({ path, status, reason }) => path.startsWith(upload) && (status === 'graded' || reason),
+test('the generated classes have the cases that the rules are about', () => {
+  const meet = requireCases(
+    'misplaced work',
+    'a file',
+    'a blank',
+    'a new version',
+    'late',
+    'no time',
+    'new points',
+    'groups',
+  );
+  for (const { uploads, newPoints, hasGroups } of PLANS) {
+    meet('groups', hasGroups);
+    for (const { first, second } of uploads) {
+      const { isSolved, place, extra, time } = first;
+      meet('misplaced work', place !== null && place[0] in MISPLACEMENTS);
+      meet('a file', extra !== null);
+      meet('a blank', place === null && extra === null);
+      meet('a new version', place !== null && time.share !== undefined && second !== null);
+      meet('late', isSolved && time.share === 0.5);
+      meet('no time', isSolved && time.share === undefined);
+      meet('new points', isSolved && time.share !== undefined && newPoints !== 4);
+    }
+  }
+});
+
+describe.each(PLANS)('generated class %#', (plan) => {
+  let graded: ReturnType<typeof runCourse> | undefined;
+  const listRuns = () => (graded ??= runCourse(plan));
+
+  test('everything that was handed in is accounted for', async () => {
+    for (const { students, files, getPoints, readCard } of await listRuns()) {
+      for (const { name, place, extra, answer, upload, time, hasMark, isResubmitted } of students) {
+        const listed = files.filter(
+          ({ path, status, reason }) => path.startsWith(upload) && (status === 'graded' || reason),
+        );
+        expect(listed).toHaveLength(extra ? 2 : 1);
+        if (place) expect(readCard(name, 'E.3'), place[0]).toContain(answer);
+        if (extra) expect(readCard(name, 'E.3')).toContain(extra);
+        if (place || extra)
+          expect(getPoints(name, 'E.3')).toBe(
+            hasMark && !isResubmitted && time.share ? 3 * time.share : 'open',
           );
-          expect(listed).toHaveLength(extra ? 2 : 1);
-          if (place) expect(readCard(name, 'E.3'), place[0]).toContain(answer);
-          if (extra) expect(readCard(name, 'E.3')).toContain(extra);
-          if (place || extra)
-            expect(getPoints(name, 'E.3')).toBe(
-              hasMark && !isResubmitted && time.share ? 3 * time.share : 'open',
-            );
-          else expect(getPoints(name, 'E.3')).toBe(hasMark ? 'open' : 0);
-        }
+        else expect(getPoints(name, 'E.3')).toBe(hasMark ? 'open' : 0);
       }
-    });
+    }
+  });
 
-    test('exactly the final grades that change are announced', async () => {
-      const returned = new Map<string, number>();
-      for (const { grades, points, render } of await listRuns()) {
-        const expected = grades.flatMap(({ student, id }, i) => {
-          const key = `${student}, hw, ${id}`;
-          const [before, after] = [returned.get(key), points[i]];
-          if (typeof after === 'number') returned.set(key, after);
-          return before === undefined || before === after ? [] : `${key}: was ${before}, now ${after}`;
-        });
-        expect(render().match(/[^>]+: was [^<]+?(?=\. \w)/g) ?? []).toEqual(expected);
-      }
-    });
+  test('exactly the final grades that change are announced', async () => {
+    const returned = new Map<string, number>();
+    for (const { grades, points, render } of await listRuns()) {
+      const expected = grades.flatMap(({ student, id }, i) => {
+        const key = `${student}, hw, ${id}`;
+        const [before, after] = [returned.get(key), points[i]];
+        if (typeof after === 'number') returned.set(key, after);
+        return before === undefined || before === after ? [] : `${key}: was ${before}, now ${after}`;
+      });
+      expect(render().match(/[^>]+: was [^<]+?(?=\. \w)/g) ?? []).toEqual(expected);
+    }
+  });
 
-    test('a time is applied if it is certain, and otherwise leaves the points open and is quoted', async () => {
-      for (const { students, grades, possible, getPoints } of await listRuns()) {
-        for (const { name, time } of students.filter(({ isSolved }) => isSolved)) {
-          expect(getPoints(name, 'E.1')).toBe(time.share ? possible * time.share : 'open');
-          if (!time.share)
-            expect(grades.find(({ student }) => student === name)?.lateUnknown).toContain(time.text);
-        }
+  test('a time is applied if it is certain, and otherwise leaves the points open and is quoted', async () => {
+    for (const { students, grades, possible, getPoints } of await listRuns()) {
+      for (const { name, time } of students.filter(({ isSolved }) => isSolved)) {
+        expect(getPoints(name, 'E.1')).toBe(time.share ? possible * time.share : 'open');
+        if (!time.share)
+          expect(grades.find(({ student }) => student === name)?.lateUnknown).toContain(time.text);
       }
-    });
-  },
-);
+    }
+  });
+});

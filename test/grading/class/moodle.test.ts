@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { packMoodleFeedback } from '../../../src/grading/gradebook/feedback-archives.node.js';
 import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
 import { type Gradebook, sumFinal } from '../../../src/grading/gradebook/gradebook.js';
+import { requireCases } from '../../support/require-cases.js';
 import { generals, grade, HEADER, moodle, paxos } from './grade-class.js';
 import {
   type Assignment,
@@ -436,6 +437,7 @@ describe('a file that is named for one run', () => {
 });
 
 test('in a generated assignment, Moodle ends up with the right grade and page for every participant', async () => {
+  const meet = requireCases('a late penalty', 'a group without a submission');
   const day = (freq: number) => fc.option(fc.integer({ min: 10, max: 19 }), { nil: undefined, freq });
   const generated = fc.record({
     language: fc.constantFrom(...EVERY_LANGUAGE),
@@ -479,6 +481,11 @@ test('in a generated assignment, Moodle ends up with the right grade and page fo
       const expected = days.map(({ submitted, extension, override }) =>
         submitted ? 10 - Math.max(0, submitted - (extension ?? override ?? 10)) : 0,
       );
+      meet(
+        'a late penalty',
+        expected.some((points) => points > 0 && points < 10),
+      );
+      meet('a group without a submission', groups !== null && expected.includes(0));
       expect(grades).toEqual(expected);
       const totals = listTotals(gradebook);
       for (const [i, points] of expected.entries()) {

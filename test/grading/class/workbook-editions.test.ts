@@ -14,6 +14,7 @@ import { getNbgrader, getSource } from '../../../src/jupyter/notebook.js';
 import { tallyPoints } from '../../../src/notebook/my-points.js';
 import { flattenCells, mergeCells } from '../../../src/updates/merge-cells.js';
 import { getBaseOf } from '../../../src/updates/release-stamp.js';
+import { requireCases } from '../../support/require-cases.js';
 import { grader } from './stand-in.js';
 import { createFolder, type Files, notebook } from './support.js';
 
@@ -108,6 +109,7 @@ const OLD = { 'submitted/ida/a.ipynb': copy(getPrevious(FOUR)) };
 const NEW = { 'submitted/ole/a.ipynb': copy(getCurrent(FOUR)) };
 
 test('in a class with any mix of editions and updated copies, each student is graded on their own, under its numbers', async () => {
+  const meet = requireCases('an answer in an updated copy', 'an answer that left the notebook');
   const student = (name: string) =>
     fc.record({
       numbering: fc.constantFrom(...listNumberings(name)),
@@ -127,6 +129,11 @@ test('in a class with any mix of editions and updated copies, each student is gr
     for (const [i, { numbering, solved, isUpdated }] of students.entries()) {
       const shown = isUpdated ? getCurrent(name) : numbering;
       const answered = solved.filter((id) => id in numbering);
+      meet('an answer in an updated copy', isUpdated && answered.length > 0);
+      meet(
+        'an answer that left the notebook',
+        answered.some((id) => !(id in shown)),
+      );
       const rows = grades.filter((one) => one.student === names[i]);
       const isAnswered = ({ id, verdict, review }: (typeof rows)[number]): boolean =>
         verdict === 'right' || JSON.stringify(review?.versions[0]?.cells ?? []).includes(`On ${id}.`);

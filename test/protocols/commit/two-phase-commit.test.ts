@@ -8,6 +8,7 @@ import { type Delay, exponential, uniform } from '../../../src/model/network.js'
 import { system } from '../../../src/model/system.js';
 import { commitByPaxos } from '../../../src/protocols/commit/commit-by-paxos.js';
 import { type CommitVote, coordinator, participant } from '../../../src/protocols/commit/two-phase-commit.js';
+import { requireCases } from '../../support/require-cases.js';
 
 const PATIENCE = 10;
 const asks = coordinator({ timeout: PATIENCE });
@@ -34,6 +35,7 @@ const delays = fc.constantFrom<Delay>(uniform(0, 1), uniform(0, 12), exponential
 
 describe.each(Object.entries(protocols))('%s', (name, role) => {
   test('commits if all participants vote yes in time, and aborts otherwise', () => {
+    const meet = requireCases('a commit', 'an abort');
     fc.assert(
       fc.property(ballots, fc.nat(), (votes, seed) => {
         // Seven consecutive messages take less time than any timeout.
@@ -44,6 +46,8 @@ describe.each(Object.entries(protocols))('%s', (name, role) => {
           network: { delay: uniform(0, 1) },
         });
         const wanted = votes.includes('no') ? 'abort' : 'commit';
+        meet('a commit', wanted === 'commit');
+        meet('an abort', wanted === 'abort');
         for (const { decided } of run(nodes, { seed }).end.nodes) expect(decided).toBe(wanted);
       }),
     );

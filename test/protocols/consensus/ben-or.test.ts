@@ -9,6 +9,7 @@ import { benOr, benOrRounds } from '../../../src/experiments/consensus/ben-or.js
 import { exponential } from '../../../src/model/network.js';
 import { type End, system } from '../../../src/model/system.js';
 import { type BenOrNode, benOrNode } from '../../../src/protocols/consensus/ben-or.js';
+import { requireCases } from '../../support/require-cases.js';
 
 type At = End<BenOrNode | null>;
 
@@ -58,6 +59,7 @@ describe('Ben-Or’s protocol', () => {
   );
 
   test('reaches agreement and terminates with random delays if fewer than half of the nodes crash', () => {
+    const meet = requireCases('a crash with mixed inputs');
     const runs = fc.record({
       bits: fc.array(fc.integer({ min: 0, max: 1 }), { minLength: 1, maxLength: 6 }),
       crashes: fc.uniqueArray(fc.record({ node: fc.nat(5), at: fc.integer({ min: 0, max: 20 }) }), {
@@ -79,6 +81,7 @@ describe('Ben-Or’s protocol', () => {
         });
         const { end, finished } = run(one, { seed });
         const up = end.nodes.filter(({ crashed }) => !crashed).map((node) => node.decided);
+        meet('a crash with mixed inputs', up.length < bits.length && new Set(bits).size > 1);
         expect(finished).toBe(true);
         expect(new Set(up).size).toBe(1);
         expect(bits).toContain(up[0]);

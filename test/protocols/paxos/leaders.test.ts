@@ -57,6 +57,7 @@ describe('competing Paxos leaders', () => {
       const { end, finished } = run(all, { seed });
       expect(finished).toBe(true);
       expect(new Set(end.nodes.map(({ decided }) => decided)).size).toBe(1);
+      expect(all.inputs).toContain(end.nodes[0]?.decided);
     }
   });
 });

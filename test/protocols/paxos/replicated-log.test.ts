@@ -17,6 +17,7 @@ import { asking } from '../../../src/protocols/services/scripted-client.js';
 import { list } from '../../../src/protocols/services/sequential-objects.js';
 import type { Service } from '../../../src/protocols/services/service-interface.js';
 import { replicated } from '../../../src/protocols/services/state-machine-replication.js';
+import { requireCases } from '../../support/require-cases.js';
 
 interface Member {
   readonly log: ReplicatedLog;
@@ -90,6 +91,7 @@ describe('the replicated log is consistent', () => {
   });
 
   test('when two of five nodes crash, and one recovers and replays it', () => {
+    const meet = requireCases('a replay of several entries');
     const crashing = createLogSystem({
       nodes: 5,
       at: [...all, [1, 60]],
@@ -112,6 +114,7 @@ describe('the replicated log is consistent', () => {
         const entry = message as unknown as EntryMessage;
         return entry.type === 'Entry' ? entry.slot : [];
       });
+      meet('a replay of several entries', slots.length > 1);
       expect(slots).toEqual(slots.map((_, slot) => slot));
     }
   });

@@ -13,6 +13,7 @@ import {
 import { channelsOf, distancesFrom, randomTopology, topology } from '../../../src/protocols/topology.js';
 import { ProtocolError } from '../../../src/util/errors.js';
 import { systems } from '../../engines/random-systems.js';
+import { requireCases } from '../../support/require-cases.js';
 
 const isMarker = ({ message }: { message?: unknown }) => (message as { type?: string })?.type === 'Marker';
 const isInitiation = ({ kind, name }: RunEvent) => kind === 'timer' && name?.startsWith('snapshot ');
@@ -112,6 +113,7 @@ describe('a Chandy–Lamport snapshot', () => {
     }));
 
   test('finishes at each node one message delay after the last of its incoming neighbours has recorded its state', () => {
+    const meet = requireCases('a node that finishes', 'a node that never finishes');
     fc.assert(
       fc.property(digraphs, ({ graph, initiator, at }) => {
         const one = run(createSystem(graph, [{ node: initiator, at }]));
@@ -132,6 +134,8 @@ describe('a Chandy–Lamport snapshot', () => {
             ({ node: where, after }) =>
               where === node && (after as unknown as Snapshotting).snapshots[1]?.finished === true,
           );
+          meet('a node that finishes', last < Infinity);
+          meet('a node that never finishes', last === Infinity);
           expect(finishing?.time ?? Infinity).toBe(last);
         }
       }),

@@ -9,6 +9,7 @@ import { type Diner, diners } from '../../../src/protocols/snapshots/dining-phil
 import { type TokenHolder, tokenRing } from '../../../src/protocols/snapshots/token-ring.js';
 import { type Job, type QueueWorker, workQueue } from '../../../src/protocols/snapshots/work-queue.js';
 import { randomTopology, type Topology, topology } from '../../../src/protocols/topology.js';
+import { requireCases } from '../../support/require-cases.js';
 
 const topologies: fc.Arbitrary<Topology> = fc
   .record({ nodes: fc.integer({ min: 1, max: 6 }), chance: fc.constantFrom(0.3, 0.6, 1), seed: fc.nat() })
@@ -119,9 +120,13 @@ test('a token ring always has exactly one token, which visits the nodes in order
 
 describe('dining philosophers', () => {
   test('never eat at the same time as a neighbour, and either finish or deadlock', () => {
+    const meet = requireCases('all meals eaten', 'a deadlock');
+    // Philosophers who all rest equally long deadlock before their first meal.
+    const pauses = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: 2, maxLength: 6 });
     fc.assert(
-      fc.property(fc.integer({ min: 2, max: 6 }), delays, fc.nat(), (nodes, delay, seed) => {
-        const role = diners({ meals: 3, rest: 2, eat: 1 });
+      fc.property(pauses, delays, fc.nat(), (rests, delay, seed) => {
+        const nodes = rests.length;
+        const role = (id: number) => diners({ meals: 3, rest: rests[id] as number, eat: 1 });
         const { events, end, finished } = run(system({ nodes, role, network: { delay } }), { seed });
         expect(finished).toBe(true);
         const doing: (string | undefined)[] = [];
@@ -134,6 +139,8 @@ describe('dining philosophers', () => {
         // In the end all have eaten, or all wait for each other.
         const all = end.nodes.map(({ state }) => state as Diner);
         const areDone = all.every(({ left }) => left === 0);
+        meet('all meals eaten', areDone);
+        meet('a deadlock', !areDone);
         expect(areDone || all.every((diner, id) => diner.holder === id && diner.left > 0)).toBe(true);
       }),
     );

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { type AnyRole, explore, type System, send, setTimer, system, toss } from '../../../../src/index.js';
+import { requireCases } from '../../../support/require-cases.js';
 import { plainSearch } from '../oracles/plain-search.js';
 import { randomCase } from '../random-protocols.js';
 import { randomSymmetricCase } from '../symmetry/random-symmetric-protocols.js';
@@ -60,6 +61,7 @@ function instrument(plain: System, called: Set<string>): System {
 }
 
 test('handler coverage lists the handlers that the reference search calls, with and without reductions', () => {
+  const meet = requireCases('a handler that ran', 'a handler that never ran');
   for (let seed = 1; seed <= CASES; seed++) {
     const { system, faults } = randomCase(seed);
     const called = new Set<string>();
@@ -68,6 +70,8 @@ test('handler coverage lists the handlers that the reference search calls, with 
     const names = coverage.ran
       .map((name) => name.replace(/ of node.*/, ''))
       .filter((name) => name.includes(' '));
+    meet('a handler that ran', called.size > 0);
+    meet('a handler that never ran', coverage.neverRan.length > 0);
     expect(new Set(names), `seed ${seed}`).toEqual(called);
     const reduced = explore(system, { faults, reduce: { dropDead: true, partialOrder: true } });
     const otherWarnings = reduced.warning?.replace(/ ?The search could not apply .*/, '') || undefined;
@@ -76,11 +80,13 @@ test('handler coverage lists the handlers that the reference search calls, with 
 });
 
 test('symmetry reduction does not change the coverage', () => {
+  const meet = requireCases('fewer states');
   for (let seed = 1; seed <= CASES / 2; seed++) {
     const { system, faults } = randomSymmetricCase(seed);
     const [full, reduced] = [false, true].map((symmetry) =>
       explore(system, { faults, reduce: { symmetry } }),
     );
+    meet('fewer states', Number(reduced?.states) < Number(full?.states));
     expect([reduced?.coverage, reduced?.warning], `seed ${seed}`).toEqual([full?.coverage, full?.warning]);
   }
 });

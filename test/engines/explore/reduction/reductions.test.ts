@@ -20,6 +20,7 @@ import { cancelTimer, decide, send, setTimer } from '../../../../src/model/actio
 import { type AnyRole, role } from '../../../../src/model/role.js';
 import { type End, type System, system } from '../../../../src/model/system.js';
 import type { Mutant } from '../../../../src/protocols/paxos/reference-paxos.js';
+import { requireCases } from '../../../support/require-cases.js';
 import { plainDead } from '../oracles/plain-dead-events.js';
 import {
   type Property as PlainProperty,
@@ -61,6 +62,7 @@ const REDUCTIONS: readonly ReduceOptions[] = [
 const never = about('never', 'sometimes', () => false);
 
 test(`reductions preserve verdicts on ${CASES} random protocols, and dropDead preserves shortest traces`, () => {
+  const meet = requireCases('a trace');
   const fewer = new Map<string, number>();
   let dead = 0;
   for (let seed = 1; seed <= CASES; seed++) {
@@ -89,6 +91,7 @@ test(`reductions preserve verdicts on ${CASES} random protocols, and dropDead pr
           expect(found).toEqual({ ...found, verdict: wanted.verdict });
           if (!reduce.partialOrder) expect(steps).toBe(wanted.steps);
           if (steps === null) continue;
+          meet('a trace', steps > 0);
           expect(steps).toBeGreaterThanOrEqual(wanted.steps as number);
           // The trace is also valid in the unreduced system.
           const run = replay(system, moves ?? []);
