@@ -76,7 +76,9 @@ Installs nbgrader in its own environment and runs it in the folder COURSE. Creat
 npx --no-install quorumlab course new. Examples:
 
   npm run nbgrader -- ../agreement autograde 04-two-generals
-  npm run nbgrader -- ../agreement lab                # JupyterLab, with nbgrader's manual grading pages`,
+  npm run nbgrader -- ../agreement lab
+
+The second opens JupyterLab with nbgrader's manual grading pages.`,
 
   notebooks: `Usage: npm run notebooks -- [--check] [NOTEBOOK ...]
 

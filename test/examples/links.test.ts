@@ -20,6 +20,19 @@ describe('the docs', () => {
     expect(pages.filter((page) => page.startsWith('docs/') && !listed.includes(page))).toEqual([]);
   });
 
+  // At its prompt, the shell of macOS passes a comment to the command as arguments.
+  test('no documented or suggested command ends in a comment', () => {
+    const helpTexts = ['scripts/lib/arguments.mjs', ...globSync('src/cli/**/*.ts', { cwd: repository })];
+    const commented = /^\s*(\$ )?(npm|npx|node|quorumlab|git|pip|\.venv\S+) .* # .*/gm;
+    expect([...pages, ...helpTexts].flatMap((file) => readPage(file).match(commented) ?? [])).toEqual([]);
+  });
+
+  test('every page that names the supported versions of Python names the same ones', () => {
+    const findVersions = (page: string) => /Python\S* (3\.\d+( to 3\.\d+)?)/.exec(readPage(page))?.[1];
+    const versions = ['README.md', 'docs/students.md', 'docs/setup.md'].map(findVersions);
+    expect([...new Set(versions)]).toEqual([expect.stringContaining(' to ')]);
+  });
+
   test('every filter in a documented `npm test` command matches a test file', () => {
     const files = globSync('{,kernel/,export/}test/**/*.test.ts', { cwd: repository }).map((file) =>
       file.replaceAll('\\', '/'),

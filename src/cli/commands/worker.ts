@@ -64,7 +64,9 @@ Failures:
 
 Examples:
   quorumlab worker --queue redis://queue.example.org:6379
-  quorumlab worker --queue QUEUE --untrusted    # reads the address and password from the environment variable QUEUE`,
+  quorumlab worker --queue QUEUE --untrusted
+
+The second reads the address and password from the environment variable QUEUE.`,
     )
     .action(workerCommand);
 }
