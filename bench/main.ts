@@ -14,6 +14,7 @@ import { benchHandlers } from './handlers.ts';
 import { benchByzantineLab } from './labs/byzantine-lab.ts';
 import { benchPaxosLab } from './labs/paxos-lab.ts';
 import { benchLinearize } from './linearize.ts';
+import { benchOwnAttacks, benchOwnCurves } from './own.ts';
 import { benchProblems } from './problems.ts';
 import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
@@ -22,6 +23,7 @@ import { benchSolve } from './solve.ts';
 import { benchWorkers } from './workers.ts';
 
 const topics: Record<string, () => Promise<void>> = {
+  own: async () => benchOwnCurves(),
   explore: async () => benchExplore(),
   'explore-unbounded': async () => benchUnbounded(),
   solve: async () => benchSolve(),
@@ -38,6 +40,7 @@ const topics: Record<string, () => Promise<void>> = {
 const onDemand: typeof topics = {
   'explore-large': async () => benchLarge(),
   'explore-models': async () => benchModels(),
+  'own-attacks': async () => benchOwnAttacks(),
   byzantine: async () => benchByzantine(),
   checks: async () => await benchChecks(),
   footprint: async () => {

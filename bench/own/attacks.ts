@@ -1,7 +1,20 @@
-/* Byzantine experiments as a student runs them, on one thread unless `compare` and `tolerance` choose otherwise. */
+/* Byzantine experiments as a student runs them. */
+// A named import of `compare` would fail in a release that lacks it.
 import * as library from 'quorumlab';
 
-const { compare, consistency, fuzz, machine, oralMessages, phaseKing, range, system, termination, tolerance, unanimity } = library;
+const {
+  compare,
+  consistency,
+  fuzz,
+  machine,
+  oralMessages,
+  phaseKing,
+  range,
+  system,
+  termination,
+  tolerance,
+  unanimity,
+} = library;
 
 type Subject = { value: number; phase: number; votes: { [sender: string]: number }; proposal: number | null };
 type Round = { type: 'Vote'; phase: number; value: number } | { type: 'King'; phase: number; value: number };
@@ -15,10 +28,17 @@ function beginPhase(me: Subject, node: library.Context<Round, number>): void {
   node.setTimer('count', 2);
 }
 
-const countVotes = (me: Subject, value: number): number => Object.values(me.votes).filter((vote) => vote === value).length;
+const countVotes = (me: Subject, value: number): number =>
+  Object.values(me.votes).filter((vote) => vote === value).length;
 
 /** The phase king, which needs more than four times as many nodes as traitors. */
-function buildKing({ nodes, traitors }: { readonly nodes: number; readonly traitors: number }): library.System {
+function buildKing({
+  nodes,
+  traitors,
+}: {
+  readonly nodes: number;
+  readonly traitors: number;
+}): library.System {
   const role = machine<Subject, Round, number>({
     state: ({ input }) => ({ value: input, phase: 0, votes: {}, proposal: null }),
     start: beginPhase,
@@ -46,11 +66,21 @@ function buildKing({ nodes, traitors }: { readonly nodes: number; readonly trait
   return system({ nodes, role, inputs: Array.from({ length: nodes }, (_, id) => id % 2) });
 }
 
-type Relay = { sent: string[]; echoes: { from: number; value: number }[]; readies: { from: number; value: number }[] };
+type Relay = {
+  sent: string[];
+  echoes: { from: number; value: number }[];
+  readies: { from: number; value: number }[];
+};
 type Step = { type: 'Echo' | 'Ready'; value: number };
 
 /** Agrees as Bracha's broadcast does, on a value that enough nodes echo. Its lists record the order of arrival, so states seldom repeat. */
-function buildEchoes({ nodes, traitors }: { readonly nodes: number; readonly traitors: number }): library.System {
+function buildEchoes({
+  nodes,
+  traitors,
+}: {
+  readonly nodes: number;
+  readonly traitors: number;
+}): library.System {
   function count(list: Relay['echoes'], from: number, value: number): number {
     if (isBit(value) && !list.some((one) => one.from === from)) list.push({ from, value });
     return list.filter((one) => one.value === value).length;
@@ -65,7 +95,8 @@ function buildEchoes({ nodes, traitors }: { readonly nodes: number; readonly tra
     start: (me, node) => sendOnce(me, { type: 'Echo', value: node.input }, node),
     on: {
       Echo(me, { value }, from, node) {
-        if (2 * count(me.echoes, from, value) > nodes + traitors) sendOnce(me, { type: 'Ready', value }, node);
+        if (2 * count(me.echoes, from, value) > nodes + traitors)
+          sendOnce(me, { type: 'Ready', value }, node);
       },
       Ready(me, { value }, from, node) {
         const ready = count(me.readies, from, value);
@@ -78,16 +109,30 @@ function buildEchoes({ nodes, traitors }: { readonly nodes: number; readonly tra
 }
 
 const loss = range(0, 0.3, 0.05);
-const king = { properties: [consistency, unanimity, termination], timing: 'synchronous', values: [0, 1] } as const;
-const readRates = (rows: readonly { readonly success: library.Estimate }[]) => rows.map(({ success }) => success.rate);
+const king = {
+  properties: [consistency, unanimity, termination],
+  timing: 'synchronous',
+  values: [0, 1],
+} as const;
+const readRates = (rows: readonly { readonly success: library.Estimate }[]) =>
+  rows.map(({ success }) => success.rate);
 
-/** Each returns what it has found. `compare` and `fuzz` are looked up when they are called, because earlier releases lack the former. */
+/** Each returns what it has found. */
 export const ATTACKS: { readonly [name: string]: () => unknown } = {
   'compare: own king, one traitor': () => readRates(compare(buildKing, { nodes: 5, traitors: 1, loss })),
-  'compare: oral messages, one traitor': () => readRates(compare(oralMessages, { nodes: 4, traitors: 1, loss })),
-  'compare: two built-in protocols': () => readRates(compare({ oralMessages, phaseKing }, { nodes: 7, traitors: [0, 1, 2], loss })),
+  'compare: oral messages, one traitor': () =>
+    readRates(compare(oralMessages, { nodes: 4, traitors: 1, loss })),
+  'compare: two built-in protocols': () =>
+    readRates(compare({ oralMessages, phaseKing }, { nodes: 7, traitors: [0, 1, 2], loss })),
   'tolerance: own king': () =>
-    tolerance(buildKing, { nodes: [4, 5, 8, 9], traitors: [1, 2] }, { ...king, limits: { steps: 100_000 } }).map(({ verdict, steps }) => `${verdict} ${steps}`),
+    tolerance(buildKing, { nodes: [4, 5, 8, 9], traitors: [1, 2] }, king).map(
+      ({ verdict, steps }) => `${verdict} ${steps}`,
+    ),
   'fuzz: own echoes': () =>
-    fuzz(buildEchoes({ nodes: 7, traitors: 2 }), { properties: [consistency], faults: { byzantine: 2 }, values: [0, 1], limits: { steps: 100_000 } }).runs,
+    fuzz(buildEchoes({ nodes: 7, traitors: 2 }), {
+      properties: [consistency],
+      faults: { byzantine: 2 },
+      values: [0, 1],
+      limits: { steps: 500_000 },
+    }).runs,
 };

@@ -1,7 +1,7 @@
 /*
- * Computes one loss curve or attack on one thread, and prints its result and CPU time as JSON.
+ * Computes one loss curve or attack and prints its result and its times in seconds as JSON.
  *
- * Usage: measure-once.ts NAME plain|sweep|compare|tolerance|fuzz [CHECKOUT]. With CHECKOUT, it uses the library built there.
+ * Usage: measure-once.ts NAME plain|sweep|attack [CHECKOUT]. With CHECKOUT, it uses the library built there.
  */
 import { registerHooks } from 'node:module';
 import { resolve } from 'node:path';
@@ -15,21 +15,28 @@ if (checkout !== undefined) {
   registerHooks({ resolve: (name, context, next) => next(name === 'quorumlab' ? library : name, context) });
 }
 const { machine, sweep, system, uniform } = await import('quorumlab');
-const protocol = OWN_PROTOCOLS[name] as OwnProtocol;
-const { nodes } = protocol;
-const trials = Math.ceil(protocol.trials * Number(process.env.SCALE ?? 1));
-const losses = [0.1, 0.2, 0.3, 0.4, 0.5];
-const role = machine(protocol.handlers);
-const inputs = Array.from({ length: nodes }, (_, id) => id % 2);
-const build = ({ loss = 0 }) => system({ nodes, role, inputs, network: { loss, delay: uniform(1, 3) }, outcomes: { allDecide } });
+const { ATTACKS } = await import('./attacks.ts');
+const LOSSES = [0.1, 0.2, 0.3, 0.4, 0.5];
 
-function computeRates(): number[] {
-  if (engine === 'sweep')
-    return sweep(build, { loss: losses }, { trials, workers: 1 }).points.map(({ sample }) => sample.allDecide.rate);
-  return losses.map((loss) => Array.from({ length: trials }, () => runPlainLoop(protocol, loss)).filter(Boolean).length / trials);
+function computeRates(protocol: OwnProtocol): number[] {
+  const { nodes, trials } = protocol;
+  if (engine === 'plain')
+    return LOSSES.map(
+      (loss) =>
+        Array.from({ length: trials }, () => runPlainLoop(protocol, loss)).filter(Boolean).length / trials,
+    );
+  const role = machine(protocol.handlers);
+  const inputs = Array.from({ length: nodes }, (_, id) => id % 2);
+  const build = ({ loss = 0 }) =>
+    system({ nodes, role, inputs, network: { loss, delay: uniform(1, 3) }, outcomes: { allDecide } });
+  return sweep(build, { loss: LOSSES }, { trials, workers: 1 }).points.map(
+    ({ sample }) => sample.allDecide.rate,
+  );
 }
 
-const start = process.cpuUsage();
-const rates = computeRates();
-const { user, system: kernel } = process.cpuUsage(start);
-console.log(JSON.stringify({ rates, seconds: (user + kernel) / 1e6 }));
+const start = { cpu: process.cpuUsage(), time: performance.now() };
+const result = engine === 'attack' ? ATTACKS[name]?.() : computeRates(OWN_PROTOCOLS[name] as OwnProtocol);
+const { user, system: kernel } = process.cpuUsage(start.cpu);
+console.log(
+  JSON.stringify({ result, cpu: (user + kernel) / 1e6, elapsed: (performance.now() - start.time) / 1e3 }),
+);

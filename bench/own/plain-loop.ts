@@ -3,7 +3,8 @@ import seedrandom from 'seedrandom';
 import type { OwnProtocol } from './protocols.ts';
 
 function copy<Data>(value: Data): Data {
-  if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return value;
+  if (value === null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value))
+    return value;
   if (Array.isArray(value)) return value.map(copy) as Data;
   if (Object.getPrototypeOf(value) !== Object.prototype) throw new Error('A value is not plain data.');
   const result = {} as Data;
@@ -25,7 +26,10 @@ export function runPlainLoop({ handlers, nodes }: OwnProtocol, loss: number): bo
   }
   function send(from: number, to: number, message: { type: string }): void {
     const sent = copy(message);
-    if (random() >= loss) after(1 + 2 * random(), () => handlers.on?.[sent.type]?.(states[to], sent, from, contexts[to] as never));
+    if (random() >= loss)
+      after(1 + 2 * random(), () =>
+        handlers.on?.[sent.type]?.(states[to], sent, from, contexts[to] as never),
+      );
   }
   const states = Array.from({ length: nodes }, (_, id) => handlers.state({ id, nodes, input: id % 2 }));
   const contexts: object[] = states.map((me, id) => ({
@@ -36,7 +40,8 @@ export function runPlainLoop({ handlers, nodes }: OwnProtocol, loss: number): bo
     broadcast(message: { type: string }) {
       for (let to = 0; to < nodes; to++) if (to !== id) send(id, to, message);
     },
-    setTimer: (name: string, wait: number) => after(wait, () => handlers.timer?.[name]?.(me, contexts[id] as never)),
+    setTimer: (name: string, wait: number) =>
+      after(wait, () => handlers.timer?.[name]?.(me, contexts[id] as never)),
     decide: () => decided.add(id),
   }));
   for (const [id, me] of states.entries()) handlers.start?.(me, contexts[id] as never);

@@ -31,7 +31,8 @@ const voting: Machine<Voter, Voting, number> = {
     Vote(me, { bit }, from, node) {
       me.votes[from] = bit;
       node.send(from, { type: 'Ack' });
-      if (!me.votes.includes(null)) node.decide(2 * me.votes.filter((vote) => vote === 1).length > node.nodes ? 1 : 0);
+      if (!me.votes.includes(null))
+        node.decide(2 * me.votes.filter((vote) => vote === 1).length > node.nodes ? 1 : 0);
     },
     Ack(me, _, from) {
       me.acked[from] = true;

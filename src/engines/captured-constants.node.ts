@@ -18,7 +18,8 @@ export function listCapturedConstants(functions: readonly object[]): object[] | 
   const library = libraryNames;
   const found = new Set<unknown>(functions);
   const add = (value: unknown): void => {
-    if (isObject(value) && !isCache(value) && !(typeof value === 'function' && library.has(value))) found.add(value);
+    if (isObject(value) && !isCache(value) && !(typeof value === 'function' && library.has(value)))
+      found.add(value);
   };
   return withScopes((getScopes) => {
     const constants: object[] = [];
@@ -38,7 +39,8 @@ export function listCapturedConstants(functions: readonly object[]): object[] | 
           const captured = scope === undefined ? readOwnGlobal(name) : scope[name];
           for (const { members } of references) add(readVariable(captured, members));
         }
-      } else if (types.isMap(value) || types.isSet(value)) for (const entry of value.entries()) entry.forEach(add);
+      } else if (types.isMap(value) || types.isSet(value))
+        for (const entry of value.entries()) entry.forEach(add);
       else if (![Object.prototype, Array.prototype, null].includes(Object.getPrototypeOf(value))) return null;
       else constants.push(value);
       for (const key of Object.keys(value)) {
@@ -59,5 +61,7 @@ function readOwnGlobal(name: string): unknown {
 
 /** Follows a reference into modules and the cells' scope, whose members stand for variables. */
 function readVariable(value: unknown, [member, ...rest]: readonly (string | null)[]): unknown {
-  return isNamespace(value) && typeof member === 'string' ? readVariable(readMember(value, member)[0], rest) : value;
+  return isNamespace(value) && typeof member === 'string'
+    ? readVariable(readMember(value, member)[0], rest)
+    : value;
 }

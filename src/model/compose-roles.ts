@@ -1,7 +1,6 @@
 import { checkOptionNames } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { markAsCache } from '../util/memoize.js';
-import { deepEqual } from './value.js';
 import type { Action } from './actions.js';
 import { mergeBundles } from './message-count.js';
 import { mergeNeeds } from './network-requirements.js';
@@ -18,6 +17,7 @@ import {
   type Step,
   wrapRecover,
 } from './role.js';
+import { deepEqual } from './value.js';
 
 /** The state of each part, under the part's name. */
 type CombinedState = Record<string, unknown>;
@@ -59,7 +59,9 @@ export function together<const Parts extends { readonly [name: string]: AnyRole 
 
 type NamedRoles = { readonly [name: string]: AnyRole };
 
-const combinations = markAsCache(new WeakMap<object, { readonly parts: NamedRoles; readonly handlers: AnyRole }>());
+const combinations = markAsCache(
+  new WeakMap<object, { readonly parts: NamedRoles; readonly handlers: AnyRole }>(),
+);
 
 /** Returns the argument of `together`, if that has made the role and no handler has been replaced since. */
 export function findCombinedParts(role: object): NamedRoles | undefined {

@@ -16,7 +16,10 @@ import { deepEqual, type Value } from './value.js';
  */
 export class CopyingStepper extends MachineStepper {
   /** For each machine, the copiers of the states that its handlers get, and of those that they leave. */
-  private readonly copiers = new Map<object, { readonly given: SortingCopier; readonly left: SortingCopier }>();
+  private readonly copiers = new Map<
+    object,
+    { readonly given: SortingCopier; readonly left: SortingCopier }
+  >();
   /** The state of the node that is running. */
   private state: Value = null;
 
@@ -65,5 +68,8 @@ export class CopyingStepper extends MachineStepper {
 function replacePart(whole: Value, path: readonly string[], part: Value): Value {
   if (path.length === 0) return part;
   const [name, ...rest] = path as [string, ...string[]];
-  return Object.freeze({ ...(whole as object), [name]: replacePart((whole as Fields)[name] as Value, rest, part) });
+  return Object.freeze({
+    ...(whole as object),
+    [name]: replacePart((whole as Fields)[name] as Value, rest, part),
+  });
 }

@@ -5,10 +5,17 @@ import { type Fields, isObject } from './machine-data.js';
 import { CONTEXT_SIZE, createState } from './machine-step.js';
 import { type Instance, MachineStepper, type MessageSink } from './machine-stepper.js';
 import type { SystemMachines } from './plain-machines.js';
-import { checkPrimitive, countUnsortedObjects, KeySorter, leaveFastPath, SortingCopier, sortEntries } from './sorted-copy.js';
+import {
+  checkPrimitive,
+  countUnsortedObjects,
+  KeySorter,
+  leaveFastPath,
+  SortingCopier,
+  sortEntries,
+} from './sorted-copy.js';
 import { chargeHeap, MAX_ENTRIES } from './step-limits.js';
 import type { System } from './system.js';
-import type { Value } from './value.js';
+import { deepEqual, type Value } from './value.js';
 
 /** A larger field keeps its keys in the order of their insertion, so that the cost of a step does not grow with the state. */
 const MAX_SORTED_ENTRIES = 24;
@@ -32,7 +39,9 @@ export class InPlaceStepper extends MachineStepper {
   constructor(system: System, sink: MessageSink, machines: SystemMachines, constants: ReadonlySet<object>) {
     super(system, sink, machines, { constants });
     this.snapshots = machines.map(() => null);
-    this.stateCopiers = new Map(machines.flat().map((machine) => [machine, new SortingCopier({ freezes: true })]));
+    this.stateCopiers = new Map(
+      machines.flat().map((machine) => [machine, new SortingCopier({ freezes: true })]),
+    );
   }
 
   /** Like `localStep`, but the result has no state for a machine: {@link readState} returns that. */
@@ -42,7 +51,10 @@ export class InPlaceStepper extends MachineStepper {
     // A node that has crashed before its start has nothing to recover from.
     const event = before.up || before.started ? given : START;
     const instances = this.instances[id];
-    if (!instances) return this.take(id, event === START ? { ...before, up: true } : before, event, keyOrder) ?? leaveFastPath();
+    if (!instances)
+      return (
+        this.take(id, event === START ? { ...before, up: true } : before, event, keyOrder) ?? leaveFastPath()
+      );
     this.snapshots[id] = null;
     const decisions = this.callHandlers(id, instances, event, before.decisions);
     const isSame = decisions === before.decisions && before.up && before.started;
@@ -70,7 +82,9 @@ export class InPlaceStepper extends MachineStepper {
   }
 
   private readInstance(id: number, { machine, me, node }: Instance): Value {
-    if (node.id !== id || node.nodes !== this.system.nodes || Object.keys(node).length !== CONTEXT_SIZE) leaveFastPath();
+    if (node.id !== id || node.nodes !== this.system.nodes || Object.keys(node).length !== CONTEXT_SIZE)
+      leaveFastPath();
+    if (!deepEqual(node.input, this.system.inputs[id] ?? null)) leaveFastPath();
     const before = countUnsortedObjects();
     const state = (this.stateCopiers.get(machine) as SortingCopier).copy(me);
     if (countUnsortedObjects() === before) return state;
@@ -117,7 +131,8 @@ export class InPlaceStepper extends MachineStepper {
     chargeHeap(STEP_SIZE);
     this.sorter.beginStep();
     for (let i = sortedFields.length - 1; i >= 0; i--)
-      if (!this.sorter.sortField(me, sortedFields[i] as string, MAX_SORTED_ENTRIES)) sortedFields.splice(i, 1);
+      if (!this.sorter.sortField(me, sortedFields[i] as string, MAX_SORTED_ENTRIES))
+        sortedFields.splice(i, 1);
     if (count === instance.fieldCount) return;
     instance.me = sortEntries(me);
     instance.fieldCount = count;

@@ -62,7 +62,13 @@ export abstract class MachineStepper extends DirectStepper {
     super(system, sink, options.mode);
     this.options = options;
     this.methods = this.tables.map((table) => this.createMethods(table, sink));
-    const instantiate = (machine: PlainMachine): Instance => ({ machine, me: {}, node: null as never, fieldCount: 0, sortedFields: [] });
+    const instantiate = (machine: PlainMachine): Instance => ({
+      machine,
+      me: {},
+      node: null as never,
+      fieldCount: 0,
+      sortedFields: [],
+    });
     this.instances = machines.map((own) => own?.map(instantiate) ?? null);
   }
 
@@ -84,7 +90,12 @@ export abstract class MachineStepper extends DirectStepper {
   protected abstract settle(instance: Instance): void;
 
   /** Handles an event, and then the messages that the node sends itself. Returns its decisions afterwards. */
-  protected callHandlers(id: number, instances: readonly Instance[], event: NodeEvent, decisions: readonly Value[]): readonly Value[] {
+  protected callHandlers(
+    id: number,
+    instances: readonly Instance[],
+    event: NodeEvent,
+    decisions: readonly Value[],
+  ): readonly Value[] {
     const { selfMessages } = this;
     const copiesMessages = this.options.sharesMessages === true || instances.length > 1;
     if (selfMessages.length > 0) selfMessages.length = 0;
@@ -109,7 +120,9 @@ export abstract class MachineStepper extends DirectStepper {
 
   protected createContext(id: number, input: unknown): Context<unknown> {
     const { nodes } = this.system;
-    const { send, broadcast, toEveryone, setTimer, cancelTimer, toss, flip, decide } = this.methods[id] as Methods;
+    const { send, broadcast, toEveryone, setTimer, cancelTimer, toss, flip, decide } = this.methods[
+      id
+    ] as Methods;
     return { id, nodes, input, send, broadcast, toEveryone, setTimer, cancelTimer, toss, flip, decide };
   }
 
@@ -141,7 +154,8 @@ export abstract class MachineStepper extends DirectStepper {
       this.counter.add('send', countCopiedValues() - copied);
       if (to === id) this.selfMessages.push({ event: 'message', from: id, message });
       else if (to !== null) sink.send(id, to, message, copier);
-      else for (let other = 0; other < nodes; other++) if (other !== id) sink.send(id, other, message, copier);
+      else
+        for (let other = 0; other < nodes; other++) if (other !== id) sink.send(id, other, message, copier);
       this.openCalls--;
     };
     const request = (action: Exclude<Action, { readonly action: 'decide' }>): void => {

@@ -58,11 +58,15 @@ function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine
   const unsorted = unsortedFields.get(definition) ?? new Set<string>();
   unsortedFields.set(definition, unsorted);
   const machine = { path, definition, handlers: { message, timer, toss }, unsortedFields: unsorted };
-  const isFreeOfFacts = (): boolean => runners.some((runner) => runner.isPastFirstChecks) && !runners.some((runner) => runner.hasFacts());
+  const isFreeOfFacts = (): boolean =>
+    runners.some((runner) => runner.isPastFirstChecks) && !runners.some((runner) => runner.hasFacts());
   return [{ ...machine, isFreeOfFacts, hasOpenLoop: listFunctions(machine).some(hasOpenLoop) }];
 }
 
-export const listFunctions = ({ definition, handlers }: Pick<PlainMachine, 'definition' | 'handlers'>): object[] => [
+export const listFunctions = ({
+  definition,
+  handlers,
+}: Pick<PlainMachine, 'definition' | 'handlers'>): object[] => [
   ...[definition.state, definition.start, definition.recover].filter((one) => one !== undefined),
   ...Object.values(handlers).flatMap((table) => [...table.values()]),
 ];

@@ -17,7 +17,8 @@ export function checkPrimitive(value: unknown): Value {
 }
 
 /** JavaScript lists the keys that are array indexes first and by value, whatever the order of their insertion. */
-const isIndex = (key: string): boolean => key.charCodeAt(0) <= 57 && String(Number(key) >>> 0) === key && key !== '4294967295';
+const isIndex = (key: string): boolean =>
+  key.charCodeAt(0) <= 57 && String(Number(key) >>> 0) === key && key !== '4294967295';
 
 const isOutOfOrder = (previous: string, key: string): boolean => previous > key && !isIndex(previous);
 
@@ -81,7 +82,10 @@ export class SortingCopier {
     const objects: object[] = [];
     visited = objects;
     const copy = this.copy(value);
-    const isTree = objects.length < 24 ? objects.every((one, i) => objects.indexOf(one) === i) : new Set(objects).size === objects.length;
+    const isTree =
+      objects.length < 24
+        ? objects.every((one, i) => objects.indexOf(one) === i)
+        : new Set(objects).size === objects.length;
     return isTree ? copy : leaveFastPath();
   }
 
@@ -114,7 +118,8 @@ export class SortingCopier {
       if (!Object.values(copy).some(isObject)) return copy;
     }
     const keys = Object.keys(object);
-    if (Object.getPrototypeOf(object) !== Object.prototype || Object.hasOwn(object, '__proto__')) leaveFastPath();
+    if (Object.getPrototypeOf(object) !== Object.prototype || Object.hasOwn(object, '__proto__'))
+      leaveFastPath();
     chargeCopy(keys.length);
     const isRecord = keys.length > 0 && keys.length <= MAX_SHAPE_KEYS && !isIndex(keys[0] as string);
     if (isRecord && canGenerateCode && this.shapes.length < MAX_SHAPES) {
@@ -152,7 +157,8 @@ function generateCopy(keys: readonly string[]): (parts: readonly SortingCopier[]
     return { ${fields.join(', ')} };
   }`;
   const create =
-    generated.get(source) ?? new Function('keys', 'checkPrimitive', 'unsorted', source)(keys, checkPrimitive, unsorted);
+    generated.get(source) ??
+    new Function('keys', 'checkPrimitive', 'unsorted', source)(keys, checkPrimitive, unsorted);
   if (generated.size < MAX_GENERATED) generated.set(source, create);
   return create;
 }
@@ -179,7 +185,8 @@ export class KeySorter {
   private sortPart(owner: Fields, place: string | number, part: Fields): void {
     if (Array.isArray(part)) {
       this.room -= part.length;
-      for (let i = 0; i < part.length && this.room >= 0; i++) if (isObject(part[i])) this.sortPart(part, i, part[i]);
+      for (let i = 0; i < part.length && this.room >= 0; i++)
+        if (isObject(part[i])) this.sortPart(part, i, part[i]);
       return;
     }
     let previous = '';

@@ -155,9 +155,13 @@ const GUARDED_PUSH: PropertyDescriptor = {
 };
 
 /** Gives the arrays among the fields of a state a hidden `push` that stops an endless loop. The engines' copies do not keep it. */
-export function guardArrays(state: { readonly [field: string]: unknown }, except?: ReadonlySet<object>): void {
+export function guardArrays(
+  state: { readonly [field: string]: unknown },
+  except?: ReadonlySet<object>,
+): void {
   for (const field in state) {
     const part = state[field];
-    if (Array.isArray(part) && part.push !== GUARDED_PUSH.value && !except?.has(part)) Object.defineProperty(part, 'push', GUARDED_PUSH);
+    if (Array.isArray(part) && part.push !== GUARDED_PUSH.value && !except?.has(part))
+      Object.defineProperty(part, 'push', GUARDED_PUSH);
   }
 }

@@ -10,13 +10,16 @@ import { describeMessage } from '../figures/narration/describe-value.js';
 import { formatExploration } from '../figures/narration/format-exploration.js';
 import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { MimeBundle } from '../jupyter/display.js';
+import { setProgressDisplay } from '../util/drain-generator.js';
 import { setResultRenderers } from '../util/result-display.js';
 import { renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
+import { drainWithProgress } from './progress-bar.js';
 
-/** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. */
+/** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. Long calls show their progress. */
 export function enableResultDisplays(): void {
+  setProgressDisplay(drainWithProgress);
   setResultRenderers({
     compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>

@@ -18,6 +18,7 @@ type Progress =
 export type Steps<Result> = Generator<Progress, Result, undefined>;
 
 const FIRST_DRAW_MS = 300;
+const SLOW_CELL_MS = 1_000;
 const REDRAW_MS = 100;
 /** The time needed for a useful estimate of the remaining time. */
 const ESTIMATE_AFTER_MS = 500;
@@ -44,7 +45,7 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
       `withProgress takes a generator, such as sweepSteps(…) instead of sweep(…), but was given ${formatValue(steps)}.`,
     );
   }
-  const bar = new ProgressBar();
+  const bar = new ProgressBar(FIRST_DRAW_MS);
   const warnings = new Set<string>();
   const advance = () => collectWarnings(warnings, () => steps.next());
   let yieldedAt = performance.now();
@@ -66,19 +67,30 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
   }
 }
 
-/** Runs a stepwise computation to its end. In a cell, it shows a progress bar, and leaves the other output as it is. */
+/** The bar of the code that is running, until it waits. A cell with many short calls thus gets one bar, once it has taken long. */
+let cell: { readonly bar: ProgressBar; isBusy: boolean } | null = null;
+
+/** Runs a stepwise computation to its end. In a cell that takes over a second, it shows a progress bar, and leaves the other output as it is. */
 export function drainWithProgress<Result>(steps: Steps<Result>): Result {
-  if (!getKernel()) return drain(steps);
-  const bar = new ProgressBar();
-  // An interrupt ends synchronous code without running its `finally`, and also cancels the cell's promises and timers.
-  AbortSignal.timeout(0).addEventListener('abort', () => bar.hide());
+  if (!getKernel() || cell?.isBusy) return drain(steps);
+  if (cell === null) {
+    cell = { bar: new ProgressBar(SLOW_CELL_MS), isBusy: false };
+    // An interrupt ends synchronous code without running its `finally`, and also cancels the cell's promises and timers.
+    AbortSignal.timeout(0).addEventListener('abort', () => {
+      cell?.bar.hide();
+      cell = null;
+    });
+  }
+  const current = cell;
+  current.isBusy = true;
   try {
     for (let step = steps.next(); ; step = steps.next()) {
       if (step.done) return step.value;
-      bar.update(step.value);
+      current.bar.update(step.value);
     }
   } finally {
-    bar.hide();
+    current.isBusy = false;
+    current.bar.hide();
   }
 }
 
@@ -87,8 +99,12 @@ class ProgressBar {
   isVisible = false;
   private readonly display = newDisplay();
   private readonly started = performance.now();
-  private drawnAt = this.started + FIRST_DRAW_MS - REDRAW_MS;
+  private drawnAt: number;
   private first: Baseline | undefined;
+
+  constructor(firstDrawMs: number) {
+    this.drawnAt = this.started + firstDrawMs - REDRAW_MS;
+  }
 
   update(progress: Progress): void {
     const now = performance.now();
@@ -105,6 +121,7 @@ class ProgressBar {
   hide(): void {
     if (this.isVisible) this.display.update({ [displaySymbol]: () => ({ 'text/plain': '' }) });
     this.isVisible = false;
+    this.first = undefined;
   }
 }
 

@@ -125,7 +125,7 @@ test('sampling detects the same dependence on key order with and without the ste
   const batches = Array.from({ length: 100 }, (_, i) => ({ from: 5 * i, trials: 5 }));
   const fresh = batches.map((batch) => countOutcomes(model, batch));
   expect(batches.map((batch) => countOutcomes(model, batch, learned))).toEqual(fresh);
-  expect(learned).toHaveProperty('simulation.isCaching', false);
+  expect(learned).toHaveProperty('simulation.checked.isCaching', false);
   expect(new Set(fresh.slice(50).map(({ keyOrder }) => keyOrder?.join()))).toEqual(
     new Set([undefined, 'on Look']),
   );

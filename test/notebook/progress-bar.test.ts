@@ -3,7 +3,7 @@ import { sweep, sweepSteps } from '../../src/engines/simulate/sweep.js';
 import { printWarning } from '../../src/engines/warn-in-cell.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import type { KernelBridge, MimeBundle } from '../../src/jupyter/kernel-contract.js';
-import { withProgress } from '../../src/notebook/progress-bar.js';
+import { drainWithProgress, withProgress } from '../../src/notebook/progress-bar.js';
 
 const place = Symbol.for('quorumlab.kernel');
 const host = globalThis as Record<symbol, unknown>;
@@ -118,4 +118,19 @@ test('withProgress() refuses a value that is not a generator, and suggests sweep
     /takes a generator, such as sweepSteps\(…\) instead of sweep\(…\), but was given an object/,
   );
   await expect(withProgress(undefined as never)).rejects.toThrow(/was given undefined/);
+});
+
+test('a cell with many short calls gets one progress bar after a second, which ends empty', async () => {
+  host[place] = bridge;
+  stepMs = 100;
+  for (let call = 0; call < 3; call++) drainWithProgress(steps(3));
+  expect(output).toEqual([]);
+  for (let call = 0; call < 3; call++) expect(drainWithProgress(steps(3))).toBe('3 done');
+  expect(bars().filter((line) => line.startsWith('first'))).toHaveLength(1);
+  expect(output.at(-1)).not.toContain('<progress');
+
+  await new Promise((resume) => setTimeout(resume, 10));
+  output = [];
+  drainWithProgress(steps(3));
+  expect(output).toEqual([]);
 });

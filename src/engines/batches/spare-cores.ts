@@ -32,7 +32,9 @@ const HEARTBEAT = 1;
 const PATIENCE_MS = 5_000;
 
 /** Creates a worker's function. */
-export function createTaskWorker<Task, Result>(runner: TaskRunner<Task, Result>): (request: Request<Task>) => Answer<Result> | null {
+export function createTaskWorker<Task, Result>(
+  runner: TaskRunner<Task, Result>,
+): (request: Request<Task>) => Answer<Result> | null {
   return ({ id, task, control }) =>
     silenceHandlers(() => {
       const work = runner.run(task);
@@ -87,7 +89,10 @@ export class SpareCores<Task, Result> {
   }
 
   /** Returns the result of a task. Until a worker has it, it advances `work`, which computes the same. */
-  *complete<Progress, Command>(index: number, work: Generator<Progress, Result, Command | undefined>): Generator<Progress, Result, Command | undefined> {
+  *complete<Progress, Command>(
+    index: number,
+    work: Generator<Progress, Result, Command | undefined>,
+  ): Generator<Progress, Result, Command | undefined> {
     this.front = index;
     let command: Command | undefined;
     try {
@@ -137,7 +142,13 @@ export class SpareCores<Task, Result> {
     const { begin } = this;
     const copy = library?.serializeTask(() => createTaskWorker(begin()));
     if (library === undefined || typeof copy !== 'object') return null;
-    return { pool: library.startPool(copy.program, size), size, findChange: copy.findChange, own: begin(), control: new Int32Array(new SharedArrayBuffer(8)) };
+    return {
+      pool: library.startPool(copy.program, size),
+      size,
+      findChange: copy.findChange,
+      own: begin(),
+      control: new Int32Array(new SharedArrayBuffer(8)),
+    };
   }
 }
 

@@ -7,9 +7,15 @@ import { specifications } from '../specification.js';
 import { judgesOutcomes } from '../state-space/properties.js';
 import { printWarning } from '../warn-in-cell.js';
 import { judgeEnd, VERDICTS } from './criterion.js';
-import { createRateRunner } from './rate-tasks.js';
-import { type ComparedProtocol, type ComparedProtocols, type CompareOptions, resolveGrid, resolveSettings } from './options.js';
+import {
+  type ComparedProtocol,
+  type ComparedProtocols,
+  type CompareOptions,
+  resolveGrid,
+  resolveSettings,
+} from './options.js';
 import { nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
+import { createRateRunner } from './rate-tasks.js';
 import { type ComparisonResult, type ComparisonRow, createRow } from './rows.js';
 import type { Setup } from './set-up.js';
 import type { Attack, Totals, Work } from './trials.js';

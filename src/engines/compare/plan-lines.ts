@@ -21,7 +21,14 @@ import {
   type Settings,
   type Strategy,
 } from './options.js';
-import { buildSetup, type Conditions, checkTraitorsApply, explainObstacle, type Setup, setUp } from './set-up.js';
+import {
+  buildSetup,
+  type Conditions,
+  checkTraitorsApply,
+  explainObstacle,
+  type Setup,
+  setUp,
+} from './set-up.js';
 import type { Warn, Work } from './trials.js';
 import type { Line } from './worst-case.js';
 
@@ -235,7 +242,9 @@ function* planVariant(
   const faultFree = setUp(built.system, settings, conditions);
   checkVariant(built, faultFree, grid, warn);
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
-  const tolerated = needsDepth ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn) : undefined;
+  const tolerated = needsDepth
+    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn)
+    : undefined;
   const givenDepth = tolerated?.depth ?? variant.point.depth;
   if ('delay' in grid && !takes(built, 'delay'))
     warn(
@@ -292,7 +301,8 @@ function* planVariant(
       lossless: setUpAt(0),
       isSearched:
         conditions.hasTraitors && explainObstacle(system) === null && strategy === 'strongest' && !isProven,
-      knownSearch: traitors === givenDepth && crashed === 0 && conditions.variesInputs ? tolerated?.search : undefined,
+      knownSearch:
+        traitors === givenDepth && crashed === 0 && conditions.variesInputs ? tolerated?.search : undefined,
       recipe,
       protocol,
       rebuild: (changes: Parameters) => build(changes).system,

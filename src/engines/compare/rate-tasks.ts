@@ -48,7 +48,11 @@ export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
   const runner = new TrialRunner(setup, task.point, (text, topic) => {
     if (text && !warnings.has(topic ?? text)) warnings.set(topic ?? text, text);
   });
-  const { winners, totals } = yield* (task.stage === 'screening' ? screen : findWorst)(task, runner, setup.settings);
+  const { winners, totals } = yield* (task.stage === 'screening' ? screen : findWorst)(
+    task,
+    runner,
+    setup.settings,
+  );
   return {
     casts: winners.map((one) => task.casts.indexOf(one)).filter((index) => index >= 0),
     attacks: winners.filter((one) => 'plan' in one),
@@ -60,7 +64,11 @@ export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
 
 type Ranking = Work<{ readonly winners: readonly Scenario[]; readonly totals: Totals | null }>;
 
-function* screen({ casts, attacks, planTraitors }: RateTask, runner: TrialRunner, { plans }: Settings): Ranking {
+function* screen(
+  { casts, attacks, planTraitors }: RateTask,
+  runner: TrialRunner,
+  { plans }: Settings,
+): Ranking {
   const winners = yield* compete(runner, casts, SCREENING);
   if (planTraitors === 0) return { winners, totals: null };
   // Half of the plans start from the positions and inputs at which silence does the most harm.
@@ -121,8 +129,12 @@ function isWorse(challenger: Totals, holder: Totals, trials: number): boolean {
 const PROBE_TRIALS = 4;
 
 /** Runs tasks on systems that it builds itself, as a worker must. */
-export function createRateRunner(protocols: ReadonlyMap<string, ComparedProtocol>, settings: Settings): TaskRunner<RateTask, RateResult> {
-  const build = ({ recipe, loss }: RateTask): Setup => buildSetup(protocols.get(recipe.label) as ComparedProtocol, recipe, loss, settings);
+export function createRateRunner(
+  protocols: ReadonlyMap<string, ComparedProtocol>,
+  settings: Settings,
+): TaskRunner<RateTask, RateResult> {
+  const build = ({ recipe, loss }: RateTask): Setup =>
+    buildSetup(protocols.get(recipe.label) as ComparedProtocol, recipe, loss, settings);
   return {
     run: (task) => runRateTask(task, build(task)),
     probe: (task) =>

@@ -42,7 +42,12 @@ export interface Recipe {
   readonly conditions: Conditions;
 }
 
-export function buildSetup(protocol: ComparedProtocol, { point, depth, strategy, conditions }: Recipe, loss: number, settings: Settings): Setup {
+export function buildSetup(
+  protocol: ComparedProtocol,
+  { point, depth, strategy, conditions }: Recipe,
+  loss: number,
+  settings: Settings,
+): Setup {
   const { system } = buildSystem(protocol, 'loss' in point ? { ...point, loss } : point, depth);
   return setUp(system, strategy === 'strongest' ? settings : { ...settings, malformed: false }, conditions);
 }

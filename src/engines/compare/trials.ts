@@ -106,8 +106,11 @@ export class TrialRunner {
   private readonly point: number;
   private readonly warn: Warn;
   /** Asking V8 is slow, and all scenarios have the same handlers. */
-  private readonly listConstants = () => (this.constants ??= { list: listConstants(this.setup.system) }).list;
-  private constants: { readonly list: readonly object[] | null } | undefined;
+  private readonly listConstants = (): readonly object[] | null => {
+    if (this.constants === undefined) this.constants = listConstants(this.setup.system);
+    return this.constants;
+  };
+  private constants: readonly object[] | null | undefined;
   private readonly adversaries = new Map<number, TimedRunner>();
 
   /** @param point selects the random streams, as in a sweep */
@@ -134,7 +137,10 @@ export class TrialRunner {
     return totals;
   }
 
-  private prepareSimulation({ traitors, inputs }: Cast): { readonly simulation: AuditedSimulation; runTrial(trial: number): Trial } {
+  private prepareSimulation({ traitors, inputs }: Cast): {
+    readonly simulation: AuditedSimulation;
+    runTrial(trial: number): Trial;
+  } {
     const { setup, point } = this;
     const { seed } = setup.settings;
     const system = silenceNodes({ ...setup.system, inputs }, traitors);

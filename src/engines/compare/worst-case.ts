@@ -9,7 +9,15 @@ import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
 import { Random } from '../state-space/random.js';
 import { listLiveNodes } from './build-system.js';
 import type { Strategy } from './options.js';
-import { countHarmless, FINAL, FIRST_COMPETITION_TRIAL, type RateResult, type RateTask, runRateTask, SCREENING } from './rate-tasks.js';
+import {
+  countHarmless,
+  FINAL,
+  FIRST_COMPETITION_TRIAL,
+  type RateResult,
+  type RateTask,
+  runRateTask,
+  SCREENING,
+} from './rate-tasks.js';
 import type { Recipe, Setup } from './set-up.js';
 import {
   type Attack,
@@ -76,7 +84,11 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
     traitors > 0 && attacks.length > 0 && screenings.length > 1 ? yield* listBreakingPlans(line) : [];
   const planTraitors = strategy === 'strongest' && traitors > 0 ? capTraitors(lossless, traitors) : 0;
   const screening = { recipe, stage: 'screening', point: 0, casts, attacks: breaking, planTraitors } as const;
-  const screened = yield* runTasks(line, cores, screenings.map((loss) => ({ ...screening, loss })));
+  const screened = yield* runTasks(
+    line,
+    cores,
+    screenings.map((loss) => ({ ...screening, loss })),
+  );
 
   const final = {
     ...screening,
@@ -84,7 +96,11 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
     casts: casts.filter((_, i) => screened.some((result) => result.casts.includes(i))),
     attacks: [...attacks, ...screened.flatMap((result) => result.attacks)],
   } as const;
-  const results = yield* runTasks(line, cores, [...setups.keys()].map((loss, point) => ({ ...final, loss, point })));
+  const results = yield* runTasks(
+    line,
+    cores,
+    [...setups.keys()].map((loss, point) => ({ ...final, loss, point })),
+  );
   return results.map(({ casts: [cast], attacks: [attack], totals }) => ({
     scenario: attack ?? (final.casts[cast as number] as Scenario),
     totals: totals as Totals,
@@ -93,7 +109,11 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
 
 export type RateCores = SpareCores<RateTask, RateResult>;
 
-function* runTasks({ setups, lossless, warn }: Line, cores: RateCores, tasks: readonly RateTask[]): Work<RateResult[]> {
+function* runTasks(
+  { setups, lossless, warn }: Line,
+  cores: RateCores,
+  tasks: readonly RateTask[],
+): Work<RateResult[]> {
   cores.offer(tasks);
   const results: RateResult[] = [];
   for (const [index, task] of tasks.entries()) {
@@ -167,7 +187,8 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
       yield runs - reported;
       reported = runs;
     }
-    for (const { text, topic } of search.notices.values()) if (!warnings.has(topic)) warnings.set(topic, text);
+    for (const { text, topic } of search.notices.values())
+      if (!warnings.has(topic)) warnings.set(topic, text);
     const found = [...search.found.values()].map(({ witness }) => witness);
     for (const { plan, property } of found) {
       const violates = properties[property]?.name;

@@ -2,7 +2,7 @@ import { formatKeyOrderWarning } from '../../model/key-order-check.js';
 import type { End, Parameters, System } from '../../model/system.js';
 import { checkHeapCanGrow } from '../../util/address-space.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 import { attachDisplay } from '../../util/result-display.js';
@@ -182,7 +182,7 @@ export function explore<Outcome extends string>(
   system: System<Outcome>,
   options: ExploreOptions = {},
 ): Exploration<Outcome> {
-  return drain(searchSilently(system, options, LARGE_CHUNK));
+  return drainVisibly(searchSilently(system, options, LARGE_CHUNK));
 }
 
 /**

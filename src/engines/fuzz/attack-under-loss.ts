@@ -1,7 +1,7 @@
 import type { System } from '../../model/system.js';
 import { type Estimate, wilson } from '../../stats/confidence-interval.js';
 import { checkArray, checkInteger, checkOptionNames, checkProbability } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { silenceSteps } from '../silence-search.js';
 import type { Seed } from '../simulate/random-streams.js';
@@ -77,7 +77,7 @@ const MAX_LOYAL_PLANS = 32;
  * curve(rows, { x: 'loss', y: ['no traitors', 'strongest attack found'] });
  */
 export function attackUnderLoss(system: System, options: AttackUnderLossOptions): AttackUnderLoss[] {
-  return drain(attackUnderLossSteps(system, options));
+  return drainVisibly(attackUnderLossSteps(system, options));
 }
 
 /**

@@ -1,7 +1,7 @@
 import { formatKeyOrderWarning } from '../../model/key-order-check.js';
 import type { Parameters, System } from '../../model/system.js';
 import { deepEqual, type Value } from '../../model/value.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { attachDisplay } from '../../util/result-display.js';
 import { FallbackPolicy } from '../batches/worker-policy.js';
 import { type Coverage, computeCoverage } from '../explore/diagnostics/coverage.js';
@@ -138,7 +138,7 @@ export function fuzz<Outcome extends string>(
   system: System<Outcome>,
   options: FuzzOptions = {},
 ): Fuzzing<Outcome> {
-  return drain(fuzzSteps(system, options));
+  return drainVisibly(fuzzSteps(system, options));
 }
 
 /**
@@ -161,10 +161,15 @@ export function* fuzzSteps<Outcome extends string>(
 
 /** Runs {@link fuzz} for the check of an assignment. Its student has not chosen the options, so it gives no advice on them. */
 export const fuzzWithoutAdvice = (system: System, options: FuzzOptions): Fuzzing =>
-  drain(silenceSteps(traceFailedStart(system, runSearch(system, options, false)), listWitnesses));
+  drainVisibly(silenceSteps(traceFailedStart(system, runSearch(system, options, false)), listWitnesses));
 
 /** Like {@link fuzzSteps}, but adds its warnings to a list instead of printing them. */
-export const fuzzQuietly = (system: System, options: FuzzOptions, givesAdvice: boolean, warnings: string[]): Generator<FuzzProgress, Fuzzing, undefined> =>
+export const fuzzQuietly = (
+  system: System,
+  options: FuzzOptions,
+  givesAdvice: boolean,
+  warnings: string[],
+): Generator<FuzzProgress, Fuzzing, undefined> =>
   silenceSteps(runSearch(system, options, givesAdvice, undefined, (text) => warnings.push(text)));
 
 function* runSearch<Outcome extends string>(
@@ -247,8 +252,7 @@ function* runSearch<Outcome extends string>(
     ...properties.map(formatDoubt),
     ...monitors.map((monitor) => monitor.findWarning()),
     formatKeyOrderWarning(new Set([...search.activity.keyOrder].sort())),
-  ]
-    .filter((text) => text !== null);
+  ].filter((text) => text !== null);
   for (const text of warnings) warn(text);
   const warning = warnings.join(' ');
   return attachDisplay('fuzz', {

@@ -22,11 +22,15 @@ export function createSizeRunner(searches: readonly Search[]): TaskRunner<number
       const [system, options] = searches[index] as Search;
       const warnings: string[] = [];
       const result = yield* fuzzQuietly(system, options, true, warnings);
-      return result.properties.every(({ verdict }) => verdict === 'open') ? { result: { ...result }, warnings } : null;
+      return result.properties.every(({ verdict }) => verdict === 'open')
+        ? { result: { ...result }, warnings }
+        : null;
     },
     probe(index) {
       const [system, options] = searches[index] as Search;
-      const { steps, runs, decidedRuns, warning } = drain(fuzzQuietly(system, { ...options, limits: { steps: PROBE_STEPS } }, false, []));
+      const { steps, runs, decidedRuns, warning } = drain(
+        fuzzQuietly(system, { ...options, limits: { steps: PROBE_STEPS } }, false, []),
+      );
       return [steps, runs, decidedRuns, warning];
     },
   };

@@ -7,7 +7,7 @@ import {
   checkOptionNames,
   formatValue,
 } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { attachDisplay } from '../../util/result-display.js';
 import { SpareCores } from '../batches/spare-cores.js';
@@ -108,7 +108,7 @@ export function tolerance(
   sizes: { readonly nodes: readonly number[]; readonly traitors: readonly number[] },
   options: Partial<ToleranceOptions> = {},
 ): ToleranceRow[] {
-  return drain(toleranceSteps(protocol, sizes, options));
+  return drainVisibly(toleranceSteps(protocol, sizes, options));
 }
 
 /**
@@ -151,10 +151,12 @@ export function* toleranceSteps(
   // All systems are built first, so that a mistake at the last size does not waste the searches before it.
   const systems = cells.map((size) => buildSystem(protocol, size));
 
-  const searches = cells.map(({ traitors }, i): Search => [
-    systems[i] as System,
-    { ...options, faults: { byzantine: traitors }, limits: { ...options.limits, steps }, failFast: true },
-  ]);
+  const searches = cells.map(
+    ({ traitors }, i): Search => [
+      systems[i] as System,
+      { ...options, faults: { byzantine: traitors }, limits: { ...options.limits, steps }, failFast: true },
+    ],
+  );
   // Given `workers` share each search instead. What fits into a time limit depends on the thread.
   const isAutomatic = options.workers === undefined && options.limits?.seconds === undefined;
   const cores = new SpareCores(() => createSizeRunner(searches), isAutomatic ? undefined : 1);
@@ -220,7 +222,10 @@ export function* toleranceSteps(
   return attachDisplay('tolerance', rows);
 }
 
-function* searchHere(system: System, options: FuzzOptions): Generator<FuzzProgress, SizeResult, 'stop' | undefined> {
+function* searchHere(
+  system: System,
+  options: FuzzOptions,
+): Generator<FuzzProgress, SizeResult, 'stop' | undefined> {
   return { result: yield* fuzzSteps(system, options), warnings: [] };
 }
 

@@ -9,8 +9,8 @@
  * The audits also fill the step cache. Once most steps are found there, the checked path is the faster one, and takes over.
  */
 import { Backup } from '../../model/hidden-facts.js';
-import { listFunctions, listSystemMachines, type SystemMachines } from '../../model/plain-machines.js';
 import type { Fields } from '../../model/machine-data.js';
+import { listFunctions, listSystemMachines, type SystemMachines } from '../../model/plain-machines.js';
 import { countCopiedValues } from '../../model/step-limits.js';
 import type { System } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
@@ -48,7 +48,9 @@ export type SimulateTrial<Result> = (simulation: Simulation, stream: StreamState
 
 /** Lists the objects outside a system's machines that their states could hold. Returns null if it cannot be sure, as in a web page. */
 export function listConstants(system: System): readonly object[] | null {
-  const functions = [...new Set(listSystemMachines(system))].flatMap((own) => own?.flatMap(listFunctions) ?? []);
+  const functions = [...new Set(listSystemMachines(system))].flatMap(
+    (own) => own?.flatMap(listFunctions) ?? [],
+  );
   const find = (load: (path: string) => unknown) =>
     (load('./captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(functions);
   return tryInNode(find) ?? null;
@@ -82,18 +84,26 @@ export class AuditedSimulation {
     this.options = options;
     this.checked = new Simulation(system, options);
     this.machines = listSystemMachines(system);
-    this.definitions = [...new Set(this.machines)].flatMap((own) => own?.map(({ definition }) => definition) ?? []);
-    const isAllowed = !options.checksAll && this.definitions.length > 0 && !this.definitions.some((one) => excluded.has(one));
+    this.definitions = [...new Set(this.machines)].flatMap(
+      (own) => own?.map(({ definition }) => definition) ?? [],
+    );
+    const isAllowed =
+      !options.checksAll && this.definitions.length > 0 && !this.definitions.some((one) => excluded.has(one));
     if (!isAllowed) this.inPlace = null;
   }
 
   /** @param seed sets a stream to the start of the trial */
-  run<Result>(trial: number, seed: (trial: number, stream: StreamState) => void, simulate: SimulateTrial<Result>): Result {
+  run<Result>(
+    trial: number,
+    seed: (trial: number, stream: StreamState) => void,
+    simulate: SimulateTrial<Result>,
+  ): Result {
     const { checked, stream } = this;
     if (this.inPlace === undefined) this.inPlace = this.prepare();
     if (this.inPlace !== null && this.credit <= 0) {
       const isDue = trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0;
-      if (isDue || (!this.hasRunInPlace && !this.definitions.every((one) => audited.has(one)))) this.audit(trial, seed);
+      if (isDue || (!this.hasRunInPlace && !this.definitions.every((one) => audited.has(one))))
+        this.audit(trial, seed);
       seed(trial, stream);
       const taken = this.tryInPlace(trial, simulate);
       if (taken !== null) {
@@ -112,7 +122,10 @@ export class AuditedSimulation {
   }
 
   /** Returns null if the trial needs the checked path. */
-  private tryInPlace<Result>(trial: number, simulate: SimulateTrial<Result>): { readonly result: Result } | null {
+  private tryInPlace<Result>(
+    trial: number,
+    simulate: SimulateTrial<Result>,
+  ): { readonly result: Result } | null {
     if (!this.inPlace) return null;
     const { simulation, constants } = this.inPlace;
     const sourceUses = countSourceUses();
@@ -134,13 +147,21 @@ export class AuditedSimulation {
     if (!captured) return null;
     const constants = new Backup();
     for (const object of captured) constants.add(object as Fields, []);
-    return { simulation: new InPlaceSimulation(this.system, this.options, this.machines, new Set(captured)), constants };
+    return {
+      simulation: new InPlaceSimulation(this.system, this.options, this.machines, new Set(captured)),
+      constants,
+    };
   }
 
   /** @throws ProtocolError if a handler breaks a rule */
   private audit(trial: number, seed: (trial: number, stream: StreamState) => void): void {
     const { checked, stream } = this;
-    const summarize = (simulation: Simulation): unknown => [simulation.locals(), { ...simulation.tally }, { ...stream }, simulation.eventCount];
+    const summarize = (simulation: Simulation): unknown => [
+      simulation.locals(),
+      { ...simulation.tally },
+      { ...stream },
+      simulation.eventCount,
+    ];
     const round = trial / AUDIT_INTERVAL;
     const perStep = AUDIT_BUDGET.perStep * Math.max(1, round & -round);
     const start = countCopiedValues();

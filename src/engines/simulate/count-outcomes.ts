@@ -119,7 +119,11 @@ export function countOutcomes(
   const from = checkInteger('from', given.from ?? 0, 0);
   const limits = resolveRunLimits(system, given);
   const stream = trialStreams(given.seed ?? 1, given.point);
-  cache.simulation ??= new AuditedSimulation(system, { ...limits, maxCells: given.maxCells, checksAll: cache.checksAll });
+  cache.simulation ??= new AuditedSimulation(system, {
+    ...limits,
+    maxCells: given.maxCells,
+    checksAll: cache.checksAll,
+  });
   const { simulation: audited } = cache;
   const { checked: simulation } = audited;
   simulation.clearTally();

@@ -1,8 +1,8 @@
 import type { NodeEvent } from '../../model/event.js';
 import { InPlaceStepper } from '../../model/in-place-step.js';
-import type { MessageSink } from '../../model/machine-stepper.js';
 import type { Local } from '../../model/local-step.js';
 import { isSpotChecked } from '../../model/local-step-fast-path.js';
+import type { MessageSink } from '../../model/machine-stepper.js';
 import type { RandomDelay } from '../../model/network.js';
 import type { SystemMachines } from '../../model/plain-machines.js';
 import type { SortingCopier } from '../../model/sorted-copy.js';
@@ -35,13 +35,19 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
   private readonly slots: number[] = [];
   private free: number[] = [];
 
-  constructor(system: System, options: SimulationOptions, machines: SystemMachines, constants: ReadonlySet<object>) {
+  constructor(
+    system: System,
+    options: SimulationOptions,
+    machines: SystemMachines,
+    constants: ReadonlySet<object>,
+  ) {
     super(system, options);
     const { cache } = this.steps;
     this.stepper = new InPlaceStepper(system, this, machines, constants);
     this.localNumbers = system.roles.map((_, node) => cache.newLocal(node, cache.locals[0] as Local));
     this.timerNumbers = system.roles.map(
-      ({ timer = {} }, node) => new Map(Object.keys(timer).map((name) => [name, cache.event(node, { event: 'timer', name })])),
+      ({ timer = {} }, node) =>
+        new Map(Object.keys(timer).map((name) => [name, cache.event(node, { event: 'timer', name })])),
     );
     this.outgoing = cache.newEvent(0, PLACEHOLDER);
   }
@@ -89,7 +95,10 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
     const { cache } = this.steps;
     const event = cache.events[outgoing] as MessageEvent;
     const { from, message } = event;
-    const own = message === this.taken ? { event: event.event, from, message: (this.copier as SortingCopier).copy(message) } : event;
+    const own =
+      message === this.taken
+        ? { event: event.event, from, message: (this.copier as SortingCopier).copy(message) }
+        : event;
     this.taken = message;
     return this.allocateSlot(cache.to[outgoing] as number, own, MESSAGE);
   }
@@ -118,6 +127,8 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
   }
 
   toss(node: number, name: string, sides: number, chance: number | undefined): void {
-    this.immediate.push(this.allocateSlot(node, { event: 'toss', name, face: this.drawFace({ sides, chance }) }, OTHER));
+    this.immediate.push(
+      this.allocateSlot(node, { event: 'toss', name, face: this.drawFace({ sides, chance }) }, OTHER),
+    );
   }
 }

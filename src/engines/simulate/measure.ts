@@ -9,7 +9,7 @@ import {
   summarizeHistogram,
 } from '../../stats/histogram.js';
 import { checkFunction, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
@@ -74,7 +74,7 @@ export function measure<Name extends string>(
   const begin = () => createRangeMeasurer(system, measures, limits, { seed, point });
   const task = { begin, add: addHistograms, isEqual: areAllEqual };
   const { result } = silenceSearch(() =>
-    drain(runWithWorkers(task, workers, (count) => count([{ point, from: 0, trials }]))),
+    drainVisibly(runWithWorkers(task, workers, (count) => count([{ point, from: 0, trials }]))),
   );
   const [histograms] = result as [Histogram[]];
   const measured = Object.fromEntries(

@@ -9,7 +9,7 @@ import {
   type Precision,
 } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers, type SimulateRanges, type TrialsDone } from '../batches/sync-driver.js';
@@ -78,7 +78,7 @@ export function sample<Outcome extends string>(
   system: System<Outcome>,
   options: SampleOptions = {},
 ): Sample<Outcome> {
-  return drain(sampleSteps(system, options));
+  return drainVisibly(sampleSteps(system, options));
 }
 
 /**
@@ -132,7 +132,9 @@ export function* simulatePointSteps(
   };
   const runJob = (checksAll: boolean) => {
     const begin = () => createRangeSimulator(systemAt, options, checksAll);
-    return silenceSteps(runWithWorkers({ begin, add: addCounts, isEqual: areCountsEqual }, workers, simulateStages));
+    return silenceSteps(
+      runWithWorkers({ begin, add: addCounts, isEqual: areCountsEqual }, workers, simulateStages),
+    );
   };
   const first = yield* runJob(false);
   return first.result.some(({ isDisputed }) => isDisputed) ? yield* runJob(true) : first;

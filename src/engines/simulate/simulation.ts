@@ -125,7 +125,11 @@ export class Simulation {
    *
    * @returns false if the trial was cut off at the event limit
    */
-  trial(stream: StreamState, observer: TrialObserver | null = null, maxEvents = this.options.maxEvents): boolean {
+  trial(
+    stream: StreamState,
+    observer: TrialObserver | null = null,
+    maxEvents = this.options.maxEvents,
+  ): boolean {
     this.maxEvents = maxEvents;
     this.beginTrial(stream, observer);
     const ending = this.runEvents();

@@ -1,7 +1,7 @@
 import { extractKeyOrderWarning } from '../../model/key-order-check.js';
 import type { Parameters, System } from '../../model/system.js';
 import { checkNumber, checkOptionNames, formatValue } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { markAsCache } from '../../util/memoize.js';
 import { findUnproven, printNotice } from '../unproven-results.js';
@@ -104,7 +104,7 @@ export function sweep<Outcome extends string>(
   grid: Grid,
   options: SweepOptions = {},
 ): Sweep<Outcome> {
-  return drain(sweepSteps(build, grid, options));
+  return drainVisibly(sweepSteps(build, grid, options));
 }
 
 /** The progress of a sweep: `done` points out of `of`. */

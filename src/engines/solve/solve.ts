@@ -6,7 +6,7 @@ import {
   checkOptionNames,
   checkProbability,
 } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { admitSystem } from '../admit-system.js';
 import { describeGrowth } from '../describe-state-growth.js';
@@ -142,7 +142,7 @@ export function solve<Outcome extends string, Asked extends string = Outcome, Co
   // biome-ignore lint/suspicious/noExplicitAny: an outcome may name the type of the states it looks at
   options: SolveOptions<Asked, any, Counted> = {},
 ): Solved<Asked, Counted> {
-  return drain(solveSteps(system, options));
+  return drainVisibly(solveSteps(system, options));
 }
 
 /**

@@ -1,6 +1,6 @@
+import { CopyingStepper } from '../../model/copying-step.js';
 import { type Effect, handlerName, type NodeEvent } from '../../model/event.js';
 import { createImpurityError, findKeyOrderHandlers, type Local, localStep } from '../../model/local-step.js';
-import { CopyingStepper } from '../../model/copying-step.js';
 import type { DirectStepper, EffectSink } from '../../model/local-step-fast-path.js';
 import type { NodeEnd, System } from '../../model/system.js';
 import { firstDifference, type Value } from '../../model/value.js';
@@ -71,7 +71,11 @@ export class TransitionCache {
   private readonly variants: readonly Variant[];
   private readonly policy = new CachePolicy(MAX_MISS_RATE);
   private effects: Effect[] = [];
-  private last: { readonly before: CachedLocal; readonly event: AddressedEvent; readonly transition: Transition } | null = null;
+  private last: {
+    readonly before: CachedLocal;
+    readonly event: AddressedEvent;
+    readonly transition: Transition;
+  } | null = null;
   private bytes = 0;
   private nextId = 0;
 
@@ -94,7 +98,9 @@ export class TransitionCache {
     this.variants = [system, ...variants].map((one) => {
       const freezing = checksAll ? null : new CopyingStepper(one, sink, 'freeze', showsStates);
       const copying =
-        checksAll || variants.length > 0 ? freezing : new CopyingStepper(one, sink, 'copy changes', showsStates);
+        checksAll || variants.length > 0
+          ? freezing
+          : new CopyingStepper(one, sink, 'copy changes', showsStates);
       return {
         system: one,
         beginning: initialLocals(one),
@@ -159,7 +165,8 @@ export class TransitionCache {
 
   /** @throws ProtocolError if the handler breaks a rule */
   step(before: CachedLocal, event: AddressedEvent): Transition {
-    if (!this.isEnabled) return this.variants.length > 1 ? this.recall(before, event) : this.compute(before, event);
+    if (!this.isEnabled)
+      return this.variants.length > 1 ? this.recall(before, event) : this.compute(before, event);
     before.transitions ??= new Map();
     let transition = before.transitions.get(event);
     if (transition === undefined) {
@@ -196,7 +203,8 @@ export class TransitionCache {
       starts[event.kind.node] ??= this.compute(before, event);
       return starts[event.kind.node] as Transition;
     }
-    if (this.last?.before !== before || this.last.event !== event) this.last = { before, event, transition: this.compute(before, event) };
+    if (this.last?.before !== before || this.last.event !== event)
+      this.last = { before, event, transition: this.compute(before, event) };
     return this.last.transition;
   }
 

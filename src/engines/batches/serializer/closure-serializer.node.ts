@@ -134,7 +134,8 @@ class Serializer {
     this.ancestors.add(value);
     const parts = findCombinedParts(value);
     // A copy that `together` has made again can run in place.
-    if (parts !== undefined) this.declarations.push(`const ${name} = quorumlab$.together(${this.serialize(parts, at)});`);
+    if (parts !== undefined)
+      this.declarations.push(`const ${name} = quorumlab$.together(${this.serialize(parts, at)});`);
     else if (typeof value === 'function') this.declareFunction(name, value, at);
     else this.declarations.push(`const ${name} = ${this.record(at, this.serializeObject(value, at))};`);
     this.ancestors.delete(value);

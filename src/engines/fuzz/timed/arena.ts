@@ -56,10 +56,12 @@ export class Arena implements SignatureWatcher {
       ...system,
       inputs: fillInputs(this.problem.system, value),
     }));
-    this.cache = new TransitionCache(system, false, [
-      applyFaults(system, { byzantine: everyone }),
-      ...variants,
-    ], !problem.judgesOnlyOutcomes);
+    this.cache = new TransitionCache(
+      system,
+      false,
+      [applyFaults(system, { byzantine: everyone }), ...variants],
+      !problem.judgesOnlyOutcomes,
+    );
     // A start without effects is no step of any run.
     this.watch(() => {
       for (const node of system.roles.keys())

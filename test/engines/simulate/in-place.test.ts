@@ -1,0 +1,216 @@
+/** Machines that run in place, against the checked path. This tests the built library, since only that can read closures. */
+import { describe, expect, test } from 'vitest';
+import { AuditedSimulation } from '../../../dist/engines/simulate/audited-simulation.js';
+import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
+import { trialStreams } from '../../../dist/engines/simulate/random-streams.js';
+import { machine, role, run, sample, send, silent, system, together, uniform } from '../../../dist/index.js';
+import { SEED } from '../../support/seed.js';
+import { Draw } from '../draw.js';
+import { drawBothStyles } from '../random-machines.js';
+
+/** Returns the end of each trial, and the number of trials that ran in place. */
+function listEnds(target, trials, checksAll) {
+  const audited = new AuditedSimulation(target, { maxEvents: 2_000, until: Infinity, checksAll });
+  let inPlace = 0;
+  const ends = Array.from({ length: trials }, (_, trial) =>
+    audited.run(trial, trialStreams(SEED), (simulation, stream) => {
+      simulation.trial(stream);
+      const end = JSON.stringify([simulation.locals(), simulation.eventCount, stream]);
+      inPlace += Number(simulation !== audited.checked);
+      return end;
+    }),
+  );
+  return { ends, inPlace, tally: audited.checked.tally };
+}
+
+function expectSameEnds(target, trials) {
+  const { inPlace, ...actual } = listEnds(target, trials, false);
+  const { inPlace: _, ...expected } = listEnds(target, trials, true);
+  expect(actual).toEqual(expected);
+  return inPlace;
+}
+
+test('generated machines end every trial as on the checked path, alone, combined and beside other roles', () => {
+  const draw = new Draw(`in place ${SEED}`);
+  const listener = machine({
+    state: () => ({ heard: [] }),
+    on: {
+      A(me, message) {
+        message.log.push(0);
+        me.heard = message.log;
+      },
+    },
+  });
+  for (let i = 0; i < 24; i++) {
+    const styles = drawBothStyles(draw, { fuel: 8, modulus: 1_000_003 });
+    const kind = (['alone', 'combined', 'mixed'] as const)[i % 3];
+    const roles = {
+      alone: [styles.machine, styles.machine, styles.machine],
+      combined: Array(3).fill(together({ second: listener, first: together({ inner: styles.machine }) })),
+      mixed: [styles.machine, styles.role, styles.machine, silent],
+    }[kind];
+    const target = system({
+      nodes: roles.length,
+      role: (id) => roles[id],
+      inputs: roles.map((_, id) => `input ${id}`),
+      network: { loss: 0.2, duplication: draw.one([0, 0.3]), delay: uniform(1, 3), fifo: draw.chance(0.5) },
+      faults: { crash: [{ node: draw.below(3), at: draw.one([0, 2]), recoverAfter: 1, chance: 0.5 }] },
+    });
+    const inPlace = expectSameEnds(target, 20);
+    // After an audit has failed, the checked path would hide a difference.
+    expect(inPlace, `machine ${i}`).toBeGreaterThan(0);
+  }
+});
+
+/** Node 0 calls `rarely` in one trial of 40, and `later` a step afterwards. The first toss keeps steps from recurring. */
+const createRare = (rarely, later = (_me, _node) => {}) =>
+  system({
+    nodes: 2,
+    inputs: [{ jobs: [] }, { jobs: [] }],
+    role: machine({
+      state: () => ({ salt: 0, data: {}, list: [] }),
+      start(_, node) {
+        node.toss('salt', 1e6);
+      },
+      toss: {
+        salt(me, face, node) {
+          me.salt = face;
+          if (node.id === 0 && face % 40 === 7) node.setTimer('rare', 1);
+        },
+      },
+      timer: {
+        rare(me, node) {
+          node.setTimer('later', 1);
+          return rarely(me, node);
+        },
+        later,
+      },
+      on: { Note: (_, { first }, __, node) => node.decide(Object.keys(first ?? {})[0] ?? null) },
+    }),
+  });
+
+describe('on a rare branch', () => {
+  const EMPTY = [];
+  const TABLE = new Map([['row', { cells: [] }]]);
+
+  test.each([
+    [
+      'a constant that is stored and then changed',
+      (me) => void Object.assign(me, { list: EMPTY }),
+      (me, node) => node.decide(me.list.push(1)),
+    ],
+    [
+      'a constant inside a map',
+      (me) => void Object.assign(me, { list: TABLE.get('row').cells }),
+      (me, node) => node.decide(me.list.push(1)),
+    ],
+    [
+      'the order of a dictionary',
+      (me) => void Object.assign(me.data, { tea: 1, coffee: 1 }),
+      (me, node) => node.decide(Object.keys(me.data)[0]),
+    ],
+    [
+      'the order of added fields',
+      (me) => void Object.assign(me, { added: 1 }),
+      (me, node) => node.decide(Object.keys(me)[0]),
+    ],
+    ['the order in a message', (_, node) => node.send(1, { type: 'Note', first: { b: 1, a: 1 } }), undefined],
+    [
+      'a message that its sender changes',
+      (me, node) => {
+        node.send(1, { type: 'Note', first: me.data });
+        me.data.late = 1;
+      },
+      undefined,
+    ],
+  ])('%s gives the result of the checked path', (_, rarely, later) => {
+    expect(expectSameEnds(createRare(rarely, later), 200)).toBeGreaterThan(0);
+    expect([EMPTY, TABLE.get('row')]).toEqual([[], { cells: [] }]);
+  });
+
+  test.each([
+    ['an exception', (me) => me.missing.field, /threw|Cannot read/],
+    ['chance', (_, node) => node.decide(Math.random() < 2), /Math\.random/],
+    ['the clock', (_, node) => node.decide(Date.now() > 0), /Date\.now/],
+    ['a changed input', (_, node) => node.decide(node.input.jobs.push(1)), /input is read-only/],
+    ['a returned value', () => 1, /returns nothing/],
+    ['an imported action', () => void send(1, { type: 'Note' }), /imported send/],
+    ['NaN in the state', (me) => void Object.assign(me, { salt: Number.NaN }), /NaN/],
+    ['a Set deep in the state', (me) => void me.list.push({ seen: new Set() }), /Set/],
+    ['undefined in a message', (_, node) => node.send(1, { type: 'Note', first: undefined }), /undefined/],
+    ['an unknown receiver', (_, node) => node.send(2, { type: 'Note' }), /2/],
+    ['an unknown timer', (_, node) => node.setTimer('wake', 1), /wake/],
+    ['memory in `node`', (_, node) => void Object.assign(node, { count: 1 }), /node\.count/],
+    [
+      'a mistake whose error the handler catches',
+      (_, node) => {
+        try {
+          node.send(2, { type: 'Note' });
+        } catch {}
+      },
+      /2/,
+    ],
+    [
+      'an endless loop',
+      (_, node) => {
+        for (;;) node.send(1, { type: 'Note' });
+      },
+      /endless loop/,
+    ],
+  ])('%s is refused in the words of the checked path', (_, rarely, pattern) => {
+    const explain = (checksAll) => {
+      try {
+        countOutcomes(createRare(rarely), { trials: 250 }, { checksAll });
+      } catch (error) {
+        return error.message;
+      }
+    };
+    const message = explain(false);
+    expect(message).toMatch(pattern);
+    expect(message).toBe(explain(true));
+  });
+});
+
+test('a sample is counted again if a late audit finds that the order of a large dictionary matters', () => {
+  const build = () =>
+    system({
+      nodes: 1,
+      role: machine({
+        state: () => ({ seen: {} }),
+        start: (_, node) => node.toss('coin', 1e6),
+        toss: {
+          coin(me, face, node) {
+            for (let key = 40; key > 0; key--) me.seen[`key ${key}`] = face;
+            if (face % 4 === 0) node.setTimer('pick', 1);
+          },
+        },
+        timer: { pick: (me, node) => node.decide(Object.keys(me.seen)[0]) },
+      }),
+      outcomes: { first: ({ nodes }) => nodes[0].decided === 'key 1' },
+    });
+  const isLate = (seed) => [0, 1].every((trial) => !run(build(), { seed, trial }).outcomes.first);
+  const seed = [1, 2, 3, 4, 5, 6].find(isLate);
+  const options = { trials: 6_000, seed };
+  expect(countOutcomes(build(), options).isDisputed).toBe(true);
+  const sampled = sample(build(), options);
+  expect(sampled.first.count).toBe(countOutcomes(build(), options, { checksAll: true }).outcomes.first);
+  expect(sampled.warning).toMatch(/order of object keys/);
+});
+
+test('a machine takes the checked path if its handlers could hide a constant, or are wrapped', () => {
+  class Box {
+    #items = [];
+    get = () => this.#items;
+  }
+  const box = new Box();
+  expect(
+    listEnds(
+      createRare((me) => void Object.assign(me, { list: box.get() })),
+      10,
+      false,
+    ).inPlace,
+  ).toBe(0);
+  const { roles } = createRare(() => {});
+  const wrapped = role({ ...roles[0], start: (self) => roles[0].start(self) });
+  expect(listEnds(system({ nodes: 2, role: wrapped }), 10, false).inPlace).toBe(0);
+});
