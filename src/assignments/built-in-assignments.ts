@@ -13,6 +13,7 @@ import { breakThresholds } from './byzantine-without-clocks/break-thresholds.js'
 import { quorumSize } from './byzantine-without-clocks/mixed-fault-quorums.js';
 import { isJustified } from './byzantine-without-clocks/view-change-rule.js';
 import { historyWitnesses } from './consensus-problem/judge-histories.js';
+import { EXPERIMENT_QUESTIONS } from './experiment-questions.js';
 import { breakRelayVote } from './fault-tolerance/break-the-relay-vote.js';
 import { brokenLink } from './fault-tolerance/design-a-consensus-protocol.js';
 import { phaseSuccess } from './paxos-algorithm/repeated-requests.js';
@@ -168,4 +169,5 @@ export const BUILT_IN_WRITTEN: readonly WrittenAnswer[] = [
   storeExperiment,
   paxosReport,
   ...BYZANTINE_LAB_WRITTEN,
+  ...EXPERIMENT_QUESTIONS,
 ];

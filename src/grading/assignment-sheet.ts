@@ -6,7 +6,8 @@ import { findWritten } from './release/apply-points.js';
 
 /**
  * Extracts an assignment sheet from a notebook: the title, the code that the graded assignments depend on, and their
- * text and answer cells. A lab, titled `# Lab 1: …`, stays whole, because all of its text specifies assignments.
+ * text and answer cells, with the experiment that one of them continues. A lab, titled `# Lab 1: …`, stays whole,
+ * because all of its text specifies assignments.
  *
  * @returns null if the notebook has no graded assignment
  */
@@ -27,9 +28,13 @@ export function createAssignmentSheet<Given extends Notebook>(
     const text = cells[answer - 1]?.cell_type === 'markdown' ? answer - 1 : answer;
     return statement < 0 ? text : Math.min(statement, text);
   };
-  const own = [
-    ...new Set(cells.flatMap((cell, i) => (isAnswer(cell) ? cells.slice(findStart(i), i + 1) : []))),
-  ];
+  const selectTask = (answer: number): Cell[] => {
+    const task = cells.slice(findStart(answer), answer + 1);
+    // The student's figure starts from a copy of the notebook's experiment.
+    const experiment = task.some(isFigureCell) ? cells.slice(0, answer).findLast(savesFigure) : undefined;
+    return experiment === undefined ? task : [experiment, ...task];
+  };
+  const own = [...new Set(cells.flatMap((cell, i) => (isAnswer(cell) ? selectTask(i) : [])))];
   if (own.length === 0) return null;
   const above = cells
     .slice(0, cells.findLastIndex(isAnswer))
@@ -67,13 +72,19 @@ export function createAssignmentSheet<Given extends Notebook>(
 const isStatement = (cell: Cell): boolean =>
   cell.cell_type === 'markdown' && /^\*\*\w+\.\d+ \(/m.test(getSource(cell));
 
+const isFigureCell = ({ cell_type, id }: Cell): boolean =>
+  cell_type === 'code' && id?.startsWith('figure-') === true;
+
+const savesFigure = (cell: Cell): boolean =>
+  cell.cell_type === 'code' && !isFigureCell(cell) && getSource(cell).includes('.save(');
+
 /** Answer cells import `todo` themselves. */
 const isInLibrary = (name: string): boolean => name !== 'todo' && Object.hasOwn(library, name);
 
-/** Lists the functions that a text quotes as code: those that it calls, and library names that stand alone. */
+/** Lists the functions that a text quotes as code: those that it calls, and names that stand alone. */
 const findQuotedFunctions = (text: string): string[] =>
   Array.from(text.matchAll(/`([^`]+)`/g)).flatMap(([, code = '']) =>
-    isInLibrary(code) ? [code] : (code.match(/(?<![.\w])\w+(?=\()/g) ?? []),
+    /^\w+$/.test(code) ? [code] : (code.match(/(?<![.\w])\w+(?=\()/g) ?? []),
   );
 
 const createMarkdownCell = (id: string, source: string): Cell =>

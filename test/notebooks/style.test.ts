@@ -8,6 +8,9 @@ import { findUnsupportedNumbers } from './unsupported-numbers.js';
 /** The MIME type of a plot. */
 const PLOT = 'application/vnd.plotly.v1+json';
 
+/** The core is 00, one notebook for each slide, and 09a. */
+const isCore = (file: string): boolean => /^(0\d|09a)-/.test(file);
+
 /** A plot's description and its lines. */
 interface Diagram {
   readonly data: readonly {
@@ -118,10 +121,12 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
     }
   });
 
-  test('links its closing question to the next notebook, if there is one', () => {
-    const next = notebooks[notebooks.findIndex((one) => one.file === file) + 1];
-    const question = /\*\*Next question\.\*\*(.*)$/.exec(cells.at(-1)?.source ?? '');
-    if (next !== undefined && question !== null) expect(question[1]).toContain(`](${next.file})`);
+  test('links its closing question to the next notebook, and from the core first to the next of the core', () => {
+    const later = notebooks.map((one) => one.file).filter((other) => other > file);
+    const question = /\*\*Next question\.\*\*(.*)$/s.exec(cells.at(-1)?.source ?? '')?.[1];
+    const links = Array.from(question?.matchAll(/\]\((.+?)\)/g) ?? [], ([, target]) => target);
+    if (later.length > 0 && question !== undefined) expect(links).toContain(later[0]);
+    if (isCore(file) && later.some(isCore)) expect(links[0]).toBe(later.find(isCore));
   });
 
   test('has no broken relative links', () => {

@@ -99,7 +99,7 @@ describe('the kernel installed with pip', () => {
     const notebook = readFileSync(join(repository, 'notebooks', '00-start-here.ipynb'), 'utf8');
     const outputs = (await runNotebook(cwd, notebook)).flat();
     expect(outputs.flatMap(({ evalue }) => evalue ?? [])).toEqual([]);
-    expect(readFileSync(join(cwd, 'out', 'start-here.svg'), 'utf8')).toMatch(/^<svg /);
+    expect(readFileSync(join(cwd, 'out', '00-start-here.svg'), 'utf8')).toMatch(/^<svg /);
   });
 
   test('provides the quorumlab-kernel command', async () => {

@@ -14,10 +14,12 @@ export const CURRENT_EDITION: Edition = {
     recordedSnapshot: '1.1',
     allRecorded: '1.2',
     'snapshot-without-fifo': '1.3',
+    'snapshot-experiment': '1.4',
   },
 
   '02-consensus-problem': {
     'unstored-decision': '2.1',
+    'commit-experiment': '2.2',
     practiceAsking: null,
     practiceArrivals: null,
   },
@@ -31,6 +33,7 @@ export const CURRENT_EDITION: Edition = {
   '03-fault-tolerance': {
     breakRelayVote: '3.1',
     'classify-properties': '3.2',
+    'deputy-experiment': '3.3',
     brokenLink: null,
   },
 
@@ -38,6 +41,7 @@ export const CURRENT_EDITION: Edition = {
     plan: '4.1',
     indistinguishableRuns: '4.2',
     'bounded-losses': '4.3',
+    'retransmission-experiment': '4.4',
     'survives-last-message': null,
   },
 
@@ -73,6 +77,7 @@ export const CURRENT_EDITION: Edition = {
   '08-asynchronous-consensus': {
     chain: '8.1',
     'crash-argument': '8.2',
+    'flood-set-experiment': '8.3',
     practiceValences: null,
   },
 
@@ -85,6 +90,7 @@ export const CURRENT_EDITION: Edition = {
   '09-byzantine-failures': {
     oralVotes: '9.1',
     splitSix: '9.2',
+    'oral-messages-experiment': '9.3',
   },
 
   '09a-three-generals': {

@@ -84,17 +84,17 @@ export function reviewAnswers(
     const answers = new Set(copies.map((at) => cells[at]));
     const others = [...around].filter((one) => !answers.has(one));
     const [first = 0] = copies;
-    const shown = [...new Set([...selectDiscussedFigures(cells, first, text, [...around]), ...around])].map(
-      (one) => {
-        if (answers.has(one))
-          return {
-            ...one,
-            source: one.source.replace(ANSWER_HEADING, '').replace(ANSWER_PLACEHOLDER, '').trim(),
-          };
-        // The handout's code is the same for everybody, so only its results are shown.
-        return one.isCode && !isOwn(one) ? { ...one, source: '' } : one;
-      },
-    );
+    const shown = [
+      ...new Set([...selectDiscussedFigures(cells, first, text, [...around], isOwn), ...around]),
+    ].map((one) => {
+      if (answers.has(one))
+        return {
+          ...one,
+          source: one.source.replace(ANSWER_HEADING, '').replace(ANSWER_PLACEHOLDER, '').trim(),
+        };
+      // The handout's code is the same for everybody, so only its results are shown.
+      return one.isCode && !isOwn(one) ? { ...one, source: '' } : one;
+    });
 
     // A student may have drawn the figure without a text, or have written in a new cell.
     const isBlank = text === '' && !others.some(isOwn);

@@ -67,13 +67,15 @@ export const listPictures = ({ outputs = [] }: FileCell): unknown[] =>
 
 /**
  * Selects the figures outside an answer's surroundings that it discusses: those that it cites by number and, if the
- * surroundings have none, the plots right above its question.
+ * surroundings have none, the plots right above its question. If they have a code cell that drew none, the student may
+ * have changed an earlier experiment instead, so the plots of all changed cells count too.
  */
 export function selectDiscussedFigures(
   cells: readonly FileCell[],
   at: number,
   text: string,
   around: readonly FileCell[],
+  isOwn: (cell: FileCell) => boolean,
 ): FileCell[] {
   const hasPicture = (cell: FileCell): boolean => listPictures(cell).length > 0;
   const cited = Array.from(text.matchAll(/\bFig(?:ure|\.)\s+(\w+(?:\.\w+)*)/gi), ([, number]) => number);
@@ -86,7 +88,10 @@ export function selectDiscussedFigures(
   const question = cells.findLastIndex((cell, i) => i < at && isQuestion(cell));
   const isPlot = (cell: FileCell): boolean => hasPicture(cell) && !/\bcheck\s*\./.test(cell.source);
   const from = cells.findLastIndex((cell, i) => i < question && !isPlot(cell)) + 1;
-  return [...captioned, ...cells.slice(from, Math.max(question, 0))];
+  const changed = around.some(({ isCode }) => isCode)
+    ? cells.filter((cell) => isOwn(cell) && isPlot(cell))
+    : [];
+  return [...captioned, ...changed, ...cells.slice(from, Math.max(question, 0))];
 }
 
 /** Matches the names that a line declares, or the one that it assigns to or calls a method of. */

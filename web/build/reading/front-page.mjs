@@ -3,6 +3,7 @@ import { challenge, paxosRound, sliders } from '../../../dist/index.js';
 import { displaySymbol } from '../../../dist/jupyter/display.js';
 import { escapeHtml } from '../../../export/dist/report/web-page/index.js';
 import { getJupyterAddress } from '../../src/site/page-addresses.ts';
+import { groupChapters } from './navigation.mjs';
 
 /** @typedef {import('./convert-pages.mjs').Page} Page */
 
@@ -39,10 +40,7 @@ ${plot['text/html']}
 <p>Two generals win only if they attack together. They exchange three messages, and you decide which ones arrive.</p>
 <div class="widget">${challenge('lone attack').html}</div>
 </section>
-<section>
-<h2>Chapters</h2>
-<ul class="chapters">${chapters.map(writeCard).join('\n')}</ul>
-</section>
+${groupChapters(chapters).map(writeGroup).join('\n')}
 <p class="aside">Teaching a course? See <a href="docs/course.html">how to hand out and grade the assignments</a>.</p>
 </main>`;
   return {
@@ -53,6 +51,12 @@ ${plot['text/html']}
     html,
   };
 }
+
+/** @param {{ title: string, members: Page[] }} group */
+const writeGroup = ({ title, members }) => `<section>
+<h2>${title}</h2>
+<ul class="chapters">${members.map(writeCard).join('\n')}</ul>
+</section>`;
 
 /** @param {Page} chapter */
 function writeCard({ address, title, lead, html }) {

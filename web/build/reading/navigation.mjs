@@ -25,11 +25,25 @@ export function createNavigation(pages, chapters) {
       { text: 'JupyterLab', link: '/lab/index.html' },
     ],
     sidebar: {
-      '/chapters/': [{ text: 'Chapters', items: chapters.map(toItem) }],
+      '/chapters/': groupChapters(chapters).map(({ title, members }) => ({ text: title, items: members.map(toItem) })),
       '/docs/': manual,
       '/source/': manual,
     },
   };
+}
+
+/**
+ * Splits the chapters into the core, which the notebooks' index lists, and the rest. A page's "Next" link follows this order.
+ * @param {Page[]} chapters
+ */
+export function groupChapters(chapters) {
+  const sections = readFileSync(join(root, 'notebooks', 'README.md'), 'utf8').split(/^## /m);
+  const core = sections.find((section) => section.startsWith('The core')) ?? '';
+  const isCore = (/** @type {Page} */ { file }) => core.includes(`](${posix.basename(file)})`);
+  return [
+    { title: 'The core', members: chapters.filter(isCore) },
+    { title: 'Going further', members: chapters.filter((chapter) => !isCore(chapter)) },
+  ].filter(({ members }) => members.length > 0);
 }
 
 /**
