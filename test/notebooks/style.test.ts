@@ -129,6 +129,17 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
     if (isCore(file) && later.some(isCore)) expect(links[0]).toBe(later.find(isCore));
   });
 
+  test.runIf(/^0[1-9]-/.test(file))(
+    'has an experiment that saves its figure, and an assignment for another',
+    () => {
+      const headings = prose.flatMap(({ source }) => /^## (?:\d+ )?(.*)/.exec(source)?.[1] ?? []);
+      expect(headings[headings.indexOf('Assignments') - 1]).toBe('Your experiment');
+      expect(sources.join('\n')).toContain(`.save('out/${file.slice(0, 2)}-`);
+      const figure = cells.findIndex(({ id }) => id.startsWith('figure-') && id.endsWith('experiment'));
+      expect(cells[figure + 1]?.source).toMatch(/^\*\*Answer /);
+    },
+  );
+
   test('has no broken relative links', () => {
     for (const cell of prose) {
       for (const [, target] of cell.source.matchAll(/\]\(([^)#:]+)\)/g)) {

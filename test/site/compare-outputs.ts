@@ -20,21 +20,26 @@ export function differences(cells: readonly Cell[], found: ReadonlyMap<string, r
 
 /** A progress bar leaves an empty output, but only on a machine that is slow enough to show it. */
 const isEmpty = ({ data }: Output): boolean =>
-  data !== undefined && Object.values(data).flat().every((value) => value === '');
+  data !== undefined &&
+  Object.values(data)
+    .flat()
+    .every((value) => value === '');
 
 function normalizeOutputs(outputs: readonly Output[]): unknown {
-  return outputs.filter((output) => !isEmpty(output)).map((output) => {
-    const { execution_count: _, metadata: __, data, ...rest } = output as Output & Record<string, unknown>;
-    const shown = Object.entries(data ?? {})
-      .filter(([type]) => !IGNORED_TYPES.includes(type))
-      .map(([type, value]) => [type, Array.isArray(value) ? value.join('') : value]);
-    const text = (rest as { text?: string | string[] }).text;
-    return {
-      ...rest,
-      ...(text === undefined ? {} : { text: [text].flat().join('') }),
-      data: Object.fromEntries(shown),
-    };
-  });
+  return outputs
+    .filter((output) => !isEmpty(output))
+    .map((output) => {
+      const { execution_count: _, metadata: __, data, ...rest } = output as Output & Record<string, unknown>;
+      const shown = Object.entries(data ?? {})
+        .filter(([type]) => !IGNORED_TYPES.includes(type))
+        .map(([type, value]) => [type, Array.isArray(value) ? value.join('') : value]);
+      const text = (rest as { text?: string | string[] }).text;
+      return {
+        ...rest,
+        ...(text === undefined ? {} : { text: [text].flat().join('') }),
+        data: Object.fromEntries(shown),
+      };
+    });
 }
 
 /** The first place where two JSON values differ. */

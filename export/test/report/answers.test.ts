@@ -43,10 +43,24 @@ it.each([
     expect(text).not.toMatch(/Figure 4\.1\.|Summary|Hint 1/);
     expect(texts('h1')).toEqual([expect.stringContaining('Two generals')]);
     expect(texts('td').slice(0, 3)).toEqual(['4.1', 'right', '5 of 5']);
-    expect(texts('td')).toContain('5 of 10');
+    expect(texts('td')).toContain('5 of 13');
     const folded = markdown('<details><summary>Solution</summary>mine</details>');
     const { warnings } = await openReport([...cells, folded], { answers: true });
     expect(warnings.join()).toContain('write <details open>');
+  },
+);
+
+it.each(['in the cell for it', 'in a new cell'])(
+  'an answers-only report has the figure that the student drew %s, and the text',
+  async (place) => {
+    const mine = code('show(mine);', plot({ caption: 'Mine.' }));
+    const cells = createStudentCopy(generals).cells.flatMap((cell): object[] => {
+      if (cell.id === 'figure-retransmission-experiment')
+        return place.includes('new') ? [cell, mine] : [mine];
+      return [cell.id === 'answer-retransmission-experiment' ? markdown('**Answer 4.4.** It peaks.') : cell];
+    });
+    const { text } = await openReport(cells, { answers: true });
+    expect(text).toMatch(/4\.4 \(3 points\).*show\(mine\).*Mine\..*It peaks\./s);
   },
 );
 

@@ -288,6 +288,30 @@ describe('the class and student pages', () => {
     }
   });
 
+  const [stub, experiment] = ['// Your figure.', plot('blue')];
+  const mine = { ...plot('red'), source: 'show(mine);' };
+  test.for([
+    ['the cell for it', experiment, [mine]],
+    ['a cell that was inserted', experiment, [stub, mine]],
+    ["the handout's experiment", mine, [stub]],
+  ] as const)(
+    "show the figure that a student drew in %s, and not the handout's",
+    async ([, first, before]) => {
+      const addExperiment = (cell: object, rest: string): string =>
+        notebook([{ ...cell, id: 'experiment' }, ...JSON.parse(rest).cells]);
+      const { grade } = setUp({
+        [ADA]: addExperiment(first, homework('It falls.', { before })),
+        'source/hw/hw.ipynb': addExperiment(experiment, homework(undefined, { before: [stub] })),
+      });
+      const gradebook = await renderAnswers(await grade());
+      for (const page of [renderClass(gradebook), renderStudentPage('ada', gradebook)]) {
+        expect(page).toMatch(/<img .*It falls\./s);
+        const images = Array.from(page.matchAll(/<img [^>]*base64,([^"]+)/g), ([, data = '']) => atob(data));
+        expect(images).toEqual([expect.stringContaining('red')]);
+      }
+    },
+  );
+
   test("show the content of a student's collapsed sections", async () => {
     const { grade } = setUp({ [ADA]: homework('<details><summary>Solution</summary>\n\nInside.</details>') });
     expect(renderStudentPage('ada', await renderAnswers(await grade()))).toMatch(/<strong>Solution.*Inside/s);

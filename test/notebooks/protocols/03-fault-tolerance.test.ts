@@ -5,6 +5,7 @@ import {
   constant,
   decides,
   decisionsIn,
+  type End,
   explore,
   judge,
   majorityByDeadline,
@@ -85,10 +86,14 @@ test.each([
   expect(decisionsIn(end)).toHaveLength(values);
 });
 
-/** Returns the exact probability of an outcome of the notebook's `lossyVote`. */
+/** Returns the exact probability of an outcome of the notebook's experiment. */
 async function createSolver(inputs: number[], candidate: string) {
-  const { lossyVote } = await evaluateCells('03', ['lossyVote'], { inputs, gallery });
-  const { outcomes } = solve(lossyVote({ candidate, loss: 0.5 }));
+  const { candidates, disagree } = await evaluateCells('03', ['candidates', 'disagree'], { INPUTS: inputs });
+  const success = (end: End) => end.nodes.every(({ decided }) => decided !== undefined) && !disagree(end);
+  const { outcomes } = solve<string>({
+    ...candidates[candidate],
+    outcomes: { success, disagreement: disagree },
+  });
   return (outcome: string, loss: number): number => outcomes[outcome]?.at(loss).value ?? Number.NaN;
 }
 

@@ -25,7 +25,10 @@ export function createNavigation(pages, chapters) {
       { text: 'JupyterLab', link: '/lab/index.html' },
     ],
     sidebar: {
-      '/chapters/': groupChapters(chapters).map(({ title, members }) => ({ text: title, items: members.map(toItem) })),
+      '/chapters/': groupChapters(chapters).map(({ title, members }) => ({
+        text: title,
+        items: members.map(toItem),
+      })),
       '/docs/': manual,
       '/source/': manual,
     },

@@ -1,0 +1,177 @@
+/** The findings of the sections "Your experiment" and of their rubrics, against formulas derived on paper. */
+import { describe, expect, test } from 'vitest';
+import {
+  type AnyRole,
+  compare,
+  decisionsIn,
+  type End,
+  oralMessages,
+  type System,
+  sample,
+  solve,
+  system,
+  twoGeneralsResend,
+} from '../../../dist/index.js';
+import { evaluateCells } from '../evaluate-cells.js';
+
+const LOSSES = [0.1, 0.2, 0.5, 0.8];
+
+const disagree = (end: End): boolean => decisionsIn(end).length > 1;
+const isBlocked = (end: End): boolean => end.nodes.some(({ decided }) => decided === undefined);
+const isAgreed = (end: End): boolean => !disagree(end) && !isBlocked(end);
+
+/** Returns the exact probability of a condition on the end of a run, as a function of the loss rate. */
+function solveFor(protocol: System, holds: (end: End) => boolean): (loss: number) => number {
+  const { outcomes } = solve<'holds'>({ ...protocol, outcomes: { holds } });
+  return (loss) => outcomes.holds.at(loss).value;
+}
+
+function expectCurve(curve: (loss: number) => number, formula: (p: number, q: number) => number): void {
+  for (const loss of LOSSES) expect(curve(loss), `loss ${loss}`).toBeCloseTo(formula(loss, 1 - loss), 10);
+}
+
+describe('01: snapshots', async () => {
+  const { bank, ring, complete, isFinished, isWrong } = await evaluateCells('01', ['bank-code']);
+
+  test.each([
+    ['a pair', complete(2), 2],
+    ['a complete network of three', complete(3), 6],
+    ['a ring of four', ring(4), 4],
+  ])('in %s, finishing needs every marker, and a right total every transfer too', (_, graph, channels) => {
+    expectCurve(solveFor(bank(graph), isFinished), (_, q) => q ** channels);
+    expectCurve(solveFor(bank(graph), isWrong), (_, q) => q ** channels * (1 - q ** graph.length));
+  });
+
+  test('the complete network of four, which is too large to solve, follows the same formulas', () => {
+    const { outcomes } = sample(bank(complete(4), { loss: 0.1 }), { trials: 1000, seed: 7 });
+    expect(outcomes.finished?.rate).toBeCloseTo(0.9 ** 12, 1);
+    expect(outcomes.wrong?.rate).toBeCloseTo(0.9 ** 12 * (1 - 0.9 ** 4), 1);
+  });
+});
+
+describe('02: two-phase commit', async () => {
+  const names = ['transaction', 'participant', 'impatient', 'voteYes', 'voteNo'];
+  const { transaction, participant, impatient, voteYes, voteNo } = await evaluateCells('02', names);
+  const listVotes = (banks: number): string[] => Array(banks).fill('yes');
+
+  test.each([1, 2, 3])('with %i banks, aborting after a timeout trades blocking for disagreement', (n) => {
+    const [waiting, hasty] = [participant, impatient].map((bank) => transaction(listVotes(n), { bank }));
+    for (const banks of [waiting, hasty])
+      expectCurve(solveFor(banks, banks.outcomes.success), (_, q) => q ** (3 * n));
+    expectCurve(solveFor(waiting, isBlocked), (p, q) => 1 - (1 - p * q) ** n);
+    expectCurve(solveFor(waiting, disagree), () => 0);
+    expectCurve(solveFor(hasty, isBlocked), () => 0);
+    expectCurve(solveFor(hasty, disagree), (_, q) => q ** (2 * n) * (1 - q ** n));
+  });
+
+  test.each([2, 3])('%i banks that vote again commit if the first votes arrive, and never block', (n) => {
+    const timeout = (me: { status: string }, node: unknown): void =>
+      me.status === 'working' ? voteNo(me, node) : voteYes(me, node);
+    const asking = transaction(listVotes(n), { bank: { ...participant, timer: { timeout } } });
+    for (const row of compare(asking, { loss: [0.1, 0.5] }, { seed: n })) {
+      expect([row.unsafe.rate, row.undecided.rate]).toEqual([0, 0]);
+      expect(row.success.rate).toBeCloseTo((1 - row.loss) ** (2 * n), 1);
+    }
+  });
+});
+
+describe('03: the deputy', async () => {
+  const { withDeputy } = await evaluateCells('03', ['withDeputy']);
+  const connect = (inputs: number[]): System => system({ nodes: inputs.length, role: withDeputy, inputs });
+
+  test.each([[[1, 0, 1]], [[1, 0, 1, 1]]])('with the inputs %j, it only adds disagreement', (inputs) => {
+    expectCurve(solveFor(connect(inputs), isAgreed), (_, q) => q ** (inputs.length - 1));
+    expectCurve(solveFor(connect(inputs), disagree), (p) => p);
+  });
+
+  test('equal inputs hide the harm', () => {
+    expectCurve(solveFor(connect([1, 1, 1]), isAgreed), (p, q) => q * q + p * (1 - p * p));
+    expectCurve(solveFor(connect([1, 1, 1]), disagree), () => 0);
+  });
+});
+
+describe('04: retransmission', async () => {
+  const { resending } = await evaluateCells('04', ['resending']);
+  const solveRisk = (tries: number) => solve(resending({ tries, loss: 0.5 })).outcomes.alone;
+
+  test.each([
+    [0.5, 2, 11],
+    [0.7, 5, 32],
+  ])('at a loss of %f, the risk peaks at %i tries, and is below 5%% from %i', (loss, worst, enough) => {
+    const getRisk = (tries: number): number => solveRisk(tries)?.at(loss).value ?? Number.NaN;
+    expect(getRisk(worst)).toBeGreaterThan(Math.max(getRisk(worst - 1), getRisk(worst + 1)));
+    expect([enough - 1, enough].map((tries) => getRisk(tries) < 0.05)).toEqual([false, true]);
+  });
+
+  test.each([1, 8])("the sliders show the notebook's protocol with %i tries", (tries) => {
+    const { alone } = solve(twoGeneralsResend({ tries })).outcomes;
+    expectCurve(
+      (loss) => alone.at(loss).value,
+      (p) => solveRisk(tries)?.at(p).value ?? Number.NaN,
+    );
+  });
+});
+
+describe('08: silence under loss', async () => {
+  const { floodSet, repeatedVoting } = await evaluateCells('08', ['floodSet', 'repeatedVoting']);
+  const connect = (role: AnyRole, inputs: number[]): System => system({ nodes: inputs.length, role, inputs });
+  const solveRisk = (nodes: number, rounds: number) =>
+    solveFor(connect(floodSet(rounds), [0, ...Array(nodes - 1).fill(1)]), disagree);
+
+  test.each([[[0, 1, 1, 1]], [[0, 0, 1, 1]], [[1, 1, 1, 0]]])(
+    'with the inputs %j, FloodSet succeeds more often but disagrees, and repeated voting only blocks',
+    (inputs) => {
+      const [flooding, voting] = [floodSet(2), repeatedVoting].map(
+        (role) => compare(connect(role, inputs), { loss: 0.4 }, { trials: 400, seed: 9 })[0]!,
+      );
+      expect(flooding!.success.low).toBeGreaterThan(voting!.success.high);
+      expect([flooding!.unsafe.rate > 0, flooding!.undecided.rate > 0]).toEqual([true, false]);
+      expect([voting!.unsafe.rate > 0, voting!.undecided.rate > 0]).toEqual([false, true]);
+    },
+  );
+
+  test('more nodes hurt with one round, and with two they help only at low loss', () => {
+    for (const nodes of [3, 6]) expectCurve(solveRisk(nodes, 1), (_, q) => 1 - q ** (nodes - 1));
+    const [three, six] = [solveRisk(3, 2), solveRisk(6, 2)];
+    expect([0.1, 0.3, 0.45, 0.55, 0.8].map((loss) => six(loss) < three(loss))).toEqual([
+      true,
+      true,
+      true,
+      false,
+      false,
+    ]);
+    expect(three(0.3)).toBeCloseTo(0.08, 2);
+    expect(six(0.3)).toBeCloseTo(0.04, 2);
+  });
+});
+
+describe('09: oral messages', async () => {
+  const { om } = await evaluateCells('09', ['om']);
+
+  test("the library's OM(1) fails under loss as often as the notebook's", () => {
+    const [theirs, ours] = [() => oralMessages({ nodes: 4, depth: 1 }), om(4, 1)].map((protocol) =>
+      compare(protocol, { loss: LOSSES }, { trials: 200, seed: 9 }).map((row) => row.success.rate),
+    );
+    expect(ours).toEqual(theirs);
+  });
+
+  test('at 10% loss, seven generals do worse than four, and than six or eight, whose votes cannot tie', () => {
+    const [seven, ...others] = compare(
+      oralMessages,
+      { nodes: [7, 4, 6, 8], depth: 1, loss: 0.1 },
+      { seed: 9 },
+    );
+    for (const { success } of others) expect(success.low).toBeGreaterThan(seven!.success.high);
+    expect(seven!.undecided.rate).toBe(0);
+  });
+
+  test('among seven generals, OM(2) beats OM(1) at low loss only', () => {
+    const [low, high] = [0.1, 0.3].map((loss) =>
+      compare(oralMessages, { nodes: 7, depth: [1, 2], loss }, { trials: 400, seed: 9 }).map(
+        (row) => row.success,
+      ),
+    );
+    expect(low![1]!.low).toBeGreaterThan(low![0]!.high);
+    expect(high![1]!.low).toBeLessThan(high![0]!.high);
+  });
+});
