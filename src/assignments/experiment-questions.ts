@@ -31,7 +31,7 @@ export const EXPERIMENT_QUESTIONS = [
     id: 'flood-set-experiment',
     points: 3,
     rubric:
-      'The figure shows disagreement against loss for the four combinations (1). With one round, more nodes always hurt, because each must hear the 0 directly: 19% with three nodes and 41% with six, at 10% loss. With two rounds, more nodes can relay the 0, so six are safer at low loss (4% against 8% at 30%); from about 50% loss they are worse again, as few relays have the 0 and more nodes need it (1). No number of rounds rules out disagreement: every message that carries the 0 may be lost, and the others cannot tell that from a crash (1).',
+      'The figure shows disagreement against loss for the four combinations (1). With one round, more nodes always hurt, because each must hear the 0 directly: 19% with three nodes and 41% with six, at 10% loss. With two rounds, more nodes can relay the 0, so six are safer at low loss (3% against 8% at 30%); from about 50% loss they are worse again, as few relays have the 0 and more nodes need it (1). No number of rounds rules out disagreement: every message that carries the 0 may be lost, and the others cannot tell that from a crash (1).',
   }),
   writtenAnswer({
     id: 'oral-messages-experiment',

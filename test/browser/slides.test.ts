@@ -112,16 +112,20 @@ async function openSlides(name: string): Promise<Page> {
 
 /** Visits each slide, and returns what the audience sees on it, with its notes. */
 const readSlides = (page: Page) =>
-  page.$$eval('.slides > section', (slides) =>
-    slides.map((slide, index) => {
+  page.$$eval('.slides > section', async (slides) => {
+    const seen = [];
+    for (const [index, slide] of slides.entries()) {
       (globalThis as unknown as { Reveal: { slide(index: number): void } }).Reveal.slide(index);
+      // Sliders are drawn after the page has loaded, so they are fitted in the frames after their slide appears.
+      if (slide.querySelector('.ql-sliders'))
+        for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
       const body = slide.querySelector('.body') as HTMLElement;
       const prose = [...body.querySelectorAll<HTMLElement>('p, li')].filter((one) => !one.closest('.widget'));
       const sizes = [...prose, ...body.querySelectorAll('td')].map((one) =>
         Number.parseFloat(getComputedStyle(one).fontSize),
       );
       const picture = body.querySelector('.frame')?.getBoundingClientRect();
-      return {
+      seen.push({
         title: body.querySelector<HTMLElement>('h1, h2')?.textContent.trim() ?? '',
         text: prose.map(({ textContent }) => textContent.trim()).join(' '),
         notes: slide.querySelector('aside.notes')?.textContent ?? '',
@@ -129,9 +133,10 @@ const readSlides = (page: Page) =>
         smallest: Math.min(99, ...sizes),
         picture: picture && { width: picture.width, height: picture.height },
         hasGame: body.querySelector('.ql-game, .ql-play') !== null,
-      };
-    }),
-  );
+      });
+    }
+    return seen;
+  });
 
 test.each(CHAPTERS)(
   'the slides of $file have titles, fit the screen, and show every figure',

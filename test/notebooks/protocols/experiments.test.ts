@@ -97,7 +97,7 @@ describe('04: retransmission', async () => {
   test.each([
     [0.5, 2, 11],
     [0.7, 5, 32],
-  ])('at a loss of %f, the risk peaks at %i tries, and is below 5%% from %i', (loss, worst, enough) => {
+  ])('at a loss of %f, the risk peaks at %i tries, and is below 0.05 from %i', (loss, worst, enough) => {
     const getRisk = (tries: number): number => solveRisk(tries)?.at(loss).value ?? Number.NaN;
     expect(getRisk(worst)).toBeGreaterThan(Math.max(getRisk(worst - 1), getRisk(worst + 1)));
     expect([enough - 1, enough].map((tries) => getRisk(tries) < 0.05)).toEqual([false, true]);
@@ -140,8 +140,11 @@ describe('08: silence under loss', async () => {
       false,
       false,
     ]);
-    expect(three(0.3)).toBeCloseTo(0.08, 2);
-    expect(six(0.3)).toBeCloseTo(0.04, 2);
+    // If k of the others hear the 0 in round 1, each of the rest has k + 1 chances in round 2.
+    const agree = (others: number, ways: number[]) => (p: number, q: number) =>
+      ways.reduce((sum, count, k) => sum + count * q ** k * (p * (1 - p ** (k + 1))) ** (others - k), 0);
+    expectCurve((loss) => 1 - three(loss), agree(2, [1, 2, 1]));
+    expectCurve((loss) => 1 - six(loss), agree(5, [1, 5, 10, 10, 5, 1]));
   });
 });
 
