@@ -5,7 +5,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findMissingFeature } from '../dist/assignments/problems/check-answers.js';
+import { findDeviation } from '../dist/assignments/problems/check-answers.js';
 import { BUILT_IN_FAMILIES } from '../dist/assignments/problems/families/index.js';
 import { compileSource } from '../dist/assignments/problems/generate.js';
 import { loadRoles, type Problem, type SolvedProblem } from '../dist/assignments/problems/problem.js';
@@ -79,7 +79,7 @@ async function releaseHomework(
 /** A repair must also pass the searches, so counting this gives an upper bound. */
 async function hasFeatures(problem: Problem, source: string): Promise<boolean> {
   const roles = loadRoles({ ...problem, program: await compileSource(source) });
-  return passes(() => findMissingFeature(problem, roles) === undefined);
+  return passes(() => findDeviation(problem, roles) === undefined);
 }
 
 /** Returns the shares of classmates' breaks and repairs that pass after renaming, and that of textbook protocols. */

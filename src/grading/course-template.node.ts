@@ -58,6 +58,7 @@ Run all commands in Quorumlab's folder, \`${PACKAGE}\`.
 | \`source\` | your notebooks, which may hold solutions; delete any that you do not need |
 | \`assignments\` | your own assignments, if you add any: see docs/assignments.md |
 | \`issued\` | each student's generated problems with their keys, if you set any: see docs/problems.md |
+| \`individual\` | each student's own notebooks, which a release keeps out of a common zip or commit |
 | \`submitted\` | the submissions, such as \`submitted/ada/${notebook}/${notebook}.ipynb\` |
 | \`course.json\` | deadlines, the late penalty, changed points, and whether students get individual cases |
 | \`overrides.csv\` | your corrections, extensions and points for written answers; the first grading creates it |

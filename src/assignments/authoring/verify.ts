@@ -152,7 +152,7 @@ const isCutOff = (search: Search): boolean =>
 function reportCutOff({ states = 0, growth }: Search): Finding {
   return {
     verdict: 'not checked',
-    message: `The search reached its limit after ${formatCount(states, 'state')}, so the check cannot confirm your answer. ${growth ? `The ${growth}. ` : ''}Avoid counters that keep growing, and messages that are resent without end.`,
+    message: `The search reached its limit after ${formatCount(states, 'state')}, so the check cannot confirm your answer. ${growth ? `The ${growth.replace(/^the /, '')} ` : ''}Avoid counters that keep growing, and messages that are resent without end.`,
   };
 }
 

@@ -25,9 +25,8 @@ import {
   type Roles,
   runScript,
 } from './problem.js';
+import { prepareSearch, SEARCH } from './search-repair.js';
 
-/** Many times what an intended repair needs, since a student's may keep more state. */
-const MAX_STATES = 5_000_000;
 const MAX_SCRIPT_LENGTH = 20_000;
 
 /** Checks that a script keeps to the model, and makes the given protocol violate agreement. */
@@ -49,9 +48,10 @@ export function checkBreak(problem: Problem, script: unknown): Finding {
 }
 
 /**
- * Checks that a repair is safe in every run, keeps the features, and makes progress.
+ * Checks that a repair is safe in every run, makes progress, and keeps the features. The features' scripts follow the key's
+ * design, so a repair that fails only those is left to the marker.
  *
- * @param options.showsRuns whether to show what a search has found. For an unchanged protocol, that is the break.
+ * @param options.showsRuns whether to show a run that violates safety. For an unchanged protocol, that is the break.
  */
 export function checkRepair(
   problem: Problem,
@@ -59,20 +59,16 @@ export function checkRepair(
   { showsRuns }: { readonly showsRuns: boolean },
 ): Finding {
   const roles = readRoles(problem, answer);
-  const search = (check: typeof checkSafety): Finding => {
-    const finding = catchFinding(() => check(problem, roles));
-    return showsRuns ? finding : withholdRun(finding);
-  };
   // Safety comes first, because a feature that the unchanged protocol lacks would point at its fault.
-  const safety = search(checkSafety);
-  if (safety.verdict !== 'right' && safety.verdict !== 'not checked') return safety;
-  const missing = findMissingFeature(problem, roles);
-  if (missing !== undefined) return missing;
-  if (safety.verdict !== 'right') return safety;
-  const progress = search(checkProgress);
+  const safety = catchFinding(() => checkSafety(problem, roles));
+  if (safety.verdict !== 'right') return showsRuns ? safety : withholdRun(safety);
+  const progress = catchFinding(() => checkProgress(problem, roles));
   if (progress.verdict !== 'right') return progress;
-  const message = `${safety.message} The runs that test the features pass. ${progress.message}`;
-  return { verdict: 'right', message: message.trimEnd() };
+  const searched = `${safety.message} ${progress.message}`.trimEnd();
+  const deviation = findDeviation(problem, roles);
+  return deviation === undefined
+    ? { verdict: 'right', message: `${searched} The runs that test the features pass.` }
+    : { ...deviation, message: `Agreement holds. ${deviation.message} ${searched}` };
 }
 
 function readRoles(problem: Problem, answer: unknown): Roles {
@@ -81,31 +77,23 @@ function readRoles(problem: Problem, answer: unknown): Roles {
   throw new AnswerError(`Pass the repaired roles in one object, with the braces: { ${names.join(', ')} }.`);
 }
 
-/** Partial-order reduction costs more than it saves on systems of this size. */
-const SEARCH = { reduce: { dropDead: true }, limits: { states: MAX_STATES } };
-
 function checkSafety(problem: Problem, roles: Roles): Finding {
   const isValid = (decided: Value): boolean => problem.values.some((value) => deepEqual(value, decided));
-  const properties = [
+  const search = prepareSearch(problem, roles);
+  const finding = search([
     { ...consistency, name: 'agreement' },
     always('validity', (at) => decisionsIn(at).every(isValid)),
     ...problem.values.map((value) => ({ ...decides(value), name: `${describeValue(value)} is decided` })),
-  ];
-  const system = createSystem(problem, roles);
-  const options = {
-    names: listNames(problem),
-    properties,
-    // For safety, a lost message is one that has not arrived yet.
-    faults: problem.faults ?? {},
-  };
-  const finding = verify(system, { ...SEARCH, ...options });
-  if (finding.verdict !== 'not checked' || problem.faults?.byzantine === undefined) return finding;
-  // A traitor repeats itself without end, so a repair that answers each repetition has infinitely many states.
-  const bounded = verify(system, { ...SEARCH, ...options, limits: { states: MAX_STATES, copies: 1 } });
-  if (bounded.run) return bounded;
-  const bound =
-    'The full search did not finish, so it was repeated with at most one copy of each message in transit.';
-  return bounded.verdict === 'right' ? { ...bounded, message: `${bounded.message} ${bound}` } : finding;
+  ]);
+  if (finding.verdict !== 'right' || problem.unanimity === undefined) return finding;
+  const { value, voters } = problem.unanimity;
+  const isAvoided = always('validity', (at) => !decisionsIn(at).some((one) => deepEqual(one, value)));
+  for (const voter of voters) {
+    const silent = search([isAvoided], [voter]);
+    const message = `Your protocol can decide ${describeValue(value)} without the vote of ${voter}, which violates validity.`;
+    if (silent.verdict !== 'right') return silent.verdict === 'wrong' ? { ...silent, message } : silent;
+  }
+  return finding;
 }
 
 function checkProgress(problem: Problem, roles: Roles): Finding {
@@ -118,52 +106,51 @@ function checkProgress(problem: Problem, roles: Roles): Finding {
   return verify(createSystem(problem, roles, silent), { ...SEARCH, names, properties: [progress] });
 }
 
-function withholdRun({ run, witness: _, names: __, ...finding }: Finding): Finding {
-  if (!run || finding.property === undefined) return finding;
-  return {
-    ...finding,
-    message: `Some run of your protocol violates ${finding.property}. It is not shown, because it could answer part (a).`,
-  };
+const VIOLATION = /^The run below violates '(agreement|validity)'/;
+
+/** Returns the feedback to show instead of one whose run could answer part (a), or undefined if there is no need. */
+export function rewordWithoutRun(message: string): string | undefined {
+  const property = VIOLATION.exec(message)?.[1];
+  return (
+    property &&
+    `Some run of your protocol violates ${property}. It could answer part (a), so it is shown only after the check of that part has passed.`
+  );
 }
 
-export function findMissingFeature(problem: Problem, roles: Roles): Finding | undefined {
+function withholdRun(finding: Finding): Finding {
+  const { run: _, witness: __, names: ___, ...rest } = finding;
+  const message = rewordWithoutRun(finding.message);
+  return message === undefined ? finding : { ...rest, message };
+}
+
+/** Finds a feature's script in which a repair does not act like the key's. */
+export function findDeviation(problem: Problem, roles: Roles): Finding | undefined {
   for (const test of problem.tests) {
-    const failure = testFeature(problem, roles, test);
-    if (failure !== undefined) return failure;
+    const run = attemptScript(problem, roles, test.script);
+    const difference = typeof run === 'string' ? run : compareRun(problem, run, test);
+    if (difference === undefined) continue;
+    return {
+      verdict: 'not checked',
+      message: `The check cannot tell whether your repair has all the features, because it differs from the sample repair in this run: ${test.script.join('; ')}. ${difference} A different design can still be right.`,
+      ...(typeof run !== 'string' && { run, names: listNames(problem) }),
+    };
   }
   return undefined;
 }
 
-/** An added message or timer fails too. Otherwise one protocol with every option would repair all variants. */
-function testFeature(
-  problem: Problem,
-  roles: Roles,
-  { text, script, decisions, sends }: FeatureTest,
-): Finding | undefined {
-  const names = listNames(problem);
-  const run = attemptScript(problem, roles, script);
-  const fail = (observation: string): Finding => ({
-    verdict: 'wrong',
-    message: [
-      `Your protocol fails the script below, which tests this feature: "${text}" ${observation}`,
-      ...script,
-    ].join('\n'),
-    ...(typeof run !== 'string' && { run, names }),
-  });
-  if (typeof run === 'string') return fail(run);
+/** An added message or timer counts too. Otherwise one protocol with every option would pass in all variants. */
+function compareRun(problem: Problem, run: Run, { decisions, sends }: FeatureTest): string | undefined {
   const decided = listDecisions(run);
   if (!deepEqual(decided, decisions))
-    return fail(
-      `Expected: ${describeDecisions(problem, decisions)}. Observed: ${describeDecisions(problem, decided)}.`,
-    );
+    return `With the sample, ${describeDecisions(problem, decisions)}. With yours, ${describeDecisions(problem, decided)}.`;
   const timer = run.events
     .flatMap(({ setTimers = [] }) => setTimers)
     .find((name) => !problem.source.includes(name));
-  if (timer !== undefined) return fail(`It adds the timer '${timer}'.`);
+  if (timer !== undefined) return `Yours adds the timer '${timer}'.`;
   const added = run.messages.find((message) => !sends.includes(summarizeSend(message)));
   if (added === undefined) return undefined;
-  const { from, to, message } = added;
-  return fail(`It adds a message: ${names[from]} sends ${getMessageType(message)} to ${names[to]}.`);
+  const names = listNames(problem);
+  return `Only with yours, ${names[added.from]} sends ${getMessageType(added.message)} to ${names[added.to]}.`;
 }
 
 /** Returns the run, or why a line cannot happen. */

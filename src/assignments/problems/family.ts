@@ -1,6 +1,6 @@
 /** A family describes many variants of one correct protocol, and the faults that can be planted in them. */
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
-import type { Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/value.js';
 import {
   checkArray,
   checkFunction,
@@ -26,11 +26,11 @@ export interface FaultIdea {
   readonly waives?: readonly string[];
 }
 
-/** Something that a repair must keep. Features reject a protocol that does nothing, a textbook's and a classmate's. */
+/** Something that a repair must keep. Features keep a textbook's protocol and a classmate's from passing. */
 export interface ProtocolFeature {
   /** What the student is told. Several features may share a text. */
   readonly text: string;
-  /** A script for `scriptedRun`. A repair must be able to follow it, to the same decisions as the correct variant. */
+  /** A script for `scriptedRun`. A repair that does not act like the correct variant in it is left to the marker. */
   readonly script: readonly string[];
 }
 
@@ -49,6 +49,12 @@ export interface ProtocolVariant {
   readonly features: readonly ProtocolFeature[];
   /** The `deciders` must decide in every run without faults in which the `silent` nodes do nothing. Default: not checked. */
   readonly progress?: { readonly deciders: readonly string[]; readonly silent?: readonly string[] };
+  /** `value` must not be decided in any run in which one of the `voters` does nothing. Default: not checked. */
+  readonly unanimity?: { readonly value: Value; readonly voters: readonly string[] };
+  /** The kind of quorum, such as 'majorities of 3 acceptors'. All sheets of an exam have the same. Only the teacher sees it. */
+  readonly quorums?: string;
+  /** A sentence for the homework's table of notation, on how a script names the values of a message. Default: none. */
+  readonly notation?: string;
 }
 
 /** The options of {@link problemFamily}. */
@@ -65,6 +71,8 @@ export interface ProblemFamily {
   readonly moves: readonly [fewest: number, most: number];
   /** Lists of words that replace those of the first list, by position, everywhere in a problem. Default: none. */
   readonly vocabularies?: readonly (readonly string[])[];
+  /** Replaces these options in an exam, for example to leave out what the course has not taught. Default: none. */
+  readonly exam?: Partial<Pick<ProblemFamily, 'variant' | 'ideas' | 'vocabularies'>>;
 }
 
 const families = new WeakSet<object>();
@@ -79,7 +87,7 @@ const families = new WeakSet<object>();
  * problemFamily({ name: 'vote', title: 'voting', variant: () => todo(), ideas: [hasty], moves: [4, 8] }).name   // 'vote'
  */
 export function problemFamily(definition: ProblemFamily): ProblemFamily {
-  const allowed = ['name', 'title', 'variant', 'ideas', 'moves', 'vocabularies'];
+  const allowed = ['name', 'title', 'variant', 'ideas', 'moves', 'vocabularies', 'exam'];
   const {
     name,
     title,
@@ -87,6 +95,7 @@ export function problemFamily(definition: ProblemFamily): ProblemFamily {
     ideas,
     moves,
     vocabularies = [],
+    exam,
   } = checkOptionNames('problemFamily()', definition, allowed);
   const where = `of the family '${checkString('`name` of problemFamily()', name)}'`;
   checkString(`\`title\` ${where}`, title);
@@ -102,6 +111,11 @@ export function problemFamily(definition: ProblemFamily): ProblemFamily {
     const words = new Set(list.filter((word) => typeof word === 'string' && /^\w+$/.test(word)));
     if (words.size !== list.length || words.size !== lists[0]?.length)
       throw invalidArgument(`Each vocabulary ${where}`, `${lists[0]?.length} different words`, list);
+  }
+  if (exam !== undefined) {
+    checkOptionNames(`\`exam\` ${where}`, exam, ['variant', 'ideas', 'vocabularies']);
+    const { exam: replaced, ...common } = definition;
+    problemFamily({ ...common, ...replaced });
   }
   const family = Object.freeze({ ...definition });
   families.add(family);
@@ -134,7 +148,18 @@ function validateIdea(what: string, idea: unknown): void {
 
 /** Validates what a family's `variant` has returned. */
 export function validateVariant(variant: ProtocolVariant): ProtocolVariant {
-  const allowed = ['source', 'model', 'nodes', 'faults', 'values', 'features', 'progress'];
+  const allowed = [
+    'source',
+    'model',
+    'nodes',
+    'faults',
+    'values',
+    'features',
+    'progress',
+    'unanimity',
+    'quorums',
+    'notation',
+  ];
   const {
     source,
     model,
@@ -143,6 +168,7 @@ export function validateVariant(variant: ProtocolVariant): ProtocolVariant {
     values,
     features,
     progress,
+    unanimity,
   } = checkOptionNames('a variant', variant, allowed);
   checkString('`source` of a variant', source);
   checkString('`model` of a variant', model);
@@ -157,17 +183,26 @@ export function validateVariant(variant: ProtocolVariant): ProtocolVariant {
     const { text, script } = checkOptionNames('a feature', feature, ['text', 'script']);
     checkFilled(`\`script\` of the feature '${checkString('`text` of a feature', text)}'`, script);
   }
-  if (progress === undefined) return variant;
-  const { deciders, silent = [] } = checkOptionNames('`progress` of a variant', progress, [
-    'deciders',
-    'silent',
-  ]);
-  for (const name of [
-    ...checkFilled('`progress.deciders`', deciders),
-    ...checkArray('`progress.silent`', silent),
-  ]) {
-    if (!names.includes(name as string))
-      throw invalidArgument('Each node in `progress`', 'the name of a node', name);
+  const checkNodes = (what: string, list: readonly unknown[]): void => {
+    for (const name of list)
+      if (!names.includes(name as string))
+        throw invalidArgument(`Each node in ${what}`, 'the name of a node', name);
+  };
+  if (progress !== undefined) {
+    const { deciders, silent = [] } = checkOptionNames('`progress` of a variant', progress, [
+      'deciders',
+      'silent',
+    ]);
+    checkNodes('`progress`', [
+      ...checkFilled('`progress.deciders`', deciders),
+      ...checkArray('`progress.silent`', silent),
+    ]);
+  }
+  if (unanimity !== undefined) {
+    const { value, voters } = checkOptionNames('`unanimity` of a variant', unanimity, ['value', 'voters']);
+    if (!variant.values.some((one) => deepEqual(one, value as Value)))
+      throw invalidArgument('`unanimity.value`', 'one of `values`', value);
+    checkNodes('`unanimity`', checkFilled('`unanimity.voters`', voters));
   }
   return variant;
 }

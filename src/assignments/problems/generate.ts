@@ -126,7 +126,8 @@ async function solveCandidate(
   const grouped = groupMoves(applyFaults(system, resolveFaults(faults, system)), shortest);
   const script = writeScript(system, grouped, { names: listNames(variant), faults });
   const features = [...new Set(variant.features.map(({ text }) => text))];
-  const problem: Problem = { ...variant, title: family.title, source: faulty, program, features, tests };
+  const { quorums: _, ...shown } = variant;
+  const problem: Problem = { ...shown, title: family.title, source: faulty, program, features, tests };
   // A key that fails is a mistake in the family, which another draw must not hide.
   for (const { verdict, message, property } of [
     checkBreak(problem, script),

@@ -2,6 +2,7 @@
 import { assignment, writtenAnswer } from '../authoring/assignment.js';
 import type { AnyAssignment, WrittenAnswer } from '../authoring/definition.js';
 import { NO_CASE } from '../authoring/individual-cases.js';
+import { getGradedStudent } from '../shared/per-student-questions.js';
 import { checkBreak, checkRepair } from './check-answers.js';
 import type { Problem } from './problem.js';
 
@@ -26,18 +27,27 @@ export function nameParts(
 /** @param problem the student's own, or null where the student is not known */
 export function defineHomework(name: string, problem: Problem | null): (AnyAssignment | WrittenAnswer)[] {
   const { breakId, repairId, explanationId, breakCheck, repairCheck } = nameParts(name);
+  let isBroken = false;
   return [
     assignment<unknown>({
       name: breakCheck,
       id: breakId,
       points: 4,
-      checks: (script) => (problem ? checkBreak(problem, script) : NO_CASE),
+      checks(script) {
+        const finding = problem ? checkBreak(problem, script) : NO_CASE;
+        isBroken ||= finding.verdict === 'right';
+        return finding;
+      },
     }),
     assignment<unknown>({
       name: repairCheck,
       id: repairId,
       points: 4,
-      checks: (roles) => (problem ? checkRepair(problem, roles, { showsRuns: false }) : NO_CASE),
+      // The grader reuses these checks for other notebooks, so it withholds the run itself, once it has both grades.
+      checks: (roles) =>
+        problem
+          ? checkRepair(problem, roles, { showsRuns: isBroken || getGradedStudent() !== null })
+          : NO_CASE,
     }),
     writtenAnswer({
       id: explanationId,

@@ -1,4 +1,5 @@
 /** The wording of a generated problem, which practice, homework and exams share. */
+import { describeValue } from '../../figures/narration/describe-value.js';
 import { formatList } from '../../util/format-text.js';
 import { listNames, type Problem, type SolvedProblem } from './problem.js';
 
@@ -17,45 +18,52 @@ export const describeModel = (problem: Problem): string =>
   `The nodes are ${formatList(listNames(problem))}, with ids from 0 in that order. Messages may be lost, delayed and reordered, but the network does not duplicate them.${problem.source.includes('setTimer') ? ' A running timer may fire at any moment.' : ''} ${problem.model}`;
 
 /** Lists what a repair must keep. */
-export function listRequirements({ features, progress }: Problem): string[] {
-  if (progress === undefined) return [...features];
+export function listRequirements(problem: Problem): string[] {
+  const { features, progress } = problem;
+  const kept = [...features, ...describeUnanimity(problem)];
+  if (progress === undefined) return kept;
   const { deciders, silent = [] } = progress;
   const silence = silent.length === 0 ? '' : ` in which nothing is heard from ${formatList(silent)}`;
   return [
-    ...features,
+    ...kept,
     `Progress: ${formatList(deciders)} must decide in every run without loss or crashes${silence}.`,
   ];
 }
 
-/** Splits two listings into the one block in which they differ, and the lines of `before` above and below it. */
-export function findChangedBlock<Line>(
-  before: readonly Line[],
-  after: readonly Line[],
-  isSame: (first: Line, second: Line) => boolean,
-): { above: Line[]; removed: Line[]; added: Line[]; below: Line[] } {
-  const isSameAt = (index: number): boolean => isSame(before.at(index) as Line, after.at(index) as Line);
-  const shorter = Math.min(before.length, after.length);
-  let prefix = 0;
-  while (prefix < shorter && isSameAt(prefix)) prefix++;
-  let suffix = 0;
-  while (prefix + suffix < shorter && isSameAt(-1 - suffix)) suffix++;
-  return {
-    above: before.slice(0, prefix),
-    removed: before.slice(prefix, before.length - suffix),
-    added: after.slice(prefix, after.length - suffix),
-    below: before.slice(before.length - suffix),
-  };
+export const describeUnanimity = ({ unanimity }: Problem): string[] =>
+  unanimity === undefined
+    ? []
+    : [`Validity: ${describeValue(unanimity.value)} is never decided while a vote is missing.`];
+
+const CONTEXT_LINES = 3;
+
+/** Shows the lines in which two texts differ, with some context, in the notation of `diff`. Indentation is ignored. */
+export function formatDifference(before: string, after: string): string {
+  const lines = compareLines(before.split(/\r?\n/), after.split(/\r?\n/));
+  const isShown = (at: number): boolean =>
+    lines.slice(Math.max(0, at - CONTEXT_LINES), at + CONTEXT_LINES + 1).some((line) => line[0] !== ' ');
+  const shown = lines.flatMap((line, at) => (isShown(at) ? line : at > 0 && isShown(at - 1) ? '  …' : []));
+  return shown.join('\n').replace(/\n {2}…$/, '');
 }
 
-/** Shows the one block of lines in which two texts differ, with some context, in the notation of `diff`. */
-export function formatDifference(before: string, after: string): string {
-  const { above, removed, added, below } = findChangedBlock(before.split('\n'), after.split('\n'), Object.is);
-  return [
-    ...above.slice(-3).map((line) => `  ${line}`),
-    ...removed.map((line) => `- ${line}`),
-    ...added.map((line) => `+ ${line}`),
-    ...below.slice(0, 2).map((line) => `  ${line}`),
-  ].join('\n');
+/** Keeps a longest common subsequence of the lines, and marks the others with `-` and `+`. */
+function compareLines(before: readonly string[], after: readonly string[]): string[] {
+  const isSame = (i: number, j: number): boolean => before[i]?.trim() === after[j]?.trim();
+  const common = before.map((): number[] => []);
+  const count = (i: number, j: number): number => common[i]?.[j] ?? 0;
+  for (const [i, row] of [...common.entries()].reverse()) {
+    for (let j = after.length - 1; j >= 0; j--)
+      row[j] = isSame(i, j) ? 1 + count(i + 1, j + 1) : Math.max(count(i + 1, j), count(i, j + 1));
+  }
+  const lines: string[] = [];
+  for (let [i, j] = [0, 0]; i < before.length || j < after.length; ) {
+    if (isSame(i, j)) {
+      lines.push(`  ${after[j++]}`);
+      i++;
+    } else if (i < before.length && count(i + 1, j) >= count(i, j + 1)) lines.push(`- ${before[i++]}`);
+    else lines.push(`+ ${after[j++]}`);
+  }
+  return lines;
 }
 
 /** Lists the two halves of a right explanation. */

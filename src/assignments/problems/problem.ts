@@ -9,7 +9,7 @@ import { scriptedRun } from '../../play/scripted-run.js';
 import type { ProtocolFeature, ProtocolVariant } from './family.js';
 
 /** What a student gets: a variant with one fault. */
-export interface Problem extends Omit<ProtocolVariant, 'features'> {
+export interface Problem extends Omit<ProtocolVariant, 'features' | 'quorums'> {
   readonly title: string;
   /** The source as CommonJS, so that a check needs no compiler. */
   readonly program: string;

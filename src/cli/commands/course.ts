@@ -32,6 +32,11 @@ export function addCourse(program: Command): void {
     .option('--sheets', SHEETS)
     .option('--own-cases', `${OWN_CASES}; also set "ownCases": true in course.json`)
     .option('--git', 'commit the copies to a git repository in the folder, creating it if needed')
+    .option(
+      '--moodle-feedback <file>',
+      "also write the individual copies as a zip of Moodle's feedback files",
+    )
+    .option('--students <file>', 'the grading worksheet of the Moodle assignment that gets that zip')
     .addHelpText(
       'after',
       `
@@ -40,6 +45,7 @@ that would give away a prediction is collapsed. Solutions must earn full points 
 A built-in assignment needs no solution. Only notebooks are released, not the files that they import.
 
 Releasing again keeps the answers that are already in the folder, and generates only the missing individual copies.
+A zip or a commit never has individual copies: they go to the course's folder individual.
 
 Examples:
   quorumlab course release ../agreement --to students
@@ -50,11 +56,11 @@ Examples:
     );
   course
     .command('exam')
-    .description('write an exam as PDF files, with a generated problem for each student, and a key')
+    .description('write an exam as PDF files, with equally hard generated problems, and a key')
     .argument('<course>', 'the folder of a course')
     .requiredOption('--family <name>', "paxos, commit, broadcast, or one of the course's own families")
     .requiredOption('--to <folder>', 'the folder for the sheets')
-    .option('--name <name>', 'the name of the exam; a new name draws new problems', 'exam')
+    .option('--name <name>', 'the name of the exam; a new name draws a new fault', 'exam')
     .option('--variants <count>', 'write this many variants instead of one sheet per student of the roster')
     .option('--paper <size>', 'a4 or letter', (size) => size.toLowerCase(), 'a4')
     .addHelpText(

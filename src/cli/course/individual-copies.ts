@@ -2,6 +2,7 @@
 import { stderr } from 'node:process';
 import { readCourseChecks } from '../../grading/course-checks.node.js';
 import { drawCases } from '../../grading/find-assignments.js';
+import { nameMoodleFolder } from '../../grading/gradebook/feedback-archives.node.js';
 import { createHomeworkNotebook } from '../../grading/individual/homework-notebook.js';
 import { addIndividualCells } from '../../grading/individual/individual-cells.js';
 import {
@@ -9,16 +10,24 @@ import {
   type IssueOptions,
   issueProblems,
 } from '../../grading/individual/issue-problems.node.js';
-import { IssueStore } from '../../grading/individual/issue-store.node.js';
-import { listRecipients } from '../../grading/individual/recipients.node.js';
+import { type IssuedCopy, IssueStore } from '../../grading/individual/issue-store.node.js';
+import { isSamePerson, listRecipients } from '../../grading/individual/recipients.node.js';
 import { addChecksCell } from '../../grading/release/checks-cell.js';
 import type { Release } from '../../grading/release/create-release.node.js';
 import type { Homework } from '../../grading/settings/homework-settings.node.js';
+import { readRoster } from '../../grading/submissions/roster.node.js';
+import type { RosterEntry } from '../../grading/submissions/roster-entries.js';
 import type { Notebook } from '../../jupyter/notebook.js';
+import { groupBy } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
 import { createProgressLine } from '../progress-line.js';
 
-/** Notebooks, by their path in the release. */
-type Copies = [path: string, notebook: Notebook][];
+export interface OwnCopy extends Pick<IssuedCopy, 'label' | 'recipient'> {
+  /** The notebook's file name. */
+  readonly file: string;
+  readonly notebook: Notebook;
+}
 
 /** Without a terminal, progress is logged after this many problems. */
 const LOG_INTERVAL = 10;
@@ -47,7 +56,7 @@ export async function issueWithProgress(
 export async function createHomeworkCopies(
   folder: string,
   { name, family, groups }: Homework,
-): Promise<Copies> {
+): Promise<OwnCopy[]> {
   const course = await readCourseChecks(folder);
   const issued = await issueWithProgress(folder, {
     course,
@@ -55,17 +64,21 @@ export async function createHomeworkCopies(
     family,
     recipients: listRecipients(folder, { groups }),
   });
-  return issued.map((copy) => [`${copy.label}/${name}.ipynb`, createHomeworkNotebook(name, course, copy)]);
+  return issued.map((copy) => ({
+    ...copy,
+    file: `${name}.ipynb`,
+    notebook: createHomeworkNotebook(name, course, copy),
+  }));
 }
 
 export async function createCaseCopies(
   folder: string,
   name: string,
   { notebook, course, visible }: Release,
-): Promise<Copies> {
+): Promise<OwnCopy[]> {
   const recipients = listRecipients(folder);
   const store = await IssueStore.open(folder, name);
-  const copies: Copies = [];
+  const copies: OwnCopy[] = [];
   for (const reserved of store.reserve(recipients, (text) => void stderr.write(`warning: ${text}\n`))) {
     const missing = Object.keys(visible.cases ?? {}).filter((check) => reserved.cases?.[check] === undefined);
     const cases = {
@@ -75,7 +88,52 @@ export async function createCaseCopies(
     const copy = { ...reserved, cases };
     await store.save(copy);
     const own = addChecksCell(notebook, { ...visible, cases }, copy.code);
-    copies.push([`${copy.label}/${name}.ipynb`, addIndividualCells(own, copy)]);
+    copies.push({ ...copy, file: `${name}.ipynb`, notebook: addIndividualCells(own, copy) });
   }
   return copies;
+}
+
+/** @throws ArgumentError unless the file is the worksheet of a Moodle assignment in which students submit alone */
+export function readParticipants(worksheet: string | undefined): RosterEntry[] {
+  const { entries = [], worksheets = [] } = worksheet === undefined ? {} : readRoster([worksheet]);
+  if (worksheets.length !== 1)
+    throw new ArgumentError(
+      "--moodle-feedback needs the students' ids in one Moodle assignment. Download its grading worksheet, and name that with --students.",
+    );
+  if (entries.some(({ groups }) => groups.length > 0))
+    throw new ArgumentError(
+      `${worksheet} is of a group assignment, where Moodle would take the students' ids for those of groups. Hand the copies out in an assignment without group submission.`,
+    );
+  return entries.filter(({ moodleIds }) => moodleIds.length > 0);
+}
+
+/** Returns the copies by their paths in Moodle's archive of feedback files. Each member of a group gets the group's. */
+export function addressCopies(
+  copies: readonly OwnCopy[],
+  participants: readonly RosterEntry[],
+): Map<string, Notebook> {
+  const addressed = new Map<string, Notebook>();
+  const omitted = new Set<string>();
+  for (const [file, same] of groupBy(copies, (copy) => copy.file)) {
+    const people = same.flatMap(({ recipient, notebook }) =>
+      (recipient.members ?? [recipient]).map((person) => ({ person, notebook })),
+    );
+    for (const { person, notebook } of people) {
+      const [found, another] = participants.filter((one) => isSamePerson(one, person));
+      const isCertain =
+        found && !another && people.filter((one) => isSamePerson(found, one.person)).length === 1;
+      // The version of Moodle is unknown, and the later ones also read the old names.
+      if (isCertain)
+        addressed.set(
+          `${nameMoodleFolder(found.name, found.moodleIds[0] as string, true)}/${file}`,
+          notebook,
+        );
+      else omitted.add(person.name);
+    }
+  }
+  if (omitted.size > 0)
+    stderr.write(
+      `warning: Moodle's archive has no copy for ${formatList([...omitted])}, whom the worksheet does not identify. Send them their copies yourself.\n`,
+    );
+  return addressed;
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stderr, stdout } from 'node:process';
+import type { ExamDesign } from '../../assignments/problems/exam-design.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { readCourseChecks } from '../../grading/course-checks.node.js';
 import {
@@ -66,7 +67,14 @@ export async function writeExam(
   await ensureWritable(printPath);
 
   const checks = await readCourseChecks(course);
-  const issued = await issueWithProgress(course, { course: checks, name: storedName, family, recipients });
+  const issued = await issueWithProgress(course, {
+    course: checks,
+    name: storedName,
+    family,
+    recipients,
+    isExam: true,
+  });
+  const design = issued[0]?.design;
   // A sheet of an earlier call may be in print already, so it stays in the key.
   const earlier = readIssuedCopies(course, storedName).filter(
     ({ label }) => !issued.some((copy) => copy.label === label),
@@ -78,12 +86,12 @@ export async function writeExam(
   try {
     for (const copy of [...issued, ...earlier]) {
       progress.draw(`${name}: ${keys.length} of ${issued.length + earlier.length} keys are drawn.`);
-      if (copy.solved) keys.push(await createKey(nameOwner(copy), copy.solved));
+      if (copy.solved) keys.push(await createKey(nameOwner(copy), copy.solved, !design));
     }
     await writeFileAtomically(keyPath, writer.writeKeys(keys));
     for (const copy of issued) {
       progress.draw(`${name}: ${sheets.length} of ${issued.length} sheets are written.`);
-      const sheet = createSheet(nameOwner(copy), copy.solved.problem);
+      const sheet = createSheet(nameOwner(copy), copy.solved.problem, !design);
       await writeFileAtomically(join(to, name, `${copy.label}.pdf`), writer.writeSheets([sheet]));
       sheets.push(sheet);
     }
@@ -95,7 +103,14 @@ export async function writeExam(
   stdout.write(`${join(to, name)}: ${formatQuantity(sheets.length, 'sheet')}\n`);
   stdout.write(`${printPath}: all sheets, for printing on both sides\n`);
   stdout.write(`${keyPath}: the key, for markers only\n`);
+  if (design) stdout.write(describeDesign(design));
 }
+
+const describeDesign = ({ idea, quorums, moves }: ExamDesign): string => `
+Every sheet has the same fault. To draw again, choose another --name.
+  Fault: ${idea.fault}
+${quorums === undefined ? '' : `  Quorums: ${quorums}\n`}  Break: ${formatQuantity(moves, 'move')}
+`;
 
 function checkExamName(course: string, name: string): void {
   checkIssueName('--name', name);

@@ -31,7 +31,6 @@ interface Recipient {
  * @throws ArgumentError if the pages are for both a group assignment and an individual one
  */
 export function packMoodleFeedback(gradebook: Gradebook, warn: Warn): Uint8Array {
-  // Before version 4.1, Moodle wrote and required an underscore after the folder's name.
   const isOld = gradebook.files.some(({ path }) => path.includes('_assignsubmission_file_'));
   const entries: Entries = new Map();
   const served = new Set<Student>();
@@ -49,9 +48,7 @@ export function packMoodleFeedback(gradebook: Gradebook, warn: Warn): Uint8Array
       withheld.push(...members);
       continue;
     }
-    // Moodle takes the id from after the first underscore.
-    const name = (group ?? student.name).replace(/[\p{Cc}_/\\:*?"<>|]|^[.~]/gu, ' ').trim() || 'Participant';
-    entries.set(`${name}_${id}_assignsubmission_file${isOld ? '_' : ''}/feedback.html`, strToU8(page));
+    entries.set(`${nameMoodleFolder(group ?? student.name, id, isOld)}/feedback.html`, strToU8(page));
     for (const member of members) served.add(member);
   }
   // A page for another assignment does not make up for it.
@@ -60,6 +57,13 @@ export function packMoodleFeedback(gradebook: Gradebook, warn: Warn): Uint8Array
     "It needs an id, which the default group lacks, and the same page for all members of a group. Give the assignment's worksheet with --students if you have not, or send them their pages from --feedback";
   warnOfOmitted(gradebook, served, `Moodle's feedback has no page for these students. ${reason}`, warn);
   return zip(entries);
+}
+
+/** @param isOld whether to end with the underscore that Moodle wrote and required before version 4.1 */
+export function nameMoodleFolder(owner: string, id: string, isOld: boolean): string {
+  // Moodle takes the id from after the first underscore.
+  const name = owner.replace(/[\p{Cc}_/\\:*?"<>|]|^[.~]/gu, ' ').trim() || 'Participant';
+  return `${name}_${id}_assignsubmission_file${isOld ? '_' : ''}`;
 }
 
 /**

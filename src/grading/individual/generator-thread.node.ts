@@ -1,4 +1,5 @@
 /** The worker thread of issue-problems.node.ts. */
+import { type ExamDesign, narrowFamily } from '../../assignments/problems/exam-design.js';
 import { generateProblem } from '../../assignments/problems/generate.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -7,8 +8,8 @@ import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
 export interface GeneratorJob {
   readonly course: CourseChecks;
   readonly family: string;
-  /** An index into the family's ideas. */
-  readonly idea: number;
+  /** An index into the family's ideas, or the design of an exam. */
+  readonly idea: number | ExamDesign;
   readonly seed: string;
 }
 
@@ -21,7 +22,11 @@ export default async function runJob({
 }: GeneratorJob): Promise<SolvedProblem | string> {
   try {
     const found = findCourseFamily(family, course);
-    return await generateProblem({ ...found, ideas: found.ideas.slice(idea, idea + 1) }, seed);
+    const narrowed =
+      typeof idea === 'number'
+        ? { ...found, ideas: found.ideas.slice(idea, idea + 1) }
+        : narrowFamily(found, idea);
+    return await generateProblem(narrowed, seed);
   } catch (error) {
     if (error instanceof ArgumentError) return error.message;
     throw error;

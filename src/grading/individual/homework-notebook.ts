@@ -66,7 +66,7 @@ export function createHomeworkNotebook(name: string, course: CourseChecks, copy?
 
 /** `applyPoints` fills in the points. */
 function listCells(name: string, problem: Problem): Cell[] {
-  const { breakId, repairId, explanationId, breakCheck, repairCheck } = nameParts(name);
+  const { breakId, repairId, explanationId, breakCheck } = nameParts(name);
   const requirements = listRequirements(problem).map((text) => `- ${text}`);
   return [
     createText(
@@ -125,18 +125,17 @@ check.${breakCheck}(script);`,
 
 ${requirements.join('\n')}`,
     ),
-    createCode(
-      'repair-answer',
-      `import { check } from 'quorumlab';
-${problem.source}
-
-check.${repairCheck}({ ${listRoleNames(problem).join(', ')} });`,
-    ),
+    createCode('repair-answer', writeRepairCell(name, problem)),
     createText('explanation-heading', '## Explain it'),
     createText('explanation-task', `**${explanationId} (0 points).** ${EXPLANATION_TASK}`),
     createText('explanation-answer', `**Answer ${explanationId}.**\n\n${ANSWER_PLACEHOLDER}`),
   ];
 }
+
+export const writeRepairCell = (name: string, problem: Problem): string => `import { check } from 'quorumlab';
+${problem.source}
+
+check.${nameParts(name).repairCheck}({ ${listRoleNames(problem).join(', ')} });`;
 
 function describeNotation(problem: Problem): string {
   const [sender, receiver] = listNames(problem);
@@ -145,7 +144,7 @@ function describeNotation(problem: Problem): string {
     '| Line | Event |',
     '| --- | --- |',
     `| \`${sender} -> ${receiver}: TYPE\` | A message of that type arrives. You can list several senders or receivers, with commas. A message that no line delivers is lost. |`,
-    `| \`${sender} -> ${receiver}: TYPE VALUE\` | The same, with its first value, if several could be meant.${byzantine ? ' A traitor sends whatever the line delivers.' : ''} |`,
+    `| \`${sender} -> ${receiver}: TYPE VALUE\` | The same, with its first value, if several could be meant.${problem.notation ? ` ${problem.notation}` : ''}${byzantine ? ' A traitor sends whatever the line delivers.' : ''} |`,
     '| `NODE times out: TIMER` | A running timer fires. |',
     ...(crash ? ['| `NODE crashes`, `NODE recovers` | A crash, or a restart. |'] : []),
   ].join('\n');

@@ -1,4 +1,5 @@
 import { Tinypool } from 'tinypool';
+import { designExam } from '../../assignments/problems/exam-design.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { limitThreadReservation } from '../../util/address-space.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -19,6 +20,8 @@ export interface IssueOptions {
   readonly name: string;
   readonly family: string;
   readonly recipients: readonly Recipient[];
+  /** Whether all problems must be equally hard. Otherwise they differ as much as they can. */
+  readonly isExam?: boolean;
   /** Called after each new problem. */
   readonly onProgress: (done: number, of: number) => void;
   readonly warn: Warn;
@@ -26,6 +29,8 @@ export interface IssueOptions {
 
 /** A small family has too few problems for a large class. */
 const MAX_REDRAWS = 5;
+/** An exam's design allows few problems, and this many are enough for neighbours to differ. */
+const EXAM_VARIETY = 6;
 
 const identify = ({ problem }: SolvedProblem): string =>
   JSON.stringify([problem.source, problem.nodes, problem.faults]);
@@ -38,15 +43,18 @@ const identify = ({ problem }: SolvedProblem): string =>
  */
 export async function issueProblems(
   folder: string,
-  { course, name, family, recipients, onProgress, warn }: IssueOptions,
+  { course, name, family, recipients, isExam, onProgress, warn }: IssueOptions,
 ): Promise<IssuedProblem[]> {
-  const { ideas } = findCourseFamily(family, course);
+  const found = findCourseFamily(family, course);
+  const { ideas } = found;
   const store = await IssueStore.open(folder, name);
   if (store.copies.some((copy) => copy.family !== family)) {
     throw new ArgumentError(
       `${name} has already been issued, but not from the family '${family}'. Choose a new name or, if no student has it yet, delete ${store.folder}.`,
     );
   }
+  const [first] = store.copies;
+  const design = isExam && !first ? await designExam(found, store.deriveSeed('', 'design')) : first?.design;
   const taken = new Set(store.copies.flatMap(({ solved }) => (solved ? identify(solved) : [])));
   const copies = store.reserve(recipients, warn);
   const { count } = chooseWorkerCount('grading', undefined);
@@ -66,11 +74,13 @@ export async function issueProblems(
     return shuffled[position % ideas.length] as number;
   }
 
-  async function drawUnused(label: string, idea: number, redraws = 0): Promise<SolvedProblem> {
+  async function drawUnused(label: string, idea: GeneratorJob['idea'], redraws = 0): Promise<SolvedProblem> {
     const job: GeneratorJob = { course, family, idea, seed: store.deriveSeed(label, `problem ${redraws}`) };
     const solved: SolvedProblem | string = await pool.run(job);
     if (typeof solved === 'string') throw new ArgumentError(solved);
-    if (taken.has(identify(solved)) && redraws < MAX_REDRAWS) return drawUnused(label, idea, redraws + 1);
+    const needsVariety = design === undefined || taken.size < EXAM_VARIETY;
+    if (needsVariety && taken.has(identify(solved)) && redraws < MAX_REDRAWS)
+      return drawUnused(label, idea, redraws + 1);
     taken.add(identify(solved));
     return solved;
   }
@@ -83,7 +93,8 @@ export async function issueProblems(
       const complete = {
         ...copy,
         family,
-        solved: copy.solved ?? (await drawUnused(copy.label, dealIdea(i))),
+        design,
+        solved: copy.solved ?? (await drawUnused(copy.label, design ?? dealIdea(i))),
       };
       issued[i] = complete;
       if (copy.solved !== undefined) continue;
@@ -97,7 +108,7 @@ export async function issueProblems(
     await pool.destroy();
   }
   const distinct = new Set(issued.map(({ solved }) => identify(solved))).size;
-  if (distinct < issued.length)
+  if (design === undefined && distinct < issued.length)
     warn(
       `In ${issued.length - distinct} of the ${issued.length} copies of ${name}, the problem is the same as in another. Give the family more variants, ideas or vocabularies.`,
     );

@@ -6,6 +6,7 @@ import crypto from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CourseChecks } from '../../assignments/catalog.js';
+import type { ExamDesign } from '../../assignments/problems/exam-design.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -26,6 +27,8 @@ export interface IssuedCopy {
   /** The name of the problem's family. */
   readonly family?: string;
   readonly solved?: SolvedProblem;
+  /** Present in an exam, unless version 1.0.0 issued it, which drew a fault for each sheet. */
+  readonly design?: ExamDesign | undefined;
   readonly cases?: NonNullable<CourseChecks['cases']>;
 }
 

@@ -1,4 +1,5 @@
 /** Finds the stored copy against which a submission is graded. The task that a submission itself contains is never trusted. */
+import { rewordWithoutRun } from '../../assignments/problems/check-answers.js';
 import { nameParts } from '../../assignments/problems/homework.js';
 import { formatDifference, listCriteria } from '../../assignments/problems/problem-text.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
@@ -11,6 +12,7 @@ import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import { createHomeworkHandout, type Handout } from '../submissions/handouts.node.js';
 import type { Student } from '../submissions/identify-students.node.js';
+import { writeRepairCell } from './homework-notebook.js';
 import { listIndividualCells } from './individual-cells.js';
 import { type IssuedCopy, readIssuedCopies } from './issue-store.node.js';
 import { isSamePerson } from './recipients.node.js';
@@ -23,7 +25,7 @@ export interface MatchedSubmission {
   readonly course: CourseChecks;
   /** Leaves a grade to the teacher if it may be for somebody else's task, and recognizes an untouched protocol. */
   readonly adjustGrade: (grade: CellGrade) => CellGrade;
-  /** Gives the marker what belongs to an individual task, such as its rubric. */
+  /** Gives the marker what belongs to an individual task, such as its rubric, and keeps the break from the student. */
   readonly addKeys: (attempts: readonly Attempt[]) => Attempt[];
 }
 
@@ -167,7 +169,11 @@ function combineMatches(
         };
       return grade;
     },
-    addKeys: (attempts) => attempts.map((attempt) => addKey(attempt, attempts, byAssignment.get(attempt.id))),
+    addKeys: (attempts) =>
+      attempts.map((attempt) => {
+        const match = byAssignment.get(attempt.id);
+        return addKey(presentRepair(attempt, attempts, match), attempts, match);
+      }),
   };
 }
 
@@ -178,6 +184,26 @@ function getOwnHandout({ handout, copy }: Match, course: CourseChecks): Handout 
     ...handout,
     released: [...handout.released, ...toFileCells({ nbformat: 4, cells: listIndividualCells(copy) })],
   };
+}
+
+/** Shows the marker only what a repair changes, and shows the student its counterexample only if the break is right. */
+function presentRepair(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {
+  const problem = match?.copy?.solved?.problem;
+  if (match === undefined || problem === undefined || attempt.review === undefined) return attempt;
+  const { breakId, repairId } = nameParts(match.handout.name);
+  if (attempt.id !== repairId) return attempt;
+  const versions = attempt.review.versions.map((version) => {
+    const answer = version.cells.map(({ source }) => source).join('\n');
+    const source = formatDifference(writeRepairCell(match.handout.name, problem), answer);
+    return source === ''
+      ? version
+      : { ...version, cells: [{ isCode: true, source, outputs: [], attachments: {} }] };
+  });
+  const shown = { ...attempt, review: { ...attempt.review, versions } };
+  const isBroken = all.some(({ id, verdict }) => id === breakId && verdict === 'right');
+  const message = isBroken ? undefined : rewordWithoutRun(attempt.message);
+  const { html: _, ...plain } = shown;
+  return message === undefined ? shown : { ...plain, message };
 }
 
 function addKey(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {

@@ -173,7 +173,7 @@ function listFeatures(choices: BroadcastChoices): ProtocolFeature[] {
       const quorum = ['S', ...LOYAL].filter((name) => name !== silent);
       for (const order of [quorum, quorum.toReversed()])
         add(
-          'Matching Echo messages from any three witnesses make a receiver decide.',
+          'A receiver can decide although any one witness stays silent.',
           inform(all),
           count(order.join(', ')),
         );
@@ -349,7 +349,7 @@ export function createBroadcastVariant(choices: BroadcastChoices): ProtocolVaria
     : 'Nobody crashes.';
   return {
     source: writeSource(choices),
-    model: `X and Y are the receivers, and the others are witnesses. The sender S is a traitor: it can send ${formatList(types)} with either value, to any node and any number of times, but only in its own name. ${crashes}`,
+    model: `The protocol is the first half of reliable broadcast: the witnesses echo the sender's value, so that a lying sender cannot make the receivers decide differently. X and Y are the receivers, and the others are witnesses. The sender S is a traitor: it can send ${formatList(types)} with either value, to any node and any number of times, but only in its own name. ${crashes}`,
     nodes: [
       ...witnesses.map((name) => ({ name, role: 'witness' })),
       ...['X', 'Y'].map((name) => ({ name, role: 'receiver' })),
@@ -360,12 +360,13 @@ export function createBroadcastVariant(choices: BroadcastChoices): ProtocolVaria
     },
     values: VALUES,
     features: listFeatures(choices),
+    quorums: '3 of 4 witnesses',
   };
 }
 
 export const broadcastFamily: ProblemFamily = {
   name: 'broadcast',
-  title: 'Byzantine consistent broadcast',
+  title: 'Byzantine broadcast by echoes',
   variant: (pick) => createBroadcastVariant(choose(pick)),
   ideas: IDEAS,
   moves: [6, 12],

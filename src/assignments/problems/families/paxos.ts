@@ -226,8 +226,7 @@ const leader = machine<Leader, Message, string>({
   return selectLines(template, { ...choices, [choices.setting]: true });
 }
 
-const KEEP_QUORUMS =
-  'In every round, the same sets of acceptors are quorums, unless those sets are the fault.';
+const KEEP_QUORUMS = 'Do not change the quorums, unless they are the fault.';
 
 function listFeatures(choices: PaxosChoices): ProtocolFeature[] {
   const { acceptors, info, accept } = QUORUM_SYSTEMS[choices.quorums];
@@ -480,8 +479,44 @@ export function createPaxosVariant(choices: PaxosChoices): ProtocolVariant {
     values: ['tea', 'coffee'],
     features: listFeatures(choices),
     progress: { deciders: [steady], silent: [rival] },
+    quorums: `${choices.quorums} acceptors`,
+    notation: 'That is the round, as in `Begin 2`. To add the second, write `Begin 2, tea`.',
   };
 }
+
+/** An exam keeps to the rules that notebook 07 teaches: quorums are majorities, and every round has both phases. */
+function chooseForExam(pick: Picker): PaxosChoices {
+  const quorums = pick(['majority of 3', 'majority of 4']);
+  return {
+    quorums,
+    setting: pick(['restarts', 'retries', 'resends']),
+    fragile: pick(['A', 'B', 'C']),
+    rejects: quorums === 'majority of 3' && pick([false, true]),
+    skips: false,
+    announces: pick([false, true]),
+  };
+}
+
+const MAJORITIES = `${MAJORITY}\n}\n\n${ACCEPT}${MAJORITY}`;
+
+const EXAM_IDEAS: FaultIdea[] = [
+  {
+    ...(IDEAS[0] as FaultIdea),
+    edits: [[MAJORITIES, MAJORITIES.replaceAll(' > ', ' >= ')]],
+    suits: ({ nodes }) => nodes.length === 6,
+  },
+  // With majorities, a break of three rounds is too long to draw.
+  ...IDEAS.slice(1).filter(({ suits }) => suits !== hasThirdRound),
+];
+
+const VOCABULARIES = [
+  ['Collect', 'Last', 'Begin', 'Accept', 'Reject', 'Success', 'tea', 'coffee'],
+  ['Prepare', 'Promise', 'Propose', 'Accepted', 'Refuse', 'Chosen', 'north', 'south'],
+  ['Query', 'Report', 'Write', 'Written', 'Stale', 'Final', 'red', 'blue'],
+  ['Poll', 'Pledge', 'Offer', 'Vote', 'Decline', 'Result', 'train', 'ferry'],
+  ['Claim', 'Grant', 'Store', 'Stored', 'Deny', 'Settled', 'apple', 'pear'],
+  ['Open', 'Join', 'Suggest', 'Agree', 'Outdated', 'Done', 'piano', 'violin'],
+];
 
 export const paxosFamily: ProblemFamily = {
   name: 'paxos',
@@ -489,12 +524,11 @@ export const paxosFamily: ProblemFamily = {
   variant: (pick) => createPaxosVariant(choose(pick)),
   ideas: IDEAS,
   moves: [12, 20],
-  vocabularies: [
-    ['Collect', 'Last', 'Begin', 'Accept', 'Reject', 'Success', 'tea', 'coffee'],
-    ['Prepare', 'Promise', 'Propose', 'Accepted', 'Refuse', 'Chosen', 'north', 'south'],
-    ['Query', 'Report', 'Write', 'Written', 'Stale', 'Final', 'red', 'blue'],
-    ['Poll', 'Pledge', 'Offer', 'Vote', 'Decline', 'Result', 'train', 'ferry'],
-    ['Claim', 'Grant', 'Store', 'Stored', 'Deny', 'Settled', 'apple', 'pear'],
-    ['Open', 'Join', 'Suggest', 'Agree', 'Outdated', 'Done', 'piano', 'violin'],
-  ],
+  vocabularies: VOCABULARIES,
+  exam: {
+    variant: (pick) => createPaxosVariant(chooseForExam(pick)),
+    ideas: EXAM_IDEAS,
+    // In handwriting, Stored looks like Store.
+    vocabularies: VOCABULARIES.map((words) => words.map((word) => word.replace('Stored', 'Kept'))),
+  },
 };

@@ -201,14 +201,14 @@ function listFeatures(choices: CommitChoices): ProtocolFeature[] {
   const add = (text: string, ...script: string[]): void => void features.push({ text, script });
 
   add('If all vote Yes in time, all commit.', ask, answer, tell);
-  add('An undecided coordinator aborts at its deadline.', 'coordinator times out: deadline', tell);
+  add('The deadline ends the wait for missing votes.', 'coordinator times out: deadline', tell);
   const refusal = [giveUp, `coordinator -> ${impatient}: Prepare`, veto];
   add(`Participant ${impatient} can give up before it votes, and then answers No.`, ...refusal, tell);
   for (const name of choices.participants) {
     const timeout = `${name} times out: uncertain`;
     add('Sending Inquire makes up for a lost Decision.', ...lostDecision, timeout, ...inquire(name));
     if (choices.hurries)
-      add('An undecided coordinator aborts when it receives Inquire.', ...hesitate(name), ...inquire(name));
+      add('Inquire also ends the wait for missing votes.', ...hesitate(name), ...inquire(name));
     if (choices.cooperates) {
       const peer = name === 'A' ? 'B' : 'A';
       const text = 'A participant that knows the outcome, or has not voted, settles the Inquire of another.';
@@ -385,8 +385,19 @@ export function createCommitVariant(choices: CommitChoices): ProtocolVariant {
     features: listFeatures(choices),
     // A search for progress costs far more per state than one for safety, so it has only two participants.
     progress: { deciders: ['coordinator', 'A', 'B'], silent: choices.participants === 'ABC' ? ['C'] : [] },
+    unanimity: { value: 'commit', voters: [...choices.participants] },
+    quorums: `all ${participants.length} participants`,
   };
 }
+
+const VOCABULARIES = [
+  ['Prepare', 'Yes', 'No', 'Inquire', 'Decision'],
+  ['Request', 'Ready', 'Refuse', 'Ask', 'Outcome'],
+  ['Poll', 'Agree', 'Veto', 'Query', 'Verdict'],
+  ['Reserve', 'Held', 'Failed', 'Status', 'Result'],
+  ['Offer', 'Willing', 'Unable', 'Remind', 'Ruling'],
+  ['Check', 'Fine', 'Cancel', 'Probe', 'Final'],
+];
 
 export const commitFamily: ProblemFamily = {
   name: 'commit',
@@ -394,14 +405,9 @@ export const commitFamily: ProblemFamily = {
   variant: (pick) => createCommitVariant(choose(pick)),
   ideas: IDEAS,
   moves: [5, 9],
-  vocabularies: [
-    ['Prepare', 'Yes', 'No', 'Inquire', 'Decision'],
-    ['Request', 'Ready', 'Refuse', 'Ask', 'Outcome'],
-    ['Poll', 'Agree', 'Veto', 'Query', 'Verdict'],
-    ['Reserve', 'Held', 'Failed', 'Status', 'Result'],
-    ['Offer', 'Willing', 'Unable', 'Remind', 'Ruling'],
-    ['Check', 'Fine', 'Cancel', 'Probe', 'Final'],
-  ],
+  vocabularies: VOCABULARIES,
+  // In handwriting, Final looks like Fine.
+  exam: { vocabularies: VOCABULARIES.map((words) => words.map((word) => word.replace('Final', 'Settled'))) },
 };
 
 /** The worked example of the practice notebook. Its solution is printed there, so no other problem has its fault. */

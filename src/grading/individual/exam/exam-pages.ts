@@ -11,8 +11,8 @@ import {
 import {
   describeModel,
   describeProblem,
+  describeUnanimity,
   EXPLANATION_TASK,
-  findChangedBlock,
   GOAL,
   listCriteria,
   listRequirements,
@@ -66,8 +66,15 @@ const RESTART_RULE =
 const numberLines = (source: string): NumberedLine[] =>
   writePseudocode(source).map((line, i) => ({ ...line, number: i + 1, change: '' }));
 
-/** Takes the problem without its key, so that a sheet cannot reveal it. */
-export function createSheet(owner: string, problem: Problem): ExamSheet {
+const KEEP_PURPOSE =
+  "The protocol must still solve the same problem. Do not disable a handler or a timer, or wait for more nodes than the textbook's protocol does.";
+
+/**
+ * Takes the problem without its key, so that a sheet cannot reveal it.
+ *
+ * @param listsFeatures true only for an exam that version 1.0.0 issued. A feature can state the repair.
+ */
+export function createSheet(owner: string, problem: Problem, listsFeatures = false): ExamSheet {
   const listing = numberLines(problem.source);
   const events = problem.faults?.crash ? 'timeout, crash, restart and decision' : 'timeout and decision';
   return {
@@ -86,8 +93,8 @@ export function createSheet(owner: string, problem: Problem): ExamSheet {
       },
       {
         heading: REPAIR,
-        text: `${REPAIR_TASK} Give the numbers of the lines that you change, and write the new lines. The repair must have these features:`,
-        items: listRequirements(problem),
+        text: `${REPAIR_TASK} Give the numbers of the lines that you change, and write the new lines. ${listsFeatures ? 'The repair must have these features:' : KEEP_PURPOSE}`,
+        items: listsFeatures ? listRequirements(problem) : [],
       },
       { heading: EXPLAIN, text: EXPLANATION_TASK, items: [] },
     ],
@@ -102,7 +109,11 @@ function describeRoles(problem: Problem): string {
   return parts.join(' ');
 }
 
-export async function createKey(owner: string, solved: SolvedProblem): Promise<ExamKey> {
+export async function createKey(
+  owner: string,
+  solved: SolvedProblem,
+  listsFeatures = false,
+): Promise<ExamKey> {
   const { problem, key } = solved;
   const run = runScript(problem, loadRoles(problem), key.script);
   const hasRounds = run.messages.some(
@@ -131,8 +142,8 @@ export async function createKey(owner: string, solved: SolvedProblem): Promise<E
       },
       {
         heading: REPAIR,
-        text: 'Accept any change that restores agreement and keeps the features on the sheet; give half for finding the faulty lines. This one is verified; it removes the lines marked − and adds those marked +.',
-        items: [],
+        text: `Accept any change that restores agreement and ${listsFeatures ? 'keeps the features' : 'meets the conditions'} on the sheet; give half for finding the faulty lines. This one is verified; it removes the lines marked − and adds those marked +.`,
+        items: describeUnanimity(problem).map((rule) => `Reject a change that gives up this rule. ${rule}`),
       },
       { heading: EXPLAIN, text: '', items: listCriteria(solved) },
     ],
@@ -154,4 +165,24 @@ export function compareSources(faulty: string, repaired: string): NumberedLine[]
     ...added.map((line): NumberedLine => ({ ...line, number: null, change: '+' })),
     ...below.slice(0, CONTEXT_LINES),
   ];
+}
+
+/** Splits two listings into the one block in which they differ, and the lines of `before` above and below it. */
+function findChangedBlock<Line>(
+  before: readonly Line[],
+  after: readonly Line[],
+  isSame: (first: Line, second: Line) => boolean,
+): { above: Line[]; removed: Line[]; added: Line[]; below: Line[] } {
+  const isSameAt = (index: number): boolean => isSame(before.at(index) as Line, after.at(index) as Line);
+  const shorter = Math.min(before.length, after.length);
+  let prefix = 0;
+  while (prefix < shorter && isSameAt(prefix)) prefix++;
+  let suffix = 0;
+  while (prefix + suffix < shorter && isSameAt(-1 - suffix)) suffix++;
+  return {
+    above: before.slice(0, prefix),
+    removed: before.slice(prefix, before.length - suffix),
+    added: after.slice(prefix, after.length - suffix),
+    below: before.slice(before.length - suffix),
+  };
 }
