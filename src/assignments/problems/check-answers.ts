@@ -25,7 +25,7 @@ import {
   type Roles,
   runScript,
 } from './problem.js';
-import { prepareSearch, SEARCH } from './search-repair.js';
+import { LIMITS, prepareSearch } from './search-repair.js';
 
 const MAX_SCRIPT_LENGTH = 20_000;
 
@@ -103,7 +103,7 @@ function checkProgress(problem: Problem, roles: Roles): Finding {
   const progress = eventually('progress', ({ nodes }) =>
     deciders.every((name) => nodes[names.indexOf(name)]?.decided !== undefined),
   );
-  return verify(createSystem(problem, roles, silent), { ...SEARCH, names, properties: [progress] });
+  return verify(createSystem(problem, roles, silent), { limits: LIMITS, names, properties: [progress] });
 }
 
 const VIOLATION = /^The run below violates '(agreement|validity)'/;

@@ -1,17 +1,18 @@
 /** Searches the runs of a repair for a violation of safety, within bounds if it has infinitely many states. */
+import type { ExploreOptions } from '../../engines/explore/explore.js';
 import { computeClosure } from '../../engines/explore/reduction/local-reachability.js';
 import { applyFaults, resolveFaults } from '../../engines/state-space/fault-rules.js';
 import type { Property } from '../../engines/state-space/properties.js';
-import { type AnyHandler, wrapHandlers } from '../../model/role.js';
+import { type AnyHandler, normalizeStep, wrapHandlers } from '../../model/role.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';
 import { createSystem, listNames, type Problem, type Roles } from './problem.js';
 
-/**
- * The limit is many times what an intended repair needs, since a student's may keep more state. Partial-order reduction
- * costs more than it saves on systems of this size.
- */
-export const SEARCH = { reduce: { dropDead: true }, limits: { states: 5_000_000 } };
+/** Many times what an intended repair needs, since a student's may keep more state. */
+export const LIMITS = { states: 5_000_000 };
+
+/** Partial-order reduction costs more than it saves on systems of this size. */
+const SEARCH = { reduce: { dropDead: true }, limits: LIMITS };
 
 /** A search without `dropDead` rarely ends, and a traitor's messages make it slow. These limits take a few seconds. */
 const UNREDUCED_STATES = { loyal: 1_000_000, traitor: 10_000 };
@@ -28,34 +29,31 @@ type Search = (properties: readonly Property[], silent?: readonly string[]) => F
 export function prepareSearch(problem: Problem, roles: Roles): Search {
   // For safety, a lost message is one that has not arrived yet.
   const { faults = {}, nodes } = problem;
-  const isReducible = (some: Roles): boolean => {
-    const system = createSystem(problem, some);
-    const rules = resolveFaults(faults, system);
-    return !('reason' in computeClosure(applyFaults(system, rules), rules));
-  };
+  const names = listNames(problem);
   const createSearch =
-    (some: Roles, options: object = SEARCH): Search =>
+    (some: Roles, options: ExploreOptions = SEARCH): Search =>
     (properties, silent) =>
-      verify(createSystem(problem, some, silent), {
-        ...options,
-        names: listNames(problem),
-        properties,
-        faults,
-      });
+      verify(createSystem(problem, some, silent), { ...options, names, properties, faults });
+  // Room for a quorum and one repetition.
+  const length = Math.max(4, ...nodes.map(({ role }) => nodes.filter((one) => one.role === role).length));
 
-  if (isReducible(roles)) {
+  // Analysing an endless list takes minutes, so this trial ends at the first long one.
+  let isEndless = false;
+  const watched = ignoreEvents(roles, (longest) => {
+    isEndless ||= longest > 3 * length;
+    return isEndless;
+  });
+  if (isReducible(problem, watched) && !isEndless) {
     return (...given) => {
       const finding = createSearch(roles)(...given);
       if (finding.verdict !== 'not checked' || !faults.byzantine) return finding;
       // A traitor repeats itself without end, so a repair that answers each repetition has infinitely many states.
-      const bounded = createSearch(roles, { ...SEARCH, limits: { ...SEARCH.limits, copies: 1 } })(...given);
+      const bounded = createSearch(roles, { ...SEARCH, limits: { ...LIMITS, copies: 1 } })(...given);
       return stateBound(bounded, 'at most one copy of each message is in transit', finding);
     };
   }
-  // Room for every voter, and for one repetition.
-  const length = 1 + Math.max(...nodes.map(({ role }) => nodes.filter((one) => one.role === role).length));
-  const limited = limitLists(roles, length);
-  if (isReducible(limited)) {
+  const limited = ignoreEvents(roles, (longest) => longest > length);
+  if (isReducible(problem, limited)) {
     const bound = `no list in a node's state grows beyond ${length} entries`;
     return (...given) => stateBound(createSearch(limited)(...given), bound, TOO_MANY_STATES);
   }
@@ -66,6 +64,13 @@ export function prepareSearch(problem: Problem, roles: Roles): Search {
   };
 }
 
+/** Tests whether `dropDead` applies. It needs all states of each node, under any repetition of messages. */
+function isReducible(problem: Problem, roles: Roles): boolean {
+  const system = createSystem(problem, roles);
+  const rules = resolveFaults(problem.faults ?? {}, system);
+  return !('reason' in computeClosure(applyFaults(system, rules), rules));
+}
+
 /** A run that a bounded search has found is real, but one that it has missed may exist. */
 function stateBound(finding: Finding, bound: string, undecided: Finding): Finding {
   if (finding.run) return finding;
@@ -73,17 +78,21 @@ function stateBound(finding: Finding, bound: string, undecided: Finding): Findin
   return { ...finding, message: `${finding.message} That covers only the runs in which ${bound}.` };
 }
 
-/** Makes the roles ignore an event that would extend a list beyond `length`, as if it had never happened. */
-function limitLists(roles: Roles, length: number): Roles {
-  const limit =
+/**
+ * Makes the roles ignore some events, as if those had never happened.
+ *
+ * @param isIgnored gets the length of the state's longest list if the event would increase that, and otherwise 0
+ */
+function ignoreEvents(roles: Roles, isIgnored: (longest: number) => boolean): Roles {
+  const wrap =
     (handler: AnyHandler): AnyHandler =>
     (me, ...rest) => {
       const step = handler(me, ...rest);
-      const next = Array.isArray(step) ? step[0] : step;
-      return measureLongestList(next) > Math.max(length, measureLongestList(me)) ? [me] : step;
+      const longest = measureLongestList(normalizeStep(step)[0]);
+      return isIgnored(longest > measureLongestList(me) ? longest : 0) ? [me] : step;
     };
   return Object.fromEntries(
-    Object.entries(roles).map(([name, role]) => [name, { ...role, ...wrapHandlers(role, limit) }]),
+    Object.entries(roles).map(([name, role]) => [name, { ...role, ...wrapHandlers(role, wrap) }]),
   );
 }
 

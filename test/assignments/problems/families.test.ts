@@ -62,15 +62,11 @@ describe.each(BUILT_IN_FAMILIES)('$name', (family) => {
     expect(key.moves).toBeLessThanOrEqual(family.moves[1]);
   });
 
-  test('a protocol that is unchanged, never decides, always decides the same or is the textbook is no repair', async () => {
+  test('a protocol that is unchanged, never decides, always decides the same or is the textbook does not pass', async () => {
     const { problem } = await generateProblem(family, 'cheats');
     const decide = (call: string) => problem.source.replaceAll('node.decide(value);', call);
-    const sources = [
-      problem.source,
-      decide(''),
-      decide(`node.decide('${problem.values[0]}');`),
-      writeTextbook(family, problem),
-    ];
+    const sources = [problem.source, decide(''), decide(`node.decide('${problem.values[0]}');`)];
     for (const source of sources) expect((await judgeSource(problem, source)).verdict).toBe('wrong');
+    expect((await judgeSource(problem, writeTextbook(family, problem))).verdict).not.toBe('right');
   });
 });

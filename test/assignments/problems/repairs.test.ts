@@ -10,6 +10,7 @@ import {
   createCommitVariant,
 } from '../../../dist/assignments/problems/families/two-phase-commit.js';
 import { generateProblem } from '../../../dist/assignments/problems/generate.js';
+import { formatDifference } from '../../../dist/assignments/problems/problem-text.js';
 import {
   type ProblemFamily,
   type ProtocolVariant,
@@ -23,12 +24,9 @@ function fixFamily(family: ProblemFamily, variant: ProtocolVariant, fault: RegEx
   return { ...family, variant: () => variant, ideas, vocabularies: [], moves: [1, 30] };
 }
 
-const commitVariant = createCommitVariant({
-  participants: 'AB',
-  fragile: 'A',
-  impatient: 'A',
-  warns: true,
-} as never);
+const createCommit = (choices: object) =>
+  createCommitVariant({ participants: 'AB', fragile: 'A', impatient: 'A', ...choices } as never);
+const commitVariant = createCommit({ warns: true });
 const families = {
   retry: fixFamily(
     paxosFamily,
@@ -46,6 +44,15 @@ const families = {
     /intersect/,
   ),
   commit: fixFamily(commitFamily, commitVariant, /vote does not survive/),
+  peers: fixFamily(commitFamily, createCommit({ cooperates: true }), /advises another/),
+  majority: fixFamily(commitFamily, createCommit({ participants: 'ABC', warns: true }), /on a majority/),
+  votesTwice: fixFamily(commitFamily, createCommit({ resends: true }), /one vote twice/),
+  echoesTwice: fixFamily(broadcastFamily, createBroadcastVariant({} as never), /one witness twice/),
+  reportsTwice: fixFamily(
+    paxosFamily,
+    createPaxosVariant({ quorums: 'majority of 3', setting: 'resends' } as never),
+    /one acceptor twice/,
+  ),
   broadcast: fixFamily(
     broadcastFamily,
     createBroadcastVariant({ witness: 'A', fallback: 'attack', defaults: true } as never),
@@ -75,10 +82,10 @@ test.each<[string, string, keyof typeof families, string | RegExp, string]>([
     'me.heard.push(from)',
   ],
   ['an acceptor that refuses its own round', 'wrong', 'retry', 'round < me.promised', 'round <= me.promised'],
-  ['a leader that never retries', 'wrong', 'retry', 'if (me.round > 1) return;', 'return;'],
+  ['a leader that never retries', 'not checked', 'retry', 'if (me.round > 1) return;', 'return;'],
   [
     'a larger quorum for one leader',
-    'wrong',
+    'not checked',
     'retry',
     '!isAcceptQuorum(me.heard)',
     'me.heard.length < 3 - node.id',
@@ -91,10 +98,16 @@ test.each<[string, string, keyof typeof families, string | RegExp, string]>([
     /if \(me.voted\) inquire.*\n.*/,
     'inquire(me, node);',
   ],
-  ['a participant that stays silent after a restart', 'wrong', 'commit', /if \(me.voted\) inquire.*\n.*/, ''],
+  [
+    'a participant that stays silent after a restart',
+    'not checked',
+    'commit',
+    /if \(me.voted\) inquire.*\n.*/,
+    '',
+  ],
   [
     'a participant that also asks its peers',
-    'wrong',
+    'not checked',
     'commit',
     "node.send(COORDINATOR, { type: 'Inquire' })",
     "node.broadcast({ type: 'Inquire' })",
@@ -113,19 +126,102 @@ test.each<[string, string, keyof typeof families, string | RegExp, string]>([
     'S || me.backed !== null',
     'S || (me.backed ?? value) !== value',
   ],
-  [
-    'a receiver that ignores the known traitor',
-    'wrong',
-    'broadcast',
-    'heard.includes(from)',
-    'from === S || heard.includes(from)',
-  ],
 ])('a repair with %s is %s', async (_, verdict, name, old, replacement) => {
   const { problem, key } = await getProblem(name);
   const source = key.repair.replace(old, replacement);
   expect(source).not.toBe(key.repair);
   const finding = await judgeSource(problem, source);
   expect(finding.verdict, finding.message).toBe(verdict);
+});
+
+const WITHDRAWAL = "if (!me.voted) finish(me, node, 'abort');";
+
+test.each<[string, keyof typeof families, [old: string, edited: string][]]>([
+  ['accepts only the promised round', 'retry', [['round < me.promised', 'round !== me.promised']]],
+  [
+    'sends its No as soon as it advises another to abort',
+    'peers',
+    [[WITHDRAWAL, `${WITHDRAWAL} if (!me.voted) node.send(COORDINATOR, { type: 'No' });`]],
+  ],
+  [
+    'advises another to abort, and only remembers to vote No',
+    'peers',
+    [
+      ['voted: false,', 'voted: false, refused: false,'],
+      ["['voted',", "['refused', 'voted',"],
+      ["if (me.decision === 'abort') {", "if (me.decision === 'abort' || me.refused) {"],
+      [
+        WITHDRAWAL,
+        "if (!me.voted) { me.refused = true; node.send(from, { type: 'Decision', value: 'abort' }); return; }",
+      ],
+    ],
+  ],
+  [
+    'ignores the known traitor',
+    'broadcast',
+    [['heard.includes(from)', 'from === S || heard.includes(from)']],
+  ],
+])('a safe repair that %s goes to the marker, and is not said to lack a feature', async (_, name, edits) => {
+  const { problem, key } = await getProblem(name);
+  const source = edits.reduce((text, edit) => text.replace(...edit), key.repair);
+  const { verdict, message } = await judgeSource(problem, source, false);
+  expect(verdict, message).toBe('not checked');
+  expect(message).toMatch(/^Agreement holds/);
+  expect(problem.features.filter((text) => message.includes(text))).toEqual([]);
+});
+
+test.each([
+  ['from === A', 'B'],
+  ['me.votes.length >= 2 && me.votes.includes(A)', 'B'],
+  ['me.votes.includes(A) && me.votes.includes(B)', 'C'],
+])('a coordinator that commits if %s is wrong, because it does not wait for %s', async (condition, voter) => {
+  const { problem, key } = await getProblem('majority');
+  const source = key.repair.replace('me.votes.length === PARTICIPANTS.length', condition);
+  expect(await judgeSource(problem, source)).toMatchObject({
+    verdict: 'wrong',
+    message: expect.stringContaining(`commit without the vote of ${voter}`),
+  });
+});
+
+test.each<[keyof typeof families, string, string, string]>([
+  [
+    'votesTwice',
+    'right',
+    'me.votes.length === PARTICIPANTS.length',
+    'PARTICIPANTS.every((p) => me.votes.includes(p))',
+  ],
+  ['reportsTwice', 'right', 'isInfoQuorum(me.heard)', 'isInfoQuorum([...new Set(me.heard)])'],
+  ['echoesTwice', 'right', 'return nodes.length', 'return new Set(nodes).size'],
+  ['echoesTwice', 'wrong', 'return nodes.length', 'return new Set(nodes).size > 1 && nodes.length'],
+])(
+  'counting the distinct voters of a list that keeps repetitions, in %s, is %s',
+  async (name, verdict, old, edited) => {
+    const { problem } = await getProblem(name);
+    const finding = await judgeSource(problem, problem.source.replace(old, edited));
+    expect(finding.verdict, finding.message).toBe(verdict);
+    expect(finding.message).toMatch(verdict === 'right' ? /only the runs in which no list/ : /agreement/);
+  },
+);
+
+test('a repair that counts every repetition of a traitor is told to ignore them', async () => {
+  const { problem, key } = await getProblem('echoesTwice');
+  const source = key.repair
+    .replace('finished: false', 'finished: false, seen: 0')
+    .replace('const heard', 'me.seen++; const heard');
+  expect(await judgeSource(problem, source)).toMatchObject({
+    verdict: 'not checked',
+    message: expect.stringContaining('Ignore a repeated message'),
+  });
+});
+
+test('a diff shows each change with its context, and ignores indentation and line endings', () => {
+  const before = [...'abcdefghijkl'];
+  const after = ['A', ...'bcdefghijkl', 'm'].map((line) => `${line === 'f' ? '  ' : ''}${line}`);
+  expect(
+    formatDifference(before.join('\n'), after.join('\r\n'))
+      .split('\n')
+      .map((line) => line.trim()),
+  ).toEqual(['- a', '+ A', ...'bcd…jkl', '+ m']);
 });
 
 test('the counterexample to an unchanged protocol is shown in practice, and withheld in homework', async () => {
@@ -164,6 +260,11 @@ test.each<[string, Partial<ProblemFamily>, RegExp]>([
     /even without a fault.*validity/,
   ],
   [
+    'a voter that is no node',
+    { variant: () => ({ ...commitVariant, unanimity: { value: 'commit', voters: ['Z'] } }) },
+    /name of a node/,
+  ],
+  [
     'an impossible feature',
     { variant: () => ({ ...commitVariant, features: [{ text: 'a', script: ['A -> B: Yes'] }] }) },
     /cannot follow/,
@@ -172,7 +273,7 @@ test.each<[string, Partial<ProblemFamily>, RegExp]>([
   await expect(practiceProblem(problemFamily({ ...families.commit, ...change }), 1)).rejects.toThrow(error);
 });
 
-test("a classmate's variant with one more timer is no repair", async () => {
+test("a classmate's variant with one more timer does not pass", async () => {
   const { source } = createCommitVariant({
     participants: 'AB',
     impatient: 'A',

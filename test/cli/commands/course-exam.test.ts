@@ -21,7 +21,8 @@ test('course exam writes repeatable sheets, a file for printing, and a key outsi
   const read = (path: string): string => readFileSync(join(folder, path), 'latin1');
   const countPages = (path: string) => read(path).match(/\/MediaBox/g)?.length;
 
-  expect(await runExam(folder, '--variants 2 --paper letter')).toMatchObject({ code: 0, stderr: '' });
+  const first = await runExam(folder, '--variants 2 --paper letter');
+  expect(first).toMatchObject({ code: 0, stderr: '' });
   expect(readdirSync(join(folder, 'print')).sort()).toEqual(['exam', 'exam-all-sheets.pdf']);
   expect(readdirSync(join(folder, 'print/exam')).sort()).toEqual(['Variant 1.pdf', 'Variant 2.pdf']);
   const sheet = read('print/exam/Variant 1.pdf');
@@ -40,6 +41,17 @@ test('course exam writes repeatable sheets, a file for printing, and a key outsi
   expect(readdirSync(join(folder, 'class/exam'))).toEqual(['Ada #panic() $ [.pdf']);
   // The key still has the runs of the two variants.
   expect(read('course/issued/exams/exam/KEY-do-not-hand-out.pdf').match(/\/S\s*\/Figure/g)).toHaveLength(3);
+
+  // The sheet that was added last is like the first two, and the teacher was told their fault.
+  const stored = readdirSync(join(folder, 'course/issued/exams/exam'))
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => JSON.parse(read(`course/issued/exams/exam/${file}`)));
+  expect(stored.map(({ design }) => design)).toEqual(Array(3).fill(stored[0].design));
+  for (const { solved } of stored) {
+    expect(first.stdout).toContain(`Fault: ${solved.key.fault}`);
+    expect(first.stdout).toContain(`Quorums: unanimity of ${solved.problem.nodes.length - 1} participants`);
+    expect(first.stdout).toContain(`Break: ${solved.key.moves} moves`);
+  }
 });
 
 test.each([

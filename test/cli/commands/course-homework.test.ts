@@ -1,8 +1,11 @@
 /** Individual copies, from `course release` to the grades. */
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { gradeCourse } from '../../../dist/parallel.node.js';
+import { downloadWorksheet, uploadFeedback } from '../../grading/class/moodle-double.js';
 import { createFolder, type Files, notebook } from '../../grading/class/support.js';
 import { quorumlab, root } from '../run-cli.js';
 
@@ -20,7 +23,7 @@ function createCourse(problems: object, files: Files = {}) {
   return {
     cwd,
     read,
-    release: () => quorumlab(['course', 'release', '.', '--to', 'out'], { cwd }),
+    release: (flags = '--to out') => quorumlab(['course', 'release', '.', ...flags.split(' ')], { cwd }),
     readIssued: (label: string) => JSON.parse(read(`issued/hw/${label}.json`)),
     submit(student: string, label: string, edit: (source: string) => string) {
       const copy = JSON.parse(read(`out/${label}/hw.ipynb`));
@@ -83,6 +86,82 @@ test('each student gets a problem without its key, and is graded and marked agai
   expect(rubrics?.slice(0, 2)).toEqual([issued[0].key.fault, issued[2].key.fault]);
   for (const page of readdirSync(join(course.cwd, 'results/students')))
     expect(course.read(`results/students/${page}`)).not.toMatch(/in any words|The key/);
+});
+
+test('a counterexample is shown only after a right break, and the marker gets a safe repair as a diff', async () => {
+  const course = createCourse({ hw: 'election' }, { 'assignments/election.ts': family });
+  await course.release();
+  const spoil = (source: string) => source.replace('if (me.hasVoted) return;', '');
+  course.submit('Ada', 'Ada', (source) => spoil(solve(course, 'Ada')(source)));
+  course.submit('Bob', 'Bob', (source) => (source.includes('check.hwRepair') ? spoil(source) : source));
+  course.submit('Eve', 'Eve', (source) =>
+    solve(course, 'Eve')(source).replace(/length > VOTERS \/ 2\)/, 'length === VOTERS /* <all> */)'),
+  );
+  await quorumlab(['grade', '.', '--workers', '1'], { cwd: course.cwd });
+  const readRepair = (name: string) => course.read(`results/students/${name}.html`).split('<h3>')[2];
+  expect(readRepair('Ada')).toMatch(/run below violates.*<svg/s);
+  expect(readRepair('Bob')).toMatch(/Some run of your protocol violates agreement/);
+  expect(readRepair('Bob')).not.toMatch(/<svg|<img|run below/);
+  expect(readRepair('Eve')).toMatch(/Awaits your teacher.*Agreement holds/);
+
+  const [, card = ''] = /aria-label="Eve">(.*?)<\/article>/s.exec(course.read('results/class.html')) ?? [];
+  const text = card.replace(/<[^>]*>/g, '');
+  expect(text).toMatch(/^\+ .*=== VOTERS .*&lt;all/m);
+  expect(text).not.toContain('type Message');
+
+  const { problem, key } = course.readIssued('Ada').solved;
+  const { check, loadChecks } = await import('../../../dist/index.js');
+  const { loadRoles } = await import('../../../dist/assignments/problems/problem.js');
+  loadChecks({ program: '', points: {}, problems: { hw: problem } });
+  const { hwBreak, hwRepair } = check as never as Record<'hwBreak' | 'hwRepair', (answer: unknown) => object>;
+  hwBreak(key.script.slice(0, 1));
+  expect(hwRepair(loadRoles(problem))).not.toHaveProperty('run');
+  hwBreak(key.script);
+  expect(hwRepair(loadRoles(problem))).toHaveProperty('run');
+});
+
+test("a common zip or commit has no individual copy, and Moodle's archive gives each student only their own", async () => {
+  const participants = ['Eve', 'Ada', 'Zoe'].map((name, i) => ({ id: 70 + i, name }));
+  const course = createCourse(
+    { hw: { family: 'election', groups: true } },
+    {
+      'assignments/election.ts': family,
+      'source/common/common.ipynb': notebook([
+        "import { check, todo } from 'quorumlab';\ncheck.countMessages(() => todo());",
+      ]),
+      'alone.csv': downloadWorksheet({ participants, maximum: 10, identity: 'name' }),
+      'teams.csv': downloadWorksheet({
+        participants: participants.map((one) => ({ ...one, group: { id: 70, name: 'Team' } })),
+        maximum: 10,
+      }),
+    },
+  );
+  const readBytes = (path: string) => readFileSync(join(course.cwd, path));
+  const zipped = await course.release('--to all.zip --moodle-feedback own.zip --students alone.csv');
+  expect(zipped.stdout).toMatch(/individual has everybody's individual copies, which are not in all.zip/);
+  expect(zipped.stderr).toMatch(/no copy for Bob, whom/);
+  expect(Object.keys(unzipSync(readBytes('all.zip')))).toEqual(['common.ipynb']);
+  expect(uploadFeedback({ participants }, readBytes('own.zip'))).toEqual([
+    course.read('individual/Team 2/hw.ipynb'),
+    course.read('individual/Team 1/hw.ipynb'),
+    '',
+  ]);
+
+  const git = (...args: string[]) =>
+    execFileSync('git', args, { cwd: join(course.cwd, 'out'), encoding: 'utf8' });
+  expect((await course.release()).stdout).toMatch(/out has everybody's individual copies\. /);
+  git('init', '--quiet');
+  git('config', 'user.name', 'Teacher');
+  git('config', 'user.email', 'teacher@example.org');
+  expect((await course.release('--to out --git')).stderr).toMatch(/still has individual copies/);
+  expect(git('ls-files')).toBe('common.ipynb\n');
+
+  for (const [flags, error] of [
+    ['--students teams.csv', /group assignment/],
+    ['--students roster.csv', /grading worksheet/],
+  ] as const)
+    expect((await course.release(`--to new.zip --moodle-feedback own.zip ${flags}`)).stderr).toMatch(error);
+  expect(existsSync(join(course.cwd, 'new.zip'))).toBe(false);
 });
 
 test('a group shares a problem of the example family, which a later release keeps', async () => {

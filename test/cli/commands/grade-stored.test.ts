@@ -2,6 +2,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
+import { createKey, createSheet } from '../../../dist/grading/individual/exam/exam-pages.js';
 import { readPackedFile } from '../../support/releases.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, root } from '../run-cli.js';
@@ -45,10 +46,11 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
   },
 );
 
-test('homework and exams that an earlier release (303dc9c1) issued stay the same when they are issued again', async () => {
+test('homework and exams that an earlier release (303dc9c1) issued stay the same when they are issued again, also for a new student', async () => {
   const files = readPackedFile<string>('303dc9c1', 'course.json.gz');
   const [course, out] = [folderWith(files), folderWith({})];
   expect((await called(['course', 'release', course, '--to', join(out, 'copies')])).code).toBe(0);
+  writeFileSync(join(course, 'roster.csv'), `${files['roster.csv']}Eve,eve@example.org\n`);
   const exam = [
     'course',
     'exam',
@@ -65,8 +67,21 @@ test('homework and exams that an earlier release (303dc9c1) issued stay the same
   const issued = Object.keys(files).filter((path) => path.startsWith('issued/'));
   expect(issued).toEqual(expect.arrayContaining(['issued/hw1/Ada.json', 'issued/exams/final/Ada.json']));
   for (const path of issued) expect(readFileSync(join(course, path), 'utf8'), path).toBe(files[path]);
-  const { cells } = JSON.parse(readFileSync(join(out, 'copies', 'Ada', 'hw1.ipynb'), 'utf8'));
-  expect(cells.flatMap(({ source }: { source: string[] }) => source).join('')).toContain(
-    JSON.parse(files['issued/hw1/Ada.json']!).solved.problem.source,
-  );
+  const { homework = {}, exam: pages = {} } = readPackedFile<object>('303dc9c1', 'problems.json.gz');
+  expect([homework, pages].map((some) => Object.keys(some).length)).toEqual([3, 3]);
+  for (const [path, sources] of Object.entries(homework)) {
+    const { cells } = JSON.parse(readFileSync(join(out, 'copies', path), 'utf8'));
+    expect(cells.map(({ source }: { source: string[] }) => source.join(''))).toEqual(sources);
+  }
+  for (const [name, { sheet, key }] of Object.entries(pages)) {
+    const { solved, design } = JSON.parse(
+      readFileSync(join(course, 'issued/exams/final', `${name}.json`), 'utf8'),
+    );
+    expect(design).toBeUndefined();
+    expect(createSheet(name, solved.problem, true).listing).toEqual(sheet.listing);
+    // Eve's sheet is new, and has today's wording of the features.
+    if (name === 'Eve') continue;
+    expect(createSheet(name, solved.problem, true)).toEqual(sheet);
+    expect(await createKey(name, solved, true)).toMatchObject(key);
+  }
 });

@@ -528,7 +528,7 @@ export const paxosFamily: ProblemFamily = {
   exam: {
     variant: (pick) => createPaxosVariant(chooseForExam(pick)),
     ideas: EXAM_IDEAS,
-    // In handwriting, Stored looks like Store.
-    vocabularies: VOCABULARIES.map((words) => words.map((word) => word.replace('Stored', 'Kept'))),
+    // In handwriting, Stored looks like Store, and Written like Write.
+    vocabularies: VOCABULARIES.map((words) => words.map((word) => word.replace(/Stored|Written/, 'Kept'))),
   },
 };

@@ -386,7 +386,7 @@ export function createCommitVariant(choices: CommitChoices): ProtocolVariant {
     // A search for progress costs far more per state than one for safety, so it has only two participants.
     progress: { deciders: ['coordinator', 'A', 'B'], silent: choices.participants === 'ABC' ? ['C'] : [] },
     unanimity: { value: 'commit', voters: [...choices.participants] },
-    quorums: `all ${participants.length} participants`,
+    quorums: `unanimity of ${participants.length} participants`,
   };
 }
 
@@ -406,8 +406,13 @@ export const commitFamily: ProblemFamily = {
   ideas: IDEAS,
   moves: [5, 9],
   vocabularies: VOCABULARIES,
-  // In handwriting, Final looks like Fine.
-  exam: { vocabularies: VOCABULARIES.map((words) => words.map((word) => word.replace('Final', 'Settled'))) },
+  exam: {
+    // Notebook 02 leaves asking the other participants to an optional exercise.
+    variant: (pick) => createCommitVariant({ ...choose(pick), cooperates: false }),
+    ideas: IDEAS.filter(({ edits }) => edits.some(([correct]) => !correct.startsWith(WITHDRAWING))),
+    // In handwriting, Final looks like Fine.
+    vocabularies: VOCABULARIES.map((words) => words.map((word) => word.replace('Final', 'Settled'))),
+  },
 };
 
 /** The worked example of the practice notebook. Its solution is printed there, so no other problem has its fault. */
