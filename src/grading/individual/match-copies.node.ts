@@ -1,7 +1,7 @@
 /** Finds the stored copy against which a submission is graded. The task that a submission itself contains is never trusted. */
 import { rewordWithoutRun } from '../../assignments/problems/check-answers.js';
 import { nameParts } from '../../assignments/problems/homework.js';
-import { formatDifference, listCriteria } from '../../assignments/problems/problem-text.js';
+import { formatDifference, listCriteria, listRequirements } from '../../assignments/problems/problem-text.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
 import { formatList } from '../../util/format-text.js';
 import { type CourseChecks, findAssignment } from '../find-assignments.js';
@@ -209,13 +209,16 @@ function presentRepair(attempt: Attempt, all: readonly Attempt[], match: Match |
 function addKey(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {
   if (match?.copy === undefined || attempt.review === undefined) return attempt;
   const { solved, label } = match.copy;
-  const { breakId, explanationId } = nameParts(match.handout.name);
+  const { breakId, repairId, explanationId } = nameParts(match.handout.name);
   const ownBreak = all.find(({ id }) => id === breakId);
   const isExplanation = solved !== undefined && attempt.id === explanationId;
   const notes = [
     match.isForeign && `This is the copy that was issued to ${label}.`,
     isExplanation && ownBreak?.answer && `The student's break (${ownBreak.verdict}):\n${ownBreak.answer}`,
     solved && `The key's repair:\n${formatDifference(solved.problem.source, solved.key.repair)}`,
+    solved &&
+      attempt.id === repairId &&
+      ['The repair must have these features:', ...listRequirements(solved.problem)].join('\n- '),
     solved && `The key's break:\n${solved.key.script.join('\n')}`,
   ];
   const rubric = isExplanation && { rubric: listCriteria(solved).join('\n') };

@@ -99,7 +99,7 @@ test('a counterexample is shown only after a right break, and the marker gets a 
   );
   await quorumlab(['grade', '.', '--workers', '1'], { cwd: course.cwd });
   const readRepair = (name: string) => course.read(`results/students/${name}.html`).split('<h3>')[2];
-  expect(readRepair('Ada')).toMatch(/run below violates.*<svg/s);
+  expect(readRepair('Ada')).toMatch(/run below violates.*<img/s);
   expect(readRepair('Bob')).toMatch(/Some run of your protocol violates agreement/);
   expect(readRepair('Bob')).not.toMatch(/<svg|<img|run below/);
   expect(readRepair('Eve')).toMatch(/Awaits your teacher.*Agreement holds/);
@@ -108,6 +108,7 @@ test('a counterexample is shown only after a right break, and the marker gets a 
   const text = card.replace(/<[^>]*>/g, '');
   expect(text).toMatch(/^\+ .*=== VOTERS .*&lt;all/m);
   expect(text).not.toContain('type Message');
+  expect(text).toContain('A bare majority elects a candidate.');
 
   const { problem, key } = course.readIssued('Ada').solved;
   const { check, loadChecks } = await import('../../../dist/index.js');
