@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { verify } from '../../src/assignments/authoring/verify.js';
 import { explore } from '../../src/engines/explore/explore.js';
 import { solve } from '../../src/engines/solve/solve.js';
+import { consistency } from '../../src/engines/state-space/properties.js';
 import { referencePaxos } from '../../src/experiments/paxos/reference-paxos.js';
 import { raft } from '../../src/experiments/raft/raft.js';
 import { setTimer } from '../../src/model/actions.js';
@@ -29,6 +31,9 @@ describe('when a search hits its state limit, the `growth` field of the result n
     ] as const) {
       expect(explore(endless, { limits }).growth).toBe(growth);
       expect(solve(endless, { limits }).growth).toBe(growth);
+      expect(verify(endless, { limits, properties: [consistency] }).message).toMatch(
+        /\. The (at.term|length of log) of node 1 keeps growing: 1, 2, 3, 4, … Avoid/,
+      );
     }
   });
 

@@ -1,5 +1,6 @@
 /** Repairs that differ from the generator's own, written from the safety arguments of the protocols. */
 import { expect, test } from 'vitest';
+import type { AnyAssignment } from '../../../dist/assignments/authoring/definition.js';
 import {
   broadcastFamily,
   createBroadcastVariant,
@@ -10,6 +11,8 @@ import {
   createCommitVariant,
 } from '../../../dist/assignments/problems/families/two-phase-commit.js';
 import { generateProblem } from '../../../dist/assignments/problems/generate.js';
+import { defineHomework } from '../../../dist/assignments/problems/homework.js';
+import { loadRoles } from '../../../dist/assignments/problems/problem.js';
 import { formatDifference } from '../../../dist/assignments/problems/problem-text.js';
 import {
   type ProblemFamily,
@@ -232,6 +235,15 @@ test('the counterexample to an unchanged protocol is shown in practice, and with
     'property',
     'verdict',
   ]);
+});
+
+test("a homework's notebook shows the counterexample once the check of the break has passed", async () => {
+  const { problem, key } = await getProblem('commit');
+  const [checkBreak, checkRepair] = defineHomework('revealed', problem) as AnyAssignment[];
+  checkBreak?.(key.script.slice(0, -1));
+  expect(checkRepair?.(loadRoles(problem))).not.toHaveProperty('run');
+  checkBreak?.(key.script);
+  expect(checkRepair?.(loadRoles(problem))).toHaveProperty('run');
 });
 
 test('a number selects a practice problem, whose break must keep to the model', async () => {

@@ -109,16 +109,6 @@ test('a counterexample is shown only after a right break, and the marker gets a 
   expect(text).toMatch(/^\+ .*=== VOTERS .*&lt;all/m);
   expect(text).not.toContain('type Message');
   expect(text).toContain('A bare majority elects a candidate.');
-
-  const { problem, key } = course.readIssued('Ada').solved;
-  const { check, loadChecks } = await import('../../../dist/index.js');
-  const { loadRoles } = await import('../../../dist/assignments/problems/problem.js');
-  loadChecks({ program: '', points: {}, problems: { hw: problem } });
-  const { hwBreak, hwRepair } = check as never as Record<'hwBreak' | 'hwRepair', (answer: unknown) => object>;
-  hwBreak(key.script.slice(0, 1));
-  expect(hwRepair(loadRoles(problem))).not.toHaveProperty('run');
-  hwBreak(key.script);
-  expect(hwRepair(loadRoles(problem))).toHaveProperty('run');
 });
 
 test("a common zip or commit has no individual copy, and Moodle's archive gives each student only their own", async () => {
