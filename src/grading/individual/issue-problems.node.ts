@@ -55,6 +55,7 @@ export async function issueProblems(
   }
   const [first] = store.copies;
   const design = isExam && !first ? await designExam(found, store.deriveSeed('', 'design')) : first?.design;
+  const variety = design === undefined ? Infinity : EXAM_VARIETY;
   const taken = new Set(store.copies.flatMap(({ solved }) => (solved ? identify(solved) : [])));
   const copies = store.reserve(recipients, warn);
   const { count } = chooseWorkerCount('grading', undefined);
@@ -78,8 +79,7 @@ export async function issueProblems(
     const job: GeneratorJob = { course, family, idea, seed: store.deriveSeed(label, `problem ${redraws}`) };
     const solved: SolvedProblem | string = await pool.run(job);
     if (typeof solved === 'string') throw new ArgumentError(solved);
-    const needsVariety = design === undefined || taken.size < EXAM_VARIETY;
-    if (needsVariety && taken.has(identify(solved)) && redraws < MAX_REDRAWS)
+    if (taken.size < variety && taken.has(identify(solved)) && redraws < MAX_REDRAWS)
       return drawUnused(label, idea, redraws + 1);
     taken.add(identify(solved));
     return solved;
@@ -108,7 +108,7 @@ export async function issueProblems(
     await pool.destroy();
   }
   const distinct = new Set(issued.map(({ solved }) => identify(solved))).size;
-  if (design === undefined && distinct < issued.length)
+  if (distinct < Math.min(issued.length, variety))
     warn(
       `In ${issued.length - distinct} of the ${issued.length} copies of ${name}, the problem is the same as in another. Give the family more variants, ideas or vocabularies.`,
     );
