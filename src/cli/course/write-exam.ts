@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { stderr, stdout } from 'node:process';
-import type { ExamDesign } from '../../assignments/problems/exam-design.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { readCourseChecks } from '../../grading/course-checks.node.js';
 import {
@@ -106,7 +105,7 @@ export async function writeExam(
   if (design) stdout.write(describeDesign(design));
 }
 
-const describeDesign = ({ idea, quorums, moves }: ExamDesign): string => `
+const describeDesign = ({ idea, quorums, moves }: NonNullable<IssuedCopy['design']>): string => `
 Every sheet has the same fault. To draw again, choose another --name.
   Fault: ${idea.fault}
 ${quorums === undefined ? '' : `  Quorums: ${quorums}\n`}  Break: ${formatQuantity(moves, 'move')}
