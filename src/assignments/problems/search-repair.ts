@@ -1,0 +1,102 @@
+/** Searches the runs of a repair for a violation of safety, within bounds if it has infinitely many states. */
+import type { ExploreOptions } from '../../engines/explore/explore.js';
+import { computeClosure } from '../../engines/explore/reduction/local-reachability.js';
+import { applyFaults, resolveFaults } from '../../engines/state-space/fault-rules.js';
+import type { Property } from '../../engines/state-space/properties.js';
+import { type AnyHandler, normalizeStep, wrapHandlers } from '../../model/role.js';
+import { verify } from '../authoring/verify.js';
+import type { Finding } from '../shared/feedback.js';
+import { createSystem, listNames, type Problem, type Roles } from './problem.js';
+
+/** Many times what an intended repair needs, since a student's may keep more state. */
+export const LIMITS = { states: 5_000_000 };
+
+/** Partial-order reduction costs more than it saves on systems of this size. */
+const SEARCH = { reduce: { dropDead: true }, limits: LIMITS };
+
+/** A search without `dropDead` rarely ends, and a traitor's messages make it slow. These limits take a few seconds. */
+const UNREDUCED_STATES = { loyal: 1_000_000, traitor: 10_000 };
+
+const TOO_MANY_STATES: Finding = {
+  verdict: 'not checked',
+  message:
+    'The search cannot finish, because repeated messages give a node too many different states. Ignore a repeated message instead of storing or counting it, and keep lists sorted.',
+};
+
+/** @param silent the names of nodes that do nothing */
+type Search = (properties: readonly Property[], silent?: readonly string[]) => Finding;
+
+export function prepareSearch(problem: Problem, roles: Roles): Search {
+  // For safety, a lost message is one that has not arrived yet.
+  const { faults = {}, nodes } = problem;
+  const names = listNames(problem);
+  const createSearch =
+    (some: Roles, options: ExploreOptions = SEARCH): Search =>
+    (properties, silent) =>
+      verify(createSystem(problem, some, silent), { ...options, names, properties, faults });
+  // Room for a quorum and one repetition.
+  const length = Math.max(4, ...nodes.map(({ role }) => nodes.filter((one) => one.role === role).length));
+
+  // Analysing an endless list takes minutes, so this trial ends at the first long one.
+  let isEndless = false;
+  const watched = ignoreEvents(roles, (longest) => {
+    isEndless ||= longest > 3 * length;
+    return isEndless;
+  });
+  if (isReducible(problem, watched) && !isEndless) {
+    return (...given) => {
+      const finding = createSearch(roles)(...given);
+      if (finding.verdict !== 'not checked' || !faults.byzantine) return finding;
+      // A traitor repeats itself without end, so a repair that answers each repetition has infinitely many states.
+      const bounded = createSearch(roles, { ...SEARCH, limits: { ...LIMITS, copies: 1 } })(...given);
+      return stateBound(bounded, 'at most one copy of each message is in transit', finding);
+    };
+  }
+  const limited = ignoreEvents(roles, (longest) => longest > length);
+  if (isReducible(problem, limited)) {
+    const bound = `no list in a node's state grows beyond ${length} entries`;
+    return (...given) => stateBound(createSearch(limited)(...given), bound, TOO_MANY_STATES);
+  }
+  const states = UNREDUCED_STATES[faults.byzantine ? 'traitor' : 'loyal'];
+  return (...given) => {
+    const finding = createSearch(roles, { limits: { states } })(...given);
+    return finding.verdict === 'not checked' ? TOO_MANY_STATES : finding;
+  };
+}
+
+/** Tests whether `dropDead` applies. It needs all states of each node, under any repetition of messages. */
+function isReducible(problem: Problem, roles: Roles): boolean {
+  const system = createSystem(problem, roles);
+  const rules = resolveFaults(problem.faults ?? {}, system);
+  return !('reason' in computeClosure(applyFaults(system, rules), rules));
+}
+
+/** A run that a bounded search has found is real, but one that it has missed may exist. */
+function stateBound(finding: Finding, bound: string, undecided: Finding): Finding {
+  if (finding.run) return finding;
+  if (finding.verdict !== 'right') return undecided;
+  return { ...finding, message: `${finding.message} That covers only the runs in which ${bound}.` };
+}
+
+/**
+ * Makes the roles ignore some events, as if those had never happened.
+ *
+ * @param isIgnored gets the length of the state's longest list if the event would increase that, and otherwise 0
+ */
+function ignoreEvents(roles: Roles, isIgnored: (longest: number) => boolean): Roles {
+  const wrap =
+    (handler: AnyHandler): AnyHandler =>
+    (me, ...rest) => {
+      const step = handler(me, ...rest);
+      const longest = measureLongestList(normalizeStep(step)[0]);
+      return isIgnored(longest > measureLongestList(me) ? longest : 0) ? [me] : step;
+    };
+  return Object.fromEntries(
+    Object.entries(roles).map(([name, role]) => [name, { ...role, ...wrapHandlers(role, wrap) }]),
+  );
+}
+
+const measureLongestList = (value: unknown): number =>
+  typeof value === 'object' && value !== null
+    ? Math.max(Array.isArray(value) ? value.length : 0, ...Object.values(value).map(measureLongestList))
+    : 0;
