@@ -1,18 +1,19 @@
 import { countSourceUses } from '../util/nondeterminism.js';
 import type { NodeEvent } from './event.js';
 import type { Local } from './local-step.js';
-import type { CopyMode, EffectSink } from './local-step-fast-path.js';
+import type { CopyMode, EffectSink, HandlerTable } from './local-step-fast-path.js';
 import { type Fields, isObject } from './machine-data.js';
 import { type Instance, MachineStepper } from './machine-stepper.js';
 import { listSystemMachines } from './plain-machines.js';
 import { SortingCopier } from './sorted-copy.js';
+import { guardArrays } from './step-limits.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
 
 /**
  * The fast path for searches, which try several steps from one state. It calls a machine's own handler on a copy of the state,
- * and copies the result. A step that leaves any of the facts of hidden-facts.ts goes to the checked path, and from then on the
- * machine goes through its adapter, which keeps track of them.
+ * and copies the result. A step that leaves any of the facts of hidden-facts.ts goes to the checked path. A step from a state
+ * with facts goes through the machine's adapter, which keeps track of them.
  */
 export class CopyingStepper extends MachineStepper {
   /** For each machine, the copiers of the states that its handlers get, and of those that they leave. */
@@ -30,14 +31,14 @@ export class CopyingStepper extends MachineStepper {
     super(system, sink, machines, { mode, sharesMessages: true });
     for (const machine of machines.flatMap((own) => own ?? [])) {
       const left = new SortingCopier({ freezes: freezesStates, refusesSharing: true });
-      this.copiers.set(machine, { given: new SortingCopier({ isTrusted: true }), left });
+      this.copiers.set(machine, { given: new SortingCopier({ isCanonical: true }), left });
     }
   }
 
   override take(id: number, before: Local, event: NodeEvent, keyOrder: Set<string> | null): Local | null {
     const instances = this.instances[id];
     const isOrdinary = before.up && before.started && event.event !== 'crash' && event.event !== 'recover';
-    if (!instances || !isOrdinary || !instances.every(({ machine }) => machine.isFreeOfFacts()))
+    if (!instances || !isOrdinary || instances.some((one) => this.needsAdapter(one, id, before.state)))
       return super.take(id, before, event, keyOrder);
     const sourceUses = countSourceUses();
     this.state = before.state;
@@ -51,11 +52,18 @@ export class CopyingStepper extends MachineStepper {
     }
   }
 
+  private needsAdapter({ machine: { runners, path } }: Instance, id: number, state: Value): boolean {
+    const { self } = this.tables[id] as HandlerTable;
+    return (
+      !runners.some((runner) => runner.isPastFirstChecks) ||
+      runners.some((runner) => runner.hasFactsAt(readPart(state, path), self))
+    );
+  }
+
   protected override prepare(instance: Instance, id: number): void {
     const { machine } = instance;
-    let part = this.state;
-    for (const name of machine.path) part = (part as Fields)[name] as Value;
-    instance.me = this.copiers.get(machine)?.given.copy(part) as Fields;
+    instance.me = this.copiers.get(machine)?.given.copy(readPart(this.state, machine.path)) as Fields;
+    if (machine.hasOpenLoop) guardArrays(instance.me);
     instance.node = this.createContext(id, this.system.inputs[id] ?? null);
   }
 
@@ -64,6 +72,9 @@ export class CopyingStepper extends MachineStepper {
     this.state = replacePart(this.state, machine.path, part);
   }
 }
+
+const readPart = (whole: Value, path: readonly string[]): Fields =>
+  path.reduce((part, name) => part[name] as Fields, whole as Fields);
 
 function replacePart(whole: Value, path: readonly string[], part: Value): Value {
   if (path.length === 0) return part;

@@ -1,24 +1,15 @@
 import type { NodeEvent } from './event.js';
 import type { Local } from './local-step.js';
 import type { HandlerTable } from './local-step-fast-path.js';
-import { type Fields, isObject } from './machine-data.js';
+import type { Fields } from './machine-data.js';
 import { CONTEXT_SIZE, createState } from './machine-step.js';
 import { type Instance, MachineStepper, type MessageSink } from './machine-stepper.js';
 import type { SystemMachines } from './plain-machines.js';
-import {
-  checkPrimitive,
-  countUnsortedObjects,
-  KeySorter,
-  leaveFastPath,
-  SortingCopier,
-  sortEntries,
-} from './sorted-copy.js';
-import { chargeHeap, MAX_ENTRIES } from './step-limits.js';
+import { leaveFastPath, SortingCopier } from './sorted-copy.js';
+import { StateSorter } from './state-sorter.js';
+import { chargeHeap, guardArrays } from './step-limits.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
-
-/** A larger field keeps its keys in the order of their insertion, so that the cost of a step does not grow with the state. */
-const MAX_SORTED_ENTRIES = 24;
 
 /** What a step is assumed to allocate, in values. */
 const STEP_SIZE = 32;
@@ -33,11 +24,14 @@ export class InPlaceStepper extends MachineStepper {
   /** The copy that `readState` has made of each node since its last step, or null. */
   private readonly snapshots: Value[];
   private readonly stateCopiers: ReadonlyMap<object | null, SortingCopier>;
-  private readonly sorter = new KeySorter();
+  private readonly sorter: StateSorter;
+  private readonly constants: ReadonlySet<object>;
 
   /** @param constants the objects outside the machines that a state may hold */
   constructor(system: System, sink: MessageSink, machines: SystemMachines, constants: ReadonlySet<object>) {
-    super(system, sink, machines, { constants });
+    super(system, sink, machines, {});
+    this.constants = constants;
+    this.sorter = new StateSorter(constants);
     this.snapshots = machines.map(() => null);
     this.stateCopiers = new Map(
       machines.flat().map((machine) => [machine, new SortingCopier({ freezes: true })]),
@@ -85,27 +79,16 @@ export class InPlaceStepper extends MachineStepper {
     if (node.id !== id || node.nodes !== this.system.nodes || Object.keys(node).length !== CONTEXT_SIZE)
       leaveFastPath();
     if (!deepEqual(node.input, this.system.inputs[id] ?? null)) leaveFastPath();
-    const before = countUnsortedObjects();
-    const state = (this.stateCopiers.get(machine) as SortingCopier).copy(me);
-    if (countUnsortedObjects() === before) return state;
-    // A field that was not known to need sorting may have shown its order to a handler.
-    const { unsortedFields } = machine;
-    const { size } = unsortedFields;
-    for (const field in me) {
-      if (unsortedFields.has(field)) continue;
-      const earlier = countUnsortedObjects();
-      this.frozenValues.copy(me[field]);
-      if (countUnsortedObjects() !== earlier) unsortedFields.add(field);
-    }
-    return unsortedFields.size === size ? state : leaveFastPath();
+    return (this.stateCopiers.get(machine) as SortingCopier).copy(me);
   }
 
   protected override prepare(instance: Instance, id: number, { event }: NodeEvent): void {
     if (event === 'start' || event === 'recover') this.restart(instance, id, event === 'recover');
+    guardArrays(instance.me, this.constants);
   }
 
   private restart(instance: Instance, id: number, isRecovery: boolean): void {
-    const { definition, unsortedFields } = instance.machine;
+    const { definition } = instance.machine;
     const { stable = [] } = definition;
     const { me, input } = createState(definition.state, (this.tables[id] as HandlerTable).self, stable);
     if (isRecovery && stable.length > 0) {
@@ -114,27 +97,11 @@ export class InPlaceStepper extends MachineStepper {
       instance.me = Object.fromEntries([...volatile, ...kept]);
     } else instance.me = me;
     instance.node = this.createContext(id, input);
-    instance.fieldCount = -1;
-    instance.sortedFields = [...unsortedFields];
+    instance.largeParts = [];
   }
 
-  /** Does what is cheap of the checked path's work: it validates the fields of `me`, and sorts the keys in small ones. */
   protected override settle(instance: Instance): void {
-    const { me, sortedFields } = instance;
-    let count = 0;
-    for (const field in me) {
-      const value = me[field];
-      count++;
-      if (!isObject(value)) checkPrimitive(value);
-      else if (Array.isArray(value) && value.length > MAX_ENTRIES) leaveFastPath();
-    }
     chargeHeap(STEP_SIZE);
-    this.sorter.beginStep();
-    for (let i = sortedFields.length - 1; i >= 0; i--)
-      if (!this.sorter.sortField(me, sortedFields[i] as string, MAX_SORTED_ENTRIES))
-        sortedFields.splice(i, 1);
-    if (count === instance.fieldCount) return;
-    instance.me = sortEntries(me);
-    instance.fieldCount = count;
+    instance.me = this.sorter.sort(instance.me, instance.largeParts);
   }
 }

@@ -169,6 +169,11 @@ export class MachineRunner {
     return currentRun === null ? this.lastEntry !== NO_VARIANTS : currentRun.tables.has(this);
   }
 
+  /** Whether a node may have reached a state with facts. */
+  hasFactsAt(state: Fields, self: Self): boolean {
+    return this.lookUp(state, self).length > 0;
+  }
+
   private lookUp(state: Fields, self: Self): Variants {
     return this.hasFacts() ? this.get(hashPlace(state, self)) : NO_VARIANTS;
   }

@@ -1,4 +1,5 @@
 import { setInFastPath } from '../util/mute-console.js';
+import { isThenable } from '../util/user-values.js';
 import { type Action, lastAction } from './actions.js';
 import type { NodeEvent } from './event.js';
 import { MAX_SELF_MESSAGES } from './local-step.js';
@@ -9,7 +10,7 @@ import type { Context } from './machine-step.js';
 import type { PlainMachine, SystemMachines } from './plain-machines.js';
 import type { Self } from './role.js';
 import { leaveFastPath, SortingCopier } from './sorted-copy.js';
-import { ActionCounter, countCopiedValues, guardArrays, runningHandler } from './step-limits.js';
+import { ActionCounter, countCopiedValues, runningHandler } from './step-limits.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
 
@@ -23,9 +24,8 @@ export interface Instance {
   readonly machine: PlainMachine;
   me: Fields;
   node: Context<unknown>;
-  /** For steps in place: the number of fields of `me` when they were last sorted, and the fields whose keys are kept sorted. */
-  fieldCount: number;
-  sortedFields: string[];
+  /** For steps in place: the parts of `me` that are too large to be sorted. */
+  largeParts: object[];
 }
 
 type Methods = Omit<Context<unknown>, keyof Self>;
@@ -35,8 +35,6 @@ interface MachineStepperOptions {
   readonly mode?: CopyMode;
   /** Whether the caller may pass a message to several steps. It is then frozen, and each handler gets a copy. */
   readonly sharesMessages?: boolean;
-  /** The objects outside the machines that a state may hold. */
-  readonly constants?: ReadonlySet<object>;
 }
 
 /**
@@ -66,8 +64,7 @@ export abstract class MachineStepper extends DirectStepper {
       machine,
       me: {},
       node: null as never,
-      fieldCount: 0,
-      sortedFields: [],
+      largeParts: [],
     });
     this.instances = machines.map((own) => own?.map(instantiate) ?? null);
   }
@@ -127,17 +124,17 @@ export abstract class MachineStepper extends DirectStepper {
   }
 
   private callHandler(instance: Instance, id: number, event: NodeEvent, copiesMessage: boolean): void {
-    const { machine } = instance;
-    const handler = findHandler(machine, event);
+    const handler = findHandler(instance.machine, event);
     if (handler === undefined) return;
     this.prepare(instance, id, event);
     const { me, node } = instance;
-    if (machine.hasOpenLoop) guardArrays(me, this.options.constants);
     let returned: unknown;
     if (event.event === 'message') {
       const { message, from } = event;
       returned = handler(me, copiesMessage ? this.getCopier(message).copy(message) : message, from, node);
     } else returned = event.event === 'toss' ? handler(me, event.face, node) : handler(me, node);
+    // A rejected promise without a handler would end the process.
+    if (isThenable(returned)) returned.then(undefined, doNothing);
     if (returned !== undefined) leaveFastPath();
     this.settle(instance);
   }

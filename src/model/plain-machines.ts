@@ -1,6 +1,7 @@
 /* Finds the user's own handlers behind the adapters of `machine` and `together`, so that they can run in place. */
 import { findCombinedParts } from './compose-roles.js';
 import { type Definition, findMachineOrigin, type Handler, hasOpenLoop } from './machine.js';
+import type { MachineRunner } from './machine-runner.js';
 import type { AnyRole } from './role.js';
 import type { System } from './system.js';
 
@@ -12,13 +13,9 @@ export interface PlainMachine {
   readonly handlers: { readonly [kind in 'message' | 'timer' | 'toss']: ReadonlyMap<string, Handler> };
   /** Whether a handler has a loop that may never end. */
   readonly hasOpenLoop: boolean;
-  /** Whether its adapters have checked many steps, and none has left any of the facts of hidden-facts.ts. */
-  isFreeOfFacts(): boolean;
-  /** The fields in which objects with unsorted keys have been seen. */
-  readonly unsortedFields: Set<string>;
+  /** The runners of its handlers, which know the facts of hidden-facts.ts. */
+  readonly runners: readonly MachineRunner[];
 }
-
-const unsortedFields = new WeakMap<Definition, Set<string>>();
 
 /** The machines of each node; null for a node that has other handlers. */
 export type SystemMachines = readonly (readonly PlainMachine[] | null)[];
@@ -55,12 +52,8 @@ function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine
     return new Map(entries);
   }) as [Map<string, Handler>, Map<string, Handler>, Map<string, Handler>];
   if (!isPlain) return null;
-  const unsorted = unsortedFields.get(definition) ?? new Set<string>();
-  unsortedFields.set(definition, unsorted);
-  const machine = { path, definition, handlers: { message, timer, toss }, unsortedFields: unsorted };
-  const isFreeOfFacts = (): boolean =>
-    runners.some((runner) => runner.isPastFirstChecks) && !runners.some((runner) => runner.hasFacts());
-  return [{ ...machine, isFreeOfFacts, hasOpenLoop: listFunctions(machine).some(hasOpenLoop) }];
+  const machine = { path, definition, handlers: { message, timer, toss }, runners };
+  return [{ ...machine, hasOpenLoop: listFunctions(machine).some(hasOpenLoop) }];
 }
 
 export const listFunctions = ({

@@ -1,5 +1,5 @@
-/* Copies and sorts the data of machines on their fast paths, so that it has the order of keys that the checked path gives it. */
-import { copyInOrder, sortKeys } from './freeze-canonical.js';
+/* Copies the data of machines on their fast paths, so that it has the order of keys that the checked path gives it. */
+import { copyInOrder } from './freeze-canonical.js';
 import { canGenerateCode } from './generated-copier.js';
 import { type Fields, isObject, MAX_COPY_DEPTH } from './machine-data.js';
 import { chargeCopy } from './step-limits.js';
@@ -20,18 +20,13 @@ export function checkPrimitive(value: unknown): Value {
 const isIndex = (key: string): boolean =>
   key.charCodeAt(0) <= 57 && String(Number(key) >>> 0) === key && key !== '4294967295';
 
-const isOutOfOrder = (previous: string, key: string): boolean => previous > key && !isIndex(previous);
+export const isOutOfOrder = (previous: string, key: string): boolean => previous > key && !isIndex(previous);
 
 const areSorted = (keys: readonly string[]): boolean =>
   isIndex(keys.at(-1) ?? '0') || !keys.some((key, i) => i > 0 && isOutOfOrder(keys[i - 1] as string, key));
 
 /** The objects that the current call of `copyTree` has met. */
 let visited: object[] = [];
-
-const unsorted = { count: 0 };
-
-/** Returns a number that changes whenever a copy has sorted the keys of an object. */
-export const countUnsortedObjects = (): number => unsorted.count;
 
 /** Copies an object that has exactly the expected keys, in the expected order. Returns undefined for any other. */
 type CopyShape = (object: Fields) => Fields | undefined;
@@ -49,7 +44,7 @@ interface CopierOptions {
   /** See {@link SortingCopier.copyTree}. */
   readonly refusesSharing?: boolean;
   /** Whether the values are known to be valid and sorted. Listing the keys of a dictionary takes longer than copying it. */
-  readonly isTrusted?: boolean;
+  readonly isCanonical?: boolean;
 }
 
 /**
@@ -64,9 +59,12 @@ export class SortingCopier {
   private readonly options: Required<CopierOptions>;
   private readonly depth: number;
 
-  constructor({ freezes = false, refusesSharing = false, isTrusted = false }: CopierOptions = {}, depth = 0) {
+  constructor(
+    { freezes = false, refusesSharing = false, isCanonical = false }: CopierOptions = {},
+    depth = 0,
+  ) {
     if (depth > MAX_COPY_DEPTH) leaveFastPath();
-    this.options = { freezes, refusesSharing, isTrusted };
+    this.options = { freezes, refusesSharing, isCanonical };
     this.depth = depth;
   }
 
@@ -113,7 +111,7 @@ export class SortingCopier {
       const copy = (this.shapes[i] as CopyShape)(object);
       if (copy !== undefined) return copy;
     }
-    if (this.isDictionary && this.options.isTrusted) {
+    if (this.isDictionary && this.options.isCanonical) {
       const copy = { ...object };
       if (!Object.values(copy).some(isObject)) return copy;
     }
@@ -128,7 +126,6 @@ export class SortingCopier {
     }
     this.isDictionary ||= keys.length > 0;
     const isSorted = areSorted(keys);
-    if (!isSorted) unsorted.count++;
     // A spread is much faster than adding the entries one by one.
     const copy = isSorted ? { ...object } : copyInOrder(object, keys.toSorted());
     const values = Object.values(object);
@@ -153,60 +150,10 @@ function generateCopy(keys: readonly string[]): (parts: readonly SortingCopier[]
     if (count !== ${keys.length}) return undefined;
     const ${names.map((name, i) => `part${i} = object[${name}]`).join(', ')};
     if (Object.getPrototypeOf(object) !== Object.prototype) return undefined;
-    ${areSorted(keys) ? '' : 'unsorted.count++;'}
     return { ${fields.join(', ')} };
   }`;
   const create =
-    generated.get(source) ??
-    new Function('keys', 'checkPrimitive', 'unsorted', source)(keys, checkPrimitive, unsorted);
+    generated.get(source) ?? new Function('keys', 'checkPrimitive', source)(keys, checkPrimitive);
   if (generated.size < MAX_GENERATED) generated.set(source, create);
   return create;
-}
-
-/** Sorts the keys in small values, and copies only the objects that are not sorted yet. */
-export class KeySorter {
-  /** The number of entries that the current value may still have. */
-  private room = 0;
-  /** Each object that was replaced in this step, followed by its replacement, so that places that shared one still do. */
-  private replaced: Fields[] = [];
-
-  beginStep(): void {
-    if (this.replaced.length > 0) this.replaced = [];
-  }
-
-  /** Returns false, having sorted only some of it, if a field has more than `maxEntries` at all its levels together. */
-  sortField(owner: Fields, field: string, maxEntries: number): boolean {
-    this.room = maxEntries;
-    const part = owner[field];
-    if (isObject(part)) this.sortPart(owner, field, part);
-    return this.room >= 0;
-  }
-
-  private sortPart(owner: Fields, place: string | number, part: Fields): void {
-    if (Array.isArray(part)) {
-      this.room -= part.length;
-      for (let i = 0; i < part.length && this.room >= 0; i++)
-        if (isObject(part[i])) this.sortPart(part, i, part[i]);
-      return;
-    }
-    let previous = '';
-    let isSorted = true;
-    for (const key in part) {
-      if (--this.room < 0) return;
-      const inner = part[key];
-      if (isObject(inner)) this.sortPart(part, key, inner);
-      if (previous !== '' && isOutOfOrder(previous, key)) isSorted = false;
-      previous = key;
-    }
-    if (isSorted) return;
-    const known = this.replaced.indexOf(part);
-    if (known < 0) this.replaced.push(part, sortEntries(part));
-    owner[place] = known < 0 ? this.replaced.at(-1) : this.replaced[known + 1];
-  }
-}
-
-/** Returns an object with the same parts under sorted keys. */
-export function sortEntries(object: Fields): Fields {
-  if (Object.getPrototypeOf(object) !== Object.prototype) leaveFastPath();
-  return copyInOrder(object, sortKeys(Object.keys(object)));
 }

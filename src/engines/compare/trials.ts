@@ -106,7 +106,7 @@ export class TrialRunner {
   private readonly point: number;
   private readonly warn: Warn;
   /** Asking V8 is slow, and all scenarios have the same handlers. */
-  private readonly listConstants = (): readonly object[] | null => {
+  private readonly getConstants = (): readonly object[] | null => {
     if (this.constants === undefined) this.constants = listConstants(this.setup.system);
     return this.constants;
   };
@@ -145,7 +145,7 @@ export class TrialRunner {
     const { seed } = setup.settings;
     const system = silenceNodes({ ...setup.system, inputs }, traitors);
     const limits = resolveRunLimits(system, { maxEvents: setup.settings.limits.events });
-    const simulation = new AuditedSimulation(system, { ...limits, listConstants: this.listConstants });
+    const simulation = new AuditedSimulation(system, { ...limits, getConstants: this.getConstants });
     const streams = trialStreams(seed, point);
     const simulate: SimulateTrial<Trial> = (chosen, stream) => simulateTrial(chosen, system, setup, stream);
     const runTrial = (trial: number): Trial => {

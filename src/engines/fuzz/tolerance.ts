@@ -35,7 +35,10 @@ export interface ToleranceOptions
   extends Pick<FuzzOptions, 'timing' | 'values' | 'malformed' | 'seed' | 'bound'> {
   /** The properties that the traitors try to violate. */
   readonly properties: readonly Property[];
-  /** The number of threads, which does not affect the result. Default: one per core, once the call has taken a second. */
+  /**
+   * The number of threads that share each search, as for `fuzz`. Without it, the machine's other cores take whole sizes, once the call
+   * has taken a second. Neither affects the result.
+   */
   readonly workers?: number;
   /** The effort for each size. Default: 250,000 steps, in any number of seconds. */
   readonly limits?: { readonly steps?: number; readonly seconds?: number };

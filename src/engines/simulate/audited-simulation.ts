@@ -25,14 +25,19 @@ const FIRST_AUDITS = 2;
 const AUDIT_INTERVAL = 256;
 
 /**
- * An audit ends early once it has copied this many values, at first and for each step, because checks take longer as a state grows.
- * Every second audit may copy twice as many per step, every fourth four times as many, and so on.
+ * Checks take longer as a state grows, so an audit ends early once it has copied too many values: a fixed number, which is larger for a
+ * machine's first audit, and some for each step. Every second audit gets twice as many per step, every fourth four times as many, and so on.
  */
-const AUDIT_BUDGET = { first: 100_000, perStep: 200 };
+const AUDIT_BUDGET = { first: 5_000_000, later: 100_000, perStep: 200 };
 
 /** A step that misses the cache costs as much as this many that are found there save. */
 const MISS_COST = 100;
-const MAX_CREDIT = 50_000;
+const MAX_SAVINGS = 50_000;
+
+/** After this many trials in a row have needed the checked path, the others take it at once. */
+const MAX_FALLBACKS = 8;
+
+const findLowestBit = (number: number): number => number & -number;
 
 /** By their definitions: the machines that have passed an audit, and those that must stay on the checked path. */
 const audited = new WeakSet<object>();
@@ -59,8 +64,10 @@ export function listConstants(system: System): readonly object[] | null {
 interface AuditOptions extends SimulationOptions {
   /** Whether all trials take the checked path. */
   readonly checksAll?: boolean | undefined;
-  /** For a caller that knows the result already. */
-  readonly listConstants?: typeof listConstants;
+  /** Whether the job has earlier points, on which a failed audit casts doubt too. */
+  readonly isLaterPoint?: boolean;
+  /** Replaces {@link listConstants}, for a caller that knows its result. */
+  readonly getConstants?: () => readonly object[] | null;
 }
 
 export class AuditedSimulation {
@@ -74,14 +81,18 @@ export class AuditedSimulation {
   private readonly definitions: readonly object[];
   /** Undefined until it is needed. Null if all trials take the checked path. */
   private inPlace: InPlacePath | null | undefined;
-  private hasRunInPlace = false;
-  /** The steps that the cache has saved, less the cost of its misses. */
-  private credit = 0;
+  private isFirstTrial = true;
+  /** Whether any trial of the job may have run in place. */
+  private hasRunInPlace: boolean;
+  private fallbacks = 0;
+  /** The steps that the cache has saved, less the cost of its misses. While it is positive, trials use the cache. */
+  private cacheSavings = 0;
   private readonly stream = createStream();
 
   constructor(system: System, options: AuditOptions) {
     this.system = system;
     this.options = options;
+    this.hasRunInPlace = options.isLaterPoint === true;
     this.checked = new Simulation(system, options);
     this.machines = listSystemMachines(system);
     this.definitions = [...new Set(this.machines)].flatMap(
@@ -100,17 +111,19 @@ export class AuditedSimulation {
   ): Result {
     const { checked, stream } = this;
     if (this.inPlace === undefined) this.inPlace = this.prepare();
-    if (this.inPlace !== null && this.credit <= 0) {
-      const isDue = trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0;
-      if (isDue || (!this.hasRunInPlace && !this.definitions.every((one) => audited.has(one))))
-        this.audit(trial, seed);
+    if (this.inPlace !== null && this.cacheSavings <= 0) {
+      const isUntried = this.isFirstTrial && !this.hasPassedAudit;
+      this.isFirstTrial = false;
+      if (isUntried || trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0) this.audit(trial, seed);
       seed(trial, stream);
-      const taken = this.tryInPlace(trial, simulate);
-      if (taken !== null) {
+      const attempt = this.tryInPlace(trial, simulate);
+      if (attempt !== null) {
         this.hasRunInPlace = true;
+        this.fallbacks = 0;
         checked.addTally((this.inPlace as InPlacePath).simulation);
-        return taken.result;
+        return attempt.result;
       }
+      if (++this.fallbacks === MAX_FALLBACKS) this.inPlace = null;
     }
     seed(trial, stream);
     checked.trialNumber = trial;
@@ -119,6 +132,11 @@ export class AuditedSimulation {
     const result = simulate(checked, stream);
     this.review(misses);
     return result;
+  }
+
+  /** Whether trials may still run in place. */
+  get mayRunInPlace(): boolean {
+    return this.inPlace !== null;
   }
 
   /** Returns null if the trial needs the checked path. */
@@ -131,19 +149,19 @@ export class AuditedSimulation {
     const sourceUses = countSourceUses();
     simulation.trialNumber = trial;
     simulation.clearTally();
-    let taken: { readonly result: Result } | null = null;
+    let attempt: { readonly result: Result } | null = null;
     try {
-      taken = { result: simulate(simulation, this.stream) };
+      attempt = { result: simulate(simulation, this.stream) };
     } catch {
       // The checked path throws it again if it is a mistake.
     }
     if (constants.putBack()) this.exclude(false);
     else if (simulation.steps.keyOrder.size > 0) this.exclude(true);
-    return this.inPlace !== null && countSourceUses() === sourceUses ? taken : null;
+    return this.inPlace !== null && countSourceUses() === sourceUses ? attempt : null;
   }
 
   private prepare(): InPlacePath | null {
-    const captured = (this.options.listConstants ?? listConstants)(this.system);
+    const captured = this.options.getConstants ? this.options.getConstants() : listConstants(this.system);
     if (!captured) return null;
     const constants = new Backup();
     for (const object of captured) constants.add(object as Fields, []);
@@ -162,8 +180,12 @@ export class AuditedSimulation {
       { ...stream },
       simulation.eventCount,
     ];
-    const round = trial / AUDIT_INTERVAL;
-    const perStep = AUDIT_BUDGET.perStep * Math.max(1, round & -round);
+    const perStep = AUDIT_BUDGET.perStep * Math.max(1, findLowestBit(Math.floor(trial / AUDIT_INTERVAL)));
+    const isFirst = !this.hasPassedAudit;
+    const fixed = isFirst ? AUDIT_BUDGET.first : AUDIT_BUDGET.later;
+    // An object in two places may matter only at the end.
+    const mustFinish = (): boolean =>
+      isFirst && this.machines.flat().some((one) => one?.runners.some((runner) => runner.hasFacts()));
     const start = countCopiedValues();
     const earlier = { tally: { ...checked.tally }, unbundled: checked.unbundled };
     const { misses } = checked.steps;
@@ -172,7 +194,8 @@ export class AuditedSimulation {
     checked.clearTally();
     checked.trial(stream, {
       onStep: () => {
-        if (countCopiedValues() - start > AUDIT_BUDGET.first + perStep * checked.eventCount) checked.cutOff();
+        if (countCopiedValues() - start > fixed + perStep * checked.eventCount && !mustFinish())
+          checked.cutOff();
       },
     });
     const expected = summarize(checked);
@@ -184,15 +207,16 @@ export class AuditedSimulation {
       simulation.trial(stream, null, checked.maxEvents);
       return summarize(simulation);
     };
-    // The first attempt may only find out which fields need sorting.
-    for (let attempt = 0; attempt < 2; attempt++) {
-      seed(trial, stream);
-      const taken = this.tryInPlace(trial, repeat);
-      if (taken === null) continue;
-      if (!deepEqual(taken.result, expected)) this.exclude(true);
-      break;
-    }
-    for (const definition of this.definitions) audited.add(definition);
+    seed(trial, stream);
+    const repeated = this.tryInPlace(trial, repeat);
+    if (repeated === null) return;
+    if (deepEqual(repeated.result, expected))
+      for (const definition of this.definitions) audited.add(definition);
+    else this.exclude(true);
+  }
+
+  private get hasPassedAudit(): boolean {
+    return this.definitions.every((one) => audited.has(one));
   }
 
   /** Looks at the last trial of the checked path. */
@@ -201,7 +225,7 @@ export class AuditedSimulation {
     // Large dictionaries are not sorted in place.
     if (steps.dependsOnKeyOrder) this.exclude(true);
     const saved = eventCount - MISS_COST * (steps.misses - earlierMisses);
-    this.credit = Math.min(MAX_CREDIT, Math.max(0, this.credit) + saved);
+    this.cacheSavings = Math.min(MAX_SAVINGS, Math.max(0, this.cacheSavings) + saved);
   }
 
   /** @param isDoubt whether earlier trials may have differed from the checked path too */

@@ -123,6 +123,7 @@ export function countOutcomes(
     ...limits,
     maxCells: given.maxCells,
     checksAll: cache.checksAll,
+    isLaterPoint: (given.point ?? 0) > 0,
   });
   const { simulation: audited } = cache;
   const { checked: simulation } = audited;

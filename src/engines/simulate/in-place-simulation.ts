@@ -29,8 +29,8 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
   /** The number of the message that is being sent, and the copier of its type. */
   declare private readonly outgoing: number;
   private copier: SortingCopier | null = null;
-  /** The last message that was queued without a copy. */
-  private taken: Value = null;
+  /** A receiver has this object already, so any further one needs a copy. */
+  private lastQueued: Value = null;
   /** All event numbers for messages and toss results, and the unused ones. */
   private readonly slots: number[] = [];
   private free: number[] = [];
@@ -84,7 +84,7 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
     const { cache } = this.steps;
     this.copier = copier ?? this.stepper.getCopier(message);
     // A message of a pure role may be frozen, or share parts with its state.
-    if (copier === undefined) this.taken = message;
+    if (copier === undefined) this.lastQueued = message;
     cache.to[this.outgoing] = to;
     cache.events[this.outgoing] = { event: 'message', from, message };
     this.sendMessage(from, this.outgoing, 0);
@@ -96,10 +96,10 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
     const event = cache.events[outgoing] as MessageEvent;
     const { from, message } = event;
     const own =
-      message === this.taken
+      message === this.lastQueued
         ? { event: event.event, from, message: (this.copier as SortingCopier).copy(message) }
         : event;
-    this.taken = message;
+    this.lastQueued = message;
     return this.allocateSlot(cache.to[outgoing] as number, own, MESSAGE);
   }
 

@@ -3,7 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { AuditedSimulation } from '../../../dist/engines/simulate/audited-simulation.js';
 import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
 import { trialStreams } from '../../../dist/engines/simulate/random-streams.js';
-import { machine, role, run, sample, send, silent, system, together, uniform } from '../../../dist/index.js';
+import {
+  machine,
+  role,
+  run,
+  sample,
+  send,
+  silent,
+  sweep,
+  system,
+  together,
+  uniform,
+} from '../../../dist/index.js';
 import { SEED } from '../../support/seed.js';
 import { Draw } from '../draw.js';
 import { drawBothStyles } from '../random-machines.js';
@@ -20,7 +31,8 @@ function listEnds(target, trials, checksAll) {
       return end;
     }),
   );
-  return { ends, inPlace, tally: audited.checked.tally };
+  // After a failed audit, the checked path would hide a difference.
+  return { ends, inPlace: audited.mayRunInPlace ? inPlace : 0, tally: audited.checked.tally };
 }
 
 function expectSameEnds(target, trials) {
@@ -57,7 +69,6 @@ test('generated machines end every trial as on the checked path, alone, combined
       faults: { crash: [{ node: draw.below(3), at: draw.one([0, 2]), recoverAfter: 1, chance: 0.5 }] },
     });
     const inPlace = expectSameEnds(target, 20);
-    // After an audit has failed, the checked path would hide a difference.
     expect(inPlace, `machine ${i}`).toBeGreaterThan(0);
   }
 });
@@ -110,6 +121,14 @@ describe('on a rare branch', () => {
       (me, node) => node.decide(Object.keys(me.data)[0]),
     ],
     [
+      'the order of a dictionary that is cleared afterwards',
+      (me) => void Object.assign(me.data, { tea: 1, coffee: 1 }),
+      (me, node) => {
+        node.decide(Object.keys(me.data)[0]);
+        me.data = {};
+      },
+    ],
+    [
       'the order of added fields',
       (me) => void Object.assign(me, { added: 1 }),
       (me, node) => node.decide(Object.keys(me)[0]),
@@ -128,11 +147,33 @@ describe('on a rare branch', () => {
     expect([EMPTY, TABLE.get('row')]).toEqual([[], { cells: [] }]);
   });
 
+  test('a constant that is changed in the step that stores it is restored', () => {
+    const target = createRare((me) => void Object.assign(me, { list: EMPTY }).list.push(1));
+    const audited = new AuditedSimulation(target, { maxEvents: 100, until: Infinity });
+    const lengths = [];
+    for (let trial = 0; audited.mayRunInPlace; trial++) {
+      audited.run(trial, trialStreams(SEED), (simulation, stream) => {
+        if (simulation === audited.checked) lengths.push(EMPTY.length);
+        else simulation.trial(stream);
+      });
+    }
+    expect(lengths).toEqual([0]);
+  });
+
   test.each([
     ['an exception', (me) => me.missing.field, /threw|Cannot read/],
     ['chance', (_, node) => node.decide(Math.random() < 2), /Math\.random/],
     ['the clock', (_, node) => node.decide(Date.now() > 0), /Date\.now/],
     ['a changed input', (_, node) => node.decide(node.input.jobs.push(1)), /input is read-only/],
+    ['an async handler', async () => Promise.reject(new Error('late')), /is async/],
+    [
+      'a loop that pushes onto the list that it visits',
+      (me) => {
+        me.list.push(0);
+        for (const item of me.list) me.list.push(item);
+      },
+      /endless loop/,
+    ],
     ['a returned value', () => 1, /returns nothing/],
     ['an imported action', () => void send(1, { type: 'Note' }), /imported send/],
     ['NaN in the state', (me) => void Object.assign(me, { salt: Number.NaN }), /NaN/],
@@ -171,30 +212,55 @@ describe('on a rare branch', () => {
   });
 });
 
-test('a sample is counted again if a late audit finds that the order of a large dictionary matters', () => {
-  const build = () =>
-    system({
-      nodes: 1,
-      role: machine({
-        state: () => ({ seen: {} }),
-        start: (_, node) => node.toss('coin', 1e6),
-        toss: {
-          coin(me, face, node) {
-            for (let key = 40; key > 0; key--) me.seen[`key ${key}`] = face;
-            if (face % 4 === 0) node.setTimer('pick', 1);
-          },
+/** With the given chance, the node picks the first key of a dictionary that is too large to be sorted in place. */
+const createPicker = ({ chance }) =>
+  system({
+    nodes: 1,
+    role: machine({
+      state: () => ({ seen: {} }),
+      start: (_, node) => node.toss('coin', 1e6),
+      toss: {
+        coin(me, face, node) {
+          for (let key = 40; key > 0; key--) me.seen[`key ${key}`] = face;
+          if (face < chance * 1e6) node.setTimer('pick', 1);
         },
-        timer: { pick: (me, node) => node.decide(Object.keys(me.seen)[0]) },
-      }),
-      outcomes: { first: ({ nodes }) => nodes[0].decided === 'key 1' },
-    });
+      },
+      timer: { pick: (me, node) => node.decide(Object.keys(me.seen)[0]) },
+    }),
+    outcomes: { first: ({ nodes }) => nodes[0].decided === 'key 1' },
+  });
+
+test('a sample is counted again if a late audit finds that the order of a large dictionary matters', () => {
+  const build = () => createPicker({ chance: 0.25 });
   const isLate = (seed) => [0, 1].every((trial) => !run(build(), { seed, trial }).outcomes.first);
-  const seed = [1, 2, 3, 4, 5, 6].find(isLate);
-  const options = { trials: 6_000, seed };
+  const options = { trials: 4_000, seed: [1, 2, 3, 4, 5, 6].find(isLate) };
   expect(countOutcomes(build(), options).isDisputed).toBe(true);
   const sampled = sample(build(), options);
   expect(sampled.first.count).toBe(countOutcomes(build(), options, { checksAll: true }).outcomes.first);
   expect(sampled.warning).toMatch(/order of object keys/);
+});
+
+test('a sweep counts its earlier points again if an audit fails at a later one', () => {
+  const { points } = sweep(createPicker, { chance: [0.05, 1] }, { trials: 200 });
+  const expected = countOutcomes(createPicker({ chance: 0.05 }), { trials: 200 }, { checksAll: true })
+    .outcomes.first;
+  expect(expected).toBeGreaterThan(0);
+  expect(points[0].sample.first.count).toBe(expected);
+});
+
+test('an object in two places is refused even if it matters only after the state has grown large', () => {
+  const late = machine({
+    state: () => ({ log: [], acks: Array(2).fill([]) }),
+    start: (_, node) => node.setTimer('tick', 1),
+    timer: {
+      tick(me, node) {
+        if (me.log.push({ entry: me.log.length }) < 400) return node.setTimer('tick', 1);
+        me.acks[0].push(1);
+        node.decide(me.acks[1].length);
+      },
+    },
+  });
+  expect(() => countOutcomes(system({ nodes: 1, role: late }), { trials: 2 })).toThrow(/same object/);
 });
 
 test('a machine takes the checked path if its handlers could hide a constant, or are wrapped', () => {

@@ -5,6 +5,7 @@ import type { AnyRole } from '../../../model/role.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
 import { deepCopy, deepEqual, type Value } from '../../../model/value.js';
 import { ProtocolError } from '../../../util/errors.js';
+import { setInFastPath } from '../../../util/mute-console.js';
 import type { Random } from '../../state-space/random.js';
 import type { AddressedEvent, CachedLocal, Transition } from '../../state-space/transition-cache.js';
 import { type Arena, ImpersonationError } from './arena.js';
@@ -454,10 +455,14 @@ export class Traitors implements NetworkObserver {
   /** Calls a handler for the sake of the signatures that it verifies. The cache must not see such a call. */
   private callHandler({ variant, state }: CachedLocal, from: number, to: number, message: Value): void {
     const call = findHandler(variant.system.roles[to] as AnyRole, { event: 'message', from, message });
+    // A machine then skips its slowest checks.
+    setInFastPath(true);
     try {
       call?.({ state, message: deepCopy(message), self: getSelf(variant.system, to) });
     } catch {
       // The rehearsal that follows reports the error, unless a placeholder caused it.
+    } finally {
+      setInFastPath(false);
     }
   }
 
