@@ -1,6 +1,6 @@
 import { findCheckCalls } from '../assignments/authoring/notebook-text.js';
 import { Catalog, type CatalogEntry, type CourseChecks, runProgram } from '../assignments/catalog.js';
-import { isInWorkbook } from '../assignments/editions/editions.js';
+import { isInWorkbook, listHomes } from '../assignments/editions/editions.js';
 import {
   type NotebookAssignments,
   readAssignments,
@@ -34,6 +34,10 @@ export const findAssignment = (name: string, first: unknown, course = NO_COURSE)
 /** Finds calls such as `check.bothAttack(mine)` or `check.survives('covering', mine)` in a cell's source. */
 export const findAssignments = (cell: string, course = NO_COURSE): Assignment[] =>
   findCheckCalls(cell).flatMap(({ name, literal }) => getCatalog(course).find(name, literal) ?? []);
+
+/** Whether an assignment is a part of a lab that has no points. Its check takes minutes, so the grader does not run it. */
+export const isWarmUp = ({ id, of }: Assignment): boolean =>
+  of === 0 && listHomes(id).some((notebook) => notebook.startsWith('lab-'));
 
 /** Lists the built-in assignments and the course's own, including written answers. */
 export const listAssignments = (course = NO_COURSE): readonly CatalogEntry[] => getCatalog(course).entries;

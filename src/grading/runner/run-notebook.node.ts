@@ -1,6 +1,6 @@
 /** Grades a notebook by running its cells in order in a sandbox. docs/grading.md describes the rules. */
 import { MAX_STEPS } from '../../sandbox/limits.js';
-import { findAssignments } from '../find-assignments.js';
+import { findAssignments, isWarmUp } from '../find-assignments.js';
 import { type CellGrade, type GradingJob, pickBestGrade, toSuggestion } from '../grade.js';
 import { compileCell } from './compile-cell.node.js';
 import { DependencyGraph } from './dependency-graph.js';
@@ -19,9 +19,10 @@ export async function runNotebook(
 ): Promise<CellGrade[]> {
   const graph = new DependencyGraph(job.cells.map(({ source }) => compileCell(source).statements));
   const mentioned = job.cells.map(({ source }) => findAssignments(source, job.course));
-  const checking = [...job.cells.keys()].filter(
-    (cell) => mentioned[cell]?.length || graph.mayCallCheck(cell),
-  );
+  const checking = mentioned.flatMap((assignments, cell) => {
+    const isChecking = assignments.length === 0 ? graph.mayCallCheck(cell) : !assignments.every(isWarmUp);
+    return isChecking ? cell : [];
+  });
   const last = checking.at(-1);
   if (last === undefined) return [];
   const running = selectCells(job, graph, checking, last);

@@ -9,6 +9,7 @@ import {
   findAssignment,
   findAssignments,
   findCheck,
+  isWarmUp,
 } from '../find-assignments.js';
 import { flagAnswer, type Grade, type GradingJob, type JobCell, toSuggestion } from '../grade.js';
 import { type CompiledCell, compileCellWithout } from './compile-cell.node.js';
@@ -104,7 +105,7 @@ export class Session {
           plan.job.pictures && feedback ? { ...grade, html: await renderFeedback(feedback) } : grade,
         );
       for (const one of findAssignments(source, plan.job.course)) {
-        if (grades.some(({ id }) => id === one.id)) continue;
+        if (isWarmUp(one) || grades.some(({ id }) => id === one.id)) continue;
         if (gradeUnreached) grades.push(gradeUnreached(one));
         else if (!isHandout)
           grades.push({ ...flagAnswer(one, 'This cell never calls its check.'), isUncalled: true });
@@ -219,6 +220,7 @@ export class Session {
     const { plan, judgements } = this;
     const one = findAssignment(name, given[0], plan.job.course);
     if (one === undefined) throw new ArgumentError(`check.${name}() is not defined.`);
+    if (isWarmUp(one)) return { ...one, verdict: 'not checked', points: 0, message: '' };
     const earlier = [...plan.grades.slice(0, this.cell).flat(), ...judgements.map(({ grade }) => grade)];
     const attempts = earlier.filter(({ id }) => id === one.id).length;
     const done = plan.grades[this.cell]?.[judgements.length];
