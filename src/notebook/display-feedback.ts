@@ -133,18 +133,18 @@ function renderRunSteps({ run, names }: Feedback): Rendered {
 const UNFOLDED_STATE_CHARS = 400;
 
 /** Shows the state in which a counterexample leaves each node, or in which a handler fails. */
-function renderFinalStates({ witness, run, names }: Feedback): Rendered {
+function renderFinalStates({ witness, run, names, servers }: Feedback): Rendered {
   if (!run || !(witness || endsInError(run))) return NOTHING;
   const labels = resolveNodeNames(run.nodes, names);
   const format = (value: unknown): string => JSON.stringify(value, null, 1)?.replace(/\n */g, ' ') ?? '';
   const rows = renderTable(
-    run.end.nodes.map(({ state, decisions, crashed }, node) => {
+    run.end.nodes.slice(0, servers).map(({ state, decisions, crashed }, node) => {
       // A step may fail after it has handled earlier messages to the node itself.
       const failed = run.events.find((event) => event.failed && event.node === node);
       const hasStarted = state !== null || run.events.some((event) => event.node === node);
       return {
         node: `${labels[node]}${crashed ? ' (crashed)' : ''}`,
-        decided: decisions.map(format).join(', then '),
+        ...(servers === undefined && { decided: decisions.map(format).join(', then ') }),
         [witness ? 'final state' : 'state before the error']: hasStarted
           ? format(failed ? failed.before : state)
           : 'has taken no step',

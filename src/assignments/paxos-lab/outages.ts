@@ -1,4 +1,5 @@
 /* Timed runs in which servers of the store go down. */
+import { linearizable } from '../../engines/linearizability/instrument-system.js';
 import { always } from '../../engines/state-space/properties.js';
 import { Random } from '../../engines/state-space/random.js';
 import { TransitionCache } from '../../engines/state-space/transition-cache.js';
@@ -6,7 +7,14 @@ import type { AnyRole } from '../../model/role.js';
 import type { End } from '../../model/system.js';
 import type { Finding } from '../shared/feedback.js';
 import { EMPTY_VALUES, RACING_WRITES, TWO_KEYS } from './store-checks.js';
-import { buildStore, countAnswers, createScripts, requireAnswers, SERVERS } from './store-system.js';
+import {
+  buildStore,
+  countAnswers,
+  createScripts,
+  requireAnswers,
+  type Scripts,
+  SERVERS,
+} from './store-system.js';
 import { TimedRun } from './timed-run.js';
 
 const ALONE_MS = 2000;
@@ -29,11 +37,35 @@ export function checkLoneServers(answer: AnyRole): Finding {
 /** A crash follows an answer by fewer steps than this, so that it interrupts the next call at various points. */
 const MAX_CRASH_DELAY = 12;
 
-/** Checks runs on a reliable network. For each script, `rounds` times, each server in turn crashes, or none does. */
-export function checkFailover(answer: AnyRole, rounds: number): Finding {
+const PUT_THEN_GET: Scripts = [
+  [
+    [0, 'put', 'k', 'a'],
+    [1, 'get', 'k'],
+  ],
+];
+/** The get overtakes the news of the put only with some delays. */
+const SHORT_RUNS = 60;
+
+/** Looks for a failure with only two calls and no crash, which is much easier to read than those of the longer scripts. */
+function findShortFailure(answer: AnyRole): Finding | null {
+  const cache = new TransitionCache(buildStore(answer, PUT_THEN_GET));
+  for (let index = 0; index < SHORT_RUNS; index++) {
+    const run = new TimedRun(cache, new Random('put then get', index));
+    const finding = run.play(() => run.serve(2, requireAnswers(PUT_THEN_GET)));
+    if (finding !== null) return finding.verdict === 'wrong' ? finding : null;
+  }
+  return null;
+}
+
+/** Checks runs on a reliable network. For each workload, `rounds` times, each server in turn crashes, or none does. */
+export function checkFailover(
+  answer: AnyRole,
+  rounds: number,
+  workloads = [RACING_WRITES, TWO_KEYS, EMPTY_VALUES],
+): Finding {
   const random = new Random('failover');
   let total = 0;
-  for (const scripts of [RACING_WRITES, TWO_KEYS, EMPTY_VALUES]) {
+  for (const scripts of workloads) {
     const cache = new TransitionCache(buildStore(answer, scripts));
     const [calls, goal] = [scripts.flat().length, requireAnswers(scripts)];
     for (let round = 0; round < rounds; round++) {
@@ -46,6 +78,7 @@ export function checkFailover(answer: AnyRole, rounds: number): Finding {
           if (victim !== null) run.crash(victim);
           return run.serve(calls, goal);
         });
+        if (finding?.verdict === 'wrong') return findShortFailure(answer) ?? finding;
         if (finding !== null) return finding;
       }
     }
@@ -54,8 +87,8 @@ export function checkFailover(answer: AnyRole, rounds: number): Finding {
   return { verdict: 'right', message };
 }
 
-const MAX_STATE_CHARS = 5000;
-const DISORDER = 0.1;
+export const MAX_STATE_CHARS = 5000;
+export const DISORDER = 0.1;
 
 /** The length of each outage of each run, in answers. The short runs come first, because they are easier to debug. */
 const OUTAGES: readonly (readonly number[])[] = [
@@ -65,7 +98,7 @@ const OUTAGES: readonly (readonly number[])[] = [
   [170, 10, 10, 10],
 ];
 
-const measureStates = ({ nodes }: End): number[] =>
+export const measureStates = ({ nodes }: End): number[] =>
   SERVERS.map((server) => JSON.stringify(nodes[server]?.state ?? null).length);
 
 /** Checks runs in which the servers are down in turn, so that the one that returns must catch up to form a majority. */
@@ -89,7 +122,7 @@ export function checkRollingOutages(answer: AnyRole): Finding {
       for (const length of outages) {
         run.crash(down);
         answers += length;
-        const failure = run.serve(answers, requireAnswers(scripts), [isBounded]);
+        const failure = run.serve(answers, requireAnswers(scripts), [linearizable, isBounded]);
         if (failure !== null) return failure;
         run.recover(down);
         run.releaseCopies();

@@ -8,9 +8,16 @@
  * (safety-checks.ts) and interrupted ballots (competing-ballots.ts).
  */
 import type { AnyRole } from '../../model/role.js';
-import { assignment, writtenAnswer } from '../authoring/assignment.js';
+import { writtenAnswer } from '../authoring/assignment.js';
 import { checkChangingMajorities } from './changing-majorities.js';
 import { checkFailover, checkLoneServers, checkRollingOutages } from './outages.js';
+import {
+  COMPACTION_ABILITIES,
+  defineStage,
+  FAILOVER_ABILITIES,
+  PARTITION_ABILITIES,
+  RECOVERY_ABILITIES,
+} from './partial-credit.js';
 import {
   checkCompetingServers,
   checkEmptyValues,
@@ -26,18 +33,20 @@ const listBasicChecks = (rounds: number) => ({
   'no majority up': checkLoneServers,
 });
 
-export const storeFailover = assignment<AnyRole>({
+export const storeFailover = defineStage({
   name: 'storeFailover',
   points: 3,
   checks: listBasicChecks(8),
+  abilities: FAILOVER_ABILITIES,
   hints: [
     'Follow one call through your design: who proposes it, in which slot, who executes it, and who replies? Then let each of those servers crash.',
+    'A get can reach a server that has not yet heard of the latest write. What does that server know about its copy?',
     'Two servers may propose different commands for one slot. What happens to the command that loses?',
     'A retried command can be chosen in two slots. How can every server recognize the second one, and what is its client still waiting for?',
   ],
 });
 
-export const storePartitions = assignment<AnyRole>({
+export const storePartitions = defineStage({
   name: 'storePartitions',
   points: 6,
   checks: {
@@ -47,14 +56,15 @@ export const storePartitions = assignment<AnyRole>({
     'one server down': checkOneServerDown,
     'empty values': checkEmptyValues,
   },
+  abilities: PARTITION_ABILITIES,
   hints: [
     'If a call is never answered, find the server that could answer it. Which message is it waiting for, and who would send that again?',
     'If two results contradict each other, find the slot on which two servers disagree. Did every reply that was counted belong to that slot and round?',
-    'A server may have been cut off without noticing. What does it know about its copy when a get arrives?',
+    'A server may have been cut off without noticing, and may still believe that it leads. What must it do before it answers a call?',
   ],
 });
 
-export const storeRecovery = assignment<AnyRole>({
+export const storeRecovery = defineStage({
   name: 'storeRecovery',
   points: 4,
   checks: {
@@ -63,6 +73,7 @@ export const storeRecovery = assignment<AnyRole>({
     'changing majorities': (answer) => checkChangingMajorities(answer, { restarts: true }),
     restarts: checkRestarts,
   },
+  abilities: RECOVERY_ABILITIES,
   hints: [
     'Compare the state of a server before its crash and after its restart. What had it told the others that it no longer knows?',
     'Some fields make sense only together. Do the data, the position in the log and the record of executed calls still agree after a restart?',
@@ -70,7 +81,7 @@ export const storeRecovery = assignment<AnyRole>({
   ],
 });
 
-export const storeCompaction = assignment<AnyRole>({
+export const storeCompaction = defineStage({
   name: 'storeCompaction',
   points: 6,
   checks: {
@@ -78,6 +89,7 @@ export const storeCompaction = assignment<AnyRole>({
     'changing majorities': (answer) => checkChangingMajorities(answer, { isBrief: true }),
     'rolling outages': checkRollingOutages,
   },
+  abilities: COMPACTION_ABILITIES,
   hints: [
     'List every field that grows with the number of calls. For each, ask who might still need its old entries, and what would serve them as well.',
     'An acceptor has discarded a slot, and a server that is behind asks about it. What would that server conclude from an empty report?',

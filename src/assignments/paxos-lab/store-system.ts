@@ -26,7 +26,7 @@ export const DELAY = uniform(1, 5);
 
 const RETRY_MS = 200;
 /** Feedback lists only the end of a longer history. */
-const MAX_LISTED_EVENTS = 20;
+const MAX_LISTED_CALLS = 10;
 
 interface Operation {
   readonly op: 'get' | 'put' | 'append';
@@ -159,9 +159,10 @@ export function addHistory(finding: Finding): Finding {
   return finding.run
     ? {
         ...finding,
-        message: `${finding.message} ${describeHistory(finding.run)}`,
+        message: finding.message + describeHistory(finding.run),
         names: NAMES,
-        diagram: { marks: markClientMessage },
+        servers: SERVERS.length,
+        diagram: { ...finding.diagram, marks: markClientMessage },
       }
     : finding;
 }
@@ -169,18 +170,21 @@ export function addHistory(finding: Finding): Finding {
 export const describeRuns = (total: number, answered: number): string =>
   `Checked linearizable in ${total.toLocaleString('en')} scripted runs, which is not exhaustive. A client got an answer in ${answered.toLocaleString('en')} of them.`;
 
-/** Describes what the clients saw, in order. */
+/** Names the results that conflict, and then lists the calls, one per line. */
 function describeHistory({ end }: Run): string {
   const calls = listCalls(end);
-  const events = calls.flatMap(({ client, operation, answer, called, answered }) => [
-    { time: called, text: `client ${client} calls ${formatOperation(operation)}` },
-    ...(answered === null ? [] : [{ time: answered, text: `client ${client} receives '${answer}'` }]),
-  ]);
-  return `${events.length > MAX_LISTED_EVENTS ? 'End of the history' : 'History'}: ${events
-    .sort((a, b) => a.time - b.time)
-    .slice(-MAX_LISTED_EVENTS)
-    .map(({ text }) => text)
-    .join('; ')}.${describeConflict(calls)}`;
+  const moments = new Set(calls.flatMap(({ called, answered }) => [called, answered ?? called]));
+  const rank = (time: number): number => [...moments].filter((other) => other <= time).length;
+  const lines = calls
+    .toSorted((a, b) => a.called - b.called)
+    .map(({ client, operation, answer, called, answered }) => {
+      const result = answered === null ? 'has no answer' : `returns '${answer}'`;
+      const times = `${rank(called)} to ${answered === null ? '…' : rank(answered)}`;
+      return `${times.padEnd(12)}client ${client}: ${formatOperation(operation)} ${result}`;
+    });
+  const which = lines.length > MAX_LISTED_CALLS ? 'last calls' : 'calls';
+  const heading = `These are the ${which}, with their starts and ends numbered in order of time:`;
+  return [`${describeConflict(calls)} ${heading}`, ...lines.slice(-MAX_LISTED_CALLS)].join('\n');
 }
 
 /** Names a minimal set of calls that no single machine could have answered so. */
@@ -195,7 +199,7 @@ function describeConflict(calls: ReturnType<typeof listCalls>): string {
   const results = findSmallConflict(history).map(
     ({ node, operation, answer }) => `'${answer}' for client ${node}'s ${formatOperation(operation)}`,
   );
-  if (results.length === 0 || results.length > MAX_LISTED_EVENTS) return '';
+  if (results.length === 0 || results.length > 2 * MAX_LISTED_CALLS) return '';
   return ` No order of the calls that respects their times gives ${formatList(results)}.`;
 }
 

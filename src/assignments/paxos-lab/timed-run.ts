@@ -86,9 +86,9 @@ export class TimedRun implements Driver {
   }
 
   /** Runs until the clients have `count` answers in all, and checks the invariants after each. A stall violates `goal`. */
-  serve(count: number, goal: Property, invariants: readonly Property[] = []): Finding | null {
+  serve(count: number, goal: Property, invariants: readonly Property[] = [linearizable]): Finding | null {
     for (;;) {
-      const violated = [linearizable, ...invariants].find((property) => !this.satisfies(property));
+      const violated = invariants.find((property) => !this.satisfies(property));
       if (violated !== undefined) return this.report(violated);
       if (this.answers >= count) return null;
       const outcome = this.awaitAnswer(DEADLINE_MS);
@@ -172,16 +172,15 @@ export class TimedRun implements Driver {
     const moves = toMoves(this.execution.trace.slice(0, length), false);
     const faults =
       this.faults.length === 0 ? 'No server crashed.' : `Most recently, ${this.faults.slice(-3).join('; ')}.`;
-    const finding = addHistory({
+    const from = moves.length - MAX_DRAWN_MOVES;
+    const excerpt = from > 0 ? ' The diagram shows the last steps.' : '';
+    return addHistory({
       verdict: 'wrong',
-      message: `A run violates '${property.name}' ${this.describeMoment()}${reason}. ${faults}`,
+      message: `A run violates '${property.name}' ${this.describeMoment()}${reason}. ${faults}${excerpt}`,
       property: property.name,
       run: replay(system, moves),
       witness: { system, faults: RESTARTS, property, moves },
+      ...(from > 0 && { diagram: { from } }),
     });
-    const from = moves.length - MAX_DRAWN_MOVES;
-    if (from <= 0) return finding;
-    const message = `${finding.message} The diagram shows the last steps.`;
-    return { ...finding, message, diagram: { ...finding.diagram, from } };
   }
 }

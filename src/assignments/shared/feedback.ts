@@ -30,6 +30,8 @@ export interface Finding {
   readonly run?: Run | null;
   /** The names of the nodes in `run`. */
   readonly names?: readonly string[];
+  /** For a service, the number of servers, which are the first nodes of `run`. Only their states are listed, without decisions. */
+  readonly servers?: number;
   /** Options of `spaceTime` for drawing `run`, such as `label` and `highlight`. */
   readonly diagram?: SpaceTimeOptions;
   /** Judgements of consensus protocols, displayed as a matrix. */

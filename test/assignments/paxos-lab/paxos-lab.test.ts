@@ -69,7 +69,8 @@ test.each(QUICK)('a solution with the bug "%s" fails, and gets a replayable coun
     (one) => one.name === name,
   ) as (typeof MISTAKES)[number];
   const feedback = checkStage(stage, buildCell(solution, edits));
-  expect(feedback).toMatchObject({ points: 0, property });
+  expect(feedback).toMatchObject({ verdict: 'wrong', property });
+  expect(feedback.points).toBeLessThan(Math.max(1, feedback.of));
   const witness = feedback.witness as NonNullable<typeof feedback.witness>;
   expect(witness.property.holds(replay(witness.system, witness.moves).end, witness.system)).toBe(false);
   expect(() => feedback.play()).not.toThrow();
@@ -110,4 +111,37 @@ test('the grader returns the same verdicts as the notebook check', async () => {
     const first = grades.filter(({ id }) => id === 'paxosBasic');
     expect(first).toMatchObject([{ verdict, points, message }]);
   }
+});
+
+const WARM_UP_CELL = `import { check } from 'quorumlab';
+const endless = role({ start() { for (;;); }, on: { Request: (me) => me } });
+const answer = (nodes: number) => Math.floor(nodes / 2) + 1;
+check.warmUpBasic(endless);`;
+
+test('the grader skips a warm-up without points, but keeps the definitions of its cell', async () => {
+  const cells = [
+    importAll + WARM_UP_CELL,
+    'check.isQuorum((votes: number, nodes: number) => votes >= answer(nodes));',
+  ];
+  expect(await gradeSources(cells)).toMatchObject([{ id: 'isQuorum', verdict: 'right' }]);
+});
+
+test('the grader runs a warm-up to which the course gives points', async () => {
+  const course = { program: '', points: { warmUpBasic: 2 } };
+  const cells = [answerWith('me'), "import { check } from 'quorumlab';\ncheck.warmUpBasic(myPaxos);"];
+  expect(await gradeSources(cells, { course })).toMatchObject([
+    { id: 'warmUpBasic', verdict: 'wrong', of: 2 },
+  ]);
+});
+
+test('the grader awards the partial credit of a stage', async () => {
+  const grader = { grade: (job: Parameters<typeof runNotebook>[0]) => runNotebook(job) };
+  const store = buildCell('per-slot-store', [
+    [
+      'Call(me, { command }, _, self) {',
+      "Call(me, { command }, _, self) { if (command.op === 'get') return [me, reply(execute(emptyMachine, command), command)];",
+    ],
+  ]);
+  const cells = [store, "import { check } from 'quorumlab';\ncheck.storeFailover(myStore);"];
+  expect(await gradeSources(cells, {}, grader)).toMatchObject([{ verdict: 'wrong', points: 2, of: 3 }]);
 });

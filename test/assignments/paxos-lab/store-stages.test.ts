@@ -1,6 +1,7 @@
 /* What separates the graded stages, and what earns nothing in any of them. */
 import { expect, test } from 'vitest';
 import * as library from '../../../dist/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
 import { buildCell, type Edit, evaluateCell, STORE_STAGES } from './answers.js';
 import { COMPACTING_DESIGNS } from './compacting-designs.js';
@@ -90,10 +91,35 @@ test.each([
   const { solution, edits, mistakes } = COMPACTING_DESIGNS[1]!;
   const cell = buildCell(solution, [...edits, ...mistakes[mistake]!]);
   const feedback = check.storeCompaction(evaluateCell(cell, library));
-  expect(feedback).toMatchObject({ points: 0, property, message: expect.stringMatching(message) });
+  expect(feedback).toMatchObject({ verdict: 'wrong', property, message: expect.stringMatching(message) });
+  if (property === 'bounded state') expect(feedback.points).toBe(0);
   const { system, moves, property: violated } = feedback.witness!;
   expect(violated.holds(replay(system, moves).end, system)).toBe(false);
   expect(() => feedback.play()).not.toThrow();
+});
+
+const READS_LOCALLY: Edit = [
+  'const { store } = me.executed;',
+  `const { store } = me.executed;
+  if (command.op === 'get') return node.send(command.client, toReply(execute(store, command), command));`,
+];
+
+test('a store that answers a get from its own copy keeps the credit for its writes in every stage', () => {
+  const store = build([READS_LOCALLY]);
+  const results = STORE_STAGES.map((stage) => check[stage](store));
+  expect(results.map(({ verdict }) => verdict)).toEqual(STORE_STAGES.map(() => 'wrong'));
+  expect(results.map(({ points }) => points)).toEqual([2, 4, 2, 4]);
+  expect(results[2]!.message).toContain("partial credit for 'durable writes'");
+});
+
+test('a stale read is shown with two calls, one per line, and with the states of the servers only', async () => {
+  const feedback = check.storeFailover(build([READS_LOCALLY]));
+  expect(feedback.message.split('\n').slice(1)).toEqual([
+    expect.stringMatching(/^1 to 2 +client 3: put\(k, 'a'\) returns 'a'$/),
+    expect.stringMatching(/^3 to 4 +client 3: get\(k\) returns ''$/),
+  ]);
+  const text = String((await feedback[displaySymbol]())['text/plain']);
+  expect(text).toMatch(/^node +final state\nserver 0 .*\nserver 1 .*\nserver 2 .*$(?!\n)/m);
 });
 
 test('a store that keeps a run busy without letting time pass is not checked', () => {
@@ -116,4 +142,9 @@ test('storeCluster tells wrong results from missing ones', () => {
   const crash = [0, 1].map((node) => ({ node, at: 0 }));
   const { outcomes } = run(storeCluster(build(), { faults: { crash } }));
   expect(outcomes).toEqual({ answered: false, linearizable: true, success: false });
+});
+
+test("in the lab's model experiment, forwarding saves messages at every loss rate", async () => {
+  const { costRows } = await evaluateCells('lab-1', ['costRows']);
+  for (const { forwarding, control } of costRows) expect(forwarding.mean).toBeLessThan(control.mean);
 });
