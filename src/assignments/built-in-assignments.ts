@@ -16,6 +16,7 @@ import { historyWitnesses } from './consensus-problem/judge-histories.js';
 import { breakRelayVote } from './fault-tolerance/break-the-relay-vote.js';
 import { brokenLink } from './fault-tolerance/design-a-consensus-protocol.js';
 import { phaseSuccess } from './paxos-algorithm/repeated-requests.js';
+import { PAXOS_EXPERIMENTS } from './paxos-experiments.js';
 import { breakTwoReports } from './paxos-idea/break-two-reports.js';
 import {
   storeCompaction,
@@ -25,7 +26,6 @@ import {
   storeRecovery,
 } from './paxos-lab/store-stage.js';
 import { warmUpBasic, warmUpLiveness, warmUpRecovery, warmUpSafety } from './paxos-lab/warm-ups.js';
-import { nextRound } from './paxos-leaders/next-round-number.js';
 import { breakSingleCounter } from './paxos-rounds/break-single-counter.js';
 import { decidedValue } from './paxos-rounds/decided-value.js';
 import { PRACTICE } from './practice-exercises.js';
@@ -88,8 +88,6 @@ const CURRENT = {
   decidedValue,
   /** A run that breaks an acceptor with a single round number. */
   breakSingleCounter,
-  /** A node's next round number. */
-  nextRound,
   /** Two crashes that break FloodSet. */
   chain,
   /** The outcomes of a round of Ben-Or's protocol. */
@@ -157,6 +155,7 @@ export const BUILT_IN_WRITTEN: readonly WrittenAnswer[] = [
   conflictingReports,
   clusterSize,
   skipFirstPhase,
+  ...PAXOS_EXPERIMENTS,
   noOpArgument,
   crashArgument,
   coinArgument,

@@ -6,6 +6,7 @@ import { afterAsking } from './consensus-problem/cooperative-termination.js';
 import { linearizations } from './consensus-problem/judge-histories.js';
 import { mustPropose } from './paxos-idea/name-the-proposal.js';
 import { stillDuelling } from './paxos-leaders/duelling-leaders-probability.js';
+import { nextRound } from './paxos-leaders/next-round-number.js';
 import { oneValue } from './paxos-rounds/consistency-property.js';
 import { safeQuorums } from './paxos-rounds/flexible-quorums.js';
 import { takeOver } from './replicated-log/log-takeover.js';
@@ -37,6 +38,8 @@ export const PRACTICE = {
   practiceValences: copyWithoutPoints('practiceValences', valencesOf),
   /** A schedule that breaks a store that fences only writes. */
   practiceArrivals: copyWithoutPoints('practiceArrivals', arrivalOrder),
+  /** A node's next round number. */
+  practiceNextRound: copyWithoutPoints('practiceNextRound', nextRound),
   /** The probability that two leaders are still duelling. */
   practiceDuel: copyWithoutPoints('practiceDuel', stillDuelling),
   /** The message count with a stable leader. */

@@ -70,8 +70,8 @@ it("an answers-only report keeps a written answer's plots with their captions, a
   }));
   const { texts } = await openReport(cells, { answers: true });
   expect(texts('figcaption')).toEqual([
-    expect.stringMatching(/^Figure L1\.2\. Success rate/),
-    expect.stringMatching(/^Figure L1\.3\. Mean cost/),
+    expect.stringMatching(/^Figure L1\.3\. Success rate/),
+    expect.stringMatching(/^Figure L1\.4\. Mean cost/),
   ]);
   expect(texts('tr')).toEqual(
     expect.arrayContaining(['L1.5awaits the teacher? of 6', 'Totalup to 6 more from the teacher0 of 25']),

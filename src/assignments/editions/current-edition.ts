@@ -44,24 +44,28 @@ export const CURRENT_EDITION: Edition = {
   '05-paxos-idea': {
     breakTwoReports: '5.1',
     'conflicting-reports': '5.2',
+    'voting-again-experiment': '5.3',
     practiceProposals: null,
   },
 
   '06-paxos-algorithm': {
     phaseSuccess: '6.1',
     'cluster-size': '6.2',
+    'crashed-node-experiment': '6.3',
   },
 
   '07-paxos-rounds': {
     decidedValue: '7.1',
     breakSingleCounter: '7.2',
     'skip-first-phase': '7.3',
+    'waiting-experiment': '7.4',
     practiceInvariant: null,
     practiceQuorums: null,
   },
 
   '07b-paxos-leaders': {
-    nextRound: '7b.1',
+    'back-off-experiment': '7b.1',
+    practiceNextRound: null,
     practiceDuel: null,
   },
   '07c-replicated-log': {
@@ -124,13 +128,13 @@ export const CURRENT_EDITION: Edition = {
 
   'lab-2-byzantine': {
     splitVote: 'L2.1',
-    warmUpOral: null,
-    warmUpBroadcast: null,
     gradecast: 'L2.2',
     multivaluedAgreement: 'L2.3',
     fastPath: 'L2.4',
     'rule-proofs': 'L2.5',
     'fast-path-proof': 'L2.6',
     'fast-path-experiment': 'L2.7',
+    warmUpOral: null,
+    warmUpBroadcast: null,
   },
 };

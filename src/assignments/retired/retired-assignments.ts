@@ -6,6 +6,7 @@ import { linearizations } from '../consensus-problem/judge-histories.js';
 import { candidate } from '../fault-tolerance/design-a-consensus-protocol.js';
 import { mustPropose } from '../paxos-idea/name-the-proposal.js';
 import { stillDuelling } from '../paxos-leaders/duelling-leaders-probability.js';
+import { nextRound } from '../paxos-leaders/next-round-number.js';
 import { oneValue } from '../paxos-rounds/consistency-property.js';
 import { safeQuorums } from '../paxos-rounds/flexible-quorums.js';
 import { takeOver } from '../replicated-log/log-takeover.js';
@@ -132,6 +133,8 @@ export const RETIRED = {
   nodesFor,
   /** Retired. A schedule that breaks a store that fences only writes. */
   arrivalOrder,
+  /** Retired. A node's next round number. */
+  nextRound,
   /** Retired. The probability that two leaders are still duelling. */
   stillDuelling,
   /** Retired. The message count with a stable leader. */

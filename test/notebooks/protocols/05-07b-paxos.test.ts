@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   type AnyRole,
+  compare,
   consistency,
   decisionsIn,
   type End,
@@ -13,6 +14,7 @@ import {
   machine,
   paxosCrash,
   paxosRound,
+  type Run,
   range,
   replay,
   run,
@@ -191,15 +193,53 @@ describe('notebook 05', async () => {
     expect(shown[1]?.alt).toMatch(/accepts tea.*nothing is chosen.*accepts coffee.*nothing is chosen/);
   });
 
-  test('with promises, B ignores the slow Begin, and only coffee is chosen', async () => {
+  test('only a promise stops the slow Begin: an acceptor that merely keeps its newest proposal chooses two values', async () => {
     const { lateBegin, runTwoLeaders } = await evaluateCells('05', ['lateBegin', 'runTwoLeaders']);
-    const listVotes = (acceptor: AnyRole) =>
-      (runTwoLeaders(lateBegin, pickHighest, acceptor).end as End<Acceptor>).nodes
-        .slice(2)
-        .map(({ state }) => state?.accepted?.value);
-    expect(listVotes(careful)).toEqual(['tea', 'coffee', 'coffee']);
-    expect(listVotes(notebook.reporting)).toEqual(['tea', 'tea', 'coffee']);
+    const listChosen = (acceptor: AnyRole) => {
+      const { messages } = runTwoLeaders(lateBegin, pickHighest, acceptor) as Run;
+      const votes = messages.flatMap(({ message }) =>
+        Object(message).type === 'Accept' ? [Object(message).value] : [],
+      );
+      return ['tea', 'coffee'].filter((value) => votes.filter((vote) => vote === value).length >= 2);
+    };
+    expect(listChosen(careful)).toEqual(['coffee']);
+    for (const acceptor of [notebook.reporting, createAcceptor(keepsOrder)])
+      expect(listChosen(acceptor)).toEqual(['tea', 'coffee']);
   });
+
+  test.each([
+    [2, 1],
+    [3, 2],
+  ])(
+    'loss makes a quorum of one unsafe and stops the others, with %i leaders and seed %i',
+    async (leaders, seed) => {
+      const { attempts } = await evaluateCells('05', ['attempts'], { leaders });
+      const rows = compare(attempts, { loss: [0, 0.2, 0.5] }, { trials: 200, seed });
+      const listRates = (name: string, result: 'success' | 'unsafe') =>
+        rows.filter(({ protocol }) => protocol === name).map((row) => row[result].rate);
+      const [small, majority, paxos] = Object.keys(attempts).map((name) => listRates(name, 'success'));
+      expect([small![0], majority![0], paxos![0]]).toEqual([1, 1, 1]);
+      expect(listRates('quorum of one', 'unsafe')[1]).toBeGreaterThan(0.2);
+      for (const name of ['majority', 'Paxos']) expect(listRates(name, 'unsafe')).toEqual([0, 0, 0]);
+      expect(paxos![2]).toBeLessThan(majority![2]!);
+      expect(majority![2]).toBeLessThan(small![2]!);
+    },
+  );
+
+  test.each([2, 3])(
+    'voting again is unsafe whenever two of %i leaders hear from a majority',
+    async (leaders) => {
+      const { acceptAll, inTurn } = await evaluateCells('05', ['acceptAll', 'inTurn']);
+      const build = () => eagerCluster(leaders, 3, 2, acceptAll, inTurn(leaders));
+      for (const { loss, success, unsafe } of compare(build, { loss: [0, 0.2, 0.4] }, { trials: 400 })) {
+        const reply = (1 - Number(loss)) ** 2;
+        const decides = 3 * reply ** 2 - 2 * reply ** 3;
+        const onlyOne = leaders * decides * (1 - decides) ** (leaders - 1);
+        expect(Math.abs(success.rate - onlyOne)).toBeLessThan(0.07);
+        expect(Math.abs(unsafe.rate - (1 - onlyOne - (1 - decides) ** leaders))).toBeLessThan(0.07);
+      }
+    },
+  );
 
   test('promises do not make the first report a safe choice', () => {
     expect(testConsistency(askingCluster(3, pickFirst, careful)).verdict).toBe('violated');
@@ -299,7 +339,7 @@ describe('notebook 06', async () => {
         )
         .map(({ message }) => message);
     };
-    const forgetful = { ...leader(1), stable: () => ({ round: 0, heard: [], highest: null }) };
+    const forgetful = { ...leader(1), stable: () => ({ round: 0, lasts: [], highest: null }) };
     expect(listProposals(forgetful)).toMatchObject([
       { round: 3, value: 'c' },
       { round: 3, value: 'a' },
@@ -359,6 +399,19 @@ describe('notebook 06', async () => {
     },
   );
 
+  test("small systems cross below 29% loss only because of the leader's own reply, which one crash cancels", () => {
+    const evenChance = 1 - Math.SQRT1_2;
+    expect(computeSuccess(5, 0.25)).toBeLessThan(computeSuccess(3, 0.25));
+    for (const nodes of [3, 5, 7, 9]) {
+      const getSuccess = (size: number, loss: number) => computeSuccess(size, loss, size - 2);
+      expect(getSuccess(nodes, evenChance)).toBeCloseTo(0.25, 12);
+      expect(getSuccess(nodes + 2, 0.25)).toBeGreaterThan(getSuccess(nodes, 0.25));
+      expect(getSuccess(nodes + 2, 0.33)).toBeLessThan(getSuccess(nodes, 0.33));
+    }
+    const grid = { nodes: [3, 5, 7], crashed: 1, loss: evenChance };
+    for (const { success } of compare(paxosRound, grid)) expect(success.rate).toBeCloseTo(0.25, 1);
+  });
+
   test.each([3, 4])(
     'each retry multiplies the failure probability of %i nodes by the same factor',
     (nodes) => {
@@ -390,6 +443,7 @@ describe('notebook 07', async () => {
     'half',
     'isSafe',
     'keepFirst',
+    'rivals',
     'search',
     'sharedRound',
     'variants',
@@ -458,6 +512,38 @@ describe('notebook 07', async () => {
     expect(staggered).toBeLessThan(60);
     expect(countConflicts({}, 2)).toBe(0);
     expect(countConflicts(notebook.variants['no promise'], 0)).toBeGreaterThan(600);
+  });
+
+  const sampleRivals = (rules: string, gap: number, network: object, trials: number) =>
+    sample(notebook.rivals(notebook.variants[rules], gap, network) as System<'success' | 'unsafe'>, {
+      trials,
+      seed: 1,
+    });
+
+  test.each([
+    [0, exponential(1)],
+    [1, exponential(1)],
+    [2, uniform(0, 2)],
+  ])('without the promise, loss only hides the conflicts of leaders that start %i ms apart', (gap, delay) => {
+    const [none, some, heavy] = [0, 0.2, 0.4].map(
+      (loss) => sampleRivals('no promise', gap, { delay, loss }, 300).unsafe,
+    );
+    expect(none!.low).toBeGreaterThan(some!.high);
+    expect(some!.low).toBeGreaterThan(heavy!.high);
+    for (const loss of [0, 0.2])
+      expect(sampleRivals('Paxos', gap, { delay, loss }, 300).unsafe.count).toBe(0);
+  });
+
+  test('at 30% loss, the promise costs some successful runs', () => {
+    const getSuccess = (rules: string) =>
+      sampleRivals(rules, 1, { delay: exponential(1), loss: 0.3 }, 1_500).success;
+    expect(getSuccess('no promise').low).toBeGreaterThan(getSuccess('Paxos').high);
+  });
+
+  test('a gap of 6 ms replaces the promise with bounded delays, but not with exponential ones', () => {
+    const countUnsafe = (delay: object) => sampleRivals('no promise', 6, { delay }, 2_000).unsafe.count;
+    expect(countUnsafe(uniform(0, 2))).toBe(0);
+    expect(countUnsafe(exponential(1))).toBeGreaterThan(0);
   });
 
   test('if the leaders start together, rounds 1 and 2 rarely both have a proposal accepted', async () => {

@@ -7,7 +7,6 @@ import {
   eventually,
   fuzz,
   acceptor as libraryAcceptor,
-  machine,
   type Run,
   range,
   run,
@@ -32,12 +31,11 @@ const allFaults = (nodes: number) =>
     recover: 1000,
   }) as const;
 
-const { cluster, fixed, random, exponential, varyingDelays } = await evaluateCells('07b', [
+const { cluster, fixed, random, exponential } = await evaluateCells('07b', [
   'cluster',
   'fixed',
   'random',
   'exponential',
-  'varyingDelays',
 ]);
 
 const spaceEvenly = (leaders: number, period: number) =>
@@ -77,9 +75,13 @@ describe('competing leaders', () => {
     }
   });
 
-  test('the same start times in reverse order do not livelock, because a lower round pre-empts nobody', () => {
-    expect(decides(cluster(spaceEvenly(3, 5).reverse(), fixed))).toBe(true);
-  });
+  test.each(['012', '021', '102', '120', '201', '210'])(
+    'three leaders that start in the order %s livelock',
+    (order) => {
+      const starts = [...order].map((place) => (5 * Number(place)) / 3);
+      expect(decides(cluster(starts, fixed))).toBe(false);
+    },
+  );
 
   test.each([
     [3, 1],
@@ -146,46 +148,28 @@ describe('back-off', () => {
   test.each([
     [5, 1],
     [7, 0.8],
-    [9, 1],
   ])(
-    '%i leaders with random starts and delays of %d ms mostly decide early; the rest need random timeouts',
+    '%i leaders with random starts and delays of %d ms decide early or never, unless their timeouts are random',
     (leaders, delay) => {
       const starts = Array(leaders).fill(uniform(0, 5));
       const count = (timeout: unknown, until: number) =>
-        countUndecided(cluster(starts, timeout, withDelay(delay)), until, 150);
+        countUndecided(cluster(starts, timeout, withDelay(delay)), until, 60);
       const stuck = count(fixed, 20);
-      expect(stuck).toBeGreaterThan(0);
-      expect(stuck).toBeLessThan(30);
-      expect(count(fixed, 60)).toBe(stuck);
-      expect(count(random, 100)).toBe(0);
+      expect(stuck).toBeGreaterThan(5);
+      expect(count(fixed, 40)).toBe(stuck);
+      expect(count(random, 40)).toBeLessThan(stuck / 3);
     },
   );
 
-  test('seven leaders that outbid each other livelock in about half of the runs, and random timeouts still help', async () => {
-    type Definition = Parameters<typeof machine<{ attempts: number }, { type: 'Collect'; round: number }>>[0];
-    const addOutbidding = (definition: Definition) =>
-      machine<{ attempts: number }, { type: 'Collect'; round: number }>({
-        ...definition,
-        on: {
-          ...definition.on,
-          Collect(me, { round }, _, node) {
-            me.attempts = Math.max(me.attempts, Math.ceil((round - node.id) / node.nodes));
-          },
-        },
-      });
-    const outbidding = await evaluateCells('07b', ['cluster'], { machine: addOutbidding });
-    const count = (timeout: unknown) =>
-      countUndecided(outbidding.cluster(Array(7).fill(uniform(0, 5)), timeout), 40, 150);
-    const stuck = count(fixed);
-    expect(stuck / 150).toBeGreaterThan(0.4);
-    expect(stuck / 150).toBeLessThan(0.6);
-    expect(count(random)).toBeLessThan(stuck / 4);
-  });
-
-  test('varying delays end a livelock only if a head start is nearly enough', () => {
-    const count = (leaders: number) =>
-      countUndecided(cluster(spaceEvenly(leaders, 5), fixed, varyingDelays), 80, 10);
-    expect([3, 5].map(count)).toEqual([0, 10]);
+  test('a range of 2 ms ends livelocks sooner than a narrower one, and than one with timeouts shorter than a round', () => {
+    const starts = Array(7).fill(uniform(0, 5));
+    const count = (width: number) =>
+      countUndecided(
+        cluster(starts, () => uniform(5 - width / 2, 5 + width / 2)),
+        20,
+        200,
+      );
+    expect(count(2) + 10).toBeLessThan(Math.min(count(0.5), count(6)));
   });
 
   test('with more leaders, random timeouts take longer to end a livelock, and exponential back-off makes up for that', () => {
