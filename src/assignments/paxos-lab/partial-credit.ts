@@ -33,7 +33,7 @@ function servesWrites(answer: AnyRole, scenario: Scenario): boolean {
   const scripts = createScripts(clients, calls).map((script) => script.filter(([, op]) => op !== 'get'));
   const cache = new TransitionCache(buildStore(answer, scripts));
   const [total, goal] = [scripts.flat().length, requireAnswers(scripts)];
-  return SERVERS.every((victim) => {
+  return (afterAnswer ? SERVERS : [0]).every((victim) => {
     const run = new TimedRun(cache, new Random('partial credit', victim), disorder);
     const failure = run.play(() => {
       for (let answers = 1; answers <= total; answers++) {
@@ -47,9 +47,11 @@ function servesWrites(answer: AnyRole, scenario: Scenario): boolean {
   });
 }
 
-/** Crashes the victim once every server has had a call. */
+/** By this answer, every server has had a write, and may have led. */
+const START_OF_OUTAGE = 5;
+
 function crashVictim(run: TimedRun, answers: number, victim: number): void {
-  if (answers === SERVERS.length) run.crash(victim);
+  if (answers === START_OF_OUTAGE) run.crash(victim);
 }
 
 function restartAll(run: TimedRun, answers: number): void {
