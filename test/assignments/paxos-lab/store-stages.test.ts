@@ -1,7 +1,7 @@
 /* What separates the graded stages, and what earns nothing in any of them. */
 import { expect, test } from 'vitest';
 import * as library from '../../../dist/index.js';
-import { displaySymbol } from '../../../src/jupyter/display.js';
+import { displaySymbol } from '../../../dist/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
 import { buildCell, type Edit, evaluateCell, STORE_STAGES } from './answers.js';
 import { COMPACTING_DESIGNS } from './compacting-designs.js';
