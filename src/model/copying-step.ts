@@ -10,10 +10,15 @@ import { guardArrays } from './step-limits.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
 
+export interface DiscardingSink extends EffectSink {
+  /** Forgets the effects of the current step. */
+  readonly discard: () => void;
+}
+
 /**
  * The fast path for searches, which try several steps from one state. It calls a machine's own handler on a copy of the state,
- * and copies the result. A step that leaves any of the facts of hidden-facts.ts goes to the checked path. A step from a state
- * with facts goes through the machine's adapter, which keeps track of them.
+ * and copies the result. A step that leaves any of the facts of hidden-facts.ts, or starts from a state with some, goes through
+ * the machine's adapter instead, which keeps track of them.
  */
 export class CopyingStepper extends MachineStepper {
   /** For each machine, the copiers of the states that its handlers get, and of those that they leave. */
@@ -23,12 +28,14 @@ export class CopyingStepper extends MachineStepper {
   >();
   /** The state of the node that is running. */
   private state: Value = null;
+  private readonly discardEffects: () => void;
 
   /** @param freezesStates whether the user's properties may see the states. Frozen ones are slower to copy. */
-  constructor(system: System, sink: EffectSink, mode: CopyMode, freezesStates: boolean) {
+  constructor(system: System, sink: DiscardingSink, mode: CopyMode, freezesStates: boolean) {
     // A handler that changes its input leaves a fact too.
     const machines = listSystemMachines(system).map((own, id) => (isObject(system.inputs[id]) ? null : own));
     super(system, sink, machines, { mode, sharesMessages: true });
+    this.discardEffects = sink.discard;
     for (const machine of machines.flatMap((own) => own ?? [])) {
       const left = new SortingCopier({ freezes: freezesStates, refusesSharing: true });
       this.copiers.set(machine, { given: new SortingCopier({ isCanonical: true }), left });
@@ -48,7 +55,8 @@ export class CopyingStepper extends MachineStepper {
       const isSame = this.mode === 'copy changes' && deepEqual(this.state, before.state);
       return { state: isSame ? before.state : this.state, decisions, up: true, started: true };
     } catch {
-      return null;
+      this.discardEffects();
+      return super.take(id, before, event, keyOrder);
     }
   }
 

@@ -6,13 +6,16 @@ import { CONTEXT_SIZE, createState } from './machine-step.js';
 import { type Instance, MachineStepper, type MessageSink } from './machine-stepper.js';
 import type { SystemMachines } from './plain-machines.js';
 import { leaveFastPath, SortingCopier } from './sorted-copy.js';
-import { StateSorter } from './state-sorter.js';
+import { KnownParts, StateSorter } from './state-sorter.js';
 import { chargeHeap, guardArrays } from './step-limits.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
 
 /** What a step is assumed to allocate, in values. */
 const STEP_SIZE = 32;
+
+/** Guarded arrays are slower, so later calls get them only if a handler has a loop that may never end. */
+const FIRST_GUARDED_CALLS = 20_000;
 
 const START: NodeEvent = { event: 'start' };
 
@@ -24,6 +27,7 @@ export class InPlaceStepper extends MachineStepper {
   /** The copy that `readState` has made of each node since its last step, or null. */
   private readonly snapshots: Value[];
   private readonly stateCopiers: ReadonlyMap<object | null, SortingCopier>;
+  private guardedCalls = FIRST_GUARDED_CALLS;
   private readonly sorter: StateSorter;
   private readonly constants: ReadonlySet<object>;
 
@@ -84,7 +88,8 @@ export class InPlaceStepper extends MachineStepper {
 
   protected override prepare(instance: Instance, id: number, { event }: NodeEvent): void {
     if (event === 'start' || event === 'recover') this.restart(instance, id, event === 'recover');
-    guardArrays(instance.me, this.constants);
+    if (this.guardedCalls > 0) this.guardedCalls--;
+    if (this.guardedCalls > 0 || instance.machine.hasOpenLoop) guardArrays(instance.me, this.constants);
   }
 
   private restart(instance: Instance, id: number, isRecovery: boolean): void {
@@ -97,11 +102,11 @@ export class InPlaceStepper extends MachineStepper {
       instance.me = Object.fromEntries([...volatile, ...kept]);
     } else instance.me = me;
     instance.node = this.createContext(id, input);
-    instance.largeParts = [];
+    instance.knownParts = new KnownParts();
   }
 
   protected override settle(instance: Instance): void {
     chargeHeap(STEP_SIZE);
-    instance.me = this.sorter.sort(instance.me, instance.largeParts);
+    instance.me = this.sorter.sort(instance.me, instance.knownParts);
   }
 }

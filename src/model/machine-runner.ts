@@ -112,6 +112,7 @@ export class MachineRunner {
   private readonly journal = new Map<number, Step[]>();
   private journalSize = 0;
   private calls = 0;
+  private lastPlace: { readonly state: Fields; readonly self: Self; readonly hash: number } | null = null;
   private readonly openLoops: ReadonlySet<string>;
   /** The states in which nodes have just crashed, by the hash of their stable fields. */
   private readonly crashed = new Map<number, Fields>();
@@ -175,7 +176,11 @@ export class MachineRunner {
   }
 
   private lookUp(state: Fields, self: Self): Variants {
-    return this.hasFacts() ? this.get(hashPlace(state, self)) : NO_VARIANTS;
+    if (!this.hasFacts()) return NO_VARIANTS;
+    // The fast path asks first, and a traitor tries many lies on one state.
+    if (this.lastPlace?.state !== state || this.lastPlace.self !== self)
+      this.lastPlace = { state, self, hash: hashPlace(state, self) };
+    return this.get(this.lastPlace.hash);
   }
 
   private get(place: number): Variants {

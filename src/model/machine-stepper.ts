@@ -10,6 +10,7 @@ import type { Context } from './machine-step.js';
 import type { PlainMachine, SystemMachines } from './plain-machines.js';
 import type { Self } from './role.js';
 import { leaveFastPath, SortingCopier } from './sorted-copy.js';
+import { KnownParts } from './state-sorter.js';
 import { ActionCounter, countCopiedValues, runningHandler } from './step-limits.js';
 import type { System } from './system.js';
 import { deepEqual, type Value } from './value.js';
@@ -24,8 +25,8 @@ export interface Instance {
   readonly machine: PlainMachine;
   me: Fields;
   node: Context<unknown>;
-  /** For steps in place: the parts of `me` that are too large to be sorted. */
-  largeParts: object[];
+  /** For steps in place. */
+  knownParts: KnownParts;
 }
 
 type Methods = Omit<Context<unknown>, keyof Self>;
@@ -64,7 +65,7 @@ export abstract class MachineStepper extends DirectStepper {
       machine,
       me: {},
       node: null as never,
-      largeParts: [],
+      knownParts: new KnownParts(),
     });
     this.instances = machines.map((own) => own?.map(instantiate) ?? null);
   }

@@ -17,12 +17,12 @@ export function checkPrimitive(value: unknown): Value {
 }
 
 /** JavaScript lists the keys that are array indexes first and by value, whatever the order of their insertion. */
-const isIndex = (key: string): boolean =>
+export const isIndex = (key: string): boolean =>
   key.charCodeAt(0) <= 57 && String(Number(key) >>> 0) === key && key !== '4294967295';
 
-export const isOutOfOrder = (previous: string, key: string): boolean => previous > key && !isIndex(previous);
+const isOutOfOrder = (previous: string, key: string): boolean => previous > key && !isIndex(previous);
 
-const areSorted = (keys: readonly string[]): boolean =>
+export const areSorted = (keys: readonly string[]): boolean =>
   isIndex(keys.at(-1) ?? '0') || !keys.some((key, i) => i > 0 && isOutOfOrder(keys[i - 1] as string, key));
 
 /** The objects that the current call of `copyTree` has met. */

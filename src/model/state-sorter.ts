@@ -1,6 +1,6 @@
 import { copyInOrder, sortKeys } from './freeze-canonical.js';
 import { type Fields, isObject } from './machine-data.js';
-import { checkPrimitive, isOutOfOrder, leaveFastPath, SortingCopier } from './sorted-copy.js';
+import { areSorted, checkPrimitive, isIndex, leaveFastPath, SortingCopier } from './sorted-copy.js';
 import { MAX_ENTRIES } from './step-limits.js';
 
 /**
@@ -9,6 +9,23 @@ import { MAX_ENTRIES } from './step-limits.js';
  */
 const MAX_SORTED_ENTRIES = 24;
 
+/** Integer keys below this are found by counting. */
+const MAX_COUNTED_KEY = 64;
+
+/** What the sorter remembers about the objects of one state, from step to step. */
+export class KnownParts {
+  /** The fields of `me` when it was last sorted. */
+  fields: readonly string[] = [];
+  readonly large: object[] = [];
+  /** The dictionaries with integer keys. Listing such keys would take longer than most handlers. */
+  readonly indexed: object[] = [];
+}
+
+/** A handler may replace an object at every step, so only the latest are remembered. */
+function remember(list: object[], item: object): void {
+  if (list.push(item) > MAX_SORTED_ENTRIES) list.shift();
+}
+
 /**
  * Does for the small parts of a state that was changed in place what the checked path does between steps: it validates them,
  * sorts their keys, and replaces constants with copies. It copies nothing else.
@@ -16,8 +33,7 @@ const MAX_SORTED_ENTRIES = 24;
 export class StateSorter {
   private readonly constants: ReadonlySet<object>;
   private readonly copier = new SortingCopier();
-  /** The objects of the current state that have been found too large. */
-  private large: object[] = [];
+  private known = new KnownParts();
   /** The number of entries that the current field may still have. */
   private room = 0;
   /** Each object that was replaced in this step, followed by its replacement, so that places that shared one still do. */
@@ -28,38 +44,37 @@ export class StateSorter {
     this.constants = constants;
   }
 
-  /**
-   * Returns `me` or its replacement.
-   *
-   * @param large remembers the large objects of this state from step to step
-   */
-  sort(me: Fields, large: object[]): Fields {
+  /** Returns `me` or its replacement. */
+  sort(me: Fields, known: KnownParts): Fields {
     if (this.isConstant(me)) return this.copier.copy(me) as Fields;
     if (this.replaced.length > 0) this.replaced = [];
-    this.large = large;
-    let previous = '';
+    this.known = known;
+    const { fields } = known;
+    let count = 0;
     let isSorted = true;
     for (const field in me) {
       const part = me[field];
+      if (count === fields.length || field !== fields[count++]) isSorted = false;
       this.room = MAX_SORTED_ENTRIES;
       this.sortPart(me, field, part);
-      if (this.room < 0) this.noteLarge(part as object);
-      if (isOutOfOrder(previous, field)) isSorted = false;
-      previous = field;
+      if (this.room < 0) remember(known.large, part as object);
     }
-    return isSorted ? me : this.replace(me);
+    if (isSorted) return me;
+    const sorted = this.replace(me);
+    known.fields = Object.keys(sorted);
+    return sorted;
   }
 
   private sortPart(owner: Fields, place: string | number, part: unknown): void {
     if (!isObject(part)) checkPrimitive(part);
     else if (this.isConstant(part)) owner[place] = this.copier.copy(part);
     else if (Array.isArray(part)) this.sortItems(part);
-    else if (!this.large.includes(part) && !this.sortEntries(part)) owner[place] = this.replace(part);
+    else if (!this.known.large.includes(part) && !this.sortEntries(part)) owner[place] = this.replace(part);
   }
 
   private sortItems(items: unknown[]): void {
     if (items.length > MAX_ENTRIES) leaveFastPath();
-    if (items.length > MAX_SORTED_ENTRIES || this.large.includes(items)) return;
+    if (items.length > MAX_SORTED_ENTRIES || this.known.large.includes(items)) return;
     this.room -= items.length;
     for (let i = 0; i < items.length && this.room >= 0; i++) {
       const item = items[i];
@@ -69,25 +84,43 @@ export class StateSorter {
 
   /** Sorts the parts of an object. Returns false if its own keys need sorting. */
   private sortEntries(object: Fields): boolean {
-    let previous = '';
+    if (this.known.indexed.includes(object)) return this.sortIndexed(object);
+    // V8 keeps discarding the optimized code of a `for…in` that meets integer keys.
+    const keys = Object.keys(object);
+    if (keys.length > 0 && isIndex(keys[0] as string)) {
+      remember(this.known.indexed, object);
+      return this.sortIndexed(object);
+    }
+    this.room -= keys.length;
     let isSorted = true;
-    for (const key in object) {
-      if (--this.room < 0) return true;
+    for (let i = 0; i < keys.length && this.room >= 0; i++) {
+      const key = keys[i] as string;
       const part = object[key];
       if (isObject(part)) this.sortPart(object, key, part);
-      if (previous !== '' && isOutOfOrder(previous, key)) isSorted = false;
-      previous = key;
+      if (i > 0 && (keys[i - 1] as string) > key) isSorted = false;
     }
     return isSorted;
   }
 
-  private isConstant(object: object): boolean {
-    return this.constants.size > 0 && this.constants.has(object);
+  /** Like `sortEntries`, for a dictionary by node or round. It lists the keys only if it must. */
+  private sortIndexed(object: Fields): boolean {
+    const parts = Object.values(object);
+    this.room -= parts.length;
+    if (this.room < 0) return true;
+    let counted = 0;
+    for (let key = 0; key < MAX_COUNTED_KEY && counted < parts.length; key++) {
+      const part = object[key];
+      if (part !== undefined) counted++;
+      if (isObject(part)) this.sortPart(object, key, part);
+    }
+    if (counted === parts.length) return true;
+    const others = Object.keys(object).slice(counted);
+    for (const key of others) this.sortPart(object, key, object[key]);
+    return areSorted(others);
   }
 
-  private noteLarge(object: object): void {
-    // A handler may replace a large object at every step.
-    if (this.large.push(object) > MAX_SORTED_ENTRIES) this.large.shift();
+  private isConstant(object: object): boolean {
+    return this.constants.size > 0 && this.constants.has(object);
   }
 
   private replace(object: Fields): Fields {

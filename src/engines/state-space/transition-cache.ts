@@ -1,7 +1,7 @@
-import { CopyingStepper } from '../../model/copying-step.js';
+import { CopyingStepper, type DiscardingSink } from '../../model/copying-step.js';
 import { type Effect, handlerName, type NodeEvent } from '../../model/event.js';
 import { createImpurityError, findKeyOrderHandlers, type Local, localStep } from '../../model/local-step.js';
-import type { DirectStepper, EffectSink } from '../../model/local-step-fast-path.js';
+import type { DirectStepper } from '../../model/local-step-fast-path.js';
 import type { NodeEnd, System } from '../../model/system.js';
 import { firstDifference, type Value } from '../../model/value.js';
 import { runMuted } from '../../util/mute-console.js';
@@ -88,7 +88,10 @@ export class TransitionCache {
   constructor(system: System, checksAll = false, variants: readonly System[] = [], showsStates = true) {
     this.system = system;
     this.events = new EventTable(system.nodes);
-    const sink: EffectSink = {
+    const sink: DiscardingSink = {
+      discard: () => {
+        this.effects = [];
+      },
       send: (_, to, message) => this.effects.push({ action: 'send', to, message }),
       setTimer: (_, name, delay) => this.effects.push({ action: 'setTimer', name, delay }),
       cancelTimer: (_, name) => this.effects.push({ action: 'cancelTimer', name }),

@@ -79,7 +79,7 @@ const createRare = (rarely, later = (_me, _node) => {}) =>
     nodes: 2,
     inputs: [{ jobs: [] }, { jobs: [] }],
     role: machine({
-      state: () => ({ salt: 0, data: {}, list: [] }),
+      state: () => ({ salt: 0, data: {}, list: [], rounds: { 1: 0 } }),
       start(_, node) {
         node.toss('salt', 1e6);
       },
@@ -127,6 +127,16 @@ describe('on a rare branch', () => {
         node.decide(Object.keys(me.data)[0]);
         me.data = {};
       },
+    ],
+    [
+      'the order of a tally inside a dictionary by round',
+      (me) => void Object.assign(me.rounds, { 2: { tea: 1, coffee: 1 } }),
+      (me, node) => node.decide(Object.keys(me.rounds[2])[0]),
+    ],
+    [
+      'the order of words that join a dictionary of numbers',
+      (me) => void Object.assign(me.rounds, { tea: 1, coffee: 1 }),
+      (me, node) => node.decide(Object.keys(me.rounds)[1]),
     ],
     [
       'the order of added fields',
