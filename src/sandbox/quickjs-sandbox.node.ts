@@ -1,5 +1,6 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { NOT_STARTED, NotStarted } from '../assignments/shared/feedback.js';
+import { deepEqual } from '../model/value.js';
 import { ArgumentError } from '../util/errors.js';
 import { noteSourceUse } from '../util/nondeterminism.js';
 import { CallSample } from './call-sample.js';
@@ -179,7 +180,10 @@ export class Sandbox {
   /** Whether a sample of the calls since the checkpoint gives the same results in reverse order. */
   replayCalls(): boolean {
     try {
-      return this.sample.calls.toReversed().every(({ request, reply }) => this.send(request) === reply);
+      // A machine that has learned of a constant in its state returns that, with its keys in their own order.
+      return this.sample.calls
+        .toReversed()
+        .every(({ request, reply }) => deepEqual(JSON.parse(this.send(request)), JSON.parse(reply)));
     } catch {
       return false;
     }

@@ -5,6 +5,7 @@ const HELPERS = `
 import { check, machine, send } from 'quorumlab';
 const { random } = Math;
 const drawnOutside = random();
+let calls = 0;
 function listLoyal(me: { loyal: number[] }, nodes: number, traitors: number[]) {
   for (let id = 0; id < nodes; id++) if (!traitors.includes(id)) me.loyal.push(id);
 }`;
@@ -27,6 +28,11 @@ async function gradeTraitor(statement: string) {
 
 test('a machine() answer earns its points, although its cell draws a random number outside the handlers', async () => {
   expect(await gradeTraitor('')).toMatchObject({ verdict: 'right', points: 3 });
+});
+
+test('an answer earns its points if only the order of its keys differs between calls', async () => {
+  const statement = 'Object.assign(me, { pair: calls++ < 3 ? { a: 1, b: 1 } : { b: 1, a: 1 } });';
+  expect(await gradeTraitor(statement)).toMatchObject({ verdict: 'right', points: 3 });
 });
 
 test.each([
