@@ -7,9 +7,9 @@ function copy<Data>(value: Data): Data {
     return value;
   if (Array.isArray(value)) return value.map(copy) as Data;
   if (Object.getPrototypeOf(value) !== Object.prototype) throw new Error('A value is not plain data.');
-  const result = {} as Data;
+  const result: Record<string, unknown> = {};
   for (const key in value) result[key] = copy(value[key]);
-  return result;
+  return result as Data;
 }
 
 const random = seedrandom.alea('1');

@@ -13,7 +13,7 @@ import {
 import { waitForWorkers } from './wait-for-workers.js';
 
 /** Node 0 tells the others its input, and they decide what they hear, which a traitor can exploit. */
-const follower = machine({
+const follower = machine<{ heard: boolean[] }, { type: 'Order'; bit: number }, number>({
   state: () => ({ heard: [] }),
   start: (_, node) => (node.id === 0 ? node.toEveryone({ type: 'Order', bit: node.input }) : undefined),
   on: {
@@ -25,7 +25,8 @@ const follower = machine({
   },
 });
 const combined = together({ follower });
-const build = ({ nodes }) => system({ nodes, role: combined, inputs: Array(nodes).fill(1) });
+const build = ({ nodes }: { nodes: number }) =>
+  system({ nodes, role: combined, inputs: Array(nodes).fill(1) });
 
 const grid = { nodes: 4, traitors: [0, 1], loss: [0, 0.1, 0.3] };
 const small = { trials: 60, plans: 6, limits: { steps: 2_000 } };
@@ -44,7 +45,7 @@ test.each([
 test('compare silently stays on one thread if a protocol cannot be copied', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   const sizes = new WeakMap([[build, 3]]);
-  const uncopyable = () => build({ nodes: sizes.get(build) });
+  const uncopyable = () => build({ nodes: sizes.get(build) as number });
   const alone = compare({ uncopyable }, { loss: grid.loss }, { ...small, workers: 1 });
   const batches = waitForWorkers();
   const rows = compare({ uncopyable }, { loss: grid.loss }, { ...small, workers: 2 });

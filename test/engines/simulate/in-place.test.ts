@@ -4,9 +4,13 @@ import { AuditedSimulation } from '../../../dist/engines/simulate/audited-simula
 import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';
 import { trialStreams } from '../../../dist/engines/simulate/random-streams.js';
 import {
+  type AnyRole,
+  type Context,
+  type End,
   machine,
   role,
   run,
+  type System,
   sample,
   send,
   silent,
@@ -20,7 +24,7 @@ import { Draw } from '../draw.js';
 import { drawBothStyles } from '../random-machines.js';
 
 /** Returns the end of each trial, and the number of trials that ran in place. */
-function listEnds(target, trials, checksAll) {
+function listEnds(target: System, trials: number, checksAll: boolean) {
   const audited = new AuditedSimulation(target, { maxEvents: 2_000, until: Infinity, checksAll });
   let inPlace = 0;
   const ends = Array.from({ length: trials }, (_, trial) =>
@@ -35,7 +39,7 @@ function listEnds(target, trials, checksAll) {
   return { ends, inPlace: audited.mayRunInPlace ? inPlace : 0, tally: audited.checked.tally };
 }
 
-function expectSameEnds(target, trials) {
+function expectSameEnds(target: System, trials: number) {
   const { inPlace, ...actual } = listEnds(target, trials, false);
   const { inPlace: _, ...expected } = listEnds(target, trials, true);
   expect(actual).toEqual(expected);
@@ -44,7 +48,7 @@ function expectSameEnds(target, trials) {
 
 test('generated machines end every trial as on the checked path, alone, combined and beside other roles', () => {
   const draw = new Draw(`in place ${SEED}`);
-  const listener = machine({
+  const listener = machine<{ heard: number[] }, { type: 'A'; log: number[] }>({
     state: () => ({ heard: [] }),
     on: {
       A(me, message) {
@@ -55,15 +59,15 @@ test('generated machines end every trial as on the checked path, alone, combined
   });
   for (let i = 0; i < 24; i++) {
     const styles = drawBothStyles(draw, { fuel: 8, modulus: 1_000_003 });
-    const kind = (['alone', 'combined', 'mixed'] as const)[i % 3];
-    const roles = {
+    const kind = (['alone', 'combined', 'mixed'] as const)[i % 3] ?? 'alone';
+    const roles: AnyRole[] = {
       alone: [styles.machine, styles.machine, styles.machine],
       combined: Array(3).fill(together({ second: listener, first: together({ inner: styles.machine }) })),
       mixed: [styles.machine, styles.role, styles.machine, silent],
     }[kind];
     const target = system({
       nodes: roles.length,
-      role: (id) => roles[id],
+      role: (id) => roles[id] as AnyRole,
       inputs: roles.map((_, id) => `input ${id}`),
       network: { loss: 0.2, duplication: draw.one([0, 0.3]), delay: uniform(1, 3), fifo: draw.chance(0.5) },
       faults: { crash: [{ node: draw.below(3), at: draw.one([0, 2]), recoverAfter: 1, chance: 0.5 }] },
@@ -73,12 +77,17 @@ test('generated machines end every trial as on the checked path, alone, combined
   }
 });
 
+type State = { salt: number; data: Record<string, number>; list: unknown[]; rounds: Record<number, unknown> };
+type Note = { type: 'Note'; first?: object | undefined };
+type Input = { jobs: number[] };
+type Handler = (me: State, node: Context<Note, Input>) => void;
+
 /** Node 0 calls `rarely` in one trial of 40, and `later` a step afterwards. The first toss keeps steps from recurring. */
-const createRare = (rarely, later = (_me, _node) => {}) =>
+const createRare = (rarely: Handler, later: Handler = () => {}) =>
   system({
     nodes: 2,
     inputs: [{ jobs: [] }, { jobs: [] }],
-    role: machine({
+    role: machine<State, Note, Input>({
       state: () => ({ salt: 0, data: {}, list: [], rounds: { 1: 0 } }),
       start(_, node) {
         node.toss('salt', 1e6);
@@ -101,10 +110,10 @@ const createRare = (rarely, later = (_me, _node) => {}) =>
   });
 
 describe('on a rare branch', () => {
-  const EMPTY = [];
+  const EMPTY: number[] = [];
   const TABLE = new Map([['row', { cells: [] }]]);
 
-  test.each([
+  test.each<[string, Handler, Handler | undefined]>([
     [
       'a constant that is stored and then changed',
       (me) => void Object.assign(me, { list: EMPTY }),
@@ -112,36 +121,36 @@ describe('on a rare branch', () => {
     ],
     [
       'a constant inside a map',
-      (me) => void Object.assign(me, { list: TABLE.get('row').cells }),
+      (me) => void Object.assign(me, { list: TABLE.get('row')?.cells }),
       (me, node) => node.decide(me.list.push(1)),
     ],
     [
       'the order of a dictionary',
       (me) => void Object.assign(me.data, { tea: 1, coffee: 1 }),
-      (me, node) => node.decide(Object.keys(me.data)[0]),
+      (me, node) => node.decide(String(Object.keys(me.data)[0])),
     ],
     [
       'the order of a dictionary that is cleared afterwards',
       (me) => void Object.assign(me.data, { tea: 1, coffee: 1 }),
       (me, node) => {
-        node.decide(Object.keys(me.data)[0]);
+        node.decide(String(Object.keys(me.data)[0]));
         me.data = {};
       },
     ],
     [
       'the order of a tally inside a dictionary by round',
       (me) => void Object.assign(me.rounds, { 2: { tea: 1, coffee: 1 } }),
-      (me, node) => node.decide(Object.keys(me.rounds[2])[0]),
+      (me, node) => node.decide(String(Object.keys(me.rounds[2] as object)[0])),
     ],
     [
       'the order of words that join a dictionary of numbers',
       (me) => void Object.assign(me.rounds, { tea: 1, coffee: 1 }),
-      (me, node) => node.decide(Object.keys(me.rounds)[1]),
+      (me, node) => node.decide(String(Object.keys(me.rounds)[1])),
     ],
     [
       'the order of added fields',
       (me) => void Object.assign(me, { added: 1 }),
-      (me, node) => node.decide(Object.keys(me)[0]),
+      (me, node) => node.decide(String(Object.keys(me)[0])),
     ],
     ['the order in a message', (_, node) => node.send(1, { type: 'Note', first: { b: 1, a: 1 } }), undefined],
     [
@@ -160,7 +169,7 @@ describe('on a rare branch', () => {
   test('a constant that is changed in the step that stores it is restored', () => {
     const target = createRare((me) => void Object.assign(me, { list: EMPTY }).list.push(1));
     const audited = new AuditedSimulation(target, { maxEvents: 100, until: Infinity });
-    const lengths = [];
+    const lengths: number[] = [];
     for (let trial = 0; audited.mayRunInPlace; trial++) {
       audited.run(trial, trialStreams(SEED), (simulation, stream) => {
         if (simulation === audited.checked) lengths.push(EMPTY.length);
@@ -170,8 +179,8 @@ describe('on a rare branch', () => {
     expect(lengths).toEqual([0]);
   });
 
-  test.each([
-    ['an exception', (me) => me.missing.field, /threw|Cannot read/],
+  test.each<[string, Handler, RegExp]>([
+    ['an exception', (me) => void (me.list[9] as State).salt, /threw|Cannot read/],
     ['chance', (_, node) => node.decide(Math.random() < 2), /Math\.random/],
     ['the clock', (_, node) => node.decide(Date.now() > 0), /Date\.now/],
     ['a changed input', (_, node) => node.decide(node.input.jobs.push(1)), /input is read-only/],
@@ -209,12 +218,13 @@ describe('on a rare branch', () => {
       /endless loop/,
     ],
   ])('%s is refused in the words of the checked path', (_, rarely, pattern) => {
-    const explain = (checksAll) => {
+    const explain = (checksAll: boolean): string | null => {
       try {
         countOutcomes(createRare(rarely), { trials: 250 }, { checksAll });
       } catch (error) {
-        return error.message;
+        return (error as Error).message;
       }
+      return null;
     };
     const message = explain(false);
     expect(message).toMatch(pattern);
@@ -223,10 +233,10 @@ describe('on a rare branch', () => {
 });
 
 /** With the given chance, the node picks the first key of a dictionary that is too large to be sorted in place. */
-const createPicker = ({ chance }) =>
+const createPicker = ({ chance }: { chance: number }) =>
   system({
     nodes: 1,
-    role: machine({
+    role: machine<{ seen: Record<string, number> }, never>({
       state: () => ({ seen: {} }),
       start: (_, node) => node.toss('coin', 1e6),
       toss: {
@@ -235,15 +245,15 @@ const createPicker = ({ chance }) =>
           if (face < chance * 1e6) node.setTimer('pick', 1);
         },
       },
-      timer: { pick: (me, node) => node.decide(Object.keys(me.seen)[0]) },
+      timer: { pick: (me, node) => node.decide(String(Object.keys(me.seen)[0])) },
     }),
-    outcomes: { first: ({ nodes }) => nodes[0].decided === 'key 1' },
+    outcomes: { first: ({ nodes }: End) => nodes[0]?.decided === 'key 1' },
   });
 
 test('a sample is counted again if a late audit finds that the order of a large dictionary matters', () => {
   const build = () => createPicker({ chance: 0.25 });
-  const isLate = (seed) => [0, 1].every((trial) => !run(build(), { seed, trial }).outcomes.first);
-  const options = { trials: 4_000, seed: [1, 2, 3, 4, 5, 6].find(isLate) };
+  const isLate = (seed: number) => [0, 1].every((trial) => !run(build(), { seed, trial }).outcomes.first);
+  const options = { trials: 4_000, seed: [1, 2, 3, 4, 5, 6].find(isLate) as number };
   expect(countOutcomes(build(), options).isDisputed).toBe(true);
   const sampled = sample(build(), options);
   expect(sampled.first.count).toBe(countOutcomes(build(), options, { checksAll: true }).outcomes.first);
@@ -255,12 +265,12 @@ test('a sweep counts its earlier points again if an audit fails at a later one',
   const expected = countOutcomes(createPicker({ chance: 0.05 }), { trials: 200 }, { checksAll: true })
     .outcomes.first;
   expect(expected).toBeGreaterThan(0);
-  expect(points[0].sample.first.count).toBe(expected);
+  expect(points[0]?.sample.first.count).toBe(expected);
 });
 
 test('an object in two places is refused even if it matters only after the state has grown large', () => {
-  const late = machine({
-    state: () => ({ log: [], acks: Array(2).fill([]) }),
+  const late = machine<{ log: object[]; acks: [number[], number[]] }, never>({
+    state: () => ({ log: [], acks: Array(2).fill([]) as never }),
     start: (_, node) => node.setTimer('tick', 1),
     timer: {
       tick(me, node) {
@@ -286,7 +296,7 @@ test('a machine takes the checked path if its handlers could hide a constant, or
       false,
     ).inPlace,
   ).toBe(0);
-  const { roles } = createRare(() => {});
-  const wrapped = role({ ...roles[0], start: (self) => roles[0].start(self) });
+  const inner = createRare(() => {}).roles[0] as AnyRole;
+  const wrapped = role({ ...inner, start: (self) => inner.start(self) });
   expect(listEnds(system({ nodes: 2, role: wrapped }), 10, false).inPlace).toBe(0);
 });
