@@ -20,8 +20,9 @@ export type Steps<Result> = Generator<Progress, Result, undefined>;
 const FIRST_DRAW_MS = 300;
 const SLOW_CELL_MS = 1_000;
 const REDRAW_MS = 100;
-/** The time needed for a useful estimate of the remaining time. */
+/** The time and the share of the work that a useful estimate of the remaining time needs. The first steps are the slowest. */
 const ESTIMATE_AFTER_MS = 500;
+const ESTIMATE_AFTER_SHARE = 0.05;
 /** The interval at which the loop yields, so that the kernel can handle an interrupt. */
 const YIELD_MS = 10;
 
@@ -137,7 +138,7 @@ function renderProgress(progress: Progress, now: number, started: number, first:
     const { done, of, unit } = progress;
     const amount = unit ? `${formatCount(done)}${unit}` : `${formatCount(done)} of ${formatCount(of)}`;
     const bar = `<progress max="${of}" value="${done}"></progress> ${amount}`;
-    if (now - first.at < ESTIMATE_AFTER_MS || done === first.done || done === of) return bar;
+    if (now - first.at < ESTIMATE_AFTER_MS || done - first.done < of * ESTIMATE_AFTER_SHARE || done === of) return bar;
     const rate = ((done - first.done) / (now - first.at)) * 1000;
     const pace = rate >= 100 && !unit ? `, ${formatCount(rate)} a second` : '';
     const seconds = Math.ceil((of - done) / rate);
@@ -146,9 +147,9 @@ function renderProgress(progress: Progress, now: number, started: number, first:
   if ('undecided' in progress) {
     const { states, waiting, undecided } = progress;
     return [
-      `<progress></progress> ${formatCount(states)} states`,
+      `<progress></progress> Computing an exact probability: ${formatCount(states)} states`,
       `${formatCount(waiting)} waiting`,
-      `${formatPercent(undecided, 1)} undecided`,
+      `${formatPercent(undecided, 1)} of the probability left`,
     ].join(', ');
   }
   const { states, depth, waiting, bytes } = progress;
