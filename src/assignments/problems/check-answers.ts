@@ -51,7 +51,7 @@ export function checkBreak(problem: Problem, script: unknown): Finding {
  * Checks that a repair is safe in every run, makes progress, and keeps the features. The features' scripts follow the key's
  * design, so a repair that fails only those is left to the marker.
  *
- * @param options.showsRuns whether to show a run that violates safety. For an unchanged protocol, that is the break.
+ * @param options.showsRuns whether to show a run in which the repair fails. The same run may break the given protocol.
  */
 export function checkRepair(
   problem: Problem,
@@ -63,7 +63,7 @@ export function checkRepair(
   const safety = catchFinding(() => checkSafety(problem, roles));
   if (safety.verdict !== 'right') return showsRuns ? safety : withholdRun(safety);
   const progress = catchFinding(() => checkProgress(problem, roles));
-  if (progress.verdict !== 'right') return progress;
+  if (progress.verdict !== 'right') return showsRuns ? progress : withholdRun(progress);
   const searched = `${safety.message} ${progress.message}`.trimEnd();
   const deviation = findDeviation(problem, roles);
   return deviation === undefined
@@ -89,7 +89,8 @@ function checkSafety(problem: Problem, roles: Roles): Finding {
   const { value, voters } = problem.unanimity;
   const isAvoided = always('validity', (at) => !decisionsIn(at).some((one) => deepEqual(one, value)));
   for (const voter of voters) {
-    const silent = search([isAvoided], [voter]);
+    // Without `property`, `describeWithoutRun` keeps this message.
+    const { property: _, ...silent } = search([isAvoided], [voter]);
     const message = `Your protocol can decide ${describeValue(value)} without the vote of ${voter}, which violates validity.`;
     if (silent.verdict !== 'right') return silent.verdict === 'wrong' ? { ...silent, message } : silent;
   }
@@ -106,21 +107,18 @@ function checkProgress(problem: Problem, roles: Roles): Finding {
   return verify(createSystem(problem, roles, silent), { limits: LIMITS, names, properties: [progress] });
 }
 
-const VIOLATION = /^The run below violates '(agreement|validity)'/;
-
-/** Returns the feedback to show instead of one whose run could answer part (a), or undefined if there is no need. */
-export function rewordWithoutRun(message: string): string | undefined {
-  const property = VIOLATION.exec(message)?.[1];
-  return (
-    property &&
-    `Some run of your protocol violates ${property}. It could answer part (a), so it is shown only after the check of that part has passed.`
-  );
-}
+/** Returns a message for a failed repair that can be read without its run. */
+export const describeWithoutRun = ({ run, property, message }: Finding): string =>
+  run && property !== undefined ? `Some run of your protocol violates ${property}.` : message;
 
 function withholdRun(finding: Finding): Finding {
-  const { run: _, witness: __, names: ___, ...rest } = finding;
-  const message = rewordWithoutRun(finding.message);
-  return message === undefined ? finding : { ...rest, message };
+  const { run, witness: _, names: __, ...rest } = finding;
+  if (!run) return finding;
+  const problem = describeWithoutRun(finding).replace(/[^.!?]$/, '$&.');
+  return {
+    ...rest,
+    message: `${problem} The run could answer part (a), so it is shown only after the check of that part has passed.`,
+  };
 }
 
 /** Finds a feature's script in which a repair does not act like the key's. */

@@ -3,7 +3,7 @@ import { assignment, writtenAnswer } from '../authoring/assignment.js';
 import type { AnyAssignment, WrittenAnswer } from '../authoring/definition.js';
 import { NO_CASE } from '../authoring/individual-cases.js';
 import { getGradedStudent } from '../shared/per-student-questions.js';
-import { checkBreak, checkRepair } from './check-answers.js';
+import { checkBreak, checkRepair, describeWithoutRun } from './check-answers.js';
 import type { Problem } from './problem.js';
 
 /** Stands in for a student's rubric where the grader cannot tell which problem an answer is for. */
@@ -43,11 +43,13 @@ export function defineHomework(name: string, problem: Problem | null): (AnyAssig
       name: repairCheck,
       id: repairId,
       points: 4,
-      // The grader reuses these checks for other notebooks, so it withholds the run itself, once it has both grades.
-      checks: (roles) =>
-        problem
-          ? checkRepair(problem, roles, { showsRuns: isBroken || getGradedStudent() !== null })
-          : NO_CASE,
+      checks(roles) {
+        if (problem === null) return NO_CASE;
+        if (getGradedStudent() === null) return checkRepair(problem, roles, { showsRuns: isBroken });
+        // The grader reuses these checks for other notebooks, so it withholds the run itself, once it has both grades.
+        const finding = checkRepair(problem, roles, { showsRuns: true });
+        return { ...finding, message: describeWithoutRun(finding) };
+      },
     }),
     writtenAnswer({
       id: explanationId,

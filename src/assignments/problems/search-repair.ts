@@ -1,9 +1,10 @@
-/** Searches the runs of a repair for a violation of safety, within bounds if it has infinitely many states. */
+/** Searches the runs of a repair for a violation of safety. Only a search that covers every run lets it pass. */
 import type { ExploreOptions } from '../../engines/explore/explore.js';
 import { computeClosure } from '../../engines/explore/reduction/local-reachability.js';
 import { applyFaults, resolveFaults } from '../../engines/state-space/fault-rules.js';
 import type { Property } from '../../engines/state-space/properties.js';
 import { type AnyHandler, normalizeStep, wrapHandlers } from '../../model/role.js';
+import { ProtocolError } from '../../util/errors.js';
 import { verify } from '../authoring/verify.js';
 import type { Finding } from '../shared/feedback.js';
 import { createSystem, listNames, type Problem, type Roles } from './problem.js';
@@ -20,8 +21,10 @@ const UNREDUCED_STATES = { loyal: 1_000_000, traitor: 10_000 };
 const TOO_MANY_STATES: Finding = {
   verdict: 'not checked',
   message:
-    'The search cannot finish, because repeated messages give a node too many different states. Ignore a repeated message instead of storing or counting it, and keep lists sorted.',
+    'The search cannot finish, because a node has too many different states. Record each voter only once, so that no list keeps growing, and remove any log. Ignore a repeated message instead of storing or counting it, and keep lists sorted.',
 };
+
+const LONG_LIST = new Error('A list is too long.');
 
 /** @param silent the names of nodes that do nothing */
 type Search = (properties: readonly Property[], silent?: readonly string[]) => Finding;
@@ -39,7 +42,7 @@ export function prepareSearch(problem: Problem, roles: Roles): Search {
 
   // Analysing an endless list takes minutes, so this trial ends at the first long one.
   let isEndless = false;
-  const watched = ignoreEvents(roles, (longest) => {
+  const watched = limitLists(roles, (longest) => {
     isEndless ||= longest > 3 * length;
     return isEndless;
   });
@@ -49,18 +52,24 @@ export function prepareSearch(problem: Problem, roles: Roles): Search {
       if (finding.verdict !== 'not checked' || !faults.byzantine) return finding;
       // A traitor repeats itself without end, so a repair that answers each repetition has infinitely many states.
       const bounded = createSearch(roles, { ...SEARCH, limits: { ...LIMITS, copies: 1 } })(...given);
-      return stateBound(bounded, 'at most one copy of each message is in transit', finding);
+      return bounded.run ? bounded : finding;
     };
   }
-  const limited = ignoreEvents(roles, (longest) => longest > length);
-  if (isReducible(problem, limited)) {
-    const bound = `no list in a node's state grows beyond ${length} entries`;
-    return (...given) => stateBound(createSearch(limited)(...given), bound, TOO_MANY_STATES);
-  }
   const states = UNREDUCED_STATES[faults.byzantine ? 'traitor' : 'loyal'];
-  return (...given) => {
+  const searchUnreduced: Search = (...given) => {
     const finding = createSearch(roles, { limits: { states } })(...given);
     return finding.verdict === 'not checked' ? TOO_MANY_STATES : finding;
+  };
+  // A list may be endless only under repetitions that no run has. A search that never meets the limit is exact.
+  const limited = limitLists(roles, (longest) => longest > length);
+  if (!isReducible(problem, limited)) return searchUnreduced;
+  return (...given) => {
+    try {
+      return createSearch(limited)(...given);
+    } catch (error) {
+      if (error instanceof ProtocolError && error.cause === LONG_LIST) return searchUnreduced(...given);
+      throw error;
+    }
   };
 }
 
@@ -71,25 +80,19 @@ function isReducible(problem: Problem, roles: Roles): boolean {
   return !('reason' in computeClosure(applyFaults(system, rules), rules));
 }
 
-/** A run that a bounded search has found is real, but one that it has missed may exist. */
-function stateBound(finding: Finding, bound: string, undecided: Finding): Finding {
-  if (finding.run) return finding;
-  if (finding.verdict !== 'right') return undecided;
-  return { ...finding, message: `${finding.message} That covers only the runs in which ${bound}.` };
-}
-
 /**
- * Makes the roles ignore some events, as if those had never happened.
+ * Makes a handler throw `LONG_LIST` instead of growing a list too far.
  *
- * @param isIgnored gets the length of the state's longest list if the event would increase that, and otherwise 0
+ * @param isTooLong gets the length of the state's longest list if the event would increase that, and otherwise 0
  */
-function ignoreEvents(roles: Roles, isIgnored: (longest: number) => boolean): Roles {
+function limitLists(roles: Roles, isTooLong: (longest: number) => boolean): Roles {
   const wrap =
     (handler: AnyHandler): AnyHandler =>
     (me, ...rest) => {
       const step = handler(me, ...rest);
       const longest = measureLongestList(normalizeStep(step)[0]);
-      return isIgnored(longest > measureLongestList(me) ? longest : 0) ? [me] : step;
+      if (isTooLong(longest > measureLongestList(me) ? longest : 0)) throw LONG_LIST;
+      return step;
     };
   return Object.fromEntries(
     Object.entries(roles).map(([name, role]) => [name, { ...role, ...wrapHandlers(role, wrap) }]),

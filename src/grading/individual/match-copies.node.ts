@@ -1,5 +1,4 @@
 /** Finds the stored copy against which a submission is graded. The task that a submission itself contains is never trusted. */
-import { rewordWithoutRun } from '../../assignments/problems/check-answers.js';
 import { nameParts } from '../../assignments/problems/homework.js';
 import { formatDifference, listCriteria, listRequirements } from '../../assignments/problems/problem-text.js';
 import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
@@ -172,7 +171,7 @@ function combineMatches(
     addKeys: (attempts) =>
       attempts.map((attempt) => {
         const match = byAssignment.get(attempt.id);
-        return addKey(presentRepair(attempt, attempts, match), attempts, match);
+        return addKey(presentRepair(withholdRun(attempt, attempts, match), match), attempts, match);
       }),
   };
 }
@@ -186,12 +185,21 @@ function getOwnHandout({ handout, copy }: Match, course: CourseChecks): Handout 
   };
 }
 
-/** Shows the marker only what a repair changes, and shows the student its counterexample only if the break is right. */
-function presentRepair(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {
+/** Removes the figure from the feedback on a failed repair unless the break is right, since its run could be a break. */
+function withholdRun(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {
+  if (match?.copy?.solved === undefined) return attempt;
+  const { breakId, repairId } = nameParts(match.handout.name);
+  const hasFailed = attempt.id === repairId && ['wrong', 'wrong shape'].includes(attempt.verdict);
+  const isBroken = all.some(({ id, verdict }) => id === breakId && verdict === 'right');
+  const { html: _, ...plain } = attempt;
+  return hasFailed && !isBroken ? plain : attempt;
+}
+
+/** Shows the marker only what a repair changes. */
+function presentRepair(attempt: Attempt, match: Match | undefined): Attempt {
   const problem = match?.copy?.solved?.problem;
   if (match === undefined || problem === undefined || attempt.review === undefined) return attempt;
-  const { breakId, repairId } = nameParts(match.handout.name);
-  if (attempt.id !== repairId) return attempt;
+  if (attempt.id !== nameParts(match.handout.name).repairId) return attempt;
   const versions = attempt.review.versions.map((version) => {
     const answer = version.cells.map(({ source }) => source).join('\n');
     const source = formatDifference(writeRepairCell(match.handout.name, problem), answer);
@@ -199,11 +207,7 @@ function presentRepair(attempt: Attempt, all: readonly Attempt[], match: Match |
       ? version
       : { ...version, cells: [{ isCode: true, source, outputs: [], attachments: {} }] };
   });
-  const shown = { ...attempt, review: { ...attempt.review, versions } };
-  const isBroken = all.some(({ id, verdict }) => id === breakId && verdict === 'right');
-  const message = isBroken ? undefined : rewordWithoutRun(attempt.message);
-  const { html: _, ...plain } = shown;
-  return message === undefined ? shown : { ...plain, message };
+  return { ...attempt, review: { ...attempt.review, versions } };
 }
 
 function addKey(attempt: Attempt, all: readonly Attempt[], match: Match | undefined): Attempt {

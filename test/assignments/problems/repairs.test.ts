@@ -124,7 +124,7 @@ test.each<[string, string, keyof typeof families, string | RegExp, string]>([
   ],
   [
     'a witness that echoes its value again',
-    'right',
+    'not checked',
     'broadcast',
     'S || me.backed !== null',
     'S || (me.backed ?? value) !== value',
@@ -194,17 +194,41 @@ test.each<[keyof typeof families, string, string, string]>([
     'PARTICIPANTS.every((p) => me.votes.includes(p))',
   ],
   ['reportsTwice', 'right', 'isInfoQuorum(me.heard)', 'isInfoQuorum([...new Set(me.heard)])'],
-  ['echoesTwice', 'right', 'return nodes.length', 'return new Set(nodes).size'],
-  ['echoesTwice', 'wrong', 'return nodes.length', 'return new Set(nodes).size > 1 && nodes.length'],
+  ['echoesTwice', 'not checked', 'return nodes.length', 'return new Set(nodes).size'],
 ])(
   'counting the distinct voters of a list that keeps repetitions, in %s, is %s',
   async (name, verdict, old, edited) => {
     const { problem } = await getProblem(name);
     const finding = await judgeSource(problem, problem.source.replace(old, edited));
     expect(finding.verdict, finding.message).toBe(verdict);
-    expect(finding.message).toMatch(verdict === 'right' ? /only the runs in which no list/ : /agreement/);
+    expect(finding.message).toMatch(
+      verdict === 'right' ? /exhaustive search/ : /^The search cannot finish.*each voter only once/,
+    );
   },
 );
+
+test('a log in the state does not hide the fault of an unchanged protocol', async () => {
+  const { problem } = await getProblem('commit');
+  const source = problem.source
+    .replace('voted: false,', 'voted: false, log: [],')
+    .replace('Prepare(me, message, from, node) {', "$& me.log.push('got', 'Prepare', 'from', from, 'now');");
+  expect(await judgeSource(problem, source)).toMatchObject({ verdict: 'wrong', property: 'agreement' });
+});
+
+test('the run that leads to a failed assertion is withheld too', async () => {
+  const { problem } = await getProblem('commit');
+  const source = problem.source.replace(
+    'function finish(me: Participant, node: Node, value: Choice) {',
+    "$& if ((me.decision ?? value) !== value) throw new Error('reversed');",
+  );
+  expect(await judgeSource(problem, source)).toMatchObject({
+    verdict: 'wrong shape',
+    run: expect.anything(),
+  });
+  const withheld = await judgeSource(problem, source, false);
+  expect(withheld.message).toMatch(/reversed.*could answer part \(a\)/s);
+  expect(withheld).not.toHaveProperty('run');
+});
 
 test('a repair that counts every repetition of a traitor is told to ignore them', async () => {
   const { problem, key } = await getProblem('echoesTwice');
