@@ -92,12 +92,16 @@ export async function releaseNotebooks(
   // The whole class gets a zip or a repository.
   const isShared = isZip || git === true;
   const folder = isShared ? join(course, 'individual') : to;
-  await (isZip ? writeZip : git ? commitCopies : writeFolder)(to, common);
+  if (common.size > 0) await (isZip ? writeZip : git ? commitCopies : writeFolder)(to, common);
+  else if (isShared)
+    stdout.write(
+      `The course has no common notebooks, so ${isZip ? `${to} is not written` : 'nothing is committed'}.\n`,
+    );
   await writeFolder(folder, individual);
   if (moodleFeedback !== undefined) await writeZip(moodleFeedback, addressCopies(own, participants));
   if (own.length === 0) return;
   stdout.write(
-    `${folder} has everybody's individual copies${isShared ? `, which are not in ${isZip ? to : 'the commit'}` : ''}. Give each student only their own${moodleFeedback ? '' : ', for example with --moodle-feedback'}.\n`,
+    `${folder} has everybody's individual copies${isShared && common.size > 0 ? `, which are not in ${isZip ? to : 'the commit'}` : ''}. Give each student only their own${moodleFeedback ? '' : ', for example with --moodle-feedback'}.\n`,
   );
   const leftOver = git && [...individual.keys()].find((path) => existsSync(join(to, path)));
   if (leftOver)

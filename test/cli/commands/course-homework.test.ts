@@ -1,6 +1,6 @@
 /** Individual copies, from `course release` to the grades. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
@@ -99,7 +99,7 @@ test('a counterexample is shown only after a right break, and the marker gets a 
   );
   await quorumlab(['grade', '.', '--workers', '1'], { cwd: course.cwd });
   const readRepair = (name: string) => course.read(`results/students/${name}.html`).split('<h3>')[2];
-  expect(readRepair('Ada')).toMatch(/run below violates.*<img/s);
+  expect(readRepair('Ada')).toMatch(/violates agreement.*<img/s);
   expect(readRepair('Bob')).toMatch(/Some run of your protocol violates agreement/);
   expect(readRepair('Bob')).not.toMatch(/<svg|<img|run below/);
   expect(readRepair('Eve')).toMatch(/Awaits your teacher.*Agreement holds/);
@@ -109,6 +109,29 @@ test('a counterexample is shown only after a right break, and the marker gets a 
   expect(text).toMatch(/^\+ .*=== VOTERS .*&lt;all/m);
   expect(text).not.toContain('type Message');
   expect(text).toContain('A bare majority elects a candidate.');
+});
+
+test('a course without common notebooks gets no zip or commit, and a run to an error is withheld', async () => {
+  const course = createCourse(
+    { hw: 'election' },
+    { 'assignments/election.ts': family, 'roster.csv': 'Name\nAda\n' },
+  );
+  for (const [target, flags, notice] of [
+    ['repo', ' --git', /nothing is committed/],
+    ['all.zip', '', /all.zip is not written/],
+  ] as const) {
+    const { code, stdout } = await course.release(`--to ${target}${flags}`);
+    expect([code, existsSync(join(course.cwd, target))]).toEqual([0, false]);
+    expect(stdout).toMatch(notice);
+  }
+  renameSync(join(course.cwd, 'individual'), join(course.cwd, 'out'));
+  course.submit('Ada', 'Ada', (source) =>
+    source.replace('if (me.hasVoted) return;', "if (me.hasVoted) throw new Error('asked twice');"),
+  );
+  await quorumlab(['grade', '.', '--workers', '1'], { cwd: course.cwd });
+  const feedback = course.read('results/students/Ada.html').split('<h3>')[2];
+  expect(feedback).toMatch(/wrong shape.*asked twice/s);
+  expect(feedback).not.toMatch(/<svg|<img|these steps/);
 });
 
 test("a common zip or commit has no individual copy, and Moodle's archive gives each student only their own", async () => {
