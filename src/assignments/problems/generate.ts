@@ -45,12 +45,17 @@ interface Candidate {
  * Generates the problem that a seed selects. The idea is drawn first, so that all ideas are equally frequent, and then
  * variants until one suits it.
  *
+ * @param turn selects the vocabulary, counting round the family's list. Default: the seed selects it.
  * @throws ArgumentError if the family has a mistake, such as a variant that is not correct or an idea that breaks none
  */
-export async function generateProblem(family: ProblemFamily, seed: string): Promise<SolvedProblem> {
+export async function generateProblem(
+  family: ProblemFamily,
+  seed: string,
+  turn?: number,
+): Promise<SolvedProblem> {
   try {
     const pick = createPicker(`${family.name} ${seed}`);
-    return await plantFault(family, pick(family.ideas), pick);
+    return await plantFault(family, pick(family.ideas), pick, turn);
   } catch (error) {
     const reason = error instanceof ArgumentError ? error.message : `It threw ${formatThrown(error)}`;
     throw new ArgumentError(`The family '${family.name}' cannot generate a problem. ${reason}`, {
@@ -59,9 +64,15 @@ export async function generateProblem(family: ProblemFamily, seed: string): Prom
   }
 }
 
-async function plantFault(family: ProblemFamily, idea: FaultIdea, pick: Picker): Promise<SolvedProblem> {
+async function plantFault(
+  family: ProblemFamily,
+  idea: FaultIdea,
+  pick: Picker,
+  turn: number | undefined,
+): Promise<SolvedProblem> {
   const [original = [], ...others] = family.vocabularies ?? [];
-  const vocabulary = pick([original, ...others]);
+  const all = [original, ...others];
+  const vocabulary = turn === undefined ? pick(all) : (all[turn % all.length] as readonly string[]);
   const rejections = new Map<string, string>();
   for (let draws = 0; draws < MAX_DRAWS; draws++) {
     const variant = validateVariant(family.variant(pick));

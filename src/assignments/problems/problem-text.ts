@@ -11,8 +11,8 @@ export const EXPLANATION_TASK =
 export const REPAIR_TASK =
   'Change the protocol so that no run violates agreement. Keep the names of the roles, messages and timers, and add no messages or timers.';
 
-export const describeProblem = (problem: Problem): string =>
-  `This variant of ${problem.title} has one fault. Its other differences from the textbook are harmless.`;
+export const describeProblem = (problem: Problem, original = 'the textbook'): string =>
+  `This variant of ${problem.title} has one fault. Its other differences from ${original} are harmless.`;
 
 export const describeModel = (problem: Problem): string =>
   `The nodes are ${formatList(listNames(problem))}, with ids from 0 in that order. Messages may be lost, delayed and reordered, but the network does not duplicate them.${problem.source.includes('setTimer') ? ' A running timer may fire at any moment.' : ''} ${problem.model}`;

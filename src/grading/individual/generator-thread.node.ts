@@ -11,6 +11,8 @@ export interface GeneratorJob {
   /** An index into the family's ideas, or the design of an exam. */
   readonly idea: number | ExamDesign;
   readonly seed: string;
+  /** The position of a sheet in its exam, by which the vocabularies are dealt. */
+  readonly turn: number | undefined;
 }
 
 /** Returns a family's mistake as its message, because an error loses its class between threads. */
@@ -19,6 +21,7 @@ export default async function runJob({
   family,
   idea,
   seed,
+  turn,
 }: GeneratorJob): Promise<SolvedProblem | string> {
   try {
     const found = findCourseFamily(family, course);
@@ -26,7 +29,7 @@ export default async function runJob({
       typeof idea === 'number'
         ? { ...found, ideas: found.ideas.slice(idea, idea + 1) }
         : narrowFamily(found, idea);
-    return await generateProblem(narrowed, seed);
+    return await generateProblem(narrowed, seed, turn);
   } catch (error) {
     if (error instanceof ArgumentError) return error.message;
     throw error;

@@ -75,12 +75,17 @@ export async function issueProblems(
     return shuffled[position % ideas.length] as number;
   }
 
-  async function drawUnused(label: string, idea: GeneratorJob['idea'], redraws = 0): Promise<SolvedProblem> {
-    const job: GeneratorJob = { course, family, idea, seed: store.deriveSeed(label, `problem ${redraws}`) };
+  async function drawUnused(
+    copy: IssuedCopy,
+    idea: GeneratorJob['idea'],
+    redraws = 0,
+  ): Promise<SolvedProblem> {
+    const seed = store.deriveSeed(copy.label, `problem ${redraws}`);
+    const job: GeneratorJob = { course, family, idea, seed, turn: design && store.copies.indexOf(copy) };
     const solved: SolvedProblem | string = await pool.run(job);
     if (typeof solved === 'string') throw new ArgumentError(solved);
     if (taken.size < variety && taken.has(identify(solved)) && redraws < MAX_REDRAWS)
-      return drawUnused(label, idea, redraws + 1);
+      return drawUnused(copy, idea, redraws + 1);
     taken.add(identify(solved));
     return solved;
   }
@@ -94,7 +99,7 @@ export async function issueProblems(
         ...copy,
         family,
         design,
-        solved: copy.solved ?? (await drawUnused(copy.label, design ?? dealIdea(i))),
+        solved: copy.solved ?? (await drawUnused(copy, design ?? dealIdea(i))),
       };
       issued[i] = complete;
       if (copy.solved !== undefined) continue;

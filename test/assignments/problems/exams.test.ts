@@ -19,13 +19,21 @@ describe.each(BUILT_IN_FAMILIES)('an exam on $name', (family) => {
 
   test('has different sheets with the same fault, nodes and length of break, none of which lists features', async () => {
     const narrowed = narrowFamily(family, await designExam(family, 'final'));
-    const [one, other] = [await generateProblem(narrowed, 'Ada'), await generateProblem(narrowed, 'Bob')];
+    const [one, other] = [
+      await generateProblem(narrowed, 'Ada', 1),
+      await generateProblem(narrowed, 'Bob', 2),
+    ];
+    for (const [i, { problem }] of [one, other].entries())
+      expect(problem.source).toContain(`'${vocabularies[i + 1]?.[0]}'`);
     expect(one.problem.source).not.toBe(other.problem.source);
     expect(narrowed.ideas.flatMap(({ edits }) => [edits])).toEqual([[expect.anything()]]);
     expect(one.key.moves).toBe(other.key.moves);
     expect(one.problem.nodes.length).toBe(other.problem.nodes.length);
     const sheet = JSON.stringify(createSheet('Ada', one.problem));
-    expect([...one.problem.features, 'Validity'].filter((text) => sheet.includes(text))).toEqual([]);
+    expect(sheet.includes('Mark each timeout')).toBe(sheet.includes('on timeout'));
+    expect([...one.problem.features, 'Validity', 'textbook'].filter((text) => sheet.includes(text))).toEqual(
+      [],
+    );
   });
 
   test('has only faults that fit one of its variants', () => {

@@ -63,27 +63,41 @@ const EXPLAIN = '(c) Explain it (2 points)';
 const RESTART_RULE =
   'A crash stops the timers, and resets all fields that are not listed as stable. A restart runs “on restart”, or “on start” if there is none.';
 
+const UNUSED_STABLE =
+  'Stable fields would survive a restart. They make no difference here, because nobody restarts.';
+
 const numberLines = (source: string): NumberedLine[] =>
   writePseudocode(source).map((line, i) => ({ ...line, number: i + 1, change: '' }));
 
 const KEEP_PURPOSE =
-  "The protocol must still solve the same problem. Do not disable a handler or a timer, or wait for more nodes than the textbook's protocol does.";
+  "The protocol must still solve the same problem. Do not disable a handler or a timer, or wait for more nodes than the course's protocol does.";
 
 /**
  * Takes the problem without its key, so that a sheet cannot reveal it.
  *
- * @param listsFeatures true only for an exam that version 1.0.0 issued. A feature can state the repair.
+ * @param isLegacy whether version 1.0.0 issued the exam. Its sheets keep their wording, and list the features, although one can state the repair.
  */
-export function createSheet(owner: string, problem: Problem, listsFeatures = false): ExamSheet {
+export function createSheet(owner: string, problem: Problem, isLegacy = false): ExamSheet {
   const listing = numberLines(problem.source);
-  const events = problem.faults?.crash ? 'timeout, crash, restart and decision' : 'timeout and decision';
+  const events = formatList([
+    ...(isLegacy || problem.source.includes('setTimer') ? ['timeout'] : []),
+    ...(problem.faults?.crash ? ['crash', 'restart'] : []),
+    'decision',
+  ]);
+  const notation = describeNotation(listing);
+  if (problem.faults?.recover) notation.push(RESTART_RULE);
+  else if (!isLegacy && listing.some(({ text }) => text.startsWith('stable fields')))
+    notation.push(UNUSED_STABLE);
+  const introduction = isLegacy
+    ? describeProblem(problem)
+    : describeProblem(problem, "the course's protocol");
   return {
     owner,
     title: `Break and repair ${problem.title}`,
-    introduction: `${describeProblem(problem)} Break it, repair it, and explain the fault. There are 10 points in all.`,
+    introduction: `${introduction} Break it, repair it, and explain the fault. There are 10 points in all.`,
     model: `${describeModel(problem)} ${describeRoles(problem)}`,
     listing,
-    notation: [...describeNotation(listing), ...(problem.faults?.recover ? [RESTART_RULE] : [])],
+    notation,
     lanes: listNames(problem),
     tasks: [
       {
@@ -93,8 +107,8 @@ export function createSheet(owner: string, problem: Problem, listsFeatures = fal
       },
       {
         heading: REPAIR,
-        text: `${REPAIR_TASK} Give the numbers of the lines that you change, and write the new lines. ${listsFeatures ? 'The repair must have these features:' : KEEP_PURPOSE}`,
-        items: listsFeatures ? listRequirements(problem) : [],
+        text: `${REPAIR_TASK} Give the numbers of the lines that you change, and write the new lines. ${isLegacy ? 'The repair must have these features:' : KEEP_PURPOSE}`,
+        items: isLegacy ? listRequirements(problem) : [],
       },
       { heading: EXPLAIN, text: EXPLANATION_TASK, items: [] },
     ],
