@@ -10,7 +10,8 @@ import { describeMessage } from '../figures/narration/describe-value.js';
 import { formatExploration } from '../figures/narration/format-exploration.js';
 import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { MimeBundle } from '../jupyter/display.js';
-import { setProgressDisplay } from '../util/drain-generator.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
+import { drain, setProgressDisplay } from '../util/drain-generator.js';
 import { setResultRenderers } from '../util/result-display.js';
 import { renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
@@ -19,7 +20,8 @@ import { drainWithProgress } from './progress-bar.js';
 
 /** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. Long calls show their progress. */
 export function enableResultDisplays(): void {
-  setProgressDisplay(drainWithProgress);
+  // Our own kernels can update an output while a cell is busy.
+  setProgressDisplay((steps) => (getKernel()?.inStep ? drainWithProgress(steps) : drain(steps)));
   setResultRenderers({
     compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>

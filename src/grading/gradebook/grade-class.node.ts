@@ -282,7 +282,11 @@ function reportFiles(
       .map((one) => formatAssignment(file.assignments.find(({ id }) => id === one.id) ?? one));
     const reason = `It has assignments that are in no handout of the course: ${formatList(foreign)}.`;
     if (foreign.length === found.length) return ['not graded', reason];
-    if (foreign.length > 0) warn(`${file.path} is graded in part. ${reason}`);
+    // A sheet leaves out the practice exercises, which the student's whole notebook has.
+    const losesPoints = result.some(
+      ({ id, of }) => of !== 0 && findHandout(file, id, handouts) === undefined,
+    );
+    if (losesPoints) warn(`${file.path} is graded in part. ${reason}`);
     return ['graded', describeUnplacedCells(result[0]?.review?.unplacedCells ?? [])];
   };
   return files.map((file) => {
