@@ -138,7 +138,8 @@ function renderProgress(progress: Progress, now: number, started: number, first:
     const { done, of, unit } = progress;
     const amount = unit ? `${formatCount(done)}${unit}` : `${formatCount(done)} of ${formatCount(of)}`;
     const bar = `<progress max="${of}" value="${done}"></progress> ${amount}`;
-    if (now - first.at < ESTIMATE_AFTER_MS || done - first.done < of * ESTIMATE_AFTER_SHARE || done === of) return bar;
+    if (now - first.at < ESTIMATE_AFTER_MS || done - first.done < of * ESTIMATE_AFTER_SHARE || done === of)
+      return bar;
     const rate = ((done - first.done) / (now - first.at)) * 1000;
     const pace = rate >= 100 && !unit ? `, ${formatCount(rate)} a second` : '';
     const seconds = Math.ceil((of - done) / rate);

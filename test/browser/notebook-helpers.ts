@@ -62,7 +62,10 @@ export function outputsOf(path: string): unknown[] {
   });
   // A progress bar leaves an empty output, but only on a machine that is slow enough to show it.
   const isShown = ({ data }: { data?: object }): boolean => JSON.stringify(data) !== '{"text/plain":""}';
-  return cells.map(({ id, outputs }: { id: string; outputs?: { data?: object }[] }) => ({ id, outputs: outputs?.filter(isShown) }));
+  return cells.map(({ id, outputs }: { id: string; outputs?: { data?: object }[] }) => ({
+    id,
+    outputs: outputs?.filter(isShown),
+  }));
 }
 
 /** The code cell at `index`, from 0. */
