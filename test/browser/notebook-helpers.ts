@@ -64,7 +64,7 @@ export function outputsOf(path: string): unknown[] {
   const isShown = ({ data }: { data?: object }): boolean => JSON.stringify(data) !== '{"text/plain":""}';
   return cells.map(({ id, outputs }: { id: string; outputs?: { data?: object }[] }) => ({
     id,
-    outputs: outputs?.filter(isShown),
+    outputs: Array.isArray(outputs) ? outputs.filter(isShown) : [],
   }));
 }
 
