@@ -1,5 +1,5 @@
 /*
- * Chooses the path of each sampled trial. Machines run in place, which is as fast as a hand-written loop, and the checked
+ * Chooses the path of each sampled trial. Machines run in place, as in a hand-written loop, and the checked
  * path is their referee:
  *
  * - A trial that throws in place, or uses chance or a clock, is repeated on the checked path, which gives the result or the error.
