@@ -36,6 +36,8 @@ export class StateSorter {
   private known = new KnownParts();
   /** The number of entries that the current field may still have. */
   private room = 0;
+  /** The keys of the last object in a list that had them in order. */
+  private recordKeys: readonly string[] = [];
   /** Each object that was replaced in this step, followed by its replacement, so that places that shared one still do. */
   private replaced: Fields[] = [];
 
@@ -69,7 +71,8 @@ export class StateSorter {
     if (!isObject(part)) checkPrimitive(part);
     else if (this.isConstant(part)) owner[place] = this.copier.copy(part);
     else if (Array.isArray(part)) this.sortItems(part);
-    else if (!this.known.large.includes(part) && !this.sortEntries(part)) owner[place] = this.replace(part);
+    else if (!this.known.large.includes(part) && !this.sortEntries(part, Array.isArray(owner)))
+      owner[place] = this.replace(part);
   }
 
   private sortItems(items: unknown[]): void {
@@ -78,12 +81,23 @@ export class StateSorter {
     this.room -= items.length;
     for (let i = 0; i < items.length && this.room >= 0; i++) {
       const item = items[i];
-      if (isObject(item)) this.sortPart(items as unknown as Fields, i, item);
+      if (!isObject(item)) continue;
+      if (this.isKnownRecord(item)) this.room -= this.recordKeys.length;
+      else this.sortPart(items as unknown as Fields, i, item);
     }
   }
 
+  /** Whether an item of a list has the sorted keys of the last record, and no parts. That is quicker to see than its keys are to list. */
+  private isKnownRecord(item: Fields): boolean {
+    const keys = this.recordKeys;
+    if (keys.length === 0 || Array.isArray(item) || this.isConstant(item)) return false;
+    let count = 0;
+    for (const key in item) if (key !== keys[count++] || isObject(item[key])) return false;
+    return count === keys.length;
+  }
+
   /** Sorts the parts of an object. Returns false if its own keys need sorting. */
-  private sortEntries(object: Fields): boolean {
+  private sortEntries(object: Fields, isItem: boolean): boolean {
     if (this.known.indexed.includes(object)) return this.sortIndexed(object);
     // V8 keeps discarding the optimized code of a `for…in` that meets integer keys.
     const keys = Object.keys(object);
@@ -99,6 +113,7 @@ export class StateSorter {
       if (isObject(part)) this.sortPart(object, key, part);
       if (i > 0 && (keys[i - 1] as string) > key) isSorted = false;
     }
+    if (isSorted && this.room >= 0 && isItem) this.recordKeys = keys;
     return isSorted;
   }
 

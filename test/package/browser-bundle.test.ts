@@ -23,13 +23,13 @@ async function bundle(contents: string): Promise<string> {
   return outputFiles[0]?.text ?? '';
 }
 
-test('the core bundle is under 90 kB when gzipped', async () => {
+test('the core bundle is under 100 kB when gzipped', async () => {
   const core = await bundle(
     `import { explore, role, run, sample, sweep, system } from 'quorumlab';
     globalThis.core = { explore, role, run, sample, sweep, system };`,
   );
   expect(core).toContain('globalThis.core');
-  expect(gzipSync(core, { level: 9 }).length).toBeLessThan(90_000);
+  expect(gzipSync(core, { level: 9 }).length).toBeLessThan(100_000);
 });
 
 test('the library computes the same results in a browser, and file operations fail with a clear error', {

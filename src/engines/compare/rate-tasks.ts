@@ -11,10 +11,14 @@ import { type Scenario, type Totals, TrialRunner, type Work } from './trials.js'
 
 /**
  * The whole field competes at a few loss rates, and only its winners at every rate. Casts are fewer than plans, and differ
- * less from each other, so they get more trials.
+ * less from each other, so they get more trials. They get fewer as rivals of plans, which are nearly always stronger.
  */
-export const SCREENING = { cast: { firstTrials: 24, winners: 3 }, plan: { firstTrials: 4, winners: 2 } };
-export const FINAL = { cast: { firstTrials: 200, winners: 1 }, plan: { firstTrials: 24, winners: 1 } };
+export const SCREENING = {
+  cast: { firstTrials: 24, winners: 3 },
+  rival: { firstTrials: 12, winners: 2 },
+  plan: { firstTrials: 4, winners: 2 },
+};
+export const FINAL = { cast: { firstTrials: 100, winners: 1 }, plan: { firstTrials: 24, winners: 1 } };
 
 /** Competitions use other trials than measurements do, so that a winner's luck does not count. */
 export const FIRST_COMPETITION_TRIAL = 2 ** 24;
@@ -69,7 +73,7 @@ function* screen(
   runner: TrialRunner,
   { plans }: Settings,
 ): Ranking {
-  const winners = yield* compete(runner, casts, SCREENING);
+  const winners = yield* compete(runner, casts, planTraitors === 0 ? SCREENING.cast : SCREENING.rival);
   if (planTraitors === 0) return { winners, totals: null };
   // Half of the plans start from the positions and inputs at which silence does the most harm.
   const field = Array.from({ length: plans }, (_, number): Scenario => {
@@ -77,39 +81,56 @@ function* screen(
     const cast = winner && 'cast' in winner && { cast: winner.cast };
     return { kind: 'plan', traitors: planTraitors, plan: { number, beginning: [], ...cast } };
   });
-  const strongest = yield* compete(runner, [...attacks, ...field], SCREENING);
+  const strongest = yield* compete(runner, [...attacks, ...field], SCREENING.plan);
   return { winners: [...winners, ...strongest], totals: null };
 }
 
 function* findWorst({ casts, attacks }: RateTask, runner: TrialRunner, { trials }: Settings): Ranking {
-  let worst: { readonly winners: readonly Scenario[]; readonly totals: Totals } | undefined;
-  for (const finalists of [casts, attacks]) {
-    // The grader's QuickJS cannot compile a `yield*` in the head of a loop.
-    const winners = yield* compete(runner, finalists, FINAL);
-    for (const scenario of winners) {
-      const totals = yield* runner.measure(scenario, trials);
-      if (worst === undefined || isWorse(totals, worst.totals, trials)) worst = { winners, totals };
-    }
+  function* measureWinner(finalists: readonly Scenario[], rules: Competition) {
+    const winners = yield* compete(runner, finalists, rules);
+    return winners[0] && { winners, totals: yield* runner.measure(winners[0], trials) };
   }
-  return worst as NonNullable<typeof worst>;
+  const attack = yield* measureWinner(attacks, FINAL.plan);
+  const rivals = attack ? yield* listRivals(runner, casts, attack.totals, trials) : casts;
+  const cast = yield* measureWinner(rivals, FINAL.cast);
+  const isAttackWorse = attack && (cast === undefined || isWorse(attack.totals, cast.totals, trials));
+  return (isAttackWorse ? attack : cast) as NonNullable<typeof cast>;
+}
+
+const PILOT_TRIALS = 50;
+const PILOT_STANDARD_ERRORS = 3;
+
+/** Leaves out the casts that succeed far too often in a few trials to be as harmful as the attack. */
+function* listRivals(
+  runner: TrialRunner,
+  casts: readonly Scenario[],
+  attack: Totals,
+  trials: number,
+): Work<Scenario[]> {
+  const rivals: Scenario[] = [];
+  if (attack.verdicts.unsafe === trials) return rivals;
+  for (const cast of casts) {
+    const harmless = countHarmless(yield* runner.measure(cast, PILOT_TRIALS, FIRST_COMPETITION_TRIAL));
+    const pooled = (harmless + countHarmless(attack)) / (PILOT_TRIALS + trials);
+    const error = Math.sqrt(pooled * (1 - pooled) * (1 / PILOT_TRIALS + 1 / trials));
+    if (harmless / PILOT_TRIALS - countHarmless(attack) / trials <= PILOT_STANDARD_ERRORS * error)
+      rivals.push(cast);
+  }
+  return rivals;
 }
 
 function compete<Entrant extends Scenario>(
   runner: TrialRunner,
   field: readonly Entrant[],
-  rules: Record<'cast' | 'plan', Competition>,
+  rules: Competition,
 ): Work<Entrant[]> {
-  return selectLowest(
-    field,
-    rules[field.some((entrant) => 'plan' in entrant) ? 'plan' : 'cast'],
-    function* (entrant, trials) {
-      const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
-      // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
-      const isDelaying = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
-      const time = (isDelaying && summarizeHistogram(totals.time, 0.95).mean) || 0;
-      return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 16 - time / (1 + time) / 2 ** 22;
-    },
-  );
+  return selectLowest(field, rules, function* (entrant, trials) {
+    const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
+    // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
+    const isDelaying = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
+    const time = (isDelaying && summarizeHistogram(totals.time, 0.95).mean) || 0;
+    return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 16 - time / (1 + time) / 2 ** 22;
+  });
 }
 
 /** As in `tolerance`, making a handler throw is no attack. */

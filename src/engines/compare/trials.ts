@@ -98,6 +98,11 @@ export function createProblem(
 /** Keeps the streams of the losses apart from those of the adversary's plans. */
 const FIRST_LUCK_PURPOSE = 100;
 
+interface CastSimulation {
+  readonly simulation: AuditedSimulation;
+  runTrial(trial: number): Trial;
+}
+
 /** Runs any scenario at one point. */
 export class TrialRunner {
   /** The number of trials that it has run. */
@@ -112,6 +117,8 @@ export class TrialRunner {
   };
   private constants: readonly object[] | null | undefined;
   private readonly adversaries = new Map<number, TimedRunner>();
+  /** A cast runs in several stages of a competition, and its first trials, which fill the step cache, are the slowest. */
+  private readonly simulations = new Map<Cast, CastSimulation>();
 
   /** @param point selects the random streams, as in a sweep */
   constructor(setup: Setup, point: number, warn: Warn) {
@@ -122,7 +129,7 @@ export class TrialRunner {
 
   *measure(scenario: Scenario, trials: number, from = 0): Work<Totals> {
     const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
-    const simulated = hasLies ? null : this.prepareSimulation(scenario.cast);
+    const simulated = hasLies ? null : this.getSimulation(scenario.cast);
     const runTrial = simulated?.runTrial ?? this.prepareAttack(scenario);
     const totals = new Totals();
     for (let done = 0; done < trials; ) {
@@ -137,10 +144,14 @@ export class TrialRunner {
     return totals;
   }
 
-  private prepareSimulation({ traitors, inputs }: Cast): {
-    readonly simulation: AuditedSimulation;
-    runTrial(trial: number): Trial;
-  } {
+  private getSimulation(cast: Cast): CastSimulation {
+    const known = this.simulations.get(cast);
+    const simulated = known && !known.simulation.isDisputed ? known : this.prepareSimulation(cast);
+    this.simulations.set(cast, simulated);
+    return simulated;
+  }
+
+  private prepareSimulation({ traitors, inputs }: Cast): CastSimulation {
     const { setup, point } = this;
     const { seed } = setup.settings;
     const system = silenceNodes({ ...setup.system, inputs }, traitors);

@@ -160,11 +160,12 @@ function* listBreakingPlans({ lossless, traitors, warn }: Line): Work<Scenario[]
   return found;
 }
 
-/** Lists the loss rates at which the whole field competes. */
+/** Lists the loss rates at which the whole field competes. The highest is among them, because the worst inputs change with the loss. */
 function listScreenings({ setups }: Line): number[] {
+  const rates = [...setups.keys()].sort((a, b) => a - b);
   const chosen = [0];
-  for (const loss of [...setups.keys()].sort((a, b) => a - b))
-    if (loss > SCREENING_FACTOR * (chosen.at(-1) as number)) chosen.push(loss);
+  for (const loss of rates)
+    if (loss > (loss === rates.at(-1) ? 1 : SCREENING_FACTOR) * (chosen.at(-1) as number)) chosen.push(loss);
   return chosen;
 }
 
@@ -259,9 +260,10 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
   const casts = listCasts(setup, traitors);
   const cast = casts[0] as Cast;
   const runner = new TrialRunner(setup, 0, () => {});
+  const hasPlans = strategy === 'strongest' && traitors > 0;
 
   const estimate = (scenario: Scenario, entrants: number): Effort => {
-    const rules = 'plan' in scenario ? 'plan' : 'cast';
+    const rules = 'plan' in scenario ? 'plan' : hasPlans ? 'rival' : 'cast';
     const times = [performance.now()];
     const deadline = performance.now() + budgetMs;
     for (const _ of runner.measure(scenario, 500))
@@ -277,7 +279,7 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
         ? 0
         : 2 *
           (screenings * entrants * SCREENING[rules].firstTrials +
-            setups.size * finalists * FINAL[rules].firstTrials);
+            setups.size * finalists * FINAL[rules === 'plan' ? 'plan' : 'cast'].firstTrials);
     const isRandom = times.length > 2;
     const count = isRandom ? competing + setups.size * trials : 2 * entrants;
     return { trials: count, ms: count * trialMs };
@@ -285,7 +287,7 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
   const parts = [
     estimate({ kind: strategy === 'random' && traitors > 0 ? 'random' : 'silent', cast }, casts.length),
   ];
-  if (strategy === 'strongest' && traitors > 0)
+  if (hasPlans)
     parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
   if (line.isSearched) {
     const steps = countSearchSteps(setup, traitors);

@@ -69,7 +69,7 @@ test.each(QUICK)('a solution with the bug "%s" fails, and gets a replayable coun
     (one) => one.name === name,
   ) as (typeof MISTAKES)[number];
   const feedback = checkStage(stage, buildCell(solution, edits));
-  expect(feedback).toMatchObject({ verdict: 'wrong', property });
+  expect(feedback).toMatchObject({ verdict: property === 'quorum' ? 'known mistake' : 'wrong', property });
   expect(feedback.points).toBeLessThan(Math.max(1, feedback.of));
   const witness = feedback.witness as NonNullable<typeof feedback.witness>;
   expect(witness.property.holds(replay(witness.system, witness.moves).end, witness.system)).toBe(false);

@@ -83,9 +83,10 @@ test('a handler exception that occurs only after a leader change is reported wit
       'if (isNew && prev < me.log.length) throw new Error("conflict"); if (isNew) me.log',
     ],
   ]);
-  expect(() => runCheck(storePartitions, 'changing majorities', cell)).toThrow(
-    /on Append.*conflict.*election/s,
-  );
+  const { verdict, message, run } = runCheck(storePartitions, 'changing majorities', cell);
+  expect(verdict).toBe('wrong shape');
+  expect(message).toMatch(/on Append.*conflict/s);
+  expect(JSON.stringify(run?.events)).toContain('election');
 });
 
 test('the edits that inject each test bug change the source of its store implementation', () => {

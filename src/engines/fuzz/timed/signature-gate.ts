@@ -16,6 +16,8 @@ const PLACEHOLDER = /§(\d+)§/g;
 export class SignatureGate {
   private readonly traitors: readonly number[];
   private readonly known = new Set<string>();
+  /** Most protocols have no signatures, so messages are searched only when a lie has one. */
+  private unread: Message[] = [];
 
   constructor(traitors: readonly number[]) {
     this.traitors = traitors;
@@ -23,11 +25,17 @@ export class SignatureGate {
 
   /** Notes a message that a traitor has received, or that a twin has made from such messages. */
   learn(message: Message): void {
-    for (const text of findStrings(message, holdsSignature)) this.known.add(text);
+    this.unread.push(message);
+  }
+
+  private readMessages(): void {
+    for (const text of findStrings(this.unread, holdsSignature)) this.known.add(text);
+    this.unread = [];
   }
 
   /** Blanks what the traitors cannot know. Returns null if that is not possible, because it is a key. */
   censor(message: Message): Message | null {
+    this.readMessages();
     const isForged = (text: string): boolean => holdsSignature(text) && !this.known.has(text);
     if (findStrings(message, isForged).length === 0) return message;
     const blanked = rewrite(message, (part) =>
@@ -43,7 +51,7 @@ export class SignatureGate {
    * @param tryHandler calls that handler, and discards its result
    */
   repair(message: Message, tryHandler: (message: Value) => void): Message {
-    if (findStrings(message, holdsSignature).length === 0) return message;
+    this.readMessages();
     const slots: string[] = [];
     const probe = rewrite(message, (part) =>
       typeof part === 'string' && isSignature(part) ? `§${slots.push(part) - 1}§` : undefined,

@@ -108,6 +108,8 @@ export class Traitors implements NetworkObserver {
   /** When each traitor last repeated each type of message. */
   private readonly replayTimes = new Map<string, number>();
   private assemblies = 0;
+  /** The last lie without signatures. It is usually told to several nodes in a row. */
+  private unsigned: { readonly message: Message; readonly frozen: Value } | null = null;
 
   constructor(context: TraitorContext) {
     const { arena, run, plan } = context;
@@ -447,6 +449,9 @@ export class Traitors implements NetworkObserver {
   ): AddressedEvent | null {
     const { arena } = this.context;
     if (isGenuine) return arena.cache.addressMessage(from, to, message);
+    if (message !== this.unsigned?.message && findStrings(message, holdsSignature).length === 0)
+      this.unsigned = { message, frozen: freezeChanges(message, null) };
+    if (message === this.unsigned?.message) return arena.cache.addressMessage(from, to, this.unsigned.frozen);
     const repaired = this.gate.repair(message, (probe) => this.callHandler(receiver, from, to, probe));
     const sendable = this.gate.censor(repaired);
     return sendable && arena.cache.addressMessage(from, to, freezeChanges(sendable, null));
