@@ -49,6 +49,7 @@ const main = [
   // A saved figure, a report and a graded submission.
   'test/figures/saving/save.test.ts',
   'test/cli/commands/{export,report,course}.test.ts',
+  'export/test/report/workbook.test.ts',
 
   // Released names, links, results and stored files, and the host's globals.
   'test/api/**/*.test.ts',

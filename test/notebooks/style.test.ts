@@ -134,7 +134,9 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
     () => {
       const headings = prose.flatMap(({ source }) => /^## (?:\d+ )?(.*)/.exec(source)?.[1] ?? []);
       expect(headings[headings.indexOf('Assignments') - 1]).toBe('Your experiment');
-      expect(sources.join('\n')).toContain(`.save('out/${file.slice(0, 2)}-`);
+      // The cell ends with `save`, so that the file's path appears below the figure.
+      const ending = `\\nshow\\(figure\\);\\nawait figure\\.save\\('out/${file.slice(0, 2)}-.*\\);$`;
+      expect(sources).toContainEqual(expect.stringMatching(ending));
       const figure = cells.findIndex(({ id }) => id.startsWith('figure-') && id.endsWith('experiment'));
       expect(cells[figure + 1]?.source).toMatch(/^\*\*Answer /);
     },

@@ -213,7 +213,7 @@ describe('notebook 05', async () => {
   ])(
     'loss makes a quorum of one unsafe and stops the others, with %i leaders and seed %i',
     async (leaders, seed) => {
-      const { attempts } = await evaluateCells('05', ['attempts'], { leaders });
+      const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS: leaders });
       const rows = compare(attempts, { loss: [0, 0.2, 0.5] }, { trials: 200, seed });
       const listRates = (name: string, result: 'success' | 'unsafe') =>
         rows.filter(({ protocol }) => protocol === name).map((row) => row[result].rate);
