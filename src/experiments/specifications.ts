@@ -98,7 +98,8 @@ export const TWO_GENERALS: Specification = {
 };
 
 export const PAXOS: Specification = {
-  success: 'the leader, if it is loyal, decides its proposal',
+  // Traitors take the worst positions. That is never the leader's, whose treachery would satisfy both properties.
+  success: 'the leader decides its proposal',
   properties: [
     obedience,
     // Nobody replaces the leader, so its crash before the decision is a failure.

@@ -54,7 +54,7 @@ export function chooseCriterion(
   if ('success' in system.outcomes)
     return {
       source: 'outcome',
-      description: 'its own outcome “success” holds',
+      description: 'the run reaches the goal that the system’s code sets in outcomes.success',
       properties: [successOutcome],
       transient: [],
     };

@@ -1,5 +1,7 @@
 import { checkArray, checkInteger, formatValue } from '../../util/argument-checks.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
 import { createFigure } from '../core/create-figure.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart, Size } from '../core/figure-types.js';
@@ -66,13 +68,12 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
       `panels() cannot apply ${sizeOption}, because panel ${formatPanelLabel(fixed)} is a diagram or an edited figure. Pass a size to save() instead.`,
     );
   }
-  const join = (key: 'alt' | 'caption'): string =>
-    figures.map((figure, i) => `${formatPanelLabel(i)} ${withoutGuess(figure)[key]}`).join(' ');
+  const parts = figures.map(withoutGuess);
   return createFigure(
     {
       name: options.name ?? slugify(`${figures[0]?.name} panels`),
-      alt: join('alt'),
-      caption: join('caption'),
+      alt: parts.map(({ alt }, i) => `${formatPanelLabel(i)} ${alt}`).join(' '),
+      caption: joinCaptions(parts.map(({ caption }) => caption)),
       rows: figures.flatMap(({ rows }, i) => rows.map((row) => ({ panel: formatPanelLabel(i), ...row }))),
       crossings: figures.flatMap(({ crossings = [] }, i) =>
         crossings.map((crossing) => ({ ...crossing, line: `${formatPanelLabel(i)} ${crossing.line}` })),
@@ -81,6 +82,31 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     },
     { style, draw: (current) => drawPanels(recipes, columns, current), resizable: fixed < 0 },
   );
+}
+
+/** A sentence starts with a capital or a digit, or with a protocol's name and a colon. An abbreviation does not end one. */
+const SENTENCE_BREAK = /(?<=[.!?])(?<!\b(?:Figs?|Eq|No|al|cf|vs|e\.g|i\.e)\.)\s+(?=[\p{Lu}\d]|[^.:]+:)/u;
+
+/** Gives each panel its first sentence, which says what it shows, and its own remarks. Shared sentences follow, once each. */
+function joinCaptions(captions: readonly string[]): string {
+  const sentences = captions.map((caption) => caption.split(SENTENCE_BREAK));
+  const listPanels = (sentence: string): string[] =>
+    sentences.flatMap((own, i) => (own.includes(sentence, 1) ? formatPanelLabel(i) : []));
+  const isShared = (sentence: string): boolean => listPanels(sentence).length > 1;
+  const nameSharers = (sentence: string): string => {
+    const labels = listPanels(sentence);
+    if (labels.length < captions.length) return `Panels ${formatList(labels)}:`;
+    return labels.length === 2 ? 'Both panels:' : 'All panels:';
+  };
+  const shared = distinct(sentences.flatMap((own) => own.slice(1)))
+    .filter(isShared)
+    .sort((a, b) => listPanels(a).length - listPanels(b).length);
+  return [
+    ...sentences.map((own, i) => [formatPanelLabel(i), own.filter((one, at) => at === 0 || !isShared(one))]),
+    ...groupBy(shared, nameSharers),
+  ]
+    .flat(2)
+    .join(' ');
 }
 
 function preparePanel(figure: Figure, index: number): Recipe {

@@ -294,6 +294,35 @@ test('panels are labelled, aligned and do not overlap, and each has its own axes
   expect(figure.provenance?.sources).toHaveLength(3);
 });
 
+test.each([
+  [
+    'both share',
+    ['Success. 9 trials, seed 1. Lines are exact.', 'Harm. 9 trials, seed 1. Zoomed. Lines are exact.'],
+    '(a) Success. (b) Harm. Zoomed. Both panels: 9 trials, seed 1. Lines are exact.',
+  ],
+  [
+    'only some share',
+    ['Attack. Seed 1. 5 trials.', 'Success. Seed 1. 9 trials.', 'Harm. Seed 1. 9 trials.'],
+    '(a) Attack. 5 trials. (b) Success. (c) Harm. Panels (b) and (c): 9 trials. All panels: Seed 1.',
+  ],
+  [
+    "start with a protocol's name",
+    ['Success. Seed 1. mine: 3 nodes.', 'Harm. Seed 1. mine: 5 nodes.'],
+    '(a) Success. mine: 3 nodes. (b) Harm. mine: 5 nodes. Both panels: Seed 1.',
+  ],
+  [
+    'differ only after an abbreviation',
+    ['A run. See Fig. 3.', 'A run. See Fig. 4.'],
+    '(a) A run. See Fig. 3. (b) A run. See Fig. 4.',
+  ],
+])(
+  'the caption of panels has each sentence once, and says whose it is, for sentences that %s',
+  (_, captions, joined) => {
+    const chart = lossCurve(swept);
+    expect(panels(captions.map((caption) => new Figure({ ...chart, caption }))).caption).toBe(joined);
+  },
+);
+
 test('a heat map keeps a measured quantity separate from a parameter of the same name', () => {
   const duels = sweep(duel, { leaders: [1, 2], rounds: [1, 3] }, { trials: 5 });
   expect(heatMap(duels, { value: 'rounds' }).rows).toMatchObject(

@@ -58,7 +58,7 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
       `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
     strategies.length > 0 &&
       MEASURES.some((name) => drawn.includes(name)) &&
-      'They aim at failure, so other attacks may cost more.',
+      'The traitors aim at failure, so other attacks may cost more.',
     ...state(describeInputs),
     ...state(describeCrashes),
   ]
