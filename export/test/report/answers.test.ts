@@ -50,6 +50,22 @@ it.each([
   },
 );
 
+it.each(['02-consensus-problem', '02b-replication', '03-fault-tolerance', '05-paxos-idea'])(
+  'an answers-only report of %s has a practice exercise only if the student has worked on it',
+  async (name) => {
+    const { cells } = createStudentCopy(read(`${name}.ipynb`));
+    const heading = cells.findIndex(({ source }) => asText(source).startsWith('### Further exercises'));
+    const [stub] = cells.slice(heading).filter(({ cell_type }) => cell_type === 'code');
+    const [check = ''] = /check\.\w+\(/.exec(asText(stub?.source)) ?? [];
+    const print = async (source: string) => {
+      const edited = cells.map((cell) => (cell === stub ? { ...cell, source } : cell));
+      return (await openReport(edited, { answers: true })).text;
+    };
+    expect(await print(asText(stub?.source))).not.toContain(check);
+    expect(await print(asText(stub?.source).replace('todo()', 'mine'))).toContain(check);
+  },
+);
+
 it.each(['in the cell for it', 'in a new cell'])(
   'an answers-only report has the figure that the student drew %s, and the text',
   async (place) => {
