@@ -175,7 +175,7 @@ function formatCells(rows: readonly TableRow[]): TableText {
   const numeric = columns.flatMap((column, i) => {
     const values = rows.map((row) => row[column]);
     const hasNumber = values.some((value) => typeof value === 'number');
-    return values.every((value) => isNumeric(value) || (hasNumber && value === '')) ? [i] : [];
+    return values.every((value) => isNumeric(value) || (hasNumber && isBlank(value))) ? [i] : [];
   });
   return { columns, cells, numeric };
 }
@@ -201,6 +201,9 @@ export function renderTable(
 /** Matches numbers and numeric strings, such as '74.6%'. */
 const isNumeric = (value: unknown) =>
   typeof value === 'number' || (typeof value === 'string' && /^-?\d[\d.,]*(e-\d+)? ?%?$/.test(value));
+
+/** Matches an empty cell, and a dash that stands for no value. */
+const isBlank = (value: unknown): boolean => typeof value === 'string' && /^[-–—]?$/.test(value);
 
 function formatCell(column: string, value: unknown): string {
   if (typeof value === 'number')

@@ -49,6 +49,14 @@ describe('an HTML table', () => {
     );
   });
 
+  test('aligns a column of numbers right, even if a dash stands for a missing one', () => {
+    const shown = html([
+      { vote: '–', note: '–' },
+      { vote: 1, note: 'late' },
+    ]);
+    expect(shown.match(/right|left/g)?.join()).toBe('right,left,right,left,right,left');
+  });
+
   test('escapes HTML in cells and headers', () => {
     const shown = html([{ '<b>': '<script>alert("&")</script>' }]);
     expect(shown).not.toMatch(/<script|<b>/);
