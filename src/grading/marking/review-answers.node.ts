@@ -23,6 +23,13 @@ import { findUnplacedCells } from './unplaced-work.node.js';
 
 const DEFINES_MACRO = /\\((re)?newcommand|(re)?newenvironment|def|let|DeclareMathOperator)\b/;
 
+/** Keeps a marker from taking the handout's figure for the student's own. */
+const HANDOUT_LABEL: FileCell = {
+  isCode: false,
+  source: '**From the handout.** The cell that draws the figure below is unchanged.',
+  printed: '',
+};
+
 /** Turns a notebook's grades into attempts, adds its written answers, and gives each the student's work. */
 export function reviewAnswers(
   grades: readonly CellGrade[],
@@ -86,14 +93,16 @@ export function reviewAnswers(
     const [first = 0] = copies;
     const shown = [
       ...new Set([...selectDiscussedFigures(cells, first, text, [...around], isOwn), ...around]),
-    ].map((one) => {
+    ].flatMap((one) => {
       if (answers.has(one))
         return {
           ...one,
           source: one.source.replace(ANSWER_HEADING, '').replace(ANSWER_PLACEHOLDER, '').trim(),
         };
+      if (!one.isCode || isOwn(one)) return one;
       // The handout's code is the same for everybody, so only its results are shown.
-      return one.isCode && !isOwn(one) ? { ...one, source: '' } : one;
+      const results = { ...one, source: '' };
+      return listPictures(one).length > 0 ? [HANDOUT_LABEL, results] : results;
     });
 
     // A student may have drawn the figure without a text, or have written in a new cell.

@@ -1,5 +1,9 @@
 /** Selects the cells of a notebook that are a student's work. */
-import { ASSIGNMENT_HEADING, parseWrittenAnswer } from '../../assignments/authoring/notebook-text.js';
+import {
+  ASSIGNMENT_HEADING,
+  parseWrittenAnswer,
+  unfoldSpoiler,
+} from '../../assignments/authoring/notebook-text.js';
 import { isUneditedNote } from '../../jupyter/cell-fingerprint.js';
 import { type FileCell, joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
 import type { ShownCell } from './review.js';
@@ -80,7 +84,9 @@ export function selectDiscussedFigures(
   const hasPicture = (cell: FileCell): boolean => listPictures(cell).length > 0;
   const cited = Array.from(text.matchAll(/\bFig(?:ure|\.)\s+(\w+(?:\.\w+)*)/gi), ([, number]) => number);
   const captioned = cells.flatMap((cell, i) => {
-    const [caption = '', number] = /^\*\*Figure (\w+(?:\.\w+)*)\..*/.exec(cells[i + 1]?.source ?? '') ?? [];
+    // A student's copy folds the caption of a figure that answers a guess.
+    const below = unfoldSpoiler(cells[i + 1]?.source ?? '');
+    const [caption = '', number] = /^\*\*Figure (\w+(?:\.\w+)*)\..*/.exec(below) ?? [];
     const isCited = number !== undefined && cited.includes(number) && hasPicture(cell);
     return isCited && !around.includes(cell) ? [cell, { isCode: false, source: caption, printed: '' }] : [];
   });

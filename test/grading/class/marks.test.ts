@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { foldSpoiler } from '../../../src/assignments/authoring/notebook-text.js';
 import { writeResults } from '../../../src/cli/grading-results.js';
 import { renderClassPage } from '../../../src/grading/gradebook/class-page.js';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
@@ -287,6 +288,30 @@ describe('the class and student pages', () => {
       expect(page.match(/<img /g)).toHaveLength(1);
     }
   });
+
+  test.for([
+    ['a caption', '**Figure 7.1.** Cited.'],
+    ['a folded caption', foldSpoiler('**Figure 7.1.** Cited.')],
+  ] as const)(
+    "label a cited figure of the handout with %s, but not the student's own",
+    async ([, caption]) => {
+      const addFigure = (rest: string): string =>
+        notebook([plot('blue'), text(caption), ...JSON.parse(rest).cells]);
+      const own = { ...plot('red'), source: 'show(mine);' };
+      const { grade } = setUp({
+        [ADA]: addFigure(homework('Unlike Figure 7.1, it falls.', { before: [own] })),
+        'source/hw/hw.ipynb': addFigure(homework()),
+      });
+      const gradebook = await renderAnswers(await grade());
+      for (const page of [renderClass(gradebook), renderStudentPage('ada', gradebook)])
+        expect(page.match(/<strong>From the handout|<img|Cited\.<\/figcaption>/g)).toEqual([
+          '<strong>From the handout',
+          '<img',
+          'Cited.</figcaption>',
+          '<img',
+        ]);
+    },
+  );
 
   const [stub, experiment] = ['// Your figure.', plot('blue')];
   const mine = { ...plot('red'), source: 'show(mine);' };
