@@ -273,20 +273,17 @@ function reportFiles(
     if (!isWanted(file)) return ['ignored', 'Its notebook was not chosen for grading.'];
     const result = file.problem ?? results.get(file);
     if (typeof result === 'string') return ['not graded', result];
-    const found = result ?? file.assignments;
-    if (found.length === 0) return ['not graded', 'It has no assignment.'];
+    if ((result ?? file.assignments).length === 0) return ['not graded', 'It has no assignment.'];
     if (result === undefined)
       return ['not graded', "Its name does not say whose it is. Move it into its student's folder."];
-    const foreign = found
-      .filter(({ id }) => findHandout(file, id, handouts) === undefined)
-      .map((one) => formatAssignment(file.assignments.find(({ id }) => id === one.id) ?? one));
-    const reason = `It has assignments that are in no handout of the course: ${formatList(foreign)}.`;
-    if (foreign.length === found.length) return ['not graded', reason];
-    // A sheet leaves out the practice exercises, which the student's whole notebook has.
-    const losesPoints = result.some(
-      ({ id, of }) => of !== 0 && findHandout(file, id, handouts) === undefined,
+    const foreign = result.filter(({ id }) => findHandout(file, id, handouts) === undefined);
+    const names = foreign.map((one) =>
+      formatAssignment(file.assignments.find(({ id }) => id === one.id) ?? one),
     );
-    if (losesPoints) warn(`${file.path} is graded in part. ${reason}`);
+    const reason = `It has assignments that are in no handout of the course: ${formatList(names)}.`;
+    if (foreign.length === result.length) return ['not graded', reason];
+    // A sheet leaves out the practice exercises, which the student's whole notebook has.
+    if (foreign.some(({ of }) => of !== 0)) warn(`${file.path} is graded in part. ${reason}`);
     return ['graded', describeUnplacedCells(result[0]?.review?.unplacedCells ?? [])];
   };
   return files.map((file) => {

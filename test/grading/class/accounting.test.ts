@@ -158,6 +158,17 @@ describe('submitted files', () => {
     expect(skipped['ole/other.ipynb']).toContain('in no handout of the course');
   });
 
+  test('cause a warning if an assignment with points is in no handout, but not if a practice exercise is', async () => {
+    const { warnings, totals } = await grade({
+      'ida/generals.ipynb': notebook(['check.bothAttack(right);', 'check.mayStop(right);']),
+      'ole/generals.ipynb': notebook(['check.bothAttack(right);', 'check.practiceAsking(right);']),
+    });
+    expect(warnings.filter((warning) => warning.includes('graded in part'))).toEqual([
+      expect.stringMatching(/^ida\/generals\.ipynb /),
+    ]);
+    expect(totals).toEqual(['ida,2,2', 'ole,2,2']);
+  });
+
   test('count for the course notebook that their metadata names, if two notebooks have the same assignments', async () => {
     const { grades } = await grade(
       { 'ida/paxos.ipynb': notebook(['check.isQuorum(right);'], { quorumlab: { notebook: 'retake' } }) },
