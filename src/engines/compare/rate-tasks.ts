@@ -32,8 +32,10 @@ export interface RateTask {
   readonly point: number;
   readonly casts: readonly Scenario[];
   readonly attacks: readonly Scenario[];
-  /** The number of traitors of the random plans that join a screening, if any do. */
+  /** The number of traitors of the line's random plans, if it has any. */
   readonly planTraitors: number;
+  /** Whether a screening is for the casts alone. */
+  readonly skipsPlans: boolean;
 }
 
 export interface RateResult {
@@ -69,12 +71,12 @@ export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
 type Ranking = Work<{ readonly winners: readonly Scenario[]; readonly totals: Totals | null }>;
 
 function* screen(
-  { casts, attacks, planTraitors }: RateTask,
+  { casts, attacks, planTraitors, skipsPlans }: RateTask,
   runner: TrialRunner,
   { plans }: Settings,
 ): Ranking {
   const winners = yield* compete(runner, casts, planTraitors === 0 ? SCREENING.cast : SCREENING.rival);
-  if (planTraitors === 0) return { winners, totals: null };
+  if (planTraitors === 0 || skipsPlans) return { winners, totals: null };
   // Half of the plans start from the positions and inputs at which silence does the most harm.
   const field = Array.from({ length: plans }, (_, number): Scenario => {
     const winner = number % 2 === 1 ? winners[(number >> 1) % winners.length] : undefined;
@@ -125,11 +127,16 @@ function compete<Entrant extends Scenario>(
   rules: Competition,
 ): Work<Entrant[]> {
   return selectLowest(field, rules, function* (entrant, trials) {
+    const earlierSteps = runner.attackSteps;
     const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
+    const harmless = countHarmless(totals);
     // Of two scenarios with the same successes, the worse violates safety more often, or else delays the decisions longer.
     const isDelaying = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
     const time = (isDelaying && summarizeHistogram(totals.time, 0.95).mean) || 0;
-    return countHarmless(totals) - totals.verdicts.unsafe / 2 ** 16 - time / (1 + time) / 2 ** 22;
+    // Of two plans that leave no success, the one with fewer steps is quicker to measure.
+    const brevity =
+      entrant.kind === 'plan' && harmless === 0 ? 1 / (1 + runner.attackSteps - earlierSteps) : 0;
+    return harmless - totals.verdicts.unsafe / 2 ** 16 - (time / (1 + time) + brevity) / 2 ** 22;
   });
 }
 

@@ -107,6 +107,8 @@ interface CastSimulation {
 export class TrialRunner {
   /** The number of trials that it has run. */
   trials = 0;
+  /** The steps of its trials with lies, including those that the traitors only tried. */
+  attackSteps = 0;
   private readonly setup: Setup;
   private readonly point: number;
   private readonly warn: Warn;
@@ -189,7 +191,8 @@ export class TrialRunner {
       const firstDraw = random.restart(trial).fraction();
       random.restart(trial);
       const plan = 'plan' in scenario ? scenario.plan : { number: trial, beginning: [], cast: scenario.cast };
-      const result = attackTrial(runner, setup, plan, { ...chance, trial });
+      const { steps, ...result } = attackTrial(runner, setup, plan, { ...chance, trial });
+      this.attackSteps += steps;
       for (const { text, topic } of runner.notices.values()) this.warn(text, topic);
       return { ...result, isRandom: scenario.kind === 'random' || random.fraction() !== firstDraw };
     };
@@ -248,7 +251,7 @@ function attackTrial(
   { system, criterion, settings }: Setup,
   plan: PlanKey,
   chance: Chance,
-): Omit<Trial, 'isRandom'> {
+): Omit<Trial, 'isRandom'> & { readonly steps: number } {
   const { problem } = runner.arena;
   const { until = Infinity } = system;
   const usualLength = until < Infinity ? MAX_EVENTS : runner.profile.runLength;
@@ -256,7 +259,7 @@ function attackTrial(
   let seenChanges = -1;
   let ending = 'rest' as Trial['ending'];
 
-  const { run, failure, hasCrashed } = runner.followPlan(plan, chance, (current) => {
+  const { run, failure, hasCrashed, steps } = runner.followPlan(plan, chance, (current) => {
     const { execution, now, nextTime } = current;
     judge ??= new RunJudge(criterion, current.system);
     const changes = judge.readsStates ? execution.steps : execution.outcomeChanges;
@@ -275,5 +278,5 @@ function attackTrial(
     (sum, event) => sum + countMessages(system.roles[event.kind.from] as AnyRole, getMessage(event)),
     0,
   );
-  return { ...(judge as RunJudge).finish(run.execution.end()), messages, ending };
+  return { ...(judge as RunJudge).finish(run.execution.end()), messages, ending, steps };
 }

@@ -84,15 +84,18 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
     traitors > 0 && attacks.length > 0 && screenings.length > 1 ? yield* listBreakingPlans(line) : [];
   const planTraitors = strategy === 'strongest' && traitors > 0 ? capTraitors(lossless, traitors) : 0;
   const screening = { recipe, stage: 'screening', point: 0, casts, attacks: breaking, planTraitors } as const;
+  // Inputs that are harmless at low rates can be the worst at high ones, so the casts also compete at the highest.
+  const rates = [...new Set([...screenings, Math.max(...setups.keys())])];
   const screened = yield* runTasks(
     line,
     cores,
-    screenings.map((loss) => ({ ...screening, loss })),
+    rates.map((loss) => ({ ...screening, loss, skipsPlans: !screenings.includes(loss) })),
   );
 
   const final = {
     ...screening,
     stage: 'final',
+    skipsPlans: false,
     casts: casts.filter((_, i) => screened.some((result) => result.casts.includes(i))),
     attacks: [...attacks, ...screened.flatMap((result) => result.attacks)],
   } as const;
@@ -160,12 +163,11 @@ function* listBreakingPlans({ lossless, traitors, warn }: Line): Work<Scenario[]
   return found;
 }
 
-/** Lists the loss rates at which the whole field competes. The highest is among them, because the worst inputs change with the loss. */
+/** Lists the loss rates at which the whole field competes. */
 function listScreenings({ setups }: Line): number[] {
-  const rates = [...setups.keys()].sort((a, b) => a - b);
   const chosen = [0];
-  for (const loss of rates)
-    if (loss > (loss === rates.at(-1) ? 1 : SCREENING_FACTOR) * (chosen.at(-1) as number)) chosen.push(loss);
+  for (const loss of [...setups.keys()].sort((a, b) => a - b))
+    if (loss > SCREENING_FACTOR * (chosen.at(-1) as number)) chosen.push(loss);
   return chosen;
 }
 
