@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { constants, createContext, runInContext } from 'node:vm';
+import { constants, createContext } from 'node:vm';
+import { compileWithCache } from './code-cache.js';
 import type { Drawing, PlotlyPart, Size } from './figure-types.js';
 import { browserGlobals } from './svg-dom.js';
 
@@ -29,6 +30,9 @@ Object.assign(window, browserGlobals, {
   removeEventListener: ignore,
 });
 Object.defineProperty(browserGlobals.document, 'defaultView', { value: window });
+// This element tells plotly to add no style sheet, which takes time to parse and has no effect here.
+browserGlobals.document.head.innerHTML =
+  '<style id="plotly.js-style-global" class="no-inline-styles"></style>';
 
 function schedule(callback: () => void, delay?: number): NodeJS.Timeout {
   return setTimeout(() => {
@@ -49,7 +53,7 @@ interface Plotly {
   validate(data: object, layout: object): { code: string; container: string; msg: string }[] | undefined;
 }
 
-const loaded = new Map<string, Plotly>();
+const loaded = new Map<string, { readonly plotly: Plotly; saveCode(): void }>();
 
 let queue: Promise<unknown> = Promise.resolve();
 
@@ -61,7 +65,10 @@ export function drawWithPlotly(data: readonly PlotlyPart[], layout: PlotlyPart, 
   });
   const drawn = queue.then(async () => {
     const plotly = await loadPlotly(data);
-    return plotly.toImage(parseInWindow(spec), { format: 'svg', imageDataOnly: true, ...size });
+    const svg = await plotly.toImage(parseInWindow(spec), { format: 'svg', imageDataOnly: true, ...size });
+    // By now, most of what any figure needs has been compiled.
+    loaded.get(fileFor(data))?.saveCode();
+    return svg;
   });
   queue = drawn.catch(() => undefined);
   return drawn;
@@ -102,11 +109,12 @@ export function plotlySource(data: readonly PlotlyPart[]): Promise<string> {
 export async function loadPlotly(data: readonly PlotlyPart[]): Promise<Plotly> {
   const file = fileFor(data);
   const found = loaded.get(file);
-  if (found !== undefined) return found;
-  runInContext(await plotlySource(data), window, file);
+  if (found !== undefined) return found.plotly;
+  const { script, saveCode } = compileWithCache(await plotlySource(data), file);
+  script.runInContext(window);
   const { Plotly: plotly } = window;
   cacheSchema(plotly);
-  loaded.set(file, plotly);
+  loaded.set(file, { plotly, saveCode });
   return plotly;
 }
 

@@ -1,0 +1,55 @@
+/**
+ * Keeps the bytecode of a large script between threads and processes. Node's compile cache does that only for modules, and
+ * only for their top level, whereas this also keeps the functions that have run.
+ */
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import nodeModule from 'node:module';
+import { basename, join } from 'node:path';
+import { Script } from 'node:vm';
+
+const DIGEST_BYTES = 32;
+
+/** V8 checks its own version and flags, but neither the source's text nor the integrity of the bytecode. */
+const digest = (source: string, code: Buffer): Buffer =>
+  createHash('sha256').update(source).update(code).digest();
+
+export interface CachedScript {
+  readonly script: Script;
+  /** Stores the code that has been compiled so far, unless the cache has a valid entry. */
+  saveCode(): void;
+}
+
+/** Compiles a script, with the code stored in `folder` if that was made from the same source. */
+export function compileWithCache(
+  source: string,
+  filename: string,
+  folder: string | undefined = nodeModule.getCompileCacheDir(),
+): CachedScript {
+  const path = folder && join(folder, `quorumlab-${basename(filename)}.cache`);
+  const cachedData = path ? readCode(path, source) : undefined;
+  const script = new Script(source, { filename, ...(cachedData && { cachedData }) });
+  let isSaved = script.cachedDataRejected === false;
+  const saveCode = (): void => {
+    if (isSaved || !path) return;
+    isSaved = true;
+    const code = script.createCachedData();
+    try {
+      // A partly written file fails the digest, and is then ignored.
+      writeFileSync(path, Buffer.concat([digest(source, code), code]));
+    } catch {
+      // The folder may be read-only, which only costs time.
+    }
+  };
+  return { script, saveCode };
+}
+
+function readCode(path: string, source: string): Buffer | undefined {
+  try {
+    const stored = readFileSync(path);
+    const code = stored.subarray(DIGEST_BYTES);
+    return digest(source, code).equals(stored.subarray(0, DIGEST_BYTES)) ? code : undefined;
+  } catch {
+    return undefined;
+  }
+}
