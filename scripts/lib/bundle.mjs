@@ -87,6 +87,8 @@ function chooseBundle(file, module) {
   if (/^engines\/batches\/serializer\/.*\.node\.js$/.test(module)) return 'serializer';
   // Every thread of `sampleInParallel` loads this, and needs neither the serializer nor the grader.
   if (module === 'parallel/batch-worker.node.js') return 'batch-worker';
+  // It imports sucrase, which the first run of a protocol would otherwise load with the rest of `syntax`.
+  if (module === 'syntax/typescript-statements.js') return undefined;
   // The grader imports the root entry, and would otherwise pull it into its own bundle.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;

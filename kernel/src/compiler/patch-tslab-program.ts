@@ -5,8 +5,8 @@
 import { isAbsolute, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Ts from '@tslab/typescript-for-tslab';
-import { mountProvided } from '../modules/provided-packages.js';
-import { withCachedDeclarations } from '../snapshot/snapshot-contents.js';
+import { mountProvided, shortenProvidedPaths } from '../modules/provided-packages.js';
+import { snapshot, withCachedDeclarations } from '../snapshot/snapshot-contents.js';
 import { createWatch } from '../util/file-changes.js';
 import { isCellFile } from './cell-source.js';
 import { checkFile, createModuleChecker, findUserModules, isInNodeModules } from './check-modules.js';
@@ -69,7 +69,7 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
     ) => {
       options = createCompilerOptions(ts, given, sys.getCurrentDirectory());
       allowOtherDrives(ts, sys);
-      mountProvided(sys, sys.getCurrentDirectory());
+      mountProvided(sys, sys.getCurrentDirectory(), snapshot !== undefined);
       // The other builders recompute the dependency graph of all files for each cell, which takes longer than
       // everything else.
       const host = createHost(
@@ -225,7 +225,10 @@ function nameFiles(program: Ts.Program): void {
   }
 }
 
-/** Replaces the URLs from `nameFiles` with package names in a compiler message. */
+/** Replaces the URLs from `nameFiles`, and the paths of provided packages, with package names in a compiler message. */
 export function shortenPackageUrls(text: string): string {
-  return text.replace(/file:[^"']*\/%6eode_modules\/(?:@types\/)?((?:@[^/"']+\/)?[^/"']+)[^"']*/g, '$1');
+  return shortenProvidedPaths(text).replace(
+    /file:[^"']*\/%6eode_modules\/(?:@types\/)?((?:@[^/"']+\/)?[^/"']+)[^"']*/g,
+    '$1',
+  );
 }

@@ -46,8 +46,15 @@ export const providedTypes = (): readonly { readonly name: string; readonly path
 
 /** Checks whether `path` is a declaration file in or below the folder of a package's main one. */
 export const isProvidedType = (path: string): boolean =>
-  path.endsWith('.d.ts') &&
-  provided.some(({ types }) => types && path.startsWith(`${toPosixPath(dirname(types))}/`));
+  path.endsWith('.d.ts') && findTypesOwner(path) !== undefined;
+
+const findTypesOwner = (path: string): ProvidedPackage | undefined =>
+  provided.find(({ types }) => types && path.startsWith(`${toPosixPath(dirname(types))}/`));
+
+/** Replaces each quoted path of a package's declarations in a compiler message with the package's name. */
+export function shortenProvidedPaths(text: string): string {
+  return text.replace(/(?<=")[^"]+(?=")/g, (path) => findTypesOwner(path)?.name ?? path);
+}
 
 /** Returns the name of the provided package that `specifier` refers to, if any. */
 export function findProvidedName(specifier: string): string | undefined {
@@ -73,8 +80,12 @@ export function preloadProvided(): void {
   }
 }
 
-/** Patches `sys` so that the compiler finds the packages in `folder`/node_modules. */
-export function mountProvided(sys: Ts.System, folder: string): void {
+/**
+ * Patches `sys` so that the compiler finds the packages in `folder`/node_modules.
+ *
+ * @param isLinked whether their files keep their real paths, under which the snapshot has parsed them
+ */
+export function mountProvided(sys: Ts.System, folder: string, isLinked: boolean): void {
   const nodeModules = toPosixPath(join(folder, 'node_modules'));
   const mounts = provided
     .filter(({ name }) => !isInstalled(name, folder))
@@ -84,7 +95,9 @@ export function mountProvided(sys: Ts.System, folder: string): void {
     const found = mounts.find(({ from }) => path === from || path.startsWith(`${from}/`));
     return found ? found.to + path.slice(found.from.length) : path;
   };
-  const { fileExists, directoryExists, readFile } = sys;
+  const { fileExists, directoryExists, readFile, realpath } = sys;
+  if (isLinked)
+    sys.realpath = (path) => (real(path) === path ? (realpath?.call(sys, path) ?? path) : real(path));
   sys.fileExists = (path) => fileExists.call(sys, real(path));
   sys.directoryExists = (path) => directoryExists.call(sys, real(path));
   sys.readFile = (path, encoding) => readFile.call(sys, real(path), encoding);
