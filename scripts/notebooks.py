@@ -44,9 +44,6 @@ async def executed(path):
     await client.async_execute()
     for cell in notebook.cells:
         cell.metadata.pop("execution", None)
-        # A progress bar leaves an empty output, but only on a machine that is slow enough to show it.
-        if cell.cell_type == "code":
-            cell.outputs = [output for output in cell.outputs if output.get("data") != {"text/plain": ""}]
         # A widget has another id each time.
         for output in cell.get("outputs", []):
             output.get("data", {}).pop("application/vnd.jupyter.widget-view+json", None)

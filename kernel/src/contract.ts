@@ -8,6 +8,7 @@ export type {
   DisplayOptions,
   KernelBridge,
   MimeBundle,
+  ProgressArea,
 } from '../../src/jupyter/kernel-contract.js';
 
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;

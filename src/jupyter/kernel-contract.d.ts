@@ -55,6 +55,14 @@ export interface CommBridge {
   guarded<Args extends unknown[]>(handler: (...args: Args) => unknown): (...args: Args) => void;
 }
 
+/** The place of a cell's progress bar. The kernel removes the bar when the cell ends. */
+export interface ProgressArea {
+  /** Whether it is time to draw. The first call starts the cell's clock. Cheap enough to call for every handler. */
+  isDue(): boolean;
+  /** Draws or replaces the bar. `render` gets the time on the cell's clock. */
+  draw(render: (seconds: number) => MimeBundle): void;
+}
+
 /** The kernel's services, at `globalThis[Symbol.for('quorumlab.kernel')]`. */
 export interface KernelBridge {
   display(bundle: MimeBundle | Promise<MimeBundle>, options?: DisplayOptions): void;
@@ -71,6 +79,8 @@ export interface KernelBridge {
    * takes seconds.
    */
   inStep?<T>(step: () => T): T;
+  /** Returns the running cell's progress area, unless a program runs the notebook unattended. */
+  getProgressArea?(): ProgressArea | undefined;
   /** Returns the line of the user's code that threw `error`, with a caret under the place. */
   quoteSource?(error: Error): string | undefined;
   /** Channels to the page. */

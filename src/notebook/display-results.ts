@@ -10,18 +10,16 @@ import { describeMessage } from '../figures/narration/describe-value.js';
 import { formatExploration } from '../figures/narration/format-exploration.js';
 import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { MimeBundle } from '../jupyter/display.js';
-import { getKernel } from '../jupyter/kernel-bridge.js';
-import { drain, setProgressDisplay } from '../util/drain-generator.js';
+import { setProgressDisplay } from '../util/drain-generator.js';
 import { setResultRenderers } from '../util/result-display.js';
 import { renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
-import { drainWithProgress } from './progress-bar.js';
+import { drainWithProgress, refreshProgress } from './progress-bar.js';
 
-/** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. Long calls show their progress. */
+/** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. Slow cells show their progress. */
 export function enableResultDisplays(): void {
-  // Our own kernels can update an output while a cell is busy.
-  setProgressDisplay((steps) => (getKernel()?.inStep ? drainWithProgress(steps) : drain(steps)));
+  setProgressDisplay({ drain: drainWithProgress, refresh: refreshProgress });
   setResultRenderers({
     compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>

@@ -3,10 +3,12 @@ import type { SolveProgress } from '../engines/solve/propagate-probabilities.js'
 import { collectWarnings } from '../engines/warn-in-cell.js';
 import { clearOutput, displaySymbol, html, newDisplay } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
+import type { MimeBundle, ProgressArea } from '../jupyter/kernel-contract.js';
 import { formatValue } from '../util/argument-checks.js';
 import { drain } from '../util/drain-generator.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatPercent } from '../util/format-text.js';
+import { runUnwatched } from '../util/nondeterminism.js';
 
 /** Either a count out of a known total, or the statistics of a search whose size is unknown. */
 type Progress =
@@ -18,7 +20,8 @@ type Progress =
 export type Steps<Result> = Generator<Progress, Result, undefined>;
 
 const FIRST_DRAW_MS = 300;
-const SLOW_CELL_MS = 1_000;
+/** The count of a shorter call would only flicker in the cell's bar. */
+const LONG_CALL_MS = 800;
 const REDRAW_MS = 100;
 /** The time and the share of the work that a useful estimate of the remaining time needs. The first steps are the slowest. */
 const ESTIMATE_AFTER_MS = 500;
@@ -46,83 +49,104 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
       `withProgress takes a generator, such as sweepSteps(…) instead of sweep(…), but was given ${formatValue(steps)}.`,
     );
   }
-  const bar = new ProgressBar(FIRST_DRAW_MS);
+  const meter = new ProgressMeter();
+  const display = newDisplay();
+  let dueAt = performance.now() + FIRST_DRAW_MS;
+  let isVisible = false;
   const warnings = new Set<string>();
-  const advance = () => collectWarnings(warnings, () => steps.next());
+  const advance = () => runAsCall(null, () => collectWarnings(warnings, () => steps.next()));
   let yieldedAt = performance.now();
   try {
     for (;;) {
       const step = getKernel()?.inStep?.(advance) ?? advance();
       if (step.done) return step.value;
-      bar.update(step.value);
+      meter.record(step.value);
+      if (performance.now() >= dueAt) {
+        dueAt = performance.now() + REDRAW_MS;
+        isVisible = true;
+        display.update(html(meter.render()));
+      }
       if (performance.now() - yieldedAt < YIELD_MS) continue;
       yieldedAt = performance.now();
       // Let the kernel send the update and handle an interrupt.
       await new Promise((resume) => setTimeout(resume, 0));
     }
   } finally {
-    if (bar.isVisible && getKernel()) {
+    if (isVisible && getKernel()) {
       clearOutput();
       for (const warning of warnings) console.warn(warning);
     }
   }
 }
 
-/** The bar of the code that is running, until it waits. A cell with many short calls thus gets one bar, once it has taken long. */
-let cell: { readonly bar: ProgressBar; isBusy: boolean } | null = null;
+/**
+ * The outermost stepwise call of each cell; null if it draws its own bar. An interrupt skips `finally` blocks, so the entry
+ * must not outlive its cell.
+ */
+const runningCalls = new WeakMap<ProgressArea, ProgressMeter | null>();
 
-/** Runs a stepwise computation to its end. In a cell that takes over a second, it shows a progress bar, and leaves the other output as it is. */
-export function drainWithProgress<Result>(steps: Steps<Result>): Result {
-  if (!getKernel() || cell?.isBusy) return drain(steps);
-  if (cell === null) {
-    cell = { bar: new ProgressBar(SLOW_CELL_MS), isBusy: false };
-    // An interrupt ends synchronous code without running its `finally`, and also cancels the cell's promises and timers.
-    AbortSignal.timeout(0).addEventListener('abort', () => {
-      cell?.bar.hide();
-      cell = null;
-    });
-  }
-  const current = cell;
-  current.isBusy = true;
+function runAsCall<Result>(meter: ProgressMeter | null, work: () => Result): Result {
+  const area = getKernel()?.getProgressArea?.();
+  if (area === undefined || runningCalls.has(area)) return work();
+  runningCalls.set(area, meter);
   try {
-    for (let step = steps.next(); ; step = steps.next()) {
-      if (step.done) return step.value;
-      current.bar.update(step.value);
-    }
+    return work();
   } finally {
-    current.isBusy = false;
-    current.bar.hide();
+    runningCalls.delete(area);
   }
 }
 
-/** Its clock affects only the display, never the result. */
-class ProgressBar {
-  isVisible = false;
-  private readonly display = newDisplay();
+/** Runs a stepwise computation to its end. If that takes long, the cell's progress bar shows how far it is. */
+export function drainWithProgress<Result>(steps: Steps<Result>): Result {
+  if (getKernel()?.getProgressArea?.() === undefined) return drain(steps);
+  const meter = new ProgressMeter();
+  return runAsCall(meter, () => {
+    for (;;) {
+      refreshProgress();
+      const step = steps.next();
+      if (step.done) return step.value;
+      meter.record(step.value);
+    }
+  });
+}
+
+/** Redraws the running cell's progress bar if that is due: with the count of a long call, or else with the time so far. */
+export function refreshProgress(): void {
+  const area = getKernel()?.getProgressArea?.();
+  if (!area?.isDue()) return;
+  const meter = runningCalls.get(area);
+  if (meter === null) return;
+  const render = (seconds: number): MimeBundle => {
+    const bar = meter?.isLong()
+      ? meter.render()
+      : `<progress></progress> Running for ${Math.floor(seconds)} s`;
+    return html(bar)[displaySymbol]() as MimeBundle;
+  };
+  // A handler may be running, and must not be blamed for reading the clock.
+  runUnwatched(() => area.draw(render));
+}
+
+/** The progress of one computation. Its clock affects only the display, never the result. */
+class ProgressMeter {
   private readonly started = performance.now();
-  private drawnAt: number;
-  private first: Baseline | undefined;
+  private latest: { readonly progress: Progress; readonly at: number; readonly first: Baseline } | undefined;
 
-  constructor(firstDrawMs: number) {
-    this.drawnAt = this.started + firstDrawMs - REDRAW_MS;
-  }
-
-  update(progress: Progress): void {
-    const now = performance.now();
+  record(progress: Progress): void {
+    const at = performance.now();
     // A comparison stays at 0% while it plans, which says nothing about its pace.
-    if ('unit' in progress && progress.done === 0) this.first = undefined;
-    this.first ??= { done: 'done' in progress ? progress.done : 0, at: now };
-    if (now - this.drawnAt < REDRAW_MS) return;
-    this.drawnAt = now;
-    this.isVisible = true;
-    this.display.update(html(renderProgress(progress, now, this.started, this.first)));
+    const isPlanning = 'unit' in progress && progress.done === 0;
+    const first = isPlanning ? undefined : this.latest?.first;
+    this.latest = { progress, at, first: first ?? { done: 'done' in progress ? progress.done : 0, at } };
   }
 
-  /** Jupyter cannot remove a single output, so this leaves an empty one. */
-  hide(): void {
-    if (this.isVisible) this.display.update({ [displaySymbol]: () => ({ 'text/plain': '' }) });
-    this.isVisible = false;
-    this.first = undefined;
+  isLong(): boolean {
+    return this.latest !== undefined && performance.now() - this.started >= LONG_CALL_MS;
+  }
+
+  /** Returns the latest progress as HTML. */
+  render(): string {
+    const { latest, started } = this;
+    return latest ? renderProgress(latest.progress, latest.at, started, latest.first) : '';
   }
 }
 

@@ -6,13 +6,24 @@ export function drain<Result>(steps: Iterator<unknown, Result, undefined>): Resu
   }
 }
 
-let drainLongWork: (steps: never) => unknown = drain;
+/** The progress bar of a notebook cell. */
+interface ProgressDisplay {
+  /** Runs an engine's generator to completion, and shows what it yields. */
+  drain(steps: never): unknown;
+  /** Redraws the bar if that is due. */
+  refresh(): void;
+}
+
+let display: ProgressDisplay | undefined;
 
 /** Lets the notebook layer supply the progress bar, since the engines cannot import it. */
-export function setProgressDisplay(display: (steps: never) => unknown): void {
-  drainLongWork = display;
+export function setProgressDisplay(given: ProgressDisplay): void {
+  display = given;
 }
 
 /** Like {@link drain}, for an engine's generator. In a cell that takes long, it shows the progress. */
 export const drainVisibly = <Result>(steps: Iterator<unknown, Result, undefined>): Result =>
-  drainLongWork(steps as never) as Result;
+  display ? (display.drain(steps as never) as Result) : drain(steps);
+
+/** Keeps the progress bar of a slow cell moving. Call it in a loop that may run for long without calling a handler. */
+export const reportActivity = (): void => display?.refresh();

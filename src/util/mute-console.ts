@@ -3,8 +3,10 @@
  * console only in a single run that the user asked for. Other code, such as a property, prints as usual.
  *
  * This temporarily replaces the global console, which works in Node, in browsers and in notebook cells (they share the
- * library's global object). Every handler runs in one of these scopes, so they also wrap the sources of nondeterminism.
+ * library's global object). Every handler runs in one of these scopes, so they also wrap the sources of nondeterminism
+ * and keep the cell's progress bar moving.
  */
+import { reportActivity } from './drain-generator.js';
 import { escapeControls, formatPrinted } from './format-printed.js';
 import { restoreSources, wrapSources } from './nondeterminism.js';
 
@@ -57,6 +59,7 @@ function print(method: string | symbol, args: readonly unknown[]): void {
 type Mode = 'mute' | 'search' | 'echo' | Recording;
 
 function runInScope<Result>(work: () => Result, mode: Mode): Result {
+  reportActivity();
   const before = current;
   const outer = getScope();
   const console = outer === undefined ? getConsole() : outer.console;

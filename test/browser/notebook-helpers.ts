@@ -60,7 +60,7 @@ export function outputsOf(path: string): unknown[] {
     const whole = isText ? value.join('') : value;
     return typeof whole === 'string' ? whole.replaceAll(EMBEDDED_ASSETS, '') : whole;
   });
-  // A progress bar leaves an empty output, but only on a machine that is slow enough to show it.
+  // A progress bar below other output leaves an empty one, but only on a machine that is slow enough to show it.
   const isShown = ({ data }: { data?: object }): boolean => JSON.stringify(data) !== '{"text/plain":""}';
   return cells.map(({ id, outputs }: { id: string; outputs?: { data?: object }[] }) => ({
     id,

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sweep, sweepSteps } from '../../src/engines/simulate/sweep.js';
 import { printWarning } from '../../src/engines/warn-in-cell.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
-import type { KernelBridge, MimeBundle } from '../../src/jupyter/kernel-contract.js';
+import type { KernelBridge, MimeBundle, ProgressArea } from '../../src/jupyter/kernel-contract.js';
 import { drainWithProgress, withProgress } from '../../src/notebook/progress-bar.js';
 
 const place = Symbol.for('quorumlab.kernel');
@@ -120,17 +120,40 @@ test('withProgress() refuses a value that is not a generator, and suggests sweep
   await expect(withProgress(undefined as never)).rejects.toThrow(/was given undefined/);
 });
 
-test('a cell with many short calls gets one progress bar after a second, which ends empty', async () => {
-  host[place] = bridge;
-  stepMs = 100;
-  for (let call = 0; call < 3; call++) drainWithProgress(steps(3));
-  expect(output).toEqual([]);
-  for (let call = 0; call < 3; call++) expect(drainWithProgress(steps(3))).toBe('3 done');
-  expect(bars().filter((line) => line.startsWith('first'))).toHaveLength(1);
-  expect(output.at(-1)).not.toContain('<progress');
+describe('the bar of a cell', () => {
+  beforeEach(() => {
+    const area: ProgressArea = {
+      isDue: () => true,
+      draw: (render) => output.push(String(render(now / 1000)['text/plain'])),
+    };
+    host[place] = { ...bridge, getProgressArea: () => area } satisfies KernelBridge;
+  });
 
-  await new Promise((resume) => setTimeout(resume, 10));
-  output = [];
-  drainWithProgress(steps(3));
-  expect(output).toEqual([]);
+  test('shows the time during short calls, and the count of a long one', () => {
+    stepMs = 250;
+    for (let call = 0; call < 4; call++) expect(drainWithProgress(steps(2))).toBe('2 done');
+    expect([...new Set(output)]).toEqual(['Running for 0 s', 'Running for 1 s', 'Running for 2 s']);
+    drainWithProgress(steps(8));
+    expect(output).toContain('4 of 8, about 1 s left');
+  });
+
+  test('shows the count of the outer call while an inner one runs', () => {
+    stepMs = 1000;
+    function* outer() {
+      yield { done: 1, of: 2 };
+      drainWithProgress(steps(5));
+    }
+    drainWithProgress(outer());
+    expect(output.at(-1)).toBe('1 of 2');
+  });
+
+  test('stays away while withProgress() draws its own', async () => {
+    stepMs = 1;
+    function* outer() {
+      yield { done: 1, of: 2 };
+      drainWithProgress(steps(5));
+    }
+    await withProgress(outer());
+    expect(output).toEqual([]);
+  });
 });

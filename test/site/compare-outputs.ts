@@ -18,7 +18,7 @@ export function differences(cells: readonly Cell[], found: ReadonlyMap<string, r
   });
 }
 
-/** A progress bar leaves an empty output, but only on a machine that is slow enough to show it. */
+/** A progress bar below other output leaves an empty one, but only on a machine that is slow enough to show it. */
 const isEmpty = ({ data }: Output): boolean =>
   data !== undefined &&
   Object.values(data)

@@ -9,6 +9,7 @@ import {
   getDisplayMethod,
   type KernelBridge,
   type MimeBundle,
+  type ProgressArea,
 } from '../contract.js';
 import { quoteSource } from '../diagnostics/format-errors.js';
 import { inStep } from '../interrupt/shared-state.js';
@@ -28,7 +29,11 @@ export const isDisplayedIn = (output: object, value: unknown): boolean =>
   displayedIn.get(value as object) === output;
 
 /** Installs the bridge. `getFailureHandler` returns the handler for the running cell. */
-export function installBridge(getFailureHandler: () => OnFailure, comms: CommBridge): KernelBridge {
+export function installBridge(
+  getFailureHandler: () => OnFailure,
+  getProgressArea: () => ProgressArea | undefined,
+  comms: CommBridge,
+): KernelBridge {
   const bridge: KernelBridge = {
     display(bundle, { atOnce, ...options } = {}) {
       const output = currentOutput();
@@ -64,6 +69,7 @@ export function installBridge(getFailureHandler: () => OnFailure, comms: CommBri
     },
     inspect: inspectText,
     inStep,
+    getProgressArea,
     quoteSource,
     comms,
   };

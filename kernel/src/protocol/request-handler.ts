@@ -1,4 +1,5 @@
 /** Answers Jupyter's requests, independently of the transport. */
+
 import { join } from 'node:path';
 import { CellRunner } from '../compiler/cell-runner.js';
 import { isCellFile } from '../compiler/cell-source.js';
@@ -15,6 +16,7 @@ import { terminateWorkers } from '../interrupt/terminate-workers.js';
 import { parseHelpQuery } from '../magics/help-query.js';
 import { completeImport } from '../modules/complete-import-path.js';
 import { currentOutput, withOutput } from '../output/capture-streams.js';
+import { CellProgress } from '../output/cell-progress.js';
 import { installBridge, isDisplayedIn } from '../output/display-bridge.js';
 import { serializeBundle, toMimeBundle } from '../output/mime-bundle.js';
 import { CellOutput, type Publish } from '../output/output-queue.js';
@@ -31,6 +33,8 @@ interface Running {
   /** Errors from rendering its displays. */
   readonly failures: unknown[];
   readonly inputChannel: InputChannel;
+  /** Undefined if nobody watches the cell. */
+  readonly progress: CellProgress | undefined;
 }
 
 export interface KernelEnvironment {
@@ -45,8 +49,8 @@ export interface KernelEnvironment {
 export interface Client {
   /** Publishes a message with the cell as its parent. */
   readonly publish: Publish;
-  /** Sends an `input_request` and blocks. Returns null if the user interrupts. */
-  readonly input: (content: Content) => string | null;
+  /** Sends an `input_request` and blocks. Returns null if the user interrupts. Absent if the transport cannot ask. */
+  readonly input?: (content: Content) => string | null;
 }
 
 export class Handler {
@@ -63,15 +67,19 @@ export class Handler {
     this.#environment = environment;
     this.#history = new History(environment.history);
     this.comms = new Comms((error) => this.#printError(currentOutput(), error));
-    this.#bridge = installBridge(() => {
-      const output = currentOutput();
-      const running = this.#runningIn(output);
-      return (error) => {
-        if (running) running.failures.push(error);
-        // The reply has already been sent, but the error can still appear under the cell.
-        else this.#printError(output, error);
-      };
-    }, this.comms);
+    this.#bridge = installBridge(
+      () => {
+        const output = currentOutput();
+        const running = this.#runningIn(output);
+        return (error) => {
+          if (running) running.failures.push(error);
+          // The reply has already been sent, but the error can still appear under the cell.
+          else this.#printError(output, error);
+        };
+      },
+      () => this.#running?.progress,
+      this.comms,
+    );
     installPrompt(
       () => this.#runningIn(currentOutput())?.inputChannel,
       () => this.interrupt(),
@@ -151,7 +159,13 @@ export class Handler {
     this.#begin();
     const send: Publish = silent ? keepOnlyComms(publish) : publish;
     send('execute_input', { code, execution_count: count });
-    const output = new CellOutput(send, new Overflow(join(this.#environment.cwd, 'out'), `cell-${count}`));
+    // Programs that run a notebook unattended accept no input. Their outputs must not depend on how long a cell takes.
+    const isAttended = content.allow_stdin === true;
+    const progress = isAttended ? new CellProgress(send) : undefined;
+    const output = new CellOutput(
+      progress?.publish ?? send,
+      new Overflow(join(this.#environment.cwd, 'out'), `cell-${count}`),
+    );
     const name = parseHelpQuery(code);
     if (name !== undefined) {
       const payload = this.#page(name, output);
@@ -160,10 +174,14 @@ export class Handler {
     const question = (prompt: string): string | null => {
       // Earlier output must appear before the prompt.
       output.flush();
-      return input({ prompt, password: false });
+      // The client keeps the prompt and its answer as an output.
+      progress?.prepareForOutput();
+      return input?.({ prompt, password: false }) ?? null;
     };
-    const inputChannel = { allowed: content.allow_stdin === true, ask: question };
-    const error = blank ? undefined : await this.#run(code, count, output, inputChannel);
+    const inputChannel = { allowed: isAttended && input !== undefined, ask: question };
+    const error = blank
+      ? undefined
+      : await this.#run(code, count, { output, failures: [], inputChannel, progress });
     if (!error) {
       const expressions = isRecord(content.user_expressions) ? content.user_expressions : {};
       const user_expressions = await this.#evaluate(expressions, publish);
@@ -174,14 +192,9 @@ export class Handler {
     return { status: 'error', execution_count: count, ...error, payload: [], user_expressions: {} };
   }
 
-  async #run(
-    code: string,
-    count: number,
-    output: CellOutput,
-    inputChannel: InputChannel,
-  ): Promise<CellError | undefined> {
-    const failures: unknown[] = [];
-    this.#running = { output, failures, inputChannel };
+  async #run(code: string, count: number, running: Running): Promise<CellError | undefined> {
+    const { output, failures, progress } = running;
+    this.#running = running;
     try {
       const cells = this.#load();
       const outcome = await withOutput(output, () => cells.run(code, `Cell [${count}]`));
@@ -200,6 +213,7 @@ export class Handler {
       return await this.#load().formatError(error);
     } finally {
       this.#running = undefined;
+      progress?.remove();
       output.abandon();
     }
   }

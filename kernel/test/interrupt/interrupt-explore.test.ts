@@ -172,14 +172,16 @@ test('console output from protocol handlers still appears after an earlier searc
 });
 
 test('a comparison shows its progress without being awaited, and an interrupt removes the bar', async () => {
-  const id = await kernel.begin(`
+  const id = await kernel.begin(
+    `
     import { compare, paxos } from 'quorumlab';
-    compare(paxos, { loss: 0.3 }, { trials: 1e11 });`);
+    compare(paxos, { loss: 0.3 }, { trials: 1e11 });`,
+    { allow_stdin: true },
+  );
   const drawn = () => kernel.under(id).filter(({ type }) => /display_data/.test(type));
-  await kernel.until(() => drawn().length >= 2 && JSON.stringify(kernel.under(id)).includes('many minutes'));
+  await kernel.until(() => /many minutes.*<progress[^}]*\d%/.test(JSON.stringify(kernel.under(id))));
   await kernel.ask('interrupt_request', {}, 'control');
   expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
-  expect(drawn()[0]?.content.data['text/html']).toMatch(/<progress.*\d%/);
   const { outputs } = await kernel.run('compare(paxos, { loss: 0 })[0].success.rate');
   expect(outputs.at(-1)?.content.data['text/plain']).toBe('1');
   expect(drawn().at(-1)?.content.data).toEqual({ 'text/plain': '' });

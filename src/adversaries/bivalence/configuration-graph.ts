@@ -1,4 +1,5 @@
 import { SearchTree } from '../../engines/state-space/search-tree.js';
+import { reportActivity } from '../../util/drain-generator.js';
 import type { Violation } from '../refutation.js';
 import { type Configuration, type Configurations, findViolation } from './configurations.js';
 
@@ -33,6 +34,7 @@ export function buildConfigurationGraph(
   const edges: Edge[][] = [];
   const graph = { all, tree, edges, isComplete: false, violation: null };
   for (const [from, state] of tree.states.entries()) {
+    reportActivity();
     const violation = findViolation(all, state);
     if (violation) return { ...graph, violation: { ...violation, events: tree.pathTo(from) } };
     if (tree.states.length > maxStates) return graph;

@@ -1,3 +1,4 @@
+import { reportActivity } from '../../util/drain-generator.js';
 import type { Violation } from '../refutation.js';
 import { type Cause, type Configuration, type Configurations, findViolation } from './configurations.js';
 
@@ -45,6 +46,7 @@ export class DecisionSearch {
     // Longer paths are abandoned. A node that was silent for long has a backlog to handle first.
     const maxLength = 50 * start.locals.length + 3 * this.all.due(start).length;
     for (const policy of this.policies) {
+      reportActivity();
       const { events, end, decided } = this.follow(policy, start, maxLength);
       const violation = findViolation(this.all, end);
       if (violation !== null) return { to, violation: { ...violation, events, crashed: null } };

@@ -1,6 +1,7 @@
 import type { NodeEvent } from '../../model/event.js';
 import type { End, System } from '../../model/system.js';
 import { evaluateMeasure } from '../../stats/histogram.js';
+import { reportActivity } from '../../util/drain-generator.js';
 import { buildEnd, callPredicate } from '../end-state.js';
 import { RowInterner } from '../interner.js';
 import { NO_TICKET } from './event-queue.js';
@@ -142,6 +143,7 @@ export class ForkedRun implements TrialObserver {
     const stream = createStream();
     this.streams((forks[0] as Fork).stream, stream);
     this.played++;
+    reportActivity();
     if (!this.simulation.trial(stream, this)) this.unfinished++;
     // No randomness remains after the last event.
     this.rise(this.levelNow(), Infinity);

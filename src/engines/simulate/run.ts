@@ -6,6 +6,7 @@ import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import { AddressSpaceError, canHeapGrow } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
+import { reportActivity } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { isHeapNearlyFull } from '../../util/heap.js';
 import { echoHandlers } from '../../util/mute-console.js';
@@ -122,6 +123,7 @@ export function createRunner<Outcome extends string>(
     last?.before === before && last.event === event ? last.step : localStep(system, node, before, event),
   );
   return ({ seed = 1, point = 0, trial = 0, lose, faces = [], timers = [] }) => {
+    reportActivity();
     let timersSet = 0;
     const trace = new Trace(
       steps,

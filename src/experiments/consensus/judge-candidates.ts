@@ -14,7 +14,7 @@ import {
   type Fields,
   invalidArgument,
 } from '../../util/argument-checks.js';
-import { drain } from '../../util/drain-generator.js';
+import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 
@@ -87,7 +87,7 @@ export function judge(
   candidates: { readonly [name: string]: AnyRole },
   options: JudgeOptions = {},
 ): Judgement[] {
-  return drain(judgeSteps(candidates, options));
+  return drainVisibly(judgeSteps(candidates, options));
 }
 
 /**

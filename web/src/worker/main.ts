@@ -61,11 +61,9 @@ async function serve({ header, content, metadata, buffers }: Request): Promise<v
     if (header.msg_type === 'execute_request') {
       forgetTimers();
       // A busy worker cannot receive input, so `prompt()` reports that it is unavailable.
-      const given = { ...content, allow_stdin: false };
-      const client = { publish, input: () => null };
       reply(
         'execute_reply',
-        (await answerHelpRequest(content.code)) ?? (await handler.execute(given, client)),
+        (await answerHelpRequest(content.code)) ?? (await handler.execute(content, { publish })),
       );
     } else if (header.msg_type === 'comm_info_request') reply('comm_info_reply', handler.comms.info(content));
     else if (header.msg_type === 'history_request') reply('history_reply', handler.history(content));

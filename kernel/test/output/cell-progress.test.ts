@@ -1,0 +1,68 @@
+/** A cell that works for long in the library shows one progress bar, which leaves no text behind. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Client, type Received } from '../support/kernel-client.js';
+
+let kernel: Client;
+beforeAll(async () => {
+  kernel = await Client.start();
+  await kernel.run(`
+    import { machine, run, sample, system, twoGenerals } from 'quorumlab';
+    const generals = twoGenerals({ messages: 3, loss: 0.2 });
+    const greeter = machine<{ calls: number }, never>({ state: () => ({ calls: 0 }), start(me) { me.calls++; } });
+    /** Calls \`work\` once more after the bar has become due, however slow the machine is. */
+    function repeat(work: () => unknown): void {
+      work();
+      for (const end = Date.now() + 1100; Date.now() < end; ) work();
+      work();
+    }`);
+});
+afterAll(() => kernel.close());
+
+const ATTENDED = { allow_stdin: true };
+
+const listBars = (messages: readonly Received[]): Received[] =>
+  messages.filter(({ content }) => content.data?.['text/html']?.includes('<progress'));
+
+/** The text of each output that a notebook keeps after these messages. */
+function listKept(messages: readonly Received[]): string[] {
+  const kept = new Map<unknown, string>();
+  for (const { type, content } of messages) {
+    if (type === 'clear_output') kept.clear();
+    else
+      kept.set(
+        content.transient?.display_id ?? content,
+        content.data?.['text/plain'] ?? content.text ?? content.ename,
+      );
+  }
+  return [...kept.values()];
+}
+
+test.each([
+  ['short samples', 'sample(generals, { trials: 10 })'],
+  ["single runs of a user's machine", 'run(system({ nodes: 2, role: greeter }))'],
+])('a loop of %s shows one bar, which is cleared before the result', async (_, call) => {
+  const { outputs } = await kernel.run(`repeat(() => ${call}); 7`, ATTENDED);
+  expect(new Set(listBars(outputs).map(({ content }) => content.transient.display_id)).size).toBe(1);
+  expect(listKept(outputs)).toEqual(['7']);
+});
+
+test('removing the bar keeps the earlier output, also if the cell fails', async () => {
+  const { outputs } = await kernel.run(
+    "console.log('before'); repeat(() => run(generals)); throw new RangeError();",
+    ATTENDED,
+  );
+  expect(listBars(outputs)).not.toEqual([]);
+  expect(listKept(outputs)).toEqual(['before\n', '', 'RangeError']);
+});
+
+test('an interrupt removes the bar', async () => {
+  const id = await kernel.begin('for (;;) run(generals);', ATTENDED);
+  await kernel.until(() => listBars(kernel.under(id)).length > 0);
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect(listKept((await kernel.answer(id)).outputs)).toEqual(['Interrupted']);
+});
+
+test('a client that runs a notebook unattended gets no bar', async () => {
+  const { outputs } = await kernel.run('repeat(() => sample(generals, { trials: 10 })); 7');
+  expect(outputs.map(({ type }) => type)).toEqual(['execute_result']);
+});
