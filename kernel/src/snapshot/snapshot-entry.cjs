@@ -38,15 +38,7 @@ const diagnostics = [...program.getSyntacticDiagnostics(), ...program.getSemanti
 if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, host));
 program.emit(file);
 files.delete(cell.name);
-// Do the same for converting imports, and for reading a tsconfig.json.
-ts.transpileModule(cell.text, {
-  compilerOptions: {
-    module: ts.ModuleKind.CommonJS,
-    target: ts.ScriptTarget.ES2022,
-    esModuleInterop: true,
-    sourceMap: true,
-  },
-});
+// Do the same for reading a tsconfig.json.
 const { config } = ts.parseConfigFileTextToJson('tsconfig.json', '{ "compilerOptions": { "strict": true } }');
 ts.parseJsonConfigFileContent(config, { ...ts.sys, readDirectory: () => [] }, dirname(cell.name));
 
