@@ -175,14 +175,12 @@ function freezeChangedEntries(
 
 /** Compares the entries with `===`. */
 function haveSameEntries(value: Entries, old: Entries): boolean {
-  let balance = 0;
-  for (const key in value) {
-    const given = value[key];
-    if (given !== old[key] || given === undefined) return false;
-    balance++;
+  const keys = Object.keys(value);
+  for (let i = 0; i < keys.length; i++) {
+    const given = value[keys[i] as string];
+    if (given !== old[keys[i] as string] || given === undefined) return false;
   }
-  for (const _ in old) balance--;
-  return balance === 0;
+  return keys.length === Object.keys(old).length;
 }
 
 /** Tests for a primitive that needs no normalization. Zero is excluded because it may be −0. */

@@ -156,7 +156,7 @@ class Survey {
         else if (part === 0 && 1 / part < 0) this.addNegativeZero(number, i);
       }
     } else {
-      for (const field in object) {
+      for (const field of Object.keys(object)) {
         const part = object[field];
         if (typeof part === 'object' && part !== null)
           this.visit(part as Fields, field, number, depth + 1, isConstant);

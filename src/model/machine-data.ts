@@ -57,7 +57,7 @@ export function findAccessor(value: unknown): Path | undefined {
     }
     return undefined;
   }
-  for (const key in value) {
+  for (const key of Object.keys(value)) {
     const rest = lookUpGetter.call(value, key) === undefined ? findAccessor(value[key]) : [];
     if (rest !== undefined) return [key, ...rest];
   }
@@ -99,16 +99,16 @@ function tryCopy(value: unknown, depth: number, copies: object[] | null): unknow
   // Spreading objects of many shapes is slower than this loop.
   const copy: Fields = {};
   copies?.push(copy);
-  let entries = 0;
-  for (const field in value) {
+  const fields = Object.keys(value);
+  for (let i = 0; i < fields.length; i++) {
+    const field = fields[i] as string;
     const given = (value as Fields)[field];
     const isPlain = typeof given === 'number' ? (given | 0) === given : typeof given === 'string';
     const part = isPlain ? given : tryCopy(given, depth + 1, copies);
     // An assignment to __proto__ would add no entry.
     if (part === undefined || field === '__proto__') return undefined;
     copy[field] = part;
-    entries++;
   }
-  chargeCopy(entries);
+  chargeCopy(fields.length);
   return copy;
 }

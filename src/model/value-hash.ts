@@ -42,9 +42,13 @@ function addPart(value: unknown, path: number): void {
 
   if (typeof value !== 'object' || value === null) return;
   if (Array.isArray(value)) for (let i = 0; i < value.length; i++) addPart(value[i], (hash + i) | 0);
-  else
-    for (const key in value)
+  else {
+    const keys = Object.keys(value);
+    for (let i = 0; i < keys.length; i++) {
+      const key = keys[i] as string;
       addPart(value[key as keyof object], hash ^ (textHashes.get(key) ?? hashText(key)));
+    }
+  }
 }
 
 function hashFloat(value: number): number {

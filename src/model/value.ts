@@ -49,7 +49,9 @@ export function deepCopy(value: Value): Value {
   // Spread, because assigning to a key named __proto__ would add no entry.
   chargeCopy(0);
   const copy = { ...value } as { [key: string]: Value };
-  for (const key in copy) {
+  const keys = Object.keys(copy);
+  for (let i = 0; i < keys.length; i++) {
+    const key = keys[i] as string;
     const inner = copy[key] as Value;
     if (typeof inner === 'object' && inner !== null) copy[key] = deepCopy(inner);
   }

@@ -49,8 +49,11 @@ export function createTaskWorker<Task, Result>(
     });
 }
 
-/** A thread takes about as long to start, so a shorter call gains nothing. */
-const START_AFTER_MS = 1_000;
+/**
+ * A thread takes about a second to start, so a shorter call gains nothing. If there is only one spare core, V8's compiler keeps it
+ * busy for much longer.
+ */
+const START_AFTER_MS = { usually: 1_000, withOneSpareCore: 7_000 };
 
 /**
  * Lets other threads run some independent tasks of a long call. The caller works through its list from the front, and never waits,
@@ -58,8 +61,8 @@ const START_AFTER_MS = 1_000;
  */
 export class SpareCores<Task, Result> {
   private readonly begin: () => TaskRunner<Task, Result>;
-  private readonly workers: number | undefined;
-  private readonly started = performance.now();
+  private readonly size: number;
+  private readonly startsAt: number;
   /** Undefined until the threads are needed. Null if there are none. */
   private threads: Threads<Task, Result> | null | undefined;
   private tasks: readonly Task[] = [];
@@ -77,7 +80,9 @@ export class SpareCores<Task, Result> {
    */
   constructor(begin: () => TaskRunner<Task, Result>, workers?: number) {
     this.begin = begin;
-    this.workers = workers;
+    this.size = chooseWorkerCount('simulation', workers, 1).count - 1;
+    const wait = workers === undefined && this.size === 1 ? 'withOneSpareCore' : 'usually';
+    this.startsAt = performance.now() + START_AFTER_MS[wait];
   }
 
   /** Replaces the list of tasks. The caller then calls {@link complete} for each, in order. */
@@ -111,7 +116,7 @@ export class SpareCores<Task, Result> {
 
   private takeResult(index: number): Result | null {
     const hasSpareTasks = (): boolean => this.back - 1 > this.front;
-    if (this.threads === undefined && hasSpareTasks() && performance.now() - this.started > START_AFTER_MS)
+    if (this.threads === undefined && hasSpareTasks() && performance.now() > this.startsAt)
       this.threads = tryInNode(() => this.startThreads()) ?? null;
     // Another job may have taken over the threads while this one was paused.
     if (!this.threads?.pool.isCurrent()) return null;
@@ -137,9 +142,8 @@ export class SpareCores<Task, Result> {
   }
 
   private startThreads(): Threads<Task, Result> | null {
-    const size = chooseWorkerCount('simulation', this.workers, 1).count - 1;
+    const { begin, size } = this;
     const library = size > 0 ? loadWorkerPool() : undefined;
-    const { begin } = this;
     const copy = library?.serializeTask(() => createTaskWorker(begin()));
     if (library === undefined || typeof copy !== 'object') return null;
     return {

@@ -209,21 +209,26 @@ class SuccessiveHalving {
 
   private *measure(plan: number, loss: number, trials: number, progress: Progress, isFinal = false) {
     const counts = { successes: 0, unsafe: 0 };
-    for (let trial = 0; trial < trials; trial++) {
-      if (this.nextTrial % 64 === 0) yield progress;
-      const chance = { loss, trial: this.nextTrial, random: this.luck.restart(this.nextTrial++) };
+    for (let done = 0; done < trials; ) {
+      if (done % 64 === 0) yield progress;
+      const firstDraw = this.luck.restart(this.nextTrial).fraction();
+      const chance = { loss, trial: this.nextTrial, random: this.luck.restart(this.nextTrial) };
       const { witnesses, failure, isUnfinished, hasCrashed } = this.runner.runWithChance(
         plan,
         this.open,
         chance,
       );
       if (failure !== null) throwWithTrace(this.problem, failure);
+      // A trial that has left nothing to chance, as is usual without loss, stands for all the others.
+      const times = this.luck.fraction() === firstDraw ? trials - done : 1;
+      done += times;
+      this.nextTrial += times;
       const isAbandoned = isUnfinished || hasCrashed === true;
-      this.unfinished += Number(isAbandoned);
-      counts.successes += Number(witnesses.length === 0 && !isAbandoned);
+      this.unfinished += times * Number(isAbandoned);
+      counts.successes += times * Number(witnesses.length === 0 && !isAbandoned);
       for (const { script } of isFinal && this.audits++ < MAX_AUDITS ? witnesses : [])
         this.audit(script as Script);
-      counts.unsafe += Number(witnesses.some(({ script }) => script?.by === 'state'));
+      counts.unsafe += times * Number(witnesses.some(({ script }) => script?.by === 'state'));
     }
     return counts;
   }

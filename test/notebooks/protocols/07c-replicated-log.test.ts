@@ -94,7 +94,7 @@ describe('random schedules', () => {
     (_, inputs) => {
       const commands = inputs.map((letters) => [...letters]);
       const faults = { lose: 'any', duplicate: 3, crash: 1 };
-      expect(listVerdicts(fuzzLog(fillGaps, commands, { faults, seed: 2 }))).toEqual([
+      expect(listVerdicts(fuzzLog(fillGaps, { faults, seed: 2 }, commands))).toEqual([
         'open',
         'found',
         'found',
@@ -108,7 +108,7 @@ describe('random schedules', () => {
   ])('expose both controls, also with seed %i and the commands %j', (seed, inputs) => {
     const commands = inputs.map((letters) => [...letters]);
     for (const control of [keepAnnounced, takeLowest])
-      expect(listVerdicts(fuzzLog(control, commands, { seed, failFast: true }))[0]).toBe('violated');
+      expect(listVerdicts(fuzzLog(control, { seed, failFast: true }, commands))[0]).toBe('violated');
   });
 
   test('leave each text a prefix of the longest, for any start times and varying delays, unless reports are ignored', () => {

@@ -84,7 +84,7 @@ export function findStrings(value: Value, test: (text: string) => boolean, found
   } else if (Array.isArray(value)) {
     for (let i = 0; i < value.length; i++) findStrings(value[i], test, found);
   } else if (!isLeaf(value)) {
-    for (const key in value) {
+    for (const key of Object.keys(value)) {
       if (test(key)) found.push(key);
       findStrings((value as Container)[key] as Value, test, found);
     }

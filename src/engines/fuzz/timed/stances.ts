@@ -70,7 +70,7 @@ export class Stances {
       if (mention !== undefined) mentions.push(mention);
       else if (Array.isArray(part)) for (const item of part) parts.push([`${name}[]`, item]);
       else if (!isLeaf(part))
-        for (const key in part)
+        for (const key of Object.keys(part))
           parts.push([isIndex(key) ? `${name}[]` : key, (part as Container)[key] as Value]);
     }
     return mentions;
