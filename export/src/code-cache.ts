@@ -2,8 +2,8 @@
  * Keeps the bytecode of a large script between threads and processes. Node's compile cache does that only for modules, and
  * only for their top level, whereas this also keeps the functions that have run.
  */
-import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { createHash, randomUUID } from 'node:crypto';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { basename, join } from 'node:path';
 import { Script } from 'node:vm';
@@ -35,8 +35,9 @@ export function compileWithCache(
     isSaved = true;
     const code = script.createCachedData();
     try {
-      // A partly written file fails the digest, and is then ignored.
-      writeFileSync(path, Buffer.concat([digest(source, code), code]));
+      const temporary = `${path}.${randomUUID()}`;
+      writeFileSync(temporary, Buffer.concat([digest(source, code), code]), { flag: 'wx' });
+      renameSync(temporary, path);
     } catch {
       // The folder may be read-only, which only costs time.
     }

@@ -67,7 +67,7 @@ export async function runCode(page: Page, code: string, { interrupt = false } = 
   return page.evaluate(`(async () => {
     const { kernel } = jupyterapp.shell.currentWidget.sessionContext.session;
     const shown = [];
-    const cell = kernel.requestExecute({ code: ${JSON.stringify(code)} });
+    const cell = kernel.requestExecute({ code: ${JSON.stringify(code)}, allow_stdin: false });
     cell.onIOPub = ({ content: { data, evalue, text } }) => {
       const one = evalue ?? text ?? data?.['text/plain'];
       if (one === undefined) return;

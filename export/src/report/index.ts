@@ -32,7 +32,9 @@ export function createReport(
     const handout = options.handout ? parseNotebook(options.handout, () => {}) : undefined;
     const ownCells = findOwnCells(notebook, handout);
     warnOfFoldedWork(ownCells ?? [], warn);
-    const selection = options.answers ? selectAnswers(notebook, ownCells, warn) : undefined;
+    const selection = options.answers
+      ? selectAnswers(notebook, ownCells, handout !== undefined, warn)
+      : undefined;
     const document = await buildDocument(notebook, options, warn, selection);
     await checkPlotLegends(document.blocks, warn);
     if (options.format === 'pdf') return (await import('./pdf.js')).writePdf(document, warn);

@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Selection } from './build-document.js';
 import { type Block, createParagraph, createText, type Warn } from './document-model.js';
-import { asObject, asText, type Cell, findVerdicts, type Notebook } from './parse-notebook.js';
+import { asArray, asObject, asText, type Cell, findVerdicts, type Notebook } from './parse-notebook.js';
 import { createTable, sum } from './tables.js';
 
 /** "**4.2 (3 points).**" or "**L1.6 (4 points).**", or "**4.4**" for an ungraded assignment. */
@@ -53,10 +53,14 @@ export function warnOfFoldedWork(ownCells: Iterable<Cell>, warn: Warn): void {
   }
 }
 
-/** @param ownCells the result of `findOwnCells` */
+/**
+ * @param ownCells the result of `findOwnCells`
+ * @param readsTags whether the tag "assignment" selects a cell, as in a teacher's handout. The workbook's practice cells have it too.
+ */
 export function selectAnswers(
   notebook: Notebook,
   ownCells: ReadonlySet<Cell> | undefined,
+  readsTags: boolean,
   warn: Warn,
 ): Selection {
   if (!ownCells)
@@ -72,7 +76,8 @@ export function selectAnswers(
       inAssignment ||=
         !isOwn || statements.some(([, , points]) => points) || /^#+ Assignments/m.test(cell.source);
     else if (!isOwn && cell.type === 'markdown' && /^#+ /m.test(cell.source)) inAssignment = false;
-    return isOwn || inAssignment || findVerdicts(cell).length > 0;
+    const isTagged = readsTags && asArray(cell.metadata.tags).includes('assignment');
+    return isOwn || inAssignment || isTagged || findVerdicts(cell).length > 0;
   });
   if (cells.length === 0)
     warn('the notebook has no assignments and no cells of your own. Leave out --answers to print all of it.');

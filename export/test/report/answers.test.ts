@@ -130,6 +130,14 @@ it('an answers-only report keeps the figures that an answer cites, without renum
   expect([texts('figcaption'), texts('pre')]).toEqual([['Figure 2. Second.', 'Figure 3. Third.'], []]);
 });
 
+it("an answers-only report keeps the cells that a teacher's handout tags as assignments", async () => {
+  const question = { ...markdown('Why do two quorums intersect?'), metadata: { tags: ['assignment'] } };
+  const handout = { cells: [markdown('Background.'), question] };
+  const { text } = await openReport([...handout.cells, markdown('My answer.')], { answers: true, handout });
+  expect(text).toMatch(/two quorums.*My answer/s);
+  expect(text).not.toContain('Background');
+});
+
 it('a full report warns about a folded solution that the student wrote, but not about those of the handout', async () => {
   const folded = markdown('<details><summary>Solution</summary>mine</details>');
   const { cells } = read('lab-1-paxos.ipynb');

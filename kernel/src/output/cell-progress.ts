@@ -22,17 +22,21 @@ export class CellProgress implements ProgressArea {
   /** Set while the bar is visible. */
   #displayId: string | undefined;
   #hasOtherOutput = false;
+  /** Whether the next output clears the cell, as in an animation. The bar would then replace the last frame. */
+  #isClearPending = false;
 
   constructor(send: Publish) {
     this.#send = send;
   }
 
   /** Publishes the cell's other messages. The bar bypasses their queue, in which it could wait for a figure. */
-  readonly publish: Publish = (type, ...rest) => {
+  readonly publish: Publish = (type, content, ...rest) => {
+    const isWaitingClear = type === 'clear_output' && content.wait === true;
     if (OUTPUT_TYPES.has(type)) this.prepareForOutput();
-    this.#send(type, ...rest);
+    else if (isWaitingClear) this.remove();
+    this.#send(type, content, ...rest);
     if (type !== 'clear_output') return;
-    // An animation's last frame may still be visible, so the bar must not replace it at once.
+    this.#isClearPending = isWaitingClear;
     this.#dueAt = readClock() + FIRST_DRAW_MS;
     this.#displayId = undefined;
     this.#hasOtherOutput = false;
@@ -42,6 +46,7 @@ export class CellProgress implements ProgressArea {
   prepareForOutput(): void {
     if (!this.#hasOtherOutput) this.remove();
     this.#hasOtherOutput = true;
+    this.#isClearPending = false;
   }
 
   isDue(): boolean {
@@ -50,7 +55,7 @@ export class CellProgress implements ProgressArea {
       this.#startedAt = now;
       this.#dueAt = now + FIRST_DRAW_MS;
     }
-    return now >= this.#dueAt;
+    return now >= this.#dueAt && !this.#isClearPending;
   }
 
   draw(render: (seconds: number) => MimeBundle): void {

@@ -6,7 +6,7 @@ let kernel: Client;
 beforeAll(async () => {
   kernel = await Client.start();
   await kernel.run(`
-    import { machine, run, sample, system, twoGenerals } from 'quorumlab';
+    import { clearOutput, machine, run, sample, system, twoGenerals } from 'quorumlab';
     const generals = twoGenerals({ messages: 3, loss: 0.2 });
     const greeter = machine<{ calls: number }, never>({ state: () => ({ calls: 0 }), start(me) { me.calls++; } });
     /** Calls \`work\` once more after the bar has become due, however slow the machine is. */
@@ -53,6 +53,18 @@ test('removing the bar keeps the earlier output, also if the cell fails', async 
   );
   expect(listBars(outputs)).not.toEqual([]);
   expect(listKept(outputs)).toEqual(['before\n', '', 'RangeError']);
+});
+
+test('the bar does not replace a frame that waits to be cleared', async () => {
+  const code = "console.log('frame'); clearOutput(true); repeat(() => run(generals));";
+  const { outputs } = await kernel.run(code, ATTENDED);
+  expect(outputs.map(({ type }) => type)).toEqual(['stream', 'clear_output']);
+});
+
+test('the bar is removed before a clear that waits for an output', async () => {
+  const { outputs } = await kernel.run('repeat(() => run(generals)); clearOutput(true);', ATTENDED);
+  expect(listBars(outputs)).not.toEqual([]);
+  expect(outputs.slice(-2).map(({ content }) => content.wait)).toEqual([false, true]);
 });
 
 test('an interrupt removes the bar', async () => {

@@ -50,8 +50,8 @@ export function createTaskWorker<Task, Result>(
 }
 
 /**
- * A thread takes about a second to start, so a shorter call gains nothing. If there is only one spare core, V8's compiler keeps it
- * busy for much longer.
+ * A thread takes about a second to start, so a shorter call gains nothing. On two cores, the second is not spare until V8's
+ * compiler, which runs in the background, has optimized the engines.
  */
 const START_AFTER_MS = { usually: 1_000, withOneSpareCore: 7_000 };
 

@@ -54,7 +54,7 @@ export function chooseCriterion(
   if ('success' in system.outcomes)
     return {
       source: 'outcome',
-      description: 'the run reaches the goal that the system’s code sets in outcomes.success',
+      description: 'the run meets the system’s own goal, outcomes.success',
       properties: [successOutcome],
       transient: [],
     };

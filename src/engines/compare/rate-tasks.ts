@@ -11,13 +11,9 @@ import { type Scenario, type Totals, TrialRunner, type Work } from './trials.js'
 
 /**
  * The whole field competes at a few loss rates, and only its winners at every rate. Casts are fewer than plans, and differ
- * less from each other, so they get more trials. They get fewer as rivals of plans, which are nearly always stronger.
+ * less from each other, so they get more trials.
  */
-export const SCREENING = {
-  cast: { firstTrials: 24, winners: 3 },
-  rival: { firstTrials: 12, winners: 2 },
-  plan: { firstTrials: 4, winners: 2 },
-};
+export const SCREENING = { cast: { firstTrials: 24, winners: 3 }, plan: { firstTrials: 4, winners: 2 } };
 export const FINAL = { cast: { firstTrials: 100, winners: 1 }, plan: { firstTrials: 24, winners: 1 } };
 
 /** Competitions use other trials than measurements do, so that a winner's luck does not count. */
@@ -75,7 +71,7 @@ function* screen(
   runner: TrialRunner,
   { plans }: Settings,
 ): Ranking {
-  const winners = yield* compete(runner, casts, planTraitors === 0 ? SCREENING.cast : SCREENING.rival);
+  const winners = yield* compete(runner, casts, SCREENING.cast);
   if (planTraitors === 0 || skipsPlans) return { winners, totals: null };
   // Half of the plans start from the positions and inputs at which silence does the most harm.
   const field = Array.from({ length: plans }, (_, number): Scenario => {

@@ -262,10 +262,9 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
   const casts = listCasts(setup, traitors);
   const cast = casts[0] as Cast;
   const runner = new TrialRunner(setup, 0, () => {});
-  const hasPlans = strategy === 'strongest' && traitors > 0;
 
   const estimate = (scenario: Scenario, entrants: number): Effort => {
-    const rules = 'plan' in scenario ? 'plan' : hasPlans ? 'rival' : 'cast';
+    const rules = 'plan' in scenario ? 'plan' : 'cast';
     const times = [performance.now()];
     const deadline = performance.now() + budgetMs;
     for (const _ of runner.measure(scenario, 500))
@@ -281,7 +280,7 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
         ? 0
         : 2 *
           (screenings * entrants * SCREENING[rules].firstTrials +
-            setups.size * finalists * FINAL[rules === 'plan' ? 'plan' : 'cast'].firstTrials);
+            setups.size * finalists * FINAL[rules].firstTrials);
     const isRandom = times.length > 2;
     const count = isRandom ? competing + setups.size * trials : 2 * entrants;
     return { trials: count, ms: count * trialMs };
@@ -289,7 +288,7 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
   const parts = [
     estimate({ kind: strategy === 'random' && traitors > 0 ? 'random' : 'silent', cast }, casts.length),
   ];
-  if (hasPlans)
+  if (strategy === 'strongest' && traitors > 0)
     parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
   if (line.isSearched) {
     const steps = countSearchSteps(setup, traitors);

@@ -8,6 +8,7 @@ import {
   consistency,
   floodSet,
   generals,
+  machine,
   majorityVote,
   obedience,
   oralGeneral,
@@ -218,4 +219,22 @@ test("an experiment's own traitor stays where the user has put it", () => {
     { trials: 50 },
   );
   expect(rows.map(({ success }) => success.rate)).toEqual([1, 0]);
+});
+
+test('inputs that are harmless at a lower loss rate are found at the highest', () => {
+  // Node 3 waits for a note only if its input is 0, and node 2 sends fewer copies if its input is 1.
+  const role = machine<object, { type: 'Note' }, number>({
+    state: () => ({}),
+    start(_, node) {
+      const copies = node.id !== 2 ? 0 : node.input === 1 ? 30 : 150;
+      for (let copy = 0; copy < copies; copy++) node.send(3, { type: 'Note' });
+      if (node.id !== 3 || node.input === 1) node.decide(0);
+    },
+    on: { Note: (_me, _note, _from, node) => node.decide(0) },
+  });
+  const fragile = system({ nodes: 4, role, inputs: [0, 1, 0, 1] });
+  const options = { properties: [termination], values: [0, 1], trials: 400, limits: { steps: 1_000 } };
+  const [lower, highest] = compare({ fragile }, { traitors: 0, loss: [0.4, 0.96] }, options);
+  expect(lower!.success.rate).toBe(1);
+  expectRate(highest!.success, 1 - 0.96 ** 30);
 });

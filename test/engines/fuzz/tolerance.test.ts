@@ -6,8 +6,10 @@ import {
   attackUnderLoss,
   consistency,
   decisionsIn,
+  machine,
   obedience,
   replay,
+  system,
   tolerance,
   toleranceMap,
   toleranceSteps,
@@ -124,4 +126,20 @@ test('with loss rate p, OM(1) with four nodes survives the strongest attack with
   expect(Math.abs(lossy!['strongest attack found'].rate - 0.8 ** 4)).toBeLessThan(0.06);
   expect(lossy!['no traitors'].low).toBeGreaterThan(lossy!['strongest attack found'].high);
   expect(lossy!['safety violated'].count).toBe(1_000 - lossy!['strongest attack found'].count);
+});
+
+test("without loss, attackUnderLoss still repeats the trials of a protocol's coins", () => {
+  const role = machine<object, never, number>({
+    state: () => ({}),
+    start: (_, node) => node.toss('coin', 2),
+    toss: { coin: (_, face, node) => node.decide(face) },
+  });
+  const [row] = attackUnderLoss(system({ nodes: 2, role, inputs: [0, 1] }), {
+    properties: [consistency],
+    traitors: 0,
+    loss: [0],
+    trials: 400,
+    plans: 3,
+  });
+  expect(row!['no traitors'].rate).toBeCloseTo(0.5, 1);
 });

@@ -148,6 +148,22 @@ describe('on a rare branch', () => {
       (me, node) => node.decide(String(Object.keys(me.rounds)[1])),
     ],
     [
+      'the order of a record that follows a sorted one in a list',
+      (me) =>
+        void Object.assign(me, {
+          list: [
+            { coffee: 1, tea: 1 },
+            { tea: 1, coffee: 1 },
+          ],
+        }),
+      (me, node) => node.decide(String(Object.keys(me.list[1] as object)[0])),
+    ],
+    [
+      'the order inside the second of two records with the same keys',
+      (me) => void Object.assign(me, { list: [{ votes: null }, { votes: { tea: 1, coffee: 1 } }] }),
+      (me, node) => node.decide(String(Object.keys((me.list[1] as State).votes as object)[0])),
+    ],
+    [
       'the order of added fields',
       (me) => void Object.assign(me, { added: 1 }),
       (me, node) => node.decide(String(Object.keys(me)[0])),
