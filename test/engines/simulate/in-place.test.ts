@@ -161,7 +161,7 @@ describe('on a rare branch', () => {
     [
       'the order inside the second of two records with the same keys',
       (me) => void Object.assign(me, { list: [{ votes: null }, { votes: { tea: 1, coffee: 1 } }] }),
-      (me, node) => node.decide(String(Object.keys((me.list[1] as State).votes as object)[0])),
+      (me, node) => node.decide(String(Object.keys((me.list[1] as { votes: object }).votes)[0])),
     ],
     [
       'the order of added fields',
