@@ -4,6 +4,8 @@
  * Other tests compare the engines with oracles, which show that a result is valid. These show that it is still the same
  * one, because users store seeds and counterexamples. The files in `record/` are therefore the program's own output,
  * taken from commit bfe19fcd. The first two cases of `fuzz-traitors` are newer: they include traitors that recite.
+ * `sample-machines` and `compare` were taken from commit 66877d8b. The tests run the built package, because only there do
+ * machines run in place.
  *
  * A difference means that a released result has changed. If that is intended, or if a model or a generator of the tests
  * has changed, renew the record, review its diff, and update the commit above:
@@ -13,11 +15,14 @@
  */
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
-import { fuzz as fuzzWithBuiltLibrary } from 'quorumlab';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { InPlaceSimulation } from '../../../dist/engines/simulate/in-place-simulation.js';
 import {
   always,
+  type ComparisonResult,
+  compare,
   consistency,
+  constant,
   decide,
   type End,
   type ExploreFaults,
@@ -26,8 +31,10 @@ import {
   explore,
   exponential,
   type Fuzzing,
+  floodSet,
   fuzz,
   type Move,
+  machine,
   minimize,
   type Property,
   pareto,
@@ -51,13 +58,15 @@ import {
   twoGenerals,
   twoGeneralsResend,
   uniform,
-} from '../../../src/index.js';
-import { gameOf } from '../../../src/play/game.js';
-import { wayOn } from '../../../src/play/hint-search.js';
+} from '../../../dist/index.js';
+import { gameOf } from '../../../dist/play/game.js';
+import { wayOn } from '../../../dist/play/hint-search.js';
+import { Draw } from '../draw.js';
 import { randomCase } from '../explore/random-protocols.js';
 import { randomSymmetricCase } from '../explore/symmetry/random-symmetric-protocols.js';
 import { type ModelName, prepare } from '../models/byzantine/index.js';
 import { BUGGY } from '../models/planted-bugs.js';
+import { drawBothStyles } from '../random-machines.js';
 import { systems } from '../random-systems.js';
 
 /** Compares one line per case with a file in `record/`. */
@@ -157,6 +166,90 @@ test('runs, samples and rare-event estimates of generated protocols match the re
     );
   }
   await expectRecord('sample-generated', lines);
+});
+
+/** Returns the line of a case, after checking that some of its trials ran in place. */
+function requireInPlace(formatCase: () => string): string {
+  const trial = vi.spyOn(InPlaceSimulation.prototype, 'trial');
+  try {
+    const line = formatCase();
+    // An audit runs one trial in 256 in place, besides the first two.
+    expect(trial.mock.calls.length, line).toBeGreaterThan(100);
+    return line;
+  } finally {
+    trial.mockRestore();
+  }
+}
+
+type Vote = { type: 'Vote'; value: number };
+
+/** Sends its input twice, and then decides the least value that it has heard, if a majority has voted. */
+const voter = machine<{ votes: Record<string, number>; arrivals: number[]; sent: number }, Vote, number>({
+  state: () => ({ votes: {}, arrivals: [], sent: 0 }),
+  start: (_, node) => node.setTimer('send', 1),
+  on: {
+    Vote(me, { value }, from) {
+      me.votes[`node ${from}`] = value;
+      me.arrivals.push(from);
+    },
+  },
+  timer: {
+    send(me, node) {
+      node.toEveryone({ type: 'Vote', value: node.input });
+      node.setTimer(++me.sent < 2 ? 'send' : 'count', 3);
+    },
+    count(me, node) {
+      const values = Object.values(me.votes);
+      if (values.length > node.nodes / 2) node.decide(Math.min(...values));
+    },
+  },
+});
+
+test('samples of machines that run in place match the recorded results', async () => {
+  const draw = new Draw('regression record');
+  const delays = [constant(1), uniform(1, 3), exponential(2)];
+  const generated = listSeeds(12).map((seed) =>
+    system({
+      nodes: 3,
+      role: drawBothStyles(draw, { fuel: 8, modulus: 1_000_003 }).machine,
+      inputs: ['a', 'b', 'c'],
+      network: { loss: 0.2, duplication: draw.one([0, 0.3]), delay: uniform(1, 3), fifo: seed % 2 === 0 },
+      faults: { crash: [{ node: seed % 3, at: 2, recoverAfter: 1, chance: 0.5 }] },
+      outcomes: { hasDecision, isEven: ({ nodes }: End) => nodes[0]?.state.n % 2 === 0 },
+    }),
+  );
+  const votes = delays.map((delay) =>
+    system({
+      nodes: 5,
+      role: voter,
+      inputs: [0, 1, 2, 3, 4],
+      network: { loss: 0.4, delay },
+      outcomes: { unanimous: ({ nodes }: End) => nodes.every(({ decided }) => decided === 0) },
+    }),
+  );
+  const lines = [...generated, ...votes].map((sampled, seed) =>
+    requireInPlace(() => `${seed}: ${formatSample(sampled, { seed, trials: 300 })}`),
+  );
+  await expectRecord('sample-machines', lines);
+});
+
+/** Names its fields, so that a new column does not change the record. */
+function formatRow({ protocol, success, unsafe, undecided, messages, time }: ComparisonResult): string {
+  const counts = `success ${success.count}, unsafe ${unsafe.count}, undecided ${undecided.count}`;
+  return `${protocol}: ${counts}, messages ${messages.mean} in ${messages.trials}, time ${time.mean} in ${time.trials}`;
+}
+
+test('comparisons without traitors match the recorded results', async () => {
+  const grid = { nodes: [3, 5], loss: [0, 0.3], crashed: [0, 1] };
+  const options = { seed: 5, trials: 300 };
+  const own = [constant(1), constant(2), uniform(1, 4)].map((delay, i) => {
+    const build = ({ nodes }: { nodes: number }) =>
+      system({ nodes, role: voter, inputs: listSeeds(nodes).map((id) => id % 2), network: { delay } });
+    const compared = { [`vote ${i}`]: build };
+    return requireInPlace(() => compare(compared, grid, options).map(formatRow).join('\n'));
+  });
+  const builtIn = { 'Paxos round': paxosRound, FloodSet: () => floodSet({ rounds: 2 }) };
+  await expectRecord('compare', [...own, ...compare(builtIn, grid, options).map(formatRow)]);
 });
 
 const FAULTS: Record<string, ExploreFaults> = {
@@ -264,9 +357,8 @@ test('the Byzantine attacks that fuzz finds match the recorded results', async (
     ['signed echo', { bug: 'amount-unsigned' }],
     ['PBFT', { nodes: 3 }],
   ];
-  // These models sign with the built library, whose signatures only its own `fuzz` can follow.
   const lines = cases.map(([name, settings]) => {
-    const result = fuzzWithBuiltLibrary(...prepare(name, settings, { limits: { steps: 20_000 } }));
+    const result = fuzz(...prepare(name, settings, { limits: { steps: 20_000 } }));
     return `${name}: ${formatFuzzing(result)}`;
   });
   await expectRecord('fuzz-traitors', lines);
