@@ -85,3 +85,26 @@ test('homework and exams that an earlier release (303dc9c1) issued stay the same
     expect(await createKey(name, solved, true)).toMatchObject(key);
   }
 });
+
+test('an exam that an earlier release (66877d8b) issued stays the same, and a new student gets a sheet of its design', async () => {
+  const { course: files = {}, pages = {} } = readPackedFile<Record<string, never>>(
+    '66877d8b',
+    'exam.json.gz',
+  );
+  const course = folderWith({ ...files, 'roster.csv': `${files['roster.csv']}Eve,eve@example.org\n` });
+  const exam = ['course', 'exam', course, '--family', 'commit', '--name', 'final', '--to', folderWith({})];
+  expect((await called(exam)).code).toBe(0);
+
+  const read = (path: string): string => readFileSync(join(course, path), 'utf8');
+  for (const path of Object.keys(files).filter((one) => one.startsWith('issued/')))
+    expect(read(path), path).toBe(files[path]);
+  const { design } = JSON.parse(read('issued/exams/final/Ada.json'));
+  expect(design).toBeDefined();
+  expect(Object.keys(pages)).toEqual(['Ada', 'Bob', 'Eve']);
+  for (const [name, { sheet, key }] of Object.entries(pages)) {
+    const copy = JSON.parse(read(`issued/exams/final/${name}.json`));
+    expect(copy.design).toEqual(design);
+    expect(createSheet(name, copy.solved.problem)).toEqual(sheet);
+    expect(await createKey(name, copy.solved)).toMatchObject(key);
+  }
+});
