@@ -51,6 +51,14 @@ interface InPlacePath {
 /** Runs a trial on a simulation whose stream is at its start. Unless that `isCaching`, it must call `locals()` at the end. */
 export type SimulateTrial<Result> = (simulation: Simulation, stream: StreamState) => Result;
 
+/** Sets a stream to the start of a trial. */
+type SeedTrial = (trial: number, stream: StreamState) => void;
+
+const copyCounts = ({ tally, unbundled }: Simulation): Pick<Simulation, 'tally' | 'unbundled'> => ({
+  tally: { ...tally },
+  unbundled,
+});
+
 /** Lists the objects outside a system's machines that their states could hold. Returns null if it cannot be sure, as in a web page. */
 export function listConstants(system: System): readonly object[] | null {
   const functions = [...new Set(listSystemMachines(system))].flatMap(
@@ -103,26 +111,14 @@ export class AuditedSimulation {
     if (!isAllowed) this.inPlace = null;
   }
 
-  /** @param seed sets a stream to the start of the trial */
-  run<Result>(
-    trial: number,
-    seed: (trial: number, stream: StreamState) => void,
-    simulate: SimulateTrial<Result>,
-  ): Result {
+  /** @param simulate may be called twice, and may end the trial early; an audit then ends there too */
+  run<Result>(trial: number, seed: SeedTrial, simulate: SimulateTrial<Result>): Result {
     const { checked, stream } = this;
     if (this.inPlace === undefined) this.inPlace = this.prepare();
     if (this.inPlace !== null && this.cacheSavings <= 0) {
-      const isUntried = this.isFirstTrial && !this.hasPassedAudit;
-      this.isFirstTrial = false;
-      if (isUntried || trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0) this.audit(trial, seed);
       seed(trial, stream);
       const attempt = this.tryInPlace(trial, simulate);
-      if (attempt !== null) {
-        this.hasRunInPlace = true;
-        this.fallbacks = 0;
-        checked.addTally((this.inPlace as InPlacePath).simulation);
-        return attempt.result;
-      }
+      if (attempt !== null && this.accept(trial, seed)) return attempt.result;
       if (++this.fallbacks === MAX_FALLBACKS) this.inPlace = null;
     }
     seed(trial, stream);
@@ -137,6 +133,23 @@ export class AuditedSimulation {
   /** Whether trials may still run in place. */
   get mayRunInPlace(): boolean {
     return this.inPlace !== null;
+  }
+
+  /** Counts the trial that has just run in place, unless it is due for an audit and fails that. */
+  private accept(trial: number, seed: SeedTrial): boolean {
+    const { simulation } = this.inPlace as InPlacePath;
+    let counts: Pick<Simulation, 'tally' | 'unbundled'> = simulation;
+    const isUntried = this.isFirstTrial && !this.hasPassedAudit;
+    this.isFirstTrial = false;
+    if (isUntried || trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0) {
+      counts = copyCounts(simulation);
+      this.audit(trial, seed, simulation.eventCount);
+      if (this.inPlace === null) return false;
+    }
+    this.hasRunInPlace = true;
+    this.fallbacks = 0;
+    this.checked.addTally(counts);
+    return true;
   }
 
   /** Returns null if the trial needs the checked path. */
@@ -171,10 +184,15 @@ export class AuditedSimulation {
     };
   }
 
-  /** @throws ProtocolError if a handler breaks a rule */
-  private audit(trial: number, seed: (trial: number, stream: StreamState) => void): void {
+  /**
+   * Runs the first events of a trial on both paths, and compares them.
+   *
+   * @throws ProtocolError if a handler breaks a rule
+   */
+  private audit(trial: number, seed: SeedTrial, maxEvents: number): void {
     const { checked, stream } = this;
-    const summarize = (simulation: Simulation): unknown => [
+    const summarize = (simulation: Simulation, isFinished: boolean): unknown => [
+      isFinished,
       simulation.locals(),
       { ...simulation.tally },
       { ...stream },
@@ -187,26 +205,22 @@ export class AuditedSimulation {
     const mustFinish = (): boolean =>
       isFirst && this.machines.flat().some((one) => one?.runners.some((runner) => runner.hasFacts()));
     const start = countCopiedValues();
-    const earlier = { tally: { ...checked.tally }, unbundled: checked.unbundled };
+    const earlier = copyCounts(checked);
     const { misses } = checked.steps;
     seed(trial, stream);
     checked.trialNumber = trial;
     checked.clearTally();
-    checked.trial(stream, {
-      onStep: () => {
-        if (countCopiedValues() - start > fixed + perStep * checked.eventCount && !mustFinish())
-          checked.cutOff();
-      },
-    });
-    const expected = summarize(checked);
+    const onStep = (): void => {
+      if (countCopiedValues() - start > fixed + perStep * checked.eventCount && !mustFinish())
+        checked.cutOff();
+    };
+    const expected = summarize(checked, checked.trial(stream, { onStep }, maxEvents));
     checked.clearTally();
     checked.addTally(earlier);
     this.review(misses);
 
-    const repeat: SimulateTrial<unknown> = (simulation) => {
-      simulation.trial(stream, null, checked.maxEvents);
-      return summarize(simulation);
-    };
+    const repeat: SimulateTrial<unknown> = (simulation) =>
+      summarize(simulation, simulation.trial(stream, null, checked.maxEvents));
     seed(trial, stream);
     const repeated = this.tryInPlace(trial, repeat);
     if (repeated === null) return;

@@ -316,3 +316,26 @@ test('a machine takes the checked path if its handlers could hide a constant, or
   const wrapped = role({ ...inner, start: (self) => inner.start(self) });
   expect(listEnds(system({ nodes: 2, role: wrapped }), 10, false).inPlace).toBe(0);
 });
+
+test('an audit runs no more events than the trial that its caller has cut off', () => {
+  const ticker = machine<{ ticks: number }, never>({
+    state: () => ({ ticks: 0 }),
+    start: (_, node) => node.setTimer('tick', 1),
+    timer: {
+      tick(me, node) {
+        me.ticks++;
+        node.setTimer('tick', 1);
+      },
+    },
+  });
+  const limits = { maxEvents: 100_000, until: Infinity };
+  const audited = new AuditedSimulation(system({ nodes: 1, role: ticker }), limits);
+  const [end] = audited.run(0, trialStreams(SEED), (simulation, stream) => {
+    simulation.trial(stream, { onStep: (time) => void (time === 9 && simulation.cutOff()) });
+    return simulation.locals();
+  });
+  expect(end?.state).toEqual({ ticks: 9 });
+  expect(audited.mayRunInPlace).toBe(true);
+  // The start and nine ticks.
+  expect(audited.checked.eventCount).toBe(10);
+});
