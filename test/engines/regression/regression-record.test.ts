@@ -162,7 +162,7 @@ test('runs, samples and rare-event estimates of generated protocols match the re
   ]);
   for (const [seed, sampled] of generated.slice(0, 6).entries()) {
     lines.push(
-      `${seed}, rare: ${rare(sampled, { outcome: 'firstInTwo', seed, population: 10, repetitions: 10, limits }).rate}`,
+      `${seed}, rare: ${rare<string, unknown>(sampled, { outcome: 'firstInTwo', seed, population: 10, repetitions: 10, limits }).rate}`,
     );
   }
   await expectRecord('sample-generated', lines);
@@ -215,7 +215,10 @@ test('samples of machines that run in place match the recorded results', async (
       inputs: ['a', 'b', 'c'],
       network: { loss: 0.2, duplication: draw.one([0, 0.3]), delay: uniform(1, 3), fifo: seed % 2 === 0 },
       faults: { crash: [{ node: seed % 3, at: 2, recoverAfter: 1, chance: 0.5 }] },
-      outcomes: { hasDecision, isEven: ({ nodes }: End) => nodes[0]?.state.n % 2 === 0 },
+      outcomes: {
+        hasDecision,
+        isEven: ({ nodes }: End) => Reflect.get(nodes[0]?.state as object, 'n') % 2 === 0,
+      },
     }),
   );
   const votes = delays.map((delay) =>
