@@ -37,8 +37,11 @@ export class InPlaceStepper extends MachineStepper {
     this.constants = constants;
     this.sorter = new StateSorter(constants);
     this.snapshots = machines.map(() => null);
+    // A dictionary that the sorter has skipped may have shown a handler another order than the checked path would.
     this.stateCopiers = new Map(
-      machines.flat().map((machine) => [machine, new SortingCopier({ freezes: true })]),
+      machines
+        .flat()
+        .map((machine) => [machine, new SortingCopier({ freezes: true, refusesUnsorted: true })]),
     );
   }
 

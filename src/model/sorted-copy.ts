@@ -45,6 +45,8 @@ interface CopierOptions {
   readonly refusesSharing?: boolean;
   /** Whether the values are known to be valid and sorted. Listing the keys of a dictionary takes longer than copying it. */
   readonly isCanonical?: boolean;
+  /** Whether to give up at a dictionary whose keys are out of order. A record, whose keys are fixed, is still sorted. */
+  readonly refusesUnsorted?: boolean;
 }
 
 /**
@@ -60,11 +62,16 @@ export class SortingCopier {
   private readonly depth: number;
 
   constructor(
-    { freezes = false, refusesSharing = false, isCanonical = false }: CopierOptions = {},
+    {
+      freezes = false,
+      refusesSharing = false,
+      isCanonical = false,
+      refusesUnsorted = false,
+    }: CopierOptions = {},
     depth = 0,
   ) {
     if (depth > MAX_COPY_DEPTH) leaveFastPath();
-    this.options = { freezes, refusesSharing, isCanonical };
+    this.options = { freezes, refusesSharing, isCanonical, refusesUnsorted };
     this.depth = depth;
   }
 
@@ -126,6 +133,7 @@ export class SortingCopier {
     }
     this.isDictionary ||= keys.length > 0;
     const isSorted = areSorted(keys);
+    if (!isSorted && this.options.refusesUnsorted) leaveFastPath();
     // A spread is much faster than adding the entries one by one.
     const copy = isSorted ? { ...object } : copyInOrder(object, keys.toSorted());
     const values = Object.values(object);

@@ -4,8 +4,8 @@ import { areSorted, checkPrimitive, isIndex, leaveFastPath, SortingCopier } from
 import { MAX_ENTRIES } from './step-limits.js';
 
 /**
- * A longer list is skipped, and so is a field whose other parts have more entries together. Their keys stay in the
- * order of their insertion, so that the cost of a step does not grow with the state.
+ * A list or a dictionary with integer keys is skipped if it has more entries than this, including those of its parts, so that
+ * the cost of a step does not grow with a log. The objects inside it keep their keys in the order of insertion.
  */
 const MAX_SORTED_ENTRIES = 24;
 
@@ -34,7 +34,7 @@ export class StateSorter {
   private readonly constants: ReadonlySet<object>;
   private readonly copier = new SortingCopier();
   private known = new KnownParts();
-  /** The number of entries that the current field may still have. */
+  /** The number of entries that the current list or dictionary with integer keys may still have. */
   private room = 0;
   /** The keys of the last object in a list that had them in order. */
   private recordKeys: readonly string[] = [];
@@ -57,14 +57,39 @@ export class StateSorter {
     for (const field in me) {
       const part = me[field];
       if (count === fields.length || field !== fields[count++]) isSorted = false;
-      this.room = MAX_SORTED_ENTRIES;
-      this.sortPart(me, field, part);
-      if (this.room < 0) remember(known.large, part as object);
+      this.sortField(me, field, part);
     }
     if (isSorted) return me;
     const sorted = this.replace(me);
     known.fields = Object.keys(sorted);
     return sorted;
+  }
+
+  /** Sorts a part that is in no list and no dictionary with integer keys. An object with string keys is sorted whatever its size. */
+  private sortField(owner: Fields, field: string, part: unknown): void {
+    const keys = this.listStringKeys(part);
+    if (keys === null) {
+      this.room = MAX_SORTED_ENTRIES;
+      this.sortPart(owner, field, part);
+      if (this.room < 0) remember(this.known.large, part as object);
+      return;
+    }
+    const object = part as Fields;
+    let isSorted = true;
+    for (let i = 0; i < keys.length; i++) {
+      const key = keys[i] as string;
+      if (isObject(object[key])) this.sortField(object, key, object[key]);
+      if (i > 0 && (keys[i - 1] as string) > key) isSorted = false;
+    }
+    if (!isSorted) owner[field] = this.replace(object);
+  }
+
+  /** Returns null for anything but an object of the state whose first key is no integer. */
+  private listStringKeys(part: unknown): string[] | null {
+    if (!isObject(part) || Array.isArray(part) || this.isConstant(part)) return null;
+    if (this.known.indexed.includes(part) || this.known.large.includes(part)) return null;
+    const keys = Object.keys(part);
+    return keys.length > 0 && isIndex(keys[0] as string) ? null : keys;
   }
 
   private sortPart(owner: Fields, place: string | number, part: unknown): void {

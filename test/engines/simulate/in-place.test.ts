@@ -248,7 +248,7 @@ describe('on a rare branch', () => {
   });
 });
 
-/** With the given chance, the node picks the first key of a dictionary that is too large to be sorted in place. */
+/** With the given chance, the node picks the first key of a large dictionary. */
 const createPicker = ({ chance }: { chance: number }) =>
   system({
     nodes: 1,
