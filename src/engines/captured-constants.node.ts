@@ -1,4 +1,4 @@
-/* Finds the objects outside a machine that its handlers could store in a state, where a step in place would change them. */
+/* Finds the objects outside the handlers that a trial in place could change: directly, or after storing them in a state. */
 import { types } from 'node:util';
 import { isCache } from '../util/memoize.js';
 import { isNamespace } from './batches/serializer/allowlist.node.js';
@@ -12,7 +12,10 @@ const LIMITS = { functions: 200, objects: 10_000 };
 
 let libraryNames: Names | undefined;
 
-/** Lists the arrays and plain objects that the functions can reach. Returns null if some might be hidden, as in a class instance. */
+/**
+ * Lists the objects with contents that the functions can reach. Returns null if some might be hidden, as in a class instance,
+ * or if a function assigns to an outer variable: that could not be undone, so an audit would not see what the trial saw.
+ */
 export function listCapturedConstants(functions: readonly object[]): object[] | null {
   libraryNames ??= listWorkerNames();
   const library = libraryNames;
@@ -27,21 +30,28 @@ export function listCapturedConstants(functions: readonly object[]): object[] | 
     // The set grows during the loop.
     for (const value of found as Set<object>) {
       if (types.isProxy(value) || isNamespace(value as unknown) || found.size > LIMITS.objects) return null;
-      if (types.isTypedArray(value) || types.isRegExp(value)) continue;
+      if (types.isRegExp(value)) continue;
+      if (types.isTypedArray(value)) {
+        constants.push(value);
+        continue;
+      }
       if (typeof value === 'function') {
         if (++functionCount > LIMITS.functions || value.name.startsWith('bound ')) return null;
         const { variables } = analyseSource(value);
         const scopes = variables.size === 0 ? [] : getScopes(value);
         if (isNodeModule(scopes.at(-1))) continue;
+        if (Object.keys(value).length > 0) constants.push(value);
         for (const [name, references] of variables) {
-          if (name === 'globalThis') return null;
+          if (name === 'globalThis' || references.some(({ access }) => access === 'write')) return null;
           const scope = scopes.find(({ object }) => Object.hasOwn(object, name))?.object;
           const captured = scope === undefined ? readOwnGlobal(name) : scope[name];
           for (const { members } of references) add(readVariable(captured, members));
         }
-      } else if (types.isMap(value) || types.isSet(value))
+      } else if (types.isMap(value) || types.isSet(value)) {
+        constants.push(value);
         for (const entry of value.entries()) entry.forEach(add);
-      else if (![Object.prototype, Array.prototype, null].includes(Object.getPrototypeOf(value))) return null;
+      } else if (![Object.prototype, Array.prototype, null].includes(Object.getPrototypeOf(value)))
+        return null;
       else constants.push(value);
       for (const key of Object.keys(value)) {
         const descriptor = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
@@ -54,7 +64,7 @@ export function listCapturedConstants(functions: readonly object[]): object[] | 
 }
 
 /** Built-in globals are not enumerable, or are getters or Node's own functions. */
-function readOwnGlobal(name: string): unknown {
+export function readOwnGlobal(name: string): unknown {
   const descriptor = Object.getOwnPropertyDescriptor(globalThis, name);
   return descriptor?.enumerable ? descriptor.value : undefined;
 }

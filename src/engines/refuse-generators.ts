@@ -3,7 +3,7 @@
  * built-in. It follows the variables that the handlers refer to, which only Node allows.
  */
 import { describeNondeterminism } from '../model/handler-mistakes.js';
-import { type AnyRole, listEventHandlers, type NamedHandler, unwrapHandler } from '../model/role.js';
+import { type AnyRole, listUserHandlers, type NamedHandler } from '../model/role.js';
 import type { System } from '../model/system.js';
 import { ProtocolError } from '../util/errors.js';
 import { runMuted } from '../util/mute-console.js';
@@ -67,17 +67,4 @@ function captureCallSite(): string {
 function forgetInspections(): void {
   inspected = new WeakSet();
   inspections.clear();
-}
-
-/** Lists a role's handlers, with the library's adapters and wrappers replaced by the functions that they call. */
-function listUserHandlers(role: AnyRole): NamedHandler[] {
-  const named = [
-    ['start', role.start] as const,
-    ['recover', role.recover] as const,
-    ['recover', role.stable] as const,
-  ];
-  const lifecycle = named.flatMap(([name, handler]) =>
-    handler ? unwrapHandler(handler).map((inner) => ({ name, handler: inner })) : [],
-  );
-  return [...lifecycle, ...listEventHandlers(role)];
 }

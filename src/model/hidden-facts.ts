@@ -285,10 +285,7 @@ export class Backup {
   add(object: Fields, path: Path): void {
     this.saved ??= new Map();
     if (this.saved.has(object)) return;
-    this.saved.set(object, {
-      contents: (Array.isArray(object) ? [...object] : { ...object }) as Fields,
-      path,
-    });
+    this.saved.set(object, { contents: copyContents(object), path });
     if (path.length === 0) return;
     for (const [key, part] of Object.entries(object))
       if (isObject(part)) this.add(part, [...path, Array.isArray(object) ? Number(key) : key]);
@@ -314,13 +311,34 @@ export class Backup {
   }
 }
 
+const isCollection = (object: object): object is Map<unknown, unknown> | Set<unknown> =>
+  object instanceof Map || object instanceof Set;
+
+/** Makes a shallow copy. That of a map or set is the list of its keys and values in turn. */
+function copyContents(object: object): Fields {
+  if (isCollection(object)) return [...object.entries()].flat() as never;
+  return (
+    Array.isArray(object) || ArrayBuffer.isView(object) ? [...(object as unknown[])] : { ...object }
+  ) as Fields;
+}
+
+/** @param b a result of `copyContents` */
 function haveSameEntries(a: Fields, b: Fields): boolean {
-  if (Array.isArray(a)) return a.length === b.length && a.every((item, i) => Object.is(item, b[i]));
+  if (isCollection(a)) return haveSameEntries(copyContents(a), b);
+  if (Array.isArray(b)) return a.length === b.length && b.every((item, i) => Object.is(item, a[i]));
   const keys = Object.keys(a);
   return keys.length === Object.keys(b).length && keys.every((key) => Object.is(a[key], b[key]));
 }
 
 function replaceContents(object: Fields, contents: Fields): void {
+  if (isCollection(object)) {
+    object.clear();
+    for (let i = 0; i < (contents.length as number); i += 2) {
+      if (object instanceof Map) object.set(contents[i], contents[i + 1]);
+      else object.add(contents[i]);
+    }
+    return;
+  }
   for (const key of Object.keys(object)) Reflect.deleteProperty(object, key);
   if (Array.isArray(object)) Reflect.set(object, 'length', 0);
   for (const [key, part] of Object.entries(contents)) Reflect.set(object, key, part);

@@ -225,3 +225,16 @@ export function listEventHandlers(role: AnyRole): NamedHandler[] {
   }
   return handlers;
 }
+
+/** Lists a role's handlers, with the library's adapters and wrappers replaced by the functions that they call. */
+export function listUserHandlers(role: AnyRole): NamedHandler[] {
+  const named = [
+    ['start', role.start] as const,
+    ['recover', role.recover] as const,
+    ['recover', role.stable] as const,
+  ];
+  const lifecycle = named.flatMap(([name, handler]) =>
+    handler ? unwrapHandler(handler).map((inner) => ({ name, handler: inner })) : [],
+  );
+  return [...lifecycle, ...listEventHandlers(role)];
+}

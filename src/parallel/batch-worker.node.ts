@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { TrialRange } from '../engines/batches/batch-planner.js';
 import { splitHead } from '../engines/batches/worker-policy.js';
+import { AuditHistory } from '../engines/simulate/audited-simulation.js';
 import {
   type Counts,
   countOutcomes,
@@ -43,6 +44,9 @@ export function simulateBatch(
 
 /** The system of the previous batch. The next batch usually shares it, and reuses its step cache. */
 interface PreviousBatch {
+  /** A worker of a queue outlives its jobs, and tells them apart by their protocols and seeds. */
+  job?: string;
+  history?: AuditHistory;
   point?: string;
   system?: System;
   cache?: SimulationCache;
@@ -54,10 +58,12 @@ export default async function runBatch(request: BatchRequest): Promise<BatchRepl
   keepSourcesWrapped();
   const { source, given, options } = request;
   try {
+    const job = JSON.stringify([source, options.seed]);
+    if (previous.job !== job) Object.assign(previous, { job, history: new AuditHistory(), point: '' });
     const point = JSON.stringify([source, given, options.until, options.maxEvents, options.maxCells]);
     if (previous.point !== point || previous.system === undefined) {
       const { protocol } = await loadProtocol(source);
-      Object.assign(previous, { point, system: protocol(given), cache: {} });
+      Object.assign(previous, { point, system: protocol(given), cache: { history: previous.history } });
     }
     return simulateBatch(previous.system as System, options, previous.cache);
   } catch (error) {

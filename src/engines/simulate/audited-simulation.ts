@@ -3,14 +3,16 @@
  * path is their referee:
  *
  * - A trial that throws in place, or uses chance or a clock, is repeated on the checked path, which gives the result or the error.
- * - Trials that are chosen by their numbers take both paths. If these differ, the machines never run in place again.
- * - Nor do they if a trial changes an object outside them, which is then restored.
+ * - Trials that are chosen by their numbers take both paths. If these differ, the machines run in place no more in this job.
+ * - Nor do they if a trial changes an object outside them, which is then restored. A handler that assigns to an outer
+ *   variable keeps them on the checked path from the start.
  *
  * The audits also fill the step cache. Once most steps are found there, the checked path is the faster one, and takes over.
  */
 import { Backup } from '../../model/hidden-facts.js';
 import type { Fields } from '../../model/machine-data.js';
 import { listFunctions, listSystemMachines, type SystemMachines } from '../../model/plain-machines.js';
+import { listUserHandlers } from '../../model/role.js';
 import { countCopiedValues } from '../../model/step-limits.js';
 import type { System } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
@@ -39,9 +41,21 @@ const MAX_FALLBACKS = 8;
 
 const findLowestBit = (number: number): number => number & -number;
 
-/** By their definitions: the machines that have passed an audit, and those that must stay on the checked path. */
-const audited = new WeakSet<object>();
-const excluded = new WeakSet<object>();
+/** What the audits of one job have found. It must not outlive the job, or one call could change the result of the next. */
+export class AuditHistory {
+  /** By their definitions: the machines that have passed an audit, and those that must stay on the checked path. */
+  readonly passed = new WeakSet<object>();
+  readonly excluded = new WeakSet<object>();
+}
+
+/** By the option `getConstants`. */
+const histories = new WeakMap<object, AuditHistory>();
+
+function findHistory({ history, getConstants }: AuditOptions): AuditHistory {
+  if (history !== undefined || getConstants === undefined) return history ?? new AuditHistory();
+  if (!histories.has(getConstants)) histories.set(getConstants, new AuditHistory());
+  return histories.get(getConstants) as AuditHistory;
+}
 
 interface InPlacePath {
   readonly simulation: Simulation;
@@ -59,10 +73,16 @@ const copyCounts = ({ tally, unbundled }: Simulation): Pick<Simulation, 'tally' 
   unbundled,
 });
 
-/** Lists the objects outside a system's machines that their states could hold. Returns null if it cannot be sure, as in a web page. */
+/**
+ * Lists the objects outside a system's handlers that a trial could change. Returns null if it cannot be sure, as in a web
+ * page, or if a handler assigns to an outer variable.
+ */
 export function listConstants(system: System): readonly object[] | null {
-  const functions = [...new Set(listSystemMachines(system))].flatMap(
-    (own) => own?.flatMap(listFunctions) ?? [],
+  const machines = listSystemMachines(system);
+  const functions = [...new Set(system.roles)].flatMap(
+    (role) =>
+      machines[system.roles.indexOf(role)]?.flatMap(listFunctions) ??
+      listUserHandlers(role).map(({ handler }) => handler),
   );
   const find = (load: (path: string) => unknown) =>
     (load('./captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(functions);
@@ -76,6 +96,8 @@ interface AuditOptions extends SimulationOptions {
   readonly isLaterPoint?: boolean;
   /** Replaces {@link listConstants}, for a caller that knows its result. */
   readonly getConstants?: () => readonly object[] | null;
+  /** Shared by the simulations of a job. By default, those with the same `getConstants` share one. */
+  readonly history?: AuditHistory | undefined;
 }
 
 export class AuditedSimulation {
@@ -85,6 +107,7 @@ export class AuditedSimulation {
   isDisputed = false;
   private readonly system: System;
   private readonly options: AuditOptions;
+  private readonly history: AuditHistory;
   private readonly machines: SystemMachines;
   private readonly definitions: readonly object[];
   /** Undefined until it is needed. Null if all trials take the checked path. */
@@ -100,6 +123,7 @@ export class AuditedSimulation {
   constructor(system: System, options: AuditOptions) {
     this.system = system;
     this.options = options;
+    this.history = findHistory(options);
     this.hasRunInPlace = options.isLaterPoint === true;
     this.checked = new Simulation(system, options);
     this.machines = listSystemMachines(system);
@@ -107,7 +131,9 @@ export class AuditedSimulation {
       (own) => own?.map(({ definition }) => definition) ?? [],
     );
     const isAllowed =
-      !options.checksAll && this.definitions.length > 0 && !this.definitions.some((one) => excluded.has(one));
+      !options.checksAll &&
+      this.definitions.length > 0 &&
+      !this.definitions.some((one) => this.history.excluded.has(one));
     if (!isAllowed) this.inPlace = null;
   }
 
@@ -225,12 +251,12 @@ export class AuditedSimulation {
     const repeated = this.tryInPlace(trial, repeat);
     if (repeated === null) return;
     if (deepEqual(repeated.result, expected))
-      for (const definition of this.definitions) audited.add(definition);
+      for (const definition of this.definitions) this.history.passed.add(definition);
     else this.exclude(true);
   }
 
   private get hasPassedAudit(): boolean {
-    return this.definitions.every((one) => audited.has(one));
+    return this.definitions.every((one) => this.history.passed.has(one));
   }
 
   /** Looks at the last trial of the checked path. */
@@ -246,6 +272,6 @@ export class AuditedSimulation {
   private exclude(isDoubt: boolean): void {
     this.inPlace = null;
     this.isDisputed ||= isDoubt && this.hasRunInPlace;
-    for (const definition of this.definitions) excluded.add(definition);
+    for (const definition of this.definitions) this.history.excluded.add(definition);
   }
 }

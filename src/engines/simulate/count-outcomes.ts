@@ -7,7 +7,7 @@ import { silenceHandlers } from '../../util/mute-console.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { RowInterner } from '../interner.js';
 import { resolveLimitOptions } from '../limit-options.js';
-import { AuditedSimulation, type SimulateTrial } from './audited-simulation.js';
+import { AuditedSimulation, type AuditHistory, type SimulateTrial } from './audited-simulation.js';
 import { type Seed, trialStreams } from './random-streams.js';
 import { traceFailedTrial } from './run.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
@@ -105,6 +105,8 @@ export interface SimulationCache {
   simulation?: AuditedSimulation;
   /** Keeps machines from running in place. */
   readonly checksAll?: boolean;
+  /** Saves the later points of a job from repeating the audits of the first. */
+  readonly history?: AuditHistory;
 }
 
 /** Simulates trials `from` to `from + trials − 1` and counts their outcomes. See {@link sample}. */
@@ -123,6 +125,7 @@ export function countOutcomes(
     ...limits,
     maxCells: given.maxCells,
     checksAll: cache.checksAll,
+    history: cache.history,
     isLaterPoint: (given.point ?? 0) > 0,
   });
   const { simulation: audited } = cache;
