@@ -9,6 +9,7 @@ import {
   type Sweep,
   type SweepOptions,
 } from '../engines/simulate/sweep.js';
+import { watchOuterVariables } from '../engines/watch-outer-variables.js';
 import type { System } from '../model/system.js';
 import { checkConfidence } from '../stats/confidence-interval.js';
 import type { ParallelOptions, StoppableOptions } from './async-driver.node.js';
@@ -75,7 +76,12 @@ export async function sweepInParallel(
   const target = await loadTarget(what);
   const build = target.protocol;
   const combinations = gridPoints(grid);
-  const systems = combinations.map((parameters) => build(parameters));
+  const guard = watchOuterVariables();
+  const systems = combinations.map((parameters) => {
+    const system = build(parameters);
+    guard.check(system);
+    return system;
+  });
   const wanted = combinations.map((given, point) => ({ given, point, system: systems[point] as System }));
   const { result: counts, warning } = await runJob(target, wanted, grid, resolved);
   resolved.signal?.throwIfAborted();

@@ -17,6 +17,7 @@ import type { Seed } from '../simulate/random-streams.js';
 import { expectsMalformed, experimentCalls, specifications } from '../specification.js';
 import { checkProperties, type Property } from '../state-space/properties.js';
 import { warnInCell } from '../warn-in-cell.js';
+import { watchOuterVariables } from '../watch-outer-variables.js';
 import { type Caveat, hasTimers } from './diagnostics/caveats.js';
 import { type FuzzVerdict, fuzzSteps } from './fuzz.js';
 import type { FuzzOptions, Timing } from './options.js';
@@ -152,7 +153,12 @@ export function* toleranceSteps(
   checkOptionNames('limits of tolerance()', options.limits ?? {}, ['steps', 'seconds']);
   const steps = checkInteger('limits.steps', options.limits?.steps ?? DEFAULT_STEPS_PER_SIZE, 1);
   // All systems are built first, so that a mistake at the last size does not waste the searches before it.
-  const systems = cells.map((size) => buildSystem(protocol, size));
+  const guard = watchOuterVariables(options.properties);
+  const systems = cells.map((size) => {
+    const system = buildSystem(protocol, size);
+    guard.check(system);
+    return system;
+  });
 
   const searches = cells.map(
     ({ traitors }, i): Search => [

@@ -1,0 +1,98 @@
+/*
+ * Refuses a parameter that reaches the handlers through an outer variable. An engine that builds all its systems before it runs
+ * any would run each with the last value.
+ */
+import { listUserHandlers } from '../model/role.js';
+import type { System } from '../model/system.js';
+import { ArgumentError } from '../util/errors.js';
+import type * as CapturedValues from './captured-values.node.js';
+import { experimentCalls, specifications } from './specification.js';
+import type { Property } from './state-space/properties.js';
+import { tryInNode } from './try-in-node.js';
+
+/**
+ * Reading a function's variables takes longer than building a system. So after the first builds, each check is a tenth further
+ * on than the last. That still meets the second value of every parameter of a grid.
+ */
+const FIRST_CHECKS = 32;
+const CHECK_SPACING = 1.1;
+
+export interface OuterVariableGuard {
+  /**
+   * Call it after each build. No handler should run between two calls.
+   *
+   * @throws ArgumentError if a variable that an earlier system reads has changed
+   */
+  check(system: System): void;
+}
+
+/**
+ * Returns a guard for the systems of one job. Where closures cannot be read, as in a web page, it accepts everything.
+ *
+ * @param properties those that will judge the systems
+ */
+export function watchOuterVariables(properties: readonly Property[] = []): OuterVariableGuard {
+  /** The latest function with each source, and what it could read when its system was built. */
+  const watched = new Map<string, { reader: Reader; values: CapturedValues.CapturedValues }>();
+  const judges = properties.flatMap((property) =>
+    listReaders(property, () => `The property '${property.name}'`),
+  );
+  let builds = 0;
+  let nextCheck = 0;
+  return {
+    check(system) {
+      const readers = new Map(
+        [...listSystemReaders(system), ...judges].map((one) => [String(one.code), one]),
+      );
+      const hasNewCode = [...readers.keys()].some((source) => !watched.has(source));
+      if (++builds < nextCheck && !hasNewCode) return;
+      if (builds >= Math.max(FIRST_CHECKS, nextCheck)) nextCheck = builds * CHECK_SPACING;
+      const earlier = [...watched.values()];
+      const functions = [...earlier.map(({ reader }) => reader), ...readers.values()].map(({ code }) => code);
+      if (functions.length === 0) return;
+      tryInNode((load) => {
+        const { findChange, readCapturedValues } = load('./captured-values.node.js') as typeof CapturedValues;
+        const current = readCapturedValues(functions);
+        for (const { reader, values } of earlier) {
+          const variable = findChange(values, current.get(reader.code) as CapturedValues.CapturedValues);
+          if (variable !== undefined) throw new ArgumentError(describeChange(reader, variable));
+        }
+        for (const [source, reader] of readers)
+          watched.set(source, { reader, values: current.get(reader.code) as CapturedValues.CapturedValues });
+      });
+    },
+  };
+}
+
+/** A function that is called when a system runs. */
+interface Reader {
+  /** Starts a sentence, as in "The handler 'timer send'". */
+  readonly name: string;
+  readonly code: object;
+}
+
+const listReaders = (table: object, formatName: (key: string) => string): Reader[] =>
+  Object.entries(table).flatMap(([key, code]) =>
+    typeof code === 'function' ? { name: formatName(key), code } : [],
+  );
+
+/** Leaves out what a built-in protocol has made from plain parameters, since that cannot read the user's variables. */
+function listSystemReaders({ roles, outcomes, measures }: System): Reader[] {
+  const call = experimentCalls.get(roles);
+  const isBuiltIn =
+    call !== undefined &&
+    specifications.has(call.experiment) &&
+    Object.values(call.given).every((value) => Object(value) !== value);
+  const builtIn = isBuiltIn ? call.system : undefined;
+  const handlers = isBuiltIn ? [] : [...new Set(roles)].flatMap(listUserHandlers);
+  return [
+    ...handlers.map(({ name, handler }) => ({ name: `The handler '${name}'`, code: handler })),
+    ...(outcomes === builtIn?.outcomes ? [] : listReaders(outcomes, (name) => `The outcome '${name}'`)),
+    ...(measures === builtIn?.measures ? [] : listReaders(measures, (name) => `The measure '${name}'`)),
+  ];
+}
+
+const describeChange = ({ name }: Reader, variable: string): string =>
+  `${name} reads the outer variable \`${variable}\`, which changed when another system was built. All systems are built ` +
+  'before any runs, so each would get the last value. Define the code that reads it inside the function that builds the system, ' +
+  'and use the parameter directly: ({ nodes, rounds }) => system({ nodes, role: machine({ … }), outcomes: { … } }).';
