@@ -7,12 +7,18 @@ import type { MimeBundle, ProgressArea } from '../jupyter/kernel-contract.js';
 import { formatValue } from '../util/argument-checks.js';
 import { drain } from '../util/drain-generator.js';
 import { ArgumentError } from '../util/errors.js';
-import { formatPercent } from '../util/format-text.js';
+import { formatDuration, formatPercent } from '../util/format-text.js';
 import { runUnwatched } from '../util/nondeterminism.js';
 
 /** Either a count out of a known total, or the statistics of a search whose size is unknown. */
 type Progress =
-  | { readonly done: number; readonly of: number; readonly unit?: '%' }
+  | {
+      readonly done: number;
+      readonly of: number;
+      readonly unit?: '%';
+      /** The computation's own estimate of the remaining time, which is shown while the bar has none from its pace. */
+      readonly secondsLeft?: number | undefined;
+    }
   | ExploreProgress
   | SolveProgress;
 
@@ -159,15 +165,15 @@ interface Baseline {
 function renderProgress(progress: Progress, now: number, started: number, first: Baseline): string {
   const formatCount = (number: number): string => Math.round(number).toLocaleString('en');
   if ('done' in progress) {
-    const { done, of, unit } = progress;
+    const { done, of, unit, secondsLeft } = progress;
     const amount = unit ? `${formatCount(done)}${unit}` : `${formatCount(done)} of ${formatCount(of)}`;
     const bar = `<progress max="${of}" value="${done}"></progress> ${amount}`;
-    if (now - first.at < ESTIMATE_AFTER_MS || done - first.done < of * ESTIMATE_AFTER_SHARE || done === of)
-      return bar;
+    if (done === of) return bar;
+    if (now - first.at < ESTIMATE_AFTER_MS || done - first.done < of * ESTIMATE_AFTER_SHARE)
+      return secondsLeft === undefined ? bar : `${bar}, about ${formatDuration(secondsLeft)} left`;
     const rate = ((done - first.done) / (now - first.at)) * 1000;
     const pace = rate >= 100 && !unit ? `, ${formatCount(rate)} a second` : '';
-    const seconds = Math.ceil((of - done) / rate);
-    return `${bar}${pace}, about ${seconds < 120 ? `${seconds} s` : `${formatCount(seconds / 60)} minutes`} left`;
+    return `${bar}${pace}, about ${formatDuration((of - done) / rate)} left`;
   }
   if ('undecided' in progress) {
     const { states, waiting, undecided } = progress;

@@ -6,6 +6,20 @@ export function formatList(words: readonly string[]): string {
 /** Formats an integer with thousands separators: 1,000,000. */
 export const formatCount = (count: number): string => count.toLocaleString('en-US');
 
+const DURATION_UNITS = [
+  ['years', 365 * 86_400],
+  ['days', 86_400],
+  ['hours', 3_600],
+  ['minutes', 60],
+] as const;
+
+/** Formats an estimated duration in the largest unit of which it has at least two: 40 s, 12 minutes, 3 hours, 2 days. */
+export function formatDuration(seconds: number): string {
+  const whole = Math.ceil(seconds);
+  const unit = DURATION_UNITS.find(([, length]) => whole >= 2 * length);
+  return unit ? `${formatCount(Math.round(whole / unit[1]))} ${unit[0]}` : `${whole} s`;
+}
+
 /**
  * Formats a rate with `digits` decimals, or with as many more as it takes to tell it from "never" and "always".
  *

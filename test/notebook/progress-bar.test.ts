@@ -137,6 +137,15 @@ describe('the bar of a cell', () => {
     expect(output).toContain('4 of 8, about 1 s left');
   });
 
+  test("shows a computation's own estimate while it is at 0%", () => {
+    function* planning() {
+      now += 1000;
+      yield { done: 0, of: 100, unit: '%' as const, secondsLeft: 3 * 3600 };
+    }
+    drainWithProgress(planning());
+    expect(output.at(-1)).toBe('0%, about 3 hours left');
+  });
+
   test('shows the count of the outer call while an inner one runs', () => {
     stepMs = 1000;
     function* outer() {
