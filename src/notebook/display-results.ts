@@ -15,11 +15,11 @@ import { setResultRenderers } from '../util/result-display.js';
 import { renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
-import { drainWithProgress, refreshProgress } from './progress-bar.js';
+import { drainWithProgress, hasProgressBar, refreshProgress } from './progress-bar.js';
 
 /** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. Slow cells show their progress. */
 export function enableResultDisplays(): void {
-  setProgressDisplay({ drain: drainWithProgress, refresh: refreshProgress });
+  setProgressDisplay({ drain: drainWithProgress, refresh: refreshProgress, isShown: hasProgressBar });
   setResultRenderers({
     compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>

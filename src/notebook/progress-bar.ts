@@ -16,8 +16,13 @@ type Progress =
       readonly done: number;
       readonly of: number;
       readonly unit?: '%';
-      /** The computation's own estimate of the remaining time, which is shown while the bar has none from its pace. */
+      /**
+       * The computation's own estimate of the remaining time. A percentage is a share of the time, so its pace replaces this
+       * estimate once it is known. The pace of a count does not, because the counted items may differ in cost.
+       */
       readonly secondsLeft?: number | undefined;
+      /** Whether the estimate leaves out work that may be slower. */
+      readonly mayTakeLonger?: boolean;
     }
   | ExploreProgress
   | SolveProgress;
@@ -32,6 +37,8 @@ const REDRAW_MS = 100;
 /** The time and the share of the work that a useful estimate of the remaining time needs. The first steps are the slowest. */
 const ESTIMATE_AFTER_MS = 500;
 const ESTIMATE_AFTER_SHARE = 0.05;
+/** After this time, any share is enough. */
+const ESTIMATE_ANYWAY_MS = 1500;
 /** The interval at which the loop yields, so that the kernel can handle an interrupt. */
 const YIELD_MS = 10;
 
@@ -60,7 +67,15 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
   let dueAt = performance.now() + FIRST_DRAW_MS;
   let isVisible = false;
   const warnings = new Set<string>();
-  const advance = () => runAsCall(null, () => collectWarnings(warnings, () => steps.next()));
+  const advance = () => {
+    const wasInStep = isInStep;
+    isInStep = true;
+    try {
+      return runAsCall(null, () => collectWarnings(warnings, () => steps.next()));
+    } finally {
+      isInStep = wasInStep;
+    }
+  };
   let yieldedAt = performance.now();
   try {
     for (;;) {
@@ -84,6 +99,12 @@ export async function withProgress<Result>(steps: Steps<Result>): Promise<Result
     }
   }
 }
+
+/** Whether `withProgress` is running a step. */
+let isInStep = false;
+
+/** Whether the running computation has a bar: that of `withProgress`, or that of its cell. */
+export const hasProgressBar = (): boolean => isInStep || getKernel()?.getProgressArea?.() !== undefined;
 
 /**
  * The outermost stepwise call of each cell; null if it draws its own bar. An interrupt skips `finally` blocks, so the entry
@@ -136,12 +157,17 @@ export function refreshProgress(): void {
 class ProgressMeter {
   private readonly started = performance.now();
   private latest: { readonly progress: Progress; readonly at: number; readonly first: Baseline } | undefined;
+  /** The computation's own estimate. That of a percentage is kept until the pace is known. */
+  private secondsLeft: number | undefined;
 
   record(progress: Progress): void {
     const at = performance.now();
-    // A comparison stays at 0% while it plans, which says nothing about its pace.
+    // A comparison stays at 0% while it plans, which says nothing about its pace. Nor does an earlier stage of a count.
     const isPlanning = 'unit' in progress && progress.done === 0;
-    const first = isPlanning ? undefined : this.latest?.first;
+    const earlier = this.latest?.progress;
+    const isNewStage = 'done' in progress && earlier && 'done' in earlier && progress.done < earlier.done;
+    const first = isPlanning || isNewStage ? undefined : this.latest?.first;
+    if ('done' in progress) this.secondsLeft = progress.secondsLeft ?? (progress.unit && this.secondsLeft);
     this.latest = { progress, at, first: first ?? { done: 'done' in progress ? progress.done : 0, at } };
   }
 
@@ -152,7 +178,7 @@ class ProgressMeter {
   /** Returns the latest progress as HTML. */
   render(): string {
     const { latest, started } = this;
-    return latest ? renderProgress(latest.progress, latest.at, started, latest.first) : '';
+    return latest ? renderProgress(latest.progress, latest.at, started, latest.first, this.secondsLeft) : '';
   }
 }
 
@@ -162,18 +188,26 @@ interface Baseline {
   readonly at: number;
 }
 
-function renderProgress(progress: Progress, now: number, started: number, first: Baseline): string {
+function renderProgress(
+  progress: Progress,
+  now: number,
+  started: number,
+  first: Baseline,
+  secondsLeft: number | undefined,
+): string {
   const formatCount = (number: number): string => Math.round(number).toLocaleString('en');
   if ('done' in progress) {
-    const { done, of, unit, secondsLeft } = progress;
+    const { done, of, unit } = progress;
     const amount = unit ? `${formatCount(done)}${unit}` : `${formatCount(done)} of ${formatCount(of)}`;
     const bar = `<progress max="${of}" value="${done}"></progress> ${amount}`;
-    if (done === of) return bar;
-    if (now - first.at < ESTIMATE_AFTER_MS || done - first.done < of * ESTIMATE_AFTER_SHARE)
-      return secondsLeft === undefined ? bar : `${bar}, about ${formatDuration(secondsLeft)} left`;
-    const rate = ((done - first.done) / (now - first.at)) * 1000;
-    const pace = rate >= 100 && !unit ? `, ${formatCount(rate)} a second` : '';
-    return `${bar}${pace}, about ${formatDuration((of - done) / rate)} left`;
+    const [ms, gained] = [now - first.at, done - first.done];
+    const isEnough = gained >= of * ESTIMATE_AFTER_SHARE || (gained > 0 && ms >= ESTIMATE_ANYWAY_MS);
+    const rate = ms >= ESTIMATE_AFTER_MS && isEnough && done < of ? (gained / ms) * 1000 : undefined;
+    const byPace = rate && (of - done) / rate;
+    const seconds = unit ? (byPace ?? secondsLeft) : (secondsLeft ?? byPace);
+    if (seconds === undefined || (unit && done === of)) return bar;
+    const pace = rate && rate >= 100 && !unit ? `, ${formatCount(rate)} a second` : '';
+    return `${bar}${pace}, about ${formatDuration(seconds)}${progress.mayTakeLonger ? ' or more' : ''} left`;
   }
   if ('undecided' in progress) {
     const { states, waiting, undecided } = progress;

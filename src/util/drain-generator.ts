@@ -12,6 +12,8 @@ interface ProgressDisplay {
   drain(steps: never): unknown;
   /** Redraws the bar if that is due. */
   refresh(): void;
+  /** Whether the user sees the progress of the running computation. */
+  isShown(): boolean;
 }
 
 let display: ProgressDisplay | undefined;
@@ -24,6 +26,9 @@ export function setProgressDisplay(given: ProgressDisplay): void {
 /** Like {@link drain}, for an engine's generator. In a cell that takes long, it shows the progress. */
 export const drainVisibly = <Result>(steps: Iterator<unknown, Result, undefined>): Result =>
   display ? (display.drain(steps as never) as Result) : drain(steps);
+
+/** Whether a bar shows the progress of the running computation. A script has none, unless it uses `withProgress`. */
+export const isProgressShown = (): boolean => display?.isShown() ?? false;
 
 /** Keeps the progress bar of a slow cell moving. Call it in a loop that may run for long without calling a handler. */
 export const reportActivity = (): void => display?.refresh();

@@ -146,6 +146,34 @@ describe('the bar of a cell', () => {
     expect(output.at(-1)).toBe('0%, about 3 hours left');
   });
 
+  test('shows the time left within seconds, however small the finished share is', () => {
+    function* slow() {
+      for (let second = 1; second <= 3; second++) {
+        now += 1000;
+        // The computation's own estimate is too low, and its pace replaces it.
+        yield { done: second / 108, of: 100, unit: '%' as const, ...(second === 1 && { secondsLeft: 600 }) };
+      }
+    }
+    drainWithProgress(slow());
+    expect(output.slice(1)).toEqual([
+      '0%, about 10 minutes left',
+      '0%, about 10 minutes left',
+      '0%, about 3 hours left',
+    ]);
+  });
+
+  test("prefers a computation's own estimate to the pace of a count", () => {
+    function* points() {
+      for (let done = 1; done <= 3; done++) {
+        now += 1000;
+        yield { done, of: 4, secondsLeft: 600, mayTakeLonger: done === 1 };
+      }
+    }
+    drainWithProgress(points());
+    expect(output).toContain('1 of 4, about 10 minutes or more left');
+    expect(output.at(-1)).toBe('3 of 4, about 10 minutes left');
+  });
+
   test('shows the count of the outer call while an inner one runs', () => {
     stepMs = 1000;
     function* outer() {
