@@ -64,6 +64,15 @@ function captureCallSite(): string {
   return String(site.stack);
 }
 
+/** Returns a function that restores the spent budgets. A job that yields between its systems would otherwise spend them again. */
+export function saveInspections(): () => void {
+  const saved = [...inspections];
+  return () => {
+    if (inspections.size === 0) queueMicrotask(forgetInspections);
+    for (const [key, spent] of saved) inspections.set(key, spent);
+  };
+}
+
 function forgetInspections(): void {
   inspected = new WeakSet();
   inspections.clear();

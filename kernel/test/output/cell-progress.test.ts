@@ -6,7 +6,7 @@ let kernel: Client;
 beforeAll(async () => {
   kernel = await Client.start();
   await kernel.run(`
-    import { clearOutput, machine, run, sample, system, twoGenerals } from 'quorumlab';
+    import { clearOutput, machine, run, sample, sweep, system, twoGenerals } from 'quorumlab';
     const generals = twoGenerals({ messages: 3, loss: 0.2 });
     const greeter = machine<{ calls: number }, never>({ state: () => ({ calls: 0 }), start(me) { me.calls++; } });
     /** Calls \`work\` once more after the bar has become due, however slow the machine is. */
@@ -70,6 +70,19 @@ test('the bar is removed before a clear that waits for an output', async () => {
 test('an interrupt removes the bar', async () => {
   const id = await kernel.begin('for (;;) run(generals);', ATTENDED);
   await kernel.until(() => listBars(kernel.under(id)).length > 0);
+  await kernel.ask('interrupt_request', {}, 'control');
+  expect(listKept((await kernel.answer(id)).outputs)).toEqual(['Interrupted']);
+});
+
+test.each([
+  'sample(generals, { trials: 1e13 })',
+  'sweep(twoGenerals, { loss: [0.1, 0.2] }, { trials: 1e13 })',
+])('the bar of %s shows the time left, instead of a warning', async (call) => {
+  const id = await kernel.begin(call, ATTENDED);
+  const countEstimates = (): number =>
+    listBars(kernel.under(id)).filter(({ content }) => /(days|years) left/.test(content.data['text/plain']))
+      .length;
+  await kernel.until(() => countEstimates() >= 5);
   await kernel.ask('interrupt_request', {}, 'control');
   expect(listKept((await kernel.answer(id)).outputs)).toEqual(['Interrupted']);
 });

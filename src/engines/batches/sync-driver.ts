@@ -1,5 +1,6 @@
 /** Drives the batch planner for `sample`, `sweep` and `measure`. The calling thread simulates too, and never waits for a worker. */
 import { checkInteger } from '../../util/argument-checks.js';
+import { drain } from '../../util/drain-generator.js';
 import { MAX_WORKERS } from '../../util/worker-count.js';
 import { type Batch, BatchPlanner, type TrialRange } from './batch-planner.js';
 import { loadWorkerPool } from './load-worker-pool.js';
@@ -26,10 +27,19 @@ export interface TrialsDone {
   readonly of: number;
   /** The number of finished points. */
   readonly stretches: number;
+  /** The estimated time until the job ends. Absent in its first half second. */
+  readonly secondsLeft?: number;
+  /** Present while the estimate rests on the first points alone, which are often the smallest. */
+  readonly mayTakeLonger?: true;
+}
+
+export interface BatchProgress extends TrialsDone {
+  /** The trials that the calling thread has simulated itself. */
+  readonly doneHere: number;
 }
 
 /** Simulates ranges of trials, and returns the result of each. */
-export type SimulateRanges<Result> = (ranges: readonly TrialRange[]) => Generator<TrialsDone, Result[]>;
+export type SimulateRanges<Result> = (ranges: readonly TrialRange[]) => Generator<BatchProgress, Result[]>;
 
 /** A worker receives a batch split by `splitHead`, and returns a result for each piece. */
 type Pool<Result> = WorkerPool<readonly TrialRange[], readonly Result[]>;
@@ -41,6 +51,12 @@ const BATCH_MS = 25;
 const WARM_UP_MS = 20;
 
 const FIRST_BATCH_SIZE = 64;
+
+/**
+ * The size of a batch comes from earlier trials, but those of a new point may be far slower. So this thread simulates a batch in
+ * slices, of which each point's first has one trial, and the others take about this long at most.
+ */
+const SLICE_MS = 4 * BATCH_MS;
 
 /** A batch that is this many batches overdue is simulated here, because its worker may have died. */
 const MAX_LAG = 256;
@@ -82,7 +98,7 @@ function* runBatches<Result>(
   { begin, add, isEqual }: BatchTask<Result>,
   ranges: readonly TrialRange[],
   startPool: () => Pool<Result> | null,
-): Generator<TrialsDone, Result[]> {
+): Generator<BatchProgress, Result[]> {
   const started = performance.now();
   const simulate = begin();
   const planner = new BatchPlanner(ranges, add);
@@ -92,6 +108,8 @@ function* runBatches<Result>(
   let pool: Pool<Result> | null | undefined;
   let size = FIRST_BATCH_SIZE;
   let nextId = 0;
+  let doneHere = 0;
+  let slice = { point: -1, size: 1 };
 
   const openBatch = (): number | undefined => {
     const batch = planner.nextBatch(size);
@@ -99,18 +117,40 @@ function* runBatches<Result>(
     inFlight.set(nextId, batch);
     return nextId++;
   };
-  const runHere = (id: number): void => {
-    const batch = inFlight.get(id) as Batch;
+  const getProgress = (): BatchProgress => ({
+    done: planner.done,
+    doneHere,
+    of: planner.total,
+    stretches: planner.completeRanges,
+  });
+  /** Simulates the next slice of a batch, and returns its trials and duration. */
+  const runSlice = (id: number, batch: Batch, done: number): { trials: number; ms: number } => {
+    const limit = slice.point === batch.point ? slice.size : 1;
+    const part = { ...batch, from: batch.from + done, trials: Math.min(limit, batch.trials - done) };
     const before = performance.now();
     try {
-      planner.complete(batch, simulate(batch));
+      planner.complete(part, simulate(part));
     } catch (error) {
       // An earlier batch may fail too, and then its error is the one to report.
       for (const [otherId, other] of inFlight) if (otherId < id) simulate(other);
       throw error;
     }
+    const ms = performance.now() - before;
+    doneHere += part.trials;
+    slice = { point: batch.point, size: Math.max(1, Math.floor((part.trials * SLICE_MS) / ms)) };
+    return { trials: part.trials, ms };
+  };
+  const runHere = function* (id: number): Generator<BatchProgress, void> {
+    const batch = inFlight.get(id) as Batch;
+    let batchMs = 0;
+    for (let done = 0; done < batch.trials; ) {
+      if (batchMs > SLICE_MS) yield getProgress();
+      const { trials, ms } = runSlice(id, batch, done);
+      done += trials;
+      batchMs += ms;
+    }
     inFlight.delete(id);
-    planner.recordDuration(batch, performance.now() - before);
+    planner.recordDuration(batch, batchMs);
     size = Math.min(size * 4, BATCH_MS / planner.msPerTrial);
   };
   const exchangeBatches = (pool: Pool<Result>): void => {
@@ -118,7 +158,7 @@ function* runBatches<Result>(
       const batch = inFlight.get(id);
       if (batch === undefined) continue;
       if (result === undefined) {
-        runHere(id);
+        drain(runHere(id));
         throw createUnreproducedError(error);
       }
       audit.checkHead(worker, batch, (head) => isEqual(simulate(head), result[0] as Result));
@@ -145,8 +185,8 @@ function* runBatches<Result>(
     const [oldest = nextId] = inFlight.keys();
     // When no new batch is left, take over the one that the workers would reach last.
     const id = nextId - oldest > MAX_LAG ? oldest : (openBatch() ?? [...inFlight.keys()].at(-1));
-    if (id !== undefined) runHere(id);
-    yield { done: planner.done, of: planner.total, stretches: planner.completeRanges };
+    if (id !== undefined) yield* runHere(id);
+    yield getProgress();
   }
   return planner.sums;
 }

@@ -10,6 +10,7 @@ import {
 } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { drainVisibly } from '../../util/drain-generator.js';
+import { MAX_WORKERS } from '../../util/worker-count.js';
 import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers, type SimulateRanges, type TrialsDone } from '../batches/sync-driver.js';
@@ -18,6 +19,7 @@ import { silenceSteps } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
 import { warnInCell } from '../warn-in-cell.js';
 import { warnOfSystem } from './check-setup.js';
+import { checkSystemSize } from './check-size.js';
 import {
   addCounts,
   type Counts,
@@ -29,6 +31,7 @@ import {
 import type { Seed } from './random-streams.js';
 import { listSettings, messageTotals, recordOrigin } from './result-provenance.js';
 import { formatCutOffWarning, resolveRunLimits } from './run-limits.js';
+import { SamplingProgress } from './sampling-progress.js';
 import type { Tally } from './simulation.js';
 
 export { addCounts, type Counts, countOutcomes, type SampleOptions };
@@ -66,7 +69,8 @@ export type Sample<Outcome extends string = string> = { readonly [name in Outcom
  * Each trial has its own random stream, derived from (seed, point, trial). Pass the same three values to `run` to
  * replay it.
  *
- * @throws ArgumentError if an option is unknown or out of range
+ * @throws ArgumentError if an option is unknown or out of range, or if the first steps of a large system already send more
+ *   messages than `limits.events` allows
  * @throws ProtocolError if a handler breaks a rule; the error lists the steps of the first trial in which it does
  * @example
  * const rounds = sample(paxosRound({ nodes: 5, loss: 0.2 }), { trials: 100_000, seed: 7 });
@@ -98,26 +102,40 @@ export function* sampleSteps<Outcome extends string>(
   checkSystem('sample', system);
   const given = resolveSampleOptions('sample', options, ['from', 'point']);
   const { point = 0 } = given;
-  const { result, warning } = yield* simulatePointSteps(() => system, [point], given);
+  const { result, warning } = yield* simulatePointSteps('sample', () => system, [point], given);
   return buildSample(system, result[0] as Counts, given, warning);
 }
 
 /** Simulates each point. With `precision`, it adds stages until every point is precise enough. */
 export function* simulatePointSteps(
+  name: 'sample' | 'sweep',
   systemAt: (point: number) => System,
   points: readonly number[],
   { trials, precision, confidence = 0.95, from = 0, workers = 1, ...options }: SampleOptions,
 ): Generator<TrialsDone, JobResult<Counts[]>, undefined> {
   checkConfidence(confidence);
   checkInteger('from', from, 0);
-  for (const point of points) admitSystem('sample', systemAt(point));
+  checkInteger('workers', workers, 1, MAX_WORKERS);
   const target = { precision, confidence, trials };
+  const progress = new SamplingProgress(name, {
+    begin: () => createRangeSimulator(systemAt, options),
+    countLaterTrials: (range, counts) => {
+      if (precision === undefined || range.from > from) return 0;
+      const remaining = countRemainingTrials(counts.outcomes, counts.trials, { ...target, precision });
+      return Math.max(0, counts.trials + remaining - range.trials);
+    },
+  });
+  const admitPoint = (point: number): void => {
+    admitSystem('sample', systemAt(point));
+    checkSystemSize(systemAt(point), options);
+  };
+  yield* progress.preparePoints(planStage(points, [], from, target), admitPoint, workers);
   const simulateStages = function* (count: SimulateRanges<Counts>): Generator<TrialsDone, Counts[]> {
     const sums: Counts[] = [];
     for (;;) {
       const stage = planStage(points, sums, from, target);
       if (stage.length === 0) return sums;
-      const steps = count(stage);
+      const steps = progress.followStage(stage, count(stage), precision !== undefined && sums.length === 0);
       let step = steps.next();
       for (; !step.done; step = steps.next()) {
         // With `precision`, only the points outside the current stage are known to be finished.
@@ -137,7 +155,8 @@ export function* simulatePointSteps(
     );
   };
   const first = yield* runJob(false);
-  return first.result.some(({ isDisputed }) => isDisputed) ? yield* runJob(true) : first;
+  const isDisputed = progress.isDisputed || first.result.some((counts) => counts.isDisputed);
+  return isDisputed ? yield* runJob(true) : first;
 }
 
 /** Returns a function that simulates a range of trials. It caches the steps of the latest point, which the next range usually shares. */

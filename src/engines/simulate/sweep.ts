@@ -3,6 +3,7 @@ import type { Parameters, System } from '../../model/system.js';
 import { checkNumber, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatCount, formatList } from '../../util/format-text.js';
 import { markAsCache } from '../../util/memoize.js';
 import { findUnproven, printNotice } from '../unproven-results.js';
 import { warnOfGrid, warnOfRandomSystem, warnOfSweep } from './check-setup.js';
@@ -74,7 +75,7 @@ export type SweepOptions = Omit<SampleOptions, 'from' | 'point'>;
  *
  * @param build an experiment such as `paxosRound`, or a function from one object of parameters to a system
  * @param grid one value or a list of values for each parameter
- * @throws ArgumentError if a list in the grid is empty, or if `build` or `sample` rejects its arguments
+ * @throws ArgumentError if a list in the grid is empty, if the grid has more than a million points, or if `build` or `sample` rejects its arguments
  * @example
  * const swept = sweep(paxosRound, { nodes: [3, 5], loss: [0, 0.1, 0.2] }, { trials: 2_000, seed: 6 });
  * swept.points.length                 // 6
@@ -111,12 +112,17 @@ export function sweep<Outcome extends string>(
 export interface SweepProgress {
   readonly done: number;
   readonly of: number;
+  /** The estimated time until the sweep ends. Absent in its first half second, and at its end. */
+  readonly secondsLeft?: number;
+  /** Present while systems are being built. The estimate then rests on the first points alone, which are often the smallest. */
+  readonly mayTakeLonger?: true;
 }
 
 /**
- * Runs {@link sweep} as a generator that yields after each point, so that the caller can show progress.
+ * Runs {@link sweep} as a generator that yields after each point, and several times per second in between, so that the caller
+ * can show progress.
  *
- * @throws ArgumentError as `sweep` does, at the first step
+ * @throws ArgumentError as `sweep` does, before any point is finished
  * @example
  * const steps = [...sweepSteps(twoGenerals, { loss: [0, 0.5, 1] }, { trials: 100 })];
  * steps.at(-1)   // { done: 3, of: 3 }
@@ -143,16 +149,17 @@ export function* sweepSteps<Outcome extends string>(
   };
   const of = combinations.length;
   const randomness = warnOfRandomSystem(() => systemAt(0));
-  const steps = simulatePointSteps(systemAt, [...combinations.keys()], given);
+  const steps = simulatePointSteps('sweep', systemAt, [...combinations.keys()], given);
   let done = 0;
   let lastYield = performance.now();
   let step = steps.next();
   for (; !step.done; step = steps.next()) {
-    for (; done < step.value.stretches; lastYield = performance.now()) yield { done: ++done, of };
+    const { done: _trialsDone, of: _trials, stretches, ...estimate } = step.value;
+    for (; done < stretches; lastYield = performance.now()) yield { done: ++done, of, ...estimate };
     // Also yield during a slow point, so that the caller can handle an interrupt.
     if (performance.now() - lastYield < YIELD_INTERVAL_MS) continue;
     lastYield = performance.now();
-    yield { done, of };
+    yield { done, of, ...estimate };
   }
   const { result: counts, warning } = step.value;
   const points = combinations.map((parameters, point) => {
@@ -209,22 +216,36 @@ export function buildSweep<Outcome extends string>(
   };
 }
 
+/** A sweep keeps a system and a sample for each point, so more would exhaust the memory. */
+const MAX_POINTS = 1_000_000;
+
 /**
  * Lists every combination of a grid's values, with the last parameter varying fastest.
  *
- * @throws ArgumentError if the grid is not an object, or a list of values is empty
+ * @throws ArgumentError if the grid is not an object, a list of values is empty, or there are more than a million points
  * @example
  * gridPoints({ nodes: [3, 5], loss: 0.1 })   // [{ nodes: 3, loss: 0.1 }, { nodes: 5, loss: 0.1 }]
  */
 export function gridPoints(grid: Grid): Parameters[] {
   checkOptionNames('A grid', grid, Object.keys(grid ?? {}));
-  let points: Parameters[] = [{}];
-  for (const [name, values] of Object.entries(grid)) {
+  const axes = Object.entries(grid).map(([name, values]) => {
     const list = Array.isArray(values) ? (values as (number | string)[]) : [values as number | string];
     if (list.length === 0)
       throw new ArgumentError(`The grid has an empty list for '${name}'. Give it at least one value.`);
-    points = points.flatMap((point) => list.map((value) => ({ ...point, [name]: value })));
+    return { name, list };
+  });
+  const count = axes.reduce((product, { list }) => product * list.length, 1);
+  if (count > MAX_POINTS) {
+    const sizes = axes.flatMap(({ name, list }) =>
+      list.length > 1 ? `${formatCount(list.length)} of '${name}'` : [],
+    );
+    throw new ArgumentError(
+      `The grid has ${formatCount(count)} points, but the maximum is ${formatCount(MAX_POINTS)}. Give fewer values: it has ${formatList(sizes)}.`,
+    );
   }
+  let points: Parameters[] = [{}];
+  for (const { name, list } of axes)
+    points = points.flatMap((point) => list.map((value) => ({ ...point, [name]: value })));
   return points;
 }
 
