@@ -14,6 +14,7 @@ import {
 } from '../loader/load-protocol.node.js';
 import type { Protocol } from '../loader/protocol-from-export.js';
 import { resolveFile } from '../loader/resolve-file.node.js';
+import { serializeDelay } from '../model/network.js';
 import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
 import { toFlag } from './parameter-flags.js';
@@ -53,13 +54,14 @@ export async function loadTarget(argument: string): Promise<Target> {
   const source = resolveSource(argument);
   const isFile = isFileSource(source);
   if (isFile) isolateUserFile(source);
-  const { protocol } = await loadOrExplainExit(source).catch((error: unknown) => {
+  const loaded = await loadOrExplainExit(source).catch((error: unknown) => {
     const similarFile = isFile ? undefined : resolveFile(pathToFileURL(resolve(argument)).href);
     if (similarFile === undefined || !(error instanceof ArgumentError)) throw error;
     throw new ArgumentError(
       `${error.message} To run the file ${formatFileLocation(similarFile)}, write ./${formatFileLocation(similarFile)}.`,
     );
   });
+  const protocol = isFile ? loaded.protocol : offerDelay(loaded.protocol);
   let latest: System | undefined;
   const buildAndRemember = (given?: object): System => {
     latest = protocol(given);
@@ -72,6 +74,27 @@ export async function loadTarget(argument: string): Promise<Target> {
     isFile,
     latest: () => latest,
   };
+}
+
+/** Results and files name this parameter only if it is given. */
+const OPTIONAL_DELAY = {
+  kind: 'delay',
+  default: 'constant:1',
+  about: 'how long a message takes',
+  optional: true,
+} as const;
+
+/** Makes `delay` a parameter of an experiment that takes it only as an option. */
+function offerDelay(experiment: Protocol): Protocol {
+  if ('delay' in experiment.parameters) return experiment;
+  const build = (given: object = {}): System => {
+    const system = experiment(given);
+    if (!('delay' in given)) return system;
+    return { ...system, parameters: { ...system.parameters, delay: serializeDelay(system.network.delay) } };
+  };
+  return Object.assign(build, experiment, {
+    parameters: { ...experiment.parameters, delay: OPTIONAL_DELAY },
+  });
 }
 
 /** Loads a protocol, and explains what happened if the process exits during the import. */

@@ -12,9 +12,7 @@ type Spec = ParameterSpec | InferredParameter;
 
 /** Whether the parameter's values are strings, even if they look like numbers. */
 const takesWords = (spec: Spec): boolean =>
-  spec.kind === 'word' ||
-  spec.kind === 'delay' ||
-  (spec.kind === 'undeclared' && typeof spec.default === 'string');
+  spec.kind === 'word' || (spec.kind === 'undeclared' && typeof spec.default === 'string');
 
 const isSwitch = (spec: Spec): boolean => spec.kind === 'undeclared' && typeof spec.default === 'boolean';
 
@@ -28,7 +26,7 @@ export function describeRange(spec: Spec): string {
     case 'number':
       return `at least ${spec.least}, default ${spec.default}`;
     case 'delay':
-      return `constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM; default ${spec.default}`;
+      return `MS, constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM; default ${spec.default}`;
     case 'word':
       return `${spec.choices.join(', ')}; default ${spec.default}`;
     case 'undeclared':
@@ -54,7 +52,8 @@ export function addParameterFlags(
 ): void {
   for (const [name, spec] of Object.entries(parameters)) {
     if (excluded.includes(name)) continue;
-    const value = takesWords(spec) ? placeholder.replace('number', 'word') : placeholder;
+    const value =
+      takesWords(spec) || spec.kind === 'delay' ? placeholder.replace('number', 'word') : placeholder;
     const limits = describeRange(spec);
     command.option(
       `${toFlag(name)} ${isSwitch(spec) ? '[true or false]' : `<${value}>`}`,
@@ -144,20 +143,28 @@ export function parseValueList(
 ): string | number | (number | string)[] {
   const flag = toFlag(name).slice(2);
   const words = text.split(',').map((word) => word.trim());
+  if (spec.kind === 'delay' && words.length > 1 && words.some((word) => isWord(flag, word, spec)))
+    return rejectDuplicates(
+      flag,
+      words.map((word) => parseSingleValue(name, word, spec)),
+    );
   if (!takesWords(spec) && !words.every((word) => isWord(flag, word, spec)))
     return parseNumberList(flag, text);
   return words.length === 1 ? text : rejectDuplicates(flag, words);
 }
 
-/** Whether `text` is a word, for `--depth traitors` or an undeclared parameter that could also take a number. */
+const STARTS_LIKE_NUMBER = /^[+-]?[.\d]/;
+
+/** Whether `text` is a word, for `--depth traitors`, a delay, or an undeclared parameter that could also take a number. */
 function isWord(flag: string, text: string, spec: Spec): boolean {
+  if (spec.kind === 'delay') return !STARTS_LIKE_NUMBER.test(text);
   if (spec.kind !== 'undeclared') return flag === 'depth' && text === 'traitors';
   if (typeof spec.default === 'number') return text === 'Infinity';
   if (typeof spec.default === 'boolean') {
     if (text === 'true' || text === 'false') return true;
     throw new ArgumentError(`--${flag} must be true or false, but is '${text}'.`);
   }
-  return !/^[+-]?[.\d]/.test(text);
+  return !STARTS_LIKE_NUMBER.test(text);
 }
 
 function rejectDuplicates<Item extends number | string>(flag: string, items: Item[]): Item[] {

@@ -1,7 +1,7 @@
 import type { Sample } from '../engines/simulate/sample.js';
 import { declareExperiment, type Specification } from '../engines/specification.js';
 import type { Unproven, UnprovenPoint } from '../engines/unproven-results.js';
-import { checkDelay, constant, type Delay, parseDelay, serializeDelay } from '../model/network.js';
+import { constant, type Delay, longestDelay, parseDelay, serializeDelay } from '../model/network.js';
 import { type Parameters, type System, type SystemOptions, system } from '../model/system.js';
 import {
   checkArray,
@@ -65,13 +65,13 @@ export type ValuesOf<Specs extends ParameterSpecs> = {
 
 /**
  * The argument of an experiment: parameter values (omitted ones take their defaults) and the message delay, such as
- * `exponential(1)` or 'exponential:1'. The type is kept flat because it appears in a cell's compile errors.
+ * 5 (in ms), `exponential(1)` or 'exponential:1'. The type is kept flat because it appears in a cell's compile errors.
  */
 export type Given<Values extends Parameters = Parameters> = {
   readonly [name in Exclude<keyof Values, 'delay'>]?: name extends 'depth'
     ? Values[name] | Extract<keyof Values, 'traitors'>
     : Values[name];
-} & { readonly delay?: Delay | string };
+} & { readonly delay?: Delay | number | string };
 
 export interface ExperimentParts<Specs extends ParameterSpecs, Outcome extends string, State> {
   /** The name used on the command line. */
@@ -83,6 +83,11 @@ export interface ExperimentParts<Specs extends ParameterSpecs, Outcome extends s
   /** @hidden Only for the built-in experiments. */
   readonly specification?: Specification;
   readonly parameters: Specs;
+  /**
+   * @hidden Only for the built-in experiments. Returns longer defaults for the timeouts that are too short for a bounded
+   * delay of up to `longest` ms.
+   */
+  readonly stretch?: (longest: number, given: Partial<ValuesOf<Specs>>) => Partial<ValuesOf<Specs>>;
   /** Returns the system options for the given values. `delay` defaults to `constant(1)`. */
   readonly system: (
     values: ValuesOf<Specs>,
@@ -105,8 +110,9 @@ export interface ExperimentParts<Specs extends ParameterSpecs, Outcome extends s
 /** The part of a sample that means are computed from. */
 export type Counted = Pick<Sample, 'trials' | 'traffic'> & Partial<Pick<Sample, 'measured'>>;
 
-/** The values of all parameters. `loss` may be left to its default. */
-type Settings<Values> = Omit<Values, 'loss'> & Partial<Values>;
+/** The values of all parameters. `loss` and `delay` may be left to their defaults. */
+type Settings<Values> = Omit<Values, 'loss' | 'delay'> &
+  Partial<Omit<Values, 'delay'>> & { readonly delay?: number | string };
 
 /** A named, parameterised system: a function from parameter values to a system, with its metadata attached. */
 export interface Experiment<Values extends Parameters = Parameters, Outcome extends string = string> {
@@ -115,8 +121,11 @@ export interface Experiment<Values extends Parameters = Parameters, Outcome exte
   readonly about: string;
   readonly slide: string;
   readonly parameters: { readonly [name in keyof Values]: ParameterSpec };
-  /** Evaluates the closed form. `delay` defaults to the delay in `values`, or else `constant(1)`. */
-  readonly exact: (values: Settings<Values>, delay?: Delay) => { readonly [name in Outcome]?: number };
+  /** Evaluates the closed form. `delay` defaults to the delay in `values`, or else the experiment's own. */
+  readonly exact: (
+    values: Settings<Values>,
+    delay?: Delay | number | string,
+  ) => { readonly [name in Outcome]?: number };
   readonly means: (values: Settings<Values>, counted: Counted) => { readonly [name: string]: number };
   /** Describes values outside the protocol's proven range, without building the system. Undefined inside it. */
   readonly unproven: (given?: Given<Values>) => UnprovenPoint | undefined;
@@ -154,22 +163,31 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
   const { name, about, slide, parameters, exact = () => ({}), means = defaultMeans } = parts;
   const resolve = (given: object) => {
     checkOptionNames(name, given, [...new Set([...Object.keys(parameters), 'delay'])]);
-    const { delay: requested = parameters.delay?.default ?? constant(1), ...rest } = given as Given;
-    const delay = typeof requested === 'string' ? parseDelay(requested) : checkDelay(requested as Delay);
+    const delay = readDelay(given);
     const values = checkParameterValues(name, parameters, {
-      ...rest,
+      ...given,
+      ...stretchTimeouts(given, delay),
       delay: serializeDelay(delay),
     }) as ValuesOf<Specs>;
     return { values, delay, given: given as Fields };
+  };
+  const readDelay = ({ delay = parameters.delay?.default ?? constant(1) }: Given): Delay => parseDelay(delay);
+  const stretchTimeouts = (given: object, delay: Delay): object => {
+    const longest = longestDelay(delay);
+    const stretched = (longest < Infinity && parts.stretch?.(longest, given)) || {};
+    return Object.fromEntries(
+      Object.entries(stretched).filter(([key]) => (given as Fields)[key] === undefined),
+    );
   };
   const omitUnset = (values: Parameters, given: Fields): Parameters =>
     Object.fromEntries(
       Object.entries(values).filter(([key]) => given[key] !== undefined || !isOptional(parameters[key])),
     );
-  const addDefaults = (values: object) =>
+  const addDefaults = (values: object, delay = readDelay(values)) =>
     ({
       ...Object.fromEntries(Object.entries(parameters).map(([key, spec]) => [key, spec.default])),
       ...values,
+      ...stretchTimeouts(values, delay),
     }) as ValuesOf<Specs>;
   const findUnprovenPoint = ({
     values,
@@ -222,8 +240,8 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
     about,
     slide,
     parameters,
-    exact: (values: object, delay: Delay = readDelay(values as Parameters)) =>
-      exact(addDefaults(values), delay),
+    exact: (values: object, delay: Delay | number | string = readDelay(values)) =>
+      exact(addDefaults(values, parseDelay(delay)), parseDelay(delay)),
     means: (values: object, counted: Counted) => means(addDefaults(values), counted),
     unproven: (given: object = {}) => findUnprovenPoint(resolve(given)),
   });
@@ -231,10 +249,6 @@ export function experiment<Specs extends ParameterSpecs, Outcome extends string,
 
 /** Whether a parameter is left out of results and files unless it is given. */
 export const isOptional = (spec: object = {}): boolean => 'optional' in spec && spec.optional === true;
-
-/** Returns the delay in a set of parameter values, or `constant(1)` if there is none. */
-const readDelay = ({ delay }: Parameters): Delay =>
-  typeof delay === 'string' ? parseDelay(delay) : constant(1);
 
 /** Returns the mean of each of the system's measures. */
 export const defaultMeans = (_: unknown, { measured = {} }: Counted) =>
@@ -264,7 +278,7 @@ function checkParts(parts: unknown): void {
   const given = checkOptionNames(
     'experiment()',
     parts,
-    isRecord(parts) && 'specification' in parts ? [...PARTS, 'specification'] : PARTS,
+    isRecord(parts) && 'specification' in parts ? [...PARTS, 'specification', 'stretch'] : PARTS,
   );
   for (const key of ['name', 'about', 'slide']) checkString(`${key} of an experiment`, given[key]);
   const what = `of experiment ${formatValue(given.name)}`;

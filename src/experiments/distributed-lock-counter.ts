@@ -25,7 +25,7 @@ export interface LockedCounterOptions extends StoreOptions {
   /** The time a client waits for the other before breaking the lock, in ms. Default 6. */
   readonly timeout?: number;
   /** The message delay. Default: `constant(1)`. */
-  readonly delay?: Delay;
+  readonly delay?: Delay | number | string;
   /** The crashes. Default: none. */
   readonly crash?: readonly Crash[];
 }

@@ -1,5 +1,6 @@
-import { checkDelay, type Delay } from '../model/network.js';
+import { type Delay, parseDelay } from '../model/network.js';
 import type { End } from '../model/system.js';
+import { roundTime } from '../model/time.js';
 import {
   type FailureDetectorNode,
   failureDetectorNode,
@@ -13,17 +14,17 @@ import { FAILURE_DETECTOR } from './specifications.js';
 /**
  * Computes the probability that a delivered message takes longer than `time` ms.
  *
- * @throws ArgumentError if `delay` is not a delay or `time` is negative
+ * @throws ArgumentError if `given` is not a delay or `time` is negative
  * @example
  * slowerThan(uniform(0, 4), 3)    // 0.25
  * slowerThan(pareto(1, 2), 4)     // 0.0625
  */
-export function slowerThan(delay: Delay, time: number): number {
-  checkDelay(delay);
+export function slowerThan(given: Delay | number | string, time: number): number {
+  const delay = parseDelay(given);
   checkNumber('time of slowerThan', time, 0);
   switch (delay.law) {
     case 'constant':
-      return Number(delay.delay > time);
+      return Number(roundTime(delay.delay) > roundTime(time));
     case 'uniform':
       // This also covers low = high, which would divide by zero below.
       if (time >= delay.high) return 0;

@@ -9,6 +9,7 @@ import {
   invalidArgument,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { roundTime } from './time.js';
 
 /** A distribution of message or timer delays, in ms. */
 export type Delay =
@@ -65,8 +66,8 @@ export const pareto = (least: number, shape: number): Delay => checkDelay({ law:
  * longestDelay(uniform(1, 4))                // 4
  * longestDelay(exponential(1)) === Infinity  // true
  */
-export function longestDelay(delay: Delay): number {
-  checkDelay(delay);
+export function longestDelay(given: Delay | number | string): number {
+  const delay = parseDelay(given);
   switch (delay.law) {
     case 'constant':
       return delay.delay;
@@ -108,8 +109,8 @@ export interface Partition {
 export interface NetworkOptions {
   /** The probability that each copy of a message is lost, or a matrix `loss[from][to]` by link. Default 0. */
   readonly loss?: number | readonly (readonly number[])[];
-  /** The message delay. Default: `constant(1)`. */
-  readonly delay?: Delay;
+  /** The message delay: a number of ms, a distribution such as `uniform(1, 4)`, or its string form 'uniform:1:4'. Default 1. */
+  readonly delay?: Delay | number | string;
   /**
    * The maximum time in flight, in ms. A message that would take longer is lost. Default: no limit. `explore` has no
    * clock and ignores this; let it lose messages instead.
@@ -123,7 +124,7 @@ export interface NetworkOptions {
 }
 
 /** A network with all defaults filled in. `lifetime` is Infinity if there is no limit. */
-export type Network = Required<NetworkOptions>;
+export type Network = Required<Omit<NetworkOptions, 'delay'>> & { readonly delay: Delay };
 
 /** Validates network options and applies the defaults. */
 export function createNetwork(options: NetworkOptions, nodes: number): Network {
@@ -132,9 +133,11 @@ export function createNetwork(options: NetworkOptions, nodes: number): Network {
   checkBoolean('fifo', fifo);
   return Object.freeze({
     loss: checkLoss(loss, nodes),
-    delay: Object.freeze({ ...checkDelay(delay) }),
+    delay: Object.freeze(roundDelay(parseDelay(delay))),
     lifetime:
-      options.lifetime === undefined ? Infinity : checkNumber('lifetime of a message', options.lifetime, 0),
+      options.lifetime === undefined
+        ? Infinity
+        : roundTime(checkNumber('lifetime of a message', options.lifetime, 0)),
     fifo,
     duplication: checkProbability('duplication', duplication),
     partitions: Object.freeze(
@@ -142,6 +145,9 @@ export function createNetwork(options: NetworkOptions, nodes: number): Network {
     ),
   });
 }
+
+const roundDelay = (delay: Delay): Delay =>
+  delay.law === 'constant' ? constant(roundTime(delay.delay)) : { ...delay };
 
 function checkLoss(loss: unknown, nodes: number): Network['loss'] {
   if (!Array.isArray(loss)) return checkProbability('loss', loss);
@@ -158,8 +164,10 @@ function checkLoss(loss: unknown, nodes: number): Network['loss'] {
 
 function checkPartition(given: unknown, nodes: number): Partition {
   const partition = checkOptionNames('A partition', given, ['from', 'until', 'groups']);
-  const from = checkNumber('from of a partition', partition.from, 0);
-  const until = checkNumber('until of a partition', partition.until, from);
+  const from = roundTime(checkNumber('from of a partition', partition.from, 0));
+  const until = roundTime(
+    checkNumber('until of a partition', partition.until, Math.min(from, partition.from as number)),
+  );
   const seen = new Set<unknown>();
   const groups = Array.from(checkArray('groups of a partition', partition.groups), (group) =>
     Object.freeze(
@@ -198,7 +206,7 @@ export function checkDelay(delay: Delay): Delay {
     default:
       throw invalidArgument(
         'delay',
-        'constant(ms), uniform(low, high), exponential(mean) or pareto(least, shape)',
+        'a number of ms, constant(ms), uniform(low, high), exponential(mean) or pareto(least, shape)',
         delay,
       );
   }
@@ -216,21 +224,25 @@ const PARAMETERS: { readonly [law: string]: readonly string[] } = {
 const DECIMAL = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 
 /**
- * Parses the string form of a delay, used on the command line and in sweep grids: `constant:MS`, `uniform:FROM:TO`,
- * `exponential:MEAN` or `pareto:SHAPE:MINIMUM`.
+ * Converts any form of a delay to a distribution. A number is a constant delay in ms. The string forms, used on the
+ * command line and in grids, are `MS`, `constant:MS`, `uniform:FROM:TO`, `exponential:MEAN` and `pareto:SHAPE:MINIMUM`.
  *
- * @throws ArgumentError for any other string, or for parameters out of range
+ * @throws ArgumentError for anything else, or for parameters out of range
  * @example
  * parseDelay('uniform:1:4')   // { law: 'uniform', low: 1, high: 4 }
+ * parseDelay(5)               // { law: 'constant', delay: 5 }
  */
-export function parseDelay(text: string): Delay {
-  const [law = '', ...given] = text.split(':').map((part) => part.trim());
+export function parseDelay(delay: Delay | number | string): Delay {
+  if (typeof delay === 'number') return constant(delay);
+  if (typeof delay !== 'string') return checkDelay(delay);
+  if (DECIMAL.test(delay.trim())) return constant(Number(delay));
+  const [law = '', ...given] = delay.split(':').map((part) => part.trim());
   const names = Object.hasOwn(PARAMETERS, law) ? (PARAMETERS[law] as readonly string[]) : null;
   if (names?.length !== given.length || !given.every((number) => DECIMAL.test(number))) {
     throw invalidArgument(
       'delay',
-      'constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM',
-      text,
+      'a number of ms, constant:MS, uniform:FROM:TO, exponential:MEAN or pareto:SHAPE:MINIMUM',
+      delay,
     );
   }
   return checkDelay({

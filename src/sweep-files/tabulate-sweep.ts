@@ -138,13 +138,12 @@ export function sweepRows(sweep: SweepData): SweepRow[] {
   );
 }
 
-/** The CSVW datatype of each kind of parameter. */
+/** The CSVW datatype of each kind of parameter. That of a delay depends on how its values are written. */
 const DATATYPES = {
   whole: 'integer',
   probability: 'double',
   number: 'double',
   word: 'string',
-  delay: 'string',
 } as const;
 
 /** The description of an experiment or a user's protocol, for the metadata file. */
@@ -212,7 +211,7 @@ function describeColumn(
   const datatype = isText ? 'string' : isCountColumn(heading) ? 'integer' : 'double';
   if (column.kind === 'parameter') {
     const { kind = 'undeclared', about = '' } = specs[column.name] ?? {};
-    return [kind === 'undeclared' ? datatype : DATATYPES[kind], about];
+    return [kind === 'undeclared' || kind === 'delay' ? datatype : DATATYPES[kind], about];
   }
   const description =
     column.kind === 'measure'

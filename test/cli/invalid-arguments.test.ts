@@ -20,7 +20,7 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['sample', ['experiment', NAMES]],
   ['sample zab', ["'zab'", NAMES]],
   ['sample paxos-round five', ['too many arguments']],
-  ['sample paxos-round --frobnicate 3', ['--frobnicate', '--nodes, --loss, --trials, --seed']],
+  ['sample paxos-round --frobnicate 3', ['--frobnicate', '--nodes, --loss, --delay, --trials, --seed']],
   ['sample paxos-round --tries 3', ['paxos-round has no --tries', '--nodes, --loss']],
   ['sample --rounds 3 two-generals', ['two-generals has no --rounds', '--messages, --loss']],
   ['sample paxos-round --nodes', ['--nodes']],

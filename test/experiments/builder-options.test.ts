@@ -351,6 +351,7 @@ function* corrupt(value: unknown, path: string): Generator<[string, unknown]> {
 
 /** The corruptions that leave a valid argument. */
 const VALID = [
+  /^.* argument 0\.(network\.)?(delay|election): (number|string)$/,
   // These hold any data of the user's.
   /\.(operation|first|inputs\.\d|parameters\.size)\b/,
   // Data may carry labels. Its other fields are all required, so a misspelling is still refused.

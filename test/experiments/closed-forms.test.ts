@@ -348,9 +348,13 @@ describe('built-in experiments', () => {
         });
       }
       expect(() => experiment({ los: 0.2 })).toThrow(/no option 'los': it takes .*delay/);
-      expect(() => experiment({ delay: 5 as never })).toThrow(/`delay` must be constant\(ms\).*but is 5/);
+      expect(() => experiment({ delay: true as never })).toThrow(
+        /`delay` must be a number of ms, .*but is true/,
+      );
       expect(() => experiment({ delay: null as never })).toThrow(/`delay` must be .*null/);
-      expect(() => experiment({ delay: 'gaussian:1' })).toThrow(/`delay` must be constant:MS.*'gaussian:1'/);
+      expect(() => experiment({ delay: 'gaussian:1' })).toThrow(
+        /`delay` must be .*constant:MS.*'gaussian:1'/,
+      );
       expect(experiment({ delay: 'constant:2' }).network.delay).toEqual({ law: 'constant', delay: 2 });
       expect(() => experiment(null as never)).toThrow(/options as an object.*null/);
       const defaults = Object.entries(experiment.parameters)

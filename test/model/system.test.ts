@@ -139,7 +139,7 @@ test.each<[string, () => unknown, string[]]>([
       }),
     ['loss[1][2]', '7'],
   ],
-  ['a plain number as the delay', () => onNetwork({ delay: 5 }), ['delay', 'constant(ms)', '5']],
+  ['a pair of numbers as the delay', () => onNetwork({ delay: [1, 4] }), ['delay', 'uniform(low, high)']],
   [
     'an unknown delay distribution',
     () => onNetwork({ delay: { law: 'normal' } }),

@@ -2,6 +2,7 @@ import { createPairedDelays } from '../../engines/simulate/random-delays.js';
 import { isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
 import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import type { System } from '../../model/system.js';
+import { addTime } from '../../model/time.js';
 import { canonicalJson, type Value } from '../../model/value.js';
 import type { Observation } from '../node-view.js';
 
@@ -112,7 +113,10 @@ export function runSynchronously(
           const isRandom = typeof delay !== 'number';
           hasRandomTimers ||= isRandom;
           timers[at]?.delete(name);
-          timers[at]?.set(name, time + (isRandom ? (delayOf[at]?.(id, delay) as number) : delay));
+          timers[at]?.set(
+            name,
+            isRandom ? time + (delayOf[at]?.(id, delay) as number) : addTime(time, delay),
+          );
         } else {
           const to = neighbour(effect.to);
           if (to !== null) {
@@ -138,8 +142,8 @@ export function runSynchronously(
     canonicalJson(
       [
         locals as unknown as Value,
-        timers.map((running) => [...running].map(([name, due]) => [name, due - time])),
-        arriving.map((one) => [one.time - time, one.from, one.to, one.message]),
+        timers.map((running) => [...running].map(([name, due]) => [name, addTime(due, -time)])),
+        arriving.map((one) => [addTime(one.time, -time), one.from, one.to, one.message]),
       ],
       'a state',
     );
@@ -156,7 +160,7 @@ export function runSynchronously(
     for (const at of places.keys()) fireTimers(at);
     if (locals.every(({ decisions }) => decisions.length > 0)) return ended('decided');
     const due = Math.min(
-      ...arriving.map((sent) => sent.time + DELAY),
+      ...arriving.map((sent) => addTime(sent.time, DELAY)),
       ...timers.flatMap((all) => [...all.values()]),
     );
     if (due === Infinity) return ended('over');
@@ -167,8 +171,8 @@ export function runSynchronously(
       if ((moment & (moment - 1)) === 0) lastSnapshot = now;
     }
     time = due;
-    const here = arriving.filter((sent) => sent.time + DELAY === time);
-    arriving = arriving.filter((sent) => sent.time + DELAY !== time);
+    const here = arriving.filter((sent) => addTime(sent.time, DELAY) === time);
+    arriving = arriving.filter((sent) => addTime(sent.time, DELAY) !== time);
     here.sort((a, b) => a.to - b.to || a.from - b.from);
     for (const { to, from, message } of here) handle(to, { event: 'message', from, message });
   }

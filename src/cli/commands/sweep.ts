@@ -62,18 +62,7 @@ With --out, progress is saved in <file>.part. If the sweep is interrupted, the s
 async function sweepCommand(target: Target, flags: Flags, excluded: readonly string[]): Promise<void> {
   const { protocol } = target;
   const texts = getParameterTexts(protocol, flags, excluded);
-  const grid = Object.fromEntries(
-    Object.entries(protocol.parameters).flatMap(([name, spec]) => {
-      const text = texts.get(name);
-      if (text === undefined && isOptional(spec)) return [];
-      const value = text === undefined ? spec.default : parseValueList(name, text, spec);
-      if (value === undefined) return [];
-      return [[name, typeof value === 'boolean' ? String(value) : value]];
-    }),
-  );
-  checkSize(grid);
-  // Build every point first, to reject invalid parameters before any trial runs.
-  for (const point of gridPoints(grid)) protocol(point);
+  const grid = buildGrid(target, texts);
   const options = parseSamplingFlags(flags, DEFAULT_TRIALS);
   const out = flags.out as string | undefined;
   const format = chooseFormat(flags.format as string | undefined, out);
@@ -115,6 +104,31 @@ async function sweepCommand(target: Target, flags: Flags, excluded: readonly str
   for (const [path, content] of files) await writeFileAtomically(path, content);
   await removeFile(`${out}.part`);
   stderr.write(`${files.map(([path]) => path).join(' and ')}: ${formatCount(sweep.points.length)} points\n`);
+}
+
+/**
+ * Parses the grid, and adds the defaults. An experiment's timeouts may follow the delay, so its defaults are read from its
+ * systems, and one that differs between the points is left for the experiment to fill in.
+ */
+function buildGrid({ protocol, isFile }: Target, texts: ReadonlyMap<string, string>): Grid {
+  const declared = Object.entries(protocol.parameters).flatMap(([name, spec]) => {
+    const text = texts.get(name);
+    if (text === undefined && isOptional(spec)) return [];
+    const value = text === undefined ? spec.default : parseValueList(name, text, spec);
+    if (value === undefined) return [];
+    return [[name, typeof value === 'boolean' ? String(value) : value] as const];
+  });
+  const given: Grid = Object.fromEntries(declared.filter(([name]) => isFile || texts.has(name)));
+  checkSize(given);
+  // Building every point also rejects invalid parameters before any trial runs.
+  const built = gridPoints(given).map((point) => protocol(point).parameters);
+  return Object.fromEntries(
+    declared.flatMap(([name, value]) => {
+      if (name in given) return [[name, value] as const];
+      const values = new Set(built.map((parameters) => parameters[name]));
+      return values.size === 1 ? [[name, [...values][0] ?? value] as const] : [];
+    }),
+  );
 }
 
 /** Warns on stderr of handlers that depend on key order, of imprecise rates, and of trials that were cut off. */

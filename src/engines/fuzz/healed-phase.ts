@@ -2,6 +2,7 @@ import type { Toss } from '../../model/event.js';
 import type { Driver, Execution, Pending } from '../state-space/execution.js';
 import type { Random } from '../state-space/random.js';
 import type { Agenda } from './agenda.js';
+import { DelayAdder } from './delay-adder.js';
 import type { Problem, ProgressBound } from './options.js';
 
 /**
@@ -15,6 +16,7 @@ export class HealedPhase implements Driver {
   private readonly execution: Execution;
   private readonly random: Random;
   private readonly agenda: Agenda;
+  private readonly delays = new DelayAdder();
   /** The nodes that have yet to start or restart. */
   private readonly waiting: number[];
 
@@ -32,7 +34,8 @@ export class HealedPhase implements Driver {
     agenda.clear();
     // A running timer may have any part of its length left.
     for (const pending of execution.listPending()) {
-      agenda.add(this.drawDelay(pending) * (pending.delay === null ? 1 : random.fraction()), pending);
+      if (pending.delay === null) this.schedule(pending);
+      else agenda.add(this.drawDelay(pending) * random.fraction(), pending);
     }
   }
 
@@ -41,7 +44,9 @@ export class HealedPhase implements Driver {
   }
 
   schedule(pending: Pending): void {
-    this.agenda.add(this.drawDelay(pending), pending);
+    const { agenda, delays, problem } = this;
+    const delay = pending.delay ?? problem.system.network.delay;
+    agenda.addAt(delays.add(agenda.now, this.drawDelay(pending), delay), pending);
   }
 
   /** Takes one step, or sets `ending` and returns false. */

@@ -57,7 +57,7 @@ function countFirstMessages(
   let arriving = 0;
   // An observer is not told when a message arrives, so this draws a time from the same distribution.
   const isInTime = (time: number, from: number, to: number): boolean => {
-    const arrival = network.drawArrival(from, to, time, stream);
+    const arrival = network.drawArrival(from, to, time, false, stream);
     return arrival !== LOST && arrival <= until;
   };
   try {

@@ -1,5 +1,6 @@
 import type { Delay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
+import { addTime } from '../../model/time.js';
 import { createPartitionTest } from '../partitions.js';
 import { drawRandomPart, getFixedPart } from './random-delays.js';
 import { drawChance, drawFrom, type StreamState } from './random-streams.js';
@@ -10,6 +11,7 @@ export const LOST = -1;
 /** Decides what happens to each message of a simulation: whether it is duplicated or lost, and when it arrives. */
 export class SimulatedNetwork {
   // For `declare`, see simulation.ts.
+  declare readonly hasRandomDelays: boolean;
   declare private readonly nodes: number;
   declare private readonly duplication: number;
   /** The probability of a loss: one for all links, or one per link. */
@@ -22,6 +24,9 @@ export class SimulatedNetwork {
   declare private readonly isPunctual: boolean;
   /** With FIFO channels, the arrival time of the latest message on each link. */
   declare private readonly lastArrivals: Float64Array | null;
+  /** Many messages are sent at the same time, so its sum with `fixedDelay` is kept. */
+  private lastSending = Number.NaN;
+  private lastSum = Number.NaN;
 
   constructor(system: System) {
     const { nodes, network } = system;
@@ -30,10 +35,11 @@ export class SimulatedNetwork {
     this.loss = typeof network.loss === 'number' ? network.loss : Float64Array.from(network.loss.flat());
     this.isPartitioned = createPartitionTest(system);
     this.delay = network.delay;
+    this.hasRandomDelays = network.delay.law !== 'constant';
     this.fixedDelay = getFixedPart(network.delay);
     this.lifetime = network.lifetime;
     this.isPunctual =
-      network.delay.law === 'constant' && this.fixedDelay <= this.lifetime && this.isPartitioned === null;
+      !this.hasRandomDelays && this.fixedDelay <= this.lifetime && this.isPartitioned === null;
     this.lastArrivals = network.fifo ? new Float64Array(nodes * nodes) : null;
   }
 
@@ -53,14 +59,19 @@ export class SimulatedNetwork {
     return drawChance(typeof loss === 'number' ? loss : (loss[this.linkOf(from, to)] as number), stream);
   }
 
-  /** Draws the time at which a copy arrives. Returns {@link LOST} if a partition blocks it, or if it exceeds its lifetime. */
-  drawArrival(from: number, to: number, now: number, stream: StreamState): number {
-    if (this.isPunctual) return now + this.fixedDelay;
+  /**
+   * Draws the time at which a copy arrives. Returns {@link LOST} if a partition blocks it, or if it exceeds its lifetime.
+   *
+   * @param isExact whether the arrival time is a sum of constant delays only
+   */
+  drawArrival(from: number, to: number, now: number, isExact: boolean, stream: StreamState): number {
+    const earliest = isExact ? this.addFixedDelay(now) : now + this.fixedDelay;
+    if (this.isPunctual) return earliest;
     if (this.isPartitioned?.(from, to, now)) return LOST;
     const randomDelay = drawRandomPart(this.delay, stream);
     if (this.fixedDelay + randomDelay > this.lifetime) return LOST;
     // Floating-point addition is not associative, so seeded results depend on this order.
-    const arrival = now + this.fixedDelay + randomDelay;
+    const arrival = earliest + randomDelay;
     if (this.lastArrivals === null) return arrival;
 
     // In a FIFO channel, a message waits for the one ahead of it.
@@ -68,6 +79,14 @@ export class SimulatedNetwork {
     const inOrder = Math.max(arrival, this.lastArrivals[link] as number);
     this.lastArrivals[link] = inOrder;
     return inOrder;
+  }
+
+  private addFixedDelay(now: number): number {
+    if (now !== this.lastSending) {
+      this.lastSending = now;
+      this.lastSum = addTime(now, this.fixedDelay);
+    }
+    return this.lastSum;
   }
 
   private linkOf(from: number, to: number): number {

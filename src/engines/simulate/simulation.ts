@@ -11,6 +11,7 @@ import { type Local, localStep } from '../../model/local-step.js';
 import { countMessages, mergeBundles } from '../../model/message-count.js';
 import type { RandomDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
+import { addTime, roundTime } from '../../model/time.js';
 import { EventQueue, NO_TICKET, Timers } from './event-queue.js';
 import { drawDelay } from './random-delays.js';
 import { createStream, drawChance, drawFrom, type StreamState } from './random-streams.js';
@@ -57,6 +58,9 @@ export interface TrialObserver {
 
 const NO_EVENT = -1;
 
+/** The bit that marks a queued event whose time includes a random delay. No event number is this large. */
+const DRAWN = 1 << 29;
+
 /**
  * Simulates one system, one trial at a time. See "The order of events" in docs/architecture.md.
  *
@@ -93,6 +97,8 @@ export class Simulation {
   private observer: TrialObserver | null = null;
   /** The simulated time in ms. */
   private clock = 0;
+  /** Whether the clock is a sum of constant delays only. Such sums are kept free of rounding error. */
+  private isClockExact = true;
   private startedNodes = 0;
   private readonly queue = new EventQueue();
   /** Events that precede everything in the queue: toss results, and crashes that are due now. */
@@ -106,7 +112,7 @@ export class Simulation {
   /** @param step executes a step; callers that have their own cache replace it */
   constructor(system: System, options: SimulationOptions, step = localStep) {
     this.system = system;
-    this.options = options;
+    this.options = { ...options, until: roundTime(options.until) };
     this.steps = new StepExecutor(system, options.maxCells, step);
     this.network = new SimulatedNetwork(system);
     this.hasBundles = system.roles.some(({ bundles }) => bundles !== undefined);
@@ -167,6 +173,7 @@ export class Simulation {
     this.stream = stream;
     this.observer = observer;
     this.clock = 0;
+    this.isClockExact = true;
     this.eventCount = 0;
     this.startedNodes = 0;
     this.queue.clear();
@@ -203,7 +210,9 @@ export class Simulation {
 
     const { queue } = this;
     while (queue.size > 0) {
-      const event = queue.firstItem;
+      const item = queue.firstItem;
+      const event = item & ~DRAWN;
+      this.isClockExact = item === event;
       this.clock = queue.firstTime;
       this.ticket = queue.firstTicket;
       queue.removeFirst();
@@ -262,18 +271,19 @@ export class Simulation {
   protected sendMessage(from: number, message: number, index: number): void {
     const { network, steps, stream, observer, clock } = this;
     const to = steps.cache.to[message] as number;
+    const isExact = this.isClockExact && !network.hasRandomDelays;
     const copies = network.drawCopies(stream);
     if (this.hasBundles) this.unbundled += copies * this.countItems(message);
     for (let copy = 0; copy < copies; copy++) {
       // The loss is drawn even if the observer overrides it, so that later draws stay the same.
       const drawnLoss = network.drawLoss(from, to, stream);
       const isLost = observer?.chooseLoss?.() ?? drawnLoss;
-      const arrival = isLost ? LOST : network.drawArrival(from, to, clock, stream);
+      const arrival = isLost ? LOST : network.drawArrival(from, to, clock, isExact, stream);
 
       let ticket = NO_TICKET;
       this.tally.sent++;
       if (arrival === LOST) this.tally.lost++;
-      else ticket = this.queue.add(arrival, this.retainMessage(message, index));
+      else ticket = this.queue.add(arrival, this.retainMessage(message, index) | (isExact ? 0 : DRAWN));
       observer?.onSend?.(clock, from, to, steps.cache.events[message] as NodeEvent, ticket, index);
     }
   }
@@ -302,7 +312,7 @@ export class Simulation {
       case 'setRandomTimer': {
         const drawn = drawDelay(effect.delay, this.stream);
         const chosen = this.observer?.randomTimer?.(node, effect.name, effect.delay);
-        this.startTimer(effect.timer, chosen ?? drawn);
+        this.timers.set(effect.timer, this.queue.add(this.clock + (chosen ?? drawn), effect.timer | DRAWN));
         break;
       }
       case 'cancelTimer':
@@ -315,7 +325,13 @@ export class Simulation {
   }
 
   protected startTimer(timer: number, delay: number): void {
-    this.timers.set(timer, this.queue.add(this.clock + delay, timer));
+    this.timers.set(timer, this.enqueueAfter(delay, timer));
+  }
+
+  /** Schedules an event after a constant delay, and returns its ticket. */
+  private enqueueAfter(delay: number, event: number): number {
+    if (this.isClockExact) return this.queue.add(addTime(this.clock, delay), event);
+    return this.queue.add(this.clock + delay, event | DRAWN);
   }
 
   /** Draws the result of a toss. A flip is a toss that shows 1 with probability `chance`, and otherwise 0. */
@@ -334,7 +350,7 @@ export class Simulation {
       const event = this.steps.lifecycleOf(crash.node).crash;
       const when = 'at' in crash ? crash.at : crash.afterEvents;
       if (when === 0) this.immediate.push(event);
-      else if ('at' in crash) this.queue.add(crash.at, event);
+      else if ('at' in crash) this.enqueueAfter(crash.at, event);
       else this.eventsUntilCrash[crash.node] = crash.afterEvents;
     }
   }
@@ -352,7 +368,7 @@ export class Simulation {
     this.timers.cancelWhere((timer) => this.steps.cache.to[timer] === node);
     this.eventsUntilCrash[node] = 0;
     const downtime = this.system.faults.crash.find((crash) => crash.node === node)?.recoverAfter;
-    if (downtime !== undefined) this.queue.add(this.clock + downtime, this.steps.lifecycleOf(node).recover);
+    if (downtime !== undefined) this.enqueueAfter(downtime, this.steps.lifecycleOf(node).recover);
   }
 
   /** Moves the states and pending events to an empty step cache. This bounds the memory if states never repeat. */
@@ -366,7 +382,7 @@ export class Simulation {
       this.states[node] = cache.local(node, old.locals[state] as Local);
     }
     for (const [i, event] of this.immediate.entries()) this.immediate[i] = renumber(event);
-    this.queue.renumber(renumber);
+    this.queue.renumber((item) => renumber(item & ~DRAWN) | (item & DRAWN));
     this.timers.renumber(renumber);
   }
 }

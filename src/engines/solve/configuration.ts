@@ -1,3 +1,4 @@
+import { addTime, isExactTime } from '../../model/time.js';
 import type { StepCache } from '../simulate/step-cache.js';
 import { chargeWork } from './work-limit.js';
 
@@ -99,7 +100,7 @@ export function removeNodeTimers(configuration: Configuration, node: number, tab
   for (const timer of running) removeTimer(configuration, timer);
 }
 
-/** The significant digits kept in a time difference. The rest is rounding error. */
+/** The significant digits kept in a time difference that is not exact. The rest is rounding error. */
 const TIME_DIGITS = 12;
 
 /**
@@ -111,6 +112,10 @@ const TIME_DIGITS = 12;
 export function shiftTime(configuration: Configuration, since: number): Configuration {
   const first = configuration.dues[0] as number;
   if (first <= since) return configuration;
-  const round = (due: number) => (Number.isInteger(due) ? due : Number(due.toPrecision(TIME_DIGITS)));
-  return { ...configuration, dues: configuration.dues.map((due) => since + round(due - first)) };
+  const round = (gap: number) =>
+    Number.isInteger(gap) || isExactTime(gap) ? gap : Number(gap.toPrecision(TIME_DIGITS));
+  return {
+    ...configuration,
+    dues: configuration.dues.map((due) => addTime(since, round(addTime(due, -first)))),
+  };
 }

@@ -10,6 +10,7 @@ import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { admitSystem } from '../admit-system.js';
 import { describeGrowth } from '../describe-state-growth.js';
+import { useFiniteRoles } from '../finite-roles.js';
 import { silenceSteps } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
 import { toRational } from './algebra/rational-number.js';
@@ -178,7 +179,7 @@ export function* solveSteps<
   const unknowns = resolveUnknowns(system, options.unknowns);
   const outcomes = validateOutcomes(options.outcomes ?? system.outcomes, Object.keys(counts).length > 0);
   const questions: Questions = {
-    system: { ...system, outcomes },
+    system: { ...useFiniteRoles(system), outcomes },
     given,
     counts,
     unknowns: unknowns.names,

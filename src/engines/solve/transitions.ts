@@ -2,6 +2,7 @@ import type { NodeEvent } from '../../model/event.js';
 import { localStep } from '../../model/local-step.js';
 import type { Network } from '../../model/network.js';
 import type { System } from '../../model/system.js';
+import { addTime, roundTime } from '../../model/time.js';
 import { createPartitionTest } from '../partitions.js';
 import { type LocalEffect, StepCache } from '../simulate/step-cache.js';
 import { checkTossSides, refuseRandomTimer } from '../unsupported-randomness.js';
@@ -83,7 +84,7 @@ export class Transitions {
       const event = tables.event(crash.node, { event: 'crash' });
       const when = 'at' in crash ? crash.at : crash.afterEvents;
       if (when === 0) scheduleImmediate(configuration, event, 0);
-      else if ('at' in crash) schedule(configuration, event, when);
+      else if ('at' in crash) schedule(configuration, event, roundTime(when));
       else configuration.left[crash.node] = when;
     }
     return configuration;
@@ -199,8 +200,9 @@ export class Transitions {
   }
 
   private put(configuration: Configuration, item: number, now: number, delay: number): void {
-    if (now + delay === now) this.onSameTime();
-    schedule(configuration, item, now + delay);
+    const due = addTime(now, delay);
+    if (due === now) this.onSameTime();
+    schedule(configuration, item, due);
   }
 }
 

@@ -5,6 +5,7 @@ import { checkInputs, type System } from '../../model/system.js';
 import { checkPlainValue, type Value } from '../../model/value.js';
 import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { useFiniteRoles } from '../finite-roles.js';
 import { refuseTraitorsWithFifo } from '../supported-faults.js';
 import { findLoyalRole } from './loyal-roles.js';
 
@@ -159,7 +160,7 @@ export function checkUserMessage(what: string, message: unknown): Value {
 /** The role of a Byzantine node. It does nothing, because the search sends its messages. */
 const silent = role<Record<string, never>, never>({ start: () => ({}) });
 
-/** Returns the system as the faults make it: with their inputs, and with a silent role for each Byzantine node. */
+/** Returns the system that a search runs: with finite roles, the faults' inputs, and a silent role for each Byzantine node. */
 export function applyFaults(
   given: System,
   { byzantine, inputs }: Pick<FaultRules, 'byzantine' | 'inputs'>,
@@ -167,7 +168,9 @@ export function applyFaults(
   // The nodes of some experiments toss their own inputs, and would ignore these.
   const readInput = (own: AnyRole, node: number): AnyRole =>
     node in given.faults.byzantine ? own : (findLoyalRole(own)?.role ?? own);
-  const system = inputs === undefined ? given : { ...given, inputs, roles: given.roles.map(readInput) };
+  const system = useFiniteRoles(
+    inputs === undefined ? given : { ...given, inputs, roles: given.roles.map(readInput) },
+  );
   if (byzantine.size === 0) return system;
   const strategies = Object.fromEntries([...byzantine.keys()].map((node) => [node, silent]));
   return {

@@ -1,6 +1,7 @@
 import type { End } from '../../model/system.js';
 import { brachaNode, SENDER } from '../../protocols/byzantine/bracha-broadcast.js';
 import { silent } from '../../protocols/byzantine/traitors.js';
+import { listCorrectNodes } from '../correct-nodes.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { BRACHA } from '../specifications.js';
 import {
@@ -14,14 +15,16 @@ import {
 
 const NAME = 'bracha';
 
-const listDelivered = ({ nodes }: End) =>
-  nodes.filter(({ byzantine }) => !byzantine).map(({ decided }) => decided);
+const listDelivered = (end: End) => listCorrectNodes(end).map(({ decided }) => decided);
 
 const outcomes = {
-  agreement: (end: End) => new Set(listDelivered(end).filter((bit) => bit !== undefined)).size <= 1,
+  // A node that delivers and then crashes still counts.
+  agreement: ({ nodes }: End) =>
+    new Set(nodes.flatMap(({ byzantine, decided }) => (byzantine || decided === undefined ? [] : [decided])))
+      .size <= 1,
   validity: (end: End) => {
-    const { byzantine, state } = end.nodes[SENDER] as End['nodes'][number];
-    if (byzantine) return true;
+    const { byzantine, crashed, state } = end.nodes[SENDER] as End['nodes'][number];
+    if (byzantine || crashed) return true;
     // The state is null until the sender has tossed for its bit.
     return state !== null && listDelivered(end).every((bit) => bit === (state as { input: unknown }).input);
   },

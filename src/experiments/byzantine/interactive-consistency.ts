@@ -1,6 +1,7 @@
 import { always, type Property } from '../../engines/state-space/properties.js';
 import type { End, NodeEnd } from '../../model/system.js';
 import { canonicalJson } from '../../model/value.js';
+import { haveDecided, listCorrectNodes } from '../correct-nodes.js';
 
 const listDecisions = (nodes: readonly NodeEnd[]): string[] =>
   nodes.flatMap(({ byzantine, decided }) =>
@@ -40,9 +41,6 @@ export const IC1: Property = always('IC1', lieutenantsAgree);
  */
 export const IC2: Property = always('IC2', lieutenantsObey);
 
-const haveDecided = ({ nodes }: End): boolean =>
-  nodes.every(({ byzantine, decided, crashed }) => byzantine || crashed || decided !== undefined);
-
 /** The outcomes of the generals' algorithms. Each also requires every loyal, live node to have decided. */
 export const consistencyOutcomes = {
   ic1: (end: End) => haveDecided(end) && lieutenantsAgree(end),
@@ -57,7 +55,7 @@ export const consistencyOutcomes = {
 const agreement = (end: End): boolean => haveDecided(end) && new Set(listDecisions(end.nodes)).size <= 1;
 const validity = (end: End): boolean => {
   if (!haveDecided(end)) return false;
-  const loyal = end.nodes.filter(({ byzantine, crashed }) => !byzantine && !crashed);
+  const loyal = listCorrectNodes(end);
   const inputs = new Set(loyal.map(({ state }) => (state as { input: unknown }).input));
   return inputs.size !== 1 || loyal.every(({ decided }) => inputs.has(decided));
 };

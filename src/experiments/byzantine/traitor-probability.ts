@@ -6,6 +6,7 @@ import { oralGeneral } from '../../protocols/byzantine/oral-messages.js';
 import { phaseKingNode } from '../../protocols/byzantine/phase-king.js';
 import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
+import { listCorrectNodes } from '../correct-nodes.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import { TRAITOR_PROBABILITY } from '../specifications.js';
@@ -41,7 +42,8 @@ const markTraitors = ({ nodes }: End): End => ({
     return flipped === null ? node : { ...node, state: flipped.state, byzantine: flipped.traitor };
   }),
 });
-const countTraitors = (end: End) => markTraitors(end).nodes.filter(({ byzantine }) => byzantine).length;
+/** A traitor may fall silent, so a node that is down counts as one. */
+const countTraitors = (end: End) => end.nodes.length - listCorrectNodes(markTraitors(end)).length;
 
 /**
  * Byzantine agreement in which each node is independently a traitor with some probability (slide "Byzantine Failures").
@@ -85,7 +87,8 @@ export const traitorProbability = experiment({
       network: { loss, delay },
       outcomes: {
         'within-threshold': (end: End) =>
-          end.nodes.every(({ state }) => state !== null) && countTraitors(end) <= tolerated,
+          end.nodes.every(({ state, crashed }) => crashed || state !== null) &&
+          countTraitors(end) <= tolerated,
         both: (end: End) => both(markTraitors(end)),
       },
     };

@@ -10,6 +10,7 @@ import {
   coordinator,
   participant,
 } from '../../protocols/commit/two-phase-commit.js';
+import { haveDecided, listCorrectNodes } from '../correct-nodes.js';
 import { experiment, OPTIONAL_LOSS } from '../define-experiment.js';
 import { COMMIT } from '../specifications.js';
 
@@ -19,7 +20,12 @@ const outcomes = {
   /** No two nodes decide differently. */
   atomic: (end: End) => decisionsIn(end).length < 2,
   /** Some live node never learns the decision. */
-  blocked: ({ nodes }: End) => nodes.some(({ crashed, decided }) => !crashed && decided === undefined),
+  blocked: (end: End) => !haveDecided(end),
+  /** Every live node commits, and there is one. */
+  committed: (end: End) => {
+    const live = listCorrectNodes(end);
+    return live.length > 0 && live.every(({ decided }) => decided === 'commit');
+  },
 };
 
 /** Exceeds the six message delays from a yes vote to the decision in commit by Paxos. */
@@ -46,11 +52,15 @@ function createRoles(protocol: (typeof protocols)[number], delay: Delay): (id: n
  * are, because two or more participants form a majority without the coordinator. Both protocols are always `atomic`.
  * The Paxos variant has unboundedly many rounds, so `explore` needs a limit for it.
  *
+ * The transaction is `committed` if every live node commits. Two-phase commit needs the coordinator and all three messages
+ * of each of the n participants, so the probability is (1 − crash) (1 − loss)^(3n). For Paxos it is 1 − crash if no message
+ * is lost and delays are bounded.
+ *
  * Under `loss`, a lost decision also blocks two-phase commit. Paxos keeps retrying, so sample high rates with `until`.
  *
  * @throws ArgumentError if `participants` is outside 2 to 50, `crash` is outside 0 to 1, or `protocol` is unknown
  * @example
- * commit({ crash: 0.1 }).exact                                                                   // { atomic: 1, blocked: 0.1 }
+ * commit({ crash: 0.1 }).exact                                                                   // { atomic: 1, blocked: 0.1, committed: 0.9 }
  * sample(commit({ crash: 0.1, protocol: 'paxos' })).blocked.rate                                 // 0
  * solve(commit({ participants: 5 }), { unknowns: ['crash'] }).outcomes.blocked.coefficients      // ['0', '1']
  */
@@ -84,9 +94,12 @@ export const commit = experiment({
     // In Paxos, round numbers break the symmetry between nodes.
     symmetry: protocol === 'paxos' ? [] : [Array.from({ length: participants }, (_, i) => i + 1)],
   }),
-  exact: ({ crash, protocol, loss }) => ({
+  exact: ({ participants, crash, protocol, loss }, delay) => ({
     atomic: 1,
     ...(loss === 0 && { blocked: protocol === 'paxos' ? 0 : crash }),
+    ...((protocol === 'two-phase' || (loss === 0 && longestDelay(delay) < Infinity)) && {
+      committed: (1 - crash) * (1 - loss) ** (3 * participants),
+    }),
   }),
 });
 

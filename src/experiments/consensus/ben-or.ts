@@ -1,10 +1,12 @@
+import { offerFiniteVariant } from '../../engines/finite-roles.js';
 import { decisionsIn } from '../../engines/state-space/properties.js';
 import type { End } from '../../model/system.js';
 import { silent } from '../../protocols/byzantine/traitors.js';
-import { benOrNode } from '../../protocols/consensus/ben-or.js';
+import { type BenOrNode, benOrNode, createBenOrNode } from '../../protocols/consensus/ben-or.js';
 import { binomialCdf } from '../../stats/stdlib/binomial-cdf.js';
 import { checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { haveDecided, listCorrectNodes } from '../correct-nodes.js';
 import { CRASHED, experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { checkNodeCount } from '../parameter-checks.js';
 import { BEN_OR } from '../specifications.js';
@@ -40,8 +42,12 @@ const MAX_MEAN_MESSAGES = 6000;
 /**
  * Ben-Or's randomised consensus with random input bits (slide "Consensus in Asynchronous Systems"). The first `crashed`
  * nodes are down from the start, and the protocol tolerates that many. The outcome `agreed` always holds. `terminated`
- * has probability 1 if fewer than half of the nodes are down; otherwise the live nodes wait forever. `benOrRounds`
- * gives the expected number of rounds. Nothing is resent, so under `loss` one missing vote blocks its receiver.
+ * has probability 1 if fewer than half of the nodes are down; otherwise the live nodes wait forever. The measure
+ * `rounds` is the round in which the last live node decides, in the runs that terminate. `benOrRounds` gives its mean
+ * without loss. Nothing is resent, so under `loss` one missing vote blocks its receiver.
+ *
+ * A node's `state.round` is its true round, but messages number the rounds 1, 2, 3, 1, 2, 3, …. Under `solve` and the
+ * searches, such as `explore`, so do the states, which keeps their number finite.
  *
  * @throws ArgumentError if a parameter is out of range, `crashed` exceeds `nodes`, or runs would take too many rounds
  * @example
@@ -61,8 +67,11 @@ export const benOr = experiment({
   system: ({ nodes, crashed, loss }, delay) => {
     checkNodeCount('crashed of ben-or', crashed, nodes);
     checkLength(nodes, crashed);
-    // The live nodes wait for each other, so none gets two rounds ahead, even if messages are lost.
-    const member = benOrNode({ tolerates: Math.min(crashed, maxTolerated(nodes)), recurring: true });
+    // The live nodes wait for each other, so none gets two rounds ahead, even if messages are lost. Messages can
+    // therefore reuse round numbers, which lets `sample` cache its steps.
+    const options = { tolerates: Math.min(crashed, maxTolerated(nodes)), recurring: true };
+    const member = offerFiniteVariant(createBenOrNode(options, true), benOrNode(options));
+    const dropSilent = (end: End): End => ({ nodes: end.nodes.slice(crashed) });
     return {
       nodes,
       // `explore` ignores a system's crashes, so crashed nodes also get a silent role.
@@ -71,9 +80,9 @@ export const benOr = experiment({
       faults: { crash: Array.from({ length: crashed }, (_, node) => ({ node, at: 0 })) },
       outcomes: {
         agreed: (end: End) => decisionsIn(end).length < 2,
-        terminated: ({ nodes: ends }: End) =>
-          ends.slice(crashed).every(({ decided }) => decided !== undefined),
+        terminated: (end: End) => haveDecided(dropSilent(end)),
       },
+      measures: { rounds: (end: End) => countRounds(dropSilent(end)) },
     };
   },
   exact: ({ nodes, crashed, loss }) => ({ agreed: 1, terminated: computeTermination(nodes, crashed, loss) }),
@@ -87,6 +96,12 @@ export const benOr = experiment({
       ? {}
       : { rounds: traffic.sent / (2 * (nodes - 1) * (nodes - crashed) * trials) - 1 },
 });
+
+/** Returns the round in which the last live node decided, or null if one has not. A node stays in its deciding round. */
+function countRounds(end: End): number | null {
+  const rounds = listCorrectNodes(end).map(({ state }) => (state as BenOrNode | null)?.round ?? 0);
+  return rounds.length > 0 && haveDecided(end) ? Math.max(...rounds) : null;
+}
 
 /** Returns the probability that all live nodes decide: no message between them is lost up to the deciding round. */
 function computeTermination(nodes: number, crashed: number, loss: number): number {

@@ -2,11 +2,15 @@ import { decisionsIn } from '../../engines/state-space/properties.js';
 import { longestDelay } from '../../model/network.js';
 import { stopping } from '../../model/stop-after-sends.js';
 import type { End } from '../../model/system.js';
+import { addTime } from '../../model/time.js';
 import { floodSetNode } from '../../protocols/consensus/flood-set.js';
 import { CRASHED, experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { slowerThan } from '../failure-detector.js';
 import { checkNodeCount } from '../parameter-checks.js';
 import { FLOOD_SET } from '../specifications.js';
+
+/** The default length of a round, in ms. */
+const STEP = 2;
 
 /**
  * FloodSet with crashes (slide "Consensus in Asynchronous Systems"). Node 0 has the value 0, and all others 1. Each of
@@ -16,6 +20,8 @@ import { FLOOD_SET } from '../specifications.js';
  * If all messages arrive in less than a `step`, more than k rounds guarantee agreement. With one round and k > 0, its
  * probability is 1 − (n − 1 − k) / n: it fails if node 0 reaches some survivors but not all. With unbounded delays, one
  * round and no crash, it is ((1 − loss) P(delay ≤ step))^(n − 1). Use `solve` or `sample` for other cases.
+ *
+ * By default `step` is 2 ms. If a bounded delay reaches that, it is the longest delay plus 1 ms.
  *
  * @throws ArgumentError if a parameter is out of range, or `crashed` exceeds `nodes`
  * @example
@@ -42,10 +48,16 @@ export const floodSet = experiment({
       default: 1,
       about: 'nodes that crash at a random point, possibly during a broadcast, beginning with node 0',
     },
-    step: { kind: 'number', least: 0, default: 2, about: 'how long a round lasts, in ms' },
+    step: {
+      kind: 'number',
+      least: 0,
+      default: STEP,
+      about: 'how long a round lasts, in ms; the default grows with the delay',
+    },
     delay: { kind: 'delay', default: 'constant:1', about: 'how long a message takes' },
     loss: OPTIONAL_LOSS,
   },
+  stretch: (longest) => (longest < STEP ? {} : { step: addTime(longest, 1) }),
   system: ({ nodes, rounds, crashed, step, loss }, delay) => {
     checkNodeCount('crashed of floodset', crashed, nodes);
     const flooding = floodSetNode({ rounds, step });

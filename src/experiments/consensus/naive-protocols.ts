@@ -9,6 +9,7 @@ import {
   ownBit,
   waitForAll,
 } from '../../protocols/consensus/naive-protocols.js';
+import { haveDecided } from '../correct-nodes.js';
 import { CRASHED, experiment, LOSS } from '../define-experiment.js';
 import { checkNodeCount, requireDelayBound } from '../parameter-checks.js';
 import { CANDIDATES } from '../specifications.js';
@@ -31,7 +32,7 @@ const listInputs = (nodes: number): Bit[] => Array.from({ length: nodes }, (_, i
 /** No two values are decided; and every node that is up has decided. */
 const outcomes = {
   consistent: (end: End) => decisionsIn(end).length < 2,
-  terminated: ({ nodes }: End) => nodes.every(({ decided, crashed }) => decided !== undefined || crashed),
+  terminated: haveDecided,
 };
 
 /**

@@ -13,7 +13,7 @@ export interface SnapshotBankOptions {
   /** The nodes that start a snapshot, and when, in ms. By default there are none, and the role is the bare bank. */
   readonly snapshots?: readonly Initiator[];
   /** The message delay. Default: `uniform(1, 4)`. */
-  readonly delay?: Delay;
+  readonly delay?: Delay | number | string;
 }
 
 const TRANSFERS = [

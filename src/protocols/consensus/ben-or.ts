@@ -89,6 +89,11 @@ const NOTHING: HalfRound = { from: [], count: [0, 0, 0] };
  * run(three).end.nodes.map(({ decided }) => decided)   // [1, 1, 1]
  */
 export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> {
+  return createBenOrNode(options, false);
+}
+
+/** @param countsRounds whether the state keeps the true round, so that `recurring` applies only to the messages */
+export function createBenOrNode(options: BenOrOptions, countsRounds: boolean): Role<BenOrNode, BenOrMessage> {
   checkOptionNames('benOrNode', options, ['tolerates', 'rounds', 'otherwise', 'recurring']);
   const tolerates = checkInteger('tolerates of benOrNode', options.tolerates, 0);
   const rounds =
@@ -100,20 +105,22 @@ export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> 
 
   type Result = Step<BenOrNode, BenOrMessage>;
 
-  const nextRound = (round: number): number => (recurring && round === 3 ? 1 : round + 1);
+  /** Returns the number that messages give a round. */
+  const label = (round: number): number => (recurring ? ((round - 1) % 3) + 1 : round);
+  const nextRound = (round: number): number => (countsRounds ? round + 1 : label(round + 1));
   const isBefore = (one: number, other: number): boolean =>
-    recurring ? nextRound(one) === other : one < other;
+    recurring ? label(one + 1) === other : one < other;
 
   // 1. Tell everyone your bit.
   const beginRound = (me: BenOrNode, round: number, bit: Bit, self: Self): Result =>
     round > rounds
       ? { ...me, awaits: null, bit }
-      : [{ ...me, round, awaits: 'Report', bit }, ...toEveryone(self, report(round, bit))];
+      : [{ ...me, round, awaits: 'Report', bit }, ...toEveryone(self, report(label(round), bit))];
 
   // 2. Propose a bit if more than half of all nodes reported it.
   const propose = (me: BenOrNode, [zeros, ones]: BitCount, self: Self): Result => {
     const bit = zeros > self.nodes / 2 ? 0 : ones > self.nodes / 2 ? 1 : null;
-    return [{ ...me, awaits: 'Proposal' }, ...toEveryone(self, proposal(me.round, bit))];
+    return [{ ...me, awaits: 'Proposal' }, ...toEveryone(self, proposal(label(me.round), bit))];
   };
 
   // 3. Decide on enough proposals, adopt the bit of any proposal, or else toss a coin. Proposals cannot conflict.
@@ -129,16 +136,16 @@ export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> 
     return [
       { ...me, awaits: null, bit, heard: {} },
       decide(bit),
-      broadcast(report(next, bit)),
-      broadcast(proposal(next, bit)),
+      broadcast(report(label(next), bit)),
+      broadcast(proposal(label(next), bit)),
     ];
   };
 
   /** Tests whether a message belongs to a phase that the node has already left. */
   const isPast = ({ round, awaits }: BenOrNode, message: BenOrMessage): boolean =>
     awaits === null ||
-    isBefore(message.round, round) ||
-    (message.round === round && message.type === 'Report' && awaits === 'Proposal');
+    isBefore(message.round, label(round)) ||
+    (message.round === label(round) && message.type === 'Report' && awaits === 'Proposal');
 
   /** Counts the first message from each sender, and advances once all but `tolerates` nodes have been heard. */
   const receive = (me: BenOrNode, message: BenOrMessage, sender: number, self: Self): Result => {
@@ -150,7 +157,7 @@ export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> 
     const count = before.count.map(
       (total, i) => total + Number(i === (message.bit ?? 2)),
     ) as unknown as BitCount;
-    const awaited = message.type === me.awaits && message.round === me.round;
+    const awaited = message.type === me.awaits && message.round === label(me.round);
     if (!awaited || from.length < self.nodes - tolerates)
       return { ...me, heard: { ...me.heard, [half]: { from, count } } };
     const { [half]: _, ...heard } = me.heard;

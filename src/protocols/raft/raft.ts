@@ -1,5 +1,5 @@
 import { type Action, cancelTimer, listOtherNodes, send, setTimer } from '../../model/actions.js';
-import { checkDelay, type Delay, uniform } from '../../model/network.js';
+import { type Delay, parseDelay, uniform } from '../../model/network.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { deepEqual, type Value } from '../../model/value.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
@@ -110,7 +110,7 @@ export const raftMutants = Object.freeze(Object.keys(broken)) as readonly RaftMu
 
 export interface RaftOptions {
   /** The election timeout, in ms. Default: `uniform(150, 300)`, which makes split votes rare. */
-  readonly election?: Delay;
+  readonly election?: Delay | number | string;
   /** The time between two heartbeats of a leader, in ms. With `terms` there are none. Default 50. */
   readonly heartbeat?: number;
   /**
@@ -139,7 +139,7 @@ export interface RaftOptions {
  */
 export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage, Value> {
   checkOptionNames('raftNode', options, ['election', 'heartbeat', 'terms', 'mutant']);
-  const election = checkDelay(options.election ?? uniform(150, 300));
+  const election = parseDelay(options.election ?? uniform(150, 300));
   const heartbeat = checkNumber('heartbeat of raftNode', options.heartbeat ?? 50, 0);
   const terms = options.terms === undefined ? Infinity : checkInteger('terms of raftNode', options.terms, 0);
   const mutant = checkChoice('mutant of raftNode', options.mutant ?? 'none', raftMutants);

@@ -12,7 +12,7 @@ const experimentRefusals = (name: Name, own: string): Refusal[] => [
   [() => call[name]({ loss: '0.2' }), /'0\.2'/],
   [() => call[name]({ [own]: 0 }), new RegExp(`\`${own}\` of .*, but is 0`)],
   [() => call[name]({ bogus: 1 }), new RegExp(`no option 'bogus': it takes .*${own}`)],
-  [() => call[name]({ delay: 5 }), /`delay` must be constant\(ms\).*but is 5/],
+  [() => call[name]({ delay: true }), /`delay` must be a number of ms, .*but is true/],
 ];
 const judgeRefusals = (name: 'judge' | 'judgeSteps'): Refusal[] => {
   const begun = (...given: unknown[]) => {
@@ -65,7 +65,7 @@ const withTraitors = (name: Name, first?: readonly [parameter: string, called: s
   [() => call[name](3), /3/],
   [() => call[name]({ nodes: 1 }), /^`nodes` of .* from 2 to (30|100), but is 1\.$/],
   [() => call[name]({ bogus: 1 }), /no option 'bogus': it takes nodes/],
-  [() => call[name]({ delay: 5 }), /`delay` must be constant\(ms\).*but is 5/],
+  [() => call[name]({ delay: true }), /`delay` must be a number of ms, .*but is true/],
   [
     () => call[name]({ strategy: 'nice' }),
     /^`strategy` of .* silent, liar, random, .*, worst, but is 'nice'\.$/,
@@ -235,9 +235,9 @@ testRefusals('experiments', {
       () =>
         call.experiment({
           ...parts,
-          parameters: { delay: { kind: 'delay', default: '1', about: 'how slow' } },
+          parameters: { delay: { kind: 'delay', default: 'slow', about: 'how slow' } },
         }),
-      /^`delay` must be constant:MS, .*, but is '1'\.$/,
+      /^`delay` must be a number of ms, constant:MS, .*, but is 'slow'\.$/,
     ],
     [
       () =>
@@ -295,10 +295,10 @@ testRefusals('experiments', {
       /^`timeout` of failure-detector must be a number of at least 0, but is -1\.$/,
     ],
     [() => call.failureDetector({ timeout: '3' }), /^`timeout` of failure-detector .*, but is '3'\.$/],
-    [() => call.failureDetector({ delay: 3 }), /^`delay` must be constant\(ms\).*but is 3\.$/],
+    [() => call.failureDetector({ delay: -3 }), /^A constant delay must be .*but is -3\.$/],
     [
       () => call.failureDetector({ delay: 'normal:3' }),
-      /^`delay` must be constant:MS, .*, but is 'normal:3'\.$/,
+      /^`delay` must be a number of ms, constant:MS, .*, but is 'normal:3'\.$/,
     ],
     [
       () => call.failureDetector({ delay: 'uniform:3' }),
@@ -319,7 +319,7 @@ testRefusals('experiments', {
     ],
   ],
   slowerThan: [
-    [() => call.slowerThan(), /^`delay` must be constant\(ms\).*, but is undefined\.$/],
+    [() => call.slowerThan(), /^`delay` must be a number of ms, constant\(ms\).*, but is undefined\.$/],
     [() => call.slowerThan(library.constant(1), -1), /^`time` of slowerThan .* at least 0, but is -1\.$/],
   ],
   floodSet: [
@@ -479,7 +479,7 @@ testRefusals('experiments', {
     [() => call.snapshotBank({ snapshots: 3 }), /^`snapshots` of snapshotBank must be an array, but is 3\.$/],
     [() => call.snapshotBank({ snapshots: [{ node: 3, at: 1 }] }), /^`node` of an initiator .* but is 3\.$/],
     [() => call.snapshotBank({ balance: -1 }), /but is -1\.$/],
-    [() => call.snapshotBank({ delay: 5 }), /`delay` .* but is 5/],
+    [() => call.snapshotBank({ delay: true }), /`delay` .* but is true/],
   ],
   smallSnapshotBank: [
     [() => call.smallSnapshotBank({ shape: 'ring' }), /no option 'shape'/],

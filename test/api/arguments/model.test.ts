@@ -41,7 +41,7 @@ testRefusals('model', {
   ],
   longestDelay: [
     [() => call.longestDelay(), /`delay` must be.*undefined/],
-    [() => call.longestDelay(3), /`delay` must be.*3/],
+    [() => call.longestDelay(true), /`delay` must be.*true/],
     [() => call.longestDelay({ law: 'constant', delay: -1 }), /-1/],
   ],
   machine: [

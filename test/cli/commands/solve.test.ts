@@ -140,6 +140,7 @@ describe('quorumlab solve', () => {
     expect(outcomes).toEqual({
       atomic: { coefficients: ['1'], value: 1 },
       blocked: { coefficients: ['0', '1'], value: 0.25 },
+      committed: { coefficients: ['1', '-1'], value: 0.75 },
     });
     const { stdout } = await called(['solve', 'commit']);
     expect(stdout).toMatch(/degree in the chance of a crash$/m);

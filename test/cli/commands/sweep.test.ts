@@ -22,6 +22,22 @@ async function printed(...args: string[]): Promise<string> {
 }
 
 describe('quorumlab sweep', () => {
+  it('takes numbers and distributions as the delays of any experiment', async () => {
+    const readDelays = async (delays: string) =>
+      csvParse(await printed('sweep', 'paxos', '--delay', delays, '--trials', '10')).map(
+        ({ delay }) => delay,
+      );
+    expect(await readDelays('1:3:1')).toEqual(['1', '2', '3']);
+    expect(await readDelays('0.5,uniform:1:4')).toEqual(['0.5', 'uniform:1:4']);
+  });
+
+  it('lets a default timeout follow the delay', async () => {
+    const sweepDelays = async (delays: string) =>
+      csvParse(await printed('sweep', 'floodset', '--delay', delays, '--trials', '10'));
+    expect((await sweepDelays('1,5,20')).map(({ rate }) => rate)).toEqual(['1', '1', '1']);
+    expect((await sweepDelays('5'))[0]).toMatchObject({ step: '6', rate: '1' });
+  });
+
   it("prints the library's results as CSV, with a row for each outcome at each point", async () => {
     const rows = csvParse(await printed(...SWEEP));
     expect(rows.columns).toEqual('nodes,loss,outcome,count,trials,rate,low,high,exact'.split(','));

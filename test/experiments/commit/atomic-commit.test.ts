@@ -16,11 +16,11 @@ describe.each(protocols)('atomic commit with the %s protocol', (protocol) => {
   test('commits if nothing crashes; a coordinator crash blocks two-phase commit but not Paxos', () => {
     for (const participants of range(2, 8, 1)) {
       const without = run(commit({ participants, protocol, crash: 0 }));
-      expect(without.outcomes).toEqual({ atomic: true, blocked: false });
+      expect(without.outcomes).toEqual({ atomic: true, blocked: false, committed: true });
       expect(without.end.nodes.every(({ decided }) => decided === 'commit')).toBe(true);
       const { end, outcomes } = run(commit({ participants, protocol, crash: 1 }));
       expect(end.nodes.map(({ crashed }) => crashed)).toEqual([true, ...Array(participants).fill(false)]);
-      expect(outcomes).toEqual({ atomic: true, blocked: protocol === 'two-phase' });
+      expect(outcomes).toEqual({ atomic: true, blocked: protocol === 'two-phase', committed: false });
     }
   });
 

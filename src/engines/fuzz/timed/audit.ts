@@ -9,6 +9,7 @@ import { longestDelay } from '../../../model/network.js';
 import { findSymbolicSigner } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
 import type { System } from '../../../model/system.js';
+import { addTime } from '../../../model/time.js';
 import { deepEqual, type Value } from '../../../model/value.js';
 import { initialLocals } from '../../state-space/initial-local-states.js';
 import type { Move } from '../../state-space/moves.js';
@@ -259,7 +260,12 @@ class Auditor {
 
   private send({ from, to, message }: Envelope): void {
     const gst = this.model.timing === 'synchronous' ? 0 : this.run.gst;
-    this.inFlight.push({ from, to, message, latest: Math.max(this.now, gst) + this.model.delayBound });
+    this.inFlight.push({
+      from,
+      to,
+      message,
+      latest: Math.max(...listSums(Math.max(this.now, gst), this.model.delayBound)),
+    });
   }
 
   private changeTimer(node: number, effect: Extract<Effect, { action: 'setTimer' | 'cancelTimer' }>): void {
@@ -274,7 +280,11 @@ class Auditor {
     if (typeof delay !== 'number' && delay.law !== 'exponential')
       shortest = delay.law === 'uniform' ? delay.low : delay.least;
     if (this.model.timing === 'asynchronous' && this.now <= this.run.gst) shortest = 0;
-    this.timers.set(key, { node, earliest: this.now + shortest, latest: this.now + longest });
+    this.timers.set(key, {
+      node,
+      earliest: Math.min(...listSums(this.now, shortest)),
+      latest: Math.max(...listSums(this.now, longest)),
+    });
   }
 
   private watch<Result>(work: () => Result): Result {
@@ -296,6 +306,9 @@ class Auditor {
     );
   }
 }
+
+/** A run may add a delay with or without rounding error. */
+const listSums = (time: number, delay: number): number[] => [time + delay, addTime(time, delay)];
 
 const isSameEnvelope = (a: Envelope, b: Envelope): boolean =>
   a.from === b.from && a.to === b.to && deepEqual(a.message, b.message);

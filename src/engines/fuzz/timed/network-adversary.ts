@@ -211,13 +211,13 @@ export class NetworkAdversary implements RunController {
       const length = this.chance.random.delay(delay) * (isEarly ? random.fraction() : 1);
       this.longestTimer = Math.max(this.longestTimer, getTypicalDelay(delay));
       run.fireAfter(length, event);
-      this.traitors?.noteDeadline(event, run.now + length);
+      this.traitors?.noteDeadline(event, run.findEnd(length, delay));
     } else if (run.cast.traitors.includes(to)) {
       run.deliverAt(run.now + TRAITOR_DELAY * this.arena.model.delayBound, event);
     } else if (this.chance.random.chance(this.chance.loss) || this.injects('lose')) {
       run.lose(event);
     } else if (this.chance.delay !== undefined) {
-      run.deliverAt(run.now + this.chance.random.delay(this.chance.delay), event);
+      run.deliverAt(run.findEnd(this.chance.random.delay(this.chance.delay), this.chance.delay), event);
     } else {
       const isExiled = this.plan.tendencies.hides === 'decider' && from === this.firstDecision?.node;
       const rivals = this.countRivals(event.pending.event);

@@ -1,8 +1,10 @@
 import type { Toss } from '../../../model/event.js';
+import type { Delay } from '../../../model/network.js';
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/value.js';
 import { type Driver, Execution, type Pending } from '../../state-space/execution.js';
 import type { AddressedEvent, EventKind } from '../../state-space/transition-cache.js';
+import { DelayAdder } from '../delay-adder.js';
 import type { Arena, Cast } from './arena.js';
 
 /** A message or a timer of a timed run. */
@@ -80,6 +82,7 @@ export class TimedRun implements Driver {
   hasLies = false;
   /** The number of steps that delivered a message from or to a traitor. */
   traitorSteps = 0;
+  private readonly delays = new DelayAdder();
   private controller!: RunController;
   /** Sorted, with the next entry last. */
   private readonly queue: Entry[] = [];
@@ -133,6 +136,11 @@ export class TimedRun implements Driver {
     return this.stepsByNode[node] as number;
   }
 
+  /** Returns the time at which one of the system's own delays ends, if it begins now and lasts `length` ms. */
+  findEnd(length: number, delay: number | Delay): number {
+    return this.delays.add(this.now, length, delay);
+  }
+
   /** Runs an action of the controller. It must be later than any event that has happened, or the run cannot be repeated. */
   at(time: number, action: () => void): void {
     this.insert({ time, rank: this.nextRank++, item: action });
@@ -149,7 +157,7 @@ export class TimedRun implements Driver {
 
   fireAfter(length: number, event: TimedEvent): void {
     if (length !== event.pending.delay) this.choices.push({ choice: 'timer', event, length });
-    this.deliverAt(this.now + length, event);
+    this.deliverAt(this.findEnd(length, event.pending.delay ?? length), event);
   }
 
   lose(event: TimedEvent): void {

@@ -104,7 +104,7 @@ export class Twins {
         const target = targets[i] as AddressedEvent;
         twin.timers.set(effect.name, timer);
         // A loyal timeout at the same time comes first, since it may begin an epoch.
-        run.after(run.now + random.delay(effect.delay), () => {
+        run.after(run.findEnd(random.delay(effect.delay), effect.delay), () => {
           if (twin.timers.get(effect.name) === timer) this.step(twin, target);
         });
       } else if (effect.action === 'cancelTimer') {

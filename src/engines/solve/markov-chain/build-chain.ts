@@ -1,3 +1,4 @@
+import { addTime } from '../../../model/time.js';
 import { stronglyConnectedComponents } from '../../../util/strongly-connected-components.js';
 import type { Polynomial } from '../algebra/polynomial.js';
 import { type Configuration, configurationKey, shiftTime } from '../configuration.js';
@@ -65,9 +66,9 @@ export function* buildChain(
     edges.push(
       steps.next(configuration).map(({ what, chance, step }) => {
         const first = what.dues[0];
-        const shift = first === undefined || first <= since ? 0 : first - since;
+        const shift = first === undefined || first <= since ? 0 : addTime(first, -since);
         const moved = shift === 0 ? what : shiftTime(what, since);
-        return { to: indexOf(represent(moved, now - shift)), chance, step };
+        return { to: indexOf(represent(moved, addTime(now, -shift))), chance, step };
       }),
     );
   }
