@@ -79,7 +79,7 @@ const long = [
   'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
   'test/figures/narration/tell-attack.test.ts',
   'test/figures/saving/save-atomic.test.ts',
-  'test/notebook/{display-feedback,display-results}.test.ts',
+  'test/notebook/{display-feedback,display-results,evidence}.test.ts',
 
   // These take a second or more of CPU time each. Every part of the library keeps a quick file, of 3 s at most.
   'test/adversaries/{bivalence,last-message}.test.ts',
@@ -89,7 +89,7 @@ const long = [
   'test/assignments/retired/repair-acceptor.test.ts',
   'test/assignments/signatures-and-synchrony/repair-phase-king.test.ts',
   'test/data/*.test.ts',
-  'test/engines/compare/{built-ins,traitors}.test.ts',
+  'test/engines/compare/{built-ins,endless,fairness,own-results,replay,traitors}.test.ts',
   'test/engines/batches/{closure-serializer,single-thread-fallback,spare-cores}.test.ts',
   'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',
   'test/engines/explore/{resume-from-moves,sparse-states}.test.ts',

@@ -20,13 +20,18 @@ export function getDisplayMethod(value: unknown): (() => MimeBundle | Promise<Mi
   return typeof show === 'function' ? () => show.call(value) as MimeBundle : undefined;
 }
 
-/** Returns the bundle to show while the full one is rendering, if `value` provides one. */
-export function getImmediateBundle(value: unknown): MimeBundle | undefined {
-  const show = (value as Record<symbol, unknown> | null | undefined)?.[
-    Symbol.for('quorumlab.display.atOnce')
-  ];
-  return typeof show === 'function' ? (show.call(value) as MimeBundle) : undefined;
+function callDisplayMethod(value: unknown, key: string): unknown {
+  const show = (value as Record<symbol, unknown> | null | undefined)?.[Symbol.for(key)];
+  return typeof show === 'function' ? show.call(value) : undefined;
 }
+
+/** Returns the bundle to show while the full one is rendering, if `value` provides one. */
+export const getImmediateBundle = (value: unknown): MimeBundle | undefined =>
+  callDisplayMethod(value, 'quorumlab.display.atOnce') as MimeBundle | undefined;
+
+/** Returns the bundle of a second output below `value`, if it provides one. */
+export const getBundleBelow = (value: unknown): MimeBundle | Promise<MimeBundle> | undefined =>
+  callDisplayMethod(value, 'quorumlab.display.below') as MimeBundle | undefined;
 
 /** Workers with this name survive an interrupt of their cell, so that later cells can reuse them. */
 export const PERSISTENT_WORKER_NAME = 'outlives its cell';

@@ -19,6 +19,8 @@ export interface Specification {
   readonly maxTraitors?: (nodes: number) => number;
   /** Whether the experiment's own inputs would hide failures, so that the worst bits must replace them. */
   readonly needsWorstInputs?: (parameters: Parameters) => boolean;
+  /** Set if each node tosses a coin for its input. */
+  readonly tossesInputs?: true;
   /** Replaces defaults of the experiment, such as a fault that it has unasked. */
   readonly defaults?: Parameters;
   /** Returns the parameters for a number of nodes, if the experiment counts them differently. */
@@ -37,7 +39,9 @@ export interface Specification {
 export interface ExperimentCall {
   readonly experiment: ((given: object) => System) & {
     readonly experiment: string;
-    readonly parameters: { readonly [name: string]: { readonly default: number | string } };
+    readonly parameters: {
+      readonly [name: string]: { readonly default: number | string; readonly choices?: readonly string[] };
+    };
   };
   readonly given: { readonly [name: string]: unknown };
   readonly system?: System;

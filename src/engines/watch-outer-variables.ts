@@ -6,6 +6,7 @@ import { listUserHandlers } from '../model/role.js';
 import type { System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
 import type * as CapturedValues from './captured-values.node.js';
+import { type ProbeLimits, probe } from './simulate/check-setup.js';
 import { experimentCalls, specifications } from './specification.js';
 import type { Property } from './state-space/properties.js';
 import { tryInNode } from './try-in-node.js';
@@ -24,14 +25,23 @@ export interface OuterVariableGuard {
    * @throws ArgumentError if a variable that an earlier system reads has changed
    */
   check(system: System): void;
+  /**
+   * Call it after the last build.
+   *
+   * @throws ArgumentError if the variables cannot be read, and the first system no longer runs as it did when it was built
+   */
+  finish(): void;
 }
 
 /**
- * Returns a guard for the systems of one job. Where closures cannot be read, as in a web page, it accepts everything.
+ * Returns a guard for the systems of one job. Where closures cannot be read, as in a web page, it can only run the first system twice.
  *
  * @param properties those that will judge the systems
  */
-export function watchOuterVariables(properties: readonly Property[] = []): OuterVariableGuard {
+export function watchOuterVariables(
+  properties: readonly Property[] = [],
+  limits: ProbeLimits = {},
+): OuterVariableGuard {
   /** The latest function with each source, and what it could read when its system was built. */
   const watched = new Map<string, { reader: Reader; values: CapturedValues.CapturedValues }>();
   const judges = properties.flatMap((property) =>
@@ -39,6 +49,7 @@ export function watchOuterVariables(properties: readonly Property[] = []): Outer
   );
   let builds = 0;
   let nextCheck = 0;
+  let first: { readonly system: System; readonly behaviour: string } | undefined;
   return {
     check(system) {
       const readers = new Map(
@@ -50,7 +61,7 @@ export function watchOuterVariables(properties: readonly Property[] = []): Outer
       const earlier = [...watched.values()];
       const functions = [...earlier.map(({ reader }) => reader), ...readers.values()].map(({ code }) => code);
       if (functions.length === 0) return;
-      tryInNode((load) => {
+      const isReadable = tryInNode((load) => {
         const { findChange, readCapturedValues } = load('./captured-values.node.js') as typeof CapturedValues;
         const current = readCapturedValues(functions);
         for (const { reader, values } of earlier) {
@@ -59,9 +70,24 @@ export function watchOuterVariables(properties: readonly Property[] = []): Outer
         }
         for (const [source, reader] of readers)
           watched.set(source, { reader, values: current.get(reader.code) as CapturedValues.CapturedValues });
+        return true;
       });
+      if (!isReadable) first ??= { system, behaviour: recordBehaviour(system, limits) };
+    },
+    finish() {
+      if (first !== undefined && builds > 1 && recordBehaviour(first.system, limits) !== first.behaviour)
+        throw new ArgumentError(
+          `The protocol reads an outer variable, which changed when another system was built. ${ADVICE}`,
+        );
     },
   };
+}
+
+const PROBED_LOSS = [0, 0.5];
+
+function recordBehaviour(system: System, limits: ProbeLimits): string {
+  const runs = PROBED_LOSS.map((loss) => probe(system, loss, limits));
+  return JSON.stringify(runs.map((run) => run && [run.messages, run.end, run.outcomes]));
 }
 
 /** A function that is called when a system runs. */
@@ -92,7 +118,9 @@ function listSystemReaders({ roles, outcomes, measures }: System): Reader[] {
   ];
 }
 
-const describeChange = ({ name }: Reader, variable: string): string =>
-  `${name} reads the outer variable \`${variable}\`, which changed when another system was built. All systems are built ` +
-  'before any runs, so each would get the last value. Define the code that reads it inside the function that builds the system, ' +
+const ADVICE =
+  'All systems are built before any runs, so each would get the last value. Define the code that reads it inside the function that builds the system, ' +
   'and use the parameter directly: ({ nodes, rounds }) => system({ nodes, role: machine({ … }), outcomes: { … } }).';
+
+const describeChange = ({ name }: Reader, variable: string): string =>
+  `${name} reads the outer variable \`${variable}\`, which changed when another system was built. ${ADVICE}`;

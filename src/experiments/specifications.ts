@@ -149,6 +149,7 @@ export const FLOOD_SET: Specification = {
 export const BEN_OR: Specification = {
   success: 'all live nodes decide the same bit',
   properties: [consistency, termination],
+  tossesInputs: true,
   createRole: (nodes) => benOrNode({ tolerates: Math.ceil(nodes / 2) - 1 }),
 };
 
@@ -207,6 +208,7 @@ export const TRAITOR_PROBABILITY: Specification = {
     always('both', (end, system) => !haveLoyalNodesDecided(end) || hasOutcome('both')(end, system)),
     atEnd('termination', haveLoyalNodesDecided),
   ],
+  tossesInputs: true,
   defaults: { probability: 0 },
 };
 

@@ -18,6 +18,9 @@ export interface Displayable {
 /** The key of the method that returns a placeholder for a value that renders slowly. */
 const atOnceSymbol: unique symbol = Symbol.for('quorumlab.display.atOnce') as never;
 
+/** The key of the method that returns the bundle of a second output. */
+const belowSymbol: unique symbol = Symbol.for('quorumlab.display.below') as never;
+
 /** An area of a cell's output that can be updated in place. */
 export interface Display {
   /** Replaces the content of the area with `value`. */
@@ -42,6 +45,10 @@ function isDisplayable(value: unknown): value is Displayable {
 export function show(value: unknown): void {
   const atOnce = getKernel() && getPlaceholder(value);
   publish(value, atOnce ? { atOnce } : {});
+  const below =
+    getKernel() &&
+    (value as { readonly [belowSymbol]?: () => MimeBundle } | null | undefined)?.[belowSymbol]?.();
+  if (below) runUnwatched(() => getKernel()?.display(below));
 }
 
 function getPlaceholder(value: unknown): MimeBundle | undefined {

@@ -5,6 +5,8 @@
  *   puts its own there. A plain script has none.
  * - A displayable value has a method `[Symbol.for('Jupyter.display')]()` that returns a `MimeBundle` or a promise of
  *   one (Deno's convention). If that is slow, `[Symbol.for('quorumlab.display.atOnce')]()` may return a placeholder.
+ * - `[Symbol.for('quorumlab.display.below')]()` may return a second bundle, or a promise of one. It becomes an output of its own
+ *   below the value, because a front end shows only one MIME type of a bundle.
  * - If a cell throws a displayable error, the kernel displays it above the traceback.
  * - Interrupting a cell does not terminate a worker thread that is named `outlives its cell`.
  */

@@ -153,6 +153,8 @@ function displayLastExpressions({ exports }: CellScope, bridge: KernelBridge): v
     if (typeof render === 'function') {
       const atOnce = value?.[Symbol.for('quorumlab.display.atOnce')]?.();
       bridge.display(render.call(value), atOnce ? { atOnce } : {});
+      const below = value?.[Symbol.for('quorumlab.display.below')]?.();
+      if (below) bridge.display(below);
     } else if (value !== undefined && value !== null) {
       // tslab's proxy turns a definition into an assignment, which must not reach this setter again.
       Object.setPrototypeOf(exports, Object.prototype);

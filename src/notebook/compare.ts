@@ -11,7 +11,8 @@ import { table } from './table.js';
 
 /**
  * Measures the success, harm and cost of protocols under the same faults, at every point of a grid. In a cell, it shows its
- * progress, and its result displays as a figure. `lossCurve`, `curve`, `heatMap` and `table` take the rows.
+ * progress, and its result displays as a figure. `lossCurve`, `curve`, `heatMap` and `table` take the rows. Below each, a cell shows
+ * what was run, and one failing run. `run`, `explain` and `spaceTime` take one row, and replay a trial of it.
  *
  * It applies these parameters itself. A fault that the grid does not name is absent, unless your own system has it.
  *
@@ -20,13 +21,13 @@ import { table } from './table.js';
  * - `traitors`: up to this many nodes make the strongest attack found, over their lies, their positions and the inputs.
  * - `strategy`: what the traitors do: 'strongest' (the default), 'silent' or 'random'.
  *
- * Other parameters go to the protocols that take them. A protocol is built for the most traitors that it tolerates, unless the
+ * Other parameters, such as `nodes` and `delay`, go to the protocols that take them. A protocol is built for the most traitors that it tolerates, unless the
  * grid gives that number as `depth`. Your own is judged as consensus, unless it has an outcome `success` or you give `properties`.
  *
  * @param protocols a built-in experiment or a function from parameters to a system; for several, an object whose keys are labels
  * @param grid one value or a list of values for each parameter
  * @returns a row for each protocol and point, with `protocol`, the parameters, the estimates `success`, `unsafe` and
- *   `undecided`, and the measures `messages` and `time`
+ *   `undecided`, the measures `messages` and `time`, and the system's own outcomes and measures
  * @throws ArgumentError for a parameter that no protocol takes, a fault that cannot be applied, or an invalid option
  * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor
  * @example

@@ -15,6 +15,7 @@ import { setResultRenderers } from '../util/result-display.js';
 import { renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
+import { renderEvidence } from './evidence.js';
 import { drainWithProgress, hasProgressBar, refreshProgress } from './progress-bar.js';
 
 /** Makes the results of `compare`, `defeat`, `explore`, `fuzz` and `tolerance` display as an explanation with a figure, and an error as its run. Slow cells show their progress. */
@@ -25,6 +26,7 @@ export function enableResultDisplays(): void {
     defeat: (found: Defeat, goal: string | null) =>
       render([describeDefeat(found, goal), ...formatPrintingSteps(found.run)].join('\n'), found.run),
     error: (error: Error) => renderFailedRun(getFailedRun(error) as FailedRun),
+    evidence: renderEvidence,
     explore: (
       result: Exploration,
       { faults = {}, reduce, from }: ExploreOptions & { reduce?: ReduceOptions },

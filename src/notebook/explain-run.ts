@@ -1,12 +1,15 @@
+import { replayRecords } from '../engines/compare/replay-trial.js';
+import { isRowLike, type ReplayableRow, replayRow } from '../engines/compare/row-replays.js';
 import { attackRecords } from '../engines/fuzz/timed/attack-record.js';
 import { formatPrintedLines } from '../engines/list-steps.js';
 import type { Run } from '../engines/simulate/run.js';
 import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
-import { escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
+import { capitalize, escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
 import { Wording } from '../figures/narration/attack/wording.js';
 import { describeMessage } from '../figures/narration/describe-value.js';
 import { createLabeller } from '../figures/narration/message-labels.js';
-import { describeInFlight, narrateRun } from '../figures/narration/narrate-run.js';
+import { describeInFlight, narrateRun, type Sentence } from '../figures/narration/narrate-run.js';
+import { isLieOrLoss, nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import type { Value } from '../model/value.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
@@ -30,8 +33,19 @@ export class Explanation implements Displayable {
   readonly closing: readonly string[];
   /** For each sentence, the lines that the handler of its event printed. */
   readonly printed: readonly (readonly string[])[];
+  /** For a trial of a row of `compare`, which one it is and how it was judged. Otherwise empty. */
+  readonly opening: string;
+  /** For such a trial, the positions in `lines` of its lies and losses. A cell shows them in bold, and `toString()` with a star. */
+  readonly highlighted: readonly number[];
 
-  constructor(lines: readonly string[], closing: readonly string[], printed: Explanation['printed'] = []) {
+  constructor(
+    lines: readonly string[],
+    closing: readonly string[],
+    printed: Explanation['printed'] = [],
+    { opening = '', highlighted = [] }: Partial<Pick<Explanation, 'opening' | 'highlighted'>> = {},
+  ) {
+    this.opening = opening;
+    this.highlighted = highlighted;
     this.printed = printed;
     this.lines = lines;
     this.closing = closing;
@@ -39,21 +53,25 @@ export class Explanation implements Displayable {
 
   toString(): string {
     const items = this.lines.flatMap((line, i) => [
-      `${i + 1}. ${line}`,
+      `${i + 1}. ${this.highlighted.includes(i) ? '* ' : ''}${line}`,
       ...formatPrintedLines(this.printed[i] ?? [], 0),
     ]);
-    return [...items, ...this.closing].join('\n');
+    return [...(this.opening ? [this.opening] : []), ...items, ...this.closing].join('\n');
   }
 
   [displaySymbol](): MimeBundle {
     const renderPrinted = (lines: readonly string[] = []): string =>
       lines.length === 0 ? '' : renderVerbatim(lines.map((line) => `| ${line}`));
+    const renderLine = (line: string, i: number): string =>
+      this.highlighted.includes(i) ? `<b>${escapeMarkup(line)}</b>` : escapeMarkup(line);
+    const before =
+      this.opening && `<p class="tex2jax_ignore mathjax_ignore">${escapeMarkup(this.opening)}</p>`;
     const items = this.lines
-      .map((line, i) => `<li>${escapeMarkup(line)}${renderPrinted(this.printed[i])}</li>`)
+      .map((line, i) => `<li>${renderLine(line, i)}${renderPrinted(this.printed[i])}</li>`)
       .join('');
     const after = this.closing.map((line) => `<p>${escapeMarkup(line)}</p>`).join('');
     return {
-      'text/html': `<ol class="tex2jax_ignore mathjax_ignore">${items}</ol>${after}`,
+      'text/html': `${before}<ol class="tex2jax_ignore mathjax_ignore">${items}</ol>${after}`,
       'text/plain': String(this),
     };
   }
@@ -63,6 +81,9 @@ export class Explanation implements Displayable {
  * Describes `run` in numbered sentences: each node's events, state changes, timers, messages and decisions, and the
  * messages that are lost or still in flight. For a run found by `explore`, each sentence is one step. In an attack,
  * each begins with its simulated time. What a handler printed appears under its sentence.
+ *
+ * A row of `compare` stands for the trial that `run` replays of it. The explanation then opens with the trial's verdict, and highlights
+ * its lies and losses.
  *
  * A node "ignores" a message if it neither changes its state nor takes any action.
  *
@@ -74,7 +95,8 @@ export class Explanation implements Displayable {
  * story.lines[0]   // 'General A starts, sends Propose(number 1) to General B, and decides attack.'
  * story.lines[1]   // 'The message Propose(number 1) from General A to General B is lost.'
  */
-export function explain(run: Run, options: ExplainOptions = {}): Explanation {
+export function explain(run: Run | ReplayableRow, options: ExplainOptions = {}): Explanation {
+  if (isRowLike(run)) return explain(replayRow('explain()', run), options);
   checkRun('explain()', run);
   checkOptionNames('explain()', options, ['names', 'label', 'most']);
   const names = resolveNodeNames(run.nodes, options.names);
@@ -95,9 +117,21 @@ export function explain(run: Run, options: ExplainOptions = {}): Explanation {
     ...(run.stoppedAt === undefined ? [] : [`The run was stopped at ${formatNumeral(run.stoppedAt)} ms.`]),
     ...(run.finished || inFlight !== null ? [] : ['The run was cut off here, before its end.']),
   ];
+  const lines = shown.map(({ text, time }) => (words ? `At ${words.time(time)} ms: ${text}` : text));
+  const printed = shown.map(({ event }) => event?.printed ?? []);
+  const record = replayRecords.get(run.events);
+  if (record === undefined) return new Explanation(lines, closing, printed);
+
+  const isFaulty = ({ event, messages }: Sentence): boolean =>
+    messages.some((message) => isLieOrLoss(run, message)) ||
+    (event?.kind === 'message' && run.byzantine.includes(event.from as number) && event.from !== event.node);
   return new Explanation(
-    shown.map(({ text, time }) => (words ? `At ${words.time(time)} ms: ${text}` : text)),
+    shown.map(({ text, time }) => `At ${formatNumeral(time)} ms: ${text}`),
     closing,
-    shown.map(({ event }) => event?.printed ?? []),
+    printed,
+    {
+      opening: [`${capitalize(nameTrial(record))}.`, ...tellTrial(record)].join(' '),
+      highlighted: shown.flatMap((sentence, i) => (isFaulty(sentence) ? i : [])),
+    },
   );
 }

@@ -1,6 +1,7 @@
-import type { ComparisonResult } from '../engines/compare/rows.js';
+import { type ComparisonResult, isComparison } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/unproven-results.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
+import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { parseEnding } from '../figures/saving/save-options.js';
@@ -79,6 +80,17 @@ export function table(
   if (isSweep(rows)) {
     const samples = rows.points.map(({ sample }) => sample);
     return createTable(tabulateSweep(rows), samples);
+  }
+  if (isComparison(rows)) {
+    // Each protocol has only its own outcomes and measures.
+    const blank = Object.fromEntries(rows.flatMap(Object.keys).map((column) => [column, '']));
+    return addEvidence(
+      createTable(
+        rows.map((row) => ({ ...blank, ...summarizeRow(row) })),
+        rows,
+      ),
+      rows,
+    );
   }
   if (!hasSearches(rows))
     return createTable(Array.isArray(rows) ? rows.map(summarizeRow) : (rows as readonly TableRow[]), rows);

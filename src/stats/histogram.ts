@@ -21,6 +21,14 @@ export interface Measured {
   readonly p95: number;
 }
 
+/** A measure that keeps all its values, as those in the rows of `compare` do. */
+export interface Distributed extends Measured {
+  /** The middle value, or the mean of the two middle ones. NaN if no run produced a value. */
+  readonly median: number;
+  /** Each value that occurred, in ascending order, with the number of runs that had it. */
+  readonly distribution: readonly { readonly value: number; readonly count: number }[];
+}
+
 export function isMeasured(value: unknown): value is Measured {
   return isRecord(value) && ['mean', 'low', 'high', 'confidence', 'p95'].every((part) => part in value);
 }
@@ -28,19 +36,43 @@ export function isMeasured(value: unknown): value is Measured {
 /** Computes the mean, its confidence interval and the 95th percentile. */
 export function summarizeHistogram(histogram: Histogram, confidence: number): Measured {
   checkConfidence(confidence);
-  const values = Object.entries(histogram)
-    .map(([value, times]) => ({ value: Number(value), times }))
-    .sort((a, b) => a.value - b.value);
-  const trials = values.reduce((sum, { times }) => sum + times, 0);
-  const mean = values.reduce((sum, { value, times }) => sum + value * times, 0) / trials;
-  const squares = values.reduce((sum, { value, times }) => sum + (value - mean) ** 2 * times, 0);
+  const values = listValues(histogram);
+  const trials = values.reduce((sum, { count }) => sum + count, 0);
+  const mean = values.reduce((sum, { value, count }) => sum + value * count, 0) / trials;
+  const squares = values.reduce((sum, { value, count }) => sum + (value - mean) ** 2 * count, 0);
   const half = trials > 1 ? normalQuantile(confidence) * Math.sqrt(squares / (trials - 1) / trials) : 0;
+  return {
+    trials,
+    mean,
+    low: mean - half,
+    high: mean + half,
+    confidence,
+    p95: findRanked(values, 0.95 * trials),
+  };
+}
+
+/** Like {@link summarizeHistogram}, with the median and the values themselves. */
+export function describeHistogram(histogram: Histogram, confidence: number): Distributed {
+  const summary = summarizeHistogram(histogram, confidence);
+  const distribution = listValues(histogram);
+  const lower = findRanked(distribution, summary.trials / 2);
+  const upper = findRanked(distribution, (summary.trials + 1) / 2);
+  return { ...summary, median: (lower + upper) / 2, distribution };
+}
+
+const listValues = (histogram: Histogram): Distributed['distribution'] =>
+  Object.entries(histogram)
+    .map(([value, count]) => ({ value: Number(value), count }))
+    .sort((a, b) => a.value - b.value);
+
+/** Finds the smallest value that at least `rank` runs do not exceed. NaN if there is none. */
+function findRanked(values: Distributed['distribution'], rank: number): number {
   let seen = 0;
-  const p95 = values.find(({ times }) => {
-    seen += times;
-    return seen >= 0.95 * trials;
-  });
-  return { trials, mean, low: mean - half, high: mean + half, confidence, p95: p95?.value ?? Number.NaN };
+  for (const { value, count } of values) {
+    seen += count;
+    if (seen >= rank) return value;
+  }
+  return Number.NaN;
 }
 
 export function addToHistogram(histogram: { [value: string]: number }, value: number, times: number): void {

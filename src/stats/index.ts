@@ -5,4 +5,4 @@
  */
 
 export { type Estimate, wilson } from './confidence-interval.js';
-export type { Measured } from './histogram.js';
+export type { Distributed, Measured } from './histogram.js';

@@ -1,6 +1,7 @@
 /* Lets the results of engines display themselves in a cell, although the engines cannot import the figures. */
+import { markAsCache } from './memoize.js';
 
-export type ResultKind = 'compare' | 'defeat' | 'error' | 'explore' | 'fuzz' | 'tolerance';
+export type ResultKind = 'compare' | 'defeat' | 'error' | 'evidence' | 'explore' | 'fuzz' | 'tolerance';
 
 /** Returns the MIME bundle of a result. `context` is whatever the engine passed to `attachDisplay`. */
 type Renderer = (result: never, context: never) => unknown;
@@ -21,5 +22,19 @@ export function attachDisplay<Result extends object>(
   if (!render) return result;
   return Object.defineProperty(result, Symbol.for('Jupyter.display'), {
     value: () => render(result as never, context as never),
+  });
+}
+
+/** The rows behind a value that `attachEvidence` has been called with. */
+export const evidenceRows = markAsCache(new WeakMap<object, readonly object[]>());
+
+/** Makes a cell show below `result` what was run for the rows of `compare` that it is made of. */
+export function attachEvidence<Result extends object>(result: Result, rows: readonly object[]): Result {
+  evidenceRows.set(result, rows);
+  const render = renderers?.evidence;
+  if (!render) return result;
+  return Object.defineProperty(result, Symbol.for('quorumlab.display.below'), {
+    value: () => render(rows as never, undefined as never),
+    configurable: true,
   });
 }

@@ -186,7 +186,7 @@ describe.each([1, ...UNITS])('with a delay of %d ms', (unit) => {
       const tied = createRelay(hops, hops, unit);
       expect(run(tied).outcomes.success).toBe(false);
       expect(solve(tied).outcomes.success?.at(0).value).toBe(0);
-      expect(findSystemMistake(tied, undefined)).toMatch(/is due just when a message arrives/);
+      expect(findSystemMistake(tied, {})).toMatch(/is due just when a message arrives/);
       expect(run(createRelay(hops, hops + 1, unit)).outcomes.success).toBe(true);
     }
   });

@@ -63,6 +63,8 @@ async function convertBundle(output: JsonObject, context: CellContext): Promise<
   const data = asObject(output.data);
   const plain = asText(data['text/plain']);
   const html = asText(data['text/html']);
+  // What `compare` has run is in the figure's caption, which must follow the figure directly.
+  if (html.startsWith('<div class="ql-evidence')) return [];
   const isStandalone = html.startsWith('<div data-ql-');
   if (isStandalone && context.web) {
     const widget: Widget = { ...createParagraph(createText(plain)), html };

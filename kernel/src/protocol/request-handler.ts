@@ -7,7 +7,7 @@ import { checkCompleteness } from '../compiler/cell-syntax.js';
 import { completionAt } from '../compiler/completion.js';
 import { hoverAt } from '../compiler/hover.js';
 import { loadTslab, typescriptVersion } from '../compiler/load-tslab.js';
-import { getDisplayMethod, getImmediateBundle, type KernelBridge } from '../contract.js';
+import { getBundleBelow, getDisplayMethod, getImmediateBundle, type KernelBridge } from '../contract.js';
 import { type CellError, plainError } from '../diagnostics/format-errors.js';
 import { suggestImports } from '../diagnostics/suggest-imports.js';
 import { Interruption } from '../interrupt/interruptible-tasks.js';
@@ -224,10 +224,14 @@ export class Handler {
     if (atOnce) {
       // JupyterLab can update a display, but not an `execute_result`.
       await this.#interruption.task(() => this.#bridge.display(toMimeBundle(value), { atOnce }));
-      return;
+    } else {
+      const data = await this.#interruption.task(() => toMimeBundle(value));
+      output.message('execute_result', { execution_count: count, data, metadata: {} });
     }
-    const data = await this.#interruption.task(() => toMimeBundle(value));
-    output.message('execute_result', { execution_count: count, data, metadata: {} });
+    await this.#interruption.task(() => {
+      const below = getBundleBelow(value);
+      if (below !== undefined) this.#bridge.display(below);
+    });
   }
 
   /** Displays an error that has rich output, such as the run that led to it. */

@@ -212,8 +212,12 @@ function repeatCall(
   const specification = specifications.get(experiment);
   const { maxTraitors, resize, createRole, defaults } = specification ?? {};
   const withheld = ['depth', 'traitors', ...(specification ? [...SCRIPTING_PARAMETERS, 'crashed'] : [])];
+  // A function that reads a fault may apply it in its own way, and one that reads a word may mean something else by it.
+  const isUsers = (name: string): boolean =>
+    read.has(name) &&
+    (FAULTS.includes(name) || parameters[name]?.choices?.includes(String(point[name])) === false);
   const open = [...Object.keys(parameters), 'delay'].filter(
-    (name) => !withheld.includes(name) && !read.has(name) && !(name in given),
+    (name) => !withheld.includes(name) && !isUsers(name) && !(name in given),
   );
   const values: { [name: string]: unknown } = {
     ...Object.fromEntries(FAULTS.filter((name) => name in parameters).map((name) => [name, 0])),

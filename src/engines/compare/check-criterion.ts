@@ -5,9 +5,10 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { fillInputs } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
-import { evaluatePredicate, type Property } from '../state-space/properties.js';
-import type { Setup } from './set-up.js';
-import { silenceNodes } from './trials.js';
+import { decisionsIn, evaluatePredicate, type Property } from '../state-space/properties.js';
+import { readProbeLimits, type Setup } from './set-up.js';
+import { type FaultFree, surveyRun } from './survey.js';
+import { silenceNodes, type Warn } from './trials.js';
 
 /**
  * Tries a user's criterion on a run without faults. Returns a warning if even that fails.
@@ -16,11 +17,11 @@ import { silenceNodes } from './trials.js';
  * @throws ArgumentError if the criterion asks something of a faulty node, so that one would always make it fail
  */
 export function checkCriterion(
-  { system, criterion }: Setup,
+  { setup: { system, criterion }, survey }: FaultFree,
   faults: readonly ('crashed' | 'byzantine')[],
 ): string | null {
   if (criterion.source === 'built-in') return null;
-  const run = probe({ ...system, outcomes: {} }, 0, system.until, MAX_PROBE_EVENTS);
+  const run = survey();
   if (run === null) return null;
   const { nodes } = run.end;
   const judged = criterion.properties.filter(
@@ -28,7 +29,8 @@ export function checkCriterion(
   );
   const failed = judged.find(
     (property) =>
-      (run.finished || property.kind === 'always') && !evaluatePredicate(property, run.end, system),
+      (run.ending !== 'event limit' || property.kind === 'always') &&
+      !evaluatePredicate(property, run.end, system),
   );
 
   for (const fault of faults) {
@@ -56,7 +58,7 @@ export function checkCriterion(
           'Skip them, as in (node) => node.crashed || node.byzantine || …, or remove it to judge the protocol as consensus.',
       );
   }
-  if (failed === undefined) return null;
+  if (failed === undefined) return criterion.source === 'consensus' ? describeUnusedOutcomes(system) : null;
   const decisions = nodes.map(({ decided }) => (decided === undefined ? 'nothing' : JSON.stringify(decided)));
   const advice =
     criterion.source === 'consensus'
@@ -65,7 +67,46 @@ export function checkCriterion(
   return `A run violates '${failed.name}' even without the grid's faults: the nodes decide ${formatList([...new Set(decisions)].slice(0, 4))}.${advice}`;
 }
 
-const MAX_PROBE_EVENTS = 5_000;
+function describeUnusedOutcomes({ outcomes }: System): string | null {
+  const names = Object.keys(outcomes).map((name) => `\`${name}\``);
+  if (names.length === 0) return null;
+  return `It is judged as consensus, because it has ${formatList(names)}, but no outcome named \`success\`. To define success yourself, add an outcome of that name.`;
+}
+
+const DISAGREEMENT_TRIALS = 5;
+
+/**
+ * Whether a protocol with an outcome `success` is meant to decide different values, as an election is. It must do so in every run
+ * without faults, at every size and delay, or else a protocol with a race would look safe.
+ */
+export function expectsDisagreement(variants: readonly FaultFree[], warn: Warn): boolean {
+  const shown = variants.filter(({ setup }) => setup.system.nodes > 1);
+  const isSuccessful = ({ criterion, system }: Setup, end: End): boolean =>
+    criterion.properties.every((property) => isTrueOf(property, end, system));
+  const disagrees = ({ setup, survey }: FaultFree, trial: number): boolean => {
+    const end = (trial === 0 ? survey() : surveyRun(setup, { trial }))?.end;
+    return end !== undefined && decisionsIn(end).length > 1 && isSuccessful(setup, end);
+  };
+  const last = shown.at(-1);
+  if (
+    last === undefined ||
+    !shown.every((one) => one.setup.criterion.source === 'outcome' && disagrees(one, 0))
+  )
+    return false;
+  for (let trial = 1; trial < DISAGREEMENT_TRIALS; trial++) if (!disagrees(last, trial)) return false;
+
+  const end = last.survey()?.end as End;
+  const acceptsAgreement = decisionsIn(end).some((decided) =>
+    isSuccessful(last.setup, {
+      nodes: end.nodes.map((node) => ({ ...node, decided, decisions: [decided] })),
+    }),
+  );
+  if (acceptsAgreement && !('unsafe' in last.setup.system.outcomes))
+    warn(
+      'Its nodes decide different values even without faults, so that is not counted as `unsafe`. If it is harm, or to say what is, give the system an outcome `unsafe`.',
+    );
+  return true;
+}
 
 function isTrueOf(property: Property, end: End, system: System): boolean {
   try {
@@ -76,14 +117,19 @@ function isTrueOf(property: Property, end: End, system: System): boolean {
 }
 
 /** Warns of a broadcast whose receivers have inputs too. As consensus, it would have to decide these against a traitorous sender. */
-export function findUnusedInputs({ system, criterion, values }: Setup): string | null {
+export function findUnusedInputs({ system, criterion, values, settings }: Setup): string | null {
   const [one, other] = values ?? [];
   if (criterion.source !== 'consensus' || one === undefined || other === undefined) return null;
   if (system.inputs.slice(1).every((input) => input === null)) return null;
   const [before, after] = [one, other].map((value) => {
     const changed = { ...system, inputs: fillInputs(system, value).with(0, one), outcomes: {} };
     // Without node 0, later leaders get their turn.
-    const runs = [probe(changed, 0), probe(changed, 1), probe(silenceNodes(changed, [0]), 0)];
+    const limits = readProbeLimits(settings);
+    const runs = [
+      probe(changed, 0, limits),
+      probe(changed, 1, limits),
+      probe(silenceNodes(changed, [0]), 0, limits),
+    ];
     return JSON.stringify(
       runs.map((run) => [run?.messages, run?.end.nodes.map(({ decisions }) => decisions)]),
     );

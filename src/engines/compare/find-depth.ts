@@ -5,7 +5,7 @@ import { specifications } from '../specification.js';
 import { decisionsIn } from '../state-space/properties.js';
 import { buildSystem } from './build-system.js';
 import type { ComparedProtocol, Settings } from './options.js';
-import { checkTraitorsApply, explainObstacle, setUp } from './set-up.js';
+import { checkTraitorsApply, explainObstacle, readProbeLimits, type Setup, setUp } from './set-up.js';
 import { silenceNodes, type Warn, type Work } from './trials.js';
 import { type SearchResult, searchAttacks } from './worst-case.js';
 
@@ -48,7 +48,7 @@ export function* findMostTolerated(
     checkTraitorsApply(system);
     const setup = setUp(system, settings, { hasTraitors: true, variesInputs: true });
     // A quorum that can never be reached would pass every safety property.
-    if (depth > usual && !decidesWithout(setup.system, depth)) continue;
+    if (depth > usual && !decidesWithout(setup, depth)) continue;
     const search = yield* searchAttacks(setup, depth);
     const [attack] = search.attacks;
     if (attack === undefined) {
@@ -64,11 +64,11 @@ export function* findMostTolerated(
 
 const MAX_PROBE_EVENTS = 20_000;
 
-function decidesWithout(system: System, silent: number): boolean {
+function decidesWithout({ system, settings }: Setup, silent: number): boolean {
   const run = probe(
     { ...silenceNodes(system, [...system.roles.keys()].slice(-silent)), outcomes: {} },
     0,
-    system.until,
+    readProbeLimits(settings),
     MAX_PROBE_EVENTS,
   );
   return run !== null && decisionsIn(run.end).length > 0;

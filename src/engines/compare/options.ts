@@ -53,12 +53,15 @@ export interface CompareOptions {
   readonly malformed?: boolean;
   /** The number of random plans among which the strongest attack is sought. Default: 96. */
   readonly plans?: number;
-  /** The time in ms at which each run is stopped and judged. Default: the system's `until`, or no limit. */
+  /**
+   * The time in ms at which each run is stopped and judged, and up to which its messages are counted. Default: the system's `until`.
+   * Without either, a run ends by itself, or soon after every node has decided.
+   */
   readonly until?: number;
   /** The number of threads, which does not affect the result. Default: one per core, once the call has taken a second. */
   readonly workers?: number;
   readonly limits?: {
-    /** A run with more events is cut off. Default: 100,000, and with lying traitors a number that grows with the protocol. */
+    /** A run with more events is cut off. Default: 100,000; fewer with lying traitors, or if the protocol never falls silent. */
     readonly events?: number;
     /** The effort of the search for an attack without loss, as for `tolerance`. Default: 250,000. */
     readonly steps?: number;
@@ -147,6 +150,7 @@ export function resolveGrid(grid: Grid): { readonly [name: string]: readonly (nu
 /** Says what to do with a name that the grid cannot have in this form. Empty if there is no such advice. */
 export function adviseOnParameter(name: string): string {
   if (OPTION_NAMES.includes(name)) return `It is an option: write compare(protocols, grid, { ${name}: … }).`;
-  if (name === 'delay') return "A built-in protocol takes a delay such as 'uniform:1:4'.";
+  if (name === 'delay')
+    return "A delay is a number of ms, or a text such as 'uniform:1:4'. Your own function passes it on: ({ nodes, delay }) => system({ network: { delay }, … }).";
   return name === 'strategy' ? 'For a strategy of traitors, add `traitors` to the grid.' : '';
 }

@@ -7,11 +7,13 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { admitSystem } from '../admit-system.js';
 import { findSystemMistake, probe, warnOfRandomSystem } from '../simulate/check-setup.js';
+import { checkSystemSize } from '../simulate/check-size.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
 import { termination } from '../state-space/properties.js';
+import { type OuterVariableGuard, watchOuterVariables } from '../watch-outer-variables.js';
 import { type BuiltSystem, buildSystem, listLiveNodes, listStoppingNodes } from './build-system.js';
-import { checkCriterion, findUnusedInputs } from './check-criterion.js';
+import { checkCriterion, expectsDisagreement, findUnusedInputs } from './check-criterion.js';
 import { findMostTolerated } from './find-depth.js';
 import {
   adviseOnParameter,
@@ -26,10 +28,12 @@ import {
   type Conditions,
   checkTraitorsApply,
   explainObstacle,
+  readProbeLimits,
   type Setup,
   setUp,
 } from './set-up.js';
-import type { Warn, Work } from './trials.js';
+import { createFaultFree, type FaultFree, findHorizon, surveyRun } from './survey.js';
+import { silenceNodes, type Warn, type Work } from './trials.js';
 import type { Line } from './worst-case.js';
 
 export interface PlannedLine extends Line {
@@ -40,6 +44,7 @@ export interface PlannedLine extends Line {
   readonly ignored: readonly string[];
   readonly defaults: Parameters;
   readonly depth: number | undefined;
+  readonly faultFree: FaultFree;
   readonly rebuild: (changes: Parameters) => System;
 }
 
@@ -52,7 +57,7 @@ interface Variant {
   readonly built: BuiltSystem;
 }
 
-type Axes = { readonly [name: string]: readonly (number | string)[] };
+export type Axes = { readonly [name: string]: readonly (number | string)[] };
 
 /** The lines of each variant come in the order of their traitors. */
 export function* planLines(
@@ -61,36 +66,45 @@ export function* planLines(
   settings: Settings,
   warn: (text: string, topic?: string) => void,
 ): Work<PlannedLine[]> {
-  const variants = buildVariants(protocols, grid);
+  const variants = yield* buildVariants(protocols, grid, settings);
   checkParametersTaken(variants, grid);
   const hasTraitors = 'traitors' in grid;
+  // The variants have no faults and no depth yet, so the systems of the lines are watched too.
+  const guard = watchOuterVariables(settings.properties, readProbeLimits(settings));
   const lines: PlannedLine[] = [];
   for (const [label, own] of groupBy(variants, (variant) => variant.label)) {
     const warnOfProtocol: Warn = (text, topic) => {
       if (text) warn(`${label}: ${text}`, `${label}: ${topic ?? text}`);
     };
-    const conditions = { hasTraitors, variesInputs: hasTraitors && !isAxis(own, 'inputs') };
+    const ofGrid = { hasTraitors, variesInputs: hasTraitors && !isAxis(own, 'inputs') };
     try {
       if (settings.until !== undefined && isAxis(own, 'until'))
         throw new ArgumentError(
           'The grid varies the length of a run, which the option `until` would replace. Remove that option.',
         );
-      for (const variant of own)
-        lines.push(...(yield* planVariant(variant, grid, settings, conditions, warnOfProtocol)));
+      const faultFree: FaultFree[] = [];
+      for (const { built } of own) {
+        faultFree.push(createFaultFree(setUp(built.system, settings, ofGrid)));
+        yield 0;
+      }
+      const conditions = { ...ofGrid, allowsDisagreement: expectsDisagreement(faultFree, warnOfProtocol) };
+      for (const [i, variant] of own.entries())
+        lines.push(
+          ...(yield* planVariant(
+            variant,
+            faultFree[i] as FaultFree,
+            grid,
+            conditions,
+            guard,
+            warnOfProtocol,
+          )),
+        );
     } catch (error) {
       throw nameProtocol(error, label);
     }
   }
+  guard.finish();
   checkCountsFit(variants, lines, grid);
-
-  const worst = lines.find(({ lossless }) => lossless.values !== null);
-  const fixed = lines.find(
-    ({ lossless }) => lossless.values === null && lossless.criterion.source === 'consensus',
-  );
-  if (worst && fixed && 'loss' in grid && !hasTraitors && settings.values === undefined)
-    warn(
-      `${worst.label} is measured with its worst inputs, but ${fixed.label} with its own. To treat them alike, add \`traitors: 0\` to the grid.`,
-    );
   return lines;
 }
 
@@ -118,26 +132,35 @@ const listFaultNames = (grid: Axes): string[] =>
 const readCounts = (grid: Axes, name: string): number[] =>
   ((grid[name] ?? [0]) as number[]).toSorted((a, b) => a - b);
 
-function buildVariants(protocols: ComparedProtocols, grid: Axes): Variant[] {
+function* buildVariants(protocols: ComparedProtocols, grid: Axes, settings: Settings): Work<Variant[]> {
   const faultFree = Object.fromEntries(
     listFaultNames(grid).map((name) => [name, name === 'strategy' ? 'strongest' : 0]),
   );
   const points = gridPoints({ ...grid, ...faultFree });
-  return labelProtocols(protocols).flatMap(([label, protocol]) =>
-    points.map((point) => {
+  const variants: Variant[] = [];
+  const guard = watchOuterVariables(settings.properties, readProbeLimits(settings));
+  for (const [label, protocol] of labelProtocols(protocols)) {
+    for (const point of points) {
       const depth = typeof point.depth === 'number' ? point.depth : undefined;
       try {
         if (point === points[0]) warnOfRandomSystem(() => buildSystem(protocol, point, depth).system);
         const built = buildSystem(protocol, point, depth);
+        guard.check(built.system);
         admitSystem('sample', built.system, 'compare()');
+        checkSystemSize(built.system, readProbeLimits(settings));
         // A handler may be the first to read a parameter.
-        if (!specifications.has(built.system.outcomes)) for (const loss of [0, 1]) probe(built.system, loss);
-        return { label, protocol, point, built };
+        if (!specifications.has(built.system.outcomes))
+          for (const loss of [0, 1])
+            probe({ ...built.system, outcomes: {} }, loss, readProbeLimits(settings));
+        variants.push({ label, protocol, point, built });
       } catch (error) {
         throw nameProtocol(error, label);
       }
-    }),
-  );
+      yield 0;
+    }
+  }
+  guard.finish();
+  return variants;
 }
 
 function labelProtocols(given: ComparedProtocols): [string, ComparedProtocol][] {
@@ -195,8 +218,8 @@ function checkCountsFit(variants: readonly Variant[], lines: readonly PlannedLin
   }
 }
 
-function checkVariant({ read }: BuiltSystem, faultFree: Setup, grid: Axes, warn: Warn): void {
-  const { system, values, settings } = faultFree;
+function checkVariant({ read }: BuiltSystem, faultFree: FaultFree, grid: Axes, warn: Warn): void {
+  const { system, values, settings } = faultFree.setup;
   const [hasCrashes, hasTraitors] = ['crashed', 'traitors'].map((name) =>
     readCounts(grid, name).some((count) => count > 0),
   );
@@ -206,7 +229,9 @@ function checkVariant({ read }: BuiltSystem, faultFree: Setup, grid: Axes, warn:
     ...(hasTraitors ? (['byzantine'] as const) : []),
   ]);
   warn(
-    findSystemMistake(system, settings.until) ?? doubt ?? (hasTraitors ? findUnusedInputs(faultFree) : null),
+    findSystemMistake(system, readProbeLimits(settings)) ??
+      doubt ??
+      (hasTraitors ? findUnusedInputs(faultFree.setup) : null),
   );
   if ('traitors' in grid && values?.length === 1 && settings.values === undefined)
     warn(
@@ -230,63 +255,85 @@ function checkCrashesShow(system: System, faultFree: Setup): void {
     );
 }
 
+/** A built-in protocol stops by itself, unless it has a time limit. */
+const mayBeEndless = ({ outcomes, until }: System): boolean =>
+  !specifications.has(outcomes) || until !== undefined;
+
+/** A protocol that stops without faults may wait for ever for a faulty node, as one does that repeats a message until it is answered. */
+function findHorizonWithFaults(setup: Setup, traitors: number, { survey }: FaultFree): number | null {
+  const silent = traitors > 0 ? listLiveNodes(setup.system).slice(-traitors) : [];
+  const faulty = { ...setup, system: silenceNodes(setup.system, silent) };
+  return findHorizon(faulty, surveyRun(faulty), survey()?.work);
+}
+
 function* planVariant(
   variant: Variant,
+  faultFree: FaultFree,
   grid: Axes,
-  settings: Settings,
   conditions: Conditions,
+  guard: OuterVariableGuard,
   warn: Warn,
 ): Work<PlannedLine[]> {
   const { label, protocol, built } = variant;
   const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
-  const faultFree = setUp(built.system, settings, conditions);
+  const { settings, criterion, timing } = faultFree.setup;
   checkVariant(built, faultFree, grid, warn);
+  const usualHorizon = mayBeEndless(built.system) ? findHorizon(faultFree.setup, faultFree.survey()) : null;
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
   const tolerated = needsDepth
     ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn)
     : undefined;
   const givenDepth = tolerated?.depth ?? variant.point.depth;
-  if ('delay' in grid && !takes(built, 'delay'))
-    warn(
-      "The function does not read `delay`, so it keeps its own delays. For a value such as 'uniform:1:4', give its system network: { delay: parseDelay(delay) }.",
-    );
-  if ('nodes' in grid && !takes(built, 'nodes') && built.system.nodes !== variant.point.nodes)
-    warn(`It does not take \`nodes\` from the grid, so it has ${built.system.nodes} nodes in all its rows.`);
 
   const faults = Object.fromEntries(
     listFaultNames(grid).map((name) => [name, name === 'traitors' ? readCounts(grid, name) : grid[name]]),
   );
-  return gridPoints({ ...variant.point, ...faults, loss: 0 } as Grid).flatMap(({ loss: _, ...point }) => {
+  const lines: PlannedLine[] = [];
+  for (const { loss: _, ...point } of gridPoints({ ...variant.point, ...faults, loss: 0 } as Grid)) {
     const { traitors = 0, crashed = 0 } = point as { readonly traitors?: number; readonly crashed?: number };
     const faulty = traitors + crashed;
-    if (faulty >= built.system.nodes) return [];
+    if (faulty >= built.system.nodes) continue;
     const strategy = ((conditions.hasTraitors && point.strategy) || 'strongest') as Strategy;
-    const recipe = {
+    const plain = {
       label,
       point: { ...point, ...('loss' in grid && { loss: 0 }) },
       depth: givenDepth === 'traitors' ? traitors : (givenDepth as number | undefined),
       strategy,
       conditions,
+      horizon: usualHorizon,
     };
-    const build = (changes: Parameters) => buildSystem(protocol, { ...point, ...changes }, recipe.depth);
-    const { system, depth } = build(recipe.point);
-    if (faulty > 0 && traitors >= listLiveNodes(system).length) return [];
-    if (crashed > 0) checkCrashesShow(system, faultFree);
+    const build = (changes: Parameters) => buildSystem(protocol, { ...point, ...changes }, plain.depth);
+    const { system, depth } = build(plain.point);
+    if (faulty > 0 && traitors >= listLiveNodes(system).length) continue;
+    if (crashed > 0) checkCrashesShow(system, faultFree.setup);
+    const recipe =
+      faulty > 0 && usualHorizon === null && mayBeEndless(system)
+        ? {
+            ...plain,
+            horizon: findHorizonWithFaults(setUp(system, settings, conditions), traitors, faultFree),
+          }
+        : plain;
     const setUpAt = (loss: number) => {
       const setup = buildSetup(protocol, recipe, loss, settings);
+      guard.check(setup.system);
       if (mostTraitors > 0) checkTraitorsApply(setup.system);
       return setup;
     };
+    const setups = new Map<number, Setup>();
+    for (const loss of (grid.loss ?? [0]) as number[]) {
+      setups.set(loss, setUpAt(loss));
+      yield 0;
+    }
 
     const specification = specifications.get(system.outcomes);
     const isProven =
       built.isExperiment &&
-      faultFree.criterion.source === 'built-in' &&
-      faultFree.timing === specification?.timing &&
+      criterion.source === 'built-in' &&
+      timing === specification?.timing &&
       depth !== undefined &&
       faulty <= depth &&
       depth <= (specification.maxTraitors?.(system.nodes) ?? 0);
-    return {
+    lines.push({
       label,
       point,
       traitors,
@@ -297,7 +344,7 @@ function* planVariant(
         Object.entries(system.parameters).filter(([name]) => built.taken.has(name) && !(name in grid)),
       ),
       ignored: Object.keys(point).filter((name) => !(name in faults) && !takes(built, name)),
-      setups: new Map(((grid.loss ?? [0]) as number[]).map((loss) => [loss, setUpAt(loss)])),
+      setups,
       lossless: setUpAt(0),
       isSearched:
         conditions.hasTraitors && explainObstacle(system) === null && strategy === 'strongest' && !isProven,
@@ -305,7 +352,9 @@ function* planVariant(
         traitors === givenDepth && crashed === 0 && conditions.variesInputs ? tolerated?.search : undefined,
       recipe,
       protocol,
+      faultFree,
       rebuild: (changes: Parameters) => build(changes).system,
-    };
-  });
+    });
+  }
+  return lines;
 }

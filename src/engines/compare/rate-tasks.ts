@@ -7,7 +7,8 @@ import { type Competition, selectLowest } from '../fuzz/successive-halving.js';
 import { listLiveNodes } from './build-system.js';
 import type { ComparedProtocol, Settings } from './options.js';
 import { buildSetup, type Recipe, type Setup } from './set-up.js';
-import { type Scenario, type Totals, TrialRunner, type Work } from './trials.js';
+import type { Totals } from './totals.js';
+import { type Scenario, TrialRunner, type Work } from './trials.js';
 
 /**
  * The whole field competes at a few loss rates, and only its winners at every rate. Casts are fewer than plans, and differ

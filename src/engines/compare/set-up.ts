@@ -9,11 +9,11 @@ import { hasTimers } from '../fuzz/diagnostics/caveats.js';
 import type { Timing } from '../fuzz/options.js';
 import { BITS } from '../fuzz/restore-protocol.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
-import { probe } from '../simulate/check-setup.js';
+import { type ProbeLimits, probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
 import type { FaultOption } from '../supported-faults.js';
 import { buildSystem, isDownThroughout } from './build-system.js';
-import { type Criterion, chooseCriterion } from './criterion.js';
+import { type Criterion, chooseCriterion, type ProblemTraits } from './criterion.js';
 import type { ComparedProtocol, Settings, Strategy } from './options.js';
 
 /** Everything that determines the trials at one point, apart from the traitors. */
@@ -24,11 +24,12 @@ export interface Setup {
   readonly values: readonly Value[] | null;
   readonly timing: Timing;
   readonly settings: Settings;
+  /** Null if the protocol stops by itself. See `run-judge.ts`. */
+  readonly horizon: number | null;
 }
 
 /** What the grid asks of a protocol, so that all its rows are measured alike. */
-export interface Conditions {
-  readonly hasTraitors: boolean;
+export interface Conditions extends ProblemTraits {
   readonly variesInputs: boolean;
 }
 
@@ -40,45 +41,51 @@ export interface Recipe {
   readonly depth: number | undefined;
   readonly strategy: Strategy;
   readonly conditions: Conditions;
+  readonly horizon: number | null;
 }
 
 export function buildSetup(
   protocol: ComparedProtocol,
-  { point, depth, strategy, conditions }: Recipe,
+  { point, depth, strategy, conditions, horizon }: Recipe,
   loss: number,
   settings: Settings,
 ): Setup {
   const { system } = buildSystem(protocol, 'loss' in point ? { ...point, loss } : point, depth);
-  return setUp(system, strategy === 'strongest' ? settings : { ...settings, malformed: false }, conditions);
+  const own = strategy === 'strongest' ? settings : { ...settings, malformed: false };
+  return { ...setUp(system, own, conditions), horizon };
 }
 
-export function setUp(built: System, settings: Settings, { hasTraitors, variesInputs }: Conditions): Setup {
-  const values = chooseValues(built, settings, variesInputs);
+export function setUp(built: System, settings: Settings, conditions: Conditions): Setup {
+  const values = chooseValues(built, settings, conditions.variesInputs);
   const hasInputs = listInputValues(built).length > 0;
   const inputs = values === null || hasInputs ? built.inputs : fillInputs(built, values[0] as Value);
   const system = { ...built, inputs, until: settings.until ?? built.until };
-  const isByzantine = hasTraitors || Object.keys(system.faults.byzantine).length > 0;
+  const hasTraitors = conditions.hasTraitors || Object.keys(system.faults.byzantine).length > 0;
   const isSynchronous = hasTimers(system) && longestDelay(system.network.delay) < Infinity;
   return {
     system,
-    criterion: chooseCriterion(system, settings.properties, isByzantine),
+    criterion: chooseCriterion(system, settings.properties, { ...conditions, hasTraitors }),
     values,
     timing:
       settings.timing ??
       specifications.get(system.outcomes)?.timing ??
       (isSynchronous ? 'synchronous' : 'asynchronous'),
     settings,
+    horizon: null,
   };
 }
+
+/** Returns the limits of the call, which every probe keeps. */
+export const readProbeLimits = ({ until, limits }: Settings): ProbeLimits => ({
+  until,
+  maxEvents: limits.events,
+});
 
 const needsWorstInputs = ({ outcomes, parameters }: System): boolean =>
   specifications.get(outcomes)?.needsWorstInputs?.(parameters) ?? false;
 
-function chooseValues(
-  system: System,
-  { values, properties }: Settings,
-  variesInputs: boolean,
-): readonly Value[] | null {
+function chooseValues(system: System, settings: Settings, variesInputs: boolean): readonly Value[] | null {
+  const { values, properties } = settings;
   const specification = specifications.get(system.outcomes);
   // Such an experiment has no inputs of its own to keep, and the protocols that take no traitors depend on theirs.
   if (needsWorstInputs(system)) return keepBits(values);
@@ -88,7 +95,7 @@ function chooseValues(
   // An outcome does not see the inputs, so it may count on the system's own.
   if (!specification && !properties && 'success' in system.outcomes) return null;
   const own = listInputValues(system);
-  if (own.length === 0) return readsInputs(system) ? BITS : null;
+  if (own.length === 0) return readsInputs(system, readProbeLimits(settings)) ? BITS : null;
   if (!variesInputs) return null;
   return [BITS, [false, true]].find((pair: Value[]) => own.every((value) => pair.includes(value))) ?? own;
 }
@@ -97,9 +104,9 @@ function chooseValues(
 const keepBits = (values: Settings['values']): readonly Value[] =>
   Array.isArray(values) && values.every((value) => BITS.includes(value)) ? values : BITS;
 
-function readsInputs(system: System): boolean {
+function readsInputs(system: System, limits: ProbeLimits): boolean {
   const [first, second] = BITS.map((bit) => {
-    const run = probe({ ...system, inputs: fillInputs(system, bit), outcomes: {} }, 0);
+    const run = probe({ ...system, inputs: fillInputs(system, bit), outcomes: {} }, 0, limits);
     return JSON.stringify([run?.messages, run?.end]);
   });
   return first !== second;

@@ -5,7 +5,7 @@ import type { Local } from '../../model/local-step.js';
 import { countMessages } from '../../model/message-count.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { addToHistogram } from '../../stats/histogram.js';
+import { roundTime } from '../../model/time.js';
 import { buildEnd } from '../end-state.js';
 import { throwWithTrace } from '../fuzz/counterexamples.js';
 import { type Problem, resolveOptions } from '../fuzz/options.js';
@@ -13,19 +13,26 @@ import { Pacer } from '../fuzz/pacer.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import type { Chance } from '../fuzz/timed/network-adversary.js';
 import type { PlanKey } from '../fuzz/timed/plan.js';
-import { getMessage } from '../fuzz/timed/timed-run.js';
+import { getMessage, type TimedRun } from '../fuzz/timed/timed-run.js';
 import { TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
-import { AuditedSimulation, listConstants, type SimulateTrial } from '../simulate/audited-simulation.js';
+import {
+  AuditedSimulation,
+  AuditHistory,
+  listConstants,
+  type SimulateTrial,
+} from '../simulate/audited-simulation.js';
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';
 import type { Simulation } from '../simulate/simulation.js';
-import { expectsMalformed } from '../specification.js';
+import { expectsMalformed, specifications } from '../specification.js';
 import { applyFaults } from '../state-space/fault-rules.js';
 import { Random } from '../state-space/random.js';
-import { RunJudge, type Verdict } from './criterion.js';
+import { VERDICTS } from './criterion.js';
+import { ENDLESS_FACTOR, type Ending, type Judgement, RunJudge } from './run-judge.js';
 import type { Setup } from './set-up.js';
+import { type OwnResults, Totals } from './totals.js';
 
 /** The traitors of a run, what they do, and the inputs. */
 export type Scenario = { readonly kind: 'silent' | 'random'; readonly cast: Cast } | Attack;
@@ -48,33 +55,15 @@ export type Work<Result> = Generator<number, Result, undefined>;
 /** Prints a warning, once for each topic. */
 export type Warn = (warning: string | null, topic?: string) => void;
 
-interface Trial {
-  readonly verdict: Verdict;
-  readonly time: number | null;
-  readonly messages: number;
-  /** Whether it has all the decisions that it needs, right or wrong. */
-  readonly isComplete: boolean;
-  /** 'error' means that a handler failed on a traitor's message. */
-  readonly ending: 'rest' | 'time limit' | 'event limit' | 'error';
+export interface Trial extends Judgement {
+  readonly cast: Cast;
+  readonly events: number;
+  /** The number of events that it took to succeed and to decide. Null if it did neither. */
+  readonly work: number | null;
   /** If it drew no random number, all trials are the same. */
   readonly isRandom: boolean;
-}
-
-export class Totals {
-  readonly verdicts = { success: 0, unsafe: 0, undecided: 0 };
-  readonly endings = { rest: 0, 'time limit': 0, 'event limit': 0, error: 0 };
-  readonly messages: { [value: string]: number } = {};
-  readonly time: { [value: string]: number } = {};
-  /** The trials that were stopped before they were complete. */
-  cutShort = 0;
-
-  add({ verdict, time, messages, ending, isComplete }: Trial, times: number): void {
-    if (verdict !== null) this.verdicts[verdict] += times;
-    this.endings[ending] += times;
-    if (ending !== 'rest' && !isComplete) this.cutShort += times;
-    addToHistogram(this.messages, messages, times);
-    if (time !== null) addToHistogram(this.time, time, times);
-  }
+  /** Present if the adversary has run it. */
+  readonly attack?: TimedRun;
 }
 
 /** Returns the problem that `tolerance` would search. The system's crashed nodes are down in every run. */
@@ -109,7 +98,7 @@ export class TrialRunner {
   trials = 0;
   /** The steps of its trials with lies, including those that the traitors only tried. */
   attackSteps = 0;
-  private readonly setup: Setup;
+  private setup: Setup;
   private readonly point: number;
   private readonly warn: Warn;
   /** Asking V8 is slow, and all scenarios have the same handlers. */
@@ -118,6 +107,7 @@ export class TrialRunner {
     return this.constants;
   };
   private constants: readonly object[] | null | undefined;
+  private readonly history = new AuditHistory();
   private readonly adversaries = new Map<number, TimedRunner>();
   /** A cast runs in several stages of a competition, and its first trials, which fill the step cache, are the slowest. */
   private readonly simulations = new Map<Cast, CastSimulation>();
@@ -129,21 +119,42 @@ export class TrialRunner {
     this.warn = warn;
   }
 
+  /** @param from the first trial. Only the trials of a row, which start at 0, evaluate the system's own outcomes and measures. */
   *measure(scenario: Scenario, trials: number, from = 0): Work<Totals> {
-    const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
-    const simulated = hasLies ? null : this.getSimulation(scenario.cast);
-    const runTrial = simulated?.runTrial ?? this.prepareAttack(scenario);
+    const { simulation, runTrial } = this.prepare(scenario);
+    const own = from === 0 ? listOwnResults(this.setup.system) : null;
     const totals = new Totals();
+    totals.horizon = this.setup.horizon;
     for (let done = 0; done < trials; ) {
       const trial = runTrial(from + done);
-      if (simulated?.simulation.isDisputed) return yield* this.measure(scenario, trials, from);
+      if (simulation?.isDisputed || this.adoptHorizon(trial))
+        return yield* this.measure(scenario, trials, from);
       const times = trial.isRandom ? 1 : trials - done;
-      totals.add(trial, times);
+      totals.cast ??= trial.cast;
+      totals.add(trial, from + done, times);
+      if (own !== null) totals.addOwnResults(own, trial, times);
       done += times;
       this.trials++;
       yield 1;
     }
     return totals;
+  }
+
+  runTrial(scenario: Scenario, trial: number): Trial {
+    return this.prepare(scenario).runTrial(trial);
+  }
+
+  private prepare(scenario: Scenario): Partial<CastSimulation> & Pick<CastSimulation, 'runTrial'> {
+    const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
+    return hasLies ? { runTrial: this.prepareAttack(scenario) } : this.getSimulation(scenario.cast);
+  }
+
+  /** A protocol that stops without loss may go on for ever with it. All trials of a row must then be counted alike. */
+  private adoptHorizon({ ending, work, events }: Trial): boolean {
+    const isEndless = ending === 'event limit' && work !== null && events >= ENDLESS_FACTOR * work;
+    if (!isEndless || this.setup.horizon !== null || this.setup.system.until !== undefined) return false;
+    this.setup = { ...this.setup, horizon: work };
+    return true;
   }
 
   private getSimulation(cast: Cast): CastSimulation {
@@ -153,14 +164,20 @@ export class TrialRunner {
     return simulated;
   }
 
-  private prepareSimulation({ traitors, inputs }: Cast): CastSimulation {
+  private prepareSimulation(cast: Cast): CastSimulation {
+    const { traitors, inputs } = cast;
     const { setup, point } = this;
     const { seed } = setup.settings;
     const system = silenceNodes({ ...setup.system, inputs }, traitors);
     const limits = resolveRunLimits(system, { maxEvents: setup.settings.limits.events });
-    const simulation = new AuditedSimulation(system, { ...limits, getConstants: this.getConstants });
+    const simulation = new AuditedSimulation(system, {
+      ...limits,
+      getConstants: this.getConstants,
+      history: this.history,
+    });
     const streams = trialStreams(seed, point);
-    const simulate: SimulateTrial<Trial> = (chosen, stream) => simulateTrial(chosen, system, setup, stream);
+    const simulate: SimulateTrial<Trial> = (chosen, stream) =>
+      simulateTrial(chosen, stream, this.setup, system, cast);
     const runTrial = (trial: number): Trial => {
       try {
         const result = simulation.run(trial, streams, simulate);
@@ -191,7 +208,7 @@ export class TrialRunner {
       const firstDraw = random.restart(trial).fraction();
       random.restart(trial);
       const plan = 'plan' in scenario ? scenario.plan : { number: trial, beginning: [], cast: scenario.cast };
-      const { steps, ...result } = attackTrial(runner, setup, plan, { ...chance, trial });
+      const { steps, ...result } = attackTrial(runner, this.setup, plan, { ...chance, trial });
       this.attackSteps += steps;
       for (const { text, topic } of runner.notices.values()) this.warn(text, topic);
       return { ...result, isRandom: scenario.kind === 'random' || random.fraction() !== firstDraw };
@@ -199,22 +216,32 @@ export class TrialRunner {
   }
 }
 
+/** Returns null if there are none. The outcomes of a Byzantine experiment look for the inputs that it tosses, which `compare` replaces. */
+export function listOwnResults({ outcomes, measures, parameters }: System): OwnResults | null {
+  if (specifications.get(outcomes)?.needsWorstInputs?.(parameters)) return null;
+  const others = Object.entries(outcomes).filter(([name]) => !VERDICTS.some((verdict) => verdict === name));
+  const isEmpty = others.length + Object.keys(measures).length === 0;
+  return isEmpty ? null : { outcomes: Object.fromEntries(others), measures };
+}
+
+/** @param system that of the setup, with the inputs and the silent traitors of the cast */
 function simulateTrial(
   simulation: Simulation,
-  system: System,
-  { criterion }: Setup,
   stream: StreamState,
+  setup: Setup,
+  system: System,
+  cast: Cast,
 ): Trial {
-  const judge = new RunJudge(criterion, system);
+  const { criterion } = setup;
+  const judge = new RunJudge(setup, system);
   const readLocal = (node: number): Local =>
     simulation.steps.cache.locals[simulation.states[node] as number] as Local;
   const readEnd = () =>
     buildEnd(
       system,
-      judge.readsStates ? simulation.locals() : system.roles.map((_, node) => readLocal(node)),
+      judge.needsStates ? simulation.locals() : system.roles.map((_, node) => readLocal(node)),
     );
   const { s0: firstState } = stream;
-  let messages = 0;
   let starts = 0;
   let hasNews = true;
   let last = null as { readonly time: number; readonly node: number; readonly before: Local } | null;
@@ -227,56 +254,73 @@ function simulateTrial(
         hasNews ||=
           judge.readsStates || decisions.length > last.before.decisions.length || up !== last.before.up;
         if (hasNews && starts >= system.nodes && (time > last.time || criterion.transient.length > 0)) {
-          judge.observe(readEnd(), last.time);
+          judge.observe(readEnd(), last.time, simulation.eventCount);
           hasNews = false;
         }
+        if (judge.shouldEnd(time, simulation.eventCount)) simulation.cutOff();
       }
       starts += Number(event.event === 'start');
       last = { time, node, before };
     },
-    onSend(_time, from, _to, event) {
+    onSend(time, from, _to, event) {
       if (event.event === 'message' && !(from in system.faults.byzantine))
-        messages += countMessages(system.roles[from] as AnyRole, event.message);
+        judge.countMessages(time, countMessages(system.roles[from] as AnyRole, event.message));
     },
   });
   // States that were changed in place are validated only when they are read.
   const end = simulation.isCaching ? readEnd() : buildEnd(system, simulation.locals());
-  judge.observe(end, last?.time ?? 0);
+  const events = simulation.eventCount;
+  judge.observe(end, last?.time ?? 0, events);
   const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
-  return { ...judge.finish(end), messages, ending, isRandom: stream.s0 !== firstState };
+  const work = judge.isDone ? judge.lastNews : null;
+  return Object.assign(judge.finish(end, ending), { cast, events, work, isRandom: stream.s0 !== firstState });
 }
 
 function attackTrial(
   runner: TimedRunner,
-  { system, criterion, settings }: Setup,
+  setup: Setup,
   plan: PlanKey,
   chance: Chance,
 ): Omit<Trial, 'isRandom'> & { readonly steps: number } {
+  const { system, settings } = setup;
   const { problem } = runner.arena;
-  const { until = Infinity } = system;
+  const until = roundTime(system.until ?? Infinity);
   const usualLength = until < Infinity ? MAX_EVENTS : runner.profile.runLength;
-  let judge: RunJudge | undefined;
+  let known: RunJudge | undefined;
   let seenChanges = -1;
-  let ending = 'rest' as Trial['ending'];
+  let seenMessages = 0;
+  const inform = ({ system: attacked, execution, sent, now }: TimedRun): RunJudge => {
+    known ??= new RunJudge(setup, attacked);
+    for (; seenMessages < sent.length; seenMessages++) {
+      const event = sent[seenMessages] as (typeof sent)[number];
+      known.countMessages(now, countMessages(system.roles[event.kind.from] as AnyRole, getMessage(event)));
+    }
+    const changes = known.readsStates ? execution.steps : execution.outcomeChanges;
+    if (changes > seenChanges) known.observe(execution.end(), now, execution.steps);
+    seenChanges = changes;
+    return known;
+  };
 
   const { run, failure, hasCrashed, steps } = runner.followPlan(plan, chance, (current) => {
     const { execution, now, nextTime } = current;
-    judge ??= new RunJudge(criterion, current.system);
-    const changes = judge.readsStates ? execution.steps : execution.outcomeChanges;
-    if (changes > seenChanges) judge.observe(execution.end(), now);
-    seenChanges = changes;
+    const judge = inform(current);
     // As in `fuzz`, a run that has yet to decide gets longer.
     const maxEvents =
       settings.limits.events ?? usualLength + (judge.isWaiting ? (problem.bound.steps ?? 0) : 0);
-    return nextTime > until || execution.steps >= maxEvents;
+    return nextTime > until || execution.steps >= maxEvents || judge.shouldEnd(now, execution.steps);
   });
   if (failure !== null) throwWithTrace(problem, failure);
+  const judge = inform(run);
+  let ending: Ending = 'rest';
   if (hasCrashed) ending = 'error';
   else if (run.execution.listPending().length > 0)
     ending = run.nextTime > until ? 'time limit' : 'event limit';
-  const messages = run.sent.reduce(
-    (sum, event) => sum + countMessages(system.roles[event.kind.from] as AnyRole, getMessage(event)),
-    0,
-  );
-  return { ...(judge as RunJudge).finish(run.execution.end()), messages, ending, steps };
+  return {
+    ...judge.finish(run.execution.end(), ending),
+    cast: run.cast,
+    events: run.execution.steps,
+    work: judge.isDone ? judge.lastNews : null,
+    attack: run,
+    steps,
+  };
 }

@@ -19,15 +19,8 @@ import {
   SCREENING,
 } from './rate-tasks.js';
 import type { Recipe, Setup } from './set-up.js';
-import {
-  type Attack,
-  createProblem,
-  type Scenario,
-  type Totals,
-  TrialRunner,
-  type Warn,
-  type Work,
-} from './trials.js';
+import type { Totals } from './totals.js';
+import { type Attack, createProblem, type Scenario, TrialRunner, type Warn, type Work } from './trials.js';
 
 export interface Line {
   readonly traitors: number;

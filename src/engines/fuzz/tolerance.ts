@@ -159,6 +159,7 @@ export function* toleranceSteps(
     guard.check(system);
     return system;
   });
+  guard.finish();
 
   const searches = cells.map(
     ({ traitors }, i): Search => [

@@ -48,15 +48,6 @@ export class AuditHistory {
   readonly excluded = new WeakSet<object>();
 }
 
-/** By the option `getConstants`. */
-const histories = new WeakMap<object, AuditHistory>();
-
-function findHistory({ history, getConstants }: AuditOptions): AuditHistory {
-  if (history !== undefined || getConstants === undefined) return history ?? new AuditHistory();
-  if (!histories.has(getConstants)) histories.set(getConstants, new AuditHistory());
-  return histories.get(getConstants) as AuditHistory;
-}
-
 interface InPlacePath {
   readonly simulation: Simulation;
   readonly constants: Backup;
@@ -92,11 +83,13 @@ export function listConstants(system: System): readonly object[] | null {
 interface AuditOptions extends SimulationOptions {
   /** Whether all trials take the checked path. */
   readonly checksAll?: boolean | undefined;
+  /** For a run that no result counts, and that may be too long for the checked path. */
+  readonly skipsAudits?: boolean;
   /** Whether the job has earlier points, on which a failed audit casts doubt too. */
   readonly isLaterPoint?: boolean;
   /** Replaces {@link listConstants}, for a caller that knows its result. */
   readonly getConstants?: () => readonly object[] | null;
-  /** Shared by the simulations of a job. By default, those with the same `getConstants` share one. */
+  /** Shared by the simulations of a job. */
   readonly history?: AuditHistory | undefined;
 }
 
@@ -123,7 +116,7 @@ export class AuditedSimulation {
   constructor(system: System, options: AuditOptions) {
     this.system = system;
     this.options = options;
-    this.history = findHistory(options);
+    this.history = options.history ?? new AuditHistory();
     this.hasRunInPlace = options.isLaterPoint === true;
     this.checked = new Simulation(system, options);
     this.machines = listSystemMachines(system);
@@ -167,7 +160,8 @@ export class AuditedSimulation {
     let counts: Pick<Simulation, 'tally' | 'unbundled'> = simulation;
     const isUntried = this.isFirstTrial && !this.hasPassedAudit;
     this.isFirstTrial = false;
-    if (isUntried || trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0) {
+    const isDue = isUntried || trial < FIRST_AUDITS || trial % AUDIT_INTERVAL === 0;
+    if (isDue && !this.options.skipsAudits) {
       counts = copyCounts(simulation);
       this.audit(trial, seed, simulation.eventCount);
       if (this.inPlace === null) return false;

@@ -10,7 +10,7 @@ import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
 import { getSourceKind, restoreSources, watchSources, wrapSources } from '../../util/nondeterminism.js';
 import { printWarning } from '../warn-in-cell.js';
-import { createRunner, type Run } from './run.js';
+import { createRunner, type Run, type RunEvent } from './run.js';
 
 /** A point of a sweep, with its system. */
 interface SampledSystem {
@@ -20,16 +20,18 @@ interface SampledSystem {
 }
 
 /** Prints and returns the warning about a sampled system, if there is one. */
-export const warnOfSystem = (system: System, until?: number): string | null =>
-  print(findSystemMistake(system, until));
+export const warnOfSystem = (system: System, limits: ProbeLimits): string | null =>
+  print(findSystemMistake(system, limits));
 
 /** Prints and returns the warning about a sweep, if there is one. The last check is the least specific. */
-export function warnOfSweep(points: readonly SampledSystem[]): string | null {
+export function warnOfSweep(points: readonly SampledSystem[], maxEvents?: number): string | null {
   const causes = [
     ...SETTINGS.map((name) => findUnusedParameter(points, name)),
-    ...groupAlong(points, 'loss').map(([{ system, sample }]) => findSystemMistake(system, sample.until)),
+    ...groupAlong(points, 'loss').map(([{ system, sample }]) =>
+      findSystemMistake(system, { until: sample.until, maxEvents }),
+    ),
   ].filter(Boolean);
-  return print([...new Set(causes)].join(' ') || findConstantOutcomes(points));
+  return print([...new Set(causes)].join(' ') || findConstantOutcomes(points, maxEvents));
 }
 
 /** Prints and returns the warnings about names in a sweep's grid that have no effect. */
@@ -138,26 +140,46 @@ function findUnusedParameter(
     name === 'nodes'
       ? `the number of nodes stays at ${system.nodes}`
       : `the network's ${name} stays at ${name === 'delay' ? serializeDelay(system.network.delay) : JSON.stringify(system.network[name])}`;
-  const option = name === 'delay' ? 'delay: constant(delay)' : name;
   const call = isFromExperiment(system)
-    ? `{ ${option}, … } for the experiment`
-    : `system({ ${name === 'nodes' ? option : `network: { ${option} }`}, … })`;
+    ? `{ ${name}, … } for the experiment`
+    : `system({ ${name === 'nodes' ? name : `network: { ${name} }`}, … })`;
   return `The sweep varies \`${name}\`, but ${found}. Unless your own code applies it, pass it on: write ${call}.`;
 }
 
 /** Bounds the messages of a probe, since each event may be a broadcast. */
 const MAX_PROBE_MESSAGES = 2_000;
 
-/** A short, silent run at another loss rate. Null if the user's code fails, as it may under conditions of our choosing. */
+/** Once every node has decided, a probe goes on until it is this many times as long, and has at least this many events. */
+const AFTER_DECISIONS = { factor: 4, leastEvents: 200 };
+
+/** The limits of the user's call. */
+export interface ProbeLimits {
+  readonly until?: number | undefined;
+  readonly maxEvents?: number | undefined;
+}
+
+/**
+ * A short, silent run at another loss rate. Null if the user's code fails, as it may under conditions of our choosing.
+ *
+ * @param length the most events that the probe needs
+ */
 export function probe(
   system: System,
   loss: number,
-  until = system.until ?? Infinity,
-  maxEvents = Math.ceil(MAX_PROBE_MESSAGES / system.nodes),
+  { until = system.until ?? Infinity, maxEvents = Infinity }: ProbeLimits,
+  length = Math.ceil(MAX_PROBE_MESSAGES / system.nodes),
 ): Run | null {
   const changed = { ...system, network: { ...system.network, loss } };
+  const awaited = new Set([...system.roles.keys()].filter((node) => !(node in system.faults.byzantine)));
+  let lastEvent = Infinity;
+  // The states of a protocol that goes on after its decisions often grow, which makes each step slower.
+  const endsWith = ({ index, node, kind, decided }: RunEvent): boolean => {
+    if ((decided !== undefined || kind === 'crash') && awaited.delete(node) && awaited.size === 0)
+      lastEvent = Math.max(AFTER_DECISIONS.leastEvents, AFTER_DECISIONS.factor * index);
+    return index >= lastEvent;
+  };
   try {
-    return runMuted(() => createRunner(changed, maxEvents, { until })({}));
+    return runMuted(() => createRunner(changed, Math.min(maxEvents, length), { until, endsWith })({}));
   } catch (error) {
     if (error instanceof ProtocolError || error instanceof ArgumentError) return null;
     throw error;
@@ -165,14 +187,14 @@ export function probe(
 }
 
 /** Probes the system with some settings changed, and without loss or outcomes, to see only what the nodes do. */
-function probeVariant(system: System, changes: Partial<System>, until?: number): Run | null {
-  return probe({ ...system, ...changes, outcomes: {} }, 0, until);
+function probeVariant(system: System, changes: Partial<System>, limits: ProbeLimits): Run | null {
+  return probe({ ...system, ...changes, outcomes: {} }, 0, limits);
 }
 
 /** Looks for a mistake by comparing a run of the user's system with a run in which one setting differs. */
-export function findSystemMistake(system: System, until: number | undefined): string | null {
+export function findSystemMistake(system: System, limits: ProbeLimits): string | null {
   if (isFromExperiment(system)) return null;
-  return findMissingInputs(system) ?? findTiedTimer(system, until);
+  return findMissingInputs(system, limits) ?? findTiedTimer(system, limits);
 }
 
 const PROBE_INPUT = 1;
@@ -190,12 +212,12 @@ function listOutputs(run: Run | null): unknown[] {
   return [run.messages.map(({ message }) => message), run.end.nodes.map(({ decisions }) => decisions)];
 }
 
-function findMissingInputs(system: System): string | null {
+function findMissingInputs(system: System, limits: ProbeLimits): string | null {
   if (system.inputs.some((input) => input !== null)) return null;
-  const without = listOutputs(probeVariant(system, {}));
+  const without = listOutputs(probeVariant(system, {}, limits));
   if (!JSON.stringify(without).includes('null')) return null;
   const inputs = system.inputs.map(() => PROBE_INPUT);
-  const given = listOutputs(probeVariant(system, { inputs }));
+  const given = listOutputs(probeVariant(system, { inputs }, limits));
   if (!showsInput(without, given)) return null;
   return (
     'The system has no `inputs`, so node.input is null, and the nodes send or decide that null. ' +
@@ -207,10 +229,10 @@ function findMissingInputs(system: System): string | null {
 const SLIGHTLY_FASTER = 1 - 1e-6;
 
 /** Finds a timer that fires at the moment when a message arrives, but ahead of it, if that changes what the nodes do. */
-function findTiedTimer(system: System, until: number | undefined): string | null {
+function findTiedTimer(system: System, limits: ProbeLimits): string | null {
   const { network } = system;
   if (network.delay.law !== 'constant') return null;
-  const usual = probeVariant(system, {}, until);
+  const usual = probeVariant(system, {}, limits);
   if (!usual?.finished) return null;
   const timer = usual.events.find(
     ({ kind, node, time, index }) =>
@@ -221,7 +243,7 @@ function findTiedTimer(system: System, until: number | undefined): string | null
   );
   if (timer === undefined) return null;
   const delay = constant(network.delay.delay * SLIGHTLY_FASTER);
-  const faster = probeVariant(system, { network: { ...network, delay } }, until);
+  const faster = probeVariant(system, { network: { ...network, delay } }, limits);
   if (!faster?.finished || serializeBehaviour(faster) === serializeBehaviour(usual)) return null;
   return `The timer '${timer.name}' is due just when a message arrives, and fires first. The nodes act differently if the message comes first, so the rates may depend on this tie. To wait for the message, make the timer longer.`;
 }
@@ -236,7 +258,10 @@ function serializeBehaviour({ messages, end }: Run): string {
 const SAFETY_NAME =
   /agree|safe|consisten|lineariz|valid|integrity|unanim|conflict|violat|split|wrong|mutex|exclusi|unique|atMost|never|^ic\d/i;
 
-function findConstantOutcomes(points: readonly SampledSystem[]): string | null {
+function findConstantOutcomes(
+  points: readonly SampledSystem[],
+  maxEvents: number | undefined,
+): string | null {
   const { system, sample } = points[0] as SampledSystem;
   if (!varies(points, 'loss') || points.some((point) => isFromExperiment(point.system))) return null;
   const constant = Object.entries(sample.outcomes).filter(
@@ -245,7 +270,7 @@ function findConstantOutcomes(points: readonly SampledSystem[]): string | null {
   );
   if (constant.length === 0) return null;
   // The sweep may cover only loss rates that the protocol always survives, or never.
-  const [reliable, silent] = [0, 1].map((loss) => probe(system, loss, sample.until));
+  const [reliable, silent] = [0, 1].map((loss) => probe(system, loss, { until: sample.until, maxEvents }));
   if (!reliable || !silent) return null;
   const warnings = constant.flatMap(([name, { rate }]) => {
     const value = rate === 1;

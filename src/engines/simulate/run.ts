@@ -11,6 +11,7 @@ import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { isHeapNearlyFull } from '../../util/heap.js';
 import { echoHandlers } from '../../util/mute-console.js';
 import { admitSystem } from '../admit-system.js';
+import { isRowLike, type ReplayableRow, replayRow } from '../compare/row-replays.js';
 import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { attachRun, listFailedEvents } from '../failed-run.js';
 import { resolveLimitOptions } from '../limit-options.js';
@@ -50,11 +51,15 @@ export interface RunOptions extends RunLimits {
  * Runs a system once and records every event and message. To repeat one trial of a sample, pass its `seed` and `trial`,
  * and for a sweep also its `point`. Times are in ms. A handler's `console.log` prints once for each event.
  *
+ * Given a row of `compare`, it replays one of the row's trials, with its inputs, losses, crashes and traitors: the first unsafe one
+ * if there is any, or else the first that failed, or else trial 0. The only option is then `trial`, which chooses another. The run's
+ * `outcomes` have `success`, `unsafe` and `undecided` as the row counted them.
+ *
  * All events stay in memory. Shorten a long run with `until` or `limits.events`, or use `sample`, which stores none.
  * Like every engine, it throws an error named `MemoryError` if states or messages fill the heap, or one of their arrays exceeds 1.5
  * million entries. What a handler allocates within one call is not watched.
  *
- * @throws ArgumentError if an option is unknown or out of range, or if the recorded events would exhaust Node's heap
+ * @throws ArgumentError if an option is unknown or out of range, if a row was loaded from a file, or if the recorded events would exhaust Node's heap
  * @throws ProtocolError if a handler breaks a rule; the error lists the steps that lead there
  * @example
  * // The third message is lost, so one general attacks alone.
@@ -63,8 +68,16 @@ export interface RunOptions extends RunLimits {
  * // A round takes 4 ms. At 2.5 ms the Begin messages are in flight, and no node has accepted yet.
  * const half = run(paxosRound({ nodes: 3, loss: 0 }), { until: 2.5 });
  * [half.stoppedAt, half.outcomes.success]   // [2.5, false]
+ *
+ * const [row] = compare(twoGenerals, { messages: 2, loss: 0.3 });
+ * run(row).outcomes.unsafe       // true: one general attacks alone
+ * run(row, { trial: 7 }).trial   // 7
  */
-export function run<Outcome extends string>(system: System<Outcome>, options: RunOptions = {}): Run<Outcome> {
+export function run<Outcome extends string>(
+  system: System<Outcome> | ReplayableRow,
+  options: RunOptions = {},
+): Run<Outcome> {
+  if (isRowLike(system)) return replayRow('run()', system, options) as Run<Outcome>;
   admitSystem('sample', system, 'run');
   const given = resolveLimitOptions(
     'run',
@@ -90,6 +103,8 @@ interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
   readonly until?: number;
   /** Whether the runner is called once. It then bypasses the cache for handlers that print, so that they print for every event. */
   readonly isSingleRun?: boolean;
+  /** Sees each recorded event, and returns true to cut the run off after it. */
+  readonly endsWith?: (event: RunEvent) => boolean;
 }
 
 /**
@@ -99,7 +114,7 @@ interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
 export function createRunner<Outcome extends string>(
   system: System<Outcome>,
   maxEvents: number,
-  { until = system.until ?? Infinity, randomTimer, isSingleRun = false }: RunnerOptions = {},
+  { until = system.until ?? Infinity, randomTimer, isSingleRun = false, endsWith }: RunnerOptions = {},
 ): (options: Omit<RunOptions, keyof RunLimits>) => Run<Outcome> {
   // While it caches, the simulation interns local states and events, so they can be keyed by identity.
   const known = new WeakMap<Local, Map<NodeEvent, LocalStep>>();
@@ -131,6 +146,9 @@ export function createRunner<Outcome extends string>(
       faces,
       randomTimer ?? (() => timers[timersSet++] ?? null),
     );
+    trace.onEvent = (event) => {
+      if (endsWith?.(event)) simulation.cutOff();
+    };
     const stream = createStream();
     trialStreams(seed, point)(trial, stream);
     const record = () => ({
@@ -200,6 +218,7 @@ class Trace implements TrialObserver {
   readonly messages: Writable<RunMessage>[] = [];
   /** The handlers that depend on key order; null as long as there are none. */
   keyOrder: Set<string> | null = null;
+  onEvent: (event: RunEvent) => void = () => {};
   readonly randomTimer: NonNullable<TrialObserver['randomTimer']>;
   private readonly steps: (node: number, before: Local, event: NodeEvent) => LocalStep;
   private readonly lose: ReadonlySet<number> | null;
@@ -244,7 +263,9 @@ class Trace implements TrialObserver {
         if (effect.action !== 'send' || effect.to !== node) this.sentBy.push(this.events.length);
       if (call.dependsOnKeyOrder) this.keyOrder = new Set(this.keyOrder).add(call.handler as string);
       const number = i === 0 ? arrived?.number : undefined;
-      this.events.push(toRunEvent(call, this.events.length, time, node, number));
+      const recorded = toRunEvent(call, this.events.length, time, node, number);
+      this.events.push(recorded);
+      this.onEvent(recorded);
     }
   }
 

@@ -18,6 +18,8 @@ import { areCountsEqual, type JobResult } from '../batches/worker-policy.js';
 import { silenceSteps } from '../silence-search.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
 import { warnInCell } from '../warn-in-cell.js';
+import { watchOuterVariables } from '../watch-outer-variables.js';
+import { AuditHistory } from './audited-simulation.js';
 import { warnOfSystem } from './check-setup.js';
 import { checkSystemSize } from './check-size.js';
 import {
@@ -125,11 +127,14 @@ export function* simulatePointSteps(
       return Math.max(0, counts.trials + remaining - range.trials);
     },
   });
+  const guard = points.length > 1 ? watchOuterVariables([], options) : null;
   const admitPoint = (point: number): void => {
     admitSystem('sample', systemAt(point));
     checkSystemSize(systemAt(point), options);
+    guard?.check(systemAt(point));
   };
   yield* progress.preparePoints(planStage(points, [], from, target), admitPoint, workers);
+  guard?.finish();
   const simulateStages = function* (count: SimulateRanges<Counts>): Generator<TrialsDone, Counts[]> {
     const sums: Counts[] = [];
     for (;;) {
@@ -165,9 +170,10 @@ export function createRangeSimulator(
   options: SampleOptions,
   checksAll = false,
 ): (range: TrialRange) => Counts {
+  const history = new AuditHistory();
   let cache: SimulationCache & { readonly point?: number } = {};
   return ({ point, from, trials }) => {
-    const current = cache.point === point ? cache : { point, checksAll };
+    const current = cache.point === point ? cache : { point, checksAll, history };
     // A simulation that throws stops in the middle of a trial, and must not be reused.
     cache = {};
     const counts = countOutcomes(systemAt(point), { ...options, point, from, trials }, current);
@@ -201,7 +207,7 @@ export function buildSample<Outcome extends string>(
     formatCutOffWarning(counts, resolveRunLimits(system, options).maxEvents, 'until: 1000'),
     precision === undefined ? null : formatPrecisionWarning(Object.values(outcomes), precision),
     fallbackWarning ?? null,
-    options.isInSweep ? null : warnOfSystem(system, until),
+    options.isInSweep ? null : warnOfSystem(system, { until, maxEvents: options.maxEvents }),
     options.isInSweep ? null : queueNotice(unproven),
   ].filter((text) => text !== null);
   const sample = {

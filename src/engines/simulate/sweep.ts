@@ -174,7 +174,15 @@ export function* sweepSteps<Outcome extends string>(
   const recall = (parameters: Parameters): System<Outcome> => systems.get(parameters) ?? build(parameters);
   const last = systemAt(of - 1);
   const warnings = [warning, randomness, ...warnOfGrid(build, grid, given, last)];
-  return buildSweep(recall, grid, last, combinations.map(recall), points, warnings.filter(Boolean).join(' '));
+  return buildSweep(
+    recall,
+    grid,
+    last,
+    combinations.map(recall),
+    points,
+    warnings.filter(Boolean).join(' '),
+    given.maxEvents,
+  );
 }
 
 const YIELD_INTERVAL_MS = 100;
@@ -195,10 +203,14 @@ export function buildSweep<Outcome extends string>(
   systems: readonly System<Outcome>[],
   points: readonly SweepPoint<Outcome>[],
   otherWarnings?: string,
+  maxEvents?: number,
 ): Sweep<Outcome> {
   const { seed, until } = (points[0] as SweepPoint<Outcome>).sample;
   const keyOrder = new Set(points.map(({ sample }) => extractKeyOrderWarning(sample.warning)));
-  const mistake = warnOfSweep(points.map((point, i) => ({ ...point, system: systems[i] as System })));
+  const mistake = warnOfSweep(
+    points.map((point, i) => ({ ...point, system: systems[i] as System })),
+    maxEvents,
+  );
   const notice = printNotice(points.flatMap(({ sample }) => findUnproven(sample)));
   const warning = [...keyOrder, otherWarnings, mistake, notice].filter(Boolean).join(' ');
   return {

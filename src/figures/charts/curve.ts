@@ -1,5 +1,4 @@
-import { VERDICTS } from '../../engines/compare/criterion.js';
-import { isComparison, MEASURES } from '../../engines/compare/rows.js';
+import { isComparison } from '../../engines/compare/rows.js';
 import type { Sweep } from '../../engines/simulate/sweep.js';
 import { listMeasures } from '../../sweep-files/tabulate-sweep.js';
 import {
@@ -22,7 +21,14 @@ import {
   type Style,
 } from '../core/options.js';
 import { fitRangeToFractions, isLabelledAsRate } from './check-units.js';
-import { areResults, nameParameter, readPoint, toSweep } from './comparison/comparison-sweep.js';
+import {
+  addEvidence,
+  areResults,
+  listResults,
+  nameParameter,
+  readPoint,
+  toSweep,
+} from './comparison/comparison-sweep.js';
 import type { PointRow } from './heat-map/cells.js';
 import type { Mark } from './line-chart/series.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
@@ -111,11 +117,12 @@ export function curve<R extends object = PointRow>(
   const given = { ...options, ...defaults } as CurveOptions<PointRow>;
   const fitted = fitUnits(tabulate(rows, given), style, given);
   const shares = fitted.table.isRate && (!options.failure || options.percent === true);
-  return plotTable(fitted.table, fitted.style, {
+  const figure = plotTable(fitted.table, fitted.style, {
     ...options,
     formulas: validateExact(options.exact),
     evaluateGuess: (_, series) => evaluateGuess(options.guess, series, shares),
   });
+  return addEvidence(figure, rows);
 }
 
 function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<PointRow>): Table {
@@ -142,7 +149,8 @@ function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<Po
     isComparison(rows) &&
     rows.every((row) => nameParameter(x) in readPoint(row)) &&
     new Set(rows.map((row) => readPoint(row)[nameParameter(x)])).size > 1 &&
-    (areResults(drawn, VERDICTS) || (drawn.length === 1 && areResults(drawn, MEASURES)));
+    (areResults(drawn, listResults(rows).outcomes) ||
+      (drawn.length === 1 && areResults(drawn, listResults(rows).measures)));
   return isSwept
     ? tabulateSweep(toSweep(rows, drawn, nameParameter(x)), nameParameter(x), names, options)
     : tabulateRows(rows, selection);

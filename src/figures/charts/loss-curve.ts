@@ -8,7 +8,7 @@ import { ArgumentError } from '../../util/errors.js';
 import type { AnySweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import { CHART_OPTIONS, type ChartOptions, type OptionTable, parseOptions } from '../core/options.js';
-import { chooseComparisonX, nameParameter, toSweep } from './comparison/comparison-sweep.js';
+import { addEvidence, chooseComparisonX, nameParameter, toSweep } from './comparison/comparison-sweep.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
 import { evaluatePointGuess, isGuessComplete } from './student-guess.js';
 import {
@@ -28,7 +28,7 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
   /**
    * The outcomes to plot. Default: all, but only the first with several sweeps or swept parameters, or with `failure`.
    * The caption then names the others, and a cell warns if their rates differ or there is a `level`. The rows of `compare` have
-   * 'success', which is their default, 'unsafe' and 'undecided'.
+   * 'success', which is their default, 'unsafe', 'undecided' and the system's own.
    */
   readonly outcomes?: Outcome | readonly Outcome[];
   /**
@@ -111,7 +111,7 @@ export function lossCurve<Outcome extends string>(
     | { readonly [label: string]: AnySweep },
   options: LossCurveOptions<Outcome> = {},
 ): Figure {
-  if (isComparison(swept)) return plotComparison(swept, options);
+  if (isComparison(swept)) return addEvidence(plotComparison(swept, options), swept);
   const datasets = parseDatasets(swept);
   const sweeps = datasets.map(({ sweep }) => sweep);
   const style = parseOptions(

@@ -2,6 +2,7 @@ import { checkArray, checkInteger, formatValue } from '../../util/argument-check
 import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { evidenceRows } from '../../util/result-display.js';
 import { createFigure } from '../core/create-figure.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart, Size } from '../core/figure-types.js';
@@ -21,6 +22,7 @@ import {
 import { findRecipe, type Plot, type Recipe } from '../core/redraw.js';
 import { annotateAbove, textWidth, wrapText } from '../core/text-layout.js';
 import { applyTheme, deepMerge, FONT_SIZE, isPlain, PAPER } from '../core/theme.js';
+import { addEvidence } from './comparison/comparison-sweep.js';
 import { findShareAbove, LEGEND_GAP, measureLegendRow } from './line-chart/layout.js';
 import { withoutGuess } from './student-guess.js';
 
@@ -69,7 +71,7 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     );
   }
   const parts = figures.map(withoutGuess);
-  return createFigure(
+  const whole = createFigure(
     {
       name: options.name ?? slugify(`${figures[0]?.name} panels`),
       alt: parts.map(({ alt }, i) => `${formatPanelLabel(i)} ${alt}`).join(' '),
@@ -81,6 +83,10 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
       sources: figures.flatMap(({ provenance }) => provenance?.sources ?? []),
     },
     { style, draw: (current) => drawPanels(recipes, columns, current), resizable: fixed < 0 },
+  );
+  return addEvidence(
+    whole,
+    figures.flatMap((figure) => evidenceRows.get(figure) ?? []),
   );
 }
 

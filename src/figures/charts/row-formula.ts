@@ -1,12 +1,19 @@
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
-import { isMeasured, type Measured } from '../../stats/histogram.js';
+import { type Distributed, isMeasured, type Measured } from '../../stats/histogram.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { formatAxisName, isShare } from '../core/format-text.js';
 
 /** A row as a formula receives it: each estimate is replaced by its rate. */
-export type Plain<R> = { readonly [column in keyof R]: R[column] extends Estimate ? number : R[column] };
+export type Plain<R> = {
+  // The type of a system's own column in the rows of `compare` leaves open whether it is an estimate or a measure.
+  readonly [column in keyof R]: R[column] extends Estimate
+    ? R[column] extends Measured
+      ? number & Distributed
+      : number
+    : R[column];
+};
 
 /** The name of a column. Any string compiles, because a row that spreads the parameters of a sweep loses their names. */
 export type Column<R> = (keyof R & string) | (string & {});

@@ -75,7 +75,11 @@ type Fate = 'lost' | 'dropped' | 'forged' | 'duplicated';
 /** A message without `lostAt` was lost when it was sent. */
 function* listFates({ sent, sentBy, duplicatedAt, lost, lostAt, arrived, receivedBy }: RunMessage) {
   if (duplicatedAt !== undefined) yield { fate: 'duplicated', time: duplicatedAt, order: Infinity } as const;
-  else if (sentBy === null) yield { fate: 'forged', time: sent, order: Infinity } as const;
+  else if (sentBy === null) {
+    // In a timed run, a traitor's message arrives at once, and must be told before its arrival.
+    const order = arrived === sent && receivedBy !== null ? receivedBy - 0.25 : Infinity;
+    yield { fate: 'forged', time: sent, order } as const;
+  }
   if (lost)
     yield {
       fate: 'lost',

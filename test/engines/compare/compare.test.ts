@@ -20,6 +20,7 @@ import {
   paxosRound,
   phaseKing,
   phaseKingNode,
+  range,
   referencePaxos,
   silent,
   snapshot,
@@ -29,10 +30,11 @@ import {
   twoGenerals,
   uniform,
 } from '../../../src/index.js';
-import { announce, beacon, captureWarnings, expectRate, listener } from './protocols.js';
+import { announce, beacon, captureWarnings, expectRate, listener, voter } from './protocols.js';
 
 describe('rates', () => {
   test('every row has the same columns, in the order of the protocols and the grid', () => {
+    captureWarnings();
     const rows = compare(
       { Paxos: paxos, Mine: announce() },
       { loss: [0.1, 0], nodes: 3, rounds: [1, 2] },
@@ -309,14 +311,32 @@ describe('cost', () => {
 test('a comparison that would take hours says so before it has made any progress', () => {
   const read = captureWarnings();
   for (const { done } of compareSteps(paxos, { loss: 0.3 }, { trials: 1e11 })) if (done > 0) break;
-  expect(read()).toMatch(/may take many minutes/);
+  expect(read()).toMatch(/will take about [\d,]+ (hours|days|years)/);
+});
+
+test('a huge grid states its cost long before all of its points are built', () => {
+  const read = captureWarnings();
+  let builds = 0;
+  const build = ({ nodes }: { nodes: number }) => {
+    builds++;
+    return paxos({ nodes });
+  };
+  const grid = { nodes: range(3, 102, 1), loss: range(0, 0.999, 0.001) };
+  for (const { secondsLeft } of compareSteps(build, grid, { trials: 1e6 })) if (secondsLeft) break;
+  expect(builds).toBeLessThan(50_000);
+  expect(read()).toMatch(/will take about [\d,]+ (hours|days|years)/);
+});
+
+test('a system whose first messages exceed the limit of events is refused', () => {
+  const vote = system({ nodes: 1_000, role: voter, inputs: Array(1_000).fill(1) });
+  expect(() => compare(vote, { loss: 0.1 })).toThrow(/1,000 nodes.*limits\.events/);
 });
 
 test("a protocol's rows do not depend on the others in the call", () => {
   const read = captureWarnings();
   const mine = system({ nodes: 4, role: phaseKingNode(0, 2), inputs: [0, 0, 0, 0] });
   expect(compare({ mine, oralMessages }, { loss: 1 })[0]).toEqual(compare({ mine }, { loss: 1 })[0]);
-  expect(read()).toContain('To treat them alike');
+  expect(read()).toContain('the inputs differ (mine: all 0; oralMessages: the worst found');
 });
 
 test('inputs that the grid chooses are kept', () => {
@@ -340,12 +360,14 @@ test("a protocol that keeps another size than the grid's is pointed out", () => 
   const read = captureWarnings();
   compare({ paxos, referencePaxos, sized: () => paxos({ nodes: 9 }) }, { nodes: 9 }, { trials: 1 });
   // Two leaders and three acceptors.
-  expect(read()).toMatch(/^Warning: referencePaxos: .*has 5 nodes[^\n]*$/);
+  expect(read()).toMatch(/^Warning: .*referencePaxos has 5 nodes where its label says 9[^\n]*$/);
 });
 
 test('a single input and an unread delay are pointed out', () => {
   const read = captureWarnings();
   const mine = announce({ inputs: ['retreat', null, null] });
   compare({ mine, paxos }, { nodes: 3, traitors: 0, delay: 'constant:5' }, { limits: { steps: 100 } });
-  expect(read()).toMatch(/mine: The only input is "retreat".*\n.*mine: .*does not read `delay`/);
+  expect(read()).toMatch(
+    /mine: The only input is "retreat".*\n.*mine has delays of 1 ms where its label says constant:5/,
+  );
 });

@@ -1,6 +1,14 @@
 /** Protocols as students write them, and a check of sampled rates. */
 import { expect, onTestFinished, vi } from 'vitest';
-import { type Estimate, machine, type SystemOptions, system } from '../../../src/index.js';
+import {
+  type Context,
+  type End,
+  type Estimate,
+  machine,
+  type SystemOptions,
+  system,
+  uniform,
+} from '../../../src/index.js';
 
 /** Node 0 announces its input, and every node decides what it hears. */
 export const listener = machine<object, { type: 'Announce'; bit: number }, number>({
@@ -34,6 +42,105 @@ export const announce =
   (options: Partial<SystemOptions<string, unknown>> = {}) =>
   ({ nodes }: { nodes: number }) =>
     system({ nodes, role: listener, inputs: Array(nodes).fill(1), ...options });
+
+type Vote = { type: 'Report' | 'Propose'; round: number; bit: number };
+type Voter = { round: number; phase: string; inbox: Vote[] };
+
+function beginRound(me: Voter, node: Context<Vote, number>, bit: number) {
+  me.round += 1;
+  me.phase = 'Report';
+  node.toEveryone({ type: 'Report', round: me.round, bit });
+}
+
+function hearVote(me: Voter, vote: Vote, _from: number, node: Context<Vote, number>) {
+  me.inbox.push(vote);
+  const tolerated = Math.floor((node.nodes - 1) / 2);
+  const quorum = node.nodes - tolerated;
+  const votes = me.inbox
+    .filter(({ round, type }) => round === me.round && type === me.phase)
+    .slice(0, quorum);
+  if (votes.length < quorum) return;
+  const count = (bit: number) => votes.filter((one) => one.bit === bit).length;
+  if (me.phase === 'Report') {
+    me.phase = 'Propose';
+    const bit = [0, 1].find((one) => count(one) > node.nodes / 2) ?? -1;
+    node.toEveryone({ type: 'Propose', round: me.round, bit });
+    return;
+  }
+  const bit = [0, 1].find((one) => count(one) > 0);
+  if (bit === undefined) {
+    me.phase = 'coin';
+    node.flip('coin', 0.5);
+    return;
+  }
+  if (count(bit) > tolerated) node.decide(bit);
+  beginRound(me, node, bit);
+}
+
+/** Ben-Or as in a textbook: a node goes on voting after it has decided, and keeps every vote. */
+export const textbookBenOr = (options: Partial<SystemOptions<string, unknown>> = {}) =>
+  system({
+    nodes: 3,
+    role: machine<Voter, Vote, number>({
+      state: () => ({ round: 0, phase: 'Report', inbox: [] }),
+      start: (me, node) => beginRound(me, node, node.input),
+      on: { Report: hearVote, Propose: hearVote },
+      toss: { coin: (me, face, node) => beginRound(me, node, face) },
+    }),
+    inputs: [1, 0, 1],
+    network: { delay: uniform(1, 2) },
+    ...options,
+  });
+
+/** Two-phase commit. With `timeout`, a participant that has heard no result by then aborts, which is unsafe. */
+export const twoPhaseCommit = (outcomes: SystemOptions<string, unknown>['outcomes'] = {}, timeout?: number) =>
+  system({
+    nodes: 4,
+    role: machine<{ votes: number; done: boolean }, { type: 'Yes' } | { type: 'Result'; value: string }>({
+      state: () => ({ votes: 0, done: false }),
+      start(_, node) {
+        if (node.id === 0) node.setTimer('count', 2);
+        else node.send(0, { type: 'Yes' });
+        if (timeout !== undefined && node.id > 0) node.setTimer('giveUp', timeout);
+      },
+      on: {
+        Yes(me) {
+          me.votes++;
+        },
+        Result(me, { value }, _, node) {
+          if (!me.done) node.decide(value);
+          me.done = true;
+        },
+      },
+      timer: {
+        count: (me, node) => node.toEveryone({ type: 'Result', value: me.votes === 3 ? 'commit' : 'abort' }),
+        giveUp(me, node) {
+          if (!me.done) node.decide('abort');
+          me.done = true;
+        },
+      },
+    }),
+    outcomes,
+  });
+
+export const someCommit = ({ nodes }: End) => nodes.some(({ decided }) => decided === 'commit');
+export const allCommit = ({ nodes }: End) =>
+  nodes.every(({ crashed, decided }) => crashed || decided === 'commit');
+
+/** Every node votes once, and decides the majority of all nodes. */
+export const voter = machine<{ ones: number[] }, { type: 'Vote'; bit: number }, number>({
+  state: () => ({ ones: [] }),
+  start(_, node) {
+    node.toEveryone({ type: 'Vote', bit: node.input });
+    node.setTimer('count', 2);
+  },
+  on: {
+    Vote(me, { bit }, from) {
+      if (bit === 1 && !me.ones.includes(from)) me.ones.push(from);
+    },
+  },
+  timer: { count: (me, node) => node.decide(me.ones.length > node.nodes / 2 ? 1 : 0) },
+});
 
 /** Allows four standard errors, and none for a certain result. */
 export function expectRate({ rate, trials }: Estimate, probability: number) {

@@ -66,7 +66,7 @@ describe('a swept parameter', () => {
     expect(warn(({ loss }) => ({ network: { loss } }), { nodes: [3, 5], loss })).toContain(
       'nodes stays at 3',
     );
-    expect(warn(() => ({}), { delay: [1, 2] })).toContain('network: { delay: constant(delay) }');
+    expect(warn(() => ({}), { delay: [1, 2] })).toContain('network: { delay }');
     expect(sweep(() => paxosRound({ nodes: 3 }), { loss }, trials).warning).toContain('for the experiment');
   });
 

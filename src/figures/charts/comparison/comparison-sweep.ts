@@ -2,18 +2,32 @@
 
 import { VERDICTS } from '../../../engines/compare/criterion.js';
 import { FAULTS } from '../../../engines/compare/options.js';
-import { type ComparisonResult, MEASURES, rowDetails } from '../../../engines/compare/rows.js';
+import {
+  type ComparisonResult,
+  countUnfinished,
+  listRowDetails,
+  MEASURES,
+  rowDetails,
+} from '../../../engines/compare/rows.js';
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
 import type { Parameters, System } from '../../../model/system.js';
+import { isEstimate } from '../../../stats/confidence-interval.js';
+import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
+import { attachEvidence } from '../../../util/result-display.js';
 import { formatSettings } from '../../core/format-text.js';
 import { describeMethod } from './describe-method.js';
 
 export interface ComparisonSweep extends Sweep {
   /** What success means, and how the faults were applied. */
   readonly method: string;
+}
+
+/** Lets a cell show what was run below a figure, if its rows come from `compare`. */
+export function addEvidence<Shown extends object>(figure: Shown, rows: unknown): Shown {
+  return Array.isArray(rows) && listRowDetails(rows).length > 0 ? attachEvidence(figure, [...rows]) : figure;
 }
 
 /** A sweep keeps its parameters apart from its results, so only `protocol` can still clash. */
@@ -48,11 +62,21 @@ export function chooseComparisonX(rows: readonly ComparisonResult[]): string | u
     : names.sort((a, b) => countValues(points, a) - countValues(points, b)).at(-1);
 }
 
-/** Whether all these names are results of `compare`. */
-export const areResults = (
-  names: readonly unknown[],
-  results: readonly string[] = [...VERDICTS, ...MEASURES],
-): boolean => names.every((name) => results.includes(name as string));
+/** Lists the columns that `compare` has measured, of the rates and of the measures. */
+export function listResults(rows: readonly ComparisonResult[]): { outcomes: string[]; measures: string[] } {
+  const list = (isKind: (value: unknown) => boolean): string[] =>
+    rows.flatMap((row) =>
+      Object.entries(row).flatMap(([name, value]) => (isKind(value) && rowDetails.has(value) ? name : [])),
+    );
+  return {
+    outcomes: distinct([...VERDICTS, ...list(isEstimate)]),
+    measures: distinct([...MEASURES, ...list(isMeasured)]),
+  };
+}
+
+/** Whether all these names are among the results. */
+export const areResults = (names: readonly unknown[], results: readonly string[]): boolean =>
+  names.every((name) => results.includes(name as string));
 
 /**
  * @param drawn the results that the figure shows
@@ -60,10 +84,20 @@ export const areResults = (
  * @throws ArgumentError if two rows, from different calls, have the same protocol and parameters
  */
 export function toSweep(
-  rows: readonly ComparisonResult[],
+  given: readonly ComparisonResult[],
   drawn: readonly unknown[] = ['success'],
   x?: string,
 ): ComparisonSweep {
+  // A protocol has only its own outcomes and measures.
+  const isDrawn = (row: ComparisonResult): boolean =>
+    drawn.some((name) => typeof name !== 'string' || name in row);
+  const rows = given.some(isDrawn) ? given.filter(isDrawn) : given;
+  const omitted =
+    rows === given ? [] : distinct(given.filter((row) => !isDrawn(row)).map(({ protocol }) => protocol));
+  const omission =
+    omitted.length > 0
+      ? ` Rows of ${formatList(omitted)} have no ${drawn.join(' or ')}, and are left out.`
+      : '';
   const named = rows.map(readPoint);
   // Among the rows of several calls, a fault that one call does not name is absent.
   const faults = listNames(named).filter((name) => FAULTS.includes(name));
@@ -85,6 +119,7 @@ export function toSweep(
     throw new ArgumentError(
       `No row has a mean of \`${empty}\`, because runs were cut off${empty === 'time' ? ', or none succeeded with a decision' : ''}. Look at table(rows), and at the warnings of compare().`,
     );
+  const { outcomes, measures } = listResults(rows);
   const names = listNames(all);
   const varied = names.filter((name) => countValues(all, name) > 1);
 
@@ -117,11 +152,11 @@ export function toSweep(
   return {
     name: formatList(distinct(rows.map(({ protocol }) => protocol))),
     varied,
-    outcomes: VERDICTS,
-    points: kept.map(({ row, parameters }) => toPoint(row, parameters)),
+    outcomes,
+    points: kept.map(({ row, parameters }) => toPoint(row, parameters, measures)),
     trials: Math.max(...distinct(rows.map(({ success }) => success.trials))),
     seed: seeds.length === 1 ? (seeds[0] as number | string) : formatList(seeds.map(String)),
-    method: describeMethod(rows, drawn),
+    method: describeMethod(rows, drawn) + omission,
     systemAt: (parameters) => findDetails(parameters)?.solvable as System,
     exactAt(parameters) {
       const details = findDetails(parameters) ?? findDetails(parameters, x);
@@ -131,14 +166,17 @@ export function toSweep(
   };
 }
 
-function toPoint(row: ComparisonResult, parameters: Parameters): SweepPoint {
+function toPoint(row: ComparisonResult, parameters: Parameters, measures: readonly string[]): SweepPoint {
   const details = rowDetails.get(row.success);
   const success = details?.closedForm?.({});
   const sample = {
     ...row,
     trials: row.success.trials,
-    measured: { messages: row.messages, time: row.time },
-    unfinished: details?.unfinished ?? 0,
+    measured: Object.fromEntries(Object.entries(row).filter(([name]) => measures.includes(name))) as Record<
+      string,
+      Measured
+    >,
+    unfinished: details ? countUnfinished(details.totals) : 0,
   };
   return {
     parameters,

@@ -1,11 +1,8 @@
 /* The sentences of a caption that say how `compare` measured its rows. */
-import {
-  type ComparisonResult,
-  MEASURES,
-  type RowDetails,
-  rowDetails,
-} from '../../../engines/compare/rows.js';
-import { type Delay, serializeDelay } from '../../../model/network.js';
+import { describeDifferences, findDifferences } from '../../../engines/compare/differences.js';
+import { describeDelay } from '../../../engines/compare/facts.js';
+import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
+import { serializeDelay } from '../../../model/network.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import {
@@ -30,11 +27,12 @@ const RESULT_TEXTS = {
 };
 
 /** @param drawn the results that the figure shows */
-export function describeMethod(rows: readonly ComparisonResult[], drawn: readonly unknown[]): string {
-  const protocols = [...groupBy(rows, ({ protocol }) => protocol)]
-    .map(([label, own]) => ({ label, details: own.flatMap(({ success }) => rowDetails.get(success) ?? []) }))
-    .filter(({ details }) => details.length > 0);
-  const all = protocols.flatMap(({ details }) => details);
+export function describeMethod(rows: readonly object[], drawn: readonly unknown[]): string {
+  const all = listRowDetails(rows);
+  const protocols = Array.from(
+    groupBy(all, ({ label }) => label),
+    ([label, details]) => ({ label, details }),
+  );
 
   /** States each fact once, and names its protocols unless it holds for all. */
   const state = (describe: (details: readonly RowDetails[]) => string): string[] =>
@@ -53,6 +51,8 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
   return [
     ...Object.entries(RESULT_TEXTS).flatMap(([name, text]) => (drawn.includes(name) ? text : [])),
     ...(drawn.every((name) => name === 'messages') ? [] : state(describeSuccess)),
+    ...(drawn.some((name) => typeof name !== 'string' || name === 'messages') ? state(describeCounting) : []),
+    ...(drawn.includes('unsafe') ? state(describeHarm) : []),
     ...state(describeConfiguration),
     strategies.length > 0 &&
       `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
@@ -61,6 +61,7 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
       'The traitors aim at failure, so other attacks may cost more.',
     ...state(describeInputs),
     ...state(describeCrashes),
+    describeDifferences(findDifferences(all)),
   ]
     .filter(Boolean)
     .join(' ');
@@ -68,6 +69,24 @@ export function describeMethod(rows: readonly ComparisonResult[], drawn: readonl
 
 const describeSuccess = (details: readonly RowDetails[]): string =>
   `success means that ${distinct(details.map(({ setup }) => setup.criterion.description)).join(', or ')}`;
+
+export function describeCounting(details: readonly RowDetails[]): string {
+  const endless = details.filter(({ totals }) => totals.horizon !== null);
+  if (endless.length === 0) return '';
+  return endless.length < details.length
+    ? 'at the points where it never falls silent, messages are counted until success'
+    : 'it never falls silent, so messages are counted until success';
+}
+
+export function describeHarm(details: readonly RowDetails[]): string {
+  const { system, criterion } = (details[0] as RowDetails).setup;
+  if (criterion.source !== 'outcome' && criterion.source !== 'consensus') return '';
+  if ('unsafe' in system.outcomes) return 'a run is unsafe if the system’s own outcomes.unsafe says so';
+  if (criterion.source === 'consensus') return '';
+  return criterion.allowsDisagreement
+    ? 'nodes decide different values even without faults, so a run is unsafe only if a node changes its decision'
+    : 'a run is unsafe if it has two different decisions';
+}
 
 function describeInputs(details: readonly RowDetails[]): string {
   const setups = details.map(({ setup }) => setup);
@@ -130,7 +149,7 @@ function describeConfiguration(details: readonly RowDetails[]): string {
         strategy === 'strongest' &&
         `${setup.timing.replace('partial', 'partially synchronous')} timing`,
     ),
-    list(({ isScheduled }) => isScheduled && 'with an attack that chooses the delays'),
+    list(({ scenario }) => scenario.kind === 'schedule' && 'with an attack that chooses the delays'),
     describeDepth(details),
     list(
       ({
@@ -143,14 +162,7 @@ function describeConfiguration(details: readonly RowDetails[]): string {
         network.loss !== 0 &&
         (typeof network.loss === 'number' ? formatSetting('loss', network.loss) : 'loss by link'),
     ),
-    list(({ point, ignored, setup: { system } }) => {
-      const delay = serializeDelay(system.network.delay);
-      return (
-        (!('delay' in point) || ignored.includes('delay')) &&
-        delay !== 'constant:1' &&
-        describeDelay(system.network.delay)
-      );
-    }),
+    describeDelays(details),
     list(
       ({ setup: { system } }) =>
         Object.keys(system.faults.byzantine).length > 0 && 'with traitors of its own',
@@ -180,15 +192,13 @@ function describeDepth(details: readonly RowDetails[]): string {
   return `built for ${formatList(parts)}`;
 }
 
-function describeDelay(delay: Delay): string {
-  switch (delay.law) {
-    case 'constant':
-      return `delays of ${delay.delay} ms`;
-    case 'uniform':
-      return `delays of ${delay.low} to ${delay.high} ms`;
-    case 'exponential':
-      return `exponential delays with a mean of ${delay.mean} ms`;
-    case 'pareto':
-      return `Pareto delays of at least ${delay.least} ms`;
-  }
+/** Lists all delays, unless the grid shows them, or all are the default. */
+function describeDelays(details: readonly RowDetails[]): string {
+  const isLabelled = ({ point, ignored, setup }: RowDetails): boolean =>
+    !ignored.includes('delay') &&
+    (typeof point.delay === 'string' ||
+      serializeDelay(setup.system.network.delay) === `constant:${point.delay}`);
+  const texts = distinct(details.map(({ setup }) => describeDelay(setup.system.network.delay)));
+  if (details.every(isLabelled) || texts.join() === '1 ms') return '';
+  return `delays of ${formatList(texts)}`;
 }

@@ -31,7 +31,7 @@ import { describeRowSources, describeSweepSource } from '../../core/provenance.j
 import { isPlain } from '../../core/theme.js';
 import { formatFigureNotice, formatWarning } from '../captions.js';
 import { fitRangeToFractions, isLabelledAsRate, warnOfPercentages } from '../check-units.js';
-import { areResults, toSweep } from '../comparison/comparison-sweep.js';
+import { addEvidence, areResults, listResults, toSweep } from '../comparison/comparison-sweep.js';
 import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
 import { type Column, type Drawn, isKnownRate, nameQuantity, readQuantity } from '../row-formula.js';
@@ -122,11 +122,15 @@ export function heatMap(
     if (override !== undefined) refuseLayout('heatMap', `${axis}.${override}`);
   }
   const { value = 'success' } = options;
-  if (isComparison(given) && (typeof value === 'function' || areResults([value]))) {
+  if (
+    isComparison(given) &&
+    (typeof value === 'function' || areResults([value], Object.values(listResults(given)).flat()))
+  ) {
     const swept = toSweep(given, [value]);
-    return heatMap(swept, { ...options, value });
+    return addEvidence(heatMap(swept, { ...options, value }), given);
   }
-  if (Array.isArray(given)) return plotRows(given, options as HeatMapOptions<PointRow>, style);
+  if (Array.isArray(given))
+    return addEvidence(plotRows(given, options as HeatMapOptions<PointRow>, style), given);
   if (!isPlain(given))
     throw new ArgumentError(
       `heatMap takes a sweep or an array of rows, but was given ${formatValue(given)}.`,

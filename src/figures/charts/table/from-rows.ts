@@ -1,5 +1,5 @@
 /* Converts a user's rows to the table of a line chart. */
-import { isComparison } from '../../../engines/compare/rows.js';
+import { isComparison, listRowDetails } from '../../../engines/compare/rows.js';
 import { findHiddenFailures, markRow, removeNotice } from '../../../engines/unproven-results.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
@@ -77,7 +77,9 @@ export function tabulateRows(rows: readonly PointRow[], { x, drawn, failure }: S
       values.flat().some((value) => value !== null && typeof value === 'object')
         ? describeSampling(rows, sources)
         : '',
-    remarks: formatCutoffNote(rows) + (isComparison(rows) ? ` ${describeMethod(rows, drawn)}` : ''),
+    remarks:
+      formatCutoffNote(rows) +
+      (isComparison(rows) || listRowDetails(rows).length > 0 ? ` ${describeMethod(rows, drawn)}` : ''),
     name: slugify(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
     rows: rows.map((row, i) =>
       markRow(
@@ -121,7 +123,7 @@ function formatTitle(
     const title = formatAxisTitle(first, values.some(isMeasured));
     return values.some(isMeasured) && !/^mean/i.test(title) ? `Mean ${stripTitle(title)}` : title;
   }
-  const name = (labels[0] as string).replace(/\.(mean|rate)\b/g, '').replace(/\.p95\b/g, ' p95');
+  const name = (labels[0] as string).replace(/\.(mean|rate)\b/g, '').replace(/\.(p95|median)\b/g, ' $1');
   return `${capitalize(name)}${isRate ? ' (%)' : ''}`;
 }
 

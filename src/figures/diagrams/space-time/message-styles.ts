@@ -1,3 +1,4 @@
+import { replayRecords } from '../../../engines/compare/replay-trial.js';
 import type { Run, RunMessage } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/value.js';
 import { checkArray, checkChoice, checkInteger, formatValue } from '../../../util/argument-checks.js';
@@ -186,10 +187,11 @@ export function chooseEmphasis(
   const mode = checkChoice('undelivered', undelivered ?? fallback, ['show', 'faint', 'hide']);
   // A traitor that a search controls runs no handlers, so what it receives has no visible effect.
   const controlled = new Set(messages.filter(({ sentBy }) => sentBy === null).map(({ from }) => from));
+  const isAttack = times !== undefined || replayRecords.has(run.events);
   const recedes = (one: RunMessage) =>
     highlighted.size > 0
       ? !highlighted.has(one)
-      : controlled.has(one.to) || (times !== undefined && byzantine.includes(one.to));
+      : controlled.has(one.to) || (isAttack && byzantine.includes(one.to));
   const late = messages.filter(
     (one) => times && !one.lost && !byzantine.includes(one.to) && missesTimeout(run, times, one),
   );

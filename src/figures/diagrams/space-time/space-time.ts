@@ -1,3 +1,5 @@
+import { replayRecords } from '../../../engines/compare/replay-trial.js';
+import { isRowLike, type ReplayableRow, replayRow } from '../../../engines/compare/row-replays.js';
 import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/value.js';
@@ -17,6 +19,7 @@ import {
   listLabelFormats,
   omitSignatures,
 } from '../../narration/message-labels.js';
+import { isLieOrLoss } from '../../narration/tell-trial.js';
 import { createDiagram } from '../create-diagram.js';
 import { isExplored } from '../time-axis.js';
 import { type ArrangedRow, arrangeRow, type Subject } from './arrange-row.js';
@@ -67,6 +70,8 @@ const MAX_DRAWN = 20_000;
  * An attack that `fuzz` or `tolerance` has found is drawn with the rounds and the simulated times of its story, and
  * messages that miss a timeout are marked as late.
  *
+ * A row of `compare` stands for the trial that `run` replays of it. Its lies and losses are highlighted.
+ *
  * A cut is a line from top to bottom. Without times, it passes midway between each node's last event before
  * the cut and its first one after it. Messages in flight at the cut are highlighted with a band. A cut is
  * inconsistent if a message is received before it but sent after it; the cut is then dashed, red and
@@ -82,7 +87,8 @@ const MAX_DRAWN = 20_000;
  * // With a cut after three events of A and two of B.
  * show(spaceTime(lastIsLost, { cuts: { late: [3, 2] } }));
  */
-export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
+export function spaceTime(run: Run | ReplayableRow, options: SpaceTimeOptions = {}): Figure {
+  if (isRowLike(run)) return spaceTime(replayRow('spaceTime()', run), options);
   checkRun('spaceTime', run);
   const style = parseOptions('spaceTime', options, SPACE_TIME_OPTIONS);
   const whole = renameValues(orderSteps(run, options.orderBy), options.values);
@@ -98,7 +104,13 @@ export function spaceTime(run: Run, options: SpaceTimeOptions = {}): Figure {
   );
   const partitions = listPartitions(run, options.partitions);
   const cuts = analyseCuts(whole, options.cuts ?? {});
-  const emphasis = chooseEmphasis(whole, options, times);
+  const emphasis = chooseEmphasis(
+    whole,
+    replayRecords.has(run.events)
+      ? { highlight: (message) => isLieOrLoss(run, message), ...options }
+      : options,
+    times,
+  );
   const visible = { ...whole, messages: whole.messages.filter((message) => !emphasis.hidden.has(message)) };
   const arrows = buildArrows(visible, partitions);
   const window = selectWindow(visible, arrows, options.from, options.to);

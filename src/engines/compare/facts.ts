@@ -1,0 +1,163 @@
+/* Says what was run for a row. The facts are read from its system and its trials, and not from the grid. */
+import type { Crash } from '../../model/faults.js';
+import { type Delay, serializeDelay } from '../../model/network.js';
+import type { System } from '../../model/system.js';
+import type { Value } from '../../model/value.js';
+import { distinct, groupBy } from '../../util/collections.js';
+import { formatList } from '../../util/format-text.js';
+import { specifications } from '../specification.js';
+import { isDownThroughout, listStoppingNodes } from './build-system.js';
+import type { RowDetails } from './rows.js';
+
+export const FACTS = ['nodes', 'inputs', 'delays', 'network', 'faulty nodes', 'success'] as const;
+export type FactName = (typeof FACTS)[number];
+
+export interface Fact {
+  readonly text: string;
+  /** Two protocols with the same key were treated alike. */
+  readonly key: string;
+}
+
+/** The key of inputs that `compare` has chosen. */
+export const WORST_INPUTS = 'worst';
+
+export function listFacts(row: RowDetails): Record<FactName, Fact> {
+  const { system, criterion } = row.setup;
+  const plain = (text: string): Fact => ({ text, key: text });
+  const deadline = system.until === undefined ? '' : `, judged at ${system.until} ms`;
+  return {
+    nodes: plain(String(system.nodes)),
+    inputs: describeInputs(row),
+    delays: { text: describeDelay(system.network.delay), key: serializeDelay(system.network.delay) },
+    network: plain(describeNetwork(row)),
+    'faulty nodes': describeFaultyNodes(row),
+    success: plain(criterion.description + deadline),
+  };
+}
+
+/** Who has an input. This follows from the problem: every node in consensus, and only the sender in a broadcast. */
+export function findInputHolders({ inputs, outcomes }: System): 'none' | 'one' | 'several' {
+  if (specifications.get(outcomes)?.tossesInputs) return 'several';
+  const count = inputs.filter((input) => input !== null).length;
+  return count === 0 ? 'none' : count === 1 ? 'one' : 'several';
+}
+
+const MAX_LISTED = 8;
+const MAX_VALUE_LENGTH = 20;
+
+export function formatInput(value: Value): string {
+  const text = typeof value === 'string' ? `'${value}'` : JSON.stringify(value);
+  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
+}
+
+const abridge = (texts: readonly string[]): string =>
+  (texts.length > MAX_LISTED ? [...texts.slice(0, MAX_LISTED - 2), '…'] : texts).join(', ');
+
+/** Lists the inputs of a run, such as 'all 1', '1 at node 0' or '[0, 1, 1]'. */
+export function formatInputs(inputs: readonly Value[]): string {
+  const holders = [...inputs.keys()].filter((node) => inputs[node] !== null);
+  const [first] = holders;
+  if (first === undefined) return 'none';
+  const texts = inputs.map(formatInput);
+  if (holders.length === 1) return `${texts[first]} at node ${first}`;
+  return new Set(inputs.map((input) => JSON.stringify(input))).size === 1
+    ? `all ${texts[0]}`
+    : `[${abridge(texts)}]`;
+}
+
+function describeInputs({ setup: { system, values }, totals }: RowDetails): Fact {
+  if (specifications.get(system.outcomes)?.tossesInputs) return { text: 'random bits', key: 'random' };
+  if (values !== null && values.length > 1)
+    return {
+      text: `the worst found among ${values.length === 2 ? formatList(values.map(formatInput)) : abridge(values.map(formatInput))}`,
+      key: WORST_INPUTS,
+    };
+  const inputs = totals.cast?.inputs ?? system.inputs;
+  // Only bits can be told from a protocol's default. Of other values, it matters only which are equal.
+  const texts = inputs.flatMap((input) => (input === null ? [] : JSON.stringify(input)));
+  const kinds = distinct(texts);
+  const areBits = kinds.every((text) => text === '0' || text === '1');
+  const key =
+    kinds.length === texts.length
+      ? 'all different'
+      : texts.map((text) => (areBits ? Number(text) : 1 - kinds.indexOf(text))).join();
+  return { text: formatInputs(inputs), key: kinds.length === 1 && texts.length > 1 ? `all ${key[0]}` : key };
+}
+
+export function describeDelay(delay: Delay): string {
+  switch (delay.law) {
+    case 'constant':
+      return `${delay.delay} ms`;
+    case 'uniform':
+      return `${delay.low} to ${delay.high} ms`;
+    case 'exponential':
+      return `${delay.mean} ms on average (exponential)`;
+    case 'pareto':
+      return `at least ${delay.least} ms (Pareto)`;
+  }
+}
+
+export const formatChance = (chance: number): string => `${Number((100 * chance).toPrecision(6))}%`;
+
+/** Lists the faults of the network, apart from the grid's loss. Empty if there are none. */
+function describeNetwork({ point, setup }: RowDetails): string {
+  const { loss, duplication, lifetime, partitions } = setup.system.network;
+  return [
+    typeof loss !== 'number' && 'loss by link',
+    typeof loss === 'number' && loss !== (point.loss ?? 0) && `loss ${formatChance(loss)}`,
+    duplication > 0 && `duplication ${formatChance(duplication)}`,
+    lifetime < Infinity && `a lifetime of ${lifetime} ms`,
+    ...partitions.map(
+      ({ from, until }) => `a partition from ${from} ms${until < Infinity ? ` to ${until} ms` : ''}`,
+    ),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+export function formatNodes(nodes: readonly number[]): string {
+  const [first = 0] = nodes;
+  if (nodes.length > 2 && nodes.every((node, i) => node === first + i))
+    return `nodes ${first} to ${nodes.at(-1)}`;
+  const ids = nodes.map(String);
+  return `node${nodes.length > 1 ? 's' : ''} ${nodes.length > MAX_LISTED ? abridge(ids) : formatList(ids)}`;
+}
+
+function describeCrash(crash: Crash): string {
+  if (isDownThroughout(crash)) return 'down from the start';
+  const { chance = 1, recoverAfter } = crash;
+  return [
+    'at' in crash ? `down at ${crash.at} ms` : `down after ${crash.afterEvents} events`,
+    recoverAfter !== undefined && `for ${recoverAfter} ms`,
+    chance < 1 && `in ${formatChance(chance)} of runs`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+export const countCrashedNodes = (system: System): number =>
+  system.faults.crash.length + listStoppingNodes(system).length;
+
+/** The positions of the grid's traitors are no part of the key, because each protocol gets its own worst ones. */
+function describeFaultyNodes({ setup: { system }, totals, scenario }: RowDetails): Fact {
+  const crashes = system.faults.crash.toSorted((a, b) => a.node - b.node);
+  const groups = [
+    ...Array.from(groupBy(crashes, describeCrash), ([what, own]) => ({
+      what,
+      nodes: own.map(({ node }) => node),
+    })),
+    { what: 'stopping early', nodes: listStoppingNodes(system) },
+    { what: 'with a traitor’s role', nodes: Object.keys(system.faults.byzantine).map(Number) },
+  ].filter(({ nodes }) => nodes.length > 0);
+  const traitors = totals.cast?.traitors ?? [];
+  const conduct = { silent: 'silent ', random: 'random ', plan: '', schedule: '' }[scenario.kind];
+  const what = traitors.length > 1 ? `as ${conduct}traitors` : `as a ${conduct}traitor`;
+  const chosen = traitors.length > 0 ? [{ what, nodes: traitors }] : [];
+  const locate = (nodes: readonly number[]): unknown =>
+    nodes[0] === system.nodes - nodes.length ? `the last ${nodes.length}` : nodes;
+  return {
+    text:
+      [...groups, ...chosen].map(({ what, nodes }) => `${formatNodes(nodes)} ${what}`).join(', ') || 'none',
+    key: JSON.stringify(groups.map(({ what, nodes }) => [what, locate(nodes)])),
+  };
+}

@@ -1,0 +1,99 @@
+/* Repeats one trial of a row, and records it as a run. */
+import type { System } from '../../model/system.js';
+import { checkInteger } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
+import { markAsCache } from '../../util/memoize.js';
+import { echoHandlers, runMuted } from '../../util/mute-console.js';
+import { callPredicate } from '../end-state.js';
+import type { TimedRun } from '../fuzz/timed/timed-run.js';
+import type { Run } from '../run-record.js';
+import { createRunner } from '../simulate/run.js';
+import { toMoves } from '../state-space/execution.js';
+import { initialLocals } from '../state-space/initial-local-states.js';
+import { Replay } from '../state-space/replay.js';
+import { VERDICTS } from './criterion.js';
+import type { RowDetails } from './rows.js';
+import { listOwnResults, silenceNodes, type Trial, TrialRunner } from './trials.js';
+
+/** What a replayed run cannot say about itself. */
+export interface ReplayRecord {
+  readonly row: RowDetails;
+  readonly number: number;
+  readonly trial: Trial;
+}
+
+/** Keyed by the events of the run, which a copy of it shares. */
+export const replayRecords = markAsCache(new WeakMap<object, ReplayRecord>());
+
+/** Chooses the first unsafe trial, or else the first that failed. Undefined if all went well. */
+export const findFailingTrial = ({ totals: { first } }: RowDetails): number | undefined =>
+  first.unsafe ?? first.failed;
+
+/** Runs a trial again as it was measured, which records nothing. */
+export function repeatTrial({ setup, totals, stream, scenario }: RowDetails, number: number): Trial {
+  const runner = new TrialRunner({ ...setup, horizon: totals.horizon }, stream, () => {});
+  return runMuted(() => runner.runTrial(scenario, number));
+}
+
+/**
+ * @param maxEvents records only the beginning of a longer run
+ * @throws ArgumentError if the row has no such trial, or the protocol no longer does what it did
+ */
+export function replayTrial(row: RowDetails, wanted: number | undefined, maxEvents = Infinity): Run {
+  const { setup, totals, stream } = row;
+  const { seed, trials } = setup.settings;
+  const number = checkInteger('trial of this row', wanted ?? findFailingTrial(row) ?? 0, 0, trials - 1);
+  const trial = repeatTrial(row, number);
+  const { verdict, cast, attack, ending, events } = trial;
+  const { unsafe = Infinity, failed = Infinity } = totals.first;
+  if (
+    (number <= unsafe && verdict.unsafe !== (number === unsafe)) ||
+    (number <= failed && verdict.success === (number === failed))
+  )
+    throw new ArgumentError(
+      `Trial ${number} no longer ends as it did in compare(), so a variable that the protocol reads has changed since. Call compare() again.`,
+    );
+
+  const { until = Infinity } = setup.system;
+  const system: System = silenceNodes({ ...setup.system, inputs: cast.inputs, outcomes: {} }, cast.traitors);
+  const isWhole = events <= maxEvents;
+  const recorded = echoHandlers(() =>
+    attack
+      ? recordAttack(attack, system, maxEvents)
+      : createRunner(system, Math.min(events, maxEvents), { until, isSingleRun: true })({
+          seed,
+          point: stream,
+          trial: number,
+        }),
+  );
+  const stoppedAt = { settled: recorded.events.at(-1)?.time, 'time limit': until }[ending as string];
+  const own = Object.entries(listOwnResults(setup.system)?.outcomes ?? {})
+    .filter(([name]) => !(`outcome ${name}` in totals.errors))
+    .map(([name, holds]) => [name, callPredicate(`The outcome '${name}'`, holds, trial.end)]);
+  replayRecords.set(recorded.events, { row, number, trial });
+  return {
+    ...recorded,
+    seed,
+    point: stream,
+    trial: number,
+    outcomes: Object.fromEntries([...VERDICTS.map((name) => [name, verdict[name]]), ...own]),
+    finished: isWhole && ending !== 'event limit',
+    ...(isWhole && stoppedAt !== undefined && { stoppedAt }),
+  };
+}
+
+/** Makes the adversary's moves again at their simulated times, so that the run reads like one without traitors. */
+function recordAttack({ execution, times }: TimedRun, system: System, maxEvents: number): Run {
+  const replay = new Replay(system, initialLocals(system));
+  let events = 0;
+  for (const [i, move] of toMoves(execution.trace, system.network.fifo).entries()) {
+    if (move.move !== 'lie' && move.move !== 'lose' && ++events > maxEvents) break;
+    replay.make(move, times[i] as number);
+  }
+  const run = replay.describePartialRun();
+  // The network loses a message as it is sent, which a run shows by leaving out `lostAt`.
+  const messages = run.messages.map(({ lostAt, ...message }) =>
+    lostAt === undefined || lostAt === message.sent ? message : { ...message, lostAt },
+  );
+  return { ...run, messages };
+}

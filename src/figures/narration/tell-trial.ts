@@ -1,0 +1,65 @@
+/* Says which trial of a row of `compare` a run is, and how it was judged. */
+import { formatInput, formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import type { ReplayRecord } from '../../engines/compare/replay-trial.js';
+import type { Run, RunMessage } from '../../engines/run-record.js';
+import type { NodeEnd } from '../../model/system.js';
+import { groupBy } from '../../util/collections.js';
+import { formatList } from '../../util/format-text.js';
+import { capitalize, formatNumeral, formatSettings } from '../core/format-text.js';
+
+/** Names a trial, such as 'trial 3 of Paxos, 5 nodes, loss 20%'. */
+export const nameTrial = ({ row, number }: ReplayRecord): string =>
+  [`trial ${number} of ${row.label}`, formatSettings(row.point)].filter(Boolean).join(', ');
+
+/** Returns sentences on a trial's inputs, its traitors, its decisions and its verdict. */
+export function tellTrial(record: ReplayRecord): string[] {
+  const { cast, end, ending, events, attack } = record.trial;
+  const traitors = end.nodes.flatMap(({ byzantine }, node) => (byzantine ? node : []));
+  const isSilent = cast.traitors.length > 0 && !attack?.hasLies;
+  const inputs = formatInputs(cast.inputs);
+  return [
+    inputs !== 'none' && `Inputs: ${inputs}.`,
+    traitors.length > 0 && tellTraitors(traitors, isSilent),
+    tellDecisions(end.nodes),
+    ending === 'event limit' && `The run was cut off after ${formatNumeral(events)} events.`,
+    tellVerdict(record),
+  ].filter((sentence) => sentence !== false);
+}
+
+function tellTraitors(traitors: readonly number[], isSilent: boolean): string {
+  const [are, stay] = traitors.length > 1 ? ['are traitors', 'stay'] : ['is a traitor', 'stays'];
+  return `${capitalize(formatNodes(traitors))} ${are}${isSilent ? `, and ${stay} silent` : ''}.`;
+}
+
+function tellDecisions(nodes: readonly NodeEnd[]): string | false {
+  if (nodes.every(({ decided, crashed }) => decided === undefined && !crashed)) return 'No node decides.';
+  const describe = ({ decisions, crashed }: NodeEnd): readonly [string, string] => {
+    if (decisions.length === 0)
+      return crashed ? ['is down', 'are down'] : ['does not decide', 'do not decide'];
+    const values = decisions.map(formatInput).join(' and then ');
+    return [`decides ${values}`, `decide ${values}`];
+  };
+  const loyal = [...nodes.entries()].filter(([, { byzantine }]) => !byzantine);
+  const clauses = Array.from(groupBy(loyal, ([, node]) => describe(node)[0]).values(), (group) => {
+    const [, first] = group[0] as (typeof loyal)[number];
+    return `${formatNodes(group.map(([id]) => id))} ${describe(first)[group.length > 1 ? 1 : 0]}`;
+  });
+  return clauses.length > 0 && `${capitalize(clauses.join('; '))}.`;
+}
+
+function tellVerdict({ row, trial: { verdict } }: ReplayRecord): string {
+  const { success, unsafe, undecided, violated } = verdict;
+  const kinds = [success && 'a success', unsafe && 'unsafe', undecided && 'undecided'].filter(
+    (kind) => kind !== false,
+  );
+  const counted = `It counts as ${kinds.length > 0 ? formatList(kinds) : 'no success'}`;
+  if (violated.length > 0)
+    return `${counted}: it violates ${formatList(violated.map(({ name }) => `'${name}'`))}.`;
+  return !success && row.setup.criterion.source === 'outcome'
+    ? `${counted}: outcomes.success is false.`
+    : `${counted}.`;
+}
+
+/** Whether a message is highlighted in a trial. The loss of one that is sent to a traitor makes no difference. */
+export const isLieOrLoss = ({ byzantine }: Run, { lost, from, to }: RunMessage): boolean =>
+  byzantine.includes(from) || (lost && !byzantine.includes(to));
