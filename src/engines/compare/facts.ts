@@ -81,7 +81,11 @@ function describeInputs({ setup: { system, values }, totals }: RowDetails): Fact
     kinds.length === texts.length
       ? 'all different'
       : texts.map((text) => (areBits ? Number(text) : 1 - kinds.indexOf(text))).join();
-  return { text: formatInputs(inputs), key: kinds.length === 1 && texts.length > 1 ? `all ${key[0]}` : key };
+  const isEachDifferent = kinds.length === inputs.length && kinds.length > 2;
+  return {
+    text: isEachDifferent ? 'a different one at each node' : formatInputs(inputs),
+    key: kinds.length === 1 && texts.length > 1 ? `all ${key[0]}` : key,
+  };
 }
 
 export function describeDelay(delay: Delay): string {

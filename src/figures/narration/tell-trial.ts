@@ -55,9 +55,13 @@ function tellVerdict({ row, trial: { verdict } }: ReplayRecord): string {
   const counted = `It counts as ${kinds.length > 0 ? formatList(kinds) : 'no success'}`;
   if (violated.length > 0)
     return `${counted}: it violates ${formatList(violated.map(({ name }) => `'${name}'`))}.`;
-  return !success && row.setup.criterion.source === 'outcome'
-    ? `${counted}: outcomes.success is false.`
-    : `${counted}.`;
+  const { criterion, system } = row.setup;
+  if (criterion.source !== 'outcome') return `${counted}.`;
+  const reasons = [
+    `outcomes.success is ${success}`,
+    ...(unsafe ? ['unsafe' in system.outcomes ? 'outcomes.unsafe is true' : 'two decisions differ'] : []),
+  ];
+  return `${counted}: ${reasons.join(', and ')}.`;
 }
 
 /** Whether a message is highlighted in a trial. The loss of one that is sent to a traitor makes no difference. */
