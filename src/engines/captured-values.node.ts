@@ -19,6 +19,8 @@ interface CapturedValue {
   readonly name: string;
   /** A primitive, the source of a function, or the size of a list or set. */
   readonly summary: unknown;
+  /** For an object, itself and its keys. */
+  readonly table?: { readonly object: object; readonly keys: string };
 }
 
 /** By the route from the function, through its helpers, to each value. */
@@ -40,11 +42,14 @@ interface Variables {
 
 let libraryNames: Names | undefined;
 
-/** Returns the name of a value that differs. A new entry does not count, as in a table that grows with each build. */
+/** Returns the name of a value that differs. A new entry counts only in a new object, because a table may grow with each build. */
 export function findChange(before: CapturedValues, after: CapturedValues): string | undefined {
-  for (const [route, { name, summary }] of before) {
+  for (const [route, { name, summary, table }] of before) {
     const now = after.get(route);
-    if (now !== undefined && !Object.is(now.summary, summary)) return name;
+    if (now === undefined) continue;
+    const isReplaced =
+      table && now.table && now.table.object !== table.object && now.table.keys !== table.keys;
+    if (isReplaced || !Object.is(now.summary, summary)) return name;
   }
   return undefined;
 }
@@ -85,7 +90,10 @@ function recordValues(root: object, getVariables: (owner: object) => Variables):
           places.push({ ...place, route: `${route}(${i})${place.name}${place.isTable ? '[]' : ''}` });
       }
     } else {
-      for (const [key, part] of listParts(value))
+      const parts = listParts(value);
+      const table = { object: value, keys: parts.map(([key]) => key).join() };
+      values.set(route, { name, summary: summarize(value, isTable === true), table });
+      for (const [key, part] of parts)
         places.push({ route: `${route}.${key}`, name: `${name}.${key}`, value: part });
     }
   }

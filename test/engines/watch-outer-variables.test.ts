@@ -35,6 +35,7 @@ function buildAll(build: Build, values: readonly number[] = [1, 2, 3]): void {
 describe('a parameter is refused, with the name of its variable, if it passes through', () => {
   test.each([
     ['a variable', 'let limit', 'limit = rounds', 'limit', 'limit'],
+    ['a rebuilt table', 'let faulty', 'faulty = { [rounds]: true }', 'faulty[node.id] === true', 'faulty'],
     ['a field', 'const config = {}', 'config.limit = rounds', 'config.limit', 'config.limit'],
     ['a replaced object', 'let config', 'config = { limit: rounds }', 'config.limit', 'config.limit'],
     [
@@ -226,6 +227,7 @@ describe.each([
     test.each([
       ['rounds', { rounds: [1, 2, 4] }],
       ['crashed', { crashed: [1, 2] }],
+      ['loss', { loss: [0.1, 0.2] }],
       ['depth', { traitors: [0, 1], depth: 'traitors' }],
     ])('in compare, as %s', (name, grid) => {
       expect(() => compare(buildFrom(name), grid)).toThrow(message);

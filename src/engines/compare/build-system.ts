@@ -1,11 +1,13 @@
 /* Builds a protocol's system for one point of the grid, with the loss and the crashes that the grid names and no others. */
 import type { Crash } from '../../model/faults.js';
+import { localStep, UNSTARTED } from '../../model/local-step.js';
 import { listEventHandlers } from '../../model/role.js';
 import { stoppingRoles } from '../../model/stop-after-sends.js';
 import { isSystem, type Parameters, type System } from '../../model/system.js';
 import { deepEqual } from '../../model/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { runMuted } from '../../util/mute-console.js';
 import { restoreProtocol, sizeExperiment } from '../fuzz/restore-protocol.js';
 import { type ExperimentCall, experimentCalls, specifications } from '../specification.js';
 import { printWarning } from '../warn-in-cell.js';
@@ -35,6 +37,8 @@ export function buildSystem(protocol: ComparedProtocol, point: Parameters, depth
   const appliesItself = (fault: string, other: number, read: (system: System) => unknown): boolean => {
     if (!built.taken.has(fault)) return false;
     const changed = callProtocol(protocol, { ...point, [fault]: other }, depth).system;
+    // If the function passes the fault through an outer variable, the guard must find this point's value there.
+    callProtocol(protocol, point, depth);
     const isPassedOn =
       specifications.has(changed.outcomes) && changed.parameters[fault] !== system.parameters[fault];
     return isPassedOn || !deepEqual(read(changed), read(built.system));
@@ -58,14 +62,22 @@ const describeFaultyNodes = (system: System) => [
 ];
 
 /** Lists the nodes whose role imitates a crash, as `stopping` and `silent` do. The engines consider them correct. */
-export const listStoppingNodes = ({ roles, faults }: System): number[] =>
-  roles.flatMap((role, id) =>
-    (stoppingRoles.has(role) || listEventHandlers(role).length === 0) &&
+export function listStoppingNodes(system: System): number[] {
+  const { roles, faults } = system;
+  return roles.flatMap((role, id) =>
+    (stoppingRoles.has(role) || (listEventHandlers(role).length === 0 && !actsAtStart(system, id))) &&
     !(id in faults.byzantine) &&
     !faults.crash.some(({ node }) => node === id)
       ? id
       : [],
   );
+}
+
+/** The sender of a broadcast may need no handler but `start`. */
+function actsAtStart(system: System, node: number): boolean {
+  const { after, effects } = runMuted(() => localStep(system, node, UNSTARTED, { event: 'start' }));
+  return effects.length > 0 || after.decisions.length > 0;
+}
 
 function applyLoss(system: System, loss: number): System {
   if (typeof system.network.loss !== 'number')
