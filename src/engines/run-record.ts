@@ -45,7 +45,7 @@ export interface RunMessage {
   readonly message: Value;
   /** The sending time, in ms. */
   readonly sent: number;
-  /** The index of the sending event. Null for a message that `explore` injects on behalf of a Byzantine node. */
+  /** The index of the sending event. Null for a message that a search injects on behalf of a Byzantine node. */
   readonly sentBy: number | null;
   readonly lost: boolean;
   /** When the network created this duplicate. */

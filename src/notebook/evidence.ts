@@ -1,6 +1,6 @@
-/* What a cell shows below a figure of the rows of `compare`: a table of what was run, and one failing run. */
+/* What a cell shows below a figure of the rows of `compare`: a table of what was run, an attack on each protocol, and one failing run. */
 import { type Difference, describeDifferences, findDifferences } from '../engines/compare/differences.js';
-import { FACTS, type FactName, listFacts } from '../engines/compare/facts.js';
+import { FACTS, type Fact, type FactName, listFacts } from '../engines/compare/facts.js';
 import {
   findFailingTrial,
   type ReplayRecord,
@@ -12,10 +12,12 @@ import type { Run } from '../engines/run-record.js';
 import { describeCounting, describeHarm } from '../figures/charts/comparison/describe-method.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
-import { nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
+import { hasAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
+import { nameRow, nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
 import { displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { distinct, groupBy } from '../util/collections.js';
 import { ArgumentError, ProtocolError } from '../util/errors.js';
+import { formatList } from '../util/format-text.js';
 import { runMuted } from '../util/mute-console.js';
 import { type Rendered, renderImage } from './display-run.js';
 import { explain } from './explain-run.js';
@@ -34,17 +36,19 @@ export async function renderEvidence(given: readonly object[]): Promise<MimeBund
   const facts = tabulateFacts(protocols, differences);
   const notes = [
     ...(differences.length > 0 ? [`${MARK} ${describeDifferences(differences)}`] : []),
+    ...describeCoincidences(protocols),
     ...[describeCounting, describeHarm].flatMap((describe) =>
       Array.from(
         groupBy(protocols, ([, own]) => describe(own)),
-        ([text, group]) => text && `${group.map(([label]) => label).join(', ')}: ${text}.`,
+        ([text, group]) => text && `${formatList(group.map(([label]) => label))}: ${text}.`,
       ),
     ),
   ].filter(Boolean);
+  const attacks = protocols.flatMap(([, own]) => renderAttack(own) ?? []);
   const failure = await renderFailure(rows);
   return {
-    'text/html': `${OPENING_TAG}${facts.html}${notes.map(renderParagraph).join('')}${failure.html}</div>`,
-    'text/plain': [facts.text, ...notes, ...failure.text].join('\n'),
+    'text/html': `${OPENING_TAG}${facts.html}${notes.map(renderParagraph).join('')}${attacks.map(({ html }) => html).join('')}${failure.html}</div>`,
+    'text/plain': [facts.text, ...notes, ...attacks.flatMap(({ text }) => text), ...failure.text].join('\n'),
   };
 }
 
@@ -56,19 +60,22 @@ function tabulateFacts(
   protocols: readonly (readonly [string, readonly RowDetails[]])[],
   differences: readonly Difference[],
 ): ReturnType<typeof renderTable> {
-  const described = protocols.map(([label, own]) => ({ label, facts: own.map(listFacts) }));
+  const described = protocols.map(([label, rows]) => ({ label, rows, facts: rows.map(listFacts) }));
   const shown = FACTS.filter((fact) =>
     described.some(({ facts }) => facts.some((one) => one[fact].text !== '')),
   );
-  const lines = described.map(({ label, facts }) => {
+  const hasDepth = described.some(({ rows }) => rows.some(({ depth }) => depth !== undefined));
+  const lines = described.map(({ label, rows, facts }) => {
     const cells = shown.map((fact) => {
       const isMarked = differences.some((one) => one.fact === fact && one.labels.includes(label));
-      const text = abridge(
-        distinct(facts.map((one) => one[fact].text || 'no further faults')),
+      const text = describeFact(
+        facts.map((one) => one[fact]),
         fact === 'nodes' ? ', ' : '; ',
       );
       return [HEADINGS[fact] ?? fact, isMarked ? `${MARK} ${text}` : text];
     });
+    const depths = distinct(rows.flatMap(({ depth }) => depth ?? [])).join(', ');
+    if (hasDepth) cells.splice(1, 0, ['depth', depths || '–']);
     return { 'what was run': label, ...Object.fromEntries(cells) };
   });
   return renderTable(lines, (text) =>
@@ -79,15 +86,44 @@ function tabulateFacts(
 const MAX_CELL_LENGTH = 80;
 
 /** Lists the values that a fact has in a protocol's rows. Of a long list, it keeps the first ones and the last. */
-function abridge(texts: readonly string[], separator: string): string {
+function describeFact(facts: readonly Fact[], separator: string): string {
+  const all = distinct(facts.map(({ text }) => text || 'no further faults'));
+  const summaries = distinct(facts.map(({ text, summary = text }) => summary || 'no further faults'));
+  const texts = summaries.length < all.length ? summaries : all;
   if (texts.length <= 3 || texts.join(separator).length <= MAX_CELL_LENGTH) return texts.join(separator);
   return [texts[0], texts[1], '…', texts.at(-1)].join(separator);
+}
+
+/** In a figure, one of two such protocols hides the other. */
+function describeCoincidences(protocols: readonly (readonly [string, readonly RowDetails[]])[]): string[] {
+  const groups = groupBy(protocols, ([, rows]) =>
+    JSON.stringify(rows.map(({ point, totals }) => [point, totals.verdicts.success])),
+  );
+  return [...groups.values()]
+    .filter((group) => group.length > 1 && (group[0]?.[1].length ?? 0) > 1)
+    .map(
+      (group) =>
+        `${formatList(group.map(([label]) => label))} have the same success rate at every point, so their lines of success coincide.`,
+    );
+}
+
+/** Tells the attack on a protocol at the first point where it leaves some successes and some failures, or else at the first with a failure. */
+function renderAttack(rows: readonly RowDetails[]): Rendered | null {
+  const failing = rows.filter((row) => hasAttack(row) && findFailingTrial(row) !== undefined);
+  const row = failing.find(({ totals }) => totals.verdicts.success > 0) ?? failing[0];
+  if (row === undefined) return null;
+  const heading = `The attack on ${nameRow(row)}`;
+  const sentences = tellAttackOfRow(row);
+  const items = sentences.map((sentence) => `<li>${escapeMarkup(sentence)}</li>`).join('');
+  return {
+    html: `<details><summary>${escapeMarkup(heading)}</summary><ul>${items}</ul></details>`,
+    text: [[`${heading}:`, ...sentences].join(' ')],
+  };
 }
 
 /** Only the beginning of a longer run is told. A diagram of more arrows is unreadable, and slow to draw. */
 const MAX_EVENTS = 300;
 const MAX_ARROWS = 120;
-const MAX_SENTENCES = 100;
 
 /** Shows the first row that did harm, or else the first that failed. That is usually the one with the fewest faults. */
 async function renderFailure(rows: readonly RowDetails[]): Promise<Rendered> {
@@ -106,7 +142,7 @@ async function renderFailure(rows: readonly RowDetails[]): Promise<Rendered> {
   const heading = `A failing run: ${nameTrial(record)}`;
   const isDrawn =
     run.events.length > 0 && run.messages.length <= MAX_ARROWS && record.trial.events <= MAX_EVENTS;
-  const story = explain(run, { most: MAX_SENTENCES })[displaySymbol]()['text/html'] as string;
+  const story = explain(run)[displaySymbol]()['text/html'] as string;
   const diagram = isDrawn ? await renderImage(spaceTime(run)) : '';
   const hint = renderParagraph('For another point, choose its row, and call explain(row) or spaceTime(row).');
   // The diagram goes between the verdict and the steps.

@@ -9,6 +9,7 @@ import { Wording } from '../figures/narration/attack/wording.js';
 import { describeMessage } from '../figures/narration/describe-value.js';
 import { createLabeller } from '../figures/narration/message-labels.js';
 import { describeInFlight, narrateRun, type Sentence } from '../figures/narration/narrate-run.js';
+import { hasAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
 import { isLieOrLoss, nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import type { Value } from '../model/value.js';
@@ -35,6 +36,8 @@ export class Explanation implements Displayable {
   readonly printed: readonly (readonly string[])[];
   /** For a trial of a row of `compare`, which one it is and how it was judged. Otherwise empty. */
   readonly opening: string;
+  /** For a row with the strongest attack of traitors, that attack in a few sentences. Otherwise empty. */
+  readonly attack: string;
   /** For such a trial, the positions in `lines` of its lies and losses. A cell shows them in bold, and `toString()` with a star. */
   readonly highlighted: readonly number[];
 
@@ -42,9 +45,14 @@ export class Explanation implements Displayable {
     lines: readonly string[],
     closing: readonly string[],
     printed: Explanation['printed'] = [],
-    { opening = '', highlighted = [] }: Partial<Pick<Explanation, 'opening' | 'highlighted'>> = {},
+    {
+      opening = '',
+      attack = '',
+      highlighted = [],
+    }: Partial<Pick<Explanation, 'opening' | 'attack' | 'highlighted'>> = {},
   ) {
     this.opening = opening;
+    this.attack = attack;
     this.highlighted = highlighted;
     this.printed = printed;
     this.lines = lines;
@@ -56,7 +64,7 @@ export class Explanation implements Displayable {
       `${i + 1}. ${this.highlighted.includes(i) ? '* ' : ''}${line}`,
       ...formatPrintedLines(this.printed[i] ?? [], 0),
     ]);
-    return [...(this.opening ? [this.opening] : []), ...items, ...this.closing].join('\n');
+    return [...[this.attack, this.opening].filter(Boolean), ...items, ...this.closing].join('\n');
   }
 
   [displaySymbol](): MimeBundle {
@@ -64,8 +72,9 @@ export class Explanation implements Displayable {
       lines.length === 0 ? '' : renderVerbatim(lines.map((line) => `| ${line}`));
     const renderLine = (line: string, i: number): string =>
       this.highlighted.includes(i) ? `<b>${escapeMarkup(line)}</b>` : escapeMarkup(line);
-    const before =
-      this.opening && `<p class="tex2jax_ignore mathjax_ignore">${escapeMarkup(this.opening)}</p>`;
+    const before = [this.attack, this.opening]
+      .map((text) => text && `<p class="tex2jax_ignore mathjax_ignore">${escapeMarkup(text)}</p>`)
+      .join('');
     const items = this.lines
       .map((line, i) => `<li>${renderLine(line, i)}${renderPrinted(this.printed[i])}</li>`)
       .join('');
@@ -82,7 +91,7 @@ export class Explanation implements Displayable {
  * messages that are lost or still in flight. For a run found by `explore`, each sentence is one step. In an attack,
  * each begins with its simulated time. What a handler printed appears under its sentence.
  *
- * A row of `compare` stands for the trial that `run` replays of it. The explanation then opens with the trial's verdict, and highlights
+ * A row of `compare` stands for the trial that `run` replays of it. The explanation then opens with the row's attack and the trial's verdict, and highlights
  * its lies and losses.
  *
  * A node "ignores" a message if it neither changes its state nor takes any action.
@@ -130,6 +139,7 @@ export function explain(run: Run | ReplayableRow, options: ExplainOptions = {}):
     closing,
     printed,
     {
+      attack: hasAttack(record.row) ? ['The attack:', ...tellAttackOfRow(record.row)].join(' ') : '',
       opening: [`${capitalize(nameTrial(record))}.`, ...tellTrial(record)].join(' '),
       highlighted: shown.flatMap((sentence, i) => (isFaulty(sentence) ? i : [])),
     },

@@ -33,8 +33,8 @@ test('the table has a line for each protocol, and marks what makes the compariso
   ]);
   expect(first!.slice(0, 2)).toEqual(['Paxos', '3, 5']);
   expect([first![3], second![3]]).toEqual(['≠ 1 ms', '≠ 5 to 15 ms']);
-  expect(first![4]).toBe('node 2 down from the start; node 4 down from the start');
-  expect(notes.join()).toMatch(/the delays differ.*Raft: it never falls silent.*No run failed/);
+  expect(first![4]).toBe('the last node down from the start');
+  expect(notes.join()).toMatch(/the delays differ.*Raft: it keeps running.*No run failed/);
 });
 
 test('every figure and table of rows has it, for the rows that it shows', async () => {
@@ -60,6 +60,6 @@ test('the traitors are those that were run, and a label stays text', async () =>
   const rows = compare({ '<b>$x$': oralMessages }, { nodes: 3, depth: 1, traitors: 1 }, { trials: 5 });
   const { 'text/html': html, 'text/plain': text } = (await below(rows))!;
   // A traitorous commander cannot break OM(1) with three generals.
-  expect(text).toMatch(/node ([12]) as a (silent )?traitor.*Node \1 is a traitor.*violates .*'obedience'/s);
+  expect(text).toMatch(/node ([12]) as a traitor.*Node \1 is a traitor.*violates .*'obedience'/s);
   expect(html).not.toContain('<b>$x$');
 });

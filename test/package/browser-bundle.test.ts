@@ -1,4 +1,5 @@
 /** The library bundled for a browser. */
+import { execFileSync } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
@@ -69,6 +70,46 @@ test('the library computes the same results in a browser, and file operations fa
       expect.stringMatching(/^ArgumentError: .*works only in Node\.js/),
       'application/vnd.plotly.v1+json,text/plain',
     ]);
+  } finally {
+    await browser.close();
+  }
+});
+
+test("a browser finds the same attack on a user's machine as Node.js does", {
+  tags: ['browser'],
+}, async () => {
+  const source = `import { compare, explain, machine, system } from 'quorumlab';
+    const role = machine({
+      state: ({ input }) => ({ value: input, round: 0, ones: {} }),
+      start(me, node) {
+        node.toEveryone({ type: 'Vote', round: 0, bit: me.value });
+        node.setTimer('count', 2);
+      },
+      on: { Vote(me, { round, bit }, from) { if (round === me.round && bit === 1) me.ones[from] = true; } },
+      timer: {
+        count(me, node) {
+          me.value = Number(Object.keys(me.ones).length > 2);
+          me.ones = {};
+          if (++me.round === 2) return node.decide(me.value);
+          node.toEveryone({ type: 'Vote', round: me.round, bit: me.value });
+          node.setTimer('count', 2);
+        },
+      },
+    });
+    const rows = compare(system({ nodes: 5, role }), { traitors: 1, loss: [0.1, 0.3] }, { plans: 12, trials: 200 });
+    globalThis.answer = JSON.stringify(rows.map((row) => [row.success.rate, explain(row).attack]));`;
+  const inNode = execFileSync(process.execPath, ['--input-type=module'], {
+    input: `${source} process.stdout.write(answer);`,
+    cwd: repository,
+    encoding: 'utf8',
+    stdio: 'pipe',
+  });
+  expect(inNode).toContain('In round');
+  const browser = await openBrowser();
+  try {
+    const page = await browser.newPage();
+    await page.addScriptTag({ type: 'module', content: await bundle(source) });
+    await expect.poll(() => page.evaluate('globalThis.answer')).toBe(inNode);
   } finally {
     await browser.close();
   }

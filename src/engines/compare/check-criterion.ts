@@ -1,6 +1,8 @@
 /* Finds a criterion that does not suit a user's protocol, and would give plausible rates instead of an error. */
 
 import type { End, System } from '../../model/system.js';
+import type { Value } from '../../model/value.js';
+import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { fillInputs } from '../fuzz/timed/inputs.js';
@@ -11,7 +13,7 @@ import { type FaultFree, surveyRun } from './survey.js';
 import { silenceNodes, type Warn } from './trials.js';
 
 /**
- * Tries a user's criterion on a run without faults. Returns a warning if even that fails.
+ * Tries a user's criterion on a run without faults. If even that fails, it returns a warning, which completes "A …".
  *
  * @param faults the kinds of faulty node that the grid adds
  * @throws ArgumentError if the criterion asks something of a faulty node, so that one would always make it fail
@@ -58,50 +60,64 @@ export function checkCriterion(
           'Skip them, as in (node) => node.crashed || node.byzantine || …, or remove it to judge the protocol as consensus.',
       );
   }
-  if (failed === undefined) return criterion.source === 'consensus' ? describeUnusedOutcomes(system) : null;
-  const decisions = nodes.map(({ decided }) => (decided === undefined ? 'nothing' : JSON.stringify(decided)));
+  if (failed === undefined) return null;
+  const decisions = groupBy(nodes, ({ decided }) =>
+    decided === undefined ? 'nothing' : JSON.stringify(decided),
+  );
+  const counts = Array.from(
+    decisions,
+    ([value, { length }]) => `${length} node${length === 1 ? ' decides' : 's decide'} ${value}`,
+  );
   const advice =
     criterion.source === 'consensus'
       ? ' It is judged as consensus. If it solves another problem, give its system an outcome `success`.'
       : '';
-  return `A run violates '${failed.name}' even without the grid's faults: the nodes decide ${formatList([...new Set(decisions)].slice(0, 4))}.${advice}`;
+  return `run violates '${failed.name}' even without the grid's faults: ${formatList(counts.slice(0, 4))}.${advice}`;
 }
 
-function describeUnusedOutcomes({ outcomes }: System): string | null {
-  const names = Object.keys(outcomes).map((name) => `\`${name}\``);
-  if (names.length === 0) return null;
-  return `It is judged as consensus, because it has ${formatList(names)}, but no outcome named \`success\`. To define success yourself, add an outcome of that name.`;
+export function describeUnusedOutcomes({ system, criterion }: Setup): string | null {
+  const names = Object.keys(system.outcomes).map((name) => `\`${name}\``);
+  if (names.length === 0 || criterion.source !== 'consensus') return null;
+  return `It has ${formatList(names)}, but no outcome \`success\`, so it is judged as consensus. To define success yourself, add an outcome of that name.`;
 }
 
 const DISAGREEMENT_TRIALS = 5;
 
 /**
- * Whether a protocol with an outcome `success` is meant to decide different values, as an election is. It must do so in every run
- * without faults, at every size and delay, or else a protocol with a race would look safe.
+ * Whether a protocol with an outcome `success` is meant to decide different values. An election is, since its outcome refuses
+ * equal decisions. Any other must disagree in every run without faults, at every size and delay, or a protocol with a race would look safe.
  */
 export function expectsDisagreement(variants: readonly FaultFree[], warn: Warn): boolean {
-  const shown = variants.filter(({ setup }) => setup.system.nodes > 1);
+  const shown = variants.filter(
+    ({ setup }) => setup.system.nodes > 1 && setup.criterion.source === 'outcome',
+  );
   const isSuccessful = ({ criterion, system }: Setup, end: End): boolean =>
     criterion.properties.every((property) => isTrueOf(property, end, system));
-  const disagrees = ({ setup, survey }: FaultFree, trial: number): boolean => {
+  const findDisagreement = ({ setup, survey }: FaultFree, trial: number): End | null => {
     const end = (trial === 0 ? survey() : surveyRun(setup, { trial }))?.end;
-    return end !== undefined && decisionsIn(end).length > 1 && isSuccessful(setup, end);
+    return end !== undefined && decisionsIn(end).length > 1 && isSuccessful(setup, end) ? end : null;
+  };
+  const needsDisagreement = (variant: FaultFree, trial: number): boolean => {
+    const end = findDisagreement(variant, trial);
+    const agreeOn = (decided: Value): End => ({
+      nodes: (end as End).nodes.map((node) => ({ ...node, decided, decisions: [decided] })),
+    });
+    return end !== null && !decisionsIn(end).some((decided) => isSuccessful(variant.setup, agreeOn(decided)));
   };
   const last = shown.at(-1);
+  if (last === undefined) return false;
+  if (shown.some((variant) => needsDisagreement(variant, 0))) return true;
+  const laterTrials = Array.from({ length: DISAGREEMENT_TRIALS - 1 }, (_, i) => i + 1);
+  // A first run that fails says nothing about the problem.
+  const firstEnd = last.survey()?.end;
+  if (firstEnd && !isSuccessful(last.setup, firstEnd))
+    return laterTrials.some((trial) => needsDisagreement(last, trial));
   if (
-    last === undefined ||
-    !shown.every((one) => one.setup.criterion.source === 'outcome' && disagrees(one, 0))
+    !shown.every((variant) => findDisagreement(variant, 0)) ||
+    !laterTrials.every((trial) => findDisagreement(last, trial))
   )
     return false;
-  for (let trial = 1; trial < DISAGREEMENT_TRIALS; trial++) if (!disagrees(last, trial)) return false;
-
-  const end = last.survey()?.end as End;
-  const acceptsAgreement = decisionsIn(end).some((decided) =>
-    isSuccessful(last.setup, {
-      nodes: end.nodes.map((node) => ({ ...node, decided, decisions: [decided] })),
-    }),
-  );
-  if (acceptsAgreement && !('unsafe' in last.setup.system.outcomes))
+  if (!('unsafe' in last.setup.system.outcomes))
     warn(
       'Its nodes decide different values even without faults, so that is not counted as `unsafe`. If it is harm, or to say what is, give the system an outcome `unsafe`.',
     );

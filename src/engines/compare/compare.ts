@@ -70,7 +70,7 @@ function* measureRows(
     const found = cases.get(identify(line)) as WorstCase[];
     for (const [i, [loss, setup]] of [...line.setups].entries()) {
       const point = Object.fromEntries(Object.keys(grid).map((name) => [name, line.point[name] ?? loss]));
-      const { totals, scenario } = found[i] as WorstCase;
+      const { totals, scenario, silences } = found[i] as WorstCase;
       const { label, strategy, depth, ignored, defaults, faultFree } = line;
       const exact = findExactSources(line, setup, found, point);
       line.warn(describeCutOff(totals) ?? describeDoubt(line, totals));
@@ -79,7 +79,7 @@ function* measureRows(
           `${error} It has no column in the rows where this happens. A node that is down or a traitor has no state.`,
           topic,
         );
-      const measured = { label, point, setup, scenario, stream: i, totals, faultFree };
+      const measured = { label, point, setup, scenario, silences, stream: i, totals, faultFree };
       const details = { ...measured, strategy, depth, ignored, defaults, ...exact };
       const row = createRow(details);
       rowReplays.set(row.success, (trial) => replayTrial(details, trial));
@@ -130,14 +130,16 @@ function describeCutOff({ endings, cutShort }: Totals): string | null {
   if (endings['event limit'] > 0)
     return 'Some runs did not end, and were judged where they were cut off, so their rows have no mean of `messages`. Look at one with explain(row). Give the runs a deadline in ms, as with the option { until: 100 }, or raise `limits.events`.';
   if (cutShort > 0)
-    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, give the runs more time.';
+    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, move the deadline: `within` of raft, or the `until` that you have given.';
   return null;
 }
 
 function describeDoubt(
-  { traitors, lossless: { criterion } }: PlannedLine,
-  { verdicts, time }: Totals,
+  { traitors, lossless: { criterion, system } }: PlannedLine,
+  { verdicts, time, first }: Totals,
 ): string | null {
+  if (criterion.allowsDisagreement && first.rejected !== undefined && !('unsafe' in system.outcomes))
+    return 'Some runs fail although every node has decided. They do not count as `unsafe`, because these nodes are meant to decide different values. To say what is harm, such as two leaders, give the system an outcome `unsafe`.';
   if (traitors > 0 && VERDICTS.every((name) => verdicts[name] === 0))
     return 'With traitors, the outcome `success` fails although all loyal nodes agree. If it demands one particular value, note that a traitorous sender may choose another. Without that outcome, the protocol is judged as consensus.';
   if (verdicts.success > 0 && Object.keys(time).length === 0 && criterion.properties.every(judgesOutcomes))

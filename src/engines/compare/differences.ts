@@ -37,11 +37,11 @@ export interface Difference {
 
 const REMEDIES: Record<FactName, string> = {
   nodes: 'let each protocol take `nodes` from the grid',
-  inputs: 'give them the same inputs, or the option `values`',
+  inputs: 'give them the same inputs, as the option `values` does unless they are random',
   delays: 'let each protocol take `delay` from the grid',
   network: 'leave the loss to the grid',
   'faulty nodes': 'leave `crashed` and `traitors` to the grid',
-  success: 'give them the same outcome `success`, or the option `properties`',
+  success: 'give them the same deadline, and the same outcome `success` or the option `properties`',
 };
 
 /** Returns a sentence for a caption. Empty if the comparison is fair. */
@@ -68,6 +68,8 @@ export function findDifferences(rows: readonly RowDetails[]): Difference[] {
   });
 }
 
+const DEFAULT_DELAY = 'constant:1';
+
 /** @param rows those of one protocol */
 function findMislabelled(rows: readonly RowDetails[]): Difference[] {
   const readDelay = ({ setup }: RowDetails): string => serializeDelay(setup.system.network.delay);
@@ -87,7 +89,7 @@ function findMislabelled(rows: readonly RowDetails[]): Difference[] {
         `${system.nodes} nodes where its label says ${nodes}`,
       delays:
         delay !== undefined &&
-        !followsDelay &&
+        (!followsDelay || readDelay(row) === DEFAULT_DELAY) &&
         normalizeDelay(delay) !== readDelay(row) &&
         `delays of ${listFacts(row).delays.text} where its label says ${delay}`,
       network:
@@ -121,6 +123,7 @@ const PHRASES = {
   delays: 'the delays differ',
   network: 'the networks differ',
   'faulty nodes': 'the faulty nodes differ',
+  success: 'the deadlines differ',
 } as const;
 
 interface DescribedRow {
@@ -142,7 +145,7 @@ function findUnequalFacts(rows: readonly RowDetails[]): Difference[] {
   const points = [
     ...groupBy(described, ({ row }) => JSON.stringify(names.map((name) => row.point[name] ?? 0))).values(),
   ];
-  return (Object.keys(PHRASES) as (keyof typeof PHRASES)[]).flatMap((fact) => {
+  return FACTS.flatMap((fact) => {
     const isUnequal = ({ group, readKey }: Contrast): boolean => {
       const keys = Array.from(groupBy(group, ({ row }) => row.label).values(), (own) =>
         distinct(own.map(({ facts }) => readKey(facts[fact])))
@@ -155,7 +158,9 @@ function findUnequalFacts(rows: readonly RowDetails[]): Difference[] {
     if (group === undefined) return [];
     const listLabels = (own: readonly DescribedRow[]): string[] => distinct(own.map(({ row }) => row.label));
     const parts = Array.from(
-      groupBy(group, ({ facts }) => facts[fact].text || 'no further faults'),
+      groupBy(group, ({ facts }) =>
+        fact === 'success' ? `${facts[fact].key} ms` : facts[fact].text || 'no further faults',
+      ),
       ([text, own]) => `${formatList(listLabels(own))}: ${text}`,
     );
     return { fact, labels: listLabels(group), text: `${PHRASES[fact]} (${parts.join('; ')})` };
@@ -165,13 +170,22 @@ function findUnequalFacts(rows: readonly RowDetails[]): Difference[] {
 /** The inputs of a broadcast cannot be those of consensus. But a user's protocol of either kind can be given its worst ones. */
 function listContrasts(fact: FactName, point: readonly DescribedRow[]): Contrast[] {
   const readKey = ({ key }: Fact): string => key;
+  // A protocol that stops by itself needs no deadline.
+  if (fact === 'success')
+    return [{ group: point.filter(({ row }) => row.setup.system.until !== undefined), readKey }];
   if (fact !== 'inputs') return [{ group: point, readKey }];
+  const isUsers = ({ row }: DescribedRow): boolean => !specifications.has(row.setup.system.outcomes);
   const byProblem = groupBy(point, ({ row }) => findInputHolders(row.setup.system));
   const couldBeWorst = ({ row: { setup }, facts }: DescribedRow): boolean =>
     facts.inputs.key === WORST_INPUTS ||
     (!specifications.has(setup.system.outcomes) && findInputHolders(setup.system) !== 'none');
   return [
     ...Array.from(byProblem.values(), (group) => ({ group, readKey })),
+    // The user's own protocols are about the same values, and may have the same default.
+    ...Array.from(byProblem.values(), (group) => ({
+      group: group.filter(isUsers),
+      readKey: ({ text }: Fact) => text,
+    })),
     { group: point.filter(couldBeWorst), readKey: ({ key }) => key === WORST_INPUTS },
   ];
 }

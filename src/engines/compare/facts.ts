@@ -16,22 +16,27 @@ export interface Fact {
   readonly text: string;
   /** Two protocols with the same key were treated alike. */
   readonly key: string;
+  /** Stands for `text` among rows of several sizes or attacks, if that names nodes. */
+  readonly summary?: string;
 }
 
 /** The key of inputs that `compare` has chosen. */
 export const WORST_INPUTS = 'worst';
 
+export const ENDED_EARLY = 'judged soon after the last decision';
+
 export function listFacts(row: RowDetails): Record<FactName, Fact> {
   const { system, criterion } = row.setup;
   const plain = (text: string): Fact => ({ text, key: text });
-  const deadline = system.until === undefined ? '' : `, judged at ${system.until} ms`;
+  const early = row.totals.endings.settled > 0 ? `, ${ENDED_EARLY}` : '';
+  const ending = system.until === undefined ? early : `, judged at ${system.until} ms`;
   return {
     nodes: plain(String(system.nodes)),
     inputs: describeInputs(row),
     delays: { text: describeDelay(system.network.delay), key: serializeDelay(system.network.delay) },
     network: plain(describeNetwork(row)),
     'faulty nodes': describeFaultyNodes(row),
-    success: plain(criterion.description + deadline),
+    success: { text: criterion.description + ending, key: String(system.until) },
   };
 }
 
@@ -43,6 +48,7 @@ export function findInputHolders({ inputs, outcomes }: System): 'none' | 'one' |
 }
 
 const MAX_LISTED = 8;
+const MAX_INPUTS = 16;
 const MAX_VALUE_LENGTH = 20;
 
 export function formatInput(value: Value): string {
@@ -53,16 +59,18 @@ export function formatInput(value: Value): string {
 const abridge = (texts: readonly string[]): string =>
   (texts.length > MAX_LISTED ? [...texts.slice(0, MAX_LISTED - 2), '…'] : texts).join(', ');
 
-/** Lists the inputs of a run, such as 'all 1', '1 at node 0' or '[0, 1, 1]'. */
-export function formatInputs(inputs: readonly Value[]): string {
-  const holders = [...inputs.keys()].filter((node) => inputs[node] !== null);
+/** Lists the inputs of a run, such as 'all 1', '1 at node 0' or '[0, 1, 1]'. Those of traitors make no difference, and show as a dash. */
+export function formatInputs(inputs: readonly Value[], traitors: readonly number[] = []): string {
+  const loyal = [...inputs.keys()].filter((node) => !traitors.includes(node));
+  const holders = loyal.filter((node) => inputs[node] !== null);
   const [first] = holders;
   if (first === undefined) return 'none';
-  const texts = inputs.map(formatInput);
+  const texts = inputs.map((input, node) => (traitors.includes(node) ? '–' : formatInput(input)));
   if (holders.length === 1) return `${texts[first]} at node ${first}`;
-  return new Set(inputs.map((input) => JSON.stringify(input))).size === 1
-    ? `all ${texts[0]}`
-    : `[${abridge(texts)}]`;
+  const isUnanimous = new Set(loyal.map((node) => JSON.stringify(inputs[node]))).size === 1;
+  return isUnanimous
+    ? `all ${texts[first]}`
+    : `[${texts.length > MAX_INPUTS ? abridge(texts) : texts.join(', ')}]`;
 }
 
 function describeInputs({ setup: { system, values }, totals }: RowDetails): Fact {
@@ -143,7 +151,7 @@ export const countCrashedNodes = (system: System): number =>
   system.faults.crash.length + listStoppingNodes(system).length;
 
 /** The positions of the grid's traitors are no part of the key, because each protocol gets its own worst ones. */
-function describeFaultyNodes({ setup: { system }, totals, scenario }: RowDetails): Fact {
+function describeFaultyNodes({ setup: { system }, totals, point, strategy }: RowDetails): Fact {
   const crashes = system.faults.crash.toSorted((a, b) => a.node - b.node);
   const groups = [
     ...Array.from(groupBy(crashes, describeCrash), ([what, own]) => ({
@@ -153,15 +161,22 @@ function describeFaultyNodes({ setup: { system }, totals, scenario }: RowDetails
     { what: 'stopping early', nodes: listStoppingNodes(system) },
     { what: 'with a traitor’s role', nodes: Object.keys(system.faults.byzantine).map(Number) },
   ].filter(({ nodes }) => nodes.length > 0);
+  const locate = (nodes: readonly number[]): string =>
+    nodes[0] !== system.nodes - nodes.length
+      ? formatNodes(nodes)
+      : nodes.length > 1
+        ? `the last ${nodes.length} nodes`
+        : 'the last node';
+  const down = groups.map(({ what, nodes }) => `${locate(nodes)} ${what}`);
   const traitors = totals.cast?.traitors ?? [];
-  const conduct = { silent: 'silent ', random: 'random ', plan: '', schedule: '' }[scenario.kind];
-  const what = traitors.length > 1 ? `as ${conduct}traitors` : `as a ${conduct}traitor`;
-  const chosen = traitors.length > 0 ? [{ what, nodes: traitors }] : [];
-  const locate = (nodes: readonly number[]): unknown =>
-    nodes[0] === system.nodes - nodes.length ? `the last ${nodes.length}` : nodes;
-  return {
-    text:
-      [...groups, ...chosen].map(({ what, nodes }) => `${formatNodes(nodes)} ${what}`).join(', ') || 'none',
-    key: JSON.stringify(groups.map(({ what, nodes }) => [what, locate(nodes)])),
-  };
+  const most = Number(point.traitors ?? 0);
+  const conduct = `(${{ strongest: 'strongest attack', silent: 'silent', random: 'random lies' }[strategy]})`;
+  const text = [
+    ...groups.map(({ what, nodes }) => `${formatNodes(nodes)} ${what}`),
+    ...(traitors.length > 0
+      ? [`${formatNodes(traitors)} as ${traitors.length > 1 ? 'traitors' : 'a traitor'} ${conduct}`]
+      : []),
+  ];
+  const summary = [...down, ...(most > 0 ? [`up to ${most} traitor${most > 1 ? 's' : ''} ${conduct}`] : [])];
+  return { text: text.join(', ') || 'none', summary: summary.join(', ') || 'none', key: down.join() };
 }

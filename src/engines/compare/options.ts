@@ -51,7 +51,7 @@ export interface CompareOptions {
   readonly timing?: Timing;
   /** Whether the strongest attack may send malformed messages, as for `tolerance`. Default: true, except for built-in protocols that tolerate no traitor. */
   readonly malformed?: boolean;
-  /** The number of random plans among which the strongest attack is sought. Default: 96. */
+  /** The effort of the search for the strongest attack: the number of plans that it starts from. Its time grows in proportion. Default: 96. */
   readonly plans?: number;
   /**
    * The time in ms at which each run is stopped and judged, and up to which its messages are counted. Default: the system's `until`.
@@ -91,12 +91,14 @@ export const OPTION_NAMES = [
 /** The parameters that `compare` applies itself. */
 export const FAULTS = ['loss', 'crashed', 'traitors'];
 
+export const DEFAULT_PLANS = 96;
+
 export const STRATEGIES = ['strongest', 'silent', 'random'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
 export function resolveSettings(options: CompareOptions): Settings {
   checkOptionNames('compare()', options, OPTION_NAMES);
-  const { trials = 1_000, seed = 1, confidence = 0.95, plans = 96, limits = {} } = options;
+  const { trials = 1_000, seed = 1, confidence = 0.95, plans = DEFAULT_PLANS, limits = {} } = options;
   checkInteger('trials of compare()', trials, 1);
   checkConfidence(confidence);
   checkBoolean('malformed of compare()', options.malformed ?? true);

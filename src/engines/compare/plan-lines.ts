@@ -13,7 +13,12 @@ import { experimentCalls, specifications } from '../specification.js';
 import { termination } from '../state-space/properties.js';
 import { type OuterVariableGuard, watchOuterVariables } from '../watch-outer-variables.js';
 import { type BuiltSystem, buildSystem, listLiveNodes, listStoppingNodes } from './build-system.js';
-import { checkCriterion, expectsDisagreement, findUnusedInputs } from './check-criterion.js';
+import {
+  checkCriterion,
+  describeUnusedOutcomes,
+  expectsDisagreement,
+  findUnusedInputs,
+} from './check-criterion.js';
 import { findMostTolerated } from './find-depth.js';
 import {
   adviseOnParameter,
@@ -218,21 +223,33 @@ function checkCountsFit(variants: readonly Variant[], lines: readonly PlannedLin
   }
 }
 
-function checkVariant({ read }: BuiltSystem, faultFree: FaultFree, grid: Axes, warn: Warn): void {
+function checkVariant(
+  { built: { read }, point }: Variant,
+  faultFree: FaultFree,
+  grid: Axes,
+  warn: Warn,
+): void {
   const { system, values, settings } = faultFree.setup;
   const [hasCrashes, hasTraitors] = ['crashed', 'traitors'].map((name) =>
     readCounts(grid, name).some((count) => count > 0),
   );
   if (hasTraitors) checkTraitorsApply(system);
+  const varied = Object.keys(point).filter((name) => !FAULTS.includes(name) && (grid[name]?.length ?? 0) > 1);
   const doubt = checkCriterion(faultFree, [
     ...(hasCrashes ? (['crashed'] as const) : []),
     ...(hasTraitors ? (['byzantine'] as const) : []),
   ]);
-  warn(
-    findSystemMistake(system, readProbeLimits(settings)) ??
-      doubt ??
-      (hasTraitors ? findUnusedInputs(faultFree.setup) : null),
-  );
+  const mistake = findSystemMistake(system, readProbeLimits(settings));
+  if (mistake === null && doubt !== null) {
+    const place =
+      varied.length > 0 ? `With ${varied.map((name) => `${name}: ${point[name]}`).join(', ')}, a` : 'A';
+    warn(`${place} ${doubt}`, 'fails without faults');
+  } else
+    warn(
+      mistake ??
+        describeUnusedOutcomes(faultFree.setup) ??
+        (hasTraitors ? findUnusedInputs(faultFree.setup) : null),
+    );
   if ('traitors' in grid && values?.length === 1 && settings.values === undefined)
     warn(
       `The only input is ${JSON.stringify(values[0])}, so failures that need another are missed. List the possible inputs in the option \`values\`.`,
@@ -259,11 +276,20 @@ function checkCrashesShow(system: System, faultFree: Setup): void {
 const mayBeEndless = ({ outcomes, until }: System): boolean =>
   !specifications.has(outcomes) || until !== undefined;
 
-/** A protocol that stops without faults may wait for ever for a faulty node, as one does that repeats a message until it is answered. */
-function findHorizonWithFaults(setup: Setup, traitors: number, { survey }: FaultFree): number | null {
+/**
+ * A protocol that stops without faults may wait for ever for a faulty node, as one does that repeats a message until it is answered. One
+ * that never stops may need longer, as when it elects a new leader.
+ */
+function findHorizonWithFaults(
+  setup: Setup,
+  traitors: number,
+  { survey }: FaultFree,
+  usual: number | null,
+): number | null {
   const silent = traitors > 0 ? listLiveNodes(setup.system).slice(-traitors) : [];
   const faulty = { ...setup, system: silenceNodes(setup.system, silent) };
-  return findHorizon(faulty, surveyRun(faulty), survey()?.work);
+  const run = surveyRun(faulty, { forcesCrashes: true });
+  return usual === null ? findHorizon(faulty, run, survey()?.work) : Math.max(usual, run?.work ?? 0);
 }
 
 function* planVariant(
@@ -277,7 +303,7 @@ function* planVariant(
   const { label, protocol, built } = variant;
   const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
   const { settings, criterion, timing } = faultFree.setup;
-  checkVariant(built, faultFree, grid, warn);
+  checkVariant(variant, faultFree, grid, warn);
   const usualHorizon = mayBeEndless(built.system) ? findHorizon(faultFree.setup, faultFree.survey()) : null;
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
   const tolerated = needsDepth
@@ -307,10 +333,15 @@ function* planVariant(
     if (faulty > 0 && traitors >= listLiveNodes(system).length) continue;
     if (crashed > 0) checkCrashesShow(system, faultFree.setup);
     const recipe =
-      faulty > 0 && usualHorizon === null && mayBeEndless(system)
+      (faulty > 0 || system.faults.crash.length > 0) && mayBeEndless(system)
         ? {
             ...plain,
-            horizon: findHorizonWithFaults(setUp(system, settings, conditions), traitors, faultFree),
+            horizon: findHorizonWithFaults(
+              setUp(system, settings, conditions),
+              traitors,
+              faultFree,
+              usualHorizon,
+            ),
           }
         : plain;
     const setUpAt = (loss: number) => {
@@ -333,6 +364,7 @@ function* planVariant(
       depth !== undefined &&
       faulty <= depth &&
       depth <= (specification.maxTraitors?.(system.nodes) ?? 0);
+    const isAttackable = conditions.hasTraitors && explainObstacle(system) === null;
     lines.push({
       label,
       point,
@@ -346,8 +378,9 @@ function* planVariant(
       ignored: Object.keys(point).filter((name) => !(name in faults) && !takes(built, name)),
       setups,
       lossless: setUpAt(0),
-      isSearched:
-        conditions.hasTraitors && explainObstacle(system) === null && strategy === 'strongest' && !isProven,
+      isSearched: isAttackable && strategy === 'strongest' && !isProven,
+      isAttackable,
+      sharesHandlers: built.isExperiment || !built.taken.has('loss'),
       knownSearch:
         traitors === givenDepth && crashed === 0 && conditions.variesInputs ? tolerated?.search : undefined,
       recipe,

@@ -1,4 +1,5 @@
 /* The work of a comparison at one loss rate. Tasks and their results are plain data, so that any thread can run them. */
+import { deepEqual } from '../../model/value.js';
 import { summarizeHistogram } from '../../stats/histogram.js';
 import { drain } from '../../util/drain-generator.js';
 import { silenceHandlers } from '../../util/mute-console.js';
@@ -56,6 +57,9 @@ export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
     runner,
     setup.settings,
   );
+  const [winner] = winners;
+  if (totals !== null && winner !== undefined && changesLater(winner, totals, task.point, setup))
+    warnings.set(LATE_CHANGE_WARNING, LATE_CHANGE_WARNING);
   return {
     casts: winners.map((one) => task.casts.indexOf(one)).filter((index) => index >= 0),
     attacks: winners.filter((one) => 'plan' in one),
@@ -63,6 +67,31 @@ export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
     warnings,
     trials: runner.trials,
   };
+}
+
+const LATE_CHANGE_WARNING =
+  'It never falls silent, and its verdicts still change after a run would be ended, so its rates depend on how long it runs. Choose that time in ms, as with the option { until: 500 }.';
+
+/** This many trials are followed for this many horizons, within these numbers of events. Longer runs may have huge states. */
+const FOLLOW_UP = { trials: 20, horizons: 10, leastEvents: 250, mostEvents: 1_000 };
+
+/** Whether some of the runs that were ended early would have had another verdict later. */
+function changesLater(
+  scenario: Scenario,
+  { endings, horizon }: Totals,
+  point: number,
+  setup: Setup,
+): boolean {
+  if (horizon === null || endings.settled === 0 || 'plan' in scenario || scenario.kind === 'random')
+    return false;
+  const { trials, horizons, leastEvents, mostEvents } = FOLLOW_UP;
+  const further = Math.min(mostEvents, Math.max(leastEvents, horizons * horizon));
+  if (further <= horizon) return false;
+  const [usual, later] = [horizon, further].map((one) => {
+    const runner = new TrialRunner({ ...setup, horizon: one }, point, () => {}, true);
+    return drain(runner.measure(scenario, Math.min(trials, setup.settings.trials))).verdicts;
+  });
+  return !deepEqual(usual, later);
 }
 
 type Ranking = Work<{ readonly winners: readonly Scenario[]; readonly totals: Totals | null }>;
@@ -118,7 +147,7 @@ function* listRivals(
   return rivals;
 }
 
-function compete<Entrant extends Scenario>(
+export function compete<Entrant extends Scenario>(
   runner: TrialRunner,
   field: readonly Entrant[],
   rules: Competition,

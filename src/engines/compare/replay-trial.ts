@@ -8,12 +8,14 @@ import { callPredicate } from '../end-state.js';
 import type { TimedRun } from '../fuzz/timed/timed-run.js';
 import type { Run } from '../run-record.js';
 import { createRunner } from '../simulate/run.js';
+import { MAX_EVENTS } from '../simulate/run-limits.js';
 import { toMoves } from '../state-space/execution.js';
 import { initialLocals } from '../state-space/initial-local-states.js';
 import { Replay } from '../state-space/replay.js';
 import { VERDICTS } from './criterion.js';
 import type { RowDetails } from './rows.js';
-import { listOwnResults, silenceNodes, type Trial, TrialRunner } from './trials.js';
+import { listOwnResults } from './totals.js';
+import { silenceNodes, type Trial, TrialRunner } from './trials.js';
 
 /** What a replayed run cannot say about itself. */
 export interface ReplayRecord {
@@ -40,11 +42,13 @@ export function repeatTrial({ setup, totals, stream, scenario }: RowDetails, num
  * @throws ArgumentError if the row has no such trial, or the protocol no longer does what it did
  */
 export function replayTrial(row: RowDetails, wanted: number | undefined, maxEvents = Infinity): Run {
-  const { setup, totals, stream } = row;
+  const { setup, totals, stream, scenario } = row;
   const { seed, trials } = setup.settings;
   const number = checkInteger('trial of this row', wanted ?? findFailingTrial(row) ?? 0, 0, trials - 1);
   const trial = repeatTrial(row, number);
-  const { verdict, cast, attack, ending, events } = trial;
+  const { verdict, cast, attack, ending } = trial;
+  // The run of a failed handler ends with its error.
+  const events = ending === 'error' && !attack ? MAX_EVENTS : trial.events;
   const { unsafe = Infinity, failed = Infinity } = totals.first;
   if (
     (number <= unsafe && verdict.unsafe !== (number === unsafe)) ||
@@ -60,16 +64,20 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
   const recorded = echoHandlers(() =>
     attack
       ? recordAttack(attack, system, maxEvents)
-      : createRunner(system, Math.min(events, maxEvents), { until, isSingleRun: true })({
+      : createRunner(system, Math.min(events, maxEvents), {
+          until,
+          isSingleRun: true,
+          lies: scenario.kind === 'script' ? scenario.lies : [],
+        })({
           seed,
           point: stream,
           trial: number,
         }),
   );
   const stoppedAt = { settled: recorded.events.at(-1)?.time, 'time limit': until }[ending as string];
-  const own = Object.entries(listOwnResults(setup.system)?.outcomes ?? {})
-    .filter(([name]) => !(`outcome ${name}` in totals.errors))
-    .map(([name, holds]) => [name, callPredicate(`The outcome '${name}'`, holds, trial.end)]);
+  const own = listOwnResults(setup.system)
+    .filter(({ kind, name }) => kind === 'outcome' && !(`outcome ${name}` in totals.errors))
+    .map(({ name, subject, evaluate }) => [name, callPredicate(subject, evaluate, trial.end)]);
   replayRecords.set(recorded.events, { row, number, trial });
   return {
     ...recorded,

@@ -57,6 +57,8 @@ export interface RowDetails {
   readonly point: Parameters;
   readonly setup: Setup;
   readonly scenario: Scenario;
+  /** The scenarios in which silent traitors do the most harm. */
+  readonly silences: readonly Scenario[];
   /** Selects the random streams of its trials. */
   readonly stream: number;
   readonly totals: Totals;

@@ -7,6 +7,7 @@
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { evaluatePredicate, judgesOutcomes, type Property, termination } from '../state-space/properties.js';
 import { type Criterion, judgeEnd, type Verdict } from './criterion.js';
+import type { Settings } from './options.js';
 import type { Setup } from './set-up.js';
 
 /** 'settled' means that the judge has ended a run whose work was done, and 'error' that a handler failed on a traitor's message. */
@@ -31,15 +32,19 @@ const GRACE_FACTOR = { usual: 2, whileUndecided: 20 };
 /** A run whose work is not done is by default cut off at this many horizons, but not before this many events. */
 const PATIENCE = { horizons: 50, events: 10_000 };
 
-/** A run that is cut off shows that a protocol never falls silent only if it is this many times as long as its work. */
-export const ENDLESS_FACTOR = 4;
+/**
+ * Whether a run that was cut off shows that its protocol never falls silent. It must be far longer than its work, or it may only be
+ * large. A limit that the user has lowered allows less.
+ */
+export const outlastsWork = (events: number, work: number, { limits }: Settings): boolean =>
+  events >= work * (limits.events === undefined ? 20 : 8);
 
 export class RunJudge {
   /** Whether the judge must see every step, and not only those in which a node decides, crashes or recovers. */
   readonly readsStates: boolean;
   /** Whether the ends that it is shown must have true states, which later steps do not change. */
   readonly needsStates: boolean;
-  /** The number of events at the last decision, or the last change of a liveness property. */
+  /** The number of events at the last decision, crash or recovery, or the last change of a liveness property. */
   lastNews = 0;
   /** Whether the run has succeeded, or all correct nodes have decided. */
   isDone = false;
@@ -50,6 +55,7 @@ export class RunJudge {
   private readonly settled = new Map<Property, boolean>();
   private decisions = 0;
   private deciders = 0;
+  private crashed = 0;
   private lastDecision: number | null = null;
   /** Whether a liveness property has been false. Null before the first state. */
   private hasWaited: boolean | null = null;
@@ -58,9 +64,11 @@ export class RunJudge {
   private messages = 0;
   /** With a horizon: the times at which messages were sent, each with the number of earlier ones. */
   private readonly sendings: { readonly time: number; readonly earlier: number }[] = [];
-  /** The run ends at this number of events, but not before the time of its system's last planned fault. */
+  /** The run ends at this number of events. */
   private lastEvent = Infinity;
+  /** The time of the last fault that its system plans, and the events until then. */
   private lastFault = 0;
+  private eventsAtFault = 0;
   private endAtNews: End | null = null;
 
   /** @param system that of the setup, with the inputs and the traitors of this run */
@@ -86,7 +94,9 @@ export class RunJudge {
   }
 
   shouldEnd(time: number, events: number): boolean {
-    return events >= this.lastEvent && time >= this.lastFault;
+    if (time <= this.lastFault) this.eventsAtFault = events;
+    // The nodes need time to notice a fault.
+    return events >= this.lastEvent && events > GRACE_FACTOR.usual * this.eventsAtFault;
   }
 
   countMessages(time: number, count: number): void {
@@ -105,9 +115,11 @@ export class RunJudge {
     }
     let decisions = 0;
     let deciders = 0;
+    let crashed = 0;
     for (const node of end.nodes) {
       decisions += node.byzantine ? 0 : node.decisions.length;
       deciders += Number(hasDecided(node));
+      crashed += Number(node.crashed);
     }
     if (deciders > this.deciders) this.lastDecision = time;
     const isLiveAt = (at: End): boolean =>
@@ -123,15 +135,21 @@ export class RunJudge {
     this.hasWaited ||= !isLive;
     const haveAllDecided = deciders > 0 && termination.holds(end, system);
     const isDone = haveAllDecided || (isLive && this.hasWaited);
-    const isNews = decisions > this.decisions || isLive === this.isWaiting || isDone !== this.isDone;
+    const wasDone = this.isDone;
+    const isNews =
+      decisions > this.decisions ||
+      crashed !== this.crashed ||
+      isLive === this.isWaiting ||
+      isDone !== this.isDone;
     this.liveSince = isLive ? (this.liveSince ?? time) : null;
     this.decisions = decisions;
     this.deciders = deciders;
+    this.crashed = crashed;
     this.isDone = isDone;
     if (!isNews) return;
     this.lastNews = events;
     if (!this.endsRuns) return;
-    this.endAtNews = end;
+    if (!wasDone || time === this.lastDecision) this.endAtNews = end;
     const length = Math.max(events, this.horizon ?? 0);
     if (!isDone || (!isLive && this.dependsOnStates(end)))
       this.lastEvent = Math.max(this.patience, GRACE_FACTOR.usual * length);

@@ -8,7 +8,7 @@ import { AuditedSimulation } from '../simulate/audited-simulation.js';
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { MAX_EVENTS } from '../simulate/run-limits.js';
 import type { Simulation } from '../simulate/simulation.js';
-import { ENDLESS_FACTOR, RunJudge } from './run-judge.js';
+import { outlastsWork, RunJudge } from './run-judge.js';
 import type { Setup } from './set-up.js';
 
 export interface Survey {
@@ -42,17 +42,25 @@ const LOOK_FACTOR = 1.1;
 
 /**
  * If states grow for ever, so does the cost of a step. A run that is this many times as long as its work therefore ends
- * once its events, times the characters of its states, exceed the budget.
+ * once its states have grown by that `size` since, and its events times their characters exceed the budget.
  */
-const GROWTH = { factor: 20, leastEvents: 1_000, budget: 5e8 };
+const GROWTH = { factor: 20, size: 8, leastEvents: 1_000, budget: 5e8 };
 
 /** A system with a time limit is followed past that limit for this many times its events, and at least this many events. */
-const BEYOND_LIMIT = { factor: 10, leastEvents: 2_000 };
+const BEYOND_LIMIT = { factor: 25, leastEvents: 2_000 };
 
 /** Returns null if the user's code fails. The trials then report that, with the run that leads there. */
-export function surveyRun(setup: Setup, { trial = 0, maxEvents = Infinity } = {}): Survey | null {
+export function surveyRun(
+  setup: Setup,
+  { trial = 0, maxEvents = Infinity, forcesCrashes = false } = {},
+): Survey | null {
   const { system: given, settings } = setup;
-  const system: System = { ...given, network: { ...given.network, loss: 0 } };
+  const crash = given.faults.crash.map((one) => (forcesCrashes ? { ...one, chance: 1 } : one));
+  const system: System = {
+    ...given,
+    network: { ...given.network, loss: 0 },
+    faults: { ...given.faults, crash },
+  };
   const follow = (simulation: Simulation, stream: StreamState): Survey => {
     const judge = new RunJudge({ ...setup, horizon: null }, system);
     const countDecisions = (node: number): number =>
@@ -60,6 +68,7 @@ export function surveyRun(setup: Setup, { trial = 0, maxEvents = Infinity } = {}
     let nextLook = system.nodes;
     let last = { time: 0, node: 0, decisions: 0 };
     let hasNews = false;
+    let endAtNews: End | undefined;
     const isFinished = simulation.trial(stream, {
       onStep(time, node, _event, before) {
         const events = simulation.eventCount;
@@ -68,7 +77,10 @@ export function surveyRun(setup: Setup, { trial = 0, maxEvents = Infinity } = {}
           const end = buildEnd(system, simulation.locals());
           judge.observe(end, last.time, events);
           const isLong = events > Math.max(GROWTH.leastEvents, GROWTH.factor * judge.lastNews);
-          if (isLong && events * JSON.stringify(end).length > GROWTH.budget) simulation.cutOff();
+          if (judge.lastNews === events) endAtNews = end;
+          const size = isLong ? JSON.stringify(end).length : 0;
+          if (events * size > GROWTH.budget && size > GROWTH.size * JSON.stringify(endAtNews ?? end).length)
+            simulation.cutOff();
           nextLook = events * LOOK_FACTOR;
           hasNews = false;
         }
@@ -112,7 +124,7 @@ export function findHorizon(
     return findHorizon(unlimited, surveyRun(unlimited, { maxEvents }), usualWork);
   }
   const work = survey.work ?? usualWork;
-  return survey.ending === 'event limit' && work !== null && survey.events >= ENDLESS_FACTOR * work
+  return survey.ending === 'event limit' && work !== null && outlastsWork(survey.events, work, setup.settings)
     ? work
     : null;
 }

@@ -1,13 +1,21 @@
 /* Adds up the trials of one scenario at one point. */
-import type { System } from '../../model/system.js';
+import type { End, System } from '../../model/system.js';
 import { addToHistogram, evaluateMeasure } from '../../stats/histogram.js';
 import { ArgumentError } from '../../util/errors.js';
 import { callPredicate } from '../end-state.js';
 import type { Cast } from '../fuzz/timed/arena.js';
+import { specifications } from '../specification.js';
+import { VERDICTS } from './criterion.js';
 import type { Judgement } from './run-judge.js';
 
-/** The outcomes and measures of a system that become further columns of its rows. */
-export type OwnResults = Pick<System, 'outcomes' | 'measures'>;
+/** One of the outcomes and measures of a system that become further columns of its rows. */
+export interface OwnResult {
+  readonly kind: 'outcome' | 'measure';
+  readonly name: string;
+  /** Starts a sentence, as in "The outcome 'committed'". */
+  readonly subject: string;
+  readonly evaluate: (end: End) => unknown;
+}
 
 type Counts = { [name: string]: number };
 
@@ -26,6 +34,8 @@ export class Totals {
   readonly first: { unsafe?: number; failed?: number; rejected?: number } = {};
   /** The traitors and the inputs of the trials. */
   cast: Cast | null = null;
+  /** Whether a traitor has sent anything in any of them. */
+  hasLies = false;
   /** The horizon with which they were run. Null if the protocol stops by itself. */
   horizon: number | null = null;
 
@@ -45,30 +55,36 @@ export class Totals {
     if (time !== null) addToHistogram(this.time, time, times);
   }
 
-  addOwnResults({ outcomes, measures }: OwnResults, { end, measuredEnd }: Judgement, times: number): void {
-    for (const [name, holds] of Object.entries(outcomes)) {
-      this.attempt(`outcome ${name}`, () => {
-        const count = callPredicate(`The outcome '${name}'`, holds, end) ? times : 0;
-        this.outcomes[name] = (this.outcomes[name] ?? 0) + count;
-      });
-    }
-    for (const [name, measure] of Object.entries(measures)) {
-      this.attempt(`measure ${name}`, () => {
-        const value = evaluateMeasure(`The measure '${name}'`, measure, measuredEnd);
-        this.measures[name] ??= {};
-        if (value !== null) addToHistogram(this.measures[name], value, times);
-      });
+  /** A function may be written for runs without faulty nodes. Its error must not cost the user the other results. */
+  addOwnResults(results: readonly OwnResult[], { end, measuredEnd }: Judgement, times: number): void {
+    const { outcomes, measures } = this;
+    for (const { kind, name, subject, evaluate } of results) {
+      try {
+        if (kind === 'outcome')
+          outcomes[name] = (outcomes[name] ?? 0) + (callPredicate(subject, evaluate, end) ? times : 0);
+        else {
+          const value = evaluateMeasure(subject, evaluate, measuredEnd);
+          measures[name] ??= {};
+          if (value !== null) addToHistogram(measures[name], value, times);
+        }
+      } catch (error) {
+        if (!(error instanceof ArgumentError)) throw error;
+        this.errors[`${kind} ${name}`] ??= error.message;
+      }
     }
   }
+}
 
-  /** A function may be written for runs without faulty nodes. That must not cost the user the other results. */
-  private attempt(key: string, evaluate: () => void): void {
-    if (key in this.errors) return;
-    try {
-      evaluate();
-    } catch (error) {
-      if (!(error instanceof ArgumentError)) throw error;
-      this.errors[key] = error.message;
-    }
-  }
+/** The outcomes of a Byzantine experiment are left out. They look for the inputs that it tosses, which `compare` replaces. */
+export function listOwnResults({ outcomes, measures, parameters }: System): OwnResult[] {
+  if (specifications.get(outcomes)?.needsWorstInputs?.(parameters)) return [];
+  const list = (kind: OwnResult['kind'], functions: object): OwnResult[] =>
+    Object.entries(functions).map(([name, evaluate]) => ({
+      kind,
+      name,
+      subject: `The ${kind} '${name}'`,
+      evaluate,
+    }));
+  const isVerdict = ({ name }: OwnResult): boolean => VERDICTS.some((verdict) => verdict === name);
+  return [...list('outcome', outcomes).filter((one) => !isVerdict(one)), ...list('measure', measures)];
 }

@@ -1,11 +1,13 @@
 /* Runs the trials of one point: in the simulation of `sweep`, or, if traitors speak, with the adversary of `attackUnderLoss`. */
 
+import { freezeCanonical } from '../../model/freeze-canonical.js';
 import { formatKeyOrderWarning } from '../../model/key-order-check.js';
-import type { Local } from '../../model/local-step.js';
+import { type Local, UNSTARTED } from '../../model/local-step.js';
 import { countMessages } from '../../model/message-count.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import { roundTime } from '../../model/time.js';
+import { ProtocolError } from '../../util/errors.js';
 import { buildEnd } from '../end-state.js';
 import { throwWithTrace } from '../fuzz/counterexamples.js';
 import { type Problem, resolveOptions } from '../fuzz/options.js';
@@ -14,7 +16,7 @@ import type { Cast } from '../fuzz/timed/arena.js';
 import type { Chance } from '../fuzz/timed/network-adversary.js';
 import type { PlanKey } from '../fuzz/timed/plan.js';
 import { getMessage, type TimedRun } from '../fuzz/timed/timed-run.js';
-import { TimedRunner } from '../fuzz/timed/timed-runner.js';
+import { HANDLER_FAILURE, TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
 import {
   AuditedSimulation,
@@ -25,17 +27,24 @@ import {
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';
-import type { Simulation } from '../simulate/simulation.js';
-import { expectsMalformed, specifications } from '../specification.js';
+import type { Lie, Simulation } from '../simulate/simulation.js';
+import { expectsMalformed } from '../specification.js';
 import { applyFaults } from '../state-space/fault-rules.js';
 import { Random } from '../state-space/random.js';
-import { VERDICTS } from './criterion.js';
-import { ENDLESS_FACTOR, type Ending, type Judgement, RunJudge } from './run-judge.js';
+import { type Ending, type Judgement, outlastsWork, RunJudge } from './run-judge.js';
 import type { Setup } from './set-up.js';
-import { type OwnResults, Totals } from './totals.js';
+import { listOwnResults, Totals } from './totals.js';
 
 /** The traitors of a run, what they do, and the inputs. */
-export type Scenario = { readonly kind: 'silent' | 'random'; readonly cast: Cast } | Attack;
+export type Scenario = { readonly kind: 'silent' | 'random'; readonly cast: Cast } | Script | Attack;
+
+/** Traitors that say the same in every run. */
+export interface Script {
+  readonly kind: 'script';
+  readonly cast: Cast;
+  /** In order of time, each with the round of the loyal nodes in which it is told, from 1. */
+  readonly lies: readonly (Lie & { readonly round: number })[];
+}
 
 export interface Attack {
   /** A 'schedule' is a plan that also chooses the delays of the loyal nodes' messages. */
@@ -87,6 +96,9 @@ export function createProblem(
 /** Keeps the streams of the losses apart from those of the adversary's plans. */
 const FIRST_LUCK_PURPOSE = 100;
 
+/** Each has a step cache, and a search may try thousands of casts. */
+const MAX_SIMULATIONS = 128;
+
 interface CastSimulation {
   readonly simulation: AuditedSimulation;
   runTrial(trial: number): Trial;
@@ -94,8 +106,9 @@ interface CastSimulation {
 
 /** Runs any scenario at one point. */
 export class TrialRunner {
-  /** The number of trials that it has run. */
+  /** The number of trials that it has run, and their events. */
   trials = 0;
+  events = 0;
   /** The steps of its trials with lies, including those that the traitors only tried. */
   attackSteps = 0;
   private setup: Setup;
@@ -110,10 +123,17 @@ export class TrialRunner {
   private readonly history = new AuditHistory();
   private readonly adversaries = new Map<number, TimedRunner>();
   /** A cast runs in several stages of a competition, and its first trials, which fill the step cache, are the slowest. */
-  private readonly simulations = new Map<Cast, CastSimulation>();
+  private readonly simulations = new Map<string, CastSimulation>();
+  /** The simulations take their lies from here. */
+  private readonly script = { lies: [] as readonly Lie[] };
+  private readonly skipsAudits: boolean;
 
-  /** @param point selects the random streams, as in a sweep */
-  constructor(setup: Setup, point: number, warn: Warn) {
+  /**
+   * @param point selects the random streams, as in a sweep
+   * @param skipsAudits for trials that only choose a scenario, which is measured afterwards
+   */
+  constructor(setup: Setup, point: number, warn: Warn, skipsAudits = false) {
+    this.skipsAudits = skipsAudits;
     this.setup = setup;
     this.point = point;
     this.warn = warn;
@@ -122,7 +142,7 @@ export class TrialRunner {
   /** @param from the first trial. Only the trials of a row, which start at 0, evaluate the system's own outcomes and measures. */
   *measure(scenario: Scenario, trials: number, from = 0): Work<Totals> {
     const { simulation, runTrial } = this.prepare(scenario);
-    const own = from === 0 ? listOwnResults(this.setup.system) : null;
+    const own = from === 0 ? listOwnResults(this.setup.system) : [];
     const totals = new Totals();
     totals.horizon = this.setup.horizon;
     for (let done = 0; done < trials; ) {
@@ -131,10 +151,12 @@ export class TrialRunner {
         return yield* this.measure(scenario, trials, from);
       const times = trial.isRandom ? 1 : trials - done;
       totals.cast ??= trial.cast;
+      totals.hasLies ||= scenario.kind === 'script' || trial.attack?.hasLies === true;
       totals.add(trial, from + done, times);
-      if (own !== null) totals.addOwnResults(own, trial, times);
+      if (trial.ending !== 'error') totals.addOwnResults(own, trial, times);
       done += times;
       this.trials++;
+      this.events += trial.events;
       yield 1;
     }
     return totals;
@@ -146,21 +168,28 @@ export class TrialRunner {
 
   private prepare(scenario: Scenario): Partial<CastSimulation> & Pick<CastSimulation, 'runTrial'> {
     const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
-    return hasLies ? { runTrial: this.prepareAttack(scenario) } : this.getSimulation(scenario.cast);
+    if (hasLies) return { runTrial: this.prepareAttack(scenario) };
+    // A copy in another thread is no longer frozen.
+    const freeze = (lie: Lie): Lie => ({ ...lie, message: freezeCanonical(lie.message, 'a message') });
+    this.script.lies = scenario.kind === 'script' ? scenario.lies.map(freeze) : [];
+    return this.getSimulation(scenario.cast);
   }
 
   /** A protocol that stops without loss may go on for ever with it. All trials of a row must then be counted alike. */
   private adoptHorizon({ ending, work, events }: Trial): boolean {
-    const isEndless = ending === 'event limit' && work !== null && events >= ENDLESS_FACTOR * work;
+    const isEndless =
+      ending === 'event limit' && work !== null && outlastsWork(events, work, this.setup.settings);
     if (!isEndless || this.setup.horizon !== null || this.setup.system.until !== undefined) return false;
     this.setup = { ...this.setup, horizon: work };
     return true;
   }
 
   private getSimulation(cast: Cast): CastSimulation {
-    const known = this.simulations.get(cast);
+    const key = JSON.stringify(cast);
+    const known = this.simulations.get(key);
+    if (known === undefined && this.simulations.size === MAX_SIMULATIONS) this.simulations.clear();
     const simulated = known && !known.simulation.isDisputed ? known : this.prepareSimulation(cast);
-    this.simulations.set(cast, simulated);
+    this.simulations.set(key, simulated);
     return simulated;
   }
 
@@ -174,6 +203,8 @@ export class TrialRunner {
       ...limits,
       getConstants: this.getConstants,
       history: this.history,
+      script: this.script,
+      skipsAudits: this.skipsAudits,
     });
     const streams = trialStreams(seed, point);
     const simulate: SimulateTrial<Trial> = (chosen, stream) =>
@@ -185,6 +216,13 @@ export class TrialRunner {
         if (keyOrder.size > 0) this.warn(formatKeyOrderWarning([...keyOrder].sort()));
         return result;
       } catch (error) {
+        if (error instanceof ProtocolError && this.script.lies.length > 0) {
+          this.warn(
+            `A loyal node's handler '${error.handler}' fails after a traitor's messages: ${error.problem}`,
+            HANDLER_FAILURE,
+          );
+          return describeAbandonedTrial(system, cast);
+        }
         throw traceFailedTrial(error, system, limits, { seed, point, trial });
       }
     };
@@ -216,12 +254,12 @@ export class TrialRunner {
   }
 }
 
-/** Returns null if there are none. The outcomes of a Byzantine experiment look for the inputs that it tosses, which `compare` replaces. */
-export function listOwnResults({ outcomes, measures, parameters }: System): OwnResults | null {
-  if (specifications.get(outcomes)?.needsWorstInputs?.(parameters)) return null;
-  const others = Object.entries(outcomes).filter(([name]) => !VERDICTS.some((verdict) => verdict === name));
-  const isEmpty = others.length + Object.keys(measures).length === 0;
-  return isEmpty ? null : { outcomes: Object.fromEntries(others), measures };
+/** Stands for a trial in which a lie has made a handler fail. Its states are unknown, since the step was not completed. */
+function describeAbandonedTrial(system: System, cast: Cast): Trial {
+  const end = buildEnd(system, Array(system.nodes).fill(UNSTARTED));
+  const verdict = { success: false, unsafe: false, undecided: true, violated: [] };
+  const judgement = { verdict, time: null, messages: 0, isComplete: false, end, measuredEnd: end };
+  return { ...judgement, ending: 'error', cast, events: 0, work: null, isRandom: true };
 }
 
 /** @param system that of the setup, with the inputs and the silent traitors of the cast */

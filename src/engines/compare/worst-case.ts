@@ -6,9 +6,10 @@ import { Search } from '../fuzz/search.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
+import { isUserError } from '../shrink/goals.js';
 import { Random } from '../state-space/random.js';
 import { listLiveNodes } from './build-system.js';
-import type { Strategy } from './options.js';
+import { DEFAULT_PLANS, type Strategy } from './options.js';
 import {
   countHarmless,
   FINAL,
@@ -18,6 +19,7 @@ import {
   runRateTask,
   SCREENING,
 } from './rate-tasks.js';
+import { searchScripts } from './scripts/script-search.js';
 import type { Recipe, Setup } from './set-up.js';
 import type { Totals } from './totals.js';
 import { type Attack, createProblem, type Scenario, TrialRunner, type Warn, type Work } from './trials.js';
@@ -30,6 +32,10 @@ export interface Line {
   readonly lossless: Setup;
   /** Whether `tolerance`'s search is run too. It is not where a theorem rules out an attack without loss. */
   readonly isSearched: boolean;
+  /** Whether the adversary can attack the system, which the search for scripts needs. */
+  readonly isAttackable: boolean;
+  /** Whether the handlers are the same at every loss rate, so that they can share a step cache. */
+  readonly sharesHandlers: boolean;
   /** The result of that search, if it has been run already. */
   readonly knownSearch: SearchResult | undefined;
   readonly recipe: Recipe;
@@ -45,6 +51,8 @@ export interface SearchResult {
 export interface WorstCase {
   readonly scenario: Scenario;
   readonly totals: Totals;
+  /** The scenarios in which silent traitors do the most harm. */
+  readonly silences: readonly Scenario[];
 }
 
 /** Each screening is at this multiple of the previous one's loss, or more. */
@@ -71,36 +79,90 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
   }
 
   const kind = strategy === 'random' && traitors > 0 ? 'random' : 'silent';
-  const casts = listCasts(lossless, traitors).map((cast) => ({ kind, cast }) as const);
+  const casts = listCasts(lossless, traitors).map((cast): Scenario => ({ kind, cast }));
   const screenings = listScreenings(line);
-  const breaking =
-    traitors > 0 && attacks.length > 0 && screenings.length > 1 ? yield* listBreakingPlans(line) : [];
   const planTraitors = strategy === 'strongest' && traitors > 0 ? capTraitors(lossless, traitors) : 0;
-  const screening = { recipe, stage: 'screening', point: 0, casts, attacks: breaking, planTraitors } as const;
   // Inputs that are harmless at low rates can be the worst at high ones, so the casts also compete at the highest.
   const rates = [...new Set([...screenings, Math.max(...setups.keys())])];
+  const found = yield* findScripts(line, casts, attacks, rates);
+
+  const needsPlans = found?.needsPlans ?? true;
+  const breaking =
+    needsPlans && traitors > 0 && attacks.length > 0 && screenings.length > 1
+      ? yield* listBreakingPlans(line)
+      : [];
+  const task = {
+    recipe,
+    stage: 'screening',
+    point: 0,
+    casts: found?.silences ?? casts,
+    attacks: breaking,
+    planTraitors,
+  } as const;
   const screened = yield* runTasks(
     line,
     cores,
-    rates.map((loss) => ({ ...screening, loss, skipsPlans: !screenings.includes(loss) })),
+    (needsPlans ? rates : []).map((loss) => ({ ...task, loss, skipsPlans: !screenings.includes(loss) })),
   );
 
-  const final = {
-    ...screening,
-    stage: 'final',
+  const silences =
+    found?.silences ?? casts.filter((_, i) => screened.some((result) => result.casts.includes(i)));
+  const finals = [...setups.keys()].map((loss, point) => ({
+    ...task,
+    stage: 'final' as const,
     skipsPlans: false,
-    casts: casts.filter((_, i) => screened.some((result) => result.casts.includes(i))),
-    attacks: [...attacks, ...screened.flatMap((result) => result.attacks)],
-  } as const;
-  const results = yield* runTasks(
-    line,
-    cores,
-    [...setups.keys()].map((loss, point) => ({ ...final, loss, point })),
-  );
-  return results.map(({ casts: [cast], attacks: [attack], totals }) => ({
-    scenario: attack ?? (final.casts[cast as number] as Scenario),
-    totals: totals as Totals,
+    loss,
+    point,
+    casts: found ? [found.scripts[point] as Scenario] : silences,
+    attacks: needsPlans ? [...attacks, ...screened.flatMap((result) => result.attacks)] : [],
   }));
+  const results = yield* runTasks(line, cores, finals);
+  return results.map(({ casts: [cast], attacks: [attack], totals }, point) => ({
+    scenario: attack ?? (finals[point]?.casts[cast as number] as Scenario),
+    totals: totals as Totals,
+    silences,
+  }));
+}
+
+/** Returns null where scripts cannot be used. A script without lies becomes a silent scenario. */
+function* findScripts(
+  line: Line,
+  casts: readonly Scenario[],
+  attacks: readonly Attack[],
+  rates: readonly number[],
+): Work<{
+  readonly scripts: Scenario[];
+  readonly silences: Scenario[];
+  readonly needsPlans: boolean;
+} | null> {
+  const { strategy, lossless } = line;
+  const mayLie = strategy === 'strongest';
+  const searchesSilence = strategy === 'silent' && line.traitors > 0 && hasManyCasts(lossless);
+  if (!line.isAttackable || !(mayLie || searchesSilence)) return null;
+  const traitors = mayLie && line.traitors > 0 ? capTraitors(lossless, line.traitors) : line.traitors;
+  const byCast = new Map(casts.flatMap((one) => ('cast' in one ? [[one.cast, one] as const] : [])));
+  const silence = (cast: Cast): Scenario => byCast.get(cast) ?? { kind: 'silent', cast };
+  try {
+    const found = yield* searchScripts({
+      ...line,
+      rates,
+      traitors,
+      mayLie,
+      casts: [...byCast.keys()],
+      attacks,
+    });
+    return (
+      found && {
+        scripts: found.scripts.map((script) => (script.lies.length > 0 ? script : silence(script.cast))),
+        silences: found.silences.map(silence),
+        needsPlans: found.needsPlans,
+      }
+    );
+  } catch (error) {
+    // The plans meet the mistake again, and report it with the run that leads there.
+    if (isUserError(error)) return null;
+    throw error;
+  }
 }
 
 export type RateCores = SpareCores<RateTask, RateResult>;
@@ -179,9 +241,9 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
   while (properties.length > 0 && steps > 0) {
     const search = new Search({ ...problem, properties }, steps, true, false, new Pacer());
     let reported = 0;
-    for (const { runs } of search.run(null)) {
-      yield runs - reported;
-      reported = runs;
+    for (const _ of search.run(null)) {
+      yield (search.steps - reported) / STEPS_PER_TRIAL;
+      reported = search.steps;
     }
     for (const { text, topic } of search.notices.values())
       if (!warnings.has(topic)) warnings.set(topic, text);
@@ -204,6 +266,9 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
 /** Without traitors, only inputs and delays are searched. */
 const countSearchSteps = ({ settings }: Setup, traitors: number): number =>
   settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE / (traitors === 0 ? 10 : 1);
+
+/** With more than two values, {@link listCasts} has too small a part of the inputs, so silent traitors need a search too. */
+export const hasManyCasts = ({ values }: Setup): boolean => values !== null && values.length > 2;
 
 /** Lists positions of up to this many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
 export function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
@@ -278,17 +343,29 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
     const count = isRandom ? competing + setups.size * trials : 2 * entrants;
     return { trials: count, ms: count * trialMs };
   };
-  const parts = [
-    estimate({ kind: strategy === 'random' && traitors > 0 ? 'random' : 'silent', cast }, casts.length),
-  ];
-  if (strategy === 'strongest' && traitors > 0)
-    parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
+  const silence = estimate(
+    { kind: strategy === 'random' && traitors > 0 ? 'random' : 'silent', cast },
+    casts.length,
+  );
+  const parts = [silence];
+  if (strategy === 'strongest' && traitors > 0) {
+    const climbs = listScreenings(line).length - 1;
+    parts.push({
+      trials: (climbs * TYPICAL_CLIMB.runs * plans) / DEFAULT_PLANS,
+      ms: (climbs * TYPICAL_CLIMB.ms * plans) / DEFAULT_PLANS,
+    });
+    if (setup.timing !== 'synchronous')
+      parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
+  }
   if (line.isSearched) {
     const steps = countSearchSteps(setup, traitors);
-    parts.push({ trials: steps / TYPICAL_STEPS_PER_RUN, ms: steps / TYPICAL_STEPS_PER_MS });
+    parts.push({ trials: steps / STEPS_PER_TRIAL, ms: steps / TYPICAL_STEPS_PER_MS });
   }
   return parts.reduce((a, b) => ({ trials: a.trials + b.trials, ms: a.ms + b.ms }));
 }
 
-const TYPICAL_STEPS_PER_RUN = 200;
+/** The search for scripts adapts its runs to their cost, so its time varies little. */
+const TYPICAL_CLIMB = { runs: 40_000, ms: 1_500 };
+/** Progress is counted in trials, and this many steps of the search of `tolerance` take about as long as a trial of a script. */
+const STEPS_PER_TRIAL = 4;
 const TYPICAL_STEPS_PER_MS = 100;

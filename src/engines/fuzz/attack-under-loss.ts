@@ -66,6 +66,8 @@ const MAX_LOYAL_PLANS = 32;
  * competition does not count. Only messages between loyal nodes are lost, at the given rates instead of the system's.
  * The system's own crashes, partitions, duplication and message lifetime are ignored, with a warning.
  *
+ * The plans are random, so the rate can be far above the true worst case. `compare` improves its attacks, and comes much closer.
+ *
  * @returns a row for each loss rate, for `curve`
  * @throws ArgumentError for an unknown or invalid option
  * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor

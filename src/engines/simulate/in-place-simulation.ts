@@ -9,7 +9,7 @@ import type { SortingCopier } from '../../model/sorted-copy.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/value.js';
 import type { StreamState } from './random-streams.js';
-import { Simulation, type SimulationOptions, type TrialObserver } from './simulation.js';
+import { type Lie, Simulation, type SimulationOptions, type TrialObserver } from './simulation.js';
 import { MESSAGE, OTHER } from './step-cache.js';
 
 type MessageEvent = Extract<NodeEvent, { readonly event: 'message' }>;
@@ -101,6 +101,11 @@ export class InPlaceSimulation extends Simulation implements MessageSink {
         : event;
     this.lastQueued = message;
     return this.allocateSlot(cache.to[outgoing] as number, own, MESSAGE);
+  }
+
+  protected override retainLie({ from, to, message }: Lie): number {
+    const own = this.stepper.getCopier(message).copy(message);
+    return this.allocateSlot(to, { event: 'message', from, message: own }, MESSAGE);
   }
 
   private allocateSlot(node: number, event: NodeEvent, kind: number): number {

@@ -28,7 +28,7 @@ import { NO_TICKET } from './event-queue.js';
 import { createStream, type Seed, trialStreams } from './random-streams.js';
 import { forcedChoices, runSystems } from './result-provenance.js';
 import { type RunLimits, resolveRunLimits } from './run-limits.js';
-import { Simulation, type TrialObserver } from './simulation.js';
+import { type Lie, Simulation, type TrialObserver } from './simulation.js';
 
 export type { Run, RunEvent, RunMessage };
 
@@ -103,6 +103,8 @@ interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
   readonly until?: number;
   /** Whether the runner is called once. It then bypasses the cache for handlers that print, so that they print for every event. */
   readonly isSingleRun?: boolean;
+  /** What traitors say in the run. */
+  readonly lies?: readonly Lie[];
   /** Sees each recorded event, and returns true to cut the run off after it. */
   readonly endsWith?: (event: RunEvent) => boolean;
 }
@@ -114,7 +116,13 @@ interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
 export function createRunner<Outcome extends string>(
   system: System<Outcome>,
   maxEvents: number,
-  { until = system.until ?? Infinity, randomTimer, isSingleRun = false, endsWith }: RunnerOptions = {},
+  {
+    until = system.until ?? Infinity,
+    randomTimer,
+    isSingleRun = false,
+    endsWith,
+    lies = [],
+  }: RunnerOptions = {},
 ): (options: Omit<RunOptions, keyof RunLimits>) => Run<Outcome> {
   // While it caches, the simulation interns local states and events, so they can be keyed by identity.
   const known = new WeakMap<Local, Map<NodeEvent, LocalStep>>();
@@ -134,8 +142,11 @@ export function createRunner<Outcome extends string>(
     if (mustCall && simulation.isCaching) known.set(before, answers.set(event, step));
     return step;
   };
-  const simulation = new Simulation(system, { maxEvents, until }, (_, node, before, event) =>
-    last?.before === before && last.event === event ? last.step : localStep(system, node, before, event),
+  const simulation = new Simulation(
+    system,
+    { maxEvents, until, script: { lies } },
+    (_, node, before, event) =>
+      last?.before === before && last.event === event ? last.step : localStep(system, node, before, event),
   );
   return ({ seed = 1, point = 0, trial = 0, lose, faces = [], timers = [] }) => {
     reportActivity();
@@ -149,6 +160,7 @@ export function createRunner<Outcome extends string>(
     trace.onEvent = (event) => {
       if (endsWith?.(event)) simulation.cutOff();
     };
+    trace.untold = [...lies];
     const stream = createStream();
     trialStreams(seed, point)(trial, stream);
     const record = () => ({
@@ -218,6 +230,8 @@ class Trace implements TrialObserver {
   readonly messages: Writable<RunMessage>[] = [];
   /** The handlers that depend on key order; null as long as there are none. */
   keyOrder: Set<string> | null = null;
+  /** The lies that have yet to arrive, in order of time. */
+  untold: Lie[] = [];
   onEvent: (event: RunEvent) => void = () => {};
   readonly randomTimer: NonNullable<TrialObserver['randomTimer']>;
   private readonly steps: (node: number, before: Local, event: NodeEvent) => LocalStep;
@@ -242,7 +256,7 @@ class Trace implements TrialObserver {
   }
 
   onStep(time: number, node: number, event: NodeEvent, before: Local, ticket: number): void {
-    const arrived = event.event === 'message' ? this.inFlight.get(ticket) : undefined;
+    const arrived = event.event === 'message' ? (this.inFlight.get(ticket) ?? this.recordLie()) : undefined;
     if (arrived !== undefined) {
       this.inFlight.delete(ticket);
       arrived.arrived = time;
@@ -267,6 +281,25 @@ class Trace implements TrialObserver {
       this.events.push(recorded);
       this.onEvent(recorded);
     }
+  }
+
+  /** Records the next lie. No event has sent it, so it is first seen when it arrives. */
+  private recordLie(): Writable<RunMessage> {
+    const { from, to, message, sent } = this.untold.shift() as Lie;
+    const number = this.messages.length + 1;
+    const recorded = {
+      number,
+      from,
+      to,
+      message,
+      sent,
+      sentBy: null,
+      lost: false,
+      arrived: null,
+      receivedBy: null,
+    };
+    this.messages.push(recorded);
+    return recorded;
   }
 
   /** Throws a catchable error before V8 aborts the process. */

@@ -12,6 +12,7 @@ import { countMessages, mergeBundles } from '../../model/message-count.js';
 import type { RandomDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import { addTime, roundTime } from '../../model/time.js';
+import type { Value } from '../../model/value.js';
 import { EventQueue, NO_TICKET, Timers } from './event-queue.js';
 import { drawDelay } from './random-delays.js';
 import { createStream, drawChance, drawFrom, type StreamState } from './random-streams.js';
@@ -35,6 +36,19 @@ export interface SimulationOptions {
   readonly until: number;
   /** The size at which the step cache is cleared. */
   readonly maxCells?: number | undefined;
+  /** What traitors say in every trial. The caller may replace the list between trials. */
+  readonly script?: { readonly lies: readonly Lie[] } | undefined;
+}
+
+/** A traitor's message that arrives at a fixed time, whatever the network does. It precedes other events at that time. */
+export interface Lie {
+  readonly from: number;
+  readonly to: number;
+  /** Frozen, with sorted keys. */
+  readonly message: Value;
+  /** The times of its sending and its arrival, in ms. */
+  readonly sent: number;
+  readonly time: number;
 }
 
 /**
@@ -187,6 +201,13 @@ export class Simulation {
       this.eventsUntilCrash[node] = 0;
     }
     this.scheduleCrashes();
+    const { script } = this.options;
+    if (script !== undefined) for (const lie of script.lies) this.queue.add(lie.time, this.retainLie(lie));
+  }
+
+  /** Returns an event number for a lie, which stays valid until it is delivered. */
+  protected retainLie({ from, to, message }: Lie): number {
+    return this.steps.cache.event(to, { event: 'message', from, message });
   }
 
   /** The event loop. Returns why it ended. */

@@ -43,7 +43,7 @@ export interface Transition {
   readonly selfKinds: readonly EventKind[];
 }
 
-/** The approximate size in bytes at which the cache is emptied, and the cost of an entry besides its JSON. */
+/** The default of `maxBytes`, and the cost of an entry besides its JSON. */
 const MAX_BYTES = 32 << 20;
 const ENTRY_BYTES = 400;
 
@@ -64,6 +64,8 @@ export class TransitionCache {
   readonly events: EventTable;
   /** While it is false, every step is computed anew. Change it only between runs. */
   isEnabled = true;
+  /** The approximate size in bytes at which the cache is emptied. */
+  maxBytes = MAX_BYTES;
   /** The number of steps that were computed. */
   misses = 0;
   /** The event of the last step that was computed. */
@@ -143,7 +145,7 @@ export class TransitionCache {
    * @param variants the variant of each node, as for `beginNode`
    */
   begin(variants: readonly number[] = []): CachedLocal[] {
-    if (ENTRY_BYTES * this.events.count + this.events.characters > MAX_BYTES) {
+    if (ENTRY_BYTES * this.events.count + this.events.characters > this.maxBytes) {
       this.events.evict();
       this.evictLocals();
     }
@@ -176,7 +178,7 @@ export class TransitionCache {
       transition = copyTransition(this.compute(before, event));
       before.transitions.set(event, transition);
       this.bytes += ENTRY_BYTES;
-      if (this.bytes > MAX_BYTES) this.evictLocals();
+      if (this.bytes > this.maxBytes) this.evictLocals();
     }
     return transition;
   }

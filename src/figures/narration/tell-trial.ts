@@ -1,6 +1,7 @@
 /* Says which trial of a row of `compare` a run is, and how it was judged. */
 import { formatInput, formatInputs, formatNodes } from '../../engines/compare/facts.js';
 import type { ReplayRecord } from '../../engines/compare/replay-trial.js';
+import type { RowDetails } from '../../engines/compare/rows.js';
 import type { Run, RunMessage } from '../../engines/run-record.js';
 import type { NodeEnd } from '../../model/system.js';
 import { groupBy } from '../../util/collections.js';
@@ -8,18 +9,22 @@ import { formatList } from '../../util/format-text.js';
 import { capitalize, formatNumeral, formatSettings } from '../core/format-text.js';
 
 /** Names a trial, such as 'trial 3 of Paxos, 5 nodes, loss 20%'. */
-export const nameTrial = ({ row, number }: ReplayRecord): string =>
-  [`trial ${number} of ${row.label}`, formatSettings(row.point)].filter(Boolean).join(', ');
+export const nameTrial = ({ row, number }: ReplayRecord): string => `trial ${number} of ${nameRow(row)}`;
+
+export const nameRow = ({ label, point }: RowDetails): string =>
+  [label, formatSettings(point)].filter(Boolean).join(', ');
 
 /** Returns sentences on a trial's inputs, its traitors, its decisions and its verdict. */
 export function tellTrial(record: ReplayRecord): string[] {
   const { cast, end, ending, events, attack } = record.trial;
   const traitors = end.nodes.flatMap(({ byzantine }, node) => (byzantine ? node : []));
-  const isSilent = cast.traitors.length > 0 && !attack?.hasLies;
-  const inputs = formatInputs(cast.inputs);
+  const isSilent = cast.traitors.length > 0 && !attack?.hasLies && record.row.scenario.kind !== 'script';
+  const inputs = formatInputs(cast.inputs, cast.traitors);
   return [
     inputs !== 'none' && `Inputs: ${inputs}.`,
     traitors.length > 0 && tellTraitors(traitors, isSilent),
+    attack !== undefined && 'Messages to and from a traitor take almost no time.',
+    record.row.scenario.kind === 'script' && 'A traitor’s messages may be faster than the others.',
     tellDecisions(end.nodes),
     ending === 'event limit' && `The run was cut off after ${formatNumeral(events)} events.`,
     tellVerdict(record),

@@ -88,7 +88,7 @@ describe('a protocol that never falls silent', () => {
     const rows = compare(raft, { within: [700, 2_000] }, options);
     expect(rows.map(({ messages }) => messages.mean)).toEqual([mean, mean]);
     expect(curve(rows, { x: 'within', y: 'messages' }).caption).toContain(
-      'messages are counted until success',
+      'messages are counted only until then',
     );
   });
 
@@ -153,6 +153,54 @@ describe('a protocol that never falls silent', () => {
     expectRate(compare(system({ nodes: 2, role: forgetful, faults }), {}, { trials: 100 })[0]!.unsafe, 0.3);
   });
 
+  /** Node 0 leads, and sends heartbeats. Node 1 takes over once it has heard none for 35 ms. */
+  const standby = (options = {}) =>
+    system({
+      nodes: 2,
+      role: machine<object, { type: 'Beat' }>({
+        state: () => ({}),
+        start: (_, node) => node.setTimer(node.id === 0 ? 'beat' : 'suspect', node.id === 0 ? 0 : 35),
+        on: {
+          Beat(_me, _beat, from, node) {
+            if (node.id === 0) return;
+            node.decide(from);
+            node.setTimer('suspect', 35);
+          },
+        },
+        timer: {
+          beat(_, node) {
+            node.decide(node.id);
+            node.broadcast({ type: 'Beat' });
+            node.setTimer('beat', 10);
+          },
+          suspect: (_, node) => node.setTimer('beat', 0),
+        },
+      }),
+      ...options,
+    });
+
+  test.each([
+    [{ at: 200 }, 1],
+    [{ at: 200, chance: 0.3 }, 0.3],
+    [{ afterEvents: 30, chance: 0.3 }, 0.3],
+  ])('gives the nodes time to notice the crash %o', (crash, harm) => {
+    captureWarnings();
+    const crashing = ({ crashed }: { crashed: number }) =>
+      standby({ faults: { crash: crashed ? [{ node: 0, ...crash }] : [] } });
+    const [none, one] = compare(crashing, { crashed: [0, 1] }, { trials: 100 });
+    expectRate(none!.unsafe, 0);
+    expectRate(one!.unsafe, harm);
+  });
+
+  test('says that it was judged early, and warns if its verdicts would change later', () => {
+    const read = captureWarnings();
+    const rows = compare(standby(), { loss: [0, 0.3] }, { trials: 50 });
+    expect(curve(rows, { x: 'loss', y: 'success' }).caption).toMatch(
+      /[Jj]udged soon after the last decision/,
+    );
+    expect(read()).toContain('its rates depend on how long it runs');
+  });
+
   test('is cut off, with a warning and without a mean, where it cannot decide', () => {
     const read = captureWarnings();
     const [row] = compare(announce({ role: beacon }), { nodes: 2, loss: 1 });
@@ -169,6 +217,13 @@ test('a protocol that stops by itself keeps its whole count, however long after 
     { trials: 2 },
   );
   expect(row!.messages.mean).toBe(4 * rounds);
+});
+
+test('a run that is cut off only because it is large is not taken for an endless one', () => {
+  const read = captureWarnings();
+  const large = system({ nodes: 30, role: repeat({ rounds: 8, ignoresAnswers: true }) });
+  expect(compare(large, {}, { limits: { events: 300 } })[0]!.messages.mean).toBeNaN();
+  expect(read()).toContain('did not end');
 });
 
 test.each([

@@ -6,6 +6,7 @@ import {
   compare,
   type End,
   lossCurve,
+  machine,
   majorityVote,
   oralMessages,
   paxos,
@@ -41,6 +42,21 @@ const five = { nodes: 5 };
 const OPTIONS = { trials: 30, plans: 2, limits: { steps: 500 } };
 
 test.each([
+  [
+    { soon: vote({ until: 3 }), late: vote({ until: 50 }) },
+    five,
+    'the deadlines differ (soon: 3 ms; late: 50 ms)',
+  ],
+  [
+    { yes: announce({ inputs: Array(5).fill('yes') }), no: announce({ inputs: Array(5).fill('no') }) },
+    five,
+    "the inputs differ (yes: all 'yes'; no: all 'no')",
+  ],
+  [
+    { mine: ({ delay }: { delay: number }) => vote({ until: 10 * delay })(five) },
+    { delay: 5 },
+    'mine has delays of 1 ms where its label says 5',
+  ],
   [{ paxos, raft }, five, 'the delays differ (paxos: 1 ms; raft: 5 to 15 ms)'],
   [{ oralMessages, phaseKing }, {}, 'the numbers of nodes differ (oralMessages: 4; phaseKing: 5)'],
   [
@@ -125,6 +141,11 @@ test.each([
     { ...five, traitors: 1 },
   ],
   [{ broadcast, consensus: vote() }, five],
+  // A node that only starts has not crashed.
+  [
+    { hasty: vote({ role: machine({ state: () => ({}), start: (_, node) => node.decide(1) }) }) },
+    { ...five, crashed: [0, 1] },
+  ],
   [{ own: vote({ outcomes: { success: agreed } }), plain: vote() }, five],
   [
     {

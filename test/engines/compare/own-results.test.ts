@@ -106,7 +106,7 @@ describe("a system's own outcomes and measures", () => {
       [1, 1],
       [1, 0],
     ]);
-    expect(read()).toMatch(/judged as consensus, because it has `committed`/);
+    expect(read()).toMatch(/has `committed`, but no outcome `success`, so it is judged as consensus/);
     expect(lossCurve(rows).caption).toContain('because no outcome is named “success”');
   });
 });
@@ -167,6 +167,38 @@ describe('harm', () => {
     expectRate(row!.success, 0.9 ** 9);
     expectRate(row!.unsafe, 0);
     expect(read()).toBe('');
+  });
+
+  test('an election is recognized although some points of the grid break it, and its two leaders ask for an outcome', () => {
+    const read = captureWarnings();
+    const build = ({ deadline }: { deadline: number }) =>
+      system({
+        nodes: 3,
+        role: machine<{ isBeaten: boolean }, { type: 'Id' }>({
+          state: () => ({ isBeaten: false }),
+          start(_, node) {
+            node.broadcast({ type: 'Id' });
+            node.setTimer('count', deadline);
+          },
+          on: {
+            Id(me, _, from, node) {
+              me.isBeaten ||= from > node.id;
+            },
+          },
+          timer: { count: (me, node) => node.decide(me.isBeaten ? 'follower' : 'leader') },
+        }),
+        outcomes: {
+          success: ({ nodes }) => nodes.filter(({ decided }) => decided === 'leader').length === 1,
+        },
+      });
+    const rows = compare(build, { deadline: [2, 0.5] });
+    expect(rows.map(({ success, unsafe }) => [success.rate, unsafe.rate])).toEqual([
+      [1, 0],
+      [0, 0],
+    ]);
+    expect(read()).toMatch(
+      /With deadline: 0.5, a run violates.*3 nodes decide "leader"[\s\S]*such as two leaders/,
+    );
   });
 
   test('a timeout that is too short for some points is harm, and one that always is gets a warning', () => {

@@ -142,6 +142,53 @@ export const voter = machine<{ ones: number[] }, { type: 'Vote'; bit: number }, 
   timer: { count: (me, node) => node.decide(me.ones.length > node.nodes / 2 ? 1 : 0) },
 });
 
+type Subject = { value: string; phase: number; log: Entry[]; order: string | null; isSure: boolean };
+type Entry = { phase: number; from: number; value: string };
+type Note = { type: 'Note'; author: number; body: { kind: 'vote' | 'order'; phase: number; value: string } };
+
+/**
+ * A phase king with two phases, unlike the built-in one in all but its rule: the last nodes are the kings, the values are 'stay' and 'go',
+ * the messages are nested and name their author, and a node keeps all votes. A missing vote does not count.
+ */
+export function wordyKing({ nodes }: { nodes: number }) {
+  const tell = (me: Subject, kind: 'vote' | 'order', node: Context<Note, string>) =>
+    node.toEveryone({ type: 'Note', author: node.id, body: { kind, phase: me.phase, value: me.value } });
+  function beginPhase(me: Subject, node: Context<Note, string>) {
+    me.order = null;
+    tell(me, 'vote', node);
+    node.setTimer('count', 3);
+  }
+  const role = machine<Subject, Note, string>({
+    state: ({ input }) => ({ value: input, phase: 0, log: [], order: null, isSure: false }),
+    start: beginPhase,
+    on: {
+      Note(me, { author, body }, from) {
+        if (author !== from || body?.phase !== me.phase || !['stay', 'go'].includes(body.value)) return;
+        const { kind, phase, value } = body;
+        if (kind === 'order' && from === nodes - 1 - phase) me.order = value;
+        if (kind === 'vote' && !me.log.some((one) => one.phase === phase && one.from === from))
+          me.log.push({ phase, from, value });
+      },
+    },
+    timer: {
+      count(me, node) {
+        const count = (value: string) =>
+          me.log.filter((one) => one.phase === me.phase && one.value === value).length;
+        me.value = count('go') > count('stay') ? 'go' : 'stay';
+        me.isSure = count(me.value) > nodes / 2 + 1;
+        if (node.id === nodes - 1 - me.phase) tell(me, 'order', node);
+        node.setTimer('adopt', 3);
+      },
+      adopt(me, node) {
+        if (!me.isSure) me.value = me.order ?? 'stay';
+        if (++me.phase === 2) node.decide(me.value);
+        else beginPhase(me, node);
+      },
+    },
+  });
+  return system({ nodes, role, inputs: Array.from({ length: nodes }, (_, id) => (id % 2 ? 'go' : 'stay')) });
+}
+
 /** Allows four standard errors, and none for a certain result. */
 export function expectRate({ rate, trials }: Estimate, probability: number) {
   const allowed = 4 * Math.sqrt((probability * (1 - probability)) / trials) + 1e-12;

@@ -1,7 +1,7 @@
 /* The sentences of a caption that say how `compare` measured its rows. */
 import { describeDifferences, findDifferences } from '../../../engines/compare/differences.js';
-import { describeDelay } from '../../../engines/compare/facts.js';
-import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
+import { describeDelay, ENDED_EARLY } from '../../../engines/compare/facts.js';
+import { countUnfinished, listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
 import { serializeDelay } from '../../../model/network.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
@@ -56,6 +56,9 @@ export function describeMethod(rows: readonly object[], drawn: readonly unknown[
     ...state(describeConfiguration),
     strategies.length > 0 &&
       `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
+    strategies.includes(STRATEGY_TEXTS.strongest) &&
+      drawn.some((name) => !MEASURES.some((measure) => measure === name)) &&
+      `A stronger attack may exist, so the success rate in the true worst case may be lower than its interval${isLossy ? '; these traitors do not adapt to the losses' : ''}.`,
     strategies.length > 0 &&
       MEASURES.some((name) => drawn.includes(name)) &&
       'The traitors aim at failure, so other attacks may cost more.',
@@ -71,11 +74,16 @@ const describeSuccess = (details: readonly RowDetails[]): string =>
   `success means that ${distinct(details.map(({ setup }) => setup.criterion.description)).join(', or ')}`;
 
 export function describeCounting(details: readonly RowDetails[]): string {
-  const endless = details.filter(({ totals }) => totals.horizon !== null);
+  const counted = details.filter(({ totals }) => countUnfinished(totals) === 0);
+  const stopped = counted.find(
+    ({ setup, totals }) => setup.settings.until !== undefined && totals.endings['time limit'] > 0,
+  );
+  if (stopped)
+    return `messages are counted up to ${stopped.setup.settings.until} ms, also those sent after success`;
+  const endless = counted.filter(({ totals }) => totals.horizon !== null);
   if (endless.length === 0) return '';
-  return endless.length < details.length
-    ? 'at the points where it never falls silent, messages are counted until success'
-    : 'it never falls silent, so messages are counted until success';
+  const where = endless.length < counted.length ? 'at some points ' : '';
+  return `${where}it keeps running long after success, so messages are counted only until then`;
 }
 
 export function describeHarm(details: readonly RowDetails[]): string {
@@ -163,6 +171,7 @@ function describeConfiguration(details: readonly RowDetails[]): string {
         (typeof network.loss === 'number' ? formatSetting('loss', network.loss) : 'loss by link'),
     ),
     describeDelays(details),
+    list(({ totals }) => totals.endings.settled > 0 && ENDED_EARLY),
     list(
       ({ setup: { system } }) =>
         Object.keys(system.faults.byzantine).length > 0 && 'with traitors of its own',

@@ -1,0 +1,100 @@
+/* Tells the attack behind a row of `compare` in a few sentences. */
+import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import type { RowDetails } from '../../engines/compare/rows.js';
+import { measureSilence } from '../../engines/compare/silent-rate.js';
+import type { Script } from '../../engines/compare/trials.js';
+import type { Cast } from '../../engines/fuzz/timed/arena.js';
+import type { Value } from '../../model/value.js';
+import { wilson } from '../../stats/confidence-interval.js';
+import { groupBy } from '../../util/collections.js';
+import { formatList, formatPercent } from '../../util/format-text.js';
+import { capitalize, formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
+import { describeMessage } from './describe-value.js';
+
+/** Further rounds, clauses of a round and messages of a clause are only counted. */
+const MAX_ROUNDS = 8;
+const MAX_CLAUSES = 6;
+const MAX_MESSAGES = 4;
+const MAX_MESSAGE_LENGTH = 160;
+
+/** Whether a row has the strongest attack of at least one traitor. */
+export const hasAttack = ({ strategy, totals }: RowDetails): boolean =>
+  strategy === 'strongest' && (totals.cast?.traitors.length ?? 0) > 0;
+
+/** Says who the traitors are, with which inputs, what they tell whom, and what that gains them over silence. */
+export function tellAttackOfRow(row: RowDetails): string[] {
+  const { scenario, totals, setup } = row;
+  const { traitors, inputs } = totals.cast as Cast;
+  const [they, are, s] =
+    traitors.length > 1 ? ['they', 'are the traitors', ''] : ['it', 'is the traitor', 's'];
+  const cast = `${capitalize(formatNodes(traitors))} ${are}${tellInputs(formatInputs(inputs, traitors))}.`;
+  const { trials, confidence } = setup.settings;
+  const success = wilson(totals.verdicts.success, trials, confidence);
+  const result = `${formatPercent(success.rate, 1)} of the runs succeed`;
+  if (!totals.hasLies && scenario.kind !== 'schedule')
+    return [
+      cast,
+      `${capitalize(they)} stay${s} silent, because no lie was found that does more harm.`,
+      `${result}.`,
+    ];
+
+  const conduct =
+    scenario.kind === 'script'
+      ? [...tellLies(scenario), `${capitalize(they)} say${s} nothing else, whichever messages are lost.`]
+      : [
+          totals.hasLies
+            ? `${capitalize(they)} follow${s} a plan whose lies depend on the run.`
+            : `${capitalize(they)} stay${s} silent.`,
+          ...(scenario.kind === 'schedule' ? ['The attack also chooses the delays.'] : []),
+        ];
+  const silence = measureSilence(row);
+  const doubt = silence.low <= success.high ? ' The difference is within the sampling error.' : '';
+  const contrast = `against ${formatPercent(silence.rate, 1)} with silent traitors at their own worst positions and inputs`;
+  return [cast, ...conduct, `${result}, ${contrast}.${doubt}`];
+}
+
+function tellInputs(inputs: string): string {
+  if (inputs === 'none') return '';
+  return `, and ${/ at node \d+$/.test(inputs) ? 'the only input is' : 'the inputs are'} ${inputs}`;
+}
+
+/** A protocol may count a message each time that it arrives, so repetitions are part of the attack. */
+function describePhrase(lies: Script['lies']): string {
+  const texts = Array.from(groupBy(lies, ({ message }) => JSON.stringify(message)).values(), (copies) => {
+    const text = truncate(describeMessage(copies[0]?.message as Value), MAX_MESSAGE_LENGTH);
+    return copies.length > 1 ? `${text} ${copies.length} times` : text;
+  });
+  const left = texts.length - MAX_MESSAGES;
+  return formatList(
+    left > 0 ? [...texts.slice(0, MAX_MESSAGES), formatQuantity(left, 'more message')] : texts,
+  );
+}
+
+/** Returns a sentence for each round. */
+function tellLies({ lies }: Script): string[] {
+  const rounds = [...groupBy(lies, ({ round }) => round)];
+  const sentences = rounds.slice(0, MAX_ROUNDS).map(([round, own]) => {
+    const phrases = Array.from(groupBy(own, ({ from, to }) => `${from} ${to}`).values(), (same) => ({
+      from: same[0]?.from as number,
+      to: same[0]?.to as number,
+      text: describePhrase(same),
+    }));
+    const speeches = Array.from(groupBy(phrases, ({ from, text }) => `${from} ${text}`).values(), (same) => ({
+      from: same[0]?.from as number,
+      told: `${formatNodes(same.map(({ to }) => to).sort((a, b) => a - b))} ${same[0]?.text}`,
+    }));
+    const clauses = Array.from(
+      groupBy(speeches, ({ told }) => told),
+      ([told, same]) => {
+        const senders = same.map(({ from }) => from).sort((a, b) => a - b);
+        return `${formatNodes(senders)} tell${senders.length > 1 ? '' : 's'} ${told}`;
+      },
+    );
+    const more =
+      clauses.length > MAX_CLAUSES ? `; and ${formatQuantity(clauses.length - MAX_CLAUSES, 'more lie')}` : '';
+    const start = Number(Math.min(...own.map(({ sent }) => sent)).toPrecision(4));
+    return `In round ${round}, from ${formatNumeral(start)} ms, ${clauses.slice(0, MAX_CLAUSES).join('; ')}${more}.`;
+  });
+  const left = rounds.length - sentences.length;
+  return left > 0 ? [...sentences, `There are lies in ${formatQuantity(left, 'more round')}.`] : sentences;
+}
