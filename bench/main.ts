@@ -21,9 +21,11 @@ import { benchSample } from './sample.ts';
 import { benchSite } from './site.ts';
 import { benchSolve } from './solve.ts';
 import { benchWorkers } from './workers.ts';
+import { benchWorstCase } from './worst-case.ts';
 
 const topics: Record<string, () => Promise<void>> = {
   own: async () => benchOwnCurves(),
+  'worst-case': async () => benchWorstCase(),
   explore: async () => benchExplore(),
   'explore-unbounded': async () => benchUnbounded(),
   solve: async () => benchSolve(),

@@ -32,7 +32,7 @@ const countVotes = (me: Subject, value: number): number =>
   Object.values(me.votes).filter((vote) => vote === value).length;
 
 /** The phase king, which needs more than four times as many nodes as traitors. */
-function buildKing({
+export function buildKing({
   nodes,
   traitors,
 }: {
@@ -124,6 +124,8 @@ export const ATTACKS: { readonly [name: string]: () => unknown } = {
     readRates(compare(oralMessages, { nodes: 4, traitors: 1, loss })),
   'compare: two built-in protocols': () =>
     readRates(compare({ oralMessages, phaseKing }, { nodes: 7, traitors: [0, 1, 2], loss })),
+  'compare: the same, one thread': () =>
+    readRates(compare({ oralMessages, phaseKing }, { nodes: 7, traitors: [0, 1, 2], loss }, { workers: 1 })),
   'tolerance: own king': () =>
     tolerance(buildKing, { nodes: [4, 5, 8, 9], traitors: [1, 2] }, king).map(
       ({ verdict, steps }) => `${verdict} ${steps}`,
