@@ -20,7 +20,7 @@ import { ArgumentError, ProtocolError } from '../util/errors.js';
 import { formatList } from '../util/format-text.js';
 import { runMuted } from '../util/mute-console.js';
 import { type Rendered, renderImage } from './display-run.js';
-import { explain } from './explain-run.js';
+import { Explanation, explain } from './explain-run.js';
 import { renderTable } from './table.js';
 
 /** Marks a fact that makes the comparison unfair. */
@@ -44,8 +44,9 @@ export async function renderEvidence(given: readonly object[]): Promise<MimeBund
       ),
     ),
   ].filter(Boolean);
-  const attacks = protocols.flatMap(([, own]) => renderAttack(own) ?? []);
-  const failure = await renderFailure(rows);
+  const attacked = protocols.flatMap(([, own]) => chooseAttackedRow(own) ?? []);
+  const attacks = attacked.map(renderAttack);
+  const failure = await renderFailure(rows, attacked);
   return {
     'text/html': `${OPENING_TAG}${facts.html}${notes.map(renderParagraph).join('')}${attacks.map(({ html }) => html).join('')}${failure.html}</div>`,
     'text/plain': [facts.text, ...notes, ...attacks.flatMap(({ text }) => text), ...failure.text].join('\n'),
@@ -107,11 +108,13 @@ function describeCoincidences(protocols: readonly (readonly [string, readonly Ro
     );
 }
 
-/** Tells the attack on a protocol at the first point where it leaves some successes and some failures, or else at the first with a failure. */
-function renderAttack(rows: readonly RowDetails[]): Rendered | null {
+/** Chooses a protocol's first point at which the attack leaves some successes and some failures, or else the first with a failure. */
+function chooseAttackedRow(rows: readonly RowDetails[]): RowDetails | undefined {
   const failing = rows.filter((row) => hasAttack(row) && findFailingTrial(row) !== undefined);
-  const row = failing.find(({ totals }) => totals.verdicts.success > 0) ?? failing[0];
-  if (row === undefined) return null;
+  return failing.find(({ totals }) => totals.verdicts.success > 0) ?? failing[0];
+}
+
+function renderAttack(row: RowDetails): Rendered {
   const heading = `The attack on ${nameRow(row)}`;
   const sentences = tellAttackOfRow(row);
   const items = sentences.map((sentence) => `<li>${escapeMarkup(sentence)}</li>`).join('');
@@ -125,8 +128,12 @@ function renderAttack(rows: readonly RowDetails[]): Rendered | null {
 const MAX_EVENTS = 300;
 const MAX_ARROWS = 120;
 
-/** Shows the first row that did harm, or else the first that failed. That is usually the one with the fewest faults. */
-async function renderFailure(rows: readonly RowDetails[]): Promise<Rendered> {
+/**
+ * Shows the first row that did harm, or else the first that failed. That is usually the one with the fewest faults.
+ *
+ * @param told the rows whose attacks are shown already
+ */
+async function renderFailure(rows: readonly RowDetails[], told: readonly RowDetails[]): Promise<Rendered> {
   const row =
     rows.find(({ totals }) => totals.first.unsafe !== undefined) ??
     rows.find((one) => findFailingTrial(one) !== undefined);
@@ -142,7 +149,9 @@ async function renderFailure(rows: readonly RowDetails[]): Promise<Rendered> {
   const heading = `A failing run: ${nameTrial(record)}`;
   const isDrawn =
     run.events.length > 0 && run.messages.length <= MAX_ARROWS && record.trial.events <= MAX_EVENTS;
-  const story = explain(run)[displaySymbol]()['text/html'] as string;
+  const { lines, closing, printed, opening, attack, highlighted } = explain(run);
+  const details = { opening, highlighted, attack: told.includes(row) ? '' : attack };
+  const story = new Explanation(lines, closing, printed, details)[displaySymbol]()['text/html'] as string;
   const diagram = isDrawn ? await renderImage(spaceTime(run)) : '';
   const hint = renderParagraph('For another point, choose its row, and call explain(row) or spaceTime(row).');
   // The diagram goes between the verdict and the steps.

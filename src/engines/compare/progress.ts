@@ -33,8 +33,8 @@ const LOOKS = [
   { budgetMs: 1500, sureFromSeconds: LONG_JOB_SECONDS },
 ] as const;
 
-/** After this time of measuring, the pace is worth more than the estimate. */
-const PACE_AFTER_MS = 3_000;
+/** After this time of measuring, the pace is worth more than the estimate. Before, cold code and empty caches distort it. */
+const PACE_AFTER_MS = 8_000;
 
 export class ComparisonProgress {
   private readonly protocols: ComparedProtocols;

@@ -19,6 +19,7 @@ import {
   runRateTask,
   SCREENING,
 } from './rate-tasks.js';
+import { callsSigning } from './scripts/record-runs.js';
 import { searchScripts } from './scripts/script-search.js';
 import type { Recipe, Setup } from './set-up.js';
 import type { Totals } from './totals.js';
@@ -137,25 +138,22 @@ function* findScripts(
 } | null> {
   const { strategy, lossless } = line;
   const mayLie = strategy === 'strongest';
-  const searchesSilence = strategy === 'silent' && line.traitors > 0 && hasManyCasts(lossless);
+  const searchesSilence = strategy !== 'random' && line.traitors > 0 && hasManyValues(lossless);
   if (!line.isAttackable || !(mayLie || searchesSilence)) return null;
   const traitors = mayLie && line.traitors > 0 ? capTraitors(lossless, line.traitors) : line.traitors;
   const byCast = new Map(casts.flatMap((one) => ('cast' in one ? [[one.cast, one] as const] : [])));
   const silence = (cast: Cast): Scenario => byCast.get(cast) ?? { kind: 'silent', cast };
+  const problem = { ...line, rates, traitors, casts: [...byCast.keys()], attacks: [], silences: [] };
   try {
-    const found = yield* searchScripts({
-      ...line,
-      rates,
-      traitors,
-      mayLie,
-      casts: [...byCast.keys()],
-      attacks,
-    });
+    const quiet = searchesSilence ? yield* searchScripts({ ...problem, mayLie: false }) : null;
+    const silences = quiet?.scripts.map(({ cast }) => cast) ?? [];
+    const lying = mayLie ? yield* searchScripts({ ...problem, mayLie, attacks, silences }) : null;
+    const found = lying ?? quiet;
     return (
       found && {
         scripts: found.scripts.map((script) => (script.lies.length > 0 ? script : silence(script.cast))),
-        silences: found.silences.map(silence),
-        needsPlans: found.needsPlans,
+        silences: [...new Set([...silences, ...found.silences])].map(silence),
+        needsPlans: lying?.needsPlans ?? mayLie,
       }
     );
   } catch (error) {
@@ -242,7 +240,7 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
     const search = new Search({ ...problem, properties }, steps, true, false, new Pacer());
     let reported = 0;
     for (const _ of search.run(null)) {
-      yield (search.steps - reported) / STEPS_PER_TRIAL;
+      yield (search.steps - reported) / STEPS_WORTH_ONE_TRIAL;
       reported = search.steps;
     }
     for (const { text, topic } of search.notices.values())
@@ -268,7 +266,7 @@ const countSearchSteps = ({ settings }: Setup, traitors: number): number =>
   settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE / (traitors === 0 ? 10 : 1);
 
 /** With more than two values, {@link listCasts} has too small a part of the inputs, so silent traitors need a search too. */
-export const hasManyCasts = ({ values }: Setup): boolean => values !== null && values.length > 2;
+const hasManyValues = ({ values }: Setup): boolean => values !== null && values.length > 2;
 
 /** Lists positions of up to this many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
 export function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
@@ -348,18 +346,17 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
     casts.length,
   );
   const parts = [silence];
-  if (strategy === 'strongest' && traitors > 0) {
-    const climbs = listScreenings(line).length - 1;
-    parts.push({
-      trials: (climbs * TYPICAL_CLIMB.runs * plans) / DEFAULT_PLANS,
-      ms: (climbs * TYPICAL_CLIMB.ms * plans) / DEFAULT_PLANS,
-    });
-    if (setup.timing !== 'synchronous')
+  if (traitors > 0 && strategy !== 'random') {
+    const isSigned = strategy === 'strongest' && callsSigning(setup);
+    const searches = Number(strategy === 'strongest' && !isSigned) + Number(hasManyValues(setup));
+    const climbs = (searches * (listScreenings(line).length - 1) * plans) / DEFAULT_PLANS;
+    parts.push({ trials: climbs * TYPICAL_CLIMB.runs, ms: climbs * TYPICAL_CLIMB.ms });
+    if (isSigned || (strategy === 'strongest' && setup.timing !== 'synchronous'))
       parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
   }
   if (line.isSearched) {
     const steps = countSearchSteps(setup, traitors);
-    parts.push({ trials: steps / STEPS_PER_TRIAL, ms: steps / TYPICAL_STEPS_PER_MS });
+    parts.push({ trials: steps / STEPS_WORTH_ONE_TRIAL, ms: steps / TYPICAL_STEPS_PER_MS });
   }
   return parts.reduce((a, b) => ({ trials: a.trials + b.trials, ms: a.ms + b.ms }));
 }
@@ -367,5 +364,5 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
 /** The search for scripts adapts its runs to their cost, so its time varies little. */
 const TYPICAL_CLIMB = { runs: 40_000, ms: 1_500 };
 /** Progress is counted in trials, and this many steps of the search of `tolerance` take about as long as a trial of a script. */
-const STEPS_PER_TRIAL = 4;
+const STEPS_WORTH_ONE_TRIAL = 4;
 const TYPICAL_STEPS_PER_MS = 100;

@@ -24,10 +24,10 @@ export const hasAttack = ({ strategy, totals }: RowDetails): boolean =>
 /** Says who the traitors are, with which inputs, what they tell whom, and what that gains them over silence. */
 export function tellAttackOfRow(row: RowDetails): string[] {
   const { scenario, totals, setup } = row;
-  const { traitors, inputs } = totals.cast as Cast;
+  const { traitors } = totals.cast as Cast;
   const [they, are, s] =
     traitors.length > 1 ? ['they', 'are the traitors', ''] : ['it', 'is the traitor', 's'];
-  const cast = `${capitalize(formatNodes(traitors))} ${are}${tellInputs(formatInputs(inputs, traitors))}.`;
+  const cast = `${capitalize(formatNodes(traitors))} ${are}${tellInputs(totals.cast as Cast)}.`;
   const { trials, confidence } = setup.settings;
   const success = wilson(totals.verdicts.success, trials, confidence);
   const result = `${formatPercent(success.rate, 1)} of the runs succeed`;
@@ -48,14 +48,16 @@ export function tellAttackOfRow(row: RowDetails): string[] {
           ...(scenario.kind === 'schedule' ? ['The attack also chooses the delays.'] : []),
         ];
   const silence = measureSilence(row);
-  const doubt = silence.low <= success.high ? ' The difference is within the sampling error.' : '';
-  const contrast = `against ${formatPercent(silence.rate, 1)} with silent traitors at their own worst positions and inputs`;
+  const isClose = silence.low <= success.high && success.low <= silence.high;
+  const doubt = isClose ? ' The difference is within the sampling error.' : '';
+  const contrast = `against ${formatPercent(silence.rate, 1)} with silent traitors, at the worst positions and inputs found for them`;
   return [cast, ...conduct, `${result}, ${contrast}.${doubt}`];
 }
 
-function tellInputs(inputs: string): string {
-  if (inputs === 'none') return '';
-  return `, and ${/ at node \d+$/.test(inputs) ? 'the only input is' : 'the inputs are'} ${inputs}`;
+function tellInputs({ inputs, traitors }: Cast): string {
+  const holders = inputs.filter((input, node) => input !== null && !traitors.includes(node)).length;
+  if (holders === 0) return '';
+  return `, and ${holders === 1 ? 'the only input is' : 'the inputs are'} ${formatInputs(inputs, traitors)}`;
 }
 
 /** A protocol may count a message each time that it arrives, so repetitions are part of the attack. */
@@ -92,7 +94,7 @@ function tellLies({ lies }: Script): string[] {
     );
     const more =
       clauses.length > MAX_CLAUSES ? `; and ${formatQuantity(clauses.length - MAX_CLAUSES, 'more lie')}` : '';
-    const start = Number(Math.min(...own.map(({ sent }) => sent)).toPrecision(4));
+    const start = Math.min(...own.map(({ sent }) => sent));
     return `In round ${round}, from ${formatNumeral(start)} ms, ${clauses.slice(0, MAX_CLAUSES).join('; ')}${more}.`;
   });
   const left = rounds.length - sentences.length;

@@ -195,8 +195,12 @@ export function expectRate({ rate, trials }: Estimate, probability: number) {
   expect(Math.abs(rate - probability), `${rate} against ${probability}`).toBeLessThanOrEqual(allowed);
 }
 
+/** Leaves out a forecast of some minutes, which any job may get on a busy machine. */
 export function captureWarnings() {
   const spy = vi.spyOn(console, 'warn').mockImplementation(() => {});
   onTestFinished(() => spy.mockRestore());
-  return () => spy.mock.calls.join('\n');
+  return () =>
+    spy.mock.calls
+      .filter(([text]) => !/^Warning: This comparison will take about \d+ minutes/.test(text))
+      .join('\n');
 }

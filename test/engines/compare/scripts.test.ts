@@ -20,6 +20,7 @@ import {
   range,
   run,
   signedMessages,
+  signingWith,
   system,
   termination,
   unanimity,
@@ -181,23 +182,34 @@ test('a plan in which no traitor ever speaks is told as silence', () => {
   expect(explain(rows[0]!).attack).toContain('stay silent');
 });
 
-test('silent traitors get nearly the worst of many inputs', () => {
+test.each([
+  ['silent', false],
+  ['strongest', false],
+  ['strongest', true],
+] as const)('%s traitors get nearly the worst of many inputs (signed: %s)', (strategy, isSigned) => {
+  captureWarnings();
+  const { sign } = signingWith('symbolic');
   // A node decides at once, unless its input is its id modulo 4. Then it needs a message from one of two neighbours.
-  const role = machine<object, { type: 'Go' }, number>({
+  const role = machine<object, { type: 'Go'; seal: string }, number>({
     state: () => ({}),
     start(_, node) {
-      for (const step of [1, 2]) node.send((node.id + step) % node.nodes, { type: 'Go' });
+      for (const step of [1, 2])
+        node.send((node.id + step) % node.nodes, { type: 'Go', seal: isSigned ? sign(node.id, 'go') : '' });
       if (node.input !== node.id % 4) node.decide(0);
       node.setTimer('end', 2);
     },
     on: { Go: (_me, _message, _from, node) => node.decide(0) },
     timer: { end() {} },
   });
-  const grid = { traitors: 1, strategy: 'silent', loss: 0.4 } as const;
+  const grid = { traitors: 1, strategy, loss: 0.4 } as const;
   const rates = [1, 2, 3, 4].map(
     (seed) =>
-      compare(system({ nodes: 7, role }), grid, { properties: [termination], values: [0, 1, 2, 3], seed })[0]!
-        .success.rate,
+      compare(system({ nodes: 7, role }), grid, {
+        properties: [termination],
+        values: [0, 1, 2, 3],
+        seed,
+        limits: { steps: 2_000 },
+      })[0]!.success.rate,
   );
   // One of 4,096 combinations makes all six loyal nodes wait, two of them for a single neighbour.
   const worst = (1 - 0.4) ** 2 * (1 - 0.4 ** 2) ** 4;

@@ -1,5 +1,5 @@
 /* What traitors can say: everything that a node has said in some loyal run, or a traitor under some plan of the adversary. */
-import { addTime } from '../../../model/time.js';
+import { addTime, roundTime } from '../../../model/time.js';
 import type { Value } from '../../../model/value.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { Script } from '../trials.js';
@@ -76,7 +76,8 @@ export class PhraseBook {
       from,
       to,
       message,
-      sent,
+      // A plan's lie takes no time. Sent at the start of its round, it looks like the others in a diagram.
+      sent: isPlan ? Math.min(sent, roundTime(Math.floor(sent / this.delay + ROUNDING) * this.delay)) : sent,
       time: isPlan ? sent : addTime(sent, this.delay / 2),
       round: round + 1,
     }));

@@ -35,14 +35,17 @@ export const hasSignatures = ({ speeches }: Recording): boolean =>
     holdsSignature,
   ).length > 0;
 
-/** Sees a signature in whatever form the messages carry it. */
-export function callsSigning({ system, settings }: Setup): boolean {
+/** Watches a few loyal runs for calls to `signingWith`, since a message may carry a signature in a form that {@link hasSignatures} misses. */
+export function callsSigning({ system, values, settings }: Setup): boolean {
+  const equalInputs = (values ?? []).slice(0, MAX_VALUES).map((value) => fillInputs(system, value));
   let isCalled = false;
   const notice = (): undefined => {
     isCalled = true;
   };
   watchSignatures({ onSign: notice, onVerify: notice }, () => {
-    for (const loss of TROUBLED_LOSS) probe({ ...system, outcomes: {} }, loss, readProbeLimits(settings));
+    const limits = readProbeLimits(settings);
+    for (const loss of TROUBLED_LOSS) probe({ ...system, outcomes: {} }, loss, limits);
+    for (const inputs of equalInputs) probe({ ...system, inputs, outcomes: {} }, 0, limits);
   });
   return isCalled;
 }

@@ -51,13 +51,15 @@ export interface ScriptProblem {
   readonly mayLie: boolean;
   /** The positions and inputs at which silent traitors are tried. The first wins ties. */
   readonly casts: readonly Cast[];
+  /** Casts in which silence is known to be harmful. They compete in every final. */
+  readonly silences: readonly Cast[];
   /** Those that the search of `tolerance` has found. */
   readonly attacks: readonly Attack[];
   readonly warn: Warn;
 }
 
 export interface FoundScripts {
-  /** The most harmful at each loss rate of the grid. One without lies has one of the given casts. */
+  /** The most harmful at each loss rate of the grid. It may have no lies. */
   readonly scripts: readonly Script[];
   /** The casts in which silence does the most harm. */
   readonly silences: readonly Cast[];
@@ -83,8 +85,8 @@ const CLIMB = {
 
 /**
  * The runs for climbing at one rate, with the default number of `plans`. Costlier runs get fewer, which together cost `work` cached
- * steps; a user's protocol gets more, since the search was not tried on it. Long messages make each step slower. Where plans compete
- * as well, scripts get only a share.
+ * steps; a user's protocol gets more, since the search was not tried on it. Long messages make each step slower. Without
+ * synchronous timing, many plans compete as well, so scripts get only a share.
  */
 const EFFORT = {
   leastRuns: 2_000,
@@ -116,7 +118,7 @@ const MAX_LIES_PRUNED_SINGLY = 60;
 /** Keeps the stream of the search's own choices apart from those of the adversary. */
 const WRITER_PURPOSE = 98;
 
-/** Returns null if the protocol signs its messages. A script could then use a signature that its run has not made. */
+/** Returns null if traitors may lie and the protocol signs its messages, because a script could then use a signature that its run has not made. */
 export function* searchScripts(problem: ScriptProblem): Work<FoundScripts | null> {
   const { lossless, traitors, mayLie } = problem;
   const { plans, seed } = lossless.settings;
@@ -240,16 +242,17 @@ class Search {
 
   *run(planned: readonly Draft[]): Work<FoundScripts> {
     const { lossless, setups, rates, casts, traitors } = this.problem;
-    const silent = distinct(casts.map((cast) => this.writer.follow(cast)));
+    const harmful = this.problem.silences.map((cast) => this.writer.follow(cast));
+    const silent = distinct([...casts.map((cast) => this.writer.follow(cast)), ...harmful]);
     const drawn = this.draw(RANDOM_SCRIPTS.lossy);
-    const quiet = new Set<Draft>();
+    const quiet = new Set(harmful);
     const winners: { readonly loss: number; readonly script: Draft }[] = [];
     let needsPlans = false;
     for (const loss of rates) {
       const setup = setups.get(loss) ?? lossless;
       const own = yield* this.compete(silent, setup, SCREENING.cast);
       for (const script of own) quiet.add(script);
-      const known = [...own, ...winners.map(({ script }) => script)];
+      const known = [...own, ...harmful, ...winners.map(({ script }) => script)];
       let best = yield* this.compete(known, setup, { ...SCREENING.cast, winners: 1 });
       if (traitors > 0 && loss === 0) {
         drawn.push(...(yield* this.drawBreakingScripts()));
