@@ -280,19 +280,23 @@ function adviseOnOwnerAsField(node: Ts.Expression, source: TypedSource): Advice 
   const { ts, checker } = source;
   if (!ts.isCallExpression(node.parent) || source.callOf(node) || !source.is(node, 'object'))
     return undefined;
-  const wanted = checker.getContextualType(node)?.getNonNullableType();
-  if (!wanted?.symbol || source.classify(wanted) !== 'object') return undefined;
+  const expected = checker.getContextualType(node)?.getNonNullableType();
+  const choices = expected?.isUnion() ? expected.types : expected ? [expected] : [];
   const given = source.typeOf(node).getNonNullableType();
   const isMissing = ({ name, flags }: Ts.Symbol): boolean =>
     !(flags & ts.SymbolFlags.Optional) && !given.getProperty(name);
-  const field = listPublicMembers(ts, given).find(
-    (member) => checker.getTypeOfSymbolAtLocation(member, node).getNonNullableType().symbol === wanted.symbol,
-  );
-  return (
-    field &&
-    wanted.getProperties().some(isMissing) &&
-    `This argument must have the type '${checker.typeToString(wanted)}', which its field '${field.name}' has. Write ${source.quoteOperand(node)}.${field.name}`
-  );
+  const isOtherObject = (type: Ts.Type): boolean =>
+    type.symbol !== undefined && source.classify(type) === 'object' && type.getProperties().some(isMissing);
+  if (!choices.every(isOtherObject)) return undefined;
+  for (const wanted of choices) {
+    const field = listPublicMembers(ts, given).find(
+      (member) =>
+        checker.getTypeOfSymbolAtLocation(member, node).getNonNullableType().symbol === wanted.symbol,
+    );
+    if (field)
+      return `This argument must have the type '${checker.typeToString(wanted)}', which its field '${field.name}' has. Write ${source.quoteOperand(node)}.${field.name}`;
+  }
+  return undefined;
 }
 
 /** Finds options in a variable, where a string has the type `string` and so is none of the permitted words. */
