@@ -178,11 +178,13 @@ test('a comparison shows its progress without being awaited, and an interrupt re
     compare(paxos, { loss: 0.3 }, { trials: 1e11 });`,
     { allow_stdin: true },
   );
-  const drawn = () => kernel.under(id).filter(({ type }) => /display_data/.test(type));
-  await kernel.until(() => /many minutes.*<progress[^}]*\d%/.test(JSON.stringify(kernel.under(id))));
+  const drawn = () => kernel.under(id).filter(({ type }) => /display_data|clear_output/.test(type));
+  await kernel.until(() =>
+    /<progress[^}]*\d%, about [\d,.]+ (hours|days|years) left/.test(JSON.stringify(kernel.under(id))),
+  );
   await kernel.ask('interrupt_request', {}, 'control');
   expect((await kernel.answer(id)).reply.ename).toBe('Interrupted');
   const { outputs } = await kernel.run('compare(paxos, { loss: 0 })[0].success.rate');
   expect(outputs.at(-1)?.content.data['text/plain']).toBe('1');
-  expect(drawn().at(-1)?.content.data).toEqual({ 'text/plain': '' });
+  expect(drawn().at(-1)?.type).toBe('clear_output');
 });
