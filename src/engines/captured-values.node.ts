@@ -80,7 +80,8 @@ function recordValues(root: object, getVariables: (owner: object) => Variables):
   const places: Place[] = [{ route: '', name: '', value: root }];
   // The list grows during the loop.
   for (const { route, name, value, isTable } of places) {
-    values.set(route, { name, summary: summarize(value, isTable === true) });
+    const summary = summarize(value, isTable === true);
+    values.set(route, { name, summary });
     if (!isObject(value) || visited.has(value) || types.isProxy(value) || isCache(value)) continue;
     if (libraryNames.has(value) || places.length > MAX_VALUES) continue;
     visited.add(value);
@@ -92,7 +93,7 @@ function recordValues(root: object, getVariables: (owner: object) => Variables):
     } else {
       const parts = listParts(value);
       const table = { object: value, keys: parts.map(([key]) => key).join() };
-      values.set(route, { name, summary: summarize(value, isTable === true), table });
+      values.set(route, { name, summary, table });
       for (const [key, part] of parts)
         places.push({ route: `${route}.${key}`, name: `${name}.${key}`, value: part });
     }

@@ -147,6 +147,9 @@ function* listRivals(
   return rivals;
 }
 
+/** These weights only break ties: the first is far below one success, and the second far below the first. */
+export const TIE_WEIGHTS = { unsafe: 2 ** -16, delay: 2 ** -22 };
+
 export function compete<Entrant extends Scenario>(
   runner: TrialRunner,
   field: readonly Entrant[],
@@ -162,7 +165,11 @@ export function compete<Entrant extends Scenario>(
     // Of two plans that leave no success, the one with fewer steps is quicker to measure.
     const brevity =
       entrant.kind === 'plan' && harmless === 0 ? 1 / (1 + runner.attackSteps - earlierSteps) : 0;
-    return harmless - totals.verdicts.unsafe / 2 ** 16 - (time / (1 + time) + brevity) / 2 ** 22;
+    return (
+      harmless -
+      totals.verdicts.unsafe * TIE_WEIGHTS.unsafe -
+      (time / (1 + time) + brevity) * TIE_WEIGHTS.delay
+    );
   });
 }
 

@@ -84,6 +84,11 @@ export class RunJudge {
     this.lastEvent = this.patience;
   }
 
+  /** The number of events that it took to succeed and to decide. Null if the run has done neither. */
+  get work(): number | null {
+    return this.isDone ? this.lastNews : null;
+  }
+
   get isWaiting(): boolean {
     return this.liveSince === null;
   }

@@ -91,7 +91,7 @@ export function surveyRun(
     const events = simulation.eventCount;
     judge.observe(end, last.time, events);
     const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
-    return { end, ending, events, work: judge.isDone ? judge.lastNews : null };
+    return { end, ending, events, work: judge.work };
   };
   const simulation = new AuditedSimulation(system, {
     until: system.until ?? Infinity,

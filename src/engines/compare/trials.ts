@@ -310,7 +310,7 @@ function simulateTrial(
   const events = simulation.eventCount;
   judge.observe(end, last?.time ?? 0, events);
   const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
-  const work = judge.isDone ? judge.lastNews : null;
+  const { work } = judge;
   return Object.assign(judge.finish(end, ending), { cast, events, work, isRandom: stream.s0 !== firstState });
 }
 
@@ -357,7 +357,7 @@ function attackTrial(
     ...judge.finish(run.execution.end(), ending),
     cast: run.cast,
     events: run.execution.steps,
-    work: judge.isDone ? judge.lastNews : null,
+    work: judge.work,
     attack: run,
     steps,
   };

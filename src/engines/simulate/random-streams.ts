@@ -74,3 +74,11 @@ function mix(h: number): number {
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return h ^ (h >>> 16);
 }
+
+/** Draws the result of a toss. A flip is a toss that shows 1 with probability `chance`. A certain one takes no random number. */
+export function drawToss(sides: number, chance: number | undefined, stream: StreamState): number {
+  if (chance === 0) return 0;
+  if (chance === 1) return 1;
+  const random = drawFrom(stream);
+  return chance === undefined ? Math.floor(random * sides) : Number(random < chance);
+}

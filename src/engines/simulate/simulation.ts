@@ -15,7 +15,7 @@ import { addTime, roundTime } from '../../model/time.js';
 import type { Value } from '../../model/value.js';
 import { EventQueue, NO_TICKET, Timers } from './event-queue.js';
 import { drawDelay } from './random-delays.js';
-import { createStream, drawChance, drawFrom, type StreamState } from './random-streams.js';
+import { createStream, drawChance, drawToss, type StreamState } from './random-streams.js';
 import { LOST, SimulatedNetwork } from './simulated-network.js';
 import { CRASH, isSend, type LocalEffect, MESSAGE, TIMER, type TossEffect } from './step-cache.js';
 import { StepExecutor } from './step-executor.js';
@@ -355,13 +355,10 @@ export class Simulation {
     return this.queue.add(this.clock + delay, event | DRAWN);
   }
 
-  /** Draws the result of a toss. A flip is a toss that shows 1 with probability `chance`, and otherwise 0. */
+  /** Draws the result of a toss, which an observer may override unless it is certain. */
   protected drawFace({ sides, chance }: Pick<TossEffect, 'sides' | 'chance'>): number {
-    if (chance === 0) return 0;
-    if (chance === 1) return 1;
-    const random = drawFrom(this.stream);
-    const drawn = chance === undefined ? Math.floor(random * sides) : Number(random < chance);
-    return this.observer?.chooseFace?.(sides) ?? drawn;
+    const drawn = drawToss(sides, chance, this.stream);
+    return chance === 0 || chance === 1 ? drawn : (this.observer?.chooseFace?.(sides) ?? drawn);
   }
 
   /** Decides which crashes happen in this trial. A crash at time 0 precedes the node's start. */

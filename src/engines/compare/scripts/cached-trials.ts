@@ -12,7 +12,7 @@ import type { Arena } from '../../fuzz/timed/arena.js';
 import { getMessage } from '../../fuzz/timed/timed-run.js';
 import { EventQueue } from '../../simulate/event-queue.js';
 import { drawDelay } from '../../simulate/random-delays.js';
-import { drawFrom, type StreamState } from '../../simulate/random-streams.js';
+import { drawToss, type StreamState } from '../../simulate/random-streams.js';
 import { LOST, SimulatedNetwork } from '../../simulate/simulated-network.js';
 import type { Lie } from '../../simulate/simulation.js';
 import type { AddressedEvent, CachedLocal } from '../../state-space/transition-cache.js';
@@ -129,7 +129,10 @@ export class CachedTrials {
               ),
             );
           } else if (effect.action === 'cancelTimer') timers.delete(target);
-          else tosses.push(cache.events.face(node, effect.name, drawFace(effect as Toss, stream)));
+          else {
+            const { name, sides, chance } = effect as Toss;
+            tosses.push(cache.events.face(node, name, drawToss(sides, chance, stream)));
+          }
         }
       }
       this.steps += events;
@@ -142,9 +145,4 @@ export class CachedTrials {
     this.addressed.set(lie, event);
     return event;
   }
-}
-
-function drawFace({ sides, chance }: Toss, stream: StreamState): number {
-  if (chance === 0 || chance === 1) return chance;
-  return chance === undefined ? Math.floor(drawFrom(stream) * sides) : Number(drawFrom(stream) < chance);
 }

@@ -24,7 +24,7 @@ import { TimedRunner } from '../../fuzz/timed/timed-runner.js';
 import { specifications } from '../../specification.js';
 import { Random } from '../../state-space/random.js';
 import { DEFAULT_PLANS } from '../options.js';
-import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING } from '../rate-tasks.js';
+import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING, TIE_WEIGHTS } from '../rate-tasks.js';
 import type { Setup } from '../set-up.js';
 import { type Attack, createProblem, type Script, type Warn, type Work } from '../trials.js';
 import { PhraseBook, type Recording } from './phrase-book.js';
@@ -191,9 +191,6 @@ const isMixed = ({ cast }: Script): boolean =>
       input === null || cast.traitors.includes(node) ? [] : JSON.stringify(input),
     ),
   ).size > 1;
-
-/** These weights only break ties: the first is far below one success, and the second far below the first. */
-const TIE_WEIGHTS = { unsafe: 2 ** -16, delay: 2 ** -22 };
 
 /** Of two scripts with the same successes, the worse violates safety more often. */
 const rankHarm = ({ harmless, unsafe }: Score): number => harmless - unsafe * TIE_WEIGHTS.unsafe;
