@@ -352,6 +352,24 @@ test('a report exported from the menu shows the name that the student typed into
   expect((await exportAs(page, 'PDF')).bytes.toString('latin1')).toMatch(/\/Author\s*\(Ada Lovelace\)/);
 });
 
+test("the export menu offers a PDF of the student's answers, without the chapter's text", async () => {
+  const file = '04-two-generals.ipynb';
+  const notebook = JSON.parse(readFileSync(join(committed, file), 'utf8'));
+  notebook.cells.push({ cell_type: 'markdown', id: 'mine', metadata: {}, source: '## My own findings' });
+  writeFileSync(join(folder, `my ${file}`), JSON.stringify(notebook));
+  const page = await lab.open(`my ${file}`, { kernel: 'shared' });
+
+  const { name, bytes } = await exportAs(page, 'PDF of my answers');
+  expect(name).toBe('my 04-two-generals-answers.pdf');
+  const bookmarks = bytes
+    .toString('latin1')
+    .match(/\/Title\s*\(.*?\)/g)
+    ?.join();
+  expect(bookmarks).toContain('My own findings');
+  expect(JSON.stringify(notebook)).toContain('## Summary');
+  expect(bookmarks).not.toContain('Summary');
+});
+
 test("a student's widget state is saved, and the export menu includes it in reports", async () => {
   const file = writeNotebook(folder, 'my report é.ipynb', [
     "import { challenge, markdown, playGenerals, sliders, twoGenerals } from 'quorumlab';\nchallenge('lone attack')",
@@ -391,6 +409,7 @@ test("a student's widget state is saved, and the export menu includes it in repo
   const entries = await openExportMenu(page);
   expect(await entries.allTextContents()).toEqual([
     'PDF',
+    'PDF of my answers',
     'Word',
     'HTML',
     'Markdown',

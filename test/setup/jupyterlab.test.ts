@@ -151,7 +151,7 @@ extra = extra:Exporter`,
   const neverShownByJupyterLab = ['custom', 'notebook', 'python'];
   expect(
     Object.keys((await response.json()) as object).filter((name) => !neverShownByJupyterLab.includes(name)),
-  ).toEqual(['pdf', 'word', 'html', 'markdown', 'slides', 'extra', 'script']);
+  ).toEqual(['pdf', 'PDF of my answers', 'word', 'html', 'markdown', 'slides', 'extra', 'script']);
   await expect.poll(readLog).toMatch(/omits crashing.*no such library[\s\S]*omits missing.*not_installed/);
   expect(readLog()).not.toContain('omits disabled');
 });

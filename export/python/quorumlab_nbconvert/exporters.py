@@ -29,6 +29,7 @@ class ReportExporter(Exporter):
     """Runs `quorumlab report`. Its warnings are logged, and returned in `resources["warnings"]`."""
 
     suffix: str
+    answers_only = False
     arguments = List(Unicode(), help="Options for `quorumlab report`, such as --no-code.").tag(config=True)
 
     def from_notebook_node(self, nb: NotebookNode, resources: Any = None, **kw: Any) -> tuple[Any, Any]:
@@ -41,11 +42,15 @@ class ReportExporter(Exporter):
             source, target = Path(folder, f"{name}.ipynb"), Path(folder, f"{name}{self.suffix}")
             nbformat.write(nb, source)
             options = [*self.arguments, f"--out={target}", f"--resource-path={images}"]
+            if self.answers_only:
+                options.append("--answers")
             warnings = run_report(source, options, resources.get("root_dir"))
             content = target.read_bytes()
         for warning in warnings:
             self.log.warning("%s", warning)
         resources.update(output_extension=self.suffix, warnings=warnings)
+        if self.answers_only:
+            resources["output_suffix"] = "-answers"
         return content.decode() if self.suffix == ".html" else content, resources
 
 
@@ -72,6 +77,10 @@ def run_report(source: Path, options: list[str], cwd: str | None) -> list[str]:
 class PDFReportExporter(ReportExporter):
     suffix = ".pdf"
     output_mimetype = "application/pdf"
+
+
+class AnswersPDFExporter(PDFReportExporter):
+    answers_only = True
 
 
 class WordReportExporter(ReportExporter):

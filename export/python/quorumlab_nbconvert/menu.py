@@ -11,6 +11,7 @@ from importlib.metadata import entry_points
 from logging import Logger
 from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader
 from jupyter_core.utils import ensure_async
@@ -24,9 +25,12 @@ from tornado import web
 from traitlets import List, Unicode, import_item
 from traitlets.config import Configurable
 
+# JupyterLab labels an entry with its format's name.
+ANSWERS = "PDF of my answers"
 # Menu entry -> class in exporters.py. Loaded on demand, because importing nbconvert slows the server's start.
 EXPORTERS = {
     "pdf": "PDFReportExporter",
+    ANSWERS: "AnswersPDFExporter",
     "word": "WordReportExporter",
     "html": "HTMLReportExporter",
     "markdown": "StaticMarkdownExporter",
@@ -73,7 +77,7 @@ def uses_stock_exporter(notebook: NotebookNode, name: str) -> bool:
         return False
     if name == "pdf":
         return all(map(shutil.which, ["xelatex", "pandoc"]))
-    return name != "word"
+    return name not in ("word", ANSWERS)
 
 
 class FormatsHandler(APIHandler):
@@ -117,7 +121,7 @@ class ExportHandler(NbconvertFileHandler):
             return
         if not respond_zip(self, model["name"], output, resources):
             content = output.encode() if isinstance(output, str) else output
-            filename = metadata["name"] + resources["output_extension"]
+            filename = metadata["name"] + resources.get("output_suffix", "") + resources["output_extension"]
             self.send_file(filename, exporter.output_mimetype, content, resources.get("warnings", []))
 
     def send_file(self, filename: str, mimetype: str, content: bytes, warnings: list[str]) -> None:
@@ -138,7 +142,7 @@ class ExportHandler(NbconvertFileHandler):
 
 
 def _load_jupyter_server_extension(server: ServerApp) -> None:
-    export_route = f"nbconvert/(?P<format>{'|'.join(EXPORTERS)}){path_regex}"
+    export_route = f"nbconvert/(?P<format>{'|'.join(map(quote, EXPORTERS))}){path_regex}"
     # Tornado tries these before the server's own routes.
     server.web_app.add_handlers(
         ".*$",
