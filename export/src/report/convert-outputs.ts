@@ -5,7 +5,7 @@ import { type Block, createNote, createParagraph, createText, type Figure } from
 import { formatOutput } from './format-output.js';
 import { convertHtml, convertLatex, convertMarkdown } from './from-html.js';
 import { findImageType, loadImage } from './images.js';
-import { asArray, asObject, asText, type CellContext, type JsonObject } from './parse-notebook.js';
+import { asArray, asObject, asText, type Cell, type CellContext, type JsonObject } from './parse-notebook.js';
 
 const PLOTLY = 'application/vnd.plotly.v1+json';
 const WIDGET = 'application/vnd.jupyter.widget-view+json';
@@ -30,9 +30,20 @@ export async function convertOutputs(context: CellContext): Promise<Block[]> {
     if (output.output_type === 'stream') {
       blocks.push(formatOutput(asText(output.text), context, { isError: output.name === 'stderr' }));
     } else if (output.output_type === 'error') blocks.push(convertError(output, context));
-    else blocks.push(await convertBundle(output, context));
+    else if (!isSavedPath(output, context.cell)) blocks.push(await convertBundle(output, context));
   }
   return blocks.flat();
+}
+
+/** A file name with an extension that `save` writes, quoted as the kernel prints a string. */
+const SAVED_PATH = /^(['"`]).*\.(svg|png|pdf|html|json|csv|md|tex|docx)\1$/i;
+
+/** A cell that ends with `save` has the path as its result, or with `Promise.all` a list of paths. */
+function isSavedPath({ output_type, data }: JsonObject, { source }: Cell): boolean {
+  if (output_type !== 'execute_result' || !source.includes('.save(')) return false;
+  const result = asText(asObject(data)['text/plain']);
+  const items = /^\[.*\]$/s.test(result) ? result.slice(1, -1).split(/(?<=['"`]),\s/) : [result];
+  return items.every((item) => SAVED_PATH.test(item.trim()));
 }
 
 /** The kernel splits a stream at arbitrary points. */

@@ -109,3 +109,32 @@ it('prints the final state of a line that is rewritten with cursorTo', async () 
   const output = stream('10 of 99\x1b[2K\x1b[1Gdone\n10%\x1b[1G\x1b[0K9%');
   expect((await openReport([code('', output)])).texts('pre')).toEqual(['done\n9%']);
 });
+
+const result = (text: string) => ({ output_type: 'execute_result', data: { 'text/plain': text } });
+
+it.each([
+  ["await figure.save(folder + '/loss.svg');", "'written/loss.svg'"],
+  ["await table(rows).save('written/a, b.tex') // for LaTeX", "'written/a, b.tex'"],
+  [
+    "const path = await figure.save('~/loss.PDF', {\n  width: '85mm',\n});\npath",
+    String.raw`"C:\\written\\O'Neil\\loss.PDF"`,
+  ],
+  [
+    'await Promise.all(paths.map((path) => figure.save(path)));',
+    "[\n  'written/a.png',\n  'written/a.csv'\n]",
+  ],
+])('a report omits the path that is the result of %j', async (source, path) => {
+  for (const format of ['html', 'docx'] as const) {
+    const { text } = await openReport([code(source, stream('measured'), result(path))], { format });
+    expect(text.match(/measured|written/g)).toEqual(['measured']);
+  }
+});
+
+it.each([
+  ['files[0]', result("'kept.csv'")],
+  ['await figure.save(path);\nfigure.caption', result("'Success rate of kept.'")],
+  ['await figure.save(path);\nsummary', result("[ 'a.svg', 'kept' ]")],
+  ['console.log(await figure.save(path));', stream('kept.svg')],
+])('a report keeps the output of %j', async (source, output) => {
+  expect((await openReport([code(source, output)])).text).toContain('kept');
+});
