@@ -5,7 +5,7 @@ import { createPairedDelays } from '../engines/simulate/random-delays.js';
 import { createRunner, type Run } from '../engines/simulate/run.js';
 import type { TrialObserver } from '../engines/simulate/simulation.js';
 import { system } from '../model/system.js';
-import { checkPlainValue, deepEqual, type Value } from '../model/value.js';
+import { checkPlainValue, deepEqual, type Value } from '../model/values/value.js';
 import { checkNumber } from '../util/argument-checks.js';
 import { viewOf } from './node-view.js';
 import { createRefutation, type Refutation, type Roles, type Violation, type Witness } from './refutation.js';

@@ -1,5 +1,5 @@
 import { checkSystem, type System } from '../model/system.js';
-import { refuseGenerators } from './refuse-generators.js';
+import { refuseGenerators } from './purity/refuse-generators.js';
 import { checkSupport, type Engine } from './supported-faults.js';
 
 /**

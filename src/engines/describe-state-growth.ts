@@ -1,5 +1,5 @@
-import type { Local } from '../model/local-step.js';
-import type { Value } from '../model/value.js';
+import type { Local } from '../model/step/local-step.js';
+import type { Value } from '../model/values/value.js';
 
 /*
  * A heuristic that explains why a search does not terminate. The usual cause is an unbounded number in a node's state,

@@ -4,6 +4,19 @@
  * @packageDocumentation
  */
 
+export {
+  type AttackUnderLoss,
+  type AttackUnderLossOptions,
+  attackUnderLoss,
+  attackUnderLossSteps,
+} from './attacks/attack-under-loss.js';
+export {
+  type ProtocolSize,
+  type ToleranceOptions,
+  type ToleranceRow,
+  tolerance,
+  toleranceSteps,
+} from './attacks/tolerance.js';
 export { compareSteps } from './compare/compare.js';
 export type { ComparedProtocol, ComparedProtocols, CompareOptions } from './compare/options.js';
 export type { CompareProgress } from './compare/progress.js';
@@ -20,23 +33,10 @@ export {
 } from './explore/explore.js';
 export { type Minimized, minimize } from './explore/minimize.js';
 export type { ReduceOptions } from './explore/reduction/plan-reductions.js';
-export {
-  type AttackUnderLoss,
-  type AttackUnderLossOptions,
-  attackUnderLoss,
-  attackUnderLossSteps,
-} from './fuzz/attack-under-loss.js';
 export type { Caveat } from './fuzz/diagnostics/caveats.js';
 export { type Fuzzing, type FuzzVerdict, fuzz, fuzzSteps } from './fuzz/fuzz.js';
 export type { FuzzFaults, FuzzOptions, ProgressBound, Timing } from './fuzz/options.js';
 export type { FuzzProgress } from './fuzz/search.js';
-export {
-  type ProtocolSize,
-  type ToleranceOptions,
-  type ToleranceRow,
-  tolerance,
-  toleranceSteps,
-} from './fuzz/tolerance.js';
 export { historyOf, type TimedCall } from './linearizability/history.js';
 export { linearizable, type ObservedOptions, observed } from './linearizability/instrument-system.js';
 export { type LinearizeOptions, linearize } from './linearizability/linearize.js';

@@ -1,5 +1,5 @@
 /* Interning gives equal values one identity, so that the engines can compare and index them cheaply. */
-import type { Local } from '../model/local-step.js';
+import type { Local } from '../model/step/local-step.js';
 
 /** Maps each distinct key to one item, such as a number or a shared object. */
 export class Interner<Item> {

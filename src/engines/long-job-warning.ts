@@ -1,6 +1,6 @@
 import { isProgressShown } from '../util/drain-generator.js';
 import { formatDuration } from '../util/format-text.js';
-import { printWarning } from './warn-in-cell.js';
+import { printWarning } from '../util/warn-in-cell.js';
 
 /** A job that needs at least this much more time is worth a warning. */
 export const LONG_JOB_SECONDS = 300;

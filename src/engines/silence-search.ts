@@ -1,7 +1,7 @@
 /* Keeps handlers silent during a search, and tells the user where their output went. That of a failing step goes into its error. */
 import { areHandlersSilenced, countSilencedCalls, silenceHandlers } from '../util/mute-console.js';
-import { attachLoneStep, getFailedRun } from './failed-run.js';
-import type { Run } from './run-record.js';
+import { attachLoneStep, getFailedRun } from './results/failed-run.js';
+import type { Run } from './results/run-record.js';
 
 /** Lists the runs that the result of a search shows. */
 type ListRuns<Result> = (result: Result) => readonly (Run | null | undefined)[];

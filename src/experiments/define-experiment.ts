@@ -1,6 +1,6 @@
+import type { Unproven, UnprovenPoint } from '../engines/results/unproven-results.js';
 import type { Sample } from '../engines/simulate/sample.js';
 import { declareExperiment, type Specification } from '../engines/specification.js';
-import type { Unproven, UnprovenPoint } from '../engines/unproven-results.js';
 import { constant, type Delay, longestDelay, parseDelay, serializeDelay } from '../model/network.js';
 import { type Parameters, type System, type SystemOptions, system } from '../model/system.js';
 import {

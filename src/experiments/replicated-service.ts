@@ -2,7 +2,7 @@ import { send, setTimer, toss } from '../model/actions.js';
 import { together } from '../model/compose-roles.js';
 import { type AnyRole, role } from '../model/role.js';
 import type { End } from '../model/system.js';
-import { deepEqual, type Value } from '../model/value.js';
+import { deepEqual, type Value } from '../model/values/value.js';
 import { replicatedLog } from '../protocols/paxos/replicated-log.js';
 import { list } from '../protocols/services/sequential-objects.js';
 import { Ask, type AskMessage, type Service } from '../protocols/services/service-interface.js';

@@ -1,8 +1,8 @@
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Delay } from './network.js';
-import { runningHandler } from './step-limits.js';
-import type { Value } from './value.js';
+import { runningHandler } from './step/step-limits.js';
+import type { Value } from './values/value.js';
 
 /** A request that a handler returns along with its next state. Create one with `send`, `setTimer`, `decide` and so on. */
 export type Action<Message = unknown> =

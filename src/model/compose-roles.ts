@@ -17,7 +17,7 @@ import {
   type Step,
   wrapRecover,
 } from './role.js';
-import { deepEqual } from './value.js';
+import { deepEqual } from './values/value.js';
 
 /** The state of each part, under the part's name. */
 type CombinedState = Record<string, unknown>;

@@ -1,5 +1,5 @@
 import type { RandomDelay } from './network.js';
-import type { Value } from './value.js';
+import type { Value } from './values/value.js';
 
 /** An event that a node can receive. */
 export type NodeEvent =

@@ -20,7 +20,7 @@ export {
 export { together } from './compose-roles.js';
 export type { NodeEvent } from './event.js';
 export type { Crash, FaultOptions } from './faults.js';
-export { type Context, type Machine, machine } from './machine.js';
+export { type Context, type Machine, machine } from './machine/machine.js';
 export {
   constant,
   type Delay,
@@ -45,4 +45,4 @@ export {
   type SystemOptions,
   system,
 } from './system.js';
-export type { Value } from './value.js';
+export type { Value } from './values/value.js';

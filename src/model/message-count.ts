@@ -1,5 +1,5 @@
 import type { Fields } from '../util/argument-checks.js';
-import type { Value } from './value.js';
+import type { Value } from './values/value.js';
 
 interface RoleWithBundles {
   readonly bundles?: { readonly [type: string]: string };

@@ -1,5 +1,5 @@
 import { checkFunction, invalidArgument } from '../util/argument-checks.js';
-import type { Value } from './value.js';
+import type { Value } from './values/value.js';
 
 /**
  * The sequential specification of an object such as a register, lock or list: how it behaves on one machine with one

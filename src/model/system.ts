@@ -11,12 +11,12 @@ import {
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { createFaults, type FaultOptions, type Faults } from './faults.js';
-import { isMachine } from './machine.js';
-import { describeAccessor, findAccessor } from './machine-data.js';
+import { isMachine } from './machine/machine.js';
 import { createNetwork, type Network, type NetworkOptions } from './network.js';
 import { checkNetwork } from './network-requirements.js';
 import { type AnyRole, checkRole } from './role.js';
-import { checkPlainValue, type Value } from './value.js';
+import { describeAccessor, findAccessor } from './values/copy-data.js';
+import { checkPlainValue, type Value } from './values/value.js';
 
 /** One node at the end of a run. */
 export interface NodeEnd<State = unknown> {

@@ -1,7 +1,8 @@
 /* The results of the Byzantine adversary, as a notebook uses them. */
+
+import type { ToleranceRow } from '../engines/attacks/tolerance.js';
 import type { Fuzzing, FuzzVerdict } from '../engines/fuzz/fuzz.js';
-import type { ToleranceRow } from '../engines/fuzz/tolerance.js';
-import type { Run } from '../engines/run-record.js';
+import type { Run } from '../engines/results/run-record.js';
 import { runSystems } from '../engines/simulate/result-provenance.js';
 import type { ExploreFaults } from '../engines/state-space/fault-rules.js';
 import type { Move } from '../engines/state-space/moves.js';
@@ -17,7 +18,7 @@ import { describeSearched, describeSize } from '../figures/narration/format-tole
 import { STORY_INDENT, tellAttack } from '../figures/narration/tell-attack.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import type { System } from '../model/system.js';
-import type { Value } from '../model/value.js';
+import type { Value } from '../model/values/value.js';
 import { checkOptionNames, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { type Play, type PlayOptions, play } from '../widgets/game/play.js';

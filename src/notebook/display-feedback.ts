@@ -1,6 +1,6 @@
 import type { Feedback, Task, Verdict } from '../assignments/shared/feedback.js';
-import { listSteps } from '../engines/list-steps.js';
-import type { Run } from '../engines/run-record.js';
+import { listSteps } from '../engines/results/list-steps.js';
+import type { Run } from '../engines/results/run-record.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup, formatQuantity } from '../figures/core/format-text.js';

@@ -1,9 +1,9 @@
 import type { Defeat } from '../adversaries/defeat.js';
 import type { Exploration, ExploreOptions, Verdict } from '../engines/explore/explore.js';
 import type { ReduceOptions } from '../engines/explore/reduction/plan-reductions.js';
-import { type FailedRun, getFailedRun } from '../engines/failed-run.js';
 import type { Fuzzing } from '../engines/fuzz/fuzz.js';
-import { formatSteps, listSteps, nameNodes } from '../engines/list-steps.js';
+import { type FailedRun, getFailedRun } from '../engines/results/failed-run.js';
+import { formatSteps, listSteps, nameNodes } from '../engines/results/list-steps.js';
 import type { Run } from '../engines/simulate/run.js';
 import { escapeMarkup, formatQuantity } from '../figures/core/format-text.js';
 import { describeMessage } from '../figures/narration/describe-value.js';

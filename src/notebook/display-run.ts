@@ -1,6 +1,6 @@
 /* Renders the parts of a run that feedback, the results of searches and errors have in common. */
-import { formatSteps, type ListedStep } from '../engines/list-steps.js';
-import type { Run } from '../engines/run-record.js';
+import { formatSteps, type ListedStep } from '../engines/results/list-steps.js';
+import type { Run } from '../engines/results/run-record.js';
 import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { type SpaceTimeOptions, spaceTime } from '../figures/diagrams/space-time/space-time.js';

@@ -8,7 +8,7 @@ import {
   replayTrial,
 } from '../engines/compare/replay-trial.js';
 import { listRowDetails, type RowDetails } from '../engines/compare/rows.js';
-import type { Run } from '../engines/run-record.js';
+import type { Run } from '../engines/results/run-record.js';
 import { describeCounting, describeHarm } from '../figures/charts/comparison/describe-method.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { spaceTime } from '../figures/diagrams/space-time/space-time.js';

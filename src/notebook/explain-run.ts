@@ -1,7 +1,7 @@
 import { replayRecords } from '../engines/compare/replay-trial.js';
 import { isRowLike, type ReplayableRow, replayRow } from '../engines/compare/row-replays.js';
 import { attackRecords } from '../engines/fuzz/timed/attack-record.js';
-import { formatPrintedLines } from '../engines/list-steps.js';
+import { formatPrintedLines } from '../engines/results/list-steps.js';
 import type { Run } from '../engines/simulate/run.js';
 import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
 import { capitalize, escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
@@ -12,7 +12,7 @@ import { describeInFlight, narrateRun, type Sentence } from '../figures/narratio
 import { hasAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
 import { isLieOrLoss, nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
-import type { Value } from '../model/value.js';
+import type { Value } from '../model/values/value.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 import { renderVerbatim } from './display-run.js';
 

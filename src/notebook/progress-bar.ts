@@ -1,6 +1,5 @@
 import type { ExploreProgress } from '../engines/explore/explore.js';
 import type { SolveProgress } from '../engines/solve/propagate-probabilities.js';
-import { collectWarnings } from '../engines/warn-in-cell.js';
 import { clearOutput, displaySymbol, html, newDisplay } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import type { MimeBundle, ProgressArea } from '../jupyter/kernel-contract.js';
@@ -9,6 +8,7 @@ import { drain } from '../util/drain-generator.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatDuration, formatPercent } from '../util/format-text.js';
 import { runUnwatched } from '../util/nondeterminism.js';
+import { collectWarnings } from '../util/warn-in-cell.js';
 
 /** Either a count out of a known total, or the statistics of a search whose size is unknown. */
 type Progress =

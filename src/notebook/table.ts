@@ -1,5 +1,5 @@
 import { type ComparisonResult, isComparison } from '../engines/compare/rows.js';
-import { findUnproven, formatNotice, removeAdvice } from '../engines/unproven-results.js';
+import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';

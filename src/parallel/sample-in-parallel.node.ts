@@ -1,3 +1,4 @@
+import { watchOuterVariables } from '../engines/purity/watch-outer-variables.js';
 import { resolveSampleOptions } from '../engines/simulate/count-outcomes.js';
 import { buildSample, type Counts, type Sample, type SampleOptions } from '../engines/simulate/sample.js';
 import {
@@ -9,7 +10,6 @@ import {
   type Sweep,
   type SweepOptions,
 } from '../engines/simulate/sweep.js';
-import { watchOuterVariables } from '../engines/watch-outer-variables.js';
 import type { System } from '../model/system.js';
 import { checkConfidence } from '../stats/confidence-interval.js';
 import type { ParallelOptions, StoppableOptions } from './async-driver.node.js';

@@ -1,6 +1,6 @@
 import type { Move } from '../engines/state-space/moves.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
-import { deepEqual } from '../model/value.js';
+import { deepEqual } from '../model/values/value.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Game } from './game.js';
 

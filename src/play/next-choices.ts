@@ -1,4 +1,4 @@
-import { toRunEvent } from '../engines/run-record.js';
+import { toRunEvent } from '../engines/results/run-record.js';
 import type { Run, RunMessage } from '../engines/simulate/run.js';
 import type { Position } from '../engines/state-space/fault-rules.js';
 import type { Move } from '../engines/state-space/moves.js';
@@ -7,8 +7,8 @@ import { capitalize } from '../figures/core/format-text.js';
 import { describeMessage, formatCompact, listFieldsRoundFirst } from '../figures/narration/describe-value.js';
 import { narrateRun } from '../figures/narration/narrate-run.js';
 import type { NodeEvent } from '../model/event.js';
-import { type Local, localStep } from '../model/local-step.js';
-import { canonicalJson, deepEqual, type Value } from '../model/value.js';
+import { type Local, localStep } from '../model/step/local-step.js';
+import { canonicalJson, deepEqual, type Value } from '../model/values/value.js';
 import { groupBy } from '../util/collections.js';
 import type { Game } from './game.js';
 

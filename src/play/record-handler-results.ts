@@ -3,7 +3,7 @@ import { Behaviour, CRASH, RECOVER, START } from '../engines/state-space/local-t
 import { listByzantineMessages } from '../engines/state-space/successors.js';
 import { type AnyRole, normalizeStep, type Step } from '../model/role.js';
 import type { System } from '../model/system.js';
-import { canonicalJson, deepEqual, type Value } from '../model/value.js';
+import { canonicalJson, deepEqual, type Value } from '../model/values/value.js';
 import { ArgumentError, ProtocolError } from '../util/errors.js';
 import { Recording, recordOutput } from '../util/mute-console.js';
 

@@ -12,7 +12,7 @@ import { Replay, replay } from '../engines/state-space/replay.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import { listLabels } from '../figures/narration/message-labels.js';
 import type { System } from '../model/system.js';
-import type { Value } from '../model/value.js';
+import type { Value } from '../model/values/value.js';
 import { checkArray, checkOptionNames, checkString } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatList } from '../util/format-text.js';

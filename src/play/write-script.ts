@@ -4,7 +4,7 @@ import type { Move } from '../engines/state-space/moves.js';
 import { Replay } from '../engines/state-space/replay.js';
 import { listLabels } from '../figures/narration/message-labels.js';
 import type { System } from '../model/system.js';
-import { deepEqual, type Value } from '../model/value.js';
+import { deepEqual, type Value } from '../model/values/value.js';
 import { ArgumentError } from '../util/errors.js';
 import { runMuted } from '../util/mute-console.js';
 

@@ -1,6 +1,6 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { NOT_STARTED, NotStarted } from '../assignments/shared/feedback.js';
-import { deepEqual } from '../model/value.js';
+import { deepEqual } from '../model/values/value.js';
 import { ArgumentError } from '../util/errors.js';
 import { noteSourceUse } from '../util/nondeterminism.js';
 import { CallSample } from './call-sample.js';

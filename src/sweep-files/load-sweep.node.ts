@@ -1,4 +1,4 @@
-import { findUnproven, printNotice } from '../engines/unproven-results.js';
+import { findUnproven, printNotice } from '../engines/results/unproven-results.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';

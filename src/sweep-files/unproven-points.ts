@@ -1,6 +1,6 @@
 /** Restores which points of a saved sweep are outside their protocol's proven range. */
 
-import { findUnproven, type UnprovenPoint } from '../engines/unproven-results.js';
+import { findUnproven, type UnprovenPoint } from '../engines/results/unproven-results.js';
 import { isOptional } from '../experiments/define-experiment.js';
 import { experiments } from '../experiments/registry.js';
 import type { Parameters } from '../model/system.js';

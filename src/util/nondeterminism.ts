@@ -4,7 +4,7 @@
  *
  * The built-in sources are wrapped while an engine runs, and restored afterwards. An alias from outside that time, such as
  * `const { random } = Math`, bypasses the wrapper. So our own programs keep the wrappers, and elsewhere the engines search for
- * aliases before they start (`engines/refuse-generators.ts`).
+ * aliases before they start (`engines/purity/refuse-generators.ts`).
  *
  * A wrapper only takes note and then calls the original. It never throws, so one that outlives its engine does no harm.
  */

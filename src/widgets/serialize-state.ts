@@ -1,4 +1,4 @@
-import { canonicalJson, NotAValue } from '../model/value.js';
+import { canonicalJson, NotAValue } from '../model/values/value.js';
 import { ArgumentError } from '../util/errors.js';
 
 /*

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
-import { getFailedRun } from '../../src/engines/failed-run.js';
 import { fuzz } from '../../src/engines/fuzz/fuzz.js';
 import { observed } from '../../src/engines/linearizability/instrument-system.js';
+import { getFailedRun } from '../../src/engines/results/failed-run.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';

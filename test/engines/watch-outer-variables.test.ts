@@ -1,7 +1,7 @@
 /** A parameter must not reach the handlers through an outer variable. This tests the built library, since only that can read closures. */
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { watchOuterVariables } from '../../dist/engines/watch-outer-variables.js';
+import { watchOuterVariables } from '../../dist/engines/purity/watch-outer-variables.js';
 import * as library from '../../dist/index.js';
 import { sweepInParallel } from '../../dist/parallel/sample-in-parallel.node.js';
 import { Client } from '../../kernel/test/support/kernel-client.js';

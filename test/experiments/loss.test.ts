@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutNotices } from '../../src/engines/unproven-results.js';
+import { withoutNotices } from '../../src/engines/results/unproven-results.js';
 import * as library from '../../src/index.js';
 import { quorumlab } from '../cli/run-cli.js';
 

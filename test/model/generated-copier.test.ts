@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Copier } from '../../src/model/generated-copier.js';
+import { Copier } from '../../src/model/values/generated-copier.js';
 
 /** Returns a copier that has generated its code for the keys of `value`, and a copy made by that code. */
 function prepare(value: object) {

@@ -13,7 +13,7 @@ import {
 } from '../../src/model/actions.js';
 import type { AnyRole } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
-import type { Value } from '../../src/model/value.js';
+import type { Value } from '../../src/model/values/value.js';
 import { ProtocolError } from '../../src/util/errors.js';
 
 /** Two nodes; node 0 sends node 1 a Hello, whose handler is the one under test. */

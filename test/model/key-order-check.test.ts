@@ -15,7 +15,7 @@ import {
   toss,
   uniform,
 } from '../../src/index.js';
-import { extractKeyOrderWarning } from '../../src/model/key-order-check.js';
+import { extractKeyOrderWarning } from '../../src/model/step/key-order-check.js';
 
 type Tally = { readonly [value: string]: number };
 

@@ -6,7 +6,7 @@ import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { always } from '../../src/engines/state-space/properties.js';
 import { together } from '../../src/model/compose-roles.js';
-import { machine } from '../../src/model/machine.js';
+import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
 import { gameOf } from '../../src/play/game.js';
 import { stageOf } from '../../src/play/stage-view-model.js';

@@ -6,9 +6,9 @@ import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { always } from '../../src/engines/state-space/properties.js';
-import { machine } from '../../src/model/machine.js';
+import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
-import { canonicalJson } from '../../src/model/value.js';
+import { canonicalJson } from '../../src/model/values/value.js';
 import { ProtocolError } from '../../src/util/errors.js';
 import { Draw } from '../engines/draw.js';
 

@@ -3,7 +3,12 @@ import { run } from '../../src/engines/simulate/run.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { broadcast, decide, send, setTimer, toEveryone } from '../../src/model/actions.js';
 import { together } from '../../src/model/compose-roles.js';
-import { type Context, findReplacedParameter, type Machine, machine } from '../../src/model/machine.js';
+import {
+  type Context,
+  findReplacedParameter,
+  type Machine,
+  machine,
+} from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
 import { ProtocolError } from '../../src/util/errors.js';
 

@@ -12,7 +12,7 @@ import { sample, sampleSteps } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { send } from '../../src/model/actions.js';
 import { runUnwatched } from '../../src/model/index.js';
-import { machine } from '../../src/model/machine.js';
+import { machine } from '../../src/model/machine/machine.js';
 import { role } from '../../src/model/role.js';
 import { type System, system } from '../../src/model/system.js';
 

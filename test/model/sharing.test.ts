@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { fuzz } from '../../src/engines/fuzz/fuzz.js';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { broadcast, send } from '../../src/model/actions.js';
-import { freezeCanonical, freezeChanges } from '../../src/model/freeze-canonical.js';
 import { role } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
+import { freezeCanonical, freezeChanges } from '../../src/model/values/freeze-canonical.js';
 
 /** Lists every object and array in a value, once for each place where it occurs. */
 const listObjects = (value: unknown): object[] =>

@@ -3,7 +3,7 @@ import { fuzz } from '../../src/engines/fuzz/fuzz.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { always } from '../../src/engines/state-space/properties.js';
 import { type Action, send } from '../../src/model/actions.js';
-import { type Context, machine } from '../../src/model/machine.js';
+import { type Context, machine } from '../../src/model/machine/machine.js';
 import { role } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { freezeCanonical } from '../../src/model/freeze-canonical.js';
-import { canonicalJson, firstDifference, type Value } from '../../src/model/value.js';
+import { freezeCanonical } from '../../src/model/values/freeze-canonical.js';
+import { canonicalJson, firstDifference, type Value } from '../../src/model/values/value.js';
 import { requireCases } from '../support/require-cases.js';
 
 /** Any value the model allows. */

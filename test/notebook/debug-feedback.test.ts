@@ -7,7 +7,7 @@ import type { Feedback } from '../../src/assignments/shared/feedback.js';
 import { always } from '../../src/engines/state-space/properties.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
 import { broadcast, send } from '../../src/model/actions.js';
-import { machine } from '../../src/model/machine.js';
+import { machine } from '../../src/model/machine/machine.js';
 import type { AnyRole } from '../../src/model/role.js';
 import { type End, system } from '../../src/model/system.js';
 import { check } from '../../src/notebook/check-assignments.js';

@@ -9,7 +9,7 @@ import { displaySymbol } from '../../src/jupyter/display.js';
 import { broadcast, cancelTimer, decide, send, setTimer, toss } from '../../src/model/actions.js';
 import { role } from '../../src/model/role.js';
 import { system } from '../../src/model/system.js';
-import type { Value } from '../../src/model/value.js';
+import type { Value } from '../../src/model/values/value.js';
 import { explain } from '../../src/notebook/explain-run.js';
 
 const names = ['General A', 'General B'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { machine } from '../../src/model/machine.js';
+import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
 import { scriptedRun } from '../../src/play/scripted-run.js';
 

@@ -6,9 +6,9 @@ import {
 } from '../../engines/state-space/local-transitions.js';
 import { buildMove, decodeStep, KINDS, MOVE, type Move } from '../../engines/state-space/moves.js';
 import { type GlobalState, StateSpace } from '../../engines/state-space/successors.js';
-import type { Local } from '../../model/local-step.js';
+import type { Local } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import type { Violation } from '../refutation.js';
 
 /** The proof's name for a global state. */

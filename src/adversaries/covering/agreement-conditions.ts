@@ -1,4 +1,4 @@
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import type { Violation } from '../refutation.js';
 import type { Form } from './problem-parameters.js';
 

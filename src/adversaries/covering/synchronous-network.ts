@@ -1,9 +1,9 @@
 import { createPairedDelays } from '../../engines/simulate/random-delays.js';
 import { isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
-import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
+import { type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { addTime } from '../../model/time.js';
-import { canonicalJson, type Value } from '../../model/value.js';
+import { canonicalJson, type Value } from '../../model/values/value.js';
 import type { Observation } from '../node-view.js';
 
 /** A position in a network of any shape, occupied by a node of the real system. */

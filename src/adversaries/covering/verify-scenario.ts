@@ -5,7 +5,7 @@ import { send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
 import type { Signers } from '../../model/signature-log.js';
 import type { System } from '../../model/system.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { type Observation, viewOf } from '../node-view.js';
 import { rerun, type Violation, type Witness } from '../refutation.js';
 import { findViolation } from './agreement-conditions.js';

@@ -1,4 +1,4 @@
-import type { RunMessage } from '../../engines/run-record.js';
+import type { RunMessage } from '../../engines/results/run-record.js';
 import { type Run, run } from '../../engines/simulate/run.js';
 import { always, eventually, type Property } from '../../engines/state-space/properties.js';
 import { Random } from '../../engines/state-space/random.js';

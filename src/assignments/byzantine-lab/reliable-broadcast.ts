@@ -1,5 +1,5 @@
 import { fuzz } from '../../engines/fuzz/fuzz.js';
-import type { RunMessage } from '../../engines/run-record.js';
+import type { RunMessage } from '../../engines/results/run-record.js';
 import { run as simulate } from '../../engines/simulate/run.js';
 import {
   always,

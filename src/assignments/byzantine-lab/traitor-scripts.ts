@@ -5,7 +5,7 @@
  * nodes' paths or invented ones.
  */
 
-import type { RunMessage } from '../../engines/run-record.js';
+import type { RunMessage } from '../../engines/results/run-record.js';
 import type { Random } from '../../engines/state-space/random.js';
 import { send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';

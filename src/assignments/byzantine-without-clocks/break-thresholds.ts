@@ -1,5 +1,5 @@
 import { type Run, run } from '../../engines/simulate/run.js';
-import { machine } from '../../model/machine.js';
+import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';

@@ -1,4 +1,4 @@
-import { type Context, machine } from '../../model/machine.js';
+import { type Context, machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';

@@ -4,7 +4,7 @@ import { observed } from '../../engines/linearizability/instrument-system.js';
 import { conflictIn } from '../../engines/linearizability/minimal-conflict.js';
 import { perKey } from '../../engines/linearizability/per-key.js';
 import { SearchLimitError } from '../../engines/linearizability/search-budget.js';
-import type { Run, RunEvent } from '../../engines/run-record.js';
+import type { Run, RunEvent } from '../../engines/results/run-record.js';
 import { MAX_BUDGET } from '../../engines/state-space/fault-rules.js';
 import { eventually, type Property } from '../../engines/state-space/properties.js';
 import { type Action, cancelTimer, listOtherNodes, send, setTimer } from '../../model/actions.js';

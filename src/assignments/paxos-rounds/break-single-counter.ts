@@ -1,5 +1,5 @@
-import { machine } from '../../model/machine.js';
-import type { Value } from '../../model/value.js';
+import { machine } from '../../model/machine/machine.js';
+import type { Value } from '../../model/values/value.js';
 import { Accept, Last, type PaxosMessage } from '../../protocols/paxos/paxos.js';
 import { assignment } from '../authoring/assignment.js';
 import {

@@ -4,7 +4,7 @@ import type { Run } from '../../engines/simulate/run.js';
 import { always, consistency, type Property } from '../../engines/state-space/properties.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
 import type { End, System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import type { Acceptor } from '../../protocols/paxos/paxos.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { formatThrown } from '../../util/user-values.js';

@@ -1,7 +1,7 @@
 import type { Move } from '../../engines/state-space/moves.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { referencePaxos } from '../../experiments/paxos/reference-paxos.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import {
   Accept,
   type Accepted,

@@ -9,7 +9,7 @@ import {
 } from '../../engines/state-space/properties.js';
 import { describeValue } from '../../figures/narration/describe-value.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { formatValue, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';

@@ -1,6 +1,6 @@
 /** A family describes many variants of one correct protocol, and the faults that can be planted in them. */
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import {
   checkArray,
   checkFunction,

@@ -7,7 +7,7 @@ import { consistency, decisionsIn } from '../../engines/state-space/properties.j
 import { Replay } from '../../engines/state-space/replay.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
 import type { System } from '../../model/system.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { writeScript } from '../../play/write-script.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatThrown } from '../../util/user-values.js';

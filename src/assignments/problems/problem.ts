@@ -4,7 +4,7 @@ import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import * as model from '../../model/index.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { scriptedRun } from '../../play/scripted-run.js';
 import type { ProtocolFeature, ProtocolVariant } from './family.js';
 

@@ -1,11 +1,11 @@
 import { type Run, run } from '../../engines/simulate/run.js';
 import { broadcast, send, toEveryone } from '../../model/actions.js';
 import { together } from '../../model/compose-roles.js';
-import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import { uniform } from '../../model/network.js';
 import { type AnyRole, role } from '../../model/role.js';
+import { type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import { system } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import {
   Accept,
   type Acceptor,

@@ -1,5 +1,5 @@
 import { type Run, type RunEvent, run } from '../../engines/simulate/run.js';
-import { machine } from '../../model/machine.js';
+import { machine } from '../../model/machine/machine.js';
 import { constant } from '../../model/network.js';
 import { system } from '../../model/system.js';
 import { catchFinding, type Finding, type Task } from '../shared/feedback.js';

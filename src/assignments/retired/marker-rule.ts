@@ -1,9 +1,9 @@
 import { run } from '../../engines/simulate/run.js';
 import { broadcast, send, setTimer } from '../../model/actions.js';
-import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import { type AnyRole, role, type Self } from '../../model/role.js';
+import { type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import { type System, system } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { assignment } from '../authoring/assignment.js';
 import { isNotStarted, type Mistake, passes, reportWrong, requireFunction } from '../shared/feedback.js';
 

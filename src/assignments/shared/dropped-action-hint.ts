@@ -1,6 +1,6 @@
 import { listStartedClients } from '../../engines/linearizability/client-state.js';
-import type { Run } from '../../engines/run-record.js';
-import { isMachine } from '../../model/machine.js';
+import type { Run } from '../../engines/results/run-record.js';
+import { isMachine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { type Finding, passes } from './feedback.js';
 

@@ -1,5 +1,5 @@
-import { attachLoneStep, getFailedRun, isTrivial } from '../../engines/failed-run.js';
-import { nameNodes } from '../../engines/list-steps.js';
+import { attachLoneStep, getFailedRun, isTrivial } from '../../engines/results/failed-run.js';
+import { nameNodes } from '../../engines/results/list-steps.js';
 import type { Run } from '../../engines/simulate/run.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';

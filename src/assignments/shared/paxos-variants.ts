@@ -1,9 +1,9 @@
 /* Paxos with separate leaders and acceptors, one of whose rules an assignment changes. */
 
-import { machine } from '../../model/machine.js';
+import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { scriptedRun } from '../../play/scripted-run.js';
 import { type Accepted, Begin, Collect, type PaxosMessage } from '../../protocols/paxos/paxos.js';
 import { formatList } from '../../util/format-text.js';

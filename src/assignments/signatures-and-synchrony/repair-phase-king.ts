@@ -1,7 +1,7 @@
 import { fuzz } from '../../engines/fuzz/fuzz.js';
 import { type Run, run } from '../../engines/simulate/run.js';
 import { consistency, termination, unanimity } from '../../engines/state-space/properties.js';
-import { machine } from '../../model/machine.js';
+import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import { listNodes } from '../../util/collections.js';

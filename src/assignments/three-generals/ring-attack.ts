@@ -1,5 +1,5 @@
 import { run } from '../../engines/simulate/run.js';
-import { machine } from '../../model/machine.js';
+import { machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { formatValue } from '../../util/argument-checks.js';

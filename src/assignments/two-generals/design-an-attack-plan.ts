@@ -2,7 +2,7 @@ import { lossPatterns } from '../../adversaries/loss-patterns.js';
 import { createRunner, type Run, type RunEvent } from '../../engines/simulate/run.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { A, B } from '../../protocols/two-generals.js';
 import { formatPercent } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';

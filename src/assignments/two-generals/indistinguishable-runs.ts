@@ -1,5 +1,5 @@
 import type { Run } from '../../engines/simulate/run.js';
-import { type Context, machine } from '../../model/machine.js';
+import { type Context, machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
 import { isRecord } from '../../util/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';

@@ -1,5 +1,5 @@
 import { always, eventually } from '../../engines/state-space/properties.js';
-import { machine } from '../../model/machine.js';
+import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
 import { isRecord } from '../../util/argument-checks.js';

@@ -1,6 +1,6 @@
 import { stdout } from 'node:process';
+import { withoutNotices } from '../../engines/results/unproven-results.js';
 import { type Rare, rare } from '../../engines/simulate/rare.js';
-import { withoutNotices } from '../../engines/unproven-results.js';
 import { formatHeading } from '../../figures/core/format-text.js';
 import type { System } from '../../model/system.js';
 import { alignColumns, formatCount, formatRate } from '../../util/format-text.js';

@@ -2,7 +2,7 @@ import { stdout } from 'node:process';
 import { formatCutOffWarning, MAX_EVENTS } from '../../engines/simulate/run-limits.js';
 import type { Sample } from '../../engines/simulate/sample.js';
 import { formatHeading } from '../../figures/core/format-text.js';
-import { extractKeyOrderWarning } from '../../model/key-order-check.js';
+import { extractKeyOrderWarning } from '../../model/step/key-order-check.js';
 import type { System } from '../../model/system.js';
 import { sampleInParallel } from '../../parallel/sample-in-parallel.node.js';
 import type { Estimate } from '../../stats/confidence-interval.js';

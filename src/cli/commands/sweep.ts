@@ -3,7 +3,7 @@ import { extname } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { type Grid, gridPoints, type Sweep } from '../../engines/simulate/sweep.js';
 import { isOptional } from '../../experiments/define-experiment.js';
-import { extractKeyOrderWarning } from '../../model/key-order-check.js';
+import { extractKeyOrderWarning } from '../../model/step/key-order-check.js';
 import { sweepInParallel } from '../../parallel/sample-in-parallel.node.js';
 import { formatPrecisionWarning } from '../../stats/sample-size.js';
 import { SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep.js';

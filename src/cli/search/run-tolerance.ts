@@ -1,6 +1,6 @@
 import { extname } from 'node:path';
-import { sizeExperiment } from '../../engines/fuzz/restore-protocol.js';
-import { type ProtocolSize, type ToleranceRow, toleranceSteps } from '../../engines/fuzz/tolerance.js';
+import { sizeExperiment } from '../../engines/attacks/restore-protocol.js';
+import { type ProtocolSize, type ToleranceRow, toleranceSteps } from '../../engines/attacks/tolerance.js';
 import { tabulateToleranceRows, toleranceMap } from '../../figures/diagrams/tolerance-map.js';
 import { describeSearched, describeSize } from '../../figures/narration/format-tolerance.js';
 import { tellAttack } from '../../figures/narration/tell-attack.js';

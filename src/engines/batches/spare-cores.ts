@@ -1,4 +1,4 @@
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import { runMuted, silenceHandlers } from '../../util/mute-console.js';
 import { chooseWorkerCount } from '../../util/worker-count.js';
 import { tryInNode } from '../try-in-node.js';

@@ -1,16 +1,16 @@
 /* Builds a protocol's system for one point of the grid, with the loss and the crashes that the grid names and no others. */
 import type { Crash } from '../../model/faults.js';
-import { localStep, UNSTARTED } from '../../model/local-step.js';
 import { listEventHandlers } from '../../model/role.js';
+import { localStep, UNSTARTED } from '../../model/step/local-step.js';
 import { stoppingRoles } from '../../model/stop-after-sends.js';
 import { isSystem, type Parameters, type System } from '../../model/system.js';
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
-import { restoreProtocol, sizeExperiment } from '../fuzz/restore-protocol.js';
+import { printWarning } from '../../util/warn-in-cell.js';
+import { restoreProtocol, sizeExperiment } from '../attacks/restore-protocol.js';
 import { type ExperimentCall, experimentCalls, specifications } from '../specification.js';
-import { printWarning } from '../warn-in-cell.js';
 import { type ComparedProtocol, FAULTS } from './options.js';
 
 /** The parameters with which a Byzantine experiment scripts traitors of its own. */

@@ -1,7 +1,7 @@
 /* Finds a criterion that does not suit a user's protocol, and would give plausible rates instead of an error. */
 
 import type { End, System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';

@@ -1,11 +1,11 @@
 import type { End, Parameters } from '../../model/system.js';
 import { attachDisplay, attachEvidence } from '../../util/result-display.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { SpareCores } from '../batches/spare-cores.js';
 import { silenceSteps } from '../silence-search.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { specifications } from '../specification.js';
 import { judgesOutcomes } from '../state-space/properties.js';
-import { printWarning } from '../warn-in-cell.js';
 import { judgeEnd, VERDICTS } from './criterion.js';
 import { findDifferences, formatDifferenceWarning } from './differences.js';
 import {

@@ -1,7 +1,7 @@
 /* What success means for a system, and how a run is judged by it. */
 import type { End, System } from '../../model/system.js';
 import { formatList } from '../../util/format-text.js';
-import { callPredicate } from '../end-state.js';
+import { callPredicate } from '../results/end-state.js';
 import { specifications } from '../specification.js';
 import {
   atEnd,

@@ -2,7 +2,7 @@
 import type { Crash } from '../../model/faults.js';
 import { type Delay, serializeDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { specifications } from '../specification.js';

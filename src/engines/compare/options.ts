@@ -1,5 +1,5 @@
 import type { System } from '../../model/system.js';
-import { checkPlainValue, type Value } from '../../model/value.js';
+import { checkPlainValue, type Value } from '../../model/values/value.js';
 import { checkConfidence } from '../../stats/confidence-interval.js';
 import {
   checkArray,
@@ -14,8 +14,8 @@ import {
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { MAX_WORKERS } from '../../util/worker-count.js';
+import { checkViolableProperties } from '../attacks/tolerance.js';
 import { TIMINGS, type Timing } from '../fuzz/options.js';
-import { checkViolableProperties } from '../fuzz/tolerance.js';
 import type { Seed } from '../simulate/random-streams.js';
 import type { Build, Grid } from '../simulate/sweep.js';
 import type { Property } from '../state-space/properties.js';

@@ -6,12 +6,12 @@ import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { admitSystem } from '../admit-system.js';
+import { type OuterVariableGuard, watchOuterVariables } from '../purity/watch-outer-variables.js';
 import { findSystemMistake, probe, warnOfRandomSystem } from '../simulate/check-setup.js';
 import { checkSystemSize } from '../simulate/check-size.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
 import { termination } from '../state-space/properties.js';
-import { type OuterVariableGuard, watchOuterVariables } from '../watch-outer-variables.js';
 import { type BuiltSystem, buildSystem, listLiveNodes, listStoppingNodes } from './build-system.js';
 import {
   checkCriterion,

@@ -2,7 +2,7 @@
 import { drain } from '../../util/drain-generator.js';
 import { runMuted } from '../../util/mute-console.js';
 import { createLongJobWarning, LONG_JOB_SECONDS } from '../long-job-warning.js';
-import { saveInspections } from '../refuse-generators.js';
+import { saveInspections } from '../purity/refuse-generators.js';
 import type { ComparedProtocols, Settings } from './options.js';
 import { type Axes, nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
 import type { Work } from './trials.js';

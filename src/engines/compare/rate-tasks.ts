@@ -1,10 +1,10 @@
 /* The work of a comparison at one loss rate. Tasks and their results are plain data, so that any thread can run them. */
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import { summarizeHistogram } from '../../stats/histogram.js';
 import { drain } from '../../util/drain-generator.js';
 import { silenceHandlers } from '../../util/mute-console.js';
+import { type Competition, selectLowest } from '../attacks/successive-halving.js';
 import type { TaskRunner } from '../batches/spare-cores.js';
-import { type Competition, selectLowest } from '../fuzz/successive-halving.js';
 import { listLiveNodes } from './build-system.js';
 import type { ComparedProtocol, Settings } from './options.js';
 import { buildSetup, type Recipe, type Setup } from './set-up.js';

@@ -3,7 +3,7 @@ import { type Estimate, isEstimate } from '../../stats/confidence-interval.js';
 import { checkOptionNames, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { markAsCache } from '../../util/memoize.js';
-import type { Run } from '../run-record.js';
+import type { Run } from '../results/run-record.js';
 
 /** A row of `compare`, or a copy of one. */
 export interface ReplayableRow {

@@ -2,12 +2,12 @@
 
 import { longestDelay } from '../../model/network.js';
 import type { Parameters, System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { BITS } from '../attacks/restore-protocol.js';
 import { hasTimers } from '../fuzz/diagnostics/caveats.js';
 import type { Timing } from '../fuzz/options.js';
-import { BITS } from '../fuzz/restore-protocol.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { type ProbeLimits, probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';

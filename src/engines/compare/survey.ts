@@ -1,9 +1,9 @@
 /* Runs a system once without loss, before its trials, to learn how it ends and whether it ever falls silent. */
-import type { Local } from '../../model/local-step.js';
+import type { Local } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
-import { buildEnd } from '../end-state.js';
+import { buildEnd } from '../results/end-state.js';
 import { AuditedSimulation } from '../simulate/audited-simulation.js';
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { MAX_EVENTS } from '../simulate/run-limits.js';

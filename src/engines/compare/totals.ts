@@ -2,8 +2,8 @@
 import type { End, System } from '../../model/system.js';
 import { addToHistogram, evaluateMeasure } from '../../stats/histogram.js';
 import { ArgumentError } from '../../util/errors.js';
-import { callPredicate } from '../end-state.js';
 import type { Cast } from '../fuzz/timed/arena.js';
+import { callPredicate } from '../results/end-state.js';
 import { specifications } from '../specification.js';
 import { VERDICTS } from './criterion.js';
 import type { Judgement } from './run-judge.js';

@@ -1,14 +1,14 @@
 /* Runs the trials of one point: in the simulation of `sweep`, or, if traitors speak, with the adversary of `attackUnderLoss`. */
 
-import { freezeCanonical } from '../../model/freeze-canonical.js';
-import { formatKeyOrderWarning } from '../../model/key-order-check.js';
-import { type Local, UNSTARTED } from '../../model/local-step.js';
 import { countMessages } from '../../model/message-count.js';
 import type { AnyRole } from '../../model/role.js';
+import { formatKeyOrderWarning } from '../../model/step/key-order-check.js';
+import { type Local, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { roundTime } from '../../model/time.js';
+import { freezeCanonical } from '../../model/values/freeze-canonical.js';
 import { ProtocolError } from '../../util/errors.js';
-import { buildEnd } from '../end-state.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../attacks/tolerance.js';
 import { throwWithTrace } from '../fuzz/counterexamples.js';
 import { type Problem, resolveOptions } from '../fuzz/options.js';
 import { Pacer } from '../fuzz/pacer.js';
@@ -17,7 +17,7 @@ import type { Chance } from '../fuzz/timed/network-adversary.js';
 import type { PlanKey } from '../fuzz/timed/plan.js';
 import { getMessage, type TimedRun } from '../fuzz/timed/timed-run.js';
 import { HANDLER_FAILURE, TimedRunner } from '../fuzz/timed/timed-runner.js';
-import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
+import { buildEnd } from '../results/end-state.js';
 import {
   AuditedSimulation,
   AuditHistory,

@@ -1,11 +1,11 @@
 /* Finds the inputs, positions and lies that leave the fewest successes, for a line of points that differ only in their loss. */
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../attacks/tolerance.js';
 import type { SpareCores } from '../batches/spare-cores.js';
 import { Pacer } from '../fuzz/pacer.js';
 import { Search } from '../fuzz/search.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
-import { DEFAULT_STEPS_PER_SIZE } from '../fuzz/tolerance.js';
 import { isUserError } from '../shrink/goals.js';
 import { Random } from '../state-space/random.js';
 import { listLiveNodes } from './build-system.js';

@@ -1,12 +1,12 @@
 import type { Effect, NodeEvent } from '../../model/event.js';
-import { localStep } from '../../model/local-step.js';
+import { localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { runMuted, silenceHandlers } from '../../util/mute-console.js';
 import { admitSystem } from '../admit-system.js';
-import type { Run, RunEvent, RunMessage } from '../run-record.js';
+import type { Run, RunEvent, RunMessage } from '../results/run-record.js';
 import { createStateGoal } from '../shrink/goals.js';
 import { Shrinker, toTrace } from '../shrink/shrink.js';
 import { toMoves } from '../state-space/execution.js';

@@ -1,7 +1,7 @@
-import type { Local } from '../../model/local-step.js';
+import type { Local } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
-import { buildEnd } from '../end-state.js';
+import type { Value } from '../../model/values/value.js';
+import { buildEnd } from '../results/end-state.js';
 import type { FaultRules } from '../state-space/fault-rules.js';
 import { Behaviour, type PendingEvent } from '../state-space/local-transitions.js';
 import { decodeMove, type Move } from '../state-space/moves.js';

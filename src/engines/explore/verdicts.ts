@@ -1,5 +1,5 @@
 import type { System } from '../../model/system.js';
-import type { Run } from '../run-record.js';
+import type { Run } from '../results/run-record.js';
 import { decodeMove, type Move } from '../state-space/moves.js';
 import type { Property } from '../state-space/properties.js';
 import { replay } from '../state-space/replay.js';

@@ -1,5 +1,5 @@
 import type { Toss } from '../../model/event.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { type Driver, Execution, type Pending } from '../state-space/execution.js';
 import type { Random } from '../state-space/random.js';
 import type { EventKind, TransitionCache } from '../state-space/transition-cache.js';

@@ -1,4 +1,4 @@
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import { drain } from '../../util/drain-generator.js';
 import { loadWorkerPool } from '../batches/load-worker-pool.js';
 import { createMismatch, type FallbackPolicy, WorkerAudit } from '../batches/worker-policy.js';

@@ -1,7 +1,7 @@
 import { getTypicalDelay, longestDelay } from '../../model/network.js';
 import { isRestartable } from '../../model/role.js';
 import type { System } from '../../model/system.js';
-import { checkPlainValue, deepEqual, type Value } from '../../model/value.js';
+import { checkPlainValue, deepEqual, type Value } from '../../model/values/value.js';
 import {
   checkBoolean,
   checkChoice,
@@ -15,6 +15,7 @@ import {
 import { ArgumentError } from '../../util/errors.js';
 import { MAX_WORKERS } from '../../util/worker-count.js';
 import { admitSystem } from '../admit-system.js';
+import { BITS, restoreProtocol } from '../attacks/restore-protocol.js';
 import { type Seed, trialStreams } from '../simulate/random-streams.js';
 import {
   applyFaults,
@@ -25,7 +26,6 @@ import {
 } from '../state-space/fault-rules.js';
 import { checkProperties, judgesOutcomes, type Property } from '../state-space/properties.js';
 import { explainOwnTraitors, refuseTraitorsWithFifo } from '../supported-faults.js';
-import { BITS, restoreProtocol } from './restore-protocol.js';
 import { fillInputs, listInputValues } from './timed/inputs.js';
 
 /**

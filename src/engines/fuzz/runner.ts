@@ -1,7 +1,7 @@
 import type { System } from '../../model/system.js';
 import { drain } from '../../util/drain-generator.js';
 import { runMuted, silenceHandlers } from '../../util/mute-console.js';
-import { callPredicate } from '../end-state.js';
+import { callPredicate } from '../results/end-state.js';
 import { isUserError, type UserError } from '../shrink/goals.js';
 import type { Execution, TracedMove } from '../state-space/execution.js';
 import { describePredicate, type Property } from '../state-space/properties.js';

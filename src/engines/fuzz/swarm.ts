@@ -1,4 +1,4 @@
-import type { Writable } from '../run-record.js';
+import type { Writable } from '../results/run-record.js';
 import type { Random } from '../state-space/random.js';
 import type { Problem } from './options.js';
 

@@ -1,7 +1,7 @@
 import type { Action } from '../../model/actions.js';
-import { getSelf } from '../../model/bound-handler.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, normalizeStep, type Step, wrapRecover } from '../../model/role.js';
+import { getSelf } from '../../model/step/bound-handler.js';
 import type { System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
 

@@ -1,5 +1,5 @@
 import { type Call, isAnswered } from '../../model/sequential-object.js';
-import { checkPlainValue, type Value } from '../../model/value.js';
+import { checkPlainValue, type Value } from '../../model/values/value.js';
 import {
   checkArray,
   checkFunction,
@@ -9,7 +9,7 @@ import {
   formatValue,
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { type Run, requireRun, type Writable } from '../run-record.js';
+import { type Run, requireRun, type Writable } from '../results/run-record.js';
 import { listStartedClients } from './client-state.js';
 
 /** An operation in a history: the calling node, the request, the answer, and their times. */

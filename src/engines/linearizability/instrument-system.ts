@@ -1,9 +1,9 @@
 import { type Action, cancelTimer, setTimer } from '../../model/actions.js';
-import { getSelf } from '../../model/bound-handler.js';
 import type { NetworkOptions } from '../../model/network.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, markUnrestartable, normalizeStep, type Step } from '../../model/role.js';
 import { type Call, checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
+import { getSelf } from '../../model/step/bound-handler.js';
 import { checkSystem, type End, type System, system } from '../../model/system.js';
 import { checkArray, checkFunction, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';

@@ -1,5 +1,5 @@
 import type { SequentialObject } from '../../model/sequential-object.js';
-import { canonicalJson, type Value } from '../../model/value.js';
+import { canonicalJson, type Value } from '../../model/values/value.js';
 import { resolveLimitOptions } from '../limit-options.js';
 import { Random } from '../state-space/random.js';
 import { sortHistory, type TimedCall } from './history.js';

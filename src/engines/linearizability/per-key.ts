@@ -1,5 +1,5 @@
 import { checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
-import { canonicalJson, checkPlainValue, type Value } from '../../model/value.js';
+import { canonicalJson, checkPlainValue, type Value } from '../../model/values/value.js';
 import { checkFunction, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 

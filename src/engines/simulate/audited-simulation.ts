@@ -9,15 +9,20 @@
  *
  * The audits also fill the step cache. Once most steps are found there, the checked path is the faster one, and takes over.
  */
-import { Backup } from '../../model/hidden-facts.js';
-import type { Fields } from '../../model/machine-data.js';
-import { listFunctions, listSystemMachines, type SystemMachines } from '../../model/plain-machines.js';
+
+import {
+  listFunctions,
+  listSystemMachines,
+  type SystemMachines,
+} from '../../model/fast-paths/plain-machines.js';
+import { Backup } from '../../model/machine/hidden-facts.js';
 import { listUserHandlers } from '../../model/role.js';
-import { countCopiedValues } from '../../model/step-limits.js';
+import { countCopiedValues } from '../../model/step/step-limits.js';
 import type { System } from '../../model/system.js';
-import { deepEqual } from '../../model/value.js';
+import type { Fields } from '../../model/values/copy-data.js';
+import { deepEqual } from '../../model/values/value.js';
 import { countSourceUses } from '../../util/nondeterminism.js';
-import type * as CapturedConstants from '../captured-constants.node.js';
+import type * as CapturedConstants from '../purity/captured-constants.node.js';
 import { tryInNode } from '../try-in-node.js';
 import { InPlaceSimulation } from './in-place-simulation.js';
 import { createStream, type StreamState } from './random-streams.js';
@@ -76,7 +81,9 @@ export function listConstants(system: System): readonly object[] | null {
       listUserHandlers(role).map(({ handler }) => handler),
   );
   const find = (load: (path: string) => unknown) =>
-    (load('./captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(functions);
+    (load('./purity/captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(
+      functions,
+    );
   return tryInNode(find) ?? null;
 }
 

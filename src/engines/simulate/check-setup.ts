@@ -9,7 +9,7 @@ import { groupBy } from '../../util/collections.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
 import { getSourceKind, restoreSources, watchSources, wrapSources } from '../../util/nondeterminism.js';
-import { printWarning } from '../warn-in-cell.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { createRunner, type Run, type RunEvent } from './run.js';
 
 /** A point of a sweep, with its system. */

@@ -2,7 +2,7 @@ import type { System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatCount, roundSignificant } from '../../util/format-text.js';
 import { runMuted } from '../../util/mute-console.js';
-import { printWarning } from '../warn-in-cell.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { NO_TICKET } from './event-queue.js';
 import { createStream, trialStreams } from './random-streams.js';
 import { MAX_EVENTS, type RunLimits, resolveRunLimits } from './run-limits.js';

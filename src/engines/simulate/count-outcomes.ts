@@ -1,12 +1,12 @@
-import type { Local } from '../../model/local-step.js';
+import type { Local } from '../../model/step/local-step.js';
 import { checkSystem, type System } from '../../model/system.js';
 import { addToHistogram, evaluateMeasure, type Histogram, mergeHistograms } from '../../stats/histogram.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { silenceHandlers } from '../../util/mute-console.js';
-import { buildEnd, evaluateOutcomes } from '../end-state.js';
 import { RowInterner } from '../interner.js';
 import { resolveLimitOptions } from '../limit-options.js';
+import { buildEnd, evaluateOutcomes } from '../results/end-state.js';
 import { AuditedSimulation, type AuditHistory, type SimulateTrial } from './audited-simulation.js';
 import { type Seed, trialStreams } from './random-streams.js';
 import { traceFailedTrial } from './run.js';

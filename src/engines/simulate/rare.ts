@@ -1,13 +1,13 @@
-import { formatKeyOrderWarning } from '../../model/key-order-check.js';
+import { formatKeyOrderWarning } from '../../model/step/key-order-check.js';
 import type { End, System } from '../../model/system.js';
 import { checkConfidence, studentQuantile, wilson } from '../../stats/confidence-interval.js';
 import { exp } from '../../stats/stdlib/special-functions.js';
 import { checkChoice, checkFunction, checkInteger } from '../../util/argument-checks.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
 import { admitSystem } from '../admit-system.js';
 import { resolveLimitOptions } from '../limit-options.js';
+import { getUnprovenPoint, queueNotice, recordUnproven } from '../results/unproven-results.js';
 import { silenceSearch } from '../silence-search.js';
-import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
-import { warnInCell } from '../warn-in-cell.js';
 import { estimateBySplitting, ForkedRun, type Level } from './multilevel-splitting.js';
 import { createStream, drawFrom, type Seed, trialStreams } from './random-streams.js';
 import { formatCutOffWarning, type RunLimits, resolveRunLimits } from './run-limits.js';

@@ -1,20 +1,21 @@
 import type { NodeEvent } from '../../model/event.js';
-import { formatKeyOrderWarning } from '../../model/key-order-check.js';
-import { type Local, type LocalStep, localStep } from '../../model/local-step.js';
-import { RunFacts } from '../../model/machine-runner.js';
+import { RunFacts } from '../../model/machine/fact-tracker.js';
+import { formatKeyOrderWarning } from '../../model/step/key-order-check.js';
+import { type Local, type LocalStep, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { AddressSpaceError, canHeapGrow } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { reportActivity } from '../../util/drain-generator.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { isHeapNearlyFull } from '../../util/heap.js';
 import { echoHandlers } from '../../util/mute-console.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
 import { admitSystem } from '../admit-system.js';
 import { isRowLike, type ReplayableRow, replayRow } from '../compare/row-replays.js';
-import { buildEnd, evaluateOutcomes } from '../end-state.js';
-import { attachRun, listFailedEvents } from '../failed-run.js';
 import { resolveLimitOptions } from '../limit-options.js';
+import { buildEnd, evaluateOutcomes } from '../results/end-state.js';
+import { attachRun, listFailedEvents } from '../results/failed-run.js';
 import {
   describeRunSystem,
   type Run,
@@ -22,8 +23,7 @@ import {
   type RunMessage,
   toRunEvent,
   type Writable,
-} from '../run-record.js';
-import { warnInCell } from '../warn-in-cell.js';
+} from '../results/run-record.js';
 import { NO_TICKET } from './event-queue.js';
 import { createStream, type Seed, trialStreams } from './random-streams.js';
 import { forcedChoices, runSystems } from './result-provenance.js';

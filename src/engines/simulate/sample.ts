@@ -1,4 +1,4 @@
-import { formatKeyOrderWarning } from '../../model/key-order-check.js';
+import { formatKeyOrderWarning } from '../../model/step/key-order-check.js';
 import { checkSystem, type System } from '../../model/system.js';
 import { checkConfidence, type Estimate, wilson } from '../../stats/confidence-interval.js';
 import { type Measured, summarizeHistogram } from '../../stats/histogram.js';
@@ -10,15 +10,15 @@ import {
 } from '../../stats/sample-size.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { drainVisibly } from '../../util/drain-generator.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
 import { MAX_WORKERS } from '../../util/worker-count.js';
 import { admitSystem } from '../admit-system.js';
 import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers, type SimulateRanges, type TrialsDone } from '../batches/sync-driver.js';
 import { areCountsEqual, type JobResult } from '../batches/worker-policy.js';
+import { watchOuterVariables } from '../purity/watch-outer-variables.js';
+import { getUnprovenPoint, queueNotice, recordUnproven } from '../results/unproven-results.js';
 import { silenceSteps } from '../silence-search.js';
-import { getUnprovenPoint, queueNotice, recordUnproven } from '../unproven-results.js';
-import { warnInCell } from '../warn-in-cell.js';
-import { watchOuterVariables } from '../watch-outer-variables.js';
 import { AuditHistory } from './audited-simulation.js';
 import { warnOfSystem } from './check-setup.js';
 import { checkSystemSize } from './check-size.js';

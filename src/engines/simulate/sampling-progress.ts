@@ -11,7 +11,7 @@ import {
   TimeForecast,
 } from '../batches/time-forecast.js';
 import { createLongJobWarning, type LongJobWarning } from '../long-job-warning.js';
-import { saveInspections } from '../refuse-generators.js';
+import { saveInspections } from '../purity/refuse-generators.js';
 import { addCounts, type Counts } from './count-outcomes.js';
 
 /** While systems are being built, there is a step at this interval. */

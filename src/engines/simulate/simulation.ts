@@ -6,13 +6,13 @@
  */
 
 import type { NodeEvent } from '../../model/event.js';
-import { freezeCanonical } from '../../model/freeze-canonical.js';
-import { type Local, localStep } from '../../model/local-step.js';
 import { countMessages, mergeBundles } from '../../model/message-count.js';
 import type { RandomDelay } from '../../model/network.js';
+import { type Local, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { addTime, roundTime } from '../../model/time.js';
-import type { Value } from '../../model/value.js';
+import { freezeCanonical } from '../../model/values/freeze-canonical.js';
+import type { Value } from '../../model/values/value.js';
 import { EventQueue, NO_TICKET, Timers } from './event-queue.js';
 import { drawDelay } from './random-delays.js';
 import { createStream, drawChance, drawToss, type StreamState } from './random-streams.js';

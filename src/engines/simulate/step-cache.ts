@@ -1,7 +1,7 @@
 import type { Effect, NodeEvent } from '../../model/event.js';
-import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../../model/local-step.js';
 import { type RandomDelay, serializeDelay } from '../../model/network.js';
-import { chargeHeap } from '../../model/step-limits.js';
+import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
+import { chargeHeap } from '../../model/step/step-limits.js';
 import type { System } from '../../model/system.js';
 import { Interner, serializeLocal } from '../interner.js';
 

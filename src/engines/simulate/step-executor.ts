@@ -1,9 +1,9 @@
 import type { NodeEvent } from '../../model/event.js';
-import { findKeyOrderHandlers, type Local, localStep } from '../../model/local-step.js';
-import { DirectStepper, type EffectSink, isSpotChecked } from '../../model/local-step-fast-path.js';
+import { DirectStepper, type EffectSink, isSpotChecked } from '../../model/fast-paths/direct-stepper.js';
 import type { RandomDelay } from '../../model/network.js';
+import { findKeyOrderHandlers, type Local, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { CachePolicy } from '../cache-policy.js';
 import { type LocalEffect, StepCache, type TossEffect } from './step-cache.js';
 

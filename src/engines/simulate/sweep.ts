@@ -1,11 +1,11 @@
-import { extractKeyOrderWarning } from '../../model/key-order-check.js';
+import { extractKeyOrderWarning } from '../../model/step/key-order-check.js';
 import type { Parameters, System } from '../../model/system.js';
 import { checkNumber, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatCount, formatList } from '../../util/format-text.js';
 import { markAsCache } from '../../util/memoize.js';
-import { findUnproven, printNotice } from '../unproven-results.js';
+import { findUnproven, printNotice } from '../results/unproven-results.js';
 import { warnOfGrid, warnOfRandomSystem, warnOfSweep } from './check-setup.js';
 import { resolveSampleOptions } from './count-outcomes.js';
 import type { Seed } from './random-streams.js';

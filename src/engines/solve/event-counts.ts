@@ -1,7 +1,7 @@
 import { handlerName, type NodeEvent } from '../../model/event.js';
-import { type HandlerCall, type Local, localStep } from '../../model/local-step.js';
+import { type HandlerCall, type Local, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkFunction, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatThrown } from '../../util/user-values.js';

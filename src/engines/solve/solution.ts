@@ -7,7 +7,7 @@ import {
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
-import { printWarning } from '../warn-in-cell.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { formatLatex } from './algebra/latex.js';
 import {
   add,

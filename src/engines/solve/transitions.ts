@@ -1,6 +1,6 @@
 import type { NodeEvent } from '../../model/event.js';
-import { localStep } from '../../model/local-step.js';
 import type { Network } from '../../model/network.js';
+import { localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import { addTime, roundTime } from '../../model/time.js';
 import { createPartitionTest } from '../partitions.js';

@@ -1,8 +1,8 @@
-import type { Local } from '../../model/local-step.js';
 import { rejectUnmetNeed } from '../../model/network-requirements.js';
 import { type AnyRole, role } from '../../model/role.js';
+import type { Local } from '../../model/step/local-step.js';
 import { checkInputs, type System } from '../../model/system.js';
-import { checkPlainValue, type Value } from '../../model/value.js';
+import { checkPlainValue, type Value } from '../../model/values/value.js';
 import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { useFiniteRoles } from '../finite-roles.js';

@@ -1,5 +1,5 @@
-import type { HandlerCall } from '../../model/local-step.js';
-import type { Value } from '../../model/value.js';
+import type { HandlerCall } from '../../model/step/local-step.js';
+import type { Value } from '../../model/values/value.js';
 
 /** The nodes that sent messages of one type, and those that the messages were addressed to. */
 export interface Traffic {

@@ -1,4 +1,4 @@
-import { type Local, localStep, UNSTARTED } from '../../model/local-step.js';
+import { type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
 import type { Activity } from './handler-activity.js';
 

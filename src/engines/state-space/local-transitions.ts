@@ -1,8 +1,8 @@
 import { type Effect, isPossibleFace, type NodeEvent, type Toss } from '../../model/event.js';
-import { freezeCanonical } from '../../model/freeze-canonical.js';
-import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/local-step.js';
+import { type HandlerCall, type Local, localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { WRAPPER_DEPTH } from '../../model/value.js';
+import { freezeCanonical } from '../../model/values/freeze-canonical.js';
+import { WRAPPER_DEPTH } from '../../model/values/value.js';
 import { Interner, serializeLocal } from '../interner.js';
 import { checkTossSides } from '../unsupported-randomness.js';
 import type { Activity } from './handler-activity.js';

@@ -1,5 +1,5 @@
 import type { System } from '../../model/system.js';
-import { canonicalJson, type Value } from '../../model/value.js';
+import { canonicalJson, type Value } from '../../model/values/value.js';
 import { checkArray, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { checkUserMessage } from './fault-rules.js';

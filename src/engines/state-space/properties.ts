@@ -1,5 +1,5 @@
 import type { End, System } from '../../model/system.js';
-import { canonicalJson, checkPlainValue, deepEqual, type Value } from '../../model/value.js';
+import { canonicalJson, checkPlainValue, deepEqual, type Value } from '../../model/values/value.js';
 import {
   checkArray,
   checkFunction,
@@ -8,7 +8,7 @@ import {
   formatValue,
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { buildEnd, callPredicate } from '../end-state.js';
+import { buildEnd, callPredicate } from '../results/end-state.js';
 import type { Behaviour } from './local-transitions.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { System } from '../../model/system.js';
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import type { FaultRules } from './fault-rules.js';
 import { initialLocals } from './initial-local-states.js';
 import { type Move, rejectMove } from './moves.js';

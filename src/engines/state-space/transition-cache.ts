@@ -1,9 +1,14 @@
-import { CopyingStepper, type DiscardingSink } from '../../model/copying-step.js';
 import { type Effect, handlerName, type NodeEvent } from '../../model/event.js';
-import { createImpurityError, findKeyOrderHandlers, type Local, localStep } from '../../model/local-step.js';
-import type { DirectStepper } from '../../model/local-step-fast-path.js';
+import { CopyingStepper, type DiscardingSink } from '../../model/fast-paths/copying-stepper.js';
+import type { DirectStepper } from '../../model/fast-paths/direct-stepper.js';
+import {
+  createImpurityError,
+  findKeyOrderHandlers,
+  type Local,
+  localStep,
+} from '../../model/step/local-step.js';
 import type { NodeEnd, System } from '../../model/system.js';
-import { firstDifference, type Value } from '../../model/value.js';
+import { firstDifference, type Value } from '../../model/values/value.js';
 import { runMuted } from '../../util/mute-console.js';
 import { CachePolicy } from '../cache-policy.js';
 import { Interner, serializeLocal } from '../interner.js';

@@ -1,6 +1,6 @@
 import { always, type Property } from '../../engines/state-space/properties.js';
 import type { End, NodeEnd } from '../../model/system.js';
-import { canonicalJson } from '../../model/value.js';
+import { canonicalJson } from '../../model/values/value.js';
 import { haveDecided, listCorrectNodes } from '../correct-nodes.js';
 
 const listDecisions = (nodes: readonly NodeEnd[]): string[] =>

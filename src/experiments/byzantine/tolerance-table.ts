@@ -1,7 +1,3 @@
-import { everyRun } from '../../engines/simulate/enumerate-runs.js';
-import type { Seed } from '../../engines/simulate/random-streams.js';
-import { sampleOrigins } from '../../engines/simulate/result-provenance.js';
-import { sample } from '../../engines/simulate/sample.js';
 import {
   findUnproven,
   getUnprovenPoint,
@@ -9,7 +5,11 @@ import {
   printNotice,
   recordUnproven,
   withoutNotices,
-} from '../../engines/unproven-results.js';
+} from '../../engines/results/unproven-results.js';
+import { everyRun } from '../../engines/simulate/enumerate-runs.js';
+import type { Seed } from '../../engines/simulate/random-streams.js';
+import { sampleOrigins } from '../../engines/simulate/result-provenance.js';
+import { sample } from '../../engines/simulate/sample.js';
 import type { System } from '../../model/system.js';
 import {
   checkArray,

@@ -1,4 +1,4 @@
-import { type Run, requireRun } from '../../engines/run-record.js';
+import { type Run, requireRun } from '../../engines/results/run-record.js';
 import { decisionsIn } from '../../engines/state-space/properties.js';
 import { type Delay, longestDelay } from '../../model/network.js';
 import type { AnyRole } from '../../model/role.js';

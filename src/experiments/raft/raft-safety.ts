@@ -8,7 +8,7 @@ import {
   wrapHandlers,
 } from '../../model/role.js';
 import type { End } from '../../model/system.js';
-import { deepEqual } from '../../model/value.js';
+import { deepEqual } from '../../model/values/value.js';
 import type { RaftNode } from '../../protocols/raft/raft.js';
 import type { RaftEntry, RaftLog } from '../../protocols/raft/raft-log.js';
 

@@ -1,6 +1,6 @@
-import { type Run, requireRun } from '../../engines/run-record.js';
+import { type Run, requireRun } from '../../engines/results/run-record.js';
 import type { End } from '../../model/system.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import type { Recording, Snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { checkInteger, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';

@@ -1,4 +1,4 @@
-import { type Run, type RunMessage, requireRun } from '../../engines/run-record.js';
+import { type Run, type RunMessage, requireRun } from '../../engines/results/run-record.js';
 import {
   checkArray,
   checkFunction,

@@ -1,11 +1,12 @@
 /* The parts of captions that line charts and heat maps share. */
-import type { Sweep } from '../../engines/simulate/sweep.js';
+
 import {
   formatNotice,
   removeAdvice,
   removeNotice,
   type UnprovenResult,
-} from '../../engines/unproven-results.js';
+} from '../../engines/results/unproven-results.js';
+import type { Sweep } from '../../engines/simulate/sweep.js';
 import { isEstimate } from '../../stats/confidence-interval.js';
 import { formatNumeral, formatQuantity, formatSettings, formatShare } from '../core/format-text.js';
 import { describeSweepSource } from '../core/provenance.js';

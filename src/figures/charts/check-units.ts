@@ -2,8 +2,9 @@
  * Data and options take rates as fractions, but an axis shows them in per cent, and its range follows the axis. These
  * checks warn where the two are evidently mixed. They do not refuse, because such a figure can be intended.
  */
-import { printWarning } from '../../engines/warn-in-cell.js';
+
 import { suggestFraction } from '../../util/argument-checks.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { formatNumeral, isShare, roundValue, toPercent } from '../core/format-text.js';
 
 /** Warns if values that will be shown in per cent already are percentages. */

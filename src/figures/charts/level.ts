@@ -1,5 +1,5 @@
 /* The option `level` of line charts: a horizontal line, and where each curve crosses it. */
-import { printWarning } from '../../engines/warn-in-cell.js';
+
 import { isEstimate, normalQuantile, rulesOut, wilson } from '../../stats/confidence-interval.js';
 import {
   estimateCrossings,
@@ -10,6 +10,7 @@ import {
 import { invalidArgument, suggestFraction } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList, formatPercent } from '../../util/format-text.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import type { LevelCrossing } from '../core/figure-types.js';
 import {
   formatNumeral,

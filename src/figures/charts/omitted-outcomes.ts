@@ -1,8 +1,8 @@
 /* A chart of a sweep may draw only the first outcome by default, which is easily taken for the protocol's success. */
 import type { Sweep } from '../../engines/simulate/sweep.js';
-import { warnInCell } from '../../engines/warn-in-cell.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { formatList } from '../../util/format-text.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
 
 /** A difference between two rates that shows in a chart. */
 const VISIBLE_DIFFERENCE = 0.02;

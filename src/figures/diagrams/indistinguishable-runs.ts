@@ -1,5 +1,5 @@
 import type { Run, RunMessage } from '../../engines/simulate/run.js';
-import { canonicalJson, type Value } from '../../model/value.js';
+import { canonicalJson, type Value } from '../../model/values/value.js';
 import { checkArray, checkInteger } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';

@@ -2,7 +2,7 @@ import type { TimedCall } from '../../engines/linearizability/history.js';
 import { type LinearizeOptions, linearize } from '../../engines/linearizability/linearize.js';
 import { findConflict } from '../../engines/linearizability/minimal-conflict.js';
 import type { SequentialObject } from '../../model/sequential-object.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkBoolean, checkChoice, checkFunction, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';

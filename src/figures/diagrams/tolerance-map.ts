@@ -1,9 +1,9 @@
-import type { ProtocolSize, ToleranceRow } from '../../engines/fuzz/tolerance.js';
-import { warnInCell } from '../../engines/warn-in-cell.js';
+import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance.js';
 import { checkFunction, checkString, formatValue, isRecord } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { FigureSource } from '../core/figure-types.js';

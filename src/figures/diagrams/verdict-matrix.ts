@@ -1,4 +1,3 @@
-import { warnInCell } from '../../engines/warn-in-cell.js';
 import {
   ALL_CLAIMS,
   type Claim,
@@ -10,6 +9,7 @@ import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import { escapeLines, escapeMarkup, formatQuantity } from '../core/format-text.js';

@@ -1,9 +1,9 @@
 /* Shows a certificate as its content and its signers, whatever its shape. */
 import { findStrings, isLeaf } from '../../engines/fuzz/timed/message-parts.js';
-import type { Run, RunEvent } from '../../engines/run-record.js';
+import type { Run, RunEvent } from '../../engines/results/run-record.js';
 import { findSymbolicSigner, holdsSignature, isEd25519Signature } from '../../model/signature-formats.js';
 import { watchSignatures } from '../../model/signature-log.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { listFieldsRoundFirst } from './describe-value.js';
 import { repeatEvent } from './repeat-event.js';
 

@@ -1,10 +1,10 @@
 import type { Exploration, Verdict } from '../../engines/explore/explore.js';
 import type { ReduceOptions } from '../../engines/explore/reduction/plan-reductions.js';
-import { formatPrintedLines, listSteps } from '../../engines/list-steps.js';
-import type { Run } from '../../engines/run-record.js';
+import { formatPrintedLines, listSteps } from '../../engines/results/list-steps.js';
+import type { Run } from '../../engines/results/run-record.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { formatCount, formatList } from '../../util/format-text.js';
 import { formatHeading, formatQuantity } from '../core/format-text.js';
 import { describeMessage, describeValue } from './describe-value.js';

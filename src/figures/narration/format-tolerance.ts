@@ -1,6 +1,7 @@
 /* What the rows of `tolerance` rest on, for the map, the table, the cell and the command line. */
+
+import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance.js';
 import type { Caveat } from '../../engines/fuzz/diagnostics/caveats.js';
-import type { ProtocolSize, ToleranceRow } from '../../engines/fuzz/tolerance.js';
 import { groupBy } from '../../util/collections.js';
 import { formatCount, formatList } from '../../util/format-text.js';
 import { formatQuantity } from '../core/format-text.js';

@@ -1,5 +1,5 @@
 import { isSignature } from '../../model/signature-formats.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatQuantity } from '../core/format-text.js';

@@ -1,8 +1,8 @@
-import type { Run, RunEvent } from '../../engines/run-record.js';
+import type { Run, RunEvent } from '../../engines/results/run-record.js';
 import { runSystems } from '../../engines/simulate/result-provenance.js';
 import type { NodeEvent } from '../../model/event.js';
-import { type LocalStep, localStep } from '../../model/local-step.js';
-import type { Value } from '../../model/value.js';
+import { type LocalStep, localStep } from '../../model/step/local-step.js';
+import type { Value } from '../../model/values/value.js';
 import { ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
 

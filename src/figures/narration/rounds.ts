@@ -1,6 +1,6 @@
 /* Divides a run into rounds, for the story of an attack and for the bands of a diagram. */
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
-import type { Run, RunEvent } from '../../engines/run-record.js';
+import type { Run, RunEvent } from '../../engines/results/run-record.js';
 import { ROUND_FIELDS, readField } from './describe-value.js';
 
 export interface Round {

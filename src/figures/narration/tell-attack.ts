@@ -1,6 +1,6 @@
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
-import type { Run } from '../../engines/run-record.js';
-import type { Value } from '../../model/value.js';
+import type { Run } from '../../engines/results/run-record.js';
+import type { Value } from '../../model/values/value.js';
 import { groupBy, listNodes } from '../../util/collections.js';
 import { capitalize } from '../core/format-text.js';
 import { tellSilence } from './attack/explain-lies.js';

@@ -4,7 +4,7 @@ import type { RowDetails } from '../../engines/compare/rows.js';
 import { measureSilence } from '../../engines/compare/silent-rate.js';
 import type { Script } from '../../engines/compare/trials.js';
 import type { Cast } from '../../engines/fuzz/timed/arena.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { wilson } from '../../stats/confidence-interval.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList, formatPercent } from '../../util/format-text.js';

@@ -2,7 +2,7 @@
 import { formatInput, formatInputs, formatNodes } from '../../engines/compare/facts.js';
 import type { ReplayRecord } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
-import type { Run, RunMessage } from '../../engines/run-record.js';
+import type { Run, RunMessage } from '../../engines/results/run-record.js';
 import type { NodeEnd } from '../../model/system.js';
 import { groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';

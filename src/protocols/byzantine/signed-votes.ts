@@ -1,5 +1,5 @@
-import type { Context } from '../../model/machine.js';
-import { canonicalJson } from '../../model/value.js';
+import type { Context } from '../../model/machine/machine.js';
+import { canonicalJson } from '../../model/values/value.js';
 import {
   checkBoolean,
   checkChoice,

@@ -1,6 +1,6 @@
 import { setTimer, toEveryone, toss } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { Collect, type Leader, leader, type PaxosMessage, startOfRound } from './paxos.js';
 

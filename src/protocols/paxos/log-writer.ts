@@ -1,6 +1,6 @@
 import { send, setTimer } from '../../model/actions.js';
 import { type Role, role } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { Append, type AppendMessage } from './replicated-log.js';
 

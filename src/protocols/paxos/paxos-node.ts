@@ -1,7 +1,7 @@
 import { cancelTimer, decide, setTimer, toEveryone, toss } from '../../model/actions.js';
 import { together } from '../../model/compose-roles.js';
 import { normalizeStep, type Role, role, type Self, type Step } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { resolveAliases } from '../../util/option-aliases.js';

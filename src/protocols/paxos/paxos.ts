@@ -1,6 +1,6 @@
 import { cancelTimer, decide, send, setTimer, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkFunction, checkInteger, checkNumber } from '../../util/argument-checks.js';
 
 /*

@@ -8,7 +8,7 @@ import {
   type Self,
   type Step,
 } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkBoolean, checkOptionNames } from '../../util/argument-checks.js';
 import { resolveAliases } from '../../util/option-aliases.js';
 import {

@@ -1,7 +1,7 @@
 import { type Action, cancelTimer, listOtherNodes, send, setTimer } from '../../model/actions.js';
 import { type Delay, parseDelay, uniform } from '../../model/network.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
-import { deepEqual, type Value } from '../../model/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkChoice, checkInteger, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { majority } from '../paxos/paxos.js';

@@ -1,5 +1,5 @@
 import type { SequentialObject } from '../../model/sequential-object.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 
 /**
  * A read/write register with the initial value 0.

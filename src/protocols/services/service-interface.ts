@@ -1,6 +1,6 @@
 import { type Action, send } from '../../model/actions.js';
 import type { Call } from '../../model/sequential-object.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 
 /*
  * A service gives many nodes access to one object, such as a register, list or lock. Client roles send `Ask` to their

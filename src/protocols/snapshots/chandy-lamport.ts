@@ -1,7 +1,7 @@
 import { send } from '../../model/actions.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, checkRole, type Role, type Self, type Step } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';

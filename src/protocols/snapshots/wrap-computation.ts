@@ -8,7 +8,7 @@ import {
   type Step,
   wrapRecover,
 } from '../../model/role.js';
-import type { Value } from '../../model/value.js';
+import type { Value } from '../../model/values/value.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Topology } from '../topology.js';
 

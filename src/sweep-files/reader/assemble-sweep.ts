@@ -1,5 +1,5 @@
+import { formatNotice, recordUnproven } from '../../engines/results/unproven-results.js';
 import { recordOrigin } from '../../engines/simulate/result-provenance.js';
-import { formatNotice, recordUnproven } from '../../engines/unproven-results.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatParameterHeading, parseHeading, RESULTS, STATISTIC_NAMES } from '../columns.js';

@@ -1,4 +1,4 @@
-import { removeAdvice } from '../../engines/unproven-results.js';
+import { removeAdvice } from '../../engines/results/unproven-results.js';
 import { Figure } from '../../figures/core/figure.js';
 import { escapeMarkup } from '../../figures/core/format-text.js';
 import { applyTheme, FAINT, HAIRLINE, LINE, MARKER, seriesStyle } from '../../figures/core/theme.js';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { repairAcceptor } from '../../../src/assignments/retired/repair-acceptor.js';
-import { machine } from '../../../src/model/machine.js';
+import { machine } from '../../../src/model/machine/machine.js';
 import {
   Accept,
   type Accepted,

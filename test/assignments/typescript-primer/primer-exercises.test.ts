@@ -7,7 +7,7 @@ import {
   readTimeout,
 } from '../../../src/assignments/typescript-primer/language-exercises.js';
 import { rollCall } from '../../../src/assignments/typescript-primer/roll-call.js';
-import { machine } from '../../../src/model/machine.js';
+import { machine } from '../../../src/model/machine/machine.js';
 
 const mistake = (words: string) => ({
   verdict: 'known mistake',

@@ -25,7 +25,7 @@ import {
   termination,
   unanimity,
 } from '../../../src/index.js';
-import { freezeCanonical } from '../../../src/model/freeze-canonical.js';
+import { freezeCanonical } from '../../../src/model/values/freeze-canonical.js';
 import { systems } from '../random-systems.js';
 import { captureWarnings, expectRate } from './protocols.js';
 

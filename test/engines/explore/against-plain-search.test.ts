@@ -1,6 +1,6 @@
 /** Compares `explore` with a naive reference search on small random protocols. */
 import { expect, test } from 'vitest';
-import { buildEnd } from '../../../src/engines/end-state.js';
+import { buildEnd } from '../../../src/engines/results/end-state.js';
 import { type End, explore, replay } from '../../../src/index.js';
 import { the } from '../../figures/inspect-figure.js';
 import { type Found, plainSearch } from './oracles/plain-search.js';

@@ -1,6 +1,6 @@
 /** The counterexample to a liveness property is a run that terminates or cycles forever. */
 import { expect, test } from 'vitest';
-import { buildEnd } from '../../../src/engines/end-state.js';
+import { buildEnd } from '../../../src/engines/results/end-state.js';
 import { resolveFaults } from '../../../src/engines/state-space/fault-rules.js';
 import { Behaviour } from '../../../src/engines/state-space/local-transitions.js';
 import { buildMove, decodeStep } from '../../../src/engines/state-space/moves.js';

@@ -14,7 +14,7 @@ import {
   type System,
   twoGenerals,
 } from '../../../src/index.js';
-import { canonicalJson } from '../../../src/model/value.js';
+import { canonicalJson } from '../../../src/model/values/value.js';
 import { requireCases } from '../../support/require-cases.js';
 import { Draw } from '../draw.js';
 import {

@@ -3,11 +3,11 @@
  * search.
  */
 import { afterEach, expect, test, vi } from 'vitest';
-import { buildEnd } from '../../../src/engines/end-state.js';
 import * as walks from '../../../src/engines/explore/packed-states/event-numbering.js';
 import * as widths from '../../../src/engines/explore/packed-states/field-widths.js';
 import { PackedStates } from '../../../src/engines/explore/packed-states/packed-states.js';
 import { SequenceSet } from '../../../src/engines/explore/sparse-states/sequence-set.js';
+import { buildEnd } from '../../../src/engines/results/end-state.js';
 import {
   always,
   type End,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { TimedCall } from '../../../src/engines/linearizability/history.js';
 import type { SequentialObject } from '../../../src/model/sequential-object.js';
-import type { Value } from '../../../src/model/value.js';
+import type { Value } from '../../../src/model/values/value.js';
 
 /* Scripted and random histories of a register and a queue, and a brute-force definition of linearizability. */
 

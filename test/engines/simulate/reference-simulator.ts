@@ -7,7 +7,7 @@ import type { Action } from '../../../src/model/actions.js';
 import type { Delay } from '../../../src/model/network.js';
 import type { AnyRole } from '../../../src/model/role.js';
 import type { System } from '../../../src/model/system.js';
-import type { Value } from '../../../src/model/value.js';
+import type { Value } from '../../../src/model/values/value.js';
 
 /*
  * A slow, simple implementation of the simulator's semantics, with plain objects, one sorted array and direct handler

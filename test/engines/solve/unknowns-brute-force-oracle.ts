@@ -2,7 +2,7 @@ import { createRunner, type RunMessage } from '../../../src/engines/simulate/run
 import { type Action, flip } from '../../../src/model/actions.js';
 import type { AnyRole, Self } from '../../../src/model/role.js';
 import type { End, System } from '../../../src/model/system.js';
-import type { Value } from '../../../src/model/value.js';
+import type { Value } from '../../../src/model/values/value.js';
 
 /*
  * Enumerates the random choices of a small system by brute force. Losses, crashes and tosses are fixed in advance, and

@@ -1,4 +1,4 @@
-import { buildEnd } from '../../../src/engines/end-state.js';
+import { buildEnd } from '../../../src/engines/results/end-state.js';
 import {
   add,
   evaluate,
@@ -11,7 +11,7 @@ import { type Rational, rational } from '../../../src/engines/solve/algebra/rati
 import type { Configuration } from '../../../src/engines/solve/configuration.js';
 import { Transitions } from '../../../src/engines/solve/transitions.js';
 import { resolveUnknowns } from '../../../src/engines/solve/unknowns.js';
-import type { Local } from '../../../src/model/local-step.js';
+import type { Local } from '../../../src/model/step/local-step.js';
 import type { System } from '../../../src/model/system.js';
 
 /*

@@ -4,7 +4,7 @@ import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { referencePaxos } from '../../../src/experiments/paxos/reference-paxos.js';
 import type { Figure } from '../../../src/figures/core/figure.js';
 import { acceptorGrid } from '../../../src/figures/diagrams/acceptor-grid/acceptor-grid.js';
-import { machine } from '../../../src/model/machine.js';
+import { machine } from '../../../src/model/machine/machine.js';
 import { system } from '../../../src/model/system.js';
 import { scriptedRun } from '../../../src/play/scripted-run.js';
 import { labelsOf } from '../inspect-figure.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { compareViews } from '../../../src/figures/diagrams/proofs/compare-views.js';
-import { machine } from '../../../src/model/machine.js';
+import { machine } from '../../../src/model/machine/machine.js';
 import { constant } from '../../../src/model/network.js';
 import { system } from '../../../src/model/system.js';
 import { tracesOf } from '../inspect-figure.js';

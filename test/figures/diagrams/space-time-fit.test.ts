@@ -4,7 +4,7 @@ import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { panels } from '../../../src/figures/charts/panels.js';
 import type { Figure } from '../../../src/figures/core/figure.js';
 import { spaceTime } from '../../../src/figures/diagrams/space-time/space-time.js';
-import { machine } from '../../../src/model/machine.js';
+import { machine } from '../../../src/model/machine/machine.js';
 import { system } from '../../../src/model/system.js';
 import { axisOf, pathsOf, the, tracesOf } from '../inspect-figure.js';
 

@@ -10,7 +10,7 @@ import { formatArrowLabel } from '../../../src/figures/narration/message-labels.
 import { broadcast, decide, setTimer } from '../../../src/model/actions.js';
 import type { AnyRole } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
-import type { Value } from '../../../src/model/value.js';
+import type { Value } from '../../../src/model/values/value.js';
 import { axisOf, labelsOf, pathsOf, the, tracesOf } from '../inspect-figure.js';
 
 const voter: AnyRole = {

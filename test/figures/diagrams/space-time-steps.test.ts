@@ -7,7 +7,7 @@ import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { plotlySpecification } from '../../../src/figures/core/to-plotly.js';
 import { spaceTime } from '../../../src/figures/diagrams/space-time/space-time.js';
 import { displayBundle } from '../../../src/figures/saving/save.node.js';
-import { machine } from '../../../src/model/machine.js';
+import { machine } from '../../../src/model/machine/machine.js';
 import { system } from '../../../src/model/system.js';
 import { explain } from '../../../src/notebook/explain-run.js';
 import { scriptedRun } from '../../../src/play/scripted-run.js';

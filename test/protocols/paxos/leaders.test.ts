@@ -7,7 +7,7 @@ import { together } from '../../../src/model/compose-roles.js';
 import { exponential, uniform } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
-import type { Value } from '../../../src/model/value.js';
+import type { Value } from '../../../src/model/values/value.js';
 import { acceptorTelling, learner } from '../../../src/protocols/paxos/learner.js';
 import { leader, type PaxosMessage } from '../../../src/protocols/paxos/paxos.js';
 import {

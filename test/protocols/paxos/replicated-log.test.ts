@@ -7,7 +7,7 @@ import type { FaultOptions } from '../../../src/model/faults.js';
 import { exponential, type NetworkOptions, uniform } from '../../../src/model/network.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
-import type { Value } from '../../../src/model/value.js';
+import type { Value } from '../../../src/model/values/value.js';
 import {
   type EntryMessage,
   type ReplicatedLog,

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import { findCombinedParts } from '../../../model/compose-roles.js';
-import { findMachineOrigin, type MachineOrigin } from '../../../model/machine.js';
+import { findMachineOrigin, type MachineOrigin } from '../../../model/machine/machine.js';
 import { LEXICAL_KEYWORDS, type Reference } from '../../../syntax/free-variables.js';
 import { isCache } from '../../../util/memoize.js';
 import { classifyObject, isCellScope, isMutation, isNamespace, listFunctionKeys } from './allowlist.node.js';

@@ -1,6 +1,6 @@
 /* What traitors can say: everything that a node has said in some loyal run, or a traitor under some plan of the adversary. */
 import { addTime, roundTime } from '../../../model/time.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { Script } from '../trials.js';
 

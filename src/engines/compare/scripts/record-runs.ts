@@ -1,7 +1,7 @@
 /* Records the runs from which a phrase book is made. */
 import { holdsSignature } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { fillInputs, takesInput } from '../../fuzz/timed/inputs.js';

@@ -1,5 +1,5 @@
 /* Scores scripts by how harmless they are, on whichever of the two ways to run them is the faster. */
-import { listSystemMachines } from '../../../model/plain-machines.js';
+import { listSystemMachines } from '../../../model/fast-paths/plain-machines.js';
 import { summarizeHistogram } from '../../../stats/histogram.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
 import { Pacer } from '../../fuzz/pacer.js';

@@ -17,8 +17,8 @@
  * to compete as well where that could matter.
  */
 import { distinct, groupBy } from '../../../util/collections.js';
+import { type Competition, selectLowest } from '../../attacks/successive-halving.js';
 import { Pacer } from '../../fuzz/pacer.js';
-import { type Competition, selectLowest } from '../../fuzz/successive-halving.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { TimedRunner } from '../../fuzz/timed/timed-runner.js';
 import { specifications } from '../../specification.js';

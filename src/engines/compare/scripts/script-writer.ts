@@ -1,5 +1,5 @@
 /* Writes scripts from a phrase book: as a plan has told them, at random, or by changing another. */
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { takesInput } from '../../fuzz/timed/inputs.js';
 import type { Random } from '../../state-space/random.js';

@@ -1,5 +1,5 @@
 import type { System } from '../../../model/system.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { stripClient } from '../../linearizability/client-routing.js';

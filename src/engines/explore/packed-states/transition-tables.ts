@@ -1,4 +1,4 @@
-import type { Local } from '../../../model/local-step.js';
+import type { Local } from '../../../model/step/local-step.js';
 import {
   CRASH,
   isMessage,

@@ -1,4 +1,4 @@
-import type { Local } from '../../../model/local-step.js';
+import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { checkBoolean, checkOptionNames } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';

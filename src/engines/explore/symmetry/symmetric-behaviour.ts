@@ -1,6 +1,6 @@
-import type { Local } from '../../../model/local-step.js';
+import type { Local } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
-import { canonicalJson } from '../../../model/value.js';
+import { canonicalJson } from '../../../model/values/value.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { FaultRules } from '../../state-space/fault-rules.js';
 import type { Activity } from '../../state-space/handler-activity.js';

@@ -3,11 +3,12 @@
  * protocol. Short searches, each with one assumption changed, tell these cases apart.
  */
 import { constant } from '../../../model/network.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { drain } from '../../../util/drain-generator.js';
 import { ProtocolError } from '../../../util/errors.js';
-import type { Run } from '../../run-record.js';
+import { describeShortfall } from '../../attacks/restore-protocol.js';
+import type { Run } from '../../results/run-record.js';
 import {
   decisionsIn,
   evaluatePredicate,
@@ -18,7 +19,6 @@ import {
 } from '../../state-space/properties.js';
 import type { Problem, TimedModel, Timing } from '../options.js';
 import type { Pacer } from '../pacer.js';
-import { describeShortfall } from '../restore-protocol.js';
 import { Search } from '../search.js';
 import { fillInputs, takesInput } from '../timed/inputs.js';
 import { checkInputs, hasTimers, isAboutInputs } from './caveats.js';

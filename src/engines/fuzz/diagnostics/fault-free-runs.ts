@@ -1,7 +1,7 @@
 /* Experiments that show what a protocol does with its inputs when nothing goes wrong. */
 import { constant, createNetwork } from '../../../model/network.js';
 import type { System } from '../../../model/system.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/errors.js';
 import { runMuted } from '../../../util/mute-console.js';
 import { createRunner, type Run } from '../../simulate/run.js';

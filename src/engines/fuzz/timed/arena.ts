@@ -1,8 +1,8 @@
 import { handlerName } from '../../../model/event.js';
-import { localStep, UNSTARTED } from '../../../model/local-step.js';
 import { type SignatureWatcher, watchSignatures } from '../../../model/signature-log.js';
+import { localStep, UNSTARTED } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/errors.js';
 import { applyFaults } from '../../state-space/fault-rules.js';
 import { TransitionCache } from '../../state-space/transition-cache.js';

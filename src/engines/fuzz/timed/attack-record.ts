@@ -1,5 +1,5 @@
 import type { System } from '../../../model/system.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { markAsCache } from '../../../util/memoize.js';
 
 /** What the story and the diagram of an attack need beyond its run, which is a replay and so counts steps. */

@@ -4,13 +4,13 @@
  */
 
 import type { Effect, NodeEvent, Toss } from '../../../model/event.js';
-import { type Local, localStep } from '../../../model/local-step.js';
 import { longestDelay } from '../../../model/network.js';
 import { findSymbolicSigner } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
+import { type Local, localStep } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { addTime } from '../../../model/time.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { initialLocals } from '../../state-space/initial-local-states.js';
 import type { Move } from '../../state-space/moves.js';
 import type { Problem, TimedModel } from '../options.js';

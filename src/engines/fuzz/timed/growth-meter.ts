@@ -1,4 +1,4 @@
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import type { AddressedEvent, CachedLocal } from '../../state-space/transition-cache.js';
 import { isLeaf } from './message-parts.js';
 import { getMessage, type TimedRun } from './timed-run.js';

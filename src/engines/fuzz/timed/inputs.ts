@@ -1,6 +1,6 @@
 /* How a timed search varies the inputs of a system. */
 import type { System } from '../../../model/system.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 
 /** Lists the distinct inputs of a system, except null. */
 export function listInputValues({ inputs }: System): Value[] {

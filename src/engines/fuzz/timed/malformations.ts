@@ -15,7 +15,7 @@
  * would change JavaScript's built-in objects, for all nodes and all runs.
  */
 import { holdsSignature, isSignature } from '../../../model/signature-formats.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import type { Random } from '../../state-space/random.js';
 import {
   type Container,

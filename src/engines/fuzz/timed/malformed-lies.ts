@@ -1,4 +1,4 @@
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import type { Random } from '../../state-space/random.js';
 import { applyMalformation, type Malformation, Malformations } from './malformations.js';
 import { readAt, replaceAt, rewrite } from './message-parts.js';

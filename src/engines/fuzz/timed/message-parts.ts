@@ -1,5 +1,5 @@
 /* Takes messages apart and rebuilds them. Nothing is known about a message except that it has a `type`. */
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 
 export interface Part {
   /** The keys that lead to it from the message. */

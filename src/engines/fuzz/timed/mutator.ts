@@ -1,5 +1,5 @@
 import { holdsSignature } from '../../../model/signature-formats.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { listNodes } from '../../../util/collections.js';
 import type { Random } from '../../state-space/random.js';
 import { inventValue } from './inputs.js';

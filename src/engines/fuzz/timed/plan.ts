@@ -1,4 +1,4 @@
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import type { Random } from '../../state-space/random.js';
 import type { AddressedEvent } from '../../state-space/transition-cache.js';
 import type { Arena, Cast } from './arena.js';

@@ -2,7 +2,7 @@ import type { Toss } from '../../../model/event.js';
 import { getTypicalDelay } from '../../../model/network.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/errors.js';
 import { Random } from '../../state-space/random.js';
 import { type Paced, resumeWithin } from '../pacer.js';

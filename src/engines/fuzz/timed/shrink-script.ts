@@ -6,10 +6,10 @@
  */
 
 import { isPossibleFace } from '../../../model/event.js';
-import { freezeChanges } from '../../../model/freeze-canonical.js';
 import { getTypicalDelay } from '../../../model/network.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { freezeChanges } from '../../../model/values/freeze-canonical.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { isUserError } from '../../shrink/goals.js';
 import type { TracedMove } from '../../state-space/execution.js';
 import type { AddressedEvent } from '../../state-space/transition-cache.js';

@@ -1,6 +1,6 @@
 import { holdsSignature, isSignature } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { findStrings, rewrite } from './message-parts.js';
 import type { Message } from './timed-run.js';
 

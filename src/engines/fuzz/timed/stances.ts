@@ -1,5 +1,5 @@
 import { holdsSignature } from '../../../model/signature-formats.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { type Container, findStrings, isIndex, isLeaf, listParts, replaceAt } from './message-parts.js';
 import type { Message } from './timed-run.js';
 

@@ -1,7 +1,7 @@
 import type { Toss } from '../../../model/event.js';
 import type { Delay } from '../../../model/network.js';
 import type { System } from '../../../model/system.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { type Driver, Execution, type Pending } from '../../state-space/execution.js';
 import type { AddressedEvent, EventKind } from '../../state-space/transition-cache.js';
 import { DelayAdder } from '../delay-adder.js';

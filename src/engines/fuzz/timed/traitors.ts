@@ -1,9 +1,9 @@
-import { findHandler, getSelf } from '../../../model/bound-handler.js';
 import type { Effect } from '../../../model/event.js';
-import { freezeChanges } from '../../../model/freeze-canonical.js';
 import type { AnyRole } from '../../../model/role.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
-import { deepCopy, deepEqual, type Value } from '../../../model/value.js';
+import { findHandler, getSelf } from '../../../model/step/bound-handler.js';
+import { freezeChanges } from '../../../model/values/freeze-canonical.js';
+import { deepCopy, deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/errors.js';
 import { setInFastPath } from '../../../util/mute-console.js';
 import type { Random } from '../../state-space/random.js';

@@ -1,6 +1,6 @@
 import type { Effect } from '../../../model/event.js';
-import { freezeChanges } from '../../../model/freeze-canonical.js';
-import { deepEqual } from '../../../model/value.js';
+import { freezeChanges } from '../../../model/values/freeze-canonical.js';
+import { deepEqual } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/errors.js';
 import type { Random } from '../../state-space/random.js';
 import type { AddressedEvent, CachedLocal, Transition } from '../../state-space/transition-cache.js';

@@ -1,6 +1,6 @@
 import type { NodeEvent } from '../../../model/event.js';
-import type { Local } from '../../../model/local-step.js';
-import { canonicalJson, WRAPPER_DEPTH } from '../../../model/value.js';
+import type { Local } from '../../../model/step/local-step.js';
+import { canonicalJson, WRAPPER_DEPTH } from '../../../model/values/value.js';
 import type { StepCache } from '../../simulate/step-cache.js';
 
 /** The node number that means "none". */

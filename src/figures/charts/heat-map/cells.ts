@@ -1,4 +1,4 @@
-import { findHiddenFailures, type UnprovenResult } from '../../../engines/unproven-results.js';
+import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { formatValue } from '../../../util/argument-checks.js';

@@ -1,6 +1,6 @@
 import { type ComparisonResult, isComparison } from '../../../engines/compare/rows.js';
+import { markRow } from '../../../engines/results/unproven-results.js';
 import type { Sweep } from '../../../engines/simulate/sweep.js';
-import { markRow } from '../../../engines/unproven-results.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { formatParameter, listMeasures } from '../../../sweep-files/tabulate-sweep.js';
 import {

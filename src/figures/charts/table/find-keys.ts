@@ -2,9 +2,9 @@
 
 import { isComparison } from '../../../engines/compare/rows.js';
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
-import { printWarning } from '../../../engines/warn-in-cell.js';
 import type { Parameters } from '../../../model/system.js';
 import { distinct, groupBy } from '../../../util/collections.js';
+import { printWarning } from '../../../util/warn-in-cell.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { readNumber, type Value } from '../row-formula.js';
 

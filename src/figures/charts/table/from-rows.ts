@@ -1,6 +1,6 @@
 /* Converts a user's rows to the table of a line chart. */
 import { isComparison, listRowDetails } from '../../../engines/compare/rows.js';
-import { findHiddenFailures, markRow, removeNotice } from '../../../engines/unproven-results.js';
+import { findHiddenFailures, markRow, removeNotice } from '../../../engines/results/unproven-results.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { formatValue } from '../../../util/argument-checks.js';

@@ -1,11 +1,11 @@
 /* Draws a table as a line chart. */
-import { findHiddenFailures, type UnprovenResult } from '../../../engines/unproven-results.js';
-import { printWarning } from '../../../engines/warn-in-cell.js';
+import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { suggestFraction } from '../../../util/argument-checks.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
+import { printWarning } from '../../../util/warn-in-cell.js';
 import type { Figure } from '../../core/figure.js';
 import {
   formatAxisName,

@@ -1,13 +1,14 @@
 /* Finds the exact probabilities along the lines of a sweep, where that is quick. */
+
+import { withoutNotices } from '../../../engines/results/unproven-results.js';
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
 import { type Solved, solve } from '../../../engines/solve/solve.js';
 import { readTotalWork } from '../../../engines/solve/work-limit.js';
-import { withoutNotices } from '../../../engines/unproven-results.js';
-import { printWarning } from '../../../engines/warn-in-cell.js';
 import { isSystem, type Parameters, type System } from '../../../model/system.js';
 import { rulesOut } from '../../../stats/confidence-interval.js';
 import { checkFunction, formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import { printWarning } from '../../../util/warn-in-cell.js';
 import type { Exact } from '../line-chart/series.js';
 
 /** The exact probabilities for any parameters. */

@@ -1,5 +1,5 @@
 import type { Run } from '../../../engines/simulate/run.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import {
   checkBoolean,
   checkInteger,

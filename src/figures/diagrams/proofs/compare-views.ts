@@ -1,6 +1,6 @@
 import { runSystems } from '../../../engines/simulate/result-provenance.js';
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
-import { canonicalJson } from '../../../model/value.js';
+import { canonicalJson } from '../../../model/values/value.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';

@@ -1,6 +1,6 @@
 import type { Run } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { type Box, listSegments, type Point, type Segment } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-layout.js';
 import { getMessageType } from '../../narration/message-labels.js';

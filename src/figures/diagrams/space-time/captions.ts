@@ -1,6 +1,6 @@
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { formatList } from '../../../util/format-text.js';
 import {
   capitalize,

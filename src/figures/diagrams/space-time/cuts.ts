@@ -6,7 +6,7 @@ import {
   orphans,
   type TimedCut,
 } from '../../../experiments/snapshots/consistent-cut.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { checkInteger, checkNumber, checkString, formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import type { PlotlyPart } from '../../core/figure-types.js';

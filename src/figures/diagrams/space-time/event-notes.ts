@@ -1,6 +1,6 @@
 import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import {
   checkArray,
   checkFunction,

@@ -1,7 +1,7 @@
 import { runSystems } from '../../../engines/simulate/result-provenance.js';
 import type { Run } from '../../../engines/simulate/run.js';
 import { createNetwork, type Partition } from '../../../model/network.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { checkFunction, checkRecord } from '../../../util/argument-checks.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup } from '../../core/format-text.js';

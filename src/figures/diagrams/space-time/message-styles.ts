@@ -1,6 +1,6 @@
 import { replayRecords } from '../../../engines/compare/replay-trial.js';
 import type { Run, RunMessage } from '../../../engines/simulate/run.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { checkArray, checkChoice, checkInteger, formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';

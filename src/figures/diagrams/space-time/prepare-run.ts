@@ -1,6 +1,6 @@
 import { runSystems } from '../../../engines/simulate/result-provenance.js';
 import type { Run, RunMessage } from '../../../engines/simulate/run.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import {
   checkNumber,
   checkNumberAbove,

@@ -2,7 +2,7 @@ import { replayRecords } from '../../../engines/compare/replay-trial.js';
 import { isRowLike, type ReplayableRow, replayRow } from '../../../engines/compare/row-replays.js';
 import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../../engines/simulate/run.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { checkRun, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';

@@ -1,5 +1,5 @@
 import type { Run, RunMessage } from '../../../engines/simulate/run.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
 import { escapeMarkup, formatQuantity } from '../../core/format-text.js';

@@ -9,7 +9,7 @@ import type { FaultRules } from '../../../engines/state-space/fault-rules.js';
 import type { PendingEvent } from '../../../engines/state-space/local-transitions.js';
 import type { Move } from '../../../engines/state-space/moves.js';
 import type { System } from '../../../model/system.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize, formatQuantity, formatSettings, isShare, truncate } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';

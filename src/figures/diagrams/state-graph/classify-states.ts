@@ -1,5 +1,5 @@
 import type { StateGraph } from '../../../engines/explore/state-graph.js';
-import { canonicalJson, type Value } from '../../../model/value.js';
+import { canonicalJson, type Value } from '../../../model/values/value.js';
 import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { BIVALENT, FAINT, PAPER, type SeriesStyle, seriesStyle } from '../../core/theme.js';

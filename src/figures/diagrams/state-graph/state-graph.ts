@@ -6,7 +6,7 @@ import {
   type SearchSetup,
   type StateGraph,
 } from '../../../engines/explore/state-graph.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { formatValue, invalidArgument } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { resolveNodeNames, suggestMissingCall } from '../../core/check-arguments.js';

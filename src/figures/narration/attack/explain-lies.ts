@@ -1,9 +1,9 @@
 /* Says what is wrong with a traitor's messages, and which ones it withholds. */
 import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import { findStrings, isLeaf } from '../../../engines/fuzz/timed/message-parts.js';
-import type { RunMessage } from '../../../engines/run-record.js';
+import type { RunMessage } from '../../../engines/results/run-record.js';
 import { isSignature } from '../../../model/signature-formats.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { formatQuantity } from '../../core/format-text.js';

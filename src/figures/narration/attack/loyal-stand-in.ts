@@ -1,10 +1,10 @@
 /* Works out what a loyal node would have sent in a traitor's place, so that a story can say what is wrong with a lie. */
 import { type AttackRecord, attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
-import type { Run } from '../../../engines/run-record.js';
+import type { Run } from '../../../engines/results/run-record.js';
 import type { NodeEvent } from '../../../model/event.js';
-import { localStep, UNSTARTED } from '../../../model/local-step.js';
+import { localStep, UNSTARTED } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import type { SignatureIndex } from '../certificates.js';
 import { getMessageType } from '../message-labels.js';
 import { tryHandlers } from '../repeat-event.js';

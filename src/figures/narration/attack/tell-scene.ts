@@ -1,6 +1,6 @@
 /* Tells one scene of an attack: what happens to the nodes, what they do about it, and what becomes of their messages. */
-import type { RunEvent, RunMessage } from '../../../engines/run-record.js';
-import { deepEqual, type Value } from '../../../model/value.js';
+import type { RunEvent, RunMessage } from '../../../engines/results/run-record.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { formatQuantity } from '../../core/format-text.js';

@@ -1,8 +1,8 @@
 /* Puts the nodes, values and times of one attack into words. */
 import { findStrings, isLeaf } from '../../../engines/fuzz/timed/message-parts.js';
-import type { Run } from '../../../engines/run-record.js';
+import type { Run } from '../../../engines/results/run-record.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
-import type { Value } from '../../../model/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { resolveNodeNames } from '../../core/check-arguments.js';

@@ -1,7 +1,7 @@
 import type { Effect, NodeEvent } from '../../../../src/model/event.js';
-import { type Local, localStep, UNSTARTED } from '../../../../src/model/local-step.js';
+import { type Local, localStep, UNSTARTED } from '../../../../src/model/step/local-step.js';
 import type { System } from '../../../../src/model/system.js';
-import { canonicalJson, type Value } from '../../../../src/model/value.js';
+import { canonicalJson, type Value } from '../../../../src/model/values/value.js';
 import { type Faults, memoize, type State } from './plain-search.js';
 
 /*

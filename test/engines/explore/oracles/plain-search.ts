@@ -1,8 +1,8 @@
-import { buildEnd } from '../../../../src/engines/end-state.js';
+import { buildEnd } from '../../../../src/engines/results/end-state.js';
 import type { NodeEvent, Toss } from '../../../../src/model/event.js';
-import { type Local, localStep, UNSTARTED } from '../../../../src/model/local-step.js';
+import { type Local, localStep, UNSTARTED } from '../../../../src/model/step/local-step.js';
 import type { End, System } from '../../../../src/model/system.js';
-import { canonicalJson, type Value } from '../../../../src/model/value.js';
+import { canonicalJson, type Value } from '../../../../src/model/values/value.js';
 
 /*
  * The reference search: a naive breadth-first search that defines what `explore` computes. States are objects, and

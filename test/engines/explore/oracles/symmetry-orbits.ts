@@ -1,6 +1,6 @@
-import type { Local } from '../../../../src/model/local-step.js';
+import type { Local } from '../../../../src/model/step/local-step.js';
 import type { System } from '../../../../src/model/system.js';
-import { canonicalJson, type Value } from '../../../../src/model/value.js';
+import { canonicalJson, type Value } from '../../../../src/model/values/value.js';
 import { type Faults, memoize, plainSearch, type State, stateNames } from './plain-search.js';
 
 /*

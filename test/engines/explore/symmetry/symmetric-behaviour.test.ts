@@ -6,7 +6,7 @@ import { referencePaxos } from '../../../../src/experiments/paxos/reference-paxo
 import { send } from '../../../../src/model/actions.js';
 import { role } from '../../../../src/model/role.js';
 import { type System, system } from '../../../../src/model/system.js';
-import { canonicalJson } from '../../../../src/model/value.js';
+import { canonicalJson } from '../../../../src/model/values/value.js';
 
 /** Returns the behaviour that numbering walks discover. */
 function runWalks(system: System): SymmetricBehaviour {
