@@ -43,6 +43,7 @@ export const CORE = {
   'Show the results': [
     'show',
     'table',
+    'readRows',
     'explain',
     'spaceTime',
     'lossCurve',

@@ -6,6 +6,7 @@
 
 export type { Unproven } from '../engines/results/unproven-results.js';
 export { recorded } from '../sweep-files/load-sweep.node.js';
+export { type FileRow, type ReadRowsOptions, readRows } from '../sweep-files/read-rows.node.js';
 export type { RecordedDetails, RecordedPoint, RecordedSweep } from '../sweep-files/recorded-types.js';
 export { bracha } from './byzantine/bracha-broadcast.js';
 export { IC1, IC2 } from './byzantine/interactive-consistency.js';

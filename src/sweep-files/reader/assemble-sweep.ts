@@ -7,7 +7,15 @@ import type { RecordedPoint, RecordedSweep } from '../recorded-types.js';
 import { countGridRows } from '../serialize-sweep.js';
 import type { Provenance } from '../tabulate-sweep.js';
 import { restoreUnproven } from '../unproven-points.js';
-import { type Cell, getCell, RESTORE, rejectCell, suggestMetadataFix, type Table } from './raw-table.js';
+import {
+  type Cell,
+  getCell,
+  RESTORE,
+  rejectCell,
+  suggestMetadataFix,
+  suggestReadRows,
+  type Table,
+} from './raw-table.js';
 import { type Parameter, readParameters } from './read-parameters.js';
 import { ResultReader } from './read-results.js';
 
@@ -85,7 +93,8 @@ function checkShape({ file, headings, rows, provenance }: Table, measures: reado
     ...statistics,
   ];
   throw new ArgumentError(
-    `${file} must have the columns ${expected.join(', ')}, but has ${headings.join(', ')}. Restore ${missing.join(', ')}.`,
+    `${file} must have the columns ${expected.join(', ')}, but has ${headings.join(', ')}. Restore ${missing.join(', ')}.` +
+      (provenance === undefined && /\.[ct]sv$/i.test(file) ? ` ${suggestReadRows(file)}` : ''),
   );
 }
 

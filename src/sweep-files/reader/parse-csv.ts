@@ -5,12 +5,16 @@ import { parseHeading, RESULTS } from '../columns.js';
 import { unescapeFormula } from '../format-csv.js';
 import { parseMetadata } from './parse-json.js';
 import { parseNumber } from './parse-number.js';
-import { getCell, RESTORE, rejectCell, type Table, type TableRow } from './raw-table.js';
-
-const DELIMITERS = [',', ';', '\t', '|'];
-
-/** The header is looked for in this many characters. */
-const HEAD_LENGTH = 100_000;
+import { getCell, RESTORE, rejectCell, suggestReadRows, type Table, type TableRow } from './raw-table.js';
+import {
+  type CsvRecord,
+  checkFieldCount,
+  checkHeadings,
+  DELIMITERS,
+  HEAD_LENGTH,
+  isBlank,
+  splitRecords,
+} from './split-csv.js';
 
 /** Parses a CSV file as we wrote it, or as a spreadsheet saved it again. */
 export function parseCsvTable(file: string, content: string, metadata?: string): Table {
@@ -25,23 +29,14 @@ export function parseCsvTable(file: string, content: string, metadata?: string):
   const columns = restoreCase(header.fields.map(clean));
   // A column without a heading is padding, or the row index of pandas or R.
   const headings = columns.filter((heading) => heading.trim() !== '');
-  const repeated = headings.find((heading, i) => headings.indexOf(heading) < i);
-  if (repeated !== undefined) {
-    throw new ArgumentError(
-      `${file}, ${header.location}: the column ${formatValue(repeated)} appears twice. Remove one of them.`,
-    );
-  }
+  checkHeadings(file, header, headings);
   // Some programs omit an empty last field, which `exact` often is.
   const minFields = columns.findLastIndex((heading) => heading !== '' && heading !== 'exact') + 1;
   const rows = records
     .filter(({ fields }) => !isBlank(fields))
-    .map(({ location, fields }): TableRow => {
-      if (fields.length < minFields || !isBlank(fields.slice(columns.length))) {
-        throw new ArgumentError(
-          `${file}, ${location}: expected ${columns.length} fields, but ${formatValue(fields.join(delimiter))} has ${fields.length}. ` +
-            `Complete or remove the line, and quote any value that contains ${JSON.stringify(delimiter)}.`,
-        );
-      }
+    .map((record): TableRow => {
+      checkFieldCount(file, record, columns, minFields, delimiter);
+      const { location, fields } = record;
       return { location, cells: new Map(columns.map((heading, i) => [heading, clean(fields[i] ?? '')])) };
     });
   const decimalMark = detectDecimalMark({ file, headings, rows }, delimiter);
@@ -65,22 +60,6 @@ function trimStraySpaces(rows: readonly TableRow[], provenance: Table['provenanc
   }));
 }
 
-interface CsvRecord {
-  readonly location: string;
-  readonly fields: readonly string[];
-}
-
-const isBlank = (fields: readonly string[]): boolean => fields.every((field) => field.trim() === '');
-
-function splitRecords(text: string, delimiter: string): CsvRecord[] {
-  let line = 1;
-  return dsvFormat(delimiter).parseRows(text, (fields) => {
-    const location = `line ${line}`;
-    line += fields.join().split(/\r\n?|\n/).length;
-    return { location, fields };
-  });
-}
-
 /** The header is the record with the most of our headings. A title or Excel's `sep=;` may precede it. */
 function findHeader(file: string, text: string): { delimiter: string; index: number } {
   if (text.trim() === '') throw new ArgumentError(`${file} is empty. ${RESTORE}`);
@@ -95,7 +74,7 @@ function findHeader(file: string, text: string): { delimiter: string; index: num
   if (best.matches > 1) return best;
   throw new ArgumentError(
     `${file}, line 1: expected a header with the columns outcome, count and trials, but found ` +
-      `${formatValue(text.split(/[\r\n]/, 1)[0])}. Give a file written by quorumlab sweep or saveSweep.`,
+      `${formatValue(text.split(/[\r\n]/, 1)[0])}. Give a file written by quorumlab sweep or saveSweep. ${suggestReadRows(file)}`,
   );
 }
 

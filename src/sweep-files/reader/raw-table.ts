@@ -45,3 +45,6 @@ export const suggestMetadataFix = ({ metadataFile }: Table): string =>
   metadataFile === undefined
     ? RESTORE
     : `Restore the table or, if you changed it on purpose, remove ${metadataFile}.`;
+
+export const suggestReadRows = (file: string): string =>
+  `To read any other table, use readRows(${formatValue(file)}).`;

@@ -349,6 +349,13 @@ testRefusals('experiments', {
   ],
   twoGenerals: experimentRefusals('twoGenerals', 'messages'),
   twoGeneralsResend: experimentRefusals('twoGeneralsResend', 'tries'),
+  readRows: [
+    [() => call.readRows(), /`path` of readRows\(\) must be a non-empty string/],
+    [() => call.readRows('absent.csv'), /'absent\.csv' cannot be read: there is no such file/],
+    [() => call.readRows('a.csv', { sep: ';' }), /no option 'sep': it takes decimal, text/],
+    [() => call.readRows('a.csv', { decimal: ';' }), /`decimal` of readRows\(\) must be '\.' or ','/],
+    [() => call.readRows('a.csv', { text: 'id' }), /`text` of readRows\(\) must be an array/],
+  ],
   recorded: [
     [() => call.recorded(), /no recorded sweep undefined\. The built-in ones are .*paxos/],
     [() => call.recorded('../package'), /'\.\.\/package'/],

@@ -1,0 +1,70 @@
+import {
+  checkArray,
+  checkOptionNames,
+  checkString,
+  formatValue,
+  invalidArgument,
+} from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
+import { expandPath } from '../util/user-path.js';
+import { findTable } from './reader/find-table.js';
+import { parseColumns } from './reader/parse-columns.js';
+import { decodeText, isParquet, readBytes } from './reader/read-file.node.js';
+
+/** A row of a CSV file. The compiler cannot know the file's columns, so it accepts any use of them. */
+// biome-ignore lint/suspicious/noExplicitAny: `row.nodes > 3` must compile without a cast.
+export type FileRow = { [column: string]: any };
+
+export interface ReadRowsOptions {
+  /** The decimal mark. Default: the one that the file's numbers show. */
+  readonly decimal?: '.' | ',';
+  /** The columns to keep as text, such as labels of which some look like numbers. */
+  readonly text?: readonly string[];
+}
+
+/** Each cell is an object while it is read, so the limit is lower than that of a sweep. */
+const MAX_MEGABYTES = 20;
+
+/**
+ * Reads a CSV file, as spreadsheets, pandas and `table` save it, into rows for the charts and for `table`. The header names the
+ * columns. A column holds numbers, booleans or text. `25%` is 0.25, and a missing number, such as an empty cell or NA, is NaN.
+ *
+ * @param path relative to the notebook, or to the working directory of a script
+ * @throws ArgumentError if the file cannot be read, a row does not match the header, a word stands in a column of numbers, or a
+ *   number can be read in two ways; it names the line and the column
+ * @example
+ * await table([{ nodes: 3, time: 12.5 }, { nodes: 5, time: 14 }]).save('measured.csv');
+ * const rows = readRows('measured.csv');
+ * rows.map((row) => row.time)   // [12.5, 14]
+ * show(curve(rows, { x: 'nodes', y: 'time' }));
+ */
+export function readRows<Row extends object = FileRow>(path: string, options: ReadRowsOptions = {}): Row[] {
+  const file = expandPath(checkString('path of readRows()', path));
+  checkOptionNames('readRows()', options, ['decimal', 'text']);
+  const { decimal, text = [] } = options;
+  if (decimal !== undefined && decimal !== '.' && decimal !== ',')
+    throw invalidArgument('decimal of readRows()', "'.' or ','", decimal);
+  checkArray('text of readRows()', text);
+
+  const table = findTable(file, readText(file));
+  const headings = table.columns.map(({ heading }) => heading);
+  for (const name of text) {
+    if (headings.includes(name)) continue;
+    throw new ArgumentError(
+      `\`text\` of readRows() names ${formatValue(name)}, but the columns of ${file} are ${headings.join(', ')}.`,
+    );
+  }
+  const columns = parseColumns(file, table, text, decimal);
+  return (columns[0] ?? []).map(
+    (_, row) => Object.fromEntries(headings.map((heading, i) => [heading, columns[i]?.[row]])) as Row,
+  );
+}
+
+function readText(file: string): string {
+  const bytes = readBytes(file, 'file', MAX_MEGABYTES);
+  const text = decodeText(bytes);
+  if (!isParquet(bytes) && !/\0|^\s*(\[\s*)?\{\s*"/.test(text)) return text;
+  throw new ArgumentError(
+    `${file} is not a CSV file. Save the table as CSV in UTF-8. To load a sweep from JSON or Parquet, use recorded.`,
+  );
+}

@@ -1,0 +1,137 @@
+/* Finds the header and the rows in a CSV file whose columns are not known in advance. */
+import { formatValue } from '../../util/argument-checks.js';
+import { groupBy } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
+import { unescapeFormula } from '../format-csv.js';
+import { parseNumber } from './parse-number.js';
+import {
+  type CsvRecord,
+  checkFieldCount,
+  checkHeadings,
+  DELIMITERS,
+  HEAD_LENGTH,
+  isBlank,
+  splitRecords,
+  trimQuotedFields,
+} from './split-csv.js';
+
+export interface TextCell {
+  readonly location: string;
+  readonly text: string;
+}
+
+export interface TextColumn {
+  readonly heading: string;
+  readonly cells: readonly TextCell[];
+}
+
+export interface TextTable {
+  readonly columns: readonly TextColumn[];
+  /** Undefined if the file has a single column. */
+  readonly delimiter: string | undefined;
+}
+
+/** Does not occur in text, so it leaves each line whole. */
+const NO_DELIMITER = '\0';
+
+/** @throws ArgumentError if there is no header or no row, or a row does not match the header */
+export function findTable(file: string, content: string): TextTable {
+  // Excel's way of naming the delimiter. Its line break stays, so that the lines keep their numbers.
+  const [hint = '', named] = /^"?sep=([\t;,|: ])"?[\t;,]*(?=[\r\n])/i.exec(content) ?? [];
+  const text = content.slice(hint.length);
+  const delimiter = named ?? detectDelimiter(text.slice(0, HEAD_LENGTH));
+  const all = readRecords(text, delimiter ?? NO_DELIMITER, (line) => {
+    throw new ArgumentError(
+      `${file}, line ${line}: a field starts with a quote ("), but does not end with one. Close the quote, and double any quote inside the field.`,
+    );
+  });
+  const [header, ...records] = all.slice(findHeader(all));
+  if (header === undefined) throw new ArgumentError(`${file} is empty. Save the table again, as CSV.`);
+  if (header.fields[0] !== '' && header.fields.every((field) => field === '' || isNumber(field))) {
+    throw new ArgumentError(
+      `${file}, ${header.location}: expected the names of the columns, but found only numbers. Add a first line such as nodes${delimiter ?? ','}time.`,
+    );
+  }
+  if (records.length === 0)
+    throw new ArgumentError(`${file} has no rows below its header, which is on ${header.location}.`);
+  for (const record of records) {
+    if (delimiter === undefined) checkSingleField(file, record);
+    else checkFieldCount(file, record, header.fields, measureWidth(header), delimiter);
+  }
+  const columns = listColumns(file, header, records);
+  checkHeadings(
+    file,
+    header,
+    columns.map(({ heading }) => heading),
+  );
+  return { columns, delimiter };
+}
+
+/** Returns the records that are not blank, without the spaces around their fields. */
+function readRecords(text: string, delimiter: string, onStrayQuote?: (line: number) => void): CsvRecord[] {
+  return splitRecords(trimQuotedFields(text, delimiter, onStrayQuote), delimiter)
+    .filter(({ fields }) => !isBlank(fields))
+    .map(({ location, fields }) => ({
+      location,
+      fields: fields.map((field) => unescapeFormula(field.trim())),
+    }));
+}
+
+const isNumber = (field: string): boolean =>
+  (parseNumber(field, '.') ?? parseNumber(field, ',')) !== undefined;
+
+/** Counts the fields up to the last one that is not empty. */
+const measureWidth = ({ fields }: CsvRecord): number => fields.findLastIndex((field) => field !== '') + 1;
+
+/** Chooses the delimiter that splits the header, and gives the most records as many fields. */
+function detectDelimiter(head: string): string | undefined {
+  const scores = DELIMITERS.map((delimiter) => {
+    const records = readRecords(head, delimiter);
+    const table = records.slice(findHeader(records));
+    const width = table[0]?.fields.length ?? 0;
+    return width > 1 ? table.filter(({ fields }) => fields.length === width).length : 0;
+  });
+  const best = Math.max(...scores);
+  return best === 0 ? undefined : DELIMITERS[scores.indexOf(best)];
+}
+
+/** Returns the index of the header. Titles and comments may precede it, which are narrower than the table or start with #. */
+function findHeader(records: readonly CsvRecord[]): number {
+  const [usual = []] = [...groupBy(records, measureWidth).values()].sort((a, b) => b.length - a.length);
+  const width = usual[0] === undefined ? 0 : measureWidth(usual[0]);
+  const hasNumber = (record: CsvRecord | undefined): boolean => record?.fields.some(isNumber) ?? true;
+  const isComment = (record: CsvRecord, i: number): boolean =>
+    /^#( |$)/.test(record.fields[0] ?? '') && !hasNumber(records[i + 1]);
+  const index = records.findIndex((record, i) => measureWidth(record) >= width && !isComment(record, i));
+  if (index <= 0) return 0;
+  // Rows may be wider than their header by mistake, and must not pass for it.
+  const { fields } = records[index] as CsvRecord;
+  const isBelowTitle =
+    width > 2 && measureWidth(records[index - 1] as CsvRecord) === 1 && !isNumber(fields[0] ?? '');
+  return hasNumber(records[index]) && !isBelowTitle ? index - 1 : index;
+}
+
+/** In a file with spaces between its fields, `3 100` would pass for a number with a thousands separator. */
+function checkSingleField(file: string, { location, fields: [text = ''] }: CsvRecord): void {
+  if (!/\d +[-.]?\d/.test(text) || !text.split(/ +/).some(isNumber)) return;
+  throw new ArgumentError(
+    `${file}, ${location}: ${formatValue(text)} seems to have spaces between its fields. Separate them with commas, semicolons or tabs.`,
+  );
+}
+
+/** Leaves out empty padding, and the row numbers of pandas and R. Row labels become the column `index`. */
+function listColumns(file: string, header: CsvRecord, records: readonly CsvRecord[]): TextColumn[] {
+  const isUnnamed = (heading: string): boolean => /^(Unnamed: \d+(\.\d+)?)?$/.test(heading);
+  const firstNamed = header.fields.findIndex((heading) => !isUnnamed(heading));
+  return header.fields.flatMap((heading, i) => {
+    const cells = records.map(({ location, fields }) => ({ location, text: fields[i] ?? '' }));
+    if (!isUnnamed(heading)) return [{ heading, cells }];
+    const filled = cells.find(({ text }) => text !== '');
+    if (filled === undefined) return [];
+    if (i < firstNamed)
+      return cells.every(({ text }) => /^\d+$/.test(text)) ? [] : [{ heading: 'index', cells }];
+    throw new ArgumentError(
+      `${file}, ${filled.location}: column ${i + 1} holds ${formatValue(filled.text)}, but has no name on ${header.location}. Name the column, or remove the value.`,
+    );
+  });
+}

@@ -1,0 +1,139 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { curve, heatMap, type ReadRowsOptions, readRows, recorded, table } from '../../src/index.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const path = join(folder, 'measured.csv');
+
+function read(content: string | Uint8Array, options?: ReadRowsOptions) {
+  writeFileSync(path, content);
+  return readRows(path, options);
+}
+
+const TIDY = 'protocol,loss,messages\n"Paxos, 3 rounds",0.1,1250\nRäft,0.25,19\n';
+const ROWS = [
+  { protocol: 'Paxos, 3 rounds', loss: 0.1, messages: 1250 },
+  { protocol: 'Räft', loss: 0.25, messages: 19 },
+];
+
+describe('readRows gives the same rows for a file with', () => {
+  test.each<[string, string | Uint8Array]>([
+    ['quoted commas', TIDY],
+    ['a byte order mark and CRLF', `\uFEFF${TIDY.replaceAll('\n', '\r\n')}`],
+    ['CR', TIDY.replaceAll('\n', '\r')],
+    ['UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le')],
+    ['big-endian UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le').swap16()],
+    ['Windows-1252', Buffer.from(TIDY, 'latin1')],
+    ['semicolons and decimal commas', 'protocol;loss;messages\nPaxos, 3 rounds;0,1;1.250\nRäft;0,25;19'],
+    ['quoted decimal commas', 'protocol,loss,messages\n"Paxos, 3 rounds","0,1",1250\nRäft,"0,25",19'],
+    ['tabs', 'protocol\tloss\tmessages\nPaxos, 3 rounds\t0.1\t1,250\nRäft\t0.25\t19'],
+    ['a sep= line', 'sep=;\r\nprotocol;loss;messages\r\nPaxos, 3 rounds;0.1;1250\r\nRäft;0.25;19'],
+    ["pandas' index", ',protocol,loss,messages\n0,"Paxos, 3 rounds",0.1,1250.0\n4,Räft,0.25,19.0'],
+    [
+      'an index saved twice',
+      ',Unnamed: 0,protocol,loss,messages\n0,0,"Paxos, 3 rounds",.1,1250\n1,4,Räft,.25,19',
+    ],
+    ['per cent and exponents', 'protocol;loss;messages\nPaxos, 3 rounds;10,0 %;1,25E+03\nRäft;25%;19'],
+    ['spaces between thousands', 'protocol;loss;messages\nPaxos, 3 rounds;0,1;1\u202F250\nRäft;0,25;19'],
+    ['spaces around fields', 'loss , protocol, messages\n0.1, "Paxos, 3 rounds" , 1250\n 0.25,Räft ,19 '],
+    [
+      'blank rows and columns',
+      ',,,,\n,protocol,loss,messages,\n,"Paxos, 3 rounds",0.1,1250,\n\n,Räft,0.25,19,\n,,,,',
+    ],
+    ['a title', `Table 1\n${TIDY}`],
+    ['a padded title', `Run 2,,\nDate,2026,\n,,\n${TIDY}`],
+    ['a comment', `# by Ada, Ben, and Cy\n${TIDY}`],
+  ])('%s', (_, content) => {
+    expect(read(content)).toEqual(ROWS);
+  });
+});
+
+describe('readRows', () => {
+  test('reads a missing number as NaN, which no comparison selects, and keeps such words in a column of text', () => {
+    const rows = read('region,time\nNA,\nEU,NaN\n,NA\nEU,#N/A\nEU,–\nEU,7\nEU,inf');
+    expect(rows.map(({ time }) => time)).toEqual([NaN, NaN, NaN, NaN, NaN, 7, Infinity]);
+    expect(rows.slice(0, 3).map(({ region }) => region)).toEqual(['NA', 'EU', '']);
+  });
+
+  test('reads booleans', () => {
+    const rows = read('run,ok\n1,True\n2,FALSE\n3,\n4,WAHR');
+    expect(rows.map(({ ok }) => ok)).toEqual([true, false, null, true]);
+  });
+
+  test.each([
+    ['time\n1.250\n2', [{ time: 1.25 }, { time: 2 }]],
+    ['time\n1,5\n2,25', [{ time: 1.5 }, { time: 2.25 }]],
+    [',time\n0,1.5', [{ time: 1.5 }]],
+    [',time\nPaxos,1.5', [{ index: 'Paxos', time: 1.5 }]],
+    ['time, ms;nodes\n1,5;3', [{ 'time, ms': 1.5, nodes: 3 }]],
+    ['note,nodes\na;b,3', [{ note: 'a;b', nodes: 3 }]],
+    ['nodes,0.1,0.2\n3,9,8', [{ nodes: 3, 0.1: 9, 0.2: 8 }]],
+    ['#,time\n1,9', [{ '#': 1, time: 9 }]],
+    ['nodes,note\n3,\n4,\n5,slow', [3, 4, 5].map((nodes) => ({ nodes, note: nodes === 5 ? 'slow' : '' }))],
+    ['host;day\n192.168.100.200;12.05.2026', [{ host: '192.168.100.200', day: '12.05.2026' }]],
+  ])('reads %j', (content, rows) => {
+    expect(read(content)).toEqual(rows);
+  });
+
+  test.each([
+    ['nodes,time\n3,12\n\n5,timeout', /line 4, column 'time': 'timeout' is not a number.*text: \['time'\]/],
+    ['nodes,time\n3,lost\n4,lost\n5,lost\n6,12', /line 2, column 'time': 'lost' is not a number/],
+    ['note,time\n"two\nlines",12\nb,#DIV/0!', /line 4, column 'time'/],
+    ['sep=;\nnodes;time\n3;12\n5;12 ms', /line 4, column 'time'/],
+    ['nodes;time\n3;1,5\n4;2,5\n5;3.5', /line 4, column 'time': '3.5' is not a number with a decimal comma/],
+    ['nodes;time\n3;1.250', /line 2, column 'time': '1.250' can be read in two ways.* 1\.25, .* 1250\./],
+    ['nodes,time\n3,"1,250"', /line 2, column 'time': '1,250' can be read in two ways/],
+    ['traitors,time\n"1,2",1.250\n"1,3",2', /line 2, column 'time': '1.250' can be read in two ways/],
+    ['nodes,success\n3,93%\n5,71', /line 3, column 'success': '71' has no % sign/],
+    ['run,ok\n1,true\n2,ture', /line 3, column 'ok': 'ture' is neither true nor false/],
+    ['nodes,loss,time\n3,0.1,12\n5,0.2', /line 3: expected 3 fields.* ends before the column 'time'/],
+    ['nodes,time\n3,12,5\n5,14,5', /line 2: expected 2 fields.* after the last column, 'time'/],
+    ['name,time\nPaxos,12,5\nRaft,14,5', /line 2: expected 2 fields/],
+    ['nodes,time,\n3,12,\n5,14,5', /line 3: column 3 holds '5', but has no name/],
+    ['nodes,note\n3,"slow\n5,fast', /line 2: a field starts with a quote/],
+    ['nodes,note\n3,"slow\n5,"fast"', /line 2: a field starts with a quote/],
+    ['nodes time\n3 100', /line 2: '3 100' seems to have spaces between its fields/],
+    ['time,time\n1,2', /line 1: the column 'time' appears twice/],
+    ['3,12\n5,14', /line 1: expected the names of the columns/],
+    ['nodes,time\n', /has no rows/],
+    [' \n', /is empty/],
+    ['PK\x03\x04', /Save the sheet as CSV/],
+    ['[{ "nodes": 3 }]', /is not a CSV file/],
+  ])('refuses %j', (content, message) => {
+    expect(() => read(content)).toThrow(message);
+  });
+
+  test('follows the options that its errors suggest', () => {
+    expect(read('nodes;time\n3;1.250', { decimal: ',' })).toEqual([{ nodes: 3, time: 1250 }]);
+    expect(read('nodes;time\n3;1.250', { decimal: '.' })).toEqual([{ nodes: 3, time: 1.25 }]);
+    expect(read('id,n\n007,1\nx,2', { text: ['id'] }).map(({ id }) => id)).toEqual(['007', 'x']);
+    expect(() => read('id,n\n1,2', { text: ['ID'] })).toThrow(/names 'ID', but the columns .* are id, n/);
+  });
+
+  test('reads back what table saves', async () => {
+    const rows = [
+      { name: '=A1, "b"\nc', rate: 1 / 300, time: 1.234, limit: Infinity, safe: true },
+      { name: '-x', rate: 1e-21, time: Number.NaN, limit: -3, safe: false },
+    ];
+    expect(readRows(await table(rows).save(path))).toEqual(rows);
+  });
+
+  test('gives rows that the charts take, and that compile without casts', () => {
+    const rows = read('nodes,loss,time\n3,0,10\n3,0.1,11\n5,0,12\n5,0.1,14');
+    const large = rows.filter((row) => row.nodes > 3);
+    const joined = [{ nodes: 5, loss: 0.2, time: 20 }, ...large];
+    expect(curve(joined, { x: 'loss', y: 'time' }).rows).toHaveLength(3);
+    expect(heatMap(rows, { x: 'loss', y: 'nodes', value: (row) => row.time / 2 }).rows).toHaveLength(4);
+  });
+});
+
+test.each(['loss,success\n0,1', 'nodes,count,rate\n3,1,0.5'])(
+  'recorded names readRows when it is given the table %j',
+  (content) => {
+    writeFileSync(path, content);
+    expect(() => recorded(path)).toThrow(/use readRows\('.*measured\.csv'\)/);
+  },
+);
