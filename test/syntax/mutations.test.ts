@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { isMutation } from '../../src/engines/batches/serializer/allowlist.node.js';
-import { findOuterState } from '../../src/engines/explore/diagnostics/mutated-variables.node.js';
+import { parseOuterState } from '../../src/engines/explore/diagnostics/mutated-variables.node.js';
 import { compileCell } from '../../src/grading/runner/compile-cell.node.js';
 import { findFreeVariables, type SyntaxNode } from '../../src/syntax/free-variables.js';
 import { parseFunction } from '../../src/syntax/parse-function.js';
@@ -15,7 +15,7 @@ const USERS: Record<string, (statement: string) => boolean> = {
     const tree = parseFunction(toFunction(statement), 'module')?.tree as SyntaxNode;
     return (findFreeVariables(tree).get('list') ?? []).some((reference) => isMutation([], reference));
   },
-  'the warnings of explore': (statement) => findOuterState(toFunction(statement)).includes('list'),
+  'the warnings of explore': (statement) => parseOuterState(toFunction(statement)).includes('list'),
 };
 
 /** Runs a statement, and observes whether it has changed the list. */

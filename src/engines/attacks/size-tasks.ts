@@ -11,15 +11,15 @@ export interface SizeResult {
   readonly warnings: readonly string[];
 }
 
-export type Search = readonly [System, FuzzOptions];
+export type SizeSearch = readonly [System, FuzzOptions];
 
 const PROBE_STEPS = 2_000;
 
 /** A task is the position of a search. One that finds an attack is left to the caller, because a run is not plain data. */
-export function createSizeRunner(searches: readonly Search[]): TaskRunner<number, SizeResult> {
+export function createSizeRunner(searches: readonly SizeSearch[]): TaskRunner<number, SizeResult> {
   return {
     *run(index) {
-      const [system, options] = searches[index] as Search;
+      const [system, options] = searches[index] as SizeSearch;
       const warnings: string[] = [];
       const result = yield* fuzzQuietly(system, options, true, warnings);
       return result.properties.every(({ verdict }) => verdict === 'open')
@@ -27,7 +27,7 @@ export function createSizeRunner(searches: readonly Search[]): TaskRunner<number
         : null;
     },
     probe(index) {
-      const [system, options] = searches[index] as Search;
+      const [system, options] = searches[index] as SizeSearch;
       const { steps, runs, decidedRuns, warning } = drain(
         fuzzQuietly(system, { ...options, limits: { steps: PROBE_STEPS } }, false, []),
       );

@@ -23,7 +23,7 @@ import type { Seed } from '../simulate/random-streams.js';
 import { expectsMalformed, experimentCalls, specifications } from '../specification.js';
 import { checkProperties, type Property } from '../state-space/properties.js';
 import { BITS, sizeExperiment } from './restore-protocol.js';
-import { createSizeRunner, type Search, type SizeResult } from './size-tasks.js';
+import { createSizeRunner, type SizeResult, type SizeSearch } from './size-tasks.js';
 
 /** One size of a Byzantine protocol. */
 export interface ProtocolSize {
@@ -148,21 +148,21 @@ export function* toleranceSteps(
   ]);
   const options = given.properties
     ? given
-    : applySpecification(buildSystem(protocol, cells[0] as ProtocolSize), given);
+    : applySpecification(buildAtSize(protocol, cells[0] as ProtocolSize), given);
   checkViolableProperties('tolerance()', options.properties);
   checkOptionNames('limits of tolerance()', options.limits ?? {}, ['steps', 'seconds']);
   const steps = checkInteger('limits.steps', options.limits?.steps ?? DEFAULT_STEPS_PER_SIZE, 1);
   // All systems are built first, so that a mistake at the last size does not waste the searches before it.
   const guard = watchOuterVariables(options.properties);
   const systems = cells.map((size) => {
-    const system = buildSystem(protocol, size);
+    const system = buildAtSize(protocol, size);
     guard.check(system);
     return system;
   });
   guard.finish();
 
   const searches = cells.map(
-    ({ traitors }, i): Search => [
+    ({ traitors }, i): SizeSearch => [
       systems[i] as System,
       { ...options, faults: { byzantine: traitors }, limits: { ...options.limits, steps }, failFast: true },
     ],
@@ -175,7 +175,7 @@ export function* toleranceSteps(
   const rows: ToleranceRow[] = [];
   let runs = 0;
   for (const [i, size] of cells.entries()) {
-    const search = cores.complete(i, searchHere(...(searches[i] as Search)));
+    const search = cores.complete(i, searchHere(...(searches[i] as SizeSearch)));
     let step = search.next();
     try {
       while (!step.done) {
@@ -289,7 +289,7 @@ function listSizes(sizes: {
   );
 }
 
-function buildSystem(protocol: (size: ProtocolSize) => System, size: ProtocolSize): System {
+function buildAtSize(protocol: (size: ProtocolSize) => System, size: ProtocolSize): System {
   const { experiment } = experimentCalls.get(protocol) ?? {};
   // A protocol for crashes has no parameter `traitors`, and is attacked without its default crashes.
   const system: unknown =

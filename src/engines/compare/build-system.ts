@@ -50,12 +50,11 @@ export function buildSystem(protocol: ComparedProtocol, point: Parameters, depth
     !appliesItself('loss', loss > 0 ? 0 : 0.1, ({ network }) => network.loss)
   )
     system = applyLoss(system, loss);
-  if (crashed > 0 && !appliesItself('crashed', 0, describeFaultyNodes))
-    system = applyCrashes(system, crashed);
+  if (crashed > 0 && !appliesItself('crashed', 0, listFaults)) system = applyCrashes(system, crashed);
   return { ...built, system };
 }
 
-const describeFaultyNodes = (system: System) => [
+const listFaults = (system: System) => [
   system.faults.crash,
   Object.keys(system.faults.byzantine),
   listStoppingNodes(system),

@@ -3,7 +3,7 @@ import { deepEqual, type Value } from '../../model/values/value.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../attacks/tolerance.js';
 import type { SpareCores } from '../batches/spare-cores.js';
 import { Pacer } from '../fuzz/pacer.js';
-import { Search } from '../fuzz/search.js';
+import { FuzzSearch } from '../fuzz/search.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
 import { isUserError } from '../shrink/goals.js';
@@ -237,7 +237,7 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
   let { properties } = problem;
   let steps = countSearchSteps(setup, traitors);
   while (properties.length > 0 && steps > 0) {
-    const search = new Search({ ...problem, properties }, steps, true, false, new Pacer());
+    const search = new FuzzSearch({ ...problem, properties }, steps, true, false, new Pacer());
     let reported = 0;
     for (const _ of search.run(null)) {
       yield (search.steps - reported) / STEPS_WORTH_ONE_TRIAL;

@@ -24,7 +24,7 @@ export interface FoundState {
  * States are packed into bit fields, one per message, unless the protocol has too many different messages. If that turns
  * out during the search, it restarts with sparse states, which is about as fast as converting the packed ones.
  */
-export class Search {
+export class BreadthFirstSearch {
   readonly behaviour: Behaviour;
   /** By property name. */
   readonly found = new Map<string, FoundState>();

@@ -22,7 +22,7 @@ import { Behaviour } from '../state-space/local-transitions.js';
 import { checkMoves, type Move } from '../state-space/moves.js';
 import { checkProperties, type Property, resolveSees } from '../state-space/properties.js';
 import { advanceRules } from '../state-space/remaining-fault-budget.js';
-import { Search } from './breadth-first-search.js';
+import { BreadthFirstSearch } from './breadth-first-search.js';
 import { checkConstraint } from './constraint.js';
 import { type Coverage, computeCoverage, recordDeadEvents } from './diagnostics/coverage.js';
 import { PurityMonitor } from './diagnostics/purity-monitor.js';
@@ -270,8 +270,14 @@ function* runSearch<Outcome extends string>(
   const behaviour = isSymmetric
     ? createSymmetricBehaviour(system, rules, properties, activity)
     : new Behaviour(system, activity);
-  const sequential = new Search(rules, stateProperties, behaviour, reductionOf?.(behaviour), constraint);
-  let search: Search | ParallelSearch = sequential;
+  const sequential = new BreadthFirstSearch(
+    rules,
+    stateProperties,
+    behaviour,
+    reductionOf?.(behaviour),
+    constraint,
+  );
+  let search: BreadthFirstSearch | ParallelSearch = sequential;
   let stopped = findStopReason(search, limits);
   // Start the workers last, so that they cannot leak if the setup throws.
   const pool = new SearchWorkers(isSingleThreaded || before.length > 0 ? 1 : workers);
@@ -280,8 +286,8 @@ function* runSearch<Outcome extends string>(
     while (stopped === null && !search.complete) {
       checkHeapCanGrow('explore');
       const count = Math.min(chunk, Math.max(64, limits.states - search.states));
-      if (search instanceof Search) search = pool.join(search);
-      if (search instanceof Search) advanceWithTrace(search, count, before);
+      if (search instanceof BreadthFirstSearch) search = pool.join(search);
+      if (search instanceof BreadthFirstSearch) advanceWithTrace(search, count, before);
       else search.advance(count);
       const request = yield getProgress(search);
       stopped = request === 'stop' ? 'interrupted' : findStopReason(search, limits);
@@ -354,7 +360,7 @@ const needsSingleThread = (error: unknown): boolean =>
   error instanceof ProtocolError || error instanceof ArgumentError || error instanceof SingleThreadRequired;
 
 function findStopReason(
-  search: Search | ParallelSearch,
+  search: BreadthFirstSearch | ParallelSearch,
   limits: { readonly states: number; readonly depth: number },
 ): Exploration['stopped'] {
   if (search.states > limits.states) return 'states';
@@ -364,7 +370,7 @@ function findStopReason(
   return search.depth >= limits.depth ? 'depth' : null;
 }
 
-function getProgress(search: Search | ParallelSearch): ExploreProgress {
+function getProgress(search: BreadthFirstSearch | ParallelSearch): ExploreProgress {
   const { states, transitions, depth, waiting, hasNextLevel, bytes } = search;
   // States of the next level may have been found already.
   const farthest = waiting === 0 ? depth - 1 : depth + (hasNextLevel ? 1 : 0);
@@ -377,7 +383,7 @@ function getProgress(search: Search | ParallelSearch): ExploreProgress {
  *
  * @param before the moves that precede the search's initial state
  */
-function advanceWithTrace(search: Search, maxStates: number, before: readonly Move[]): void {
+function advanceWithTrace(search: BreadthFirstSearch, maxStates: number, before: readonly Move[]): void {
   const trace = (error: ProtocolError | ArgumentError, state: number): Error =>
     addTrace(error, search.behaviour.system, [...before, ...reconstructPath(search, state)]);
   try {

@@ -4,7 +4,7 @@ import { decodeMove, type Move } from '../state-space/moves.js';
 import type { Property } from '../state-space/properties.js';
 import { replay } from '../state-space/replay.js';
 import { type GlobalState, StateSpace } from '../state-space/successors.js';
-import { Search } from './breadth-first-search.js';
+import { BreadthFirstSearch } from './breadth-first-search.js';
 import type { findLasso } from './liveness.js';
 import { createStateCanonicaliser } from './symmetry/canonical-form.js';
 import { SymmetricBehaviour } from './symmetry/symmetric-behaviour.js';
@@ -48,11 +48,11 @@ const NO_WITNESS = { steps: null, cycle: null, run: null, moves: null } as const
 export function buildStateVerdict<Outcome extends string>(
   system: System<Outcome>,
   { name, kind }: Property,
-  search: Search | ParallelSearch,
+  search: BreadthFirstSearch | ParallelSearch,
   before: readonly Move[],
 ): Verdict<Outcome> {
   const found = search.found.get(name);
-  if (found === undefined || !(search instanceof Search)) {
+  if (found === undefined || !(search instanceof BreadthFirstSearch)) {
     const all = kind === 'always' ? 'holds' : 'never';
     const visited = search.outside > 0 ? (`${all} within` as const) : all;
     return { name, kind, verdict: search.complete ? visited : 'open', ...NO_WITNESS };
@@ -83,7 +83,7 @@ export function buildLivenessVerdict<Outcome extends string>(
  * The search stores only states. With symmetry these are representatives, which need not follow from one another, so the
  * path is rebuilt through states that equal them up to a renaming.
  */
-export function reconstructPath(search: Search, number: number): Move[] {
+export function reconstructPath(search: BreadthFirstSearch, number: number): Move[] {
   const { behaviour, rules, reduction } = search.problem;
   const numbers: number[] = [];
   for (let at = number; at > 0; at = search.findParent(at)) numbers.push(at);

@@ -5,7 +5,7 @@ import { type Paced, Pacer } from './pacer.js';
 import { type Notice, type Runner, UntimedRunner } from './runner.js';
 import { TimedRunner } from './timed/timed-runner.js';
 
-export const createRunner = (problem: Problem, pacer: Pacer): UntimedRunner | TimedRunner =>
+export const createFuzzRunner = (problem: Problem, pacer: Pacer): UntimedRunner | TimedRunner =>
   problem.timed === null ? new UntimedRunner(problem, pacer) : new TimedRunner(problem, pacer);
 
 /** Consecutive runs, and the indices of the properties that they check. */
@@ -69,6 +69,6 @@ export function* runBatch(runner: Runner, { from, runs, open }: Batch): Paced<Cl
 
 /** Creates a worker's function. */
 export function createBatchRunner(problem: Problem): (batch: Batch) => CleanBatch | null {
-  const runner = createRunner(problem, new Pacer());
+  const runner = createFuzzRunner(problem, new Pacer());
   return (batch) => silenceHandlers(() => drain(runBatch(runner, batch)));
 }

@@ -31,7 +31,7 @@ import {
 } from './options.js';
 import { Pacer } from './pacer.js';
 import type { Notice } from './runner.js';
-import { type FuzzProgress, Search } from './search.js';
+import { type FuzzProgress, FuzzSearch } from './search.js';
 import { buildTimedCounterexample } from './timed/timed-counterexample.js';
 import { getTieTopic, HANDLER_FAILURE, TimedRunner } from './timed/timed-runner.js';
 
@@ -184,7 +184,7 @@ function* runSearch<Outcome extends string>(
   const monitors = problem.properties.map((property) => new PurityMonitor(property));
   const monitored = { ...problem, properties: monitors.map((monitor) => monitor.monitored) };
   const pacer = running ?? new Pacer(seconds);
-  const search = new Search(monitored, maxSteps, failFast, finishLastRun, pacer);
+  const search = new FuzzSearch(monitored, maxSteps, failFast, finishLastRun, pacer);
   const policy = new FallbackPolicy();
   const lookahead = workers > 1 ? Lookahead.start(problem, workers, policy, pacer) : null;
   let stopped: Fuzzing['stopped'] | undefined;
@@ -287,7 +287,7 @@ const NO_WITNESS = {
   moves: null,
 };
 
-function buildVerdict(problem: Problem, allowed: FuzzFaults, search: Search, index: number): FuzzVerdict {
+function buildVerdict(problem: Problem, allowed: FuzzFaults, search: FuzzSearch, index: number): FuzzVerdict {
   const { name, kind } = problem.properties[index] as Property;
   const found = search.found.get(index);
   if (found === undefined) return { name, kind, verdict: 'open', ...NO_WITNESS };
@@ -374,7 +374,7 @@ const formatDoubt = ({ name, doubt }: FuzzVerdict): string | null =>
     : `The run for '${name}' cannot be checked for forgery with certainty: ${doubt}. Give each signature a field or a list element of its own.`;
 
 function* findOversights(
-  { decisions, unfinished, runner }: Search,
+  { decisions, unfinished, runner }: FuzzSearch,
   verdicts: readonly FuzzVerdict[],
 ): Generator<string> {
   if (decisions > 1 && verdicts.every(({ verdict }) => verdict !== 'violated')) {
@@ -394,7 +394,7 @@ const SLOW_PROTOCOL_STEPS = 1_000;
 /** Whether a run that neither came to rest nor repeated itself may have missed the bound only because the protocol is slow. */
 function mayBeSlow(
   { kind, healedAfter, cycle, traitors = [], moves }: FuzzVerdict,
-  { runner }: Search,
+  { runner }: FuzzSearch,
 ): boolean {
   if (kind !== 'eventually' || moves === null || cycle !== null) return false;
   if (runner instanceof TimedRunner && runner.profile.faultFreeSteps > SLOW_PROTOCOL_STEPS) return true;

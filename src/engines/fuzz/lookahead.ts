@@ -3,7 +3,7 @@ import { drain } from '../../util/drain-generator.js';
 import { loadWorkerPool } from '../batches/load-worker-pool.js';
 import { createMismatch, type FallbackPolicy, WorkerAudit } from '../batches/worker-policy.js';
 import type { WorkerPool } from '../batches/worker-pool.node.js';
-import { type Batch, type CleanBatch, createBatchRunner, createRunner, runBatch } from './batches.js';
+import { type Batch, type CleanBatch, createBatchRunner, createFuzzRunner, runBatch } from './batches.js';
 import { countRunsPerBatch, type Problem } from './options.js';
 import type { Paced, Pacer } from './pacer.js';
 import type { Runner } from './runner.js';
@@ -45,7 +45,7 @@ export class Lookahead {
   private constructor(problem: Problem, pool: Pool, pacer: Pacer) {
     this.pool = pool;
     this.runsPerBatch = countRunsPerBatch(problem);
-    this.runner = createRunner(problem, pacer);
+    this.runner = createFuzzRunner(problem, pacer);
   }
 
   /**

@@ -1,6 +1,6 @@
 import { Activity } from '../state-space/handler-activity.js';
 import { initialLocals } from '../state-space/initial-local-states.js';
-import { createRunner, takeUsage, type Usage } from './batches.js';
+import { createFuzzRunner, takeUsage, type Usage } from './batches.js';
 import { throwWithTrace } from './counterexamples.js';
 import type { Lookahead } from './lookahead.js';
 import { countRunsPerBatch, type Problem } from './options.js';
@@ -20,7 +20,7 @@ export interface FuzzProgress {
 const MAX_EMPTY_RUNS = 1_000;
 
 /** Executes runs 0, 1, 2, … until every property has a witness or a limit is reached. */
-export class Search {
+export class FuzzSearch {
   steps = 0;
   runs = 0;
   /** The number of healed phases that were cut off before their bound. */
@@ -52,7 +52,7 @@ export class Search {
     this.open = [...problem.properties.keys()];
     this.activity = new Activity(problem.system.nodes);
     initialLocals(problem.system, this.activity);
-    this.runner = createRunner(problem, pacer);
+    this.runner = createFuzzRunner(problem, pacer);
   }
 
   /** @throws ProtocolError or ArgumentError if a handler or a property breaks a rule; the error lists the moves */

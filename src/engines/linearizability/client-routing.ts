@@ -19,7 +19,7 @@ export interface ClientRouting {
   readonly places: readonly number[];
 }
 
-export const listHandlers = (role: AnyRole, kind: 'on' | 'timer' | 'toss'): [string, Handler][] =>
+export const listHandlersOfKind = (role: AnyRole, kind: 'on' | 'timer' | 'toss'): [string, Handler][] =>
   Object.entries(role[kind] ?? {}) as [string, Handler][];
 
 export const tagWithSender = (type: string, client: number): string => `${type} from node ${client}`;
@@ -72,12 +72,12 @@ export function wrapServer(id: number, routing: ClientRouting): AnyRole {
     })) ?? [action];
 
   const handlers = (kind: 'timer' | 'toss') =>
-    listHandlers(role, kind).map(([name, handler]): [string, Handler] => [
+    listHandlersOfKind(role, kind).map(([name, handler]): [string, Handler] => [
       name,
       // Replace the last argument, which is the node itself.
       (...given) => routeStep(handler(...given.slice(0, -1), self)),
     ]);
-  const messages = listHandlers(role, 'on').flatMap(([type, handler]): [string, Handler][] => [
+  const messages = listHandlersOfKind(role, 'on').flatMap(([type, handler]): [string, Handler][] => [
     [type, (me, message, sender) => routeStep(handler(me, message, serverIn.get(sender as number), self))],
     ...clients.map((client): [string, Handler] => [
       tagWithSender(type, client),

@@ -15,7 +15,7 @@ import {
   changeType,
   expandSends,
   type Handler,
-  listHandlers,
+  listHandlersOfKind,
   tagWithReceiver,
   tagWithSender,
   wrapServer,
@@ -266,7 +266,7 @@ function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole {
   };
 
   const messages = (client: number) =>
-    listHandlers(roleOf(client), 'on').map(([type, handler]) => [
+    listHandlersOfKind(roleOf(client), 'on').map(([type, handler]) => [
       tagWithReceiver(type, client),
       (me: Clients, message: object, sender: number) => {
         const [now, ...first] = ensureStarted(me, client);
@@ -280,7 +280,7 @@ function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole {
     places.findIndex((other, node) => other === place && !clients.includes(node));
 
   const named = (kind: 'timer' | 'toss') => (client: number) =>
-    listHandlers(roleOf(client), kind).map(([name, handler]): [string, Handler] => [
+    listHandlersOfKind(roleOf(client), kind).map(([name, handler]): [string, Handler] => [
       of(name, client),
       // The arguments are the state, the result if this is a toss, and the node itself.
       (me, ...given) =>

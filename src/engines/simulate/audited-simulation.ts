@@ -230,7 +230,7 @@ export class AuditedSimulation {
     const fixed = isFirst ? AUDIT_BUDGET.first : AUDIT_BUDGET.later;
     // An object in two places may matter only at the end.
     const mustFinish = (): boolean =>
-      isFirst && this.machines.flat().some((one) => one?.runners.some((runner) => runner.hasFacts()));
+      isFirst && this.machines.flat().some((one) => one?.trackers.some((tracker) => tracker.hasFacts()));
     const start = countCopiedValues();
     const earlier = copyCounts(checked);
     const { misses } = checked.steps;

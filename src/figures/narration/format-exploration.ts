@@ -23,7 +23,7 @@ export function formatExploration(
     '',
     ...formatSearched(exploration, from.length > 0),
     `${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}, ` +
-      `depth ${formatCount(depth)}${formatDuration(seconds)}`,
+      `depth ${formatCount(depth)}${formatElapsedTime(seconds)}`,
     `${formatStopReason(exploration)}.`,
     ...formatGrowth(exploration.growth),
     ...formatReductions(exploration),
@@ -65,7 +65,7 @@ export function describeOwnTraitors(nodes: readonly number[] = []): string[] {
 
 const DECISION_PROPERTIES = ['consistency', 'validity', 'unanimity', 'obedience'];
 
-export const formatDuration = (seconds: number | null): string =>
+export const formatElapsedTime = (seconds: number | null): string =>
   seconds === null ? '' : `, in ${seconds.toFixed(2)} s`;
 
 /** Lists the handlers that ran and those that never did. */
@@ -107,7 +107,7 @@ function formatFaults({
   byzantine = {},
 }: ExploreFaults): string[] {
   const [maxCrashes, candidates] =
-    typeof crash === 'number' ? [crash, ''] : [crash.atMost, ` of ${formatNodes(crash.nodes)}`];
+    typeof crash === 'number' ? [crash, ''] : [crash.atMost, ` of ${formatAnyOfNodes(crash.nodes)}`];
   return [
     lose === 'any'
       ? 'any message may be lost'
@@ -123,7 +123,7 @@ function formatFaults({
   ].filter((text) => text !== '');
 }
 
-const formatNodes = (nodes: readonly number[]): string =>
+const formatAnyOfNodes = (nodes: readonly number[]): string =>
   `node ${nodes.join(', ').replace(/, (?=\d+$)/, ' or ')}`;
 
 function formatVerdict(

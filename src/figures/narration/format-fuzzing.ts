@@ -4,7 +4,7 @@ import { MAX_BUDGET } from '../../engines/state-space/fault-rules.js';
 import { formatCount, formatList } from '../../util/format-text.js';
 import { formatHeading, formatQuantity } from '../core/format-text.js';
 import { describeNested } from './describe-value.js';
-import { describeOwnTraitors, formatCoverage, formatDuration, formatMoves } from './format-exploration.js';
+import { describeOwnTraitors, formatCoverage, formatElapsedTime, formatMoves } from './format-exploration.js';
 import { tellAttack } from './tell-attack.js';
 
 const STOP_REASONS: Record<Fuzzing['stopped'], string> = {
@@ -31,7 +31,7 @@ export function formatFuzzing(result: Fuzzing, seconds: number | null): string {
     `Faults in each run: ${formatFaults(result)}.`,
     ...formatTimedModel(result),
     '',
-    `${formatQuantity(steps, 'step')} in ${formatQuantity(runs, 'run')}${formatDuration(seconds)}`,
+    `${formatQuantity(steps, 'step')} in ${formatQuantity(runs, 'run')}${formatElapsedTime(seconds)}`,
     `${STOP_REASONS[stopped]}${formatDecisions(result)}`,
     ...properties.flatMap((verdict) => ['', ...formatVerdict(verdict, bound ?? {})]),
     ...(warning === undefined ? [] : ['', `Warning: ${warning}`]),

@@ -60,11 +60,11 @@ export class CopyingStepper extends MachineStepper {
     }
   }
 
-  private needsAdapter({ machine: { runners, path } }: Instance, id: number, state: Value): boolean {
+  private needsAdapter({ machine: { trackers, path } }: Instance, id: number, state: Value): boolean {
     const { self } = this.tables[id] as HandlerTable;
     return (
-      !runners.some((runner) => runner.isPastFirstChecks) ||
-      runners.some((runner) => runner.hasFactsAt(readPart(state, path), self))
+      !trackers.some((tracker) => tracker.isPastFirstChecks) ||
+      trackers.some((tracker) => tracker.hasFactsAt(readPart(state, path), self))
     );
   }
 

@@ -115,7 +115,7 @@ export class DirectStepper {
   /** Calls a handler. Returns null or throws if its result is invalid. */
   private call(table: HandlerTable, before: Local, event: NodeEvent): Local | null {
     const sourceUses = countSourceUses();
-    const result = callHandler(table, event, before.state);
+    const result = dispatchEvent(table, event, before.state);
     if (result === NO_HANDLER) return before;
     if (countSourceUses() !== sourceUses) return null;
     if (!Array.isArray(result)) {
@@ -266,11 +266,11 @@ const indexRole = (role: AnyRole): RoleIndex => ({
   states: new Copier(),
 });
 
-/** Returned by {@link callHandler} if the role has no handler for the event. */
+/** Returned by {@link dispatchEvent} if the role has no handler for the event. */
 export const NO_HANDLER = Symbol('no handler');
 
 /** Calls the handler for an event and returns its raw result. */
-export function callHandler(
+export function dispatchEvent(
   { role, on, self }: HandlerTable,
   event: NodeEvent,
   state: Value,
@@ -306,14 +306,15 @@ export function spotCheck(system: System, table: HandlerTable, before: Local, ev
   const message = getEventMessage(event);
   const { self } = table;
   const reversed = { ...table, self: { ...self, input: reverseKeys(self.input as Value) } };
-  const callReversed = (): unknown => callHandler(reversed, event, reverseKeys(state), reverseKeys(message));
+  const callReversed = (): unknown =>
+    dispatchEvent(reversed, event, reverseKeys(state), reverseKeys(message));
   let impurity: string | null = null;
   const passes = (): boolean => {
     // Pass copies: frozen data would hide a mutation, and the handler may hold on to earlier arguments.
     const stateCopy = deepCopy(state);
     const messageCopy = deepCopy(message);
     try {
-      const first = callHandler(table, event, stateCopy, messageCopy);
+      const first = dispatchEvent(table, event, stateCopy, messageCopy);
       if (!deepEqual(state, stateCopy) || !deepEqual(message, messageCopy)) {
         impurity = 'its arguments';
         return false;
@@ -322,7 +323,7 @@ export function spotCheck(system: System, table: HandlerTable, before: Local, ev
       if (deepEqual(first, second)) return true;
       impurity =
         firstDifference(second, callReversed(), 'result') ??
-        firstDifference(first, callHandler(table, event, deepCopy(state), deepCopy(message)), 'result');
+        firstDifference(first, dispatchEvent(table, event, deepCopy(state), deepCopy(message)), 'result');
     } catch {
       // The full check reports the error, unless it came from a harmless write to frozen data.
     }

@@ -106,7 +106,7 @@ export abstract class MachineStepper extends DirectStepper {
       for (let i = -1; i < selfMessages.length; i++) {
         if (i + 1 >= MAX_SELF_MESSAGES) leaveFastPath();
         const next = i < 0 ? event : (selfMessages[i] as NodeEvent);
-        for (const instance of instances) this.callHandler(instance, id, next, copiesMessages);
+        for (const instance of instances) this.handleEvent(instance, id, next, copiesMessages);
       }
     } finally {
       setInFastPath(false);
@@ -124,8 +124,8 @@ export abstract class MachineStepper extends DirectStepper {
     return { id, nodes, input, send, broadcast, toEveryone, setTimer, cancelTimer, toss, flip, decide };
   }
 
-  private callHandler(instance: Instance, id: number, event: NodeEvent, copiesMessage: boolean): void {
-    const handler = findHandler(instance.machine, event);
+  private handleEvent(instance: Instance, id: number, event: NodeEvent, copiesMessage: boolean): void {
+    const handler = findMachineHandler(instance.machine, event);
     if (handler === undefined) return;
     this.prepare(instance, id, event);
     const { me, node } = instance;
@@ -190,7 +190,7 @@ export abstract class MachineStepper extends DirectStepper {
 
 function doNothing(): void {}
 
-function findHandler({ handlers, definition }: PlainMachine, event: NodeEvent): Handler | undefined {
+function findMachineHandler({ handlers, definition }: PlainMachine, event: NodeEvent): Handler | undefined {
   if (event.event === 'message') return handlers.message.get((event.message as Fields).type as string);
   if (event.event === 'timer' || event.event === 'toss') return handlers[event.event].get(event.name);
   return (event.event === 'recover' ? definition.recover : undefined) ?? definition.start ?? doNothing;

@@ -1,6 +1,6 @@
 /* Finds the user's own handlers behind the adapters of `machine` and `together`, so that they can run in place. */
 import { findCombinedParts } from '../compose-roles.js';
-import type { MachineRunner } from '../machine/fact-tracker.js';
+import type { FactTracker } from '../machine/fact-tracker.js';
 import { type Definition, findMachineOrigin, type Handler, hasOpenLoop } from '../machine/machine.js';
 import type { AnyRole } from '../role.js';
 import type { System } from '../system.js';
@@ -13,8 +13,8 @@ export interface PlainMachine {
   readonly handlers: { readonly [kind in 'message' | 'timer' | 'toss']: ReadonlyMap<string, Handler> };
   /** Whether a handler has a loop that may never end. */
   readonly hasOpenLoop: boolean;
-  /** The runners of its handlers, which know the facts of hidden-facts.ts. */
-  readonly runners: readonly MachineRunner[];
+  /** The trackers of its handlers, which know the facts of hidden-facts.ts. */
+  readonly trackers: readonly FactTracker[];
 }
 
 /** The machines of each node; null for a node that has other handlers. */
@@ -35,7 +35,7 @@ function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine
   const start = findMachineOrigin(role.start);
   if (start?.path[0] !== 'start') return null;
   const { definition } = start;
-  const runners = [start.runner];
+  const trackers = [start.tracker];
   const restarts = definition.stable !== undefined || definition.recover !== undefined;
   let isPlain = (['stable', 'recover'] as const).every((name) => {
     const origin = role[name] && findMachineOrigin(role[name]);
@@ -46,13 +46,13 @@ function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine
     const entries = Object.entries(role[kind] ?? {}).map(([name, adapted]): [string, Handler] => {
       const origin = findMachineOrigin(adapted);
       isPlain &&= origin?.path[0] === kind;
-      if (origin && !runners.includes(origin.runner)) runners.push(origin.runner);
+      if (origin && !trackers.includes(origin.tracker)) trackers.push(origin.tracker);
       return [name, origin?.definition[kind][origin.path[1] as string] as Handler];
     });
     return new Map(entries);
   }) as [Map<string, Handler>, Map<string, Handler>, Map<string, Handler>];
   if (!isPlain) return null;
-  const machine = { path, definition, handlers: { message, timer, toss }, runners };
+  const machine = { path, definition, handlers: { message, timer, toss }, trackers };
   return [{ ...machine, hasOpenLoop: listFunctions(machine).some(hasOpenLoop) }];
 }
 

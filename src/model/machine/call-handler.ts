@@ -84,7 +84,7 @@ export function createState(
  *
  * @throws HandlerMistake if the handler does something that would have no effect
  */
-export function callHandler(
+export function callMachineHandler(
   memory: Memory,
   self: Self,
   handle: Handle,

@@ -23,7 +23,7 @@ import { countCopiedValues, guardArrays } from '../step/step-limits.js';
 import { copyData, copyOwnData, type Fields } from '../values/copy-data.js';
 import { deepEqual } from '../values/value.js';
 import { hashValue } from '../values/value-hash.js';
-import { callHandler, type Handle, type Result, retireState } from './call-handler.js';
+import { callMachineHandler, type Handle, type Result, retireState } from './call-handler.js';
 import {
   areSameFacts,
   Backup,
@@ -65,7 +65,7 @@ const MAX_VARIANTS = 8;
 /** The size at which the older half of the table is forgotten. A state counts as 1, and its facts as {@link measureFacts} says. */
 const MAX_TABLE_SIZE = 100_000;
 
-/** The total size, in values, of the first steps, which are kept for {@link MachineRunner.record}. */
+/** The total size, in values, of the first steps, which are kept for {@link FactTracker.record}. */
 const MAX_JOURNAL_SIZE = 200_000;
 
 const FIRST_SPOT_CHECKS = 1000;
@@ -78,7 +78,7 @@ const SPOT_CHECK_INTERVAL = 31;
  * While it has facts, its steps must not be cached.
  */
 export class RunFacts {
-  readonly tables = new Map<MachineRunner, Map<number, Variants>>();
+  readonly tables = new Map<FactTracker, Map<number, Variants>>();
 
   readonly engineCall = getEngineCall();
 
@@ -100,8 +100,8 @@ function forgetInterruptedRun(): void {
   if (currentRun !== null && currentRun.engineCall !== getEngineCall()) currentRun = null;
 }
 
-/** Runs the steps of one machine. */
-export class MachineRunner {
+/** Takes the checked steps of one machine, and remembers the facts that they leave. */
+export class FactTracker {
   private table = new Map<number, Variants>();
   private olderTable = new Map<number, Variants>();
   private tableSize = 0;
@@ -318,7 +318,7 @@ function runStep(step: Step, given: readonly Fact[], isThorough: boolean): Outco
   };
   if (step.isGuarded) guardArrays(memory.me);
   if (given.length > 0) return runWithFacts(step, memory, copies, given, isThorough);
-  const result = callHandler(memory, self, step.handle, copies, isThorough);
+  const result = callMachineHandler(memory, self, step.handle, copies, isThorough);
   const facts = findFacts(memory, { copies, isThorough, isSpotCheck: step.isSpotCheck });
   if (isThorough) result[0] = retireState(memory.me);
   return { result, facts: addInputFact(facts, memory, self) };
@@ -338,7 +338,7 @@ function runWithFacts(
     restoreFacts(memory, isThorough ? given : given.filter((fact) => fact.kind !== 'changed'), backup);
     const shared = isThorough ? [] : given.filter((fact) => fact.kind === 'shared');
     const objects = shared.map(({ first }) => getPart(memory, first));
-    const result = callHandler(memory, self, handle, copies, isThorough);
+    const result = callMachineHandler(memory, self, handle, copies, isThorough);
     const changes = backup.listChanges();
     const original = { me: before, input: self.input };
     if (!isThorough && changes.length > 0) return null;

@@ -4,7 +4,7 @@ import type { Needs } from '../network-requirements.js';
 import { type AnyRole, checkRole, findWrappedHandlers, markWrapper, type Role, type Self } from '../role.js';
 import { copyData, type Fields } from '../values/copy-data.js';
 import { type Context, createState } from './call-handler.js';
-import { MachineRunner } from './fact-tracker.js';
+import { FactTracker } from './fact-tracker.js';
 
 export type { Context } from './call-handler.js';
 
@@ -78,7 +78,7 @@ export interface MachineOrigin {
   readonly definition: Definition;
   /** The keys that lead from that role to the handler, such as `['on', 'Vote']`. */
   readonly path: readonly string[];
-  readonly runner: MachineRunner;
+  readonly tracker: FactTracker;
 }
 
 const origins = new WeakMap<object, MachineOrigin>();
@@ -139,7 +139,7 @@ export function machine<State, Message extends { readonly type: string }, Input 
   const { state, stable, start = doNothing, recover = start, needs, bundles } = definition;
 
   const register = <Adapted extends object>(path: string[], calls: object[], adapted: Adapted): Adapted => {
-    origins.set(adapted, { definition, path, runner });
+    origins.set(adapted, { definition, path, tracker });
     return markWrapper(adapted, calls);
   };
   const adaptAll = (
@@ -154,27 +154,27 @@ export function machine<State, Message extends { readonly type: string }, Input 
     );
 
   const looping = listHandlers(definition).filter(([, handler]) => hasOpenLoop(handler));
-  const runner = new MachineRunner(new Set(looping.map(([name]) => name)));
+  const tracker = new FactTracker(new Set(looping.map(([name]) => name)));
   const role = {
     start: register(['start'], [state, start], (self: Self) =>
-      runner.start('start', createState(state, self, stable), self, (me, node) => start(me, node)),
+      tracker.start('start', createState(state, self, stable), self, (me, node) => start(me, node)),
     ),
     on: adaptAll(
       'on',
       (handler, name) => (before: Fields, message: unknown, from: number, self: Self) =>
-        runner.step(name, before, self, (me, node, copies) =>
+        tracker.step(name, before, self, (me, node, copies) =>
           handler(me, copyData(message, 'message', copies), from, node),
         ),
     ),
     timer: adaptAll(
       'timer',
       (handler, name) => (before: Fields, self: Self) =>
-        runner.step(name, before, self, (me, node) => handler(me, node)),
+        tracker.step(name, before, self, (me, node) => handler(me, node)),
     ),
     toss: adaptAll(
       'toss',
       (handler, name) => (before: Fields, face: number, self: Self) =>
-        runner.step(name, before, self, (me, node) => handler(me, face, node)),
+        tracker.step(name, before, self, (me, node) => handler(me, face, node)),
     ),
     ...(needs && { needs }),
     ...(bundles && { bundles }),
@@ -186,14 +186,14 @@ export function machine<State, Message extends { readonly type: string }, Input 
     ...role,
     stable: register(['stable'], [], (me: Fields) => {
       const kept = selectFields(me, (field) => fields.includes(field));
-      runner.noteCrash(me, kept);
+      tracker.noteCrash(me, kept);
       return kept;
     }),
     recover: register(['recover'], [state, recover], (kept: Fields, self: Self) => {
       const initial = createState(state, self);
       const volatile = selectFields(initial.me, (field) => !fields.includes(field));
-      const memory = { me: { ...volatile, ...runner.readStorage(kept ?? {}, self) }, input: initial.input };
-      return runner.start('recover', memory, self, (me, node) => recover(me, node));
+      const memory = { me: { ...volatile, ...tracker.readStorage(kept ?? {}, self) }, input: initial.input };
+      return tracker.start('recover', memory, self, (me, node) => recover(me, node));
     }),
   } as AnyRole;
 }

@@ -129,7 +129,7 @@ export class SortingCopier {
     chargeCopy(keys.length);
     const isRecord = keys.length > 0 && keys.length <= MAX_SHAPE_KEYS && !isIndex(keys[0] as string);
     if (isRecord && canGenerateCode && this.shapes.length < MAX_SHAPES) {
-      this.shapes.push(generateCopy(keys)(keys.map(() => this.createPart())));
+      this.shapes.push(generateSortedCopy(keys)(keys.map(() => this.createPart())));
       return (this.shapes.at(-1) as CopyShape)(object) ?? leaveFastPath();
     }
     this.isDictionary ||= keys.length > 0;
@@ -146,7 +146,7 @@ export class SortingCopier {
   }
 }
 
-function generateCopy(keys: readonly string[]): (parts: readonly SortingCopier[]) => CopyShape {
+function generateSortedCopy(keys: readonly string[]): (parts: readonly SortingCopier[]) => CopyShape {
   const names = keys.map((key) => JSON.stringify(key));
   const fields = keys.toSorted().map((key) => {
     const i = keys.indexOf(key);

@@ -165,7 +165,7 @@ export function* searchScripts(problem: ScriptProblem): Work<FoundScripts | null
     lossless,
     random,
   );
-  const search = new Search(
+  const search = new ScriptSearch(
     problem,
     writer,
     scorer,
@@ -214,7 +214,7 @@ function keepVaried(ranked: readonly Draft[], count: number): Draft[] {
   return distinct([...ranked.filter((script) => preferred.has(script)), ...ranked]).slice(0, count);
 }
 
-class Search {
+class ScriptSearch {
   private readonly problem: ScriptProblem;
   private readonly writer: ScriptWriter;
   private readonly scorer: ScriptScorer;

@@ -4,7 +4,7 @@ import type { System } from '../../../model/system.js';
 import { formatList } from '../../../util/format-text.js';
 import { stripClient } from '../../linearizability/client-routing.js';
 import type { Activity } from '../../state-space/handler-activity.js';
-import type { Search } from '../breadth-first-search.js';
+import type { BreadthFirstSearch } from '../breadth-first-search.js';
 
 /**
  * Which handlers a search ran: `'start'`, `'on Vote'`, `'timer resend'`, `'toss coin'`, `'recover'`. If a handler ran in one
@@ -24,7 +24,7 @@ export interface Coverage {
 }
 
 /** The names of a role's handlers. */
-export function listHandlers(role: AnyRole): string[] {
+export function listHandlerNames(role: AnyRole): string[] {
   const named = (['on', 'timer', 'toss'] as const).flatMap((kind) =>
     Object.keys(role[kind] ?? {}).map((name) => stripClient(`${kind} ${name}`)),
   );
@@ -32,7 +32,7 @@ export function listHandlers(role: AnyRole): string[] {
 }
 
 /** Counts the events that `dropDead` removed as handled: without it, their handlers would have run and ignored them. */
-export function recordDeadEvents(search: Search): void {
+export function recordDeadEvents(search: BreadthFirstSearch): void {
   const { behaviour, reduction, lies } = search.problem;
   const isDead = reduction?.isDead;
   if (isDead === undefined) return;
@@ -63,7 +63,7 @@ export function computeCoverage(system: System, activity: Activity, symmetry: Sy
   const ran = new Map<string, string[]>();
   const neverRan = new Map<string, string[]>();
   for (const [node, role] of honest) {
-    for (const handler of listHandlers(role)) {
+    for (const handler of listHandlerNames(role)) {
       const nodes = ranByRole.get(role)?.has(handler) ? ran : neverRan;
       nodes.set(handler, [...(nodes.get(handler) ?? []), String(node)]);
     }

@@ -7,7 +7,7 @@ import { parseFunction } from '../../../syntax/parse-function.js';
  * The outer variables that a function both writes and reads, judging by its source. Counters and logs that it only writes
  * do not count, nor does a cache of its own answers. Functions that it calls are not inspected.
  */
-export function findOuterState(source: string): string[] {
+export function parseOuterState(source: string): string[] {
   const tree = parseFunction(source, 'script')?.tree as AnyNode | undefined;
   if (tree === undefined) return [];
   const outer = findFreeVariables(tree as unknown as SyntaxNode);

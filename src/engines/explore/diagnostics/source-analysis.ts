@@ -12,7 +12,7 @@ export function findOuterState(source: string): string[] {
   if (!mayWrite.test(withoutDeclarations)) return [];
   return (
     tryInNode((load) =>
-      (load('./explore/diagnostics/mutated-variables.node.js') as typeof MutatedVariables).findOuterState(
+      (load('./explore/diagnostics/mutated-variables.node.js') as typeof MutatedVariables).parseOuterState(
         source,
       ),
     ) ?? []

@@ -7,7 +7,7 @@ import type { FaultRules } from '../../state-space/fault-rules.js';
 import { type Activity, type Traffic, typeOf } from '../../state-space/handler-activity.js';
 import { consistency, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
 import type { Verdict } from '../verdicts.js';
-import { type Coverage, listHandlers } from './coverage.js';
+import { type Coverage, listHandlerNames } from './coverage.js';
 import type { PurityMonitor } from './purity-monitor.js';
 
 /** A finished search. */
@@ -111,7 +111,7 @@ function* checkReceivers(
 /** Collects the names of the handlers that any of the nodes has, such as `on Vote`. */
 function collectHandlers({ roles }: System, nodes: ReadonlySet<number>): Set<string> {
   const nodeRoles = roles.filter((_, node) => nodes.has(node));
-  return new Set(distinct(nodeRoles).flatMap(listHandlers));
+  return new Set(distinct(nodeRoles).flatMap(listHandlerNames));
 }
 
 function countLoyal({ faults }: System, nodes: ReadonlySet<number>): number {

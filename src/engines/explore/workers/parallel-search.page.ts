@@ -1,6 +1,6 @@
 /** Replaces `parallel-search.ts` in web pages, where a search has one thread. */
 import { ArgumentError } from '../../../util/errors.js';
-import type { Search } from '../breadth-first-search.js';
+import type { BreadthFirstSearch } from '../breadth-first-search.js';
 
 export class SingleThreadRequired extends Error {}
 
@@ -12,7 +12,7 @@ export class SearchWorkers {
       throw new ArgumentError('explore can use several workers only in Node.js. Set `workers` to 1.');
   }
 
-  join(search: Search): Search {
+  join(search: BreadthFirstSearch): BreadthFirstSearch {
     return search;
   }
 

@@ -1,6 +1,6 @@
 import { AddressSpaceError } from '../../../util/address-space.js';
 import { chooseWorkerCount } from '../../../util/worker-count.js';
-import type { Search } from '../breadth-first-search.js';
+import type { BreadthFirstSearch } from '../breadth-first-search.js';
 import { PackedStates } from '../packed-states/packed-states.js';
 import { TransitionTables } from '../packed-states/transition-tables.js';
 import { startThreads, type Threads } from './threads.node.js';
@@ -26,11 +26,11 @@ export class SingleThreadRequired extends Error {}
  * threads; only the order within a level does.
  */
 export class ParallelSearch {
-  readonly found: Search['found'];
+  readonly found: BreadthFirstSearch['found'];
   isMidLevel: boolean;
   /** Always 0: a search with a constraint has one thread. */
   readonly outside = 0;
-  private readonly search: Search;
+  private readonly search: BreadthFirstSearch;
   private readonly packed: PackedStates;
   private readonly threads: Threads;
   private readonly tables: TransitionTables;
@@ -47,7 +47,7 @@ export class ParallelSearch {
   /** The number of states when the current level began. */
   private known: number;
 
-  constructor(search: Search, packed: PackedStates, threads: Threads) {
+  constructor(search: BreadthFirstSearch, packed: PackedStates, threads: Threads) {
     this.search = search;
     this.packed = packed;
     this.threads = threads;
@@ -249,7 +249,7 @@ export class SearchWorkers {
    * Returns a parallel search once the search is large enough and the workers are ready, and otherwise `search`
    * itself. Only packed states can be shared.
    */
-  join(search: Search): Search | ParallelSearch {
+  join(search: BreadthFirstSearch): BreadthFirstSearch | ParallelSearch {
     const { threads } = this;
     if (!threads || search.states < this.minStates || search.complete || !threads.areReady()) return search;
     if (!(search.visited instanceof PackedStates)) return search;

@@ -4,7 +4,7 @@ import { formatList } from '../../../util/format-text.js';
 import type { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
 import { consistency, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
 import { chooseDefaultFaults, type FuzzOptions, type Problem } from '../options.js';
-import type { Search, Stop } from '../search.js';
+import type { FuzzSearch, Stop } from '../search.js';
 import { dependsOnInputs } from './fault-free-runs.js';
 
 /**
@@ -46,13 +46,13 @@ function getMinimumRuns({ timed }: Problem): number {
 export function* findCaveats(
   problem: Problem,
   { faults, timing = 'asynchronous' }: FuzzOptions,
-  search: Search,
+  search: FuzzSearch,
   stopped: Stop,
   open: readonly PurityMonitor<Property>[],
 ): Generator<Finding> {
   if (stopped === 'violated' || stopped === 'interrupted') return;
   if (faults === undefined && timing !== 'asynchronous') yield describeOmittedFaults(problem.system, timing);
-  const inputs = stopped === 'seconds' ? null : checkInputs(problem);
+  const inputs = stopped === 'seconds' ? null : findInputCaveat(problem);
   if (inputs !== null) yield inputs;
 
   const limit = stopped === 'steps' || stopped === 'seconds' ? stopped : null;
@@ -103,7 +103,7 @@ const isAboutDecisions = (property: Property): boolean =>
   property.holds === consistency.holds || isAboutInputs(property);
 
 /** Finds out whether the inputs that a search is meant to vary have any effect. */
-export function checkInputs(problem: Problem): Finding | null {
+export function findInputCaveat(problem: Problem): Finding | null {
   const values = problem.timed?.values;
   if (values?.length === 0 && (problem.properties.some(isAboutInputs) || dependsOnInputs(problem, [0, 1]))) {
     return [

@@ -19,9 +19,9 @@ import {
 } from '../../state-space/properties.js';
 import type { Problem, TimedModel, Timing } from '../options.js';
 import type { Pacer } from '../pacer.js';
-import { Search } from '../search.js';
+import { FuzzSearch } from '../search.js';
 import { fillInputs, takesInput } from '../timed/inputs.js';
-import { checkInputs, hasTimers, isAboutInputs } from './caveats.js';
+import { findInputCaveat, hasTimers, isAboutInputs } from './caveats.js';
 import { FAST_DELAY, runFaultFree } from './fault-free-runs.js';
 
 export const UNKNOWN_CAUSE =
@@ -47,7 +47,7 @@ interface Verdict {
 /** A search that has ended. */
 interface Finished {
   readonly problem: Problem;
-  readonly search: Search;
+  readonly search: FuzzSearch;
   readonly maxSteps: number;
   readonly pacer: Pacer;
 }
@@ -64,7 +64,7 @@ const PROBE = { runs: 50, leastSteps: 2_000, mostSteps: 50_000 };
 export function explainViolations<Given extends Verdict>(
   verdicts: readonly Given[],
   { problem, search, maxSteps, pacer }: Finished,
-  buildVerdict: (problem: Problem, search: Search) => Given,
+  buildVerdict: (problem: Problem, search: FuzzSearch) => Given,
 ): readonly Given[] {
   if (typeof problem.timed?.traitors !== 'number') return verdicts;
   const wanted = Math.max(PROBE.leastSteps, Math.ceil((PROBE.runs * search.steps) / search.runs));
@@ -76,17 +76,17 @@ export function explainViolations<Given extends Verdict>(
     const control = probe(loyal, steps, pacer);
     const traitors = verdict.traitors?.length ?? 0;
     if (pacer.stop !== null) return traitors > 0 ? verdict : { ...verdict, withoutTraitors: true };
-    if (!(control instanceof Search) && traitors > 0) {
+    if (!(control instanceof FuzzSearch) && traitors > 0) {
       const cause = describeShortfall(problem.system, traitors) ?? findUnsuitableProperty(attacked, verdict);
       return cause === null ? verdict : { ...verdict, cause };
     }
     const shown =
-      control instanceof Search && traitors > 0
+      control instanceof FuzzSearch && traitors > 0
         ? { ...buildVerdict(loyal, control), foundAfter: verdict.foundAfter }
         : verdict;
     let cause = findInputMistake(loyal, shown);
     // That a change cures a violation means something only if a shorter search finds it without the change.
-    if (cause === null && control instanceof Search) {
+    if (cause === null && control instanceof FuzzSearch) {
       const longer = Math.max(steps, 4 * control.steps);
       cause = findNetworkCause(loyal, (changed) => probe(changed, longer, pacer) === 'none');
     }
@@ -105,10 +105,10 @@ export function formatCause(
 }
 
 /** Returns a search that has violated the problem's only property, or else 'none', or 'unknown' if it was cut off early. */
-function probe(problem: Problem, steps: number, pacer: Pacer): Search | 'none' | 'unknown' {
+function probe(problem: Problem, steps: number, pacer: Pacer): FuzzSearch | 'none' | 'unknown' {
   if (pacer.mustStop()) return 'unknown';
   try {
-    const search = new Search(problem, steps, true, false, pacer);
+    const search = new FuzzSearch(problem, steps, true, false, pacer);
     const isOutOfTime = drain(search.run(null)) === 'seconds';
     if (!isOutOfTime) pacer.beginShrinking();
     if (search.found.size > 0) return search;
@@ -131,7 +131,7 @@ function findInputMistake(problem: Problem, { inputs = [] }: Verdict): string | 
   const faultFree = property.holds === termination.holds ? runFaultFree(problem, inputs) : null;
   if (faultFree?.finished && decisionsIn(faultFree.end).length === 0)
     return "No node decides on this run's inputs, even if every message is on time. Check that the nodes reach decide().";
-  const [caveat, warning = null] = checkInputs(problem) ?? [];
+  const [caveat, warning = null] = findInputCaveat(problem) ?? [];
   if (caveat === 'no inputs') return warning;
   if (!isAboutInputs(property)) return null;
 

@@ -452,13 +452,13 @@ export class Traitors implements NetworkObserver {
     if (message !== this.unsigned?.message && findStrings(message, holdsSignature).length === 0)
       this.unsigned = { message, frozen: freezeChanges(message, null) };
     if (message === this.unsigned?.message) return arena.cache.addressMessage(from, to, this.unsigned.frozen);
-    const repaired = this.gate.repair(message, (probe) => this.callHandler(receiver, from, to, probe));
+    const repaired = this.gate.repair(message, (probe) => this.probeHandler(receiver, from, to, probe));
     const sendable = this.gate.censor(repaired);
     return sendable && arena.cache.addressMessage(from, to, freezeChanges(sendable, null));
   }
 
   /** Calls a handler for the sake of the signatures that it verifies. The cache must not see such a call. */
-  private callHandler({ variant, state }: CachedLocal, from: number, to: number, message: Value): void {
+  private probeHandler({ variant, state }: CachedLocal, from: number, to: number, message: Value): void {
     const call = findHandler(variant.system.roles[to] as AnyRole, { event: 'message', from, message });
     // A machine then skips its slowest checks.
     setInFastPath(true);

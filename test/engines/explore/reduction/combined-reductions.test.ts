@@ -4,7 +4,7 @@
  * and node permutations explicitly.
  */
 import { describe, expect, test } from 'vitest';
-import { Search } from '../../../../dist/engines/explore/breadth-first-search.js';
+import { BreadthFirstSearch } from '../../../../dist/engines/explore/breadth-first-search.js';
 import { planReductions } from '../../../../dist/engines/explore/reduction/plan-reductions.js';
 import {
   SearchWorkers,
@@ -267,7 +267,7 @@ describe('explore with the dropDead reduction and two worker threads', () => {
         [],
       );
       const behaviour = new Behaviour(system);
-      const searchFor = () => new Search(rules, [], behaviour, reductionOf?.(behaviour));
+      const searchFor = () => new BreadthFirstSearch(rules, [], behaviour, reductionOf?.(behaviour));
       for (const first = searchFor(); !first.complete; ) first.advance(1000);
       const alone = searchFor();
       if (alone.complete) continue;

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import type { Worker } from 'node:worker_threads';
 import workers from 'node:worker_threads';
 import { expect, test } from 'vitest';
-import { Search } from '../../../../dist/engines/explore/breadth-first-search.js';
+import { BreadthFirstSearch } from '../../../../dist/engines/explore/breadth-first-search.js';
 import {
   SearchWorkers,
   SingleThreadRequired,
@@ -186,7 +186,7 @@ test('matches the reference search on random protocols when workers are used fro
     if (model.network.fifo) continue;
     // A first search discovers all steps, because workers leave new steps to the main thread.
     const behaviour = new Behaviour(model);
-    const searchFor = () => new Search(resolveFaults(faults, model), properties, behaviour);
+    const searchFor = () => new BreadthFirstSearch(resolveFaults(faults, model), properties, behaviour);
     for (const first = searchFor(); !first.complete; ) first.advance(1000);
     const alone = searchFor();
     if (alone.complete || alone.decided) continue;
@@ -216,7 +216,10 @@ test('matches the reference search on random protocols when workers are used fro
 test('uses under 45 bytes per state even when workers hand many states back to the main thread', () => {
   const model = referencePaxos({ leaders: 2, acceptors: 3 });
   const pool = new SearchWorkers(2, 1);
-  const search = withWorkers(pool, new Search(resolveFaults({}, model), [], new Behaviour(model)));
+  const search = withWorkers(
+    pool,
+    new BreadthFirstSearch(resolveFaults({}, model), [], new Behaviour(model)),
+  );
   while (!search.complete) search.advance(1 << 16);
   pool.end();
   expect(search.states).toBe(101_408);
@@ -227,7 +230,10 @@ test('handler coverage includes the handlers that workers reach, but not those r
   const model = referencePaxos({ leaders: 1, acceptors: 3 });
   const activity = new Activity(model.nodes);
   const pool = new SearchWorkers(2, 1);
-  const search = withWorkers(pool, new Search(resolveFaults({}, model), [], new Behaviour(model, activity)));
+  const search = withWorkers(
+    pool,
+    new BreadthFirstSearch(resolveFaults({}, model), [], new Behaviour(model, activity)),
+  );
   while (search.depth < 3) search.advance(50);
   const early = new Set(activity.ran[0]);
   while (!search.complete) search.advance(50);

@@ -1,4 +1,4 @@
-import type { Search } from '../../../../dist/engines/explore/breadth-first-search.js';
+import type { BreadthFirstSearch } from '../../../../dist/engines/explore/breadth-first-search.js';
 import type {
   ParallelSearch,
   SearchWorkers,
@@ -12,7 +12,7 @@ const TURNS = 120_000;
  *
  * @throws Error if they do not start
  */
-export function withWorkers(pool: SearchWorkers, search: Search): ParallelSearch {
+export function withWorkers(pool: SearchWorkers, search: BreadthFirstSearch): ParallelSearch {
   const never = new Int32Array(new SharedArrayBuffer(4));
   for (let turn = 0; turn < TURNS; turn++) {
     const joined = pool.join(search);
