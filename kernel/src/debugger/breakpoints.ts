@@ -2,6 +2,7 @@
  * Tracks breakpoints and scripts. Clients set breakpoints on a cell's text, before or after it runs. Each run creates
  * a new V8 script, so they are set again in each.
  */
+import type { Debugger } from 'node:inspector';
 import type { Position } from '../diagnostics/source-map.js';
 import { distUrl } from '../dist-url.js';
 import { createScriptPattern, scriptUrlToPath } from '../util/script-urls.js';
@@ -115,9 +116,10 @@ export class Breakpoints {
     if (active.length > 0) this.#byPath.set(path, active);
     else this.#byPath.delete(path);
     const scripts = active.length > 0 ? await this.#findScripts(path) : [];
-    for (const scriptId of scripts) await this.#setIn(scriptId, active);
+    let isLoaded = false;
+    for (const scriptId of scripts) if (await this.#setIn(scriptId, active)) isLoaded = true;
     return active.map(({ id, line, found }) => {
-      if (found !== undefined || scripts.length === 0) return { id, verified: true, line: found ?? line };
+      if (found !== undefined || !isLoaded) return { id, verified: true, line: found ?? line };
       return { id, verified: false, line, message: 'There is no executable code on or after this line.' };
     });
   }
@@ -146,10 +148,22 @@ export class Breakpoints {
       await this.#inspector.session.post('Debugger.removeBreakpoint', { breakpointId });
   }
 
-  async #setIn(scriptId: string, active: readonly ActiveBreakpoint[]): Promise<void> {
-    const { session } = this.#inspector;
+  /** Lists the places where a script can stop. Returns undefined if V8 has garbage-collected it, which it does not announce. */
+  async #listLocations(scriptId: string): Promise<Debugger.BreakLocation[] | undefined> {
     const start = { scriptId, lineNumber: 0, columnNumber: 0 };
-    const { locations } = await session.post('Debugger.getPossibleBreakpoints', { start });
+    try {
+      return (await this.#inspector.session.post('Debugger.getPossibleBreakpoints', { start })).locations;
+    } catch (error) {
+      if (/Script not found/.test((error as Error).message)) return undefined;
+      throw error;
+    }
+  }
+
+  /** Sets breakpoints in a script, and returns whether the script still exists. */
+  async #setIn(scriptId: string, active: readonly ActiveBreakpoint[]): Promise<boolean> {
+    const { session } = this.#inspector;
+    const locations = await this.#listLocations(scriptId);
+    if (locations === undefined) return false;
     const at = locations.map(({ lineNumber, columnNumber = 0 }) => ({
       line: lineNumber,
       column: columnNumber,
@@ -167,6 +181,7 @@ export class Breakpoints {
         // Two requested lines resolve to the same location, and V8 rejects the duplicate.
       }
     }
+    return true;
   }
 }
 

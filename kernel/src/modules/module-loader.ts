@@ -9,7 +9,7 @@ import Module, { createRequire, isBuiltin, registerHooks } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isModuleNamespaceObject } from 'node:util/types';
-import { compileFunction } from 'node:vm';
+import { compileFunction, runInThisContext } from 'node:vm';
 import type { Script } from '../compiler/cell-source.js';
 import type { Tslab } from '../compiler/load-tslab.js';
 import { isRelative } from '../compiler/module-resolver.js';
@@ -139,8 +139,7 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
     const require = requireFor(path, loaded);
     module.filename = path;
     module.require = require;
-    const parameters = ['exports', 'require', 'module', '__filename', '__dirname'];
-    const body = compileFunction(code, parameters, { filename: path });
+    const body = compileModule(code, path);
     beforeModule();
     body.call(module.exports, module.exports, require, module, path, dirname(path));
   }
@@ -176,6 +175,16 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
     define: sources.define,
     script: sources.script,
   };
+}
+
+/**
+ * Compiles a CommonJS module to a function. With `compileFunction`, V8 would find no places for breakpoints in it after
+ * a garbage collection, because it cannot recompile the top level of such a script.
+ */
+function compileModule(code: string, filename: string): (...values: unknown[]) => void {
+  const body = code.replace(/^#!/, '//');
+  const wrapped = `(function (exports, require, module, __filename, __dirname) {\n${body}\n})`;
+  return runInThisContext(wrapped, { filename, lineOffset: -1 });
 }
 
 function parseJson(text: string, label: string): unknown {

@@ -166,6 +166,43 @@ test('stops at breakpoints in an imported module, and steps over an import', asy
   expect((await kernel.answer(next)).outputs[0]?.content.data['text/plain']).toBe('4');
 });
 
+/** The last resort also empties V8's cache of compiled scripts. */
+async function collectGarbage(): Promise<void> {
+  const { reply } = await kernel.run(`process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc');
+    const collect = process.getBuiltinModule('node:vm').runInNewContext('gc');
+    for (let i = 0; i < 3; i++) collect({ type: 'major', execution: 'sync', flavor: 'last-resort' });`);
+  expect(reply.status).toBe('ok');
+}
+
+test('stops at a breakpoint that is set in a loaded module after a garbage collection', async () => {
+  const path = join(folder, 'double.ts');
+  writeFileSync(path, '#!/usr/bin/env node\nexport function double(n: number) {\n\n  return 2 * n;\n}\n');
+  await kernel.run("import { double } from './double';");
+  await collectGarbage();
+  const { breakpoints } = await debug.ask('setBreakpoints', { source: { path }, breakpoints: [{ line: 3 }] });
+  expect(breakpoints).toMatchObject([{ verified: true, line: 4 }]);
+  const cell = await kernel.begin('double(4)');
+  expect((await debug.stopped()).at[0]).toBe('double 4');
+  await debug.ask('setBreakpoints', { source: { path }, breakpoints: [] });
+  await debug.ask('continue', { threadId: 1 });
+  expect((await kernel.answer(cell)).outputs[0]?.content.data['text/plain']).toBe('8');
+});
+
+test('stops at a breakpoint in a module whose earlier script has been garbage-collected', async () => {
+  const path = join(folder, 'limits.ts');
+  writeFileSync(path, 'export const low = 1;\nexport const high = 2;\n');
+  await kernel.run("import { high } from './limits';");
+  await collectGarbage();
+  const { breakpoints } = await debug.ask('setBreakpoints', { source: { path }, breakpoints: [{ line: 2 }] });
+  expect(breakpoints).toMatchObject([{ verified: true, line: 2 }]);
+  writeFileSync(path, 'export const low = 1;\nexport const high = 30;\n');
+  const cell = await kernel.begin("import { high } from './limits';\nhigh");
+  expect((await debug.stopped()).at[0]).toBe('limits.ts 2');
+  await debug.ask('setBreakpoints', { source: { path }, breakpoints: [] });
+  await debug.ask('continue', { threadId: 1 });
+  expect((await kernel.answer(cell)).outputs[0]?.content.data['text/plain']).toBe('30');
+});
+
 test('the variables view expands objects, maps and sets, and splits large arrays into ranges', async () => {
   await kernel.run(`class Node_ { #key = 1; constructor(readonly id: number) {} }
     const all = {
