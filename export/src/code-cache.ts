@@ -4,9 +4,10 @@
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import nodeModule from 'node:module';
 import { basename, join } from 'node:path';
+import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
+import { prepareCacheFolder } from './compile-cache.js';
 
 const DIGEST_BYTES = 32;
 
@@ -20,13 +21,17 @@ export interface CachedScript {
   saveCode(): void;
 }
 
-/** Compiles a script, with the code stored in `folder` if that was made from the same source. */
+/**
+ * Compiles a script, with the code stored in `folder` if that was made from the same source. The digest detects only damage,
+ * so the folder must be private.
+ */
 export function compileWithCache(
   source: string,
   filename: string,
-  folder: string | undefined = nodeModule.getCompileCacheDir(),
+  folder: string | undefined = prepareCacheFolder(),
 ): CachedScript {
-  const path = folder && join(folder, `quorumlab-${basename(filename)}.cache`);
+  // The kernel and the command line have different V8 flags, and would otherwise replace each other's entry.
+  const path = folder && join(folder, `quorumlab-${basename(filename)}-${cachedDataVersionTag()}.cache`);
   const cachedData = path ? readCode(path, source) : undefined;
   const script = new Script(source, { filename, ...(cachedData && { cachedData }) });
   let isSaved = script.cachedDataRejected === false;

@@ -1,13 +1,14 @@
 /** The worker thread that renders for `index.ts`. */
-import { enableCompileCache, flushCompileCache } from 'node:module';
+import { flushCompileCache } from 'node:module';
 import { parentPort } from 'node:worker_threads';
 import { limitWasmMemories } from './address-limit.js';
+import { enablePrivateCompileCache } from './compile-cache.js';
 import type { Drawing } from './figure-types.js';
 import type { RenderRequest, RenderResponse } from './index.js';
 
 limitWasmMemories();
 // The renderer is megabytes of code, so cache its compiled form between runs.
-enableCompileCache();
+enablePrivateCompileCache();
 const { runOperation } = await import('./render-formats.js');
 
 /** The size of an LRU cache of parsed drawings. Reusing the same object lets several formats share one rendering. */

@@ -1,5 +1,5 @@
 /** The entry point of the main thread's bundle. */
-const { enableCompileCache } = require('node:module');
+const { enablePrivateCompileCache } = require('./util/compile-cache.js');
 
 // Set by `relaunch.ts`. A kernel that a cell starts must not inherit it.
 delete process.env.QUORUMLAB_RELAUNCHED;
@@ -10,6 +10,5 @@ if (snapshot >= 0) {
   // Remove this file, which `listSnapshotArguments` put before the command's own path.
   process.argv.splice(1, 1);
 }
-// Speeds up later starts.
-enableCompileCache?.();
+enablePrivateCompileCache();
 require('./start-kernel.js');

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-import module from 'node:module';
 import { stderr, stdout } from 'node:process';
 import { FEW_ARENAS, hasAddressLimit, SMALL_WASM_OPTION } from '../util/address-space.js';
+import { enablePrivateCompileCache } from './compile-cache.js';
 
 // Under `ulimit -v`, start again with settings that reserve less. Node 20 and early releases of 22 cannot.
 if (hasAddressLimit() && !process.execArgv.includes(SMALL_WASM_OPTION)) {
@@ -14,8 +14,7 @@ stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
-// Not available in Node 20.
-module.enableCompileCache?.();
+enablePrivateCompileCache();
 
 // No top-level await: if a user's file never finishes loading, Node would blame this one.
 Promise.all([import('./program.js'), import('../util/nondeterminism.js')])
