@@ -9,6 +9,9 @@ import {
 
 export const MAX_WORKERS = 256;
 
+/** The limit for a call that the user did not ask to run in parallel. Each thread costs memory, also on a shared server. */
+export const MAX_UNREQUESTED_THREADS = 4;
+
 interface WorkerCost {
   /** Peak resident memory. */
   readonly memory: number;
@@ -57,7 +60,7 @@ export function chooseWorkerCount(kind: WorkerKind, requested: number | undefine
   const inMemory = addRunning(countFitting(available, cost.memory));
   const inAddressSpace = addRunning(countStartableThreads(kind));
   if (requested === undefined)
-    return { count: Math.min(os.availableParallelism(), inMemory, inAddressSpace, MAX_WORKERS) };
+    return { count: Math.min(countCores(os.availableParallelism()), inMemory, inAddressSpace, MAX_WORKERS) };
   const count = Math.min(requested, inAddressSpace);
   const warnings = [
     count < requested &&
@@ -66,6 +69,12 @@ export function chooseWorkerCount(kind: WorkerKind, requested: number | undefine
       `${count} workers may need ${formatMegabytes(count * cost.memory)} of memory, but only ${formatMegabytes(available)} is available, so the system may kill this process. Set \`workers\` to ${inMemory}.`,
   ].filter((text) => text !== false);
   return warnings.length === 0 ? { count } : { count, warning: warnings.join(' ') };
+}
+
+/** JupyterHub states a user's share of the cores in `CPU_LIMIT`, but often does not enforce it. It may be a fraction. */
+function countCores(available: number): number {
+  const hub = Number(globalThis.process.env.CPU_LIMIT);
+  return hub > 0 ? Math.min(available, Math.max(1, Math.floor(hub))) : available;
 }
 
 /** The number of threads that `ulimit -v` leaves room for. It may be 0, or Infinity. */

@@ -13,6 +13,7 @@ function simulateMachine({
   container = 0,
   available = 65_536,
   hub = '',
+  cpuLimit = '',
   cached = 0,
 }) {
   vi.spyOn(process, 'platform', 'get').mockReturnValue('linux');
@@ -25,6 +26,7 @@ function simulateMachine({
     String(path).endsWith('memory.stat') ? `anon 1\ninactive_file ${cached * MB}\nactive_file 0\n` : '',
   );
   vi.stubEnv('MEM_LIMIT', hub);
+  vi.stubEnv('CPU_LIMIT', cpuLimit);
 }
 
 afterEach(() => {
@@ -42,6 +44,25 @@ test('starts one worker per core if memory is plentiful', () => {
   expect(countByDefault({ container: 2 ** 44 })).toBe(16);
   expect(countByDefault({ hub: 'not a number' })).toBe(16);
 });
+
+test.each([
+  ['2', 2],
+  ['2.5', 2],
+  ['0.5', 1],
+  ['64', 16],
+  ['0', 16],
+  ['-1', 16],
+  ['many', 16],
+])(
+  "under JupyterHub's CPU_LIMIT=%s, starts %i workers of any kind, or as many as requested",
+  (cpuLimit, count) => {
+    simulateMachine({ cpuLimit });
+    for (const kind of ['simulation', 'grading', 'queue'] as const) {
+      expect(chooseWorkerCount(kind, undefined)).toEqual({ count });
+      expect(chooseWorkerCount(kind, 8)).toEqual({ count: 8 });
+    }
+  },
+);
 
 test.each([
   ['a container', { container: 1024 }],

@@ -1,6 +1,6 @@
 import { deepEqual } from '../../model/values/value.js';
 import { runMuted, silenceHandlers } from '../../util/mute-console.js';
-import { chooseWorkerCount } from '../../util/worker-count.js';
+import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/worker-count.js';
 import { tryInNode } from '../try-in-node.js';
 import { loadWorkerPool } from './load-worker-pool.js';
 import type { WorkerPool } from './worker-pool.node.js';
@@ -76,11 +76,12 @@ export class SpareCores<Task, Result> {
 
   /**
    * @param begin called once in each thread, including this one
-   * @param workers the number of threads, including this one. Default: one per core.
+   * @param workers the number of threads, including this one. Default: one per core, up to {@link MAX_UNREQUESTED_THREADS}.
    */
   constructor(begin: () => TaskRunner<Task, Result>, workers?: number) {
     this.begin = begin;
-    this.size = chooseWorkerCount('simulation', workers, 1).count - 1;
+    const { count } = chooseWorkerCount('simulation', workers, 1);
+    this.size = Math.min(count, workers ?? MAX_UNREQUESTED_THREADS) - 1;
     const wait = workers === undefined && this.size === 1 ? 'withOneSpareCore' : 'usually';
     this.startsAt = performance.now() + START_AFTER_MS[wait];
   }

@@ -1,6 +1,6 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { limitThreadReservation } from '../../util/address-space.js';
-import { chooseWorkerCount, type WorkerCount } from '../../util/worker-count.js';
+import { chooseWorkerCount, countStartableThreads, type WorkerCount } from '../../util/worker-count.js';
 import type { TrialRange } from './batch-planner.js';
 import { type SerializedClosure, serializeClosure } from './serializer/closure-serializer.node.js';
 import { listWorkerNames } from './serializer/library-names.node.js';
@@ -30,11 +30,27 @@ export interface Reply<Result = unknown> {
   readonly error?: string;
 }
 
+interface Thread {
+  readonly port: MessagePort;
+  /**
+   * The number of requests sent to the thread, which makes it negative when it ends. It is in shared memory, because the caller is
+   * synchronous and would not see an `exit` event.
+   */
+  readonly sent: BigInt64Array;
+}
+
+export interface ThreadSetup extends Thread {
+  readonly idleMs: number;
+}
+
+/** A new thread takes about a second to start, so an idle one waits for a reader who is adjusting an experiment. */
+const IDLE_MS = 30_000;
+
 /** Batches queued per worker: enough to last until the caller, which is busy itself, submits more. */
 const QUEUE_LENGTH = 3;
 
-/** Threads are reused because their code is already optimized. They do not keep the process alive. */
-const ports: MessagePort[] = [];
+/** Threads are reused because their code is already optimized. They end when idle, and do not keep the process alive. */
+const threads: Thread[] = [];
 
 let latestJob = 0;
 
@@ -61,45 +77,73 @@ export function serializeTask<Range = TrialRange>(
 
 /** Decides how many of the requested threads to use, including the calling one. */
 export const fitThreads = (requested: number): WorkerCount =>
-  chooseWorkerCount('simulation', requested, 1 + ports.length);
+  chooseWorkerCount('simulation', requested, 1 + threads.filter(isRunning).length);
 
-/** Loads a serialized task into `size` workers. */
-export function startPool<Batch, Result>(program: string, size: number): WorkerPool<Batch, Result> {
-  while (ports.length < size) ports.push(startThread());
+/**
+ * Loads a serialized task into `size` workers. A thread that has ended, for example while the job was paused, is replaced when
+ * it is next needed.
+ *
+ * @param idleMs how long a new thread waits for work before it ends
+ */
+export function startPool<Batch, Result>(
+  program: string,
+  size: number,
+  idleMs = IDLE_MS,
+): WorkerPool<Batch, Result> {
   const job = ++latestJob;
-  const workers = ports.slice(0, size).map((port) => ({ port, queued: 0 }));
-  for (const { port } of workers) port.postMessage({ job, program } satisfies Request);
+  const load = (index: number): { thread: Thread; queued: number } => {
+    let thread = threads[index];
+    while (thread === undefined || !trySend(thread, { job, program })) {
+      thread?.port.close();
+      thread = startThread(idleMs);
+      threads[index] = thread;
+    }
+    return { thread, queued: 0 };
+  };
+  const workers = Array.from({ length: size }, (_, index) => load(index));
   const findIdlest = () => workers.reduce((a, b) => (b.queued < a.queued ? b : a));
   return {
     isCurrent: () => job === latestJob,
     hasCapacity: () => findIdlest().queued < QUEUE_LENGTH,
     submit: (id, batch) => {
       const worker = findIdlest();
+      // Without room for a new thread, the batch stays unanswered, and the caller runs it itself.
+      while (!trySend(worker.thread, { job, id, batch }) && countStartableThreads('simulation') > 0)
+        Object.assign(worker, load(workers.indexOf(worker)));
       worker.queued += 1;
-      worker.port.postMessage({ job, id, batch } satisfies Request);
     },
     collect: () =>
       workers.flatMap((worker, index) => {
-        const replies = receiveReplies<Result>(worker.port).filter((reply) => reply.job === job);
+        const replies = receiveReplies<Result>(worker.thread.port).filter((reply) => reply.job === job);
         worker.queued -= replies.length;
         return replies.map((reply) => ({ ...reply, worker: index }));
       }),
   };
 }
 
-function startThread(): MessagePort {
+function startThread(idleMs: number): Thread {
   const { port1, port2 } = new MessageChannel();
+  const sent = new BigInt64Array(new SharedArrayBuffer(8));
   const worker = new Worker(new URL('./worker-thread.node.js', import.meta.url), {
     // The kernel lets threads of this name run on when their cell is interrupted.
     name: 'outlives its cell',
-    workerData: port2,
+    workerData: { port: port2, sent, idleMs } satisfies ThreadSetup,
     transferList: [port2],
     ...workerExecArgv(),
     ...limitThreadReservation(),
   });
   worker.unref();
   port1.unref();
-  return port1;
+  return { port: port1, sent };
+}
+
+const isRunning = ({ sent }: Thread): boolean => Atomics.load(sent, 0) >= 0;
+
+/** Sends a request, unless the thread has ended. Counting it first keeps the thread from ending before it arrives. */
+function trySend({ port, sent }: Thread, request: Request): boolean {
+  if (Atomics.add(sent, 0, 1n) < 0) return false;
+  port.postMessage(request);
+  return true;
 }
 
 function receiveReplies<Result>(port: MessagePort): Reply<Result>[] {

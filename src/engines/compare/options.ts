@@ -58,7 +58,7 @@ export interface CompareOptions {
    * Without either, a run ends by itself, or soon after every node has decided.
    */
   readonly until?: number;
-  /** The number of threads, which does not affect the result. Default: one per core, once the call has taken a second. */
+  /** The number of threads, which does not affect the result. Default: one per core, up to four, once the call has taken a second. */
   readonly workers?: number;
   readonly limits?: {
     /** A run with more events is cut off. Default: 100,000; fewer with lying traitors, or if the protocol never falls silent. */

@@ -3,7 +3,7 @@ import { designExam } from '../../assignments/problems/exam-design.js';
 import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { limitThreadReservation } from '../../util/address-space.js';
 import { ArgumentError } from '../../util/errors.js';
-import { chooseWorkerCount } from '../../util/worker-count.js';
+import { chooseWorkerCount, MAX_UNREQUESTED_THREADS } from '../../util/worker-count.js';
 import { type CourseChecks, findCourseFamily } from '../find-assignments.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { GeneratorJob } from './generator-thread.node.js';
@@ -58,7 +58,7 @@ export async function issueProblems(
   const variety = design === undefined ? Infinity : EXAM_VARIETY;
   const taken = new Set(store.copies.flatMap(({ solved }) => (solved ? identify(solved) : [])));
   const copies = store.reserve(recipients, warn);
-  const { count } = chooseWorkerCount('grading', undefined);
+  const count = Math.min(chooseWorkerCount('grading', undefined).count, MAX_UNREQUESTED_THREADS);
   const pool = new Tinypool({
     filename: new URL('./generator-thread.node.js', import.meta.url).href,
     minThreads: 0,
