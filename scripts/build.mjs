@@ -49,18 +49,15 @@ if (names.includes('quorumlab-kernel')) updateSnapshot();
  * `npm install ../quorumlab` links to this folder and runs `prepare`, but installs none of its dependencies.
  */
 function installTools() {
-  const npm = process.env.npm_execpath;
-  const args = ['ci', '--no-workspaces', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund'];
   // The calling npm's settings refer to another folder.
   const env = Object.fromEntries(
     Object.entries(process.env).filter(
       ([name]) => !/^npm_config_(local_prefix|global|prefix|workspace)/.test(name),
     ),
   );
-  const ran =
-    npm &&
-    spawnSync(process.execPath, [npm, ...args], { cwd: root, env, stdio: ['ignore', 'inherit', 'inherit'] });
-  if (ran && ran.status === 0) return;
+  const script = join(root, 'scripts', 'install-build-tools.mjs');
+  const { status } = spawnSync(process.execPath, [script], { env, stdio: ['ignore', 'inherit', 'inherit'] });
+  if (status === 0) return;
   console.error(`The build tools are not installed. Run npm ci in ${root} first.`);
   process.exit(1);
 }

@@ -64,6 +64,17 @@ export function listWorkbookDependencies(packages) {
 }
 
 /**
+ * The names of the packages that build and run the library alone. The root's manifest also lists tslab and plotly, which
+ * only the kernel and the exporter load.
+ * @param {Packages} packages
+ */
+export function listLibraryDependencies(packages) {
+  return listWorkbookDependencies(packages).filter(
+    (name) => !packages[`node_modules/${name}`]?.link && name !== 'tslab' && name !== 'plotly.js-dist-min',
+  );
+}
+
+/**
  * Returns the paths of the named packages and of everything that they need on a platform, sorted.
  * @param {Packages} packages
  * @param {readonly string[]} names

@@ -12,6 +12,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { CommandError } from '../../scripts/lib/errors.mjs';
 import {
   type Entry,
+  listLibraryDependencies,
   listWorkbookDependencies,
   type Packages,
   readLockfile,
@@ -287,3 +288,27 @@ test.each(['', 'kernel', 'export', 'docs', 'web'])(
     }
   },
 );
+
+test.each([
+  ['tslab', 'kernel'],
+  ['plotly.js-dist-min', 'export'],
+])(
+  'the root lists %s in the version of the workspace "%s", which the set-up installs anyway',
+  (name, folder) => {
+    expect(ours[folder]!.dependencies![name]).toBeDefined();
+    expect(ours['']!.devDependencies![name]).toBe(ours[folder]!.dependencies![name]);
+    const names = listWorkbookDependencies(ours);
+    const others = names.filter((other) => other !== name);
+    expect(selectPackages(ours, names)).toEqual(selectPackages(ours, others));
+  },
+);
+
+test('the library alone is installed and built with seedrandom, but without tslab and plotly', () => {
+  const installed = selectPackages(ours, Object.keys(ours['']!.dependencies!));
+  const forBuild = selectPackages(ours, listLibraryDependencies(ours));
+  for (const paths of [installed, forBuild]) {
+    expect(paths).toContain('node_modules/seedrandom');
+    expect(paths.filter((path) => /tslab|plotly/.test(path))).toEqual([]);
+  }
+  expect(forBuild).toEqual(expect.arrayContaining([...installed, 'node_modules/typescript']));
+});
