@@ -192,6 +192,14 @@ describe('in a notebook with figures and captions', () => {
     for (const [i, position] of saved.entries()) expect(Math.abs(position - downloaded[i]!)).toBeLessThan(2);
   });
 
+  test('Presentation Mode enlarges prose by a quarter', async () => {
+    const readSize = () => captionOf(0).evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize));
+    await execute('application:toggle-presentation-mode', {});
+    await expect.poll(readSize).toBe(1.25 * PROSE_SIZE);
+    await execute('application:toggle-presentation-mode', {});
+    await expect.poll(readSize).toBe(PROSE_SIZE);
+  });
+
   test("figures follow the user's font size, which the dark theme keeps", async () => {
     await execute('apputils:decr-font-size', { key: 'content-font-size1' });
     await expect.poll(() => measureText(0)).toBeCloseTo(PROSE_SIZE - 1, 1);
