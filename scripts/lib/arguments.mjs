@@ -23,8 +23,8 @@ Help for one command: npm start -- --help`;
 const help = {
   setup: `Usage: npm run setup
 
-Installs everything the workbook needs into this folder: .venv (JupyterLab, and a newer Node.js if yours is
-too old), node_modules, dist and the notebook kernel. Completed steps are skipped, and interrupted steps are
+Installs everything the workbook needs into this folder: .venv (JupyterLab, and another Node.js if yours is
+unsuitable), node_modules, dist and the notebook kernel. Completed steps are skipped, and interrupted steps are
 run again. Logs are written to .setup/logs. The tools for tests, docs and the site are installed by the first
 command that needs them.`,
 

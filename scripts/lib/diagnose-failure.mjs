@@ -32,7 +32,7 @@ const causes = [
   {
     pattern: /No matching distribution found for nodejs[-_]wheel/i,
     advice:
-      'The set-up needs a newer Node.js, and could not download one for this system. ' +
+      'The set-up needs a newer Node.js, or one that can run TypeScript files, and could not download one for this system. ' +
       'Install the LTS version from https://nodejs.org/en/download, then run the same command again.',
   },
   {
@@ -40,6 +40,13 @@ const causes = [
     advice:
       'A pinned Python package was not found. Either the package index could not be reached (check the network, and the ' +
       'index, password, proxy and offline settings of pip and uv), or it has nothing for this version of Python: 3.10 to 3.15 are known to work.',
+  },
+  // This must precede the next, which blames the clone.
+  {
+    pattern: /Your cache folder contains root-owned files|Log files were not written due to an error writing/,
+    advice:
+      'npm could not write to its cache, perhaps because your home folder is read-only. Set the environment variable ' +
+      'npm_config_cache to a writable folder, then run the same command again.',
   },
   {
     pattern: /\bEACCES\b|Permission denied|\bEPERM\b|Access is denied/i,

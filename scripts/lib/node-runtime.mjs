@@ -20,10 +20,12 @@ export function satisfies(version, range) {
 }
 
 /**
- * Whether all of our packages, and so their dependencies, support a version of Node.
+ * Whether all of our packages, and so their dependencies, support a version of Node. The site's build, the benchmarks and
+ * the tests also run TypeScript files, which this Node must be able to do: Debian builds it without type stripping.
  * @param {string} root
  */
 export function isSystemNodeSupported(root, version = process.versions.node) {
+  if (!process.features.typescript) return false;
   return ['.', 'export', 'kernel']
     .map((folder) => join(root, folder, 'package.json'))
     .filter((file) => existsSync(file))

@@ -111,6 +111,15 @@ test.each([
   ['npm error ENOSPC: no space left on device, write', 'disk is full'],
   ['OSError: [Errno 28] No space left on device', 'disk is full'],
   ["EACCES: permission denied, mkdir '/srv/quorumlab/.venv'", 'could not be written'],
+  ['npm error code EACCES\nnpm error Your cache folder contains root-owned files', 'npm_config_cache'],
+  [
+    "npm error   code: 'EACCES',\nnpm error Log files were not written due to an error writing to the directory: /home/ada/.npm/_logs",
+    'npm_config_cache',
+  ],
+  [
+    'npm error code EACCES\nnpm error A complete log of this run can be found in: /home/ada/.npm/_logs/debug-0.log',
+    'you own this folder',
+  ],
   ['ssl.SSLCertVerificationError: [SSL: CERTIFICATE_VERIFY_FAILED]', 'certificate'],
   [
     'error: Failed to fetch\n  cause: error sending request\n  cause: tcp connect error',
