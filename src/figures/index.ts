@@ -5,6 +5,7 @@
  */
 
 export { type CurveOptions, curve, type Exactly } from './charts/curve.js';
+export { type DistributionOptions, distribution } from './charts/distribution.js';
 export { type HeatMapOptions, heatMap } from './charts/heat-map/heat-map.js';
 export { type LossCurveOptions, lossCurve } from './charts/loss-curve.js';
 export { type PanelsOptions, panels } from './charts/panels.js';

@@ -60,6 +60,28 @@ export function describeHistogram(histogram: Histogram, confidence: number): Dis
   return { ...summary, median: (lower + upper) / 2, distribution };
 }
 
+/** The 97.5% quantiles of Student's t for 1 to 5 degrees of freedom, where the series below is too coarse. */
+const T_QUANTILES = [12.706205, 4.302653, 3.182446, 2.776445, 2.570582];
+
+/** Summarizes two or more values. The 95% interval is Student's, because they may be few. */
+export function summarizeValues(values: readonly number[]): Measured {
+  const histogram: { [value: string]: number } = {};
+  for (const value of values) addToHistogram(histogram, value, 1);
+  const summary = summarizeHistogram(histogram, 0.95);
+  const z = normalQuantile(0.95);
+  const degrees = values.length - 1;
+  // Abramowitz and Stegun, Handbook of Mathematical Functions, 26.7.5.
+  const terms = [
+    (z ** 3 + z) / 4,
+    (5 * z ** 5 + 16 * z ** 3 + 3 * z) / 96,
+    (3 * z ** 7 + 19 * z ** 5 + 17 * z ** 3 - 15 * z) / 384,
+    (79 * z ** 9 + 776 * z ** 7 + 1482 * z ** 5 - 1920 * z ** 3 - 945 * z) / 92160,
+  ];
+  const t = T_QUANTILES[degrees - 1] ?? z + terms.reduceRight((sum, term) => (sum + term) / degrees, 0);
+  const half = ((summary.high - summary.mean) * t) / z;
+  return { ...summary, low: summary.mean - half, high: summary.mean + half };
+}
+
 const listValues = (histogram: Histogram): Distributed['distribution'] =>
   Object.entries(histogram)
     .map(([value, count]) => ({ value: Number(value), count }))

@@ -15,7 +15,7 @@ import {
   resolveGrid,
   resolveSettings,
 } from './options.js';
-import { nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
+import { isUnlabelled, nameProtocol, type PlannedLine, planLines } from './plan-lines.js';
 import { type CompareProgress, ComparisonProgress, type Steps } from './progress.js';
 import { createRateRunner } from './rate-tasks.js';
 import { replayTrial } from './replay-trial.js';
@@ -79,7 +79,8 @@ function* measureRows(
           `${error} It has no column in the rows where this happens. A node that is down or a traitor has no state.`,
           topic,
         );
-      const measured = { label, point, setup, scenario, silences, stream: i, totals, faultFree };
+      const subject = isUnlabelled(protocols) ? setup.system.name : label;
+      const measured = { label, subject, point, setup, scenario, silences, stream: i, totals, faultFree };
       const details = { ...measured, strategy, depth, ignored, defaults, ...exact };
       const row = createRow(details);
       rowReplays.set(row.success, (trial) => replayTrial(details, trial));

@@ -168,6 +168,12 @@ function* buildVariants(protocols: ComparedProtocols, grid: Axes, settings: Sett
   return variants;
 }
 
+/** Whether there is one protocol, whose label is only the name of a user's function. */
+export function isUnlabelled(given: ComparedProtocols): boolean {
+  const [first, second] = [given].flat();
+  return typeof first === 'function' && second === undefined && !experimentCalls.has(first);
+}
+
 function labelProtocols(given: ComparedProtocols): [string, ComparedProtocol][] {
   const hasLabels = isRecord(given) && !isSystem(given);
   if (hasLabels && typeof Reflect.get(given, 'start') === 'function')

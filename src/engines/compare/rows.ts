@@ -54,6 +54,8 @@ export const nameColumn = (parameter: string): string =>
 /** How a row was measured. */
 export interface RowDetails {
   readonly label: string;
+  /** What a caption calls the protocol: its label, unless that is only the name of the user's function. */
+  readonly subject: string;
   readonly point: Parameters;
   readonly setup: Setup;
   readonly scenario: Scenario;
@@ -86,7 +88,7 @@ export function listRowDetails(rows: readonly unknown[]): RowDetails[] {
     const own = new Set(Object.values(row).flatMap((value) => rowDetails.get(value as object) ?? []));
     for (const details of own) {
       const label = own.size === 1 && typeof row.protocol === 'string' ? row.protocol : details.label;
-      found.set(details, { ...details, label });
+      found.set(details, label === details.label ? details : { ...details, label, subject: label });
     }
   }
   return [...found.values()];
@@ -145,7 +147,7 @@ export function createRow(details: RowDetails): ComparisonResult {
     nodes: setup.system.nodes,
     ...(details.depth !== undefined && { depth: details.depth }),
   };
-  const origin = { system: label, parameters, seed, trials };
+  const origin = { system: details.subject, parameters, seed, trials };
   for (const result of Object.values(results)) {
     sampleOrigins.set(result, origin);
     rowDetails.set(result, details);

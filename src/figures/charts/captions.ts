@@ -7,6 +7,7 @@ import {
   type UnprovenResult,
 } from '../../engines/results/unproven-results.js';
 import type { Sweep } from '../../engines/simulate/sweep.js';
+import type { Parameters } from '../../model/system.js';
 import { isEstimate } from '../../stats/confidence-interval.js';
 import { formatNumeral, formatQuantity, formatSettings, formatShare } from '../core/format-text.js';
 import { describeSweepSource } from '../core/provenance.js';
@@ -15,18 +16,24 @@ import type { ChartAxis } from './line-chart/series.js';
 /** The name of a system for a caption; empty if the user has given it none. */
 export const nameSystem = (name: string): string => (name === 'system' ? '' : name);
 
+/** The parameters that all points of a sweep share. */
+export function listFixed({ points, varied }: Sweep): Parameters {
+  const isFixed = ([key, value]: [string, unknown]): boolean =>
+    !varied.includes(key) || points.every(({ parameters }) => parameters[key] === value);
+  return Object.fromEntries(Object.entries(points[0]?.parameters ?? {}).filter(isFixed));
+}
+
 /** The system and its fixed parameters, such as 'paxos, 5 nodes'. */
 export function describeSystem(sweep: Sweep): string {
-  const { name, points, varied } = sweep;
-  const isFixed = (key: string, value: unknown): boolean =>
-    !varied.includes(key) || points.every(({ parameters }) => parameters[key] === value);
-  const fixed = Object.entries(points[0]?.parameters ?? {}).filter(
-    ([key, value]) => isFixed(key, value) && !(key === 'protocol' && value === name),
+  const { name } = sweep;
+  const fixed = Object.entries(listFixed(sweep)).filter(
+    ([key, value]) => !(key === 'protocol' && value === name),
   );
   // Some experiments lose messages unasked, which a reader could not guess.
   const loss = describeSweepSource(sweep).parameters?.loss;
   if (typeof loss === 'number' && loss > 0 && !('method' in sweep)) fixed.push(['loss', loss]);
-  return [nameSystem(name), formatSettings(Object.fromEntries(fixed))].filter(Boolean).join(', ');
+  const subject = 'subject' in sweep ? String(sweep.subject) : nameSystem(name);
+  return [subject, formatSettings(Object.fromEntries(fixed))].filter(Boolean).join(', ');
 }
 
 /** Formats the trials per point: `1,000 trials`, or `381 to 9,604 trials` if points differ. */

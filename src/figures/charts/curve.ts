@@ -12,6 +12,7 @@ import {
 import { ArgumentError } from '../../util/errors.js';
 import { type AnySweep, isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
+import { toPercent } from '../core/format-text.js';
 import { readPart } from '../core/layout-overrides.js';
 import {
   CHART_OPTIONS,
@@ -31,22 +32,30 @@ import {
 } from './comparison/comparison-sweep.js';
 import type { PointRow } from './heat-map/cells.js';
 import type { Mark } from './line-chart/series.js';
+import { addMessageMeasure, listPlottableMeasures } from './message-measure.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
-import { type Column, type Drawn, readNumber } from './row-formula.js';
+import { type Column, checkColumns, type Drawn, readNumber } from './row-formula.js';
 import { evaluateGuess, type Guess } from './student-guess.js';
 import { tabulateRows } from './table/from-rows.js';
 import { checkVaries, tabulateMeasure, tabulateOutcomes } from './table/from-sweeps.js';
-import { plotTable } from './table/plot-table.js';
+import { plotTable, type TableOptions } from './table/plot-table.js';
 import type { Table } from './table/table.js';
 
 /** A function that gives the exact y for an x, both in the units of the columns. */
 export type Exactly = (x: number) => number;
 
 export interface CurveOptions<R> extends ChartOptions {
-  /** The column along the x axis. */
-  readonly x: Column<R>;
+  /** The column along the x axis: a numeric parameter, a word, which gives bars, or a result or a formula. */
+  readonly x: Drawn<R>;
   /** The columns or formulas to plot, one line each. */
   readonly y: Drawn<R> | readonly Drawn<R>[];
+  /**
+   * The columns that name the lines, or the bars of a group; `[]` for none. Your own rows that agree in them and in x are runs,
+   * and are averaged. Default: the columns that look like parameters. Simulated rows are always split by their parameters.
+   */
+  readonly by?: Column<R> | readonly Column<R>[];
+  /** If x is a result: the parameter in whose order the points are joined. Default: the one with the most values. */
+  readonly along?: Column<R>;
   /** A reader's guess about the first line: its trend ('more', 'fewer' or 'same'), or its last value. */
   readonly guess?: Guess | null;
   /**
@@ -74,6 +83,8 @@ export interface CurveOptions<R> extends ChartOptions {
 const OPTIONS: OptionTable<CurveOptions<object>> = {
   x: {},
   y: {},
+  by: { check: checkColumns },
+  along: { check: checkString },
   exact: {},
   reference: { check: (_, value) => checkReference('curve()', value) },
   level: {},
@@ -92,7 +103,8 @@ type NotInferred<T> = [T][T extends unknown ? 0 : never];
  * Plots one or more columns against the column `x`, of your own rows, a sweep or the rows of `compare`. Estimates and
  * measures get error bars.
  *
- * Rows with the same x are split into lines by the columns that tell them apart; if none does, the points are not joined.
+ * A word on x draws bars. With a result on x, the points are joined in the order of the parameter that varies.
+ * Rows with the same x are split into lines by their parameters. Those that remain are runs, and are drawn as their mean.
  * A row without a value, such as null or NaN, is left out.
  *
  * @throws ArgumentError for an unknown option or column, or a value that is no number
@@ -117,8 +129,10 @@ export function curve<R extends object = PointRow>(
   const given = { ...options, ...defaults } as CurveOptions<PointRow>;
   const fitted = fitUnits(tabulate(rows, given), style, given);
   const shares = fitted.table.isRate && (!options.failure || options.percent === true);
+  checkApplicable(options, fitted.table, fitted.style);
   const figure = plotTable(fitted.table, fitted.style, {
     ...options,
+    ...(fitted.table.result?.isRate && convertToPercentAlongX(options)),
     formulas: validateExact(options.exact),
     evaluateGuess: (_, series) => evaluateGuess(options.guess, series, shares),
   });
@@ -126,7 +140,7 @@ export function curve<R extends object = PointRow>(
 }
 
 function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<PointRow>): Table {
-  const x = checkString('x of curve()', options.x);
+  const x = typeof options.x === 'function' ? options.x : checkString('x of curve()', options.x);
   const drawn = [options.y].flat();
   for (const y of drawn) {
     if (typeof y !== 'function') checkString('y of curve() (a formula, or the name of a column)', y);
@@ -134,20 +148,30 @@ function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<Po
   if (drawn.length === 0)
     throw new ArgumentError('The option `y` of curve() is empty. Give one or more column names or formulas.');
   const names = drawn.filter((y) => typeof y === 'string');
-  const selection = { x, drawn, failure: options.failure ?? false };
+  const { failure = false, by, along } = options;
+  const isFunction = [options.exact, options.guess, options.level].some((option) => option != null);
+  const selection = { x, drawn, failure, by: by === undefined ? by : [by].flat(), along, isFunction };
   if (isSweep(rows)) {
-    if (names.length === drawn.length) return tabulateSweep(rows as Sweep, x, names, options);
-    const points = (rows as Sweep).points.map(({ parameters, sample }) => ({
-      ...sample.measured,
-      ...sample,
-      ...parameters,
-    }));
-    return tabulateRows(points, selection);
+    const sweep = rows as Sweep;
+    const results = [...sweep.outcomes, ...listPlottableMeasures(sweep)];
+    const isOnAxis = (name: string): boolean =>
+      sweep.varied.includes(name)
+        ? sweep.points.every(({ parameters }) => typeof parameters[name] === 'number')
+        : !results.includes(name);
+    if (typeof x === 'string' && names.length === drawn.length && isOnAxis(x))
+      return tabulateSweep(sweep, x, names, options);
+    const counted = [x, ...names].includes('messages') && !sweep.varied.includes('messages');
+    const { points } = addMessageMeasure(sweep, counted && 'messages').sweep;
+    return tabulateRows(
+      points.map(({ parameters, sample }) => ({ ...sample.measured, ...sample, ...parameters })),
+      selection,
+    );
   }
+  if (typeof x !== 'string' || along !== undefined) return tabulateRows(rows, selection);
   // As a sweep, the results of `compare` keep their exact lines.
   const isSwept =
     isComparison(rows) &&
-    rows.every((row) => nameParameter(x) in readPoint(row)) &&
+    rows.every((row) => typeof readPoint(row)[nameParameter(x)] === 'number') &&
     new Set(rows.map((row) => readPoint(row)[nameParameter(x)])).size > 1 &&
     (areResults(drawn, listResults(rows).outcomes) ||
       (drawn.length === 1 && areResults(drawn, listResults(rows).measures)));
@@ -203,6 +227,32 @@ function fitUnits(
     style: yRange ? { ...style, yRange: fitRangeToFractions('yRange', yRange, values) } : style,
   };
 }
+
+/** @throws ArgumentError for an option that needs numbers along x, or y as a function of x, if the chart lacks them */
+function checkApplicable(
+  options: Partial<Record<'exact' | 'guess' | 'reference' | 'marks', unknown>>,
+  table: Table,
+  style: Style,
+): void {
+  if (!table.categories && !table.result) return;
+  const { exact, guess, reference, marks } = options;
+  const given = {
+    exact,
+    guess,
+    ...(table.categories && { reference, marks, xRange: style.xRange, xType: style.xType }),
+  };
+  const [name] = Object.entries(given).find(([, value]) => value != null) ?? [];
+  if (name === undefined) return;
+  throw new ArgumentError(
+    `The option \`${name}\` does not apply, because '${table.x}' on the x axis ${table.categories ? 'has words' : 'is a result'}. Remove it. For a horizontal line, use \`level\`.`,
+  );
+}
+
+/** Options take rates as fractions, also along x. */
+const convertToPercentAlongX = ({ reference, marks }: TableOptions): TableOptions => ({
+  reference: reference && { ...reference, y: (x) => reference.y(x / 100) },
+  marks: marks?.map((mark) => ({ ...mark, x: toPercent(mark.x) })),
+});
 
 function validateExact(given: unknown): readonly (Exactly | null)[] {
   const all = given === undefined ? [] : [given].flat();

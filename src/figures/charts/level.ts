@@ -8,11 +8,11 @@ import {
   solveCrossings,
 } from '../../stats/level-crossings.js';
 import { invalidArgument, suggestFraction } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
 import { formatList, formatPercent } from '../../util/format-text.js';
 import { printWarning } from '../../util/warn-in-cell.js';
 import type { LevelCrossing } from '../core/figure-types.js';
 import {
+  capitalize,
   formatNumeral,
   formatSetting,
   formatShare,
@@ -53,7 +53,7 @@ interface Finding {
  * Finds and describes the crossings of each line.
  *
  * @param given in the units of the data; with `failure`, still the rate of the outcome
- * @throws ArgumentError for an invalid level, or a line with two values at one x
+ * @throws ArgumentError for an invalid level
  */
 export function evaluateLevel(given: number | undefined, plotted: Plotted): LevelReport {
   if (given === undefined) return { chart: {}, alt: '', caption: '', crossings: [] };
@@ -102,6 +102,52 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
   };
 }
 
+/**
+ * Draws the level of a chart whose y is no function of x, and so has no crossings. Those of a distribution are its percentiles.
+ *
+ * @throws ArgumentError for an invalid level
+ */
+export function drawPlainLevel(
+  given: number | undefined,
+  plotted: Plotted,
+  isCumulative = false,
+): LevelReport {
+  if (given === undefined) return evaluateLevel(given, plotted);
+  checkLevel(given, plotted);
+  const { lines, shares, failure } = plotted;
+  const level = failure ? Number((1 - given).toFixed(15)) : given;
+  const label = shares ? `${toPercent(level)}%` : String(level);
+  const found = (isCumulative ? lines : []).map((line, series) => {
+    const x = line.values.find(({ y }) => y >= level - 1e-12)?.x;
+    const place = x === undefined ? `never reaches ${label}` : `reaches ${label} at ${formatNumeral(x)}`;
+    return {
+      series,
+      x,
+      line: line.name,
+      hover: lines.length > 1 ? `${capitalize(line.label)}: ${place}` : `The curve ${place}`,
+    };
+  });
+  const reached = found.flatMap(({ x, ...spot }) => (x === undefined ? [] : { ...spot, x, low: x, high: x }));
+  const text = found.map(({ hover }) => ` ${hover}.`).join('');
+  const crossings = reached.map(({ line: _, ...spot }) => ({
+    ...spot,
+    label: formatNumeral(spot.x < 100 ? Number(spot.x.toPrecision(3)) : Math.round(spot.x)),
+  }));
+  return {
+    chart: { level: { y: shares ? toPercent(level) : level, label, unit: '', crossings } },
+    alt: text,
+    caption: text,
+    crossings: reached.map(({ line, x, low, high }) => ({
+      line,
+      direction: 'rises',
+      value: x,
+      low,
+      high,
+      exact: false,
+    })),
+  };
+}
+
 function checkLevel(level: number, { lines, shares, failure }: Plotted): void {
   if (!Number.isFinite(level))
     throw invalidArgument('level', 'a number, such as 0.9', level, suggestFraction(level));
@@ -137,17 +183,7 @@ const SCAN_POINTS = 101;
 /** The chance of rejecting a user's formula although it is right. */
 const FORMULA_RISK = 1e-4;
 
-function findPassages(
-  { label, values, isScattered, exact }: PlottedLine,
-  level: number,
-  { x, style }: Plotted,
-): Finding {
-  const repeated = values.find((value, i) => value.x === values[i - 1]?.x);
-  if (isScattered && repeated !== undefined) {
-    throw new ArgumentError(
-      `\`level\` needs one value for each x, but '${label}' has several at ${formatSetting(x, repeated.x)}. Keep the rows of one curve, or give each curve its own column.`,
-    );
-  }
+function findPassages({ label, values, exact }: PlottedLine, level: number, { x, style }: Plotted): Finding {
   // A formula that misses the data must not stand in for them.
   const isKnown =
     exact !== undefined &&

@@ -8,7 +8,10 @@ import { ArgumentError } from '../../util/errors.js';
 import type { AnySweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import { CHART_OPTIONS, type ChartOptions, type OptionTable, parseOptions } from '../core/options.js';
+import { isPlain } from '../core/theme.js';
 import { addEvidence, chooseComparisonX, nameParameter, toSweep } from './comparison/comparison-sweep.js';
+import { type CurveOptions, curve } from './curve.js';
+import type { PointRow } from './heat-map/cells.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
 import { evaluatePointGuess, isGuessComplete } from './student-guess.js';
 import {
@@ -91,7 +94,7 @@ const OPTIONS: OptionTable<LossCurveOptions> = {
  * the exact curve if the protocol can be solved or has a closed form. There is one line for each outcome
  * and combination of the other parameters. One parameter gets colour, a second dash and marker, and more become panels.
  *
- * @param swept the result of `compare` or `sweep`, or a file loaded with `recorded`; for several sweeps, an array
+ * @param swept the result of `compare` or `sweep`, a file loaded with `recorded`, or your own rows as for `curve`; for several sweeps, an array
  *   or an object whose keys are their labels
  * @throws ArgumentError if `swept` is not a sweep or `x` does not vary in it, or for an unknown option,
  *   outcome or measure
@@ -105,6 +108,7 @@ const OPTIONS: OptionTable<LossCurveOptions> = {
 export function lossCurve<Outcome extends string>(
   swept:
     | readonly ComparisonResult[]
+    | readonly object[]
     | Sweep<Outcome>
     | RecordedSweep
     | readonly AnySweep[]
@@ -112,6 +116,21 @@ export function lossCurve<Outcome extends string>(
   options: LossCurveOptions<Outcome> = {},
 ): Figure {
   if (isComparison(swept)) return addEvidence(plotComparison(swept, options), swept);
+  if (hasOwnRows(swept, options)) {
+    const { x = 'loss', outcomes = 'success', measure, exact, ...others } = options;
+    const formula =
+      exact && ((at: number) => exact({ [x]: at })[[outcomes].flat()[0] as Outcome] ?? Number.NaN);
+    // Success is a rate, unless the file has it in per cent.
+    const isRate =
+      measure === undefined && swept.every((row) => [outcomes].flat().every((name) => !(row[name] > 1)));
+    return curve(swept, {
+      ...others,
+      ...(formula && { exact: formula }),
+      ...(isRate && !options.failure && { percent: true }),
+      x,
+      y: measure ?? outcomes,
+    } as CurveOptions<PointRow>);
+  }
   const datasets = parseDatasets(swept);
   const sweeps = datasets.map(({ sweep }) => sweep);
   const style = parseOptions(
@@ -139,12 +158,23 @@ export function lossCurve<Outcome extends string>(
   });
 }
 
+/** Whether these are a user's rows, with the column that is to be plotted. */
+function hasOwnRows(
+  given: unknown,
+  { measure, outcomes = 'success' }: LossCurveOptions,
+): given is PointRow[] {
+  const [column = ''] = [measure ?? outcomes].flat();
+  return (
+    Array.isArray(given) && given.every(isPlain) && given.some((row) => column in row && !('points' in row))
+  );
+}
+
 function plotComparison(rows: readonly ComparisonResult[], options: LossCurveOptions): Figure {
   const { measure, outcomes = 'success' } = options;
   const x = options.x === undefined ? chooseComparisonX(rows) : nameParameter(checkString('x', options.x));
   if (x === undefined)
     throw new ArgumentError(
-      'No number varies in these rows, so there is no x axis. Use table(rows), or give a parameter of the grid a list of values.',
+      "No number varies in these rows, so there is no x axis. For bars, write curve(rows, { x: 'protocol', y: 'success' }). Or give a parameter of the grid a list of values.",
     );
   return lossCurve(toSweep(rows, [measure ?? outcomes].flat(), x), {
     ...options,

@@ -5,11 +5,8 @@ import { formatList } from '../../util/format-text.js';
 import { evidenceRows } from '../../util/result-display.js';
 import { createFigure } from '../core/create-figure.js';
 import type { Figure } from '../core/figure.js';
-import type { PlotlyPart, Size } from '../core/figure-types.js';
 import { slugify } from '../core/format-text.js';
-import type { Point } from '../core/geometry.js';
-import { applyLayout, readList, readPart } from '../core/layout-overrides.js';
-import { drawTitle, type Frame, type Margin, measurePlotArea, wrapTitle } from '../core/margins.js';
+import { readPart } from '../core/layout-overrides.js';
 import {
   type ChartOptions,
   FIGURE_OPTIONS,
@@ -17,13 +14,12 @@ import {
   parseOptions,
   refuseLayout,
   SIZE_OPTIONS,
-  type Style,
 } from '../core/options.js';
-import { findRecipe, type Plot, type Recipe } from '../core/redraw.js';
-import { annotateAbove, textWidth, wrapText } from '../core/text-layout.js';
-import { applyTheme, deepMerge, FONT_SIZE, isPlain, PAPER } from '../core/theme.js';
+import { findRecipe, type Recipe } from '../core/redraw.js';
+import { applyTheme, isPlain } from '../core/theme.js';
 import { addEvidence } from './comparison/comparison-sweep.js';
-import { findShareAbove, LEGEND_GAP, measureLegendRow } from './line-chart/layout.js';
+import { shareStyles } from './line-chart/shared-styles.js';
+import { drawPanels, formatPanelLabel } from './panel-grid.js';
 import { withoutGuess } from './student-guess.js';
 
 export interface PanelsOptions extends FigureOptions, Pick<ChartOptions, 'fontSize' | 'width' | 'height'> {
@@ -37,6 +33,7 @@ const MAX_PANELS = 26;
 
 /**
  * Combines figures into one, as panels labelled (a), (b), … and headed by their titles. Sliders and guesses are left out.
+ * A line or bar of one name looks the same in every panel, and one legend names them all.
  *
  * @throws ArgumentError for an item that is not a figure with one pair of axes, or an option that cannot be applied
  * @example
@@ -60,9 +57,12 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     if (key in style.layout) refuseLayout('panels()', key);
   }
   const columns = Math.min(figures.length, checkInteger('columns of panels()', options.columns ?? 2, 1));
-  const recipes = Array.from(figures, preparePanel).map((recipe) =>
+  const prepared = Array.from(figures, preparePanel).map((recipe) =>
     style.greyscale ? { ...recipe, style: { ...recipe.style, greyscale: true } } : recipe,
   );
+  const { recipes, entries } = shareStyles(prepared);
+  // The legend of grey panels is grey too.
+  const greyscale = recipes.every((recipe) => recipe.style.greyscale);
   const fixed = recipes.findIndex(({ resizable }) => !resizable);
   const sizeOption = Object.keys(SIZE_OPTIONS).find((name) => name in style);
   if (fixed >= 0 && sizeOption !== undefined) {
@@ -82,7 +82,11 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
       ),
       sources: figures.flatMap(({ provenance }) => provenance?.sources ?? []),
     },
-    { style, draw: (current) => drawPanels(recipes, columns, current), resizable: fixed < 0 },
+    {
+      style: { ...style, greyscale },
+      draw: (current) => drawPanels(recipes, columns, current, entries),
+      resizable: fixed < 0,
+    },
   );
   return addEvidence(
     whole,
@@ -137,268 +141,4 @@ function preparePanel(figure: Figure, index: number): Recipe {
   const style = { layout: {}, title: String(readPart(layout, 'title').text ?? '') };
   if (recipe !== undefined) return { ...recipe, style: { ...style, ...recipe.style } };
   return { style, draw: () => ({ data, layout: applyTheme(layout) }), resizable: false };
-}
-
-/** The default size of a chart next to others, in pixels. Two fit into a cell in a window of 1280 px. */
-const PANEL = { width: 420, height: 370 };
-
-export const formatPanelLabel = (index: number): string => `(${String.fromCharCode(97 + index)})`;
-
-const readFrame = ({ layout }: Plot): Frame => layout as unknown as Frame;
-const readPlotFontSize = ({ layout }: Plot): number => readPart(layout, 'font').size as number;
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-
-export function choosePanelFontSize(
-  { fontSize, height = Infinity }: Style,
-  columnWidth: number,
-  rows: number,
-): number {
-  return (
-    fontSize ?? Math.max(4, Math.min(FONT_SIZE, Math.floor(columnWidth / 14), Math.floor(height / rows / 10)))
-  );
-}
-
-/** @param header the pixels to leave free below the title */
-export function drawPanels(recipes: readonly Recipe[], columns: number, style: Style, header = 0): Plot {
-  const rows = Array.from({ length: Math.ceil(recipes.length / columns) }, (_, i) =>
-    recipes.slice(i * columns, (i + 1) * columns),
-  );
-  const measure = (group: readonly Recipe[], side: 'width' | 'height'): number =>
-    Math.max(
-      ...group.map((recipe) =>
-        recipe.resizable && columns > 1
-          ? (recipe.style[side] ?? PANEL[side])
-          : readFrame(drawPanel(recipe, {}))[side],
-      ),
-    );
-  const width = style.width ?? columns * measure(recipes, 'width');
-  const columnWidth = width / columns;
-  const fontSize = choosePanelFontSize(style, columnWidth, rows.length);
-  const title = wrapTitle(style, fontSize, width);
-  const headings = rows.map((row, i) =>
-    row.map((recipe, j) =>
-      wrapText(
-        `<b>${formatPanelLabel(i * columns + j)}</b> ${recipe.style.title ?? ''}`,
-        fontSize,
-        columnWidth - fontSize,
-      ),
-    ),
-  );
-  const headingHeights = headings.map((row) => 6 + Math.max(...row.map((heading) => heading.height)));
-  const rowHeights = rows.map((row) => measure(row, 'height'));
-  const reserved = title.height + header + sum(headingHeights);
-  const height = style.height ?? reserved + sum(rowHeights);
-
-  const margin = { l: 0, r: 0, t: 0, b: 0, autoexpand: false };
-  let whole: Plot = {
-    data: [],
-    layout: applyTheme({ width, height, margin, font: { size: fontSize }, ...drawTitle(title) }),
-  };
-  const labels: PlotlyPart[] = [];
-  let top = title.height + header;
-  for (const [i, row] of rows.entries()) {
-    for (const [j, heading] of (headings[i] ?? []).entries()) {
-      labels.push({
-        ...annotateAbove(heading, -4),
-        yanchor: 'top',
-        x: j / columns,
-        y: 1 - top / height,
-        xshift: 6,
-      });
-    }
-    top += headingHeights[i] as number;
-    const rowHeight = ((rowHeights[i] as number) * (height - reserved)) / sum(rowHeights);
-    const shared = {
-      width: columnWidth,
-      height: rowHeight,
-      ...(style.fontSize !== undefined && { fontSize }),
-    };
-    for (const [j, panel] of drawRow(row, shared).entries()) {
-      whole = embedPanel(whole, panel, i * columns + j, { x: j * columnWidth, y: top });
-    }
-    top += rowHeight;
-  }
-  return { data: whole.data, layout: applyLayout(whole.layout, { annotations: labels }) };
-}
-
-function drawPanel({ draw, style }: Recipe, changes: Partial<Style>): Plot {
-  return draw(deepMerge(style, { ...changes, title: '', isPanel: true }) as Style);
-}
-
-/** Gives the charts of a row one font size, and aligns the tops and bottoms of their plot areas. */
-function drawRow(row: readonly Recipe[], shared: Partial<Style>): Plot[] {
-  let drawn = row.map((recipe) => ({ recipe, plot: drawPanel(recipe, shared) }));
-  const listCharts = (): Plot[] => drawn.flatMap(({ recipe, plot }) => (recipe.resizable ? [plot] : []));
-  // Placing labels is slow, so only the charts that differ are drawn again.
-  const redraw = (changes: Partial<Style>, differs: (plot: Plot) => boolean): void => {
-    drawn = drawn.map(({ recipe, plot }) => ({
-      recipe,
-      plot: differs(plot) ? drawPanel(recipe, { ...shared, ...changes }) : plot,
-    }));
-  };
-  const maxFontSize = Math.min(...listCharts().map(readPlotFontSize));
-  redraw({ maxFontSize }, (plot) => readPlotFontSize(plot) > maxFontSize);
-  const largest = (side: keyof Margin): number =>
-    Math.max(...listCharts().map((plot) => readFrame(plot).margin[side]));
-  const [t, b] = [largest('t'), largest('b')];
-  redraw(
-    { maxFontSize, minMargin: { t, b } },
-    (plot) => readFrame(plot).margin.t < t || readFrame(plot).margin.b < b,
-  );
-  return drawn.map(({ plot }) => plot);
-}
-
-/** Converts a panel's paper coordinates to those of the whole figure. */
-type Transform = Readonly<Record<'x' | 'y', (position: number) => number>>;
-
-/** Plotly numbers axes and legends '', 2, 3, … */
-const formatSuffix = (index: number): string => (index === 0 ? '' : String(index + 1));
-
-/** Adds `panel` to `whole`, a plot without margins, as subplot `index` with its top left corner at `corner` (pixels). */
-function embedPanel(whole: Plot, panel: Plot, index: number, corner: Point): Plot {
-  const { layout } = panel;
-  const frame = layout as unknown as Frame;
-  const { width, height } = whole.layout as unknown as Size;
-  const area = measurePlotArea(frame);
-  const transform: Transform = {
-    x: (position) => (corner.x + frame.margin.l + position * area.width) / width,
-    y: (position) => 1 - (corner.y + frame.margin.t + (1 - position) * area.height) / height,
-  };
-  const suffix = formatSuffix(index);
-  const { family } = readPart(layout, 'font');
-  const font = family === readPart(whole.layout, 'font').family ? {} : { family };
-  const moveAxis = (name: 'x' | 'y', anchor: string): unknown =>
-    deepMerge(
-      { tickfont: font, title: { font } },
-      {
-        ...readPart(layout, `${name}axis`),
-        anchor: anchor + suffix,
-        automargin: false,
-        domain: [0, 1].map((end) => Math.min(1, Math.max(0, transform[name](end)))),
-      },
-    );
-  const annotations = readList(layout, 'annotations').map((item) => ({
-    ...pinAnchors(item),
-    font: { ...font, ...readPart(item, 'font') },
-  }));
-  const shapes = [...drawBackgrounds(layout), ...readList(layout, 'shapes')];
-
-  const firstLegend = Object.keys(whole.layout).filter((key) => key.startsWith('legend')).length;
-  const legends = splitLegend(panel, transform).map((row, i) => ({
-    ...row,
-    id: `legend${formatSuffix(firstLegend + i)}`,
-  }));
-  const data = panel.data.map((trace) => {
-    const { legendgroup } = trace;
-    const row = legends.find(({ entries }) =>
-      entries.some((entry) => entry === trace || (legendgroup && entry.legendgroup === legendgroup)),
-    );
-    return {
-      ...trace,
-      xaxis: `x${suffix}`,
-      yaxis: `y${suffix}`,
-      showlegend: row?.entries.includes(trace) ?? false,
-      ...(row && { legend: row.id }),
-      ...(legendgroup !== undefined && { legendgroup: `${index} ${legendgroup}` }),
-    };
-  });
-  return {
-    data: [...whole.data, ...data],
-    layout: {
-      ...whole.layout,
-      [`xaxis${suffix}`]: moveAxis('x', 'y'),
-      [`yaxis${suffix}`]: moveAxis('y', 'x'),
-      ...Object.fromEntries(legends.map(({ id, legend }) => [id, deepMerge({ font }, legend)])),
-      showlegend: firstLegend + legends.length > 0,
-      annotations: [
-        ...readList(whole.layout, 'annotations'),
-        ...annotations.map((item) => moveItem(item, suffix, transform)),
-      ],
-      shapes: [
-        ...readList(whole.layout, 'shapes'),
-        ...shapes.map((item) => moveItem(item, suffix, transform)),
-      ],
-    },
-  };
-}
-
-/** Plotly derives missing anchors from the position on the paper, which is about to change. */
-function pinAnchors(item: PlotlyPart): PlotlyPart {
-  if (item.showarrow !== false) return item;
-  const third = (position: unknown = 0.5): number =>
-    Math.min(2, Math.max(0, Math.floor(3 * Number(position))));
-  return {
-    ...(item.xref === 'paper' && { xanchor: ['left', 'center', 'right'][third(item.x)] }),
-    ...(item.yref === 'paper' && { yanchor: ['bottom', 'middle', 'top'][third(item.y)] }),
-    ...item,
-  };
-}
-
-/** Attaches an annotation or shape to the panel's axes. */
-function moveItem(item: PlotlyPart, suffix: string, transform: Transform): PlotlyPart {
-  const moved: Record<string, unknown> = { ...item };
-  for (const axis of ['x', 'y'] as const) {
-    const reference = String(item[`${axis}ref`] ?? axis);
-    if (item[`a${axis}ref`] === axis) moved[`a${axis}ref`] = axis + suffix;
-    moved[`${axis}ref`] = reference.replace(axis, axis + suffix);
-    if (reference !== 'paper') continue;
-    for (const key of item[`${axis}sizemode`] === 'pixel'
-      ? [`${axis}anchor`]
-      : [axis, `${axis}0`, `${axis}1`]) {
-      const position = item[key];
-      if (typeof position === 'number') moved[key] = transform[axis](position);
-    }
-  }
-  return moved;
-}
-
-/** Subplots share their background colours, so a panel's own become rectangles. */
-function drawBackgrounds(layout: PlotlyPart): PlotlyPart[] {
-  if (layout.paper_bgcolor === PAPER && layout.plot_bgcolor === PAPER) return [];
-  const { l, r, t, b } = (layout as unknown as Frame).margin;
-  const { width, height } = measurePlotArea(layout as unknown as Frame);
-  const rectangle = { type: 'rect', layer: 'below', xref: 'x domain', yref: 'y domain', line: { width: 0 } };
-  return [
-    {
-      ...rectangle,
-      fillcolor: layout.paper_bgcolor,
-      x0: -l / width,
-      x1: 1 + r / width,
-      y0: -b / height,
-      y1: 1 + t / height,
-    },
-    { ...rectangle, fillcolor: layout.plot_bgcolor, x0: 0, x1: 1, y0: 0, y1: 1 },
-  ];
-}
-
-/** Plotly wraps a horizontal legend at the width of the whole figure, so each row becomes a legend of its own. */
-function splitLegend(
-  { data, layout }: Plot,
-  transform: Transform,
-): { entries: PlotlyPart[]; legend: PlotlyPart }[] {
-  const entries = layout.showlegend ? data.filter(({ showlegend }) => showlegend !== false) : [];
-  if (entries.length === 0) return [];
-  const { title, ...legend } = readPart(layout, 'legend');
-  const { x = 1, y = 1, itemwidth = 30, entrywidth } = legend as Partial<Record<string, number>>;
-  const area = measurePlotArea(layout as unknown as Frame);
-  const size = Number(readPart(legend, 'font').size ?? readPart(layout, 'font').size);
-  const widest = entrywidth ?? Math.max(...entries.map(({ name }) => textWidth(String(name), size)));
-  const columns =
-    legend.orientation === 'h'
-      ? Math.max(1, Math.floor(area.width / (widest + itemwidth + LEGEND_GAP)))
-      : entries.length;
-  const rows = Math.ceil(entries.length / columns);
-  const { yanchor = y < 1 / 3 ? 'bottom' : 'top' } = legend;
-  const rowsAbove = findShareAbove(yanchor, y) * (rows - 1);
-  return Array.from({ length: rows }, (_, row) => ({
-    entries: entries.slice(row * columns, (row + 1) * columns),
-    legend: {
-      xanchor: x < 1 ? 'left' : 'right',
-      yanchor,
-      ...legend,
-      ...(row === 0 && title !== undefined && { title }),
-      x: transform.x(x),
-      y: transform.y(y + ((rowsAbove - row) * measureLegendRow(size)) / area.height),
-    },
-  }));
 }

@@ -3,7 +3,13 @@ import { ArgumentError } from '../../util/errors.js';
 import { toAxisUnits, toPercent } from '../core/format-text.js';
 import { warnOfFraction, warnOfPercentages } from './check-units.js';
 import { findExtent } from './line-chart/axes.js';
-import { complementExact, type Plotted, type Series, spreadValues } from './line-chart/series.js';
+import {
+  complementExact,
+  type Plotted,
+  placeFormula,
+  type Series,
+  spreadValues,
+} from './line-chart/series.js';
 
 /** A labelled line to compare the data with. `x` and `y` are in the units of the data: 0.9 for 90%. */
 export interface ReferenceLine {
@@ -34,7 +40,12 @@ export function buildReference(reference: ReferenceLine | undefined, plotted: Pl
   const log = style.xType === 'log';
   const values = lines.flatMap((line) => line.values);
   const places = values.map((value) => value.x).filter((at) => !log || at > 0);
-  const path = spreadValues(...findExtent(places), REFERENCE_POINTS, log)
+  const path = placeFormula(
+    reference.y,
+    x,
+    places,
+    spreadValues(...findExtent(places), REFERENCE_POINTS, log),
+  )
     .map((at) => ({ x: at, y: reference.y(at) }))
     .filter(({ y }) => Number.isFinite(y));
   const heights = path.map(({ y }) => y);

@@ -1,6 +1,6 @@
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
 import { type Distributed, isMeasured, type Measured } from '../../stats/histogram.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { checkString, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { formatAxisName, isShare } from '../core/format-text.js';
@@ -20,6 +20,11 @@ export type Column<R> = (keyof R & string) | (string & {});
 
 /** A quantity to plot: a column name, or a formula over a row such as `r => r.alone / (r.alone + r.both)`. */
 export type Drawn<R> = Column<R> | ((row: Plain<R>) => number);
+
+/** Checks an option that names one column or several. */
+export function checkColumns(name: string, given: unknown): void {
+  for (const column of [given].flat()) checkString(`${name} (the name of a column)`, column);
+}
 
 /** Null if there is nothing to plot. */
 export type Value = Estimate | Measured | number | null;
@@ -44,6 +49,7 @@ export function readQuantity(rows: readonly object[], quantity: Drawn<never>): V
     if (isEstimate(value)) return value;
     if (isMeasured(value)) return Number.isFinite(value.mean) ? value : null;
     if (typeof value === 'number') return Number.isFinite(value) ? value : null;
+    if (typeof value === 'boolean' && typeof quantity === 'string') return Number(value);
     if (value === null || (value === undefined && !isAbsent)) return null;
     const name = typeof quantity === 'string' ? quantity : nameQuantity(quantity);
     return rejectValue(rows[i] as object, i, name, value);
@@ -119,7 +125,7 @@ function evaluateFormula(row: object, formula: (row: object) => number): number 
 
 /**
  * Labels a column with its name, and a formula with its source, such as `alone / (alone + both)`, or with
- * 'value' if that is too long or complex.
+ * 'value' if that is long or calls a function, whose name would mean nothing to a reader.
  */
 export function nameQuantity(quantity: unknown): string {
   if (typeof quantity === 'string') return formatAxisName(quantity);
@@ -127,5 +133,6 @@ export function nameQuantity(quantity: unknown): string {
   const parts = /^\(?\s*([A-Za-z_$][\w$]*)\s*\)?\s*=>\s*(.+)$/.exec(text);
   const [, row = '', body = ''] = parts ?? [];
   const bare = body.split(`${row}.`).join('').trim();
-  return parts !== null && bare.length <= 36 && /^[\w$\s.()+*/-]+$/.test(bare) ? bare : 'value';
+  const isArithmetic = /^[\w$\s.()+*/-]+$/.test(bare) && !/(?<![\w$.])(?!Math\.)[\w$.]+\(/.test(bare);
+  return parts !== null && bare.length <= 36 && isArithmetic ? bare : 'value';
 }

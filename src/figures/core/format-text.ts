@@ -77,7 +77,9 @@ const TIME_PARAMETERS = ['delay', 'timeout', 'deadline', 'lifetime', 'patience',
 export function formatAxisName(parameter: string): string {
   return (
     (isShare(parameter) ? PROBABILITY_NAMES[parameter] : undefined) ??
-    parameter.replace(/([a-z])([A-Z])/g, (_, a: string, b: string) => `${a} ${b.toLowerCase()}`)
+    parameter
+      .replace(/([a-z])([A-Z])/g, (_, a: string, b: string) => `${a} ${b.toLowerCase()}`)
+      .replaceAll('_', ' ')
   );
 }
 
@@ -88,7 +90,10 @@ export function formatAxisName(parameter: string): string {
  */
 export function formatAxisTitle(parameter: string, isSimulated = true): string {
   if (/^[mun]s$/.test(parameter)) return `Time (${parameter})`;
-  const name = parameter === 'delay' ? 'message delay' : formatAxisName(parameter);
+  const name =
+    parameter === 'delay'
+      ? 'message delay'
+      : formatAxisName(parameter).replace(/(?<!\bper|\bin) ([mun]?s)$/, ' ($1)');
   return `${capitalize(name)}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
 }
 

@@ -10,6 +10,7 @@ import { ArgumentError } from '../../util/errors.js';
 import type { PlotlyPart } from './figure-types.js';
 import { escapeLines } from './format-text.js';
 import { parseLayout, readPart } from './layout-overrides.js';
+import type { SeriesStyle } from './theme.js';
 
 /** The options of every figure. */
 export interface FigureOptions {
@@ -56,7 +57,19 @@ export interface Style extends ChartOptions {
   readonly hideXTitle?: boolean;
   readonly hideYTitle?: boolean;
   readonly maxFontSize?: number;
+  readonly shared?: SharedStyles;
   readonly minMargin?: { readonly t: number; readonly b: number };
+}
+
+/** The styles that a whole figure has chosen for the series of one panel. */
+export interface SharedStyles {
+  readonly styles: readonly SeriesStyle[];
+  /** For the bars of a single series: the style of each word. */
+  readonly words?: readonly SeriesStyle[];
+  /** Whether the figure's legend names them. Otherwise the panel does. */
+  readonly hasLegend: boolean;
+  /** Whether the panel must label the crossings of its level. Default: only for a single line. */
+  readonly labelsCrossings?: boolean;
 }
 
 /** How `parseOptions` treats an option. */

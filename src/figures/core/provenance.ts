@@ -11,14 +11,18 @@ import { groupBy } from '../../util/collections.js';
 import { VERSION } from '../../util/version.js';
 import type { FigureProvenance, FigureSource } from './figure-types.js';
 
-export function describeSweepSource({ name, seed, trials, until, points }: SweepData): FigureSource {
+export function describeSweepSource(sweep: SweepData & { readonly subject?: string }): FigureSource {
+  const { name, subject, seed, trials, until, points, varied } = sweep;
+  // A comparison has a subject. The label of its only protocol may be the name of a user's function.
+  const isShown = ([parameter]: [string, unknown]): boolean =>
+    parameter !== 'protocol' || subject === undefined || varied.includes(parameter);
   return mergeOrigins(
     points.map(({ parameters, sample }) => ({
-      system: name,
+      system: subject === undefined ? name : subject || 'system',
       // The system also knows the defaults that the grid left out.
       parameters: {
         ...findOrigins(sample)[0]?.parameters,
-        ...parameters,
+        ...Object.fromEntries(Object.entries(parameters).filter(isShown)),
         ...(until !== undefined && { until }),
       },
       seed,
@@ -63,6 +67,9 @@ export function describeRunSource({
     ...(seed !== 'explore' && { seed, trials: 1 }),
   };
 }
+
+/** Whether a row holds results that this library has sampled. */
+export const isSimulated = (row: object): boolean => findOrigins(row).length > 0;
 
 function findOrigins(row: { readonly measured?: object }): SampleOrigin[] {
   return [row, ...Object.values(row), ...Object.values(row.measured ?? {})].flatMap(

@@ -13,6 +13,8 @@ export interface Recipe {
   readonly resizable: boolean;
   /** Whether `draw` gives several pairs of axes, unless the style is that of a panel. */
   readonly hasFacets?: boolean;
+  /** What a line or bar chart shows, so that `panels` can give its series the styles of the whole figure. */
+  readonly chart?: object;
 }
 
 /** Keyed by the traces, which `{ ...figure }` shares. The snapshots reveal a user's edits. */

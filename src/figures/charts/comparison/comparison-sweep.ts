@@ -18,11 +18,14 @@ import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { attachEvidence } from '../../../util/result-display.js';
 import { formatSettings } from '../../core/format-text.js';
+import { nameSystem } from '../captions.js';
 import { describeMethod } from './describe-method.js';
 
 export interface ComparisonSweep extends Sweep {
   /** What success means, and how the faults were applied. */
   readonly method: string;
+  /** The protocols, as a caption names them. */
+  readonly subject: string;
 }
 
 /** Lets a cell show what was run below a figure, if its rows come from `compare`. */
@@ -151,6 +154,9 @@ export function toSweep(
   );
   return {
     name: formatList(distinct(rows.map(({ protocol }) => protocol))),
+    subject: formatList(
+      distinct(listRowDetails(rows).map(({ subject }) => nameSystem(subject))).filter(Boolean),
+    ),
     varied,
     outcomes,
     points: kept.map(({ row, parameters }) => toPoint(row, parameters, measures)),

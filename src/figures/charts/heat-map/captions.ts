@@ -13,6 +13,7 @@ import {
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
+import { listSystems, titleMean } from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatSpan, UNPROVEN_KEY } from '../captions.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY } from '../table/table.js';
@@ -69,10 +70,10 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
 /** The lines of the key, which explains the numbers and the boundary. */
 export const formatKey = <R>(map: HeatMap<R>): string[] => [nameNumbers(map), ...listLegends(map)];
 
-function nameNumbers<R>({ label, scale, cells, isSimulated }: HeatMap<R>): string {
+function nameNumbers<R>({ label, scale, cells }: HeatMap<R>): string {
   if (!scale.isPercent)
     return cells.flat().some(({ isMean }) => isMean)
-      ? `Mean ${label}${isSimulated && label === 'time' ? ' (ms)' : ''}`
+      ? titleMean(label, listSystems(cells.flat().map(({ row }) => row as object)))
       : formatAxisTitle(label, false);
   return label === 'success' || label === 'failure' ? formatRateTitle([label]) : `${capitalize(label)} (%)`;
 }

@@ -10,7 +10,7 @@ import {
   checkString,
   formatValue,
 } from '../../../util/argument-checks.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { type AnySweep, checkSweep } from '../../core/check-arguments.js';
@@ -27,14 +27,24 @@ import {
   refuseLayout,
   type Style,
 } from '../../core/options.js';
-import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
+import { describeRowSources, describeSweepSource, isSimulated } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { formatFigureNotice, formatWarning } from '../captions.js';
 import { fitRangeToFractions, isLabelledAsRate, warnOfPercentages } from '../check-units.js';
 import { addEvidence, areResults, listResults, toSweep } from '../comparison/comparison-sweep.js';
 import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
-import { type Column, type Drawn, isKnownRate, nameQuantity, readQuantity } from '../row-formula.js';
+import {
+  type Column,
+  type Drawn,
+  isKnownRate,
+  nameQuantity,
+  readQuantity,
+  type Value,
+} from '../row-formula.js';
+import { countValues, identify } from '../table/columns.js';
+import { findKeys } from '../table/find-keys.js';
+import { averageRuns } from '../table/runs.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
 import { buildCells, chooseScale, listCategories, type PointRow } from './cells.js';
 import { drawHeatMap } from './draw.js';
@@ -183,7 +193,7 @@ function plotRows(
   );
   if (values.every((found) => found === null))
     throw new ArgumentError(`There is nothing to plot, because '${label}' has no value in any row.`);
-  const items = rows.map((row, i) => ({ row, found: values[i] ?? null }));
+  const items = mergeRuns(rows, values, beside === undefined ? [x, y] : [x, y, beside], value);
   const cells = maps.map((map) =>
     buildCells(
       items.filter(({ row }) => map === null || row[beside as string] === map),
@@ -192,7 +202,10 @@ function plotRows(
   );
   const numbers = cells.flat().map((cell) => cell.value);
   const isRate =
-    options.percent ?? (isKnownRate(rows, value, values) || isLabelledAsRate(style.title ?? '', numbers));
+    options.percent ??
+    (items.some(({ found }) => isEstimate(found)) ||
+      isKnownRate(rows, value, values) ||
+      isLabelledAsRate(style.title ?? '', numbers));
   if (isRate) warnOfPercentages(`With \`percent\`, '${label}'`, numbers, 'Or remove that option.');
   const headings =
     beside === undefined
@@ -204,13 +217,12 @@ function plotRows(
       : options.zRange;
   const scale = chooseScale(cells.flat(), zRange, isRate);
   const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
-  const isSimulated = sources.length > 0;
   const map = {
     x,
     y,
     xs,
     ys,
-    isSimulated,
+    isSimulated: sources.length > 0,
     label,
     cells,
     headings,
@@ -243,6 +255,23 @@ function plotRows(
   );
 }
 
+/** Replaces the runs of each cell with their mean. Rows that differ in a parameter are left for `buildCells` to refuse. */
+function mergeRuns(
+  rows: readonly PointRow[],
+  values: readonly Value[],
+  axes: readonly string[],
+  drawn: unknown,
+): { row: PointRow; found: Value }[] {
+  const items = rows.map((row, i) => ({ row, found: values[i] ?? null }));
+  if (countValues(rows, axes) === rows.length || values.some((value) => typeof (value ?? 0) === 'object'))
+    return items;
+  const keys = findKeys(rows, { axes, drawn: [drawn], heights: values });
+  const cells = [...groupBy(items, ({ row }) => identify(row, axes)).values()];
+  if (keys.some((key) => Object.keys(key).length > 0) || rows.some(isSimulated)) return items;
+  const means = averageRuns(cells.map((runs) => runs.map(({ found }) => found)));
+  return cells.map((runs, i) => ({ row: { ...runs[0]?.row, trials: runs.length }, found: means[i] ?? null }));
+}
+
 /** The rows of a sweep, with defaults for the columns that the user did not choose. */
 function tabulateSweep(
   sweep: Sweep,
@@ -261,17 +290,17 @@ function tabulateSweep(
     if (options[key] !== undefined)
       checkChoice(`${key} of a heat map`, options[key], Object.keys(points[0]?.parameters ?? {}));
   }
-  const countValues = (name: string): number => new Set(rows.map((row) => row[name])).size;
+  const count = (name: string): number => countValues(rows, [name]);
   // Words read best along the y axis, and many values along the x axis.
   const rank = (name: string): number =>
     typeof rows[0]?.[name] === 'string'
-      ? Math.min(1.5, countValues(name))
-      : countValues(name) + (name === 'loss' ? 0.5 : 0);
+      ? Math.min(1.5, count(name))
+      : count(name) + (name === 'loss' ? 0.5 : 0);
   const free = varied
     .filter((name) => ![options.x, options.y, options.beside].includes(name))
     .sort((a, b) => rank(b) - rank(a));
   const [x, y] = [options.x ?? free.shift(), options.y ?? free.shift()];
-  const rest = free.filter((name) => countValues(name) > 1);
+  const rest = free.filter((name) => count(name) > 1);
   const beside = options.beside ?? rest.shift();
   if (x === undefined || y === undefined || rest.length > 0) {
     throw new ArgumentError(

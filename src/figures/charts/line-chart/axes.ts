@@ -34,20 +34,25 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
 
   const listAlong = (read: (point: ChartPoint) => number): number[][] =>
     series.map((one) => one.points.map(read));
-  const x = resolveAxis(
-    'x',
-    given.x,
-    points.map((point) => point.x),
-    listAlong((point) => point.x),
-    style,
-  );
+  const x = given.x.categories
+    ? given.x
+    : resolveAxis(
+        'x',
+        given.x,
+        points.map((point) => point.x),
+        listAlong((point) => point.x),
+        style,
+      );
+  // The length of a bar is its value only on a linear axis from zero. Other axes get markers.
+  const [bottom = 0, top = 1] = style.yRange ?? [];
+  const hasBars = x.categories !== undefined && style.yType !== 'log' && bottom <= 0 && top > 0;
   const { level } = given;
   const coversLevel = level !== undefined && !style.yRange && (style.yType !== 'log' || level.y > 0);
   const heights = [...listHeights(series, spots, x, style), ...(coversLevel ? [level.y] : [])];
   const y = resolveAxis(
     'y',
-    given.y,
-    heights,
+    hasBars ? { ...given.y, hasBars } : given.y,
+    hasBars && !style.yRange ? [0, ...heights] : heights,
     listAlong((point) => point.y),
     style,
   );
@@ -104,7 +109,11 @@ function markDense(series: readonly Series[], axes: Pick<LineChart, 'x' | 'y'>):
       const previous = points[i] as Point;
       return Math.hypot(across(point, previous), up(point, previous)) < 1.2 * MARKER;
     });
-    const isDense = !isScattered && (points.length > MAX_MARKERS || touching.length > MAX_TOUCHING);
+    const isDense =
+      !isScattered &&
+      !axes.x.categories &&
+      !points.some(({ across }) => across) &&
+      (points.length > MAX_MARKERS || touching.length > MAX_TOUCHING);
     return isDense ? { ...one, isDense } : one;
   });
 }
@@ -204,12 +213,22 @@ function resolveAxis(
     checkRangeUnit(`${name}Range`, range, scale);
     return { ...base, low, high, log, fixed: true };
   }
-  if (log) return { ...base, log, low: min < max ? min : min / 2, high: min < max ? max : max * 2 };
+  if (log) {
+    const ticks = name === 'x' && natural.ticks ? { ticks: natural.ticks.filter((tick) => tick > 0) } : {};
+    return { ...base, ...ticks, log, low: min < max ? min : min / 2, high: min < max ? max : max * 2 };
+  }
   const share = (max - min) / (natural.high - natural.low);
   // Below the lower limit, the differences are rounding errors. Rates that are all 0% or 100% leave nothing to zoom into.
   const isExtreme = natural.unit === '%' && lines.flat().every((value) => value === 0 || value === 100);
-  if (name === 'x' || share >= FIT_BELOW || share < 1e-9 || isExtreme) return natural;
-  return { ...base, ...roundOutwards(min, max), fitted: true };
+  if (name === 'x' || share < 1e-9 || isExtreme) return natural;
+  if (share < FIT_BELOW) return { ...base, ...roundOutwards(min, max), fitted: true };
+  if (natural.unit !== '%' || (min < 50 && max > 50)) return natural;
+  // Rates in one half of the scale keep its end in view.
+  return {
+    ...base,
+    ...(max <= 50 ? roundOutwards(Math.min(0, min), max) : roundOutwards(min, Math.max(100, max))),
+    fitted: true,
+  };
 }
 
 /** @param others the heights of whatever else the axis should cover */
@@ -228,12 +247,12 @@ export function computePlainAxis(
     : { low: least - 1, high: most + 1 };
 }
 
-/** Puts a tick at each value, if there are few and they are well separated. */
+/** Puts the ticks at the measured values, if they are few. Sizes may be more, because they are short. */
 export function placeTicksAt(values: readonly number[]): { ticks?: readonly number[] } {
   const ticks = [...new Set(values)].sort((a, b) => a - b);
-  const least = ((ticks.at(-1) ?? 0) - (ticks[0] ?? 0)) / 14;
-  const roomy = ticks.every((tick, i) => i === 0 || tick - (ticks[i - 1] as number) >= least);
-  return ticks.length <= 12 && roomy ? { ticks } : {};
+  const isShort = (tick: number): boolean => Number.isInteger(tick) || Number(tick.toPrecision(3)) === tick;
+  const most = ticks.every(Number.isInteger) ? 16 : 12;
+  return ticks.length <= most && ticks.every(isShort) ? { ticks } : {};
 }
 
 /** The position of a value as plotly's ranges and annotations take it: its exponent on a log axis. */
@@ -244,6 +263,8 @@ export const toPosition = ({ log }: ChartAxis, value: number): number =>
 export function computeRange(axis: ChartAxis): [number, number] {
   const [low, high] = [toPosition(axis, axis.low), toPosition(axis, axis.high)];
   if (axis.fixed) return [low, high];
+  // Bars stand on the axis, and have their values above them.
+  if (axis.hasBars) return [low < 0 ? low - 0.1 * (high - low) : 0, high + 0.1 * (high - low)];
   const padding = high > low ? (axis.log ? 0.05 : 0.03) * (high - low) : 1;
   return [low - (hasBreak(axis) ? 4 : 1) * padding, high + padding];
 }
@@ -294,12 +315,22 @@ export function chooseTicks(
     return { values, labels: texts, layout: { ...layout, ...(suffix && changes) } };
   };
   const [from, to] = computeRange(axis).sort((a, b) => a - b);
-  const fits = ({ values, labels }: Ticks): boolean => {
-    const room = direction === 'y' ? 1.35 * fontSize : measureWidest(labels, fontSize) + 0.5 * fontSize;
-    const pixels = values.map((value) => (toPosition(axis, value) / (to - from)) * length);
-    return pixels.every((pixel, i) => i === 0 || pixel - (pixels[i - 1] as number) >= room);
-  };
-  const preferred = axis.ticks ? [fixTicks(axis.ticks)] : [];
+  const measureRoom = (labels: readonly string[]): number =>
+    direction === 'y' ? 1.35 * fontSize : measureWidest(labels, fontSize) + 0.5 * fontSize;
+  const measureGap = (a: number, b: number): number =>
+    ((toPosition(axis, b) - toPosition(axis, a)) / (to - from)) * length;
+  const fits = ({ values, labels }: Ticks): boolean =>
+    values.every((value, i) => i === 0 || measureGap(values[i - 1] as number, value) >= measureRoom(labels));
+  // Of measured sizes that crowd each other, some are left out.
+  const room = measureRoom((axis.ticks ?? []).map((tick) => formatTick(tick) + suffix));
+  const kept: number[] = [];
+  for (const tick of axis.ticks ?? []) {
+    if (kept.length === 0 || measureGap(kept.at(-1) as number, tick) >= room) kept.push(tick);
+  }
+  const isUsable = kept.length === axis.ticks?.length || (kept.length >= 3 && direction === 'x');
+  const preferred = isUsable
+    ? [fixTicks(kept, kept.every((tick) => formatTick(tick).length <= 4) ? undefined : kept.map(formatTick))]
+    : [];
   const candidates = [
     ...preferred,
     ...(axis.log ? listLogTicks(axis, from, to) : listLinearTicks(from, to)),
@@ -309,6 +340,8 @@ export function chooseTicks(
   const first = hasBreak(axis) ? ticks.values.findIndex((value) => value >= axis.low) : 0;
   return first > 0 ? fixTicks(ticks.values.slice(first), ticks.labels.slice(first)) : ticks;
 }
+
+const formatTick = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 20 });
 
 function fixTicks(values: readonly number[], labels?: readonly string[]): Ticks {
   const layout = { tickmode: 'array', tickvals: values, ...(labels && { ticktext: labels }) };
@@ -327,7 +360,7 @@ function listLinearTicks(from: number, to: number): Ticks[] {
   return [9, 7, 5, 4, 3, 2]
     .map((nticks) => {
       const values = listMultiples(chooseStep((to - from) / nticks), from, to);
-      const labels = values.map((value) => value.toLocaleString('en', { maximumFractionDigits: 20 }));
+      const labels = values.map(formatTick);
       return { values, labels, layout: { nticks, exponentformat: 'none' } };
     })
     .filter(({ values }, i) => i === 0 || values.length > 1);

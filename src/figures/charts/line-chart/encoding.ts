@@ -5,6 +5,7 @@ import { escapeMarkup } from '../../core/format-text.js';
 import type { Style } from '../../core/options.js';
 import { HAIRLINE, LINE, MARKER, type SeriesStyle, seriesStyle } from '../../core/theme.js';
 import { createLegendTrace } from '../../core/traces.js';
+import { drawBarMarker } from './bars.js';
 import { type LineChart, listCrossings, type Series } from './series.js';
 
 /** The label that each series has for one parameter. */
@@ -13,7 +14,7 @@ export type Factor = readonly string[];
 interface LegendItem {
   readonly label: string;
   readonly style: SeriesStyle;
-  /** Plotly's mode and line width for the sample. */
+  /** Plotly's mode, or 'bar', and the line width for the sample. */
   readonly mode: string;
   readonly width: number;
 }
@@ -43,6 +44,16 @@ const REFERENCE_STYLE: SeriesStyle = {
   text: '#555555',
   dash: '8px,4px',
   symbol: 'circle',
+};
+
+const REFERENCE_DASHES = ['8px,4px', '2px,4px', '14px,4px,2px,4px', 'solid'];
+
+/** For a series without a name, beside others whose colours stand for names. */
+export const NEUTRAL_STYLE: SeriesStyle = {
+  colour: '#7a7a7a',
+  text: '#555555',
+  dash: 'solid',
+  symbol: 'hexagon',
 };
 
 export const countLevels = (factor: Factor): number => new Set(factor).size;
@@ -89,22 +100,34 @@ export function pairFactors(factors: readonly Factor[]): [Factor, Factor] | unde
 /**
  * @param inPanel the parameters that vary within a panel, if the chart is split. Lines in different panels then share
  *   their styles and their entries.
+ * @param given the styles, if the whole figure has chosen them
  */
-export function encodeSeries(chart: LineChart, { layout }: Style, inPanel?: readonly Factor[]): Encoding {
+export function encodeSeries(
+  chart: LineChart,
+  { layout }: Style,
+  inPanel?: readonly Factor[],
+  given?: readonly SeriesStyle[],
+): Encoding {
+  const createItem: CreateItem = (label, style, one) => createLegendItem(label, style, one, chart);
+  if (given) {
+    const items = chart.series.map((one, i) => createItem(one.label, given[i] as SeriesStyle, one));
+    return { styles: given, items };
+  }
   const colorway = (layout.colorway ?? []) as readonly string[];
   const recolour = (style: SeriesStyle, i: number): SeriesStyle => {
     const colour = colorway[i % colorway.length];
     return { ...style, ...(colour && { colour, text: colour }) };
   };
   const lines = chart.series.filter(({ isReference }) => !isReference);
-  const pair = pairFactors(inPanel ?? listFactors(lines));
+  const pair = chart.x.categories ? undefined : pairFactors(inPanel ?? listFactors(lines));
   const crossings = lines.map((_, i) => (inPanel ? '' : listCrossings(chart, i)));
   const encoding = pair
-    ? encodePair(lines, pair, crossings, recolour)
-    : encodeEach(lines, inPanel?.reduce(combine), recolour);
-  const references = chart.series
-    .slice(lines.length)
-    .map((one) => createItem(one.label, recolour(REFERENCE_STYLE, lines.length), one));
+    ? encodePair(lines, pair, crossings, recolour, createItem)
+    : encodeEach(lines, inPanel?.reduce(combine), recolour, createItem);
+  const references = chart.series.slice(lines.length).map((one, i) => {
+    const style = { ...REFERENCE_STYLE, dash: REFERENCE_DASHES[i % REFERENCE_DASHES.length] as string };
+    return createItem(one.label, recolour(style, lines.length), one);
+  });
   return {
     ...encoding,
     styles: [...encoding.styles, ...references.map(({ style }) => style)],
@@ -115,17 +138,27 @@ export function encodeSeries(chart: LineChart, { layout }: Style, inPanel?: read
 /** Applies the user's colour number `i`, if there is one. */
 type Recolour = (style: SeriesStyle, i: number) => SeriesStyle;
 
-function createItem(
+type CreateItem = (label: string, style: SeriesStyle, series: Series) => LegendItem;
+
+function createLegendItem(
   label: string,
   style: SeriesStyle,
-  { isReference, isDense, isScattered }: Series,
+  { isReference, isDense, isScattered, points, exact }: Series,
+  { x, y }: LineChart,
 ): LegendItem {
-  const mode = isReference || isDense ? 'lines' : isScattered ? 'markers' : 'lines+markers';
+  const isUnjoined = isScattered || x.categories !== undefined || points.length + exact.length === 1;
+  const mode =
+    isReference || isDense ? 'lines' : y.hasBars ? 'bar' : isUnjoined ? 'markers' : 'lines+markers';
   return { label, style, mode, width: isReference ? HAIRLINE : LINE };
 }
 
 /** Gives each line, or each value of `factor`, its own colour, dash and marker. */
-function encodeEach(lines: readonly Series[], factor: Factor | undefined, recolour: Recolour): Encoding {
+function encodeEach(
+  lines: readonly Series[],
+  factor: Factor | undefined,
+  recolour: Recolour,
+  createItem: CreateItem,
+): Encoding {
   const indices = lines.map((_, i) => (factor ? distinct(factor).indexOf(factor[i] as string) : i));
   const styles = indices.map((index) => recolour(seriesStyle(index, distinct(indices).length), index));
   const items = lines.map((one, i) => createItem(factor?.[i] ?? one.label, styles[i] as SeriesStyle, one));
@@ -138,6 +171,7 @@ function encodePair(
   pair: [Factor, Factor],
   crossings: readonly string[],
   recolour: Recolour,
+  createItem: CreateItem,
 ): Encoding {
   const [colours, patterns] = [distinct(pair[0]), distinct(pair[1])];
   const createStyle = (colour: number, pattern: number): SeriesStyle =>
@@ -167,13 +201,11 @@ function encodePair(
 
 /** Empty traces, whose legend entries show both the line and the marker. */
 export function drawLegendEntries({ items }: LegendEntries): PlotlyPart[] {
-  return items.map(({ label, style: { colour, dash, symbol }, mode, width }) =>
-    createLegendTrace({
-      mode,
-      name: escapeMarkup(label),
-      legendgroup: label,
-      line: { color: colour, dash, width },
-      marker: { symbol, size: MARKER, color: colour },
-    }),
-  );
+  return items.map(({ label, style, mode, width }) => {
+    const { colour, dash, symbol } = style;
+    const common = { name: escapeMarkup(label), legendgroup: label };
+    if (mode === 'bar') return { type: 'bar', x: [null], y: [null], ...common, marker: drawBarMarker(style) };
+    const line = { color: colour, dash, width };
+    return createLegendTrace({ mode, ...common, line, marker: { symbol, size: MARKER, color: colour } });
+  });
 }

@@ -3,30 +3,18 @@ import { distinct } from '../../../util/collections.js';
 import { createFigure, type Description } from '../../core/create-figure.js';
 import type { Figure } from '../../core/figure.js';
 import { escapeMarkup } from '../../core/format-text.js';
-import { applyLayout } from '../../core/layout-overrides.js';
-import { wrapTitle } from '../../core/margins.js';
 import type { Style } from '../../core/options.js';
 import type { Plot, Recipe } from '../../core/redraw.js';
-import { annotateAbove, wrapText } from '../../core/text-layout.js';
 import { type SeriesStyle, WIDTH } from '../../core/theme.js';
-import { choosePanelFontSize, drawPanels } from '../panels.js';
-import {
-  countLevels,
-  drawLegendEntries,
-  encodeSeries,
-  type Factor,
-  listFactors,
-  pairFactors,
-} from './encoding.js';
-import { drawLegend, planLegend } from './layout.js';
-import { drawLineChart, scaleTraces } from './line-chart.js';
+import { drawPanels } from '../panel-grid.js';
+import { countLevels, encodeSeries, type Factor, listFactors, pairFactors } from './encoding.js';
+import { drawLineChart } from './line-chart.js';
 import type { LineChart } from './series.js';
 
 const MAX_PANELS = 12;
 
 /** In pixels: the height of a panel, and what an axis title or a row of a legend adds. */
 const HEIGHTS = { ofTwo: 235, ofMore: 190, line: 26 };
-const PADDING = 6;
 
 interface Facets {
   /** The title of each line's panel. */
@@ -40,12 +28,14 @@ export function createLineChart(chart: LineChart, style: Style, description: Des
   const { guess: _guess, answer: _answer, ...plain } = chart;
   // A guess, the user's layout and labels on the lines all refer to one pair of axes.
   const isSingle = chart.answer !== undefined || style.showlegend === false || hasAttributes(style.layout);
-  const facets = isSingle ? undefined : chooseFacets(listFactors(chart.series));
+  const facets = isSingle
+    ? undefined
+    : chooseFacets(listFactors(chart.series), chart.x.categories !== undefined);
   const draw = (current: Style): Plot =>
     facets && !current.isPanel
       ? drawFacets(chart, facets, current)
       : drawLineChart(current.isPanel ? plain : chart, current);
-  return createFigure(description, { style, draw, resizable: true, hasFacets: facets !== undefined });
+  return createFigure(description, { style, draw, resizable: true, hasFacets: facets !== undefined, chart });
 }
 
 /** Options that were given through the layout leave empty objects behind. */
@@ -53,10 +43,10 @@ const hasAttributes = (part: unknown): boolean =>
   typeof part !== 'object' || part === null || Object.values(part).some(hasAttributes);
 
 /** Moves the parameters with the fewest values into panels, until the rest fits into one plot. */
-function chooseFacets(all: readonly Factor[]): Facets | undefined {
+function chooseFacets(all: readonly Factor[], hasBars: boolean): Facets | undefined {
   let factors = all;
   const outer: Factor[] = [];
-  while (factors.length > 1 && pairFactors(factors) === undefined) {
+  while (factors.length > 1 && (hasBars || pairFactors(factors) === undefined)) {
     const fewest = factors.reduce((a, b) => (countLevels(b) < countLevels(a) ? b : a));
     outer.push(fewest);
     factors = factors.filter((factor) => factor !== fewest);
@@ -93,38 +83,19 @@ function drawFacets(chart: LineChart, { titles, factors }: Facets, style: Style)
         title: escapeMarkup(name),
         width: width / columns,
         height:
-          (names.length === 2 ? HEIGHTS.ofTwo : HEIGHTS.ofMore) +
+          (names.length === 2 || chart.x.categories ? HEIGHTS.ofTwo : HEIGHTS.ofMore) +
           HEIGHTS.line * (legendRows + (i >= lastRow ? 1 : 0)),
         hideXTitle: i < names.length - columns,
         hideYTitle: i % columns > 0,
-        ...(hasOwnLegends && { showlegend: true }),
+        ...(hasOwnLegends ? { showlegend: true } : { shared: { styles, hasLegend: true } }),
       },
-      draw: (current) => drawLineChart(panel, current, hasOwnLegends ? undefined : styles),
+      draw: (current) => drawLineChart(panel, current),
       resizable: true,
     };
   });
 
   const entries = hasOwnLegends ? { items: [] } : encoding;
-  const fontSize = choosePanelFontSize(style, width / columns, Math.ceil(names.length / columns));
-  const room = width - 2 * PADDING;
-  const legend = planLegend(entries, style, fontSize, { plotWidth: room, rowWidth: room, axisHeight: 0 });
-  const keys = wrapText((chart.keys ?? []).map(escapeMarkup).join('<br>'), fontSize, room);
-  const header = legend.height + keys.height + 2 * PADDING;
-  const { data, layout } = drawPanels(recipes, columns, { ...style, width }, header);
-  const height = layout.height as number;
-  const top = wrapTitle(style, fontSize, width).height;
-  const frame = { height, plotHeight: height, axisHeight: 0, notesHeight: 0 };
-  const key = { ...annotateAbove(keys, -top - legend.height - 2 * PADDING), yanchor: 'top', xshift: PADDING };
-  return {
-    data: [...data, ...scaleTraces(drawLegendEntries(entries), fontSize)],
-    layout: applyLayout(layout, {
-      ...(!hasOwnLegends && {
-        showlegend: true,
-        legend: { ...drawLegend(legend, style, frame), y: 1 - top / height, yanchor: 'top' },
-      }),
-      annotations: keys.text === '' ? [] : [key],
-    }),
-  };
+  return drawPanels(recipes, columns, { ...style, width }, entries, chart.keys);
 }
 
 /** The chart with only these series, labelled by `factors`. The whole figure shows the keys, once. */

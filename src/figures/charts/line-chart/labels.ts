@@ -104,12 +104,14 @@ export function labelEnds(chart: LineChart, frame: Frame, styles: readonly Serie
  *
  * @param styles of the lines; empty to leave the lines unlabelled
  * @param allowsLeaders whether a line's label may stand apart from it. Its leader is easily taken for data, or for another line's.
+ * @param labelsCrossings whether to label the level's crossings, because no label of a line holds them
  */
 export function labelAlong(
   chart: LineChart,
   frame: Frame,
   styles: readonly SeriesStyle[],
   allowsLeaders = false,
+  labelsCrossings = isUnnamed(chart),
 ): PlotlyPart[] | null {
   const { series, marks = [], guess, level } = chart;
   const { toPixels, fromPixels, width, height } = createProjection(chart, frame);
@@ -119,10 +121,14 @@ export function labelAlong(
     toPixels({ x, y: high }),
   ];
   const spots: readonly Mark[] = [
-    // A single line has no label to hold its crossings.
-    ...(level && isUnnamed(chart)
-      ? level.crossings.map(({ x, label }) => ({ x, y: level.y, label: label + level.unit }))
+    ...(level && labelsCrossings
+      ? level.crossings.map(({ x, label }) => ({
+          x,
+          y: level.y,
+          label: label + (series.length > 1 ? '' : level.unit),
+        }))
       : []),
+    ...series.flatMap(({ points }) => points.flatMap(({ x, y, label }) => (label ? { x, y, label } : []))),
     ...marks,
     ...(guess === undefined ? [] : [{ ...guess, label: GUESS_LABEL }]),
   ];
@@ -137,7 +143,17 @@ export function labelAlong(
     right: width,
     bottom: height - 4,
     size: frame.fontSize,
-    lines: series.slice(styles.length).flatMap((one) => toSegments(trace(one))),
+    lines: series
+      .slice(styles.length)
+      .flatMap((one) =>
+        chart.x.categories
+          ? one.points.flatMap((point) =>
+              [-0.2, 0, 0.2].map((shift) =>
+                bar({ ...point, x: point.x + shift / series.length, low: chart.y.hasBars ? 0 : point.y }),
+              ),
+            )
+          : toSegments(trace(one)),
+      ),
     marks: [
       ...series.flatMap((one) =>
         one.isDense ? [] : [...one.points, ...one.recorded].slice(0, MAX_OBSTACLES).map(bar),

@@ -6,6 +6,7 @@ import type { Style } from '../../core/options.js';
 import { LINE_HEIGHT, measureWidest, type TextBlock, WIDEST_FONT, wrapText } from '../../core/text-layout.js';
 import { ANSWER_HEIGHT, FONT_SIZE, HEIGHT, INK, MARGIN, WIDTH } from '../../core/theme.js';
 import { chooseTicks, type Ticks } from './axes.js';
+import { planWordTicks } from './bars.js';
 import type { LegendEntries } from './encoding.js';
 import type { LineChart } from './series.js';
 
@@ -50,12 +51,16 @@ export function planFrame(
       sizeOf('xaxis.title.font'),
       plotWidth + 2 * Math.min(sides.l, sides.r),
     );
-    const axisHeight = scale(20) + Math.ceil(LINE_HEIGHT * sizeOf('xaxis.tickfont')) + xTitle.height;
+    const words =
+      chart.x.categories && planWordTicks(chart.x.categories, plotWidth, sizeOf('xaxis.tickfont'));
+    const axisHeight =
+      scale(20) + (words?.height ?? Math.ceil(LINE_HEIGHT * sizeOf('xaxis.tickfont'))) + xTitle.height;
     const room = { plotWidth, rowWidth: width - sides.l, axisHeight };
     const legend = planLegend(labelPosition === 'legend' ? entries : { items: [] }, style, fontSize, room);
     const header =
       title.height + (chart.answer === undefined ? 0 : ANSWER_HEIGHT) + legend.above + notes.height;
-    const height = style.height ?? HEIGHT + header + legend.below + legend.stretch;
+    const slant = words ? Math.max(0, words.height - 3 * fontSize) : 0;
+    const height = style.height ?? HEIGHT + header + legend.below + legend.stretch + slant;
     const margin = adjustMargin(style, {
       ...sides,
       t: scale(MARGIN.t) + header,
@@ -69,7 +74,7 @@ export function planFrame(
     );
     const x = {
       title: xTitle,
-      ticks: chooseTicks(chart.x, plotWidth, sizeOf('xaxis.tickfont'), 'x', style.xTitle),
+      ticks: words ?? chooseTicks(chart.x, plotWidth, sizeOf('xaxis.tickfont'), 'x', style.xTitle),
     };
     const y = {
       title: yTitle,

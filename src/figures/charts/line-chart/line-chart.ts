@@ -23,7 +23,9 @@ import {
 import { createTrace } from '../../core/traces.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, hasBreak } from './axes.js';
+import { dodgeSeries, drawBarSeries, labelBars, measureBar } from './bars.js';
 import { drawLegendEntries, type Encoding, encodeSeries } from './encoding.js';
+import { drawIntervals } from './intervals.js';
 import { areEndsApart, labelAlong, labelEnds, THIN_LINE } from './labels.js';
 import { drawLegend, type LabelPosition, type Plan, planFrame } from './layout.js';
 import {
@@ -43,19 +45,26 @@ const MAX_LABELS = 4;
  * Draws a chart with one pair of axes.
  *
  * @param given the result of `resolveAxes`
- * @param shared the styles of a panel whose lines the legend of the whole figure explains
  */
-export function drawLineChart(given: LineChart, style: Style, shared?: readonly SeriesStyle[]): Plot {
-  const hasLabels = shared === undefined && !isUnnamed(given);
-  const chart = hasLabels ? labelCrossings(given) : given;
-  const encoding = shared ? { styles: shared, items: [] } : encodeSeries(chart, style);
+export function drawLineChart(given: LineChart, style: Style): Plot {
+  const { shared } = style;
+  const hasLabels = !shared?.hasLegend && !isUnnamed(given);
+  const labelled = hasLabels ? labelCrossings(given) : given;
+  const chart = given.x.categories ? dodgeSeries(labelled) : labelled;
+  const encoding = encodeSeries(chart, style, undefined, shared?.styles);
   const { plan, labels, showlegend } = arrange(chart, style, encoding, hasLabels);
   const { width, height, margin, fontSize, notes, axisHeight } = plan;
   const plotHeight = measurePlotArea(plan).height;
   const surroundings = { height, plotHeight, axisHeight, notesHeight: notes.height };
+  const barWidth = measureBar(given);
+  const series = chart.series.flatMap((one, i) => {
+    const own = encoding.styles[i] as SeriesStyle;
+    if (!chart.y.hasBars) return drawSeries(one, own, i, !chart.x.categories);
+    return drawBarSeries(one, barWidth, own, shared?.words);
+  });
   return {
     data: scaleTraces(
-      [...drawTraces(chart, encoding.styles), ...(showlegend ? drawLegendEntries(encoding) : [])],
+      [...drawTraces(chart, encoding.styles, series), ...(showlegend ? drawLegendEntries(encoding) : [])],
       fontSize,
     ),
     layout: applyTheme({
@@ -71,6 +80,7 @@ export function drawLineChart(given: LineChart, style: Style, shared?: readonly 
       ...(hasBreak(chart.y) && { shapes: [drawAxisBreak(fontSize)] }),
       annotations: [
         ...labels,
+        ...(chart.y.hasBars ? labelBars(chart, barWidth, plan) : []),
         ...(notes.text === '' ? [] : [annotateAbove(notes, 2)]),
         ...(chart.answer === undefined ? [] : [drawAnswer(chart.answer, plan)]),
       ],
@@ -109,13 +119,17 @@ function arrange(
     const ends = labelPosition === 'ends' ? labelEnds(chart, plan, styles) : [];
     return {
       plan,
-      labels: [...ends, ...(labelAlong(chart, plan, []) ?? [])],
+      labels: [...ends, ...(labelAlong(chart, plan, [], false, style.shared?.labelsCrossings) ?? [])],
       showlegend: labelPosition === 'legend',
     };
   };
   // Labels that name two parameters, or stand in a cloud of points, are harder to read than a legend.
   const prefersLegend =
-    count > MAX_LABELS || encoding.columns !== undefined || series.some((one) => one.isScattered);
+    count > MAX_LABELS ||
+    encoding.columns !== undefined ||
+    series.some((one) => one.isScattered || one.points.some(({ label }) => label));
+  if (style.shared?.hasLegend) return use('none');
+  if (chart.x.categories) return use((style.showlegend ?? hasLabels) ? 'legend' : 'none');
   if (style.showlegend ?? ((hasLabels && prefersLegend) || 'legend' in style.layout)) return use('legend');
   if (!hasLabels) return use('none');
 
@@ -145,7 +159,7 @@ function drawAxis(name: 'x' | 'y', chart: LineChart, plan: Plan, style: Style): 
     gridwidth: HAIRLINE * stroke,
     ...(findTickOverride(style.layout, `${name}axis`)
       ? { automargin: true }
-      : { ...ticks.layout, tickangle: 0 }),
+      : { tickangle: 0, ...ticks.layout }),
   };
 }
 
@@ -181,12 +195,16 @@ const STAR_SIZE = 22;
 const RING_SIZE = MARKER + 5;
 const RECORDED_DOT_SIZE = 5;
 
-function drawTraces(chart: LineChart, styles: readonly SeriesStyle[]): PlotlyPart[] {
-  const { series, guess, marks = [] } = chart;
+function drawTraces(
+  chart: LineChart,
+  styles: readonly SeriesStyle[],
+  series: readonly PlotlyPart[],
+): PlotlyPart[] {
+  const { guess, marks = [] } = chart;
   return [
     ...(guess === undefined ? [] : [drawGuess(guess)]),
     ...drawLevel(chart, styles),
-    ...series.flatMap((one, i) => drawSeries(one, styles[i] as SeriesStyle, i)),
+    ...series,
     ...drawCrossings(chart, styles),
     ...(marks.length === 0 ? [] : [drawMarks(marks)]),
   ];
@@ -196,12 +214,16 @@ function drawTraces(chart: LineChart, styles: readonly SeriesStyle[]): PlotlyPar
 export function scaleTraces(traces: PlotlyPart[], fontSize: number): PlotlyPart[] {
   const scale = Math.min(1, Math.max(0.5, fontSize / FONT_SIZE));
   if (scale === 1) return traces;
-  return mapLeaves(traces, (value, key) =>
+  const scaled = mapLeaves(traces, (value, key) =>
     /^(size|width|thickness)$/.test(key) ? (value as number) * scale : value,
+  );
+  // The width of a bar is in the units of the axis.
+  return scaled.map((trace, i) =>
+    trace.offset === undefined ? trace : { ...trace, width: traces[i]?.width },
   );
 }
 
-function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPart[] {
+function drawSeries(series: Series, style: SeriesStyle, index: number, isJoined: boolean): PlotlyPart[] {
   const { label, exact, isDense, isScattered } = series;
   const points = series.points.filter(({ isBound }) => !isBound);
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
@@ -229,7 +251,7 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
   const markers = {
     // A white rim would erase the neighbours in a cloud of points.
     marker: isScattered ? { symbol, size: MARKER - 3, color: colour, opacity: 0.6 } : marker,
-    ...(exact.length === 0 && !isScattered && { mode: 'lines+markers', line }),
+    ...(exact.length === 0 && !isScattered && isJoined && { mode: 'lines+markers', line }),
   };
   // Beside an exact curve, the sampled values are a thin line of their own.
   const dense = {
@@ -244,9 +266,7 @@ function drawSeries(series: Series, style: SeriesStyle, index: number): PlotlyPa
     ...stretches.flatMap((some) =>
       drawPoints(some, {
         meta: sampled ? 'sampled' : 'computed',
-        ...(isDense && some.length > 1
-          ? dense
-          : { ...markers, ...(sampled && { error_y: drawErrorBars(some, colour) }) }),
+        ...(isDense && some.length > 1 ? dense : { ...markers, ...drawIntervals(some, colour) }),
       }),
     ),
     ...drawPoints(
@@ -294,19 +314,6 @@ function drawBand(points: readonly ChartPoint[], colour: string, common: PlotlyP
     fillcolor: colour,
     opacity: 0.25,
   });
-}
-
-function drawErrorBars(points: readonly ChartPoint[], colour: string): PlotlyPart {
-  return {
-    type: 'data',
-    symmetric: false,
-    array: points.map(({ y, high = y }) => high - y),
-    arrayminus: points.map(({ y, low = y }) => y - low),
-    color: colour,
-    thickness: HAIRLINE,
-    // No caps: they would be all that shows of an interval smaller than its marker.
-    width: 0,
-  };
 }
 
 /** The line of the level, with the interval of each crossing as a band along it. */

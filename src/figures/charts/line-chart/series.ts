@@ -1,14 +1,17 @@
-import type { Estimate } from '../../../stats/confidence-interval.js';
+import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
+import { distinct } from '../../../util/collections.js';
 import {
   formatNumeral,
   formatSetting,
   formatShare,
+  isShare,
   roundValue,
   toAxisUnits,
   toPercent,
 } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
+import type { Value } from '../row-formula.js';
 
 /** A sampled or computed value in axis units, with `low` and `high` if it has a confidence interval. */
 export interface ChartPoint {
@@ -16,6 +19,10 @@ export interface ChartPoint {
   readonly y: number;
   readonly low?: number;
   readonly high?: number;
+  /** The interval along x, if that is a result too. */
+  readonly across?: Pick<Estimate, 'low' | 'high'>;
+  /** What to write beside the point, if there is room. */
+  readonly label?: string;
   /** Whether `y` is the upper bound for a count of zero. */
   readonly isBound?: boolean;
   /** Why the point has an open marker, in the words of the key. */
@@ -27,6 +34,8 @@ export interface Series {
   readonly label: string;
   /** The parts of the label, one for each column in which the series differ. A part is '' where it does not apply. */
   readonly factors: readonly string[];
+  /** The labels of its protocol, or '', and of all its settings. In `panels`, another chart may have a line of that name. */
+  readonly settings?: readonly string[];
   readonly points: readonly ChartPoint[];
   /** The exact curve behind the points; empty if it is unknown. */
   readonly exact: readonly Point[];
@@ -35,7 +44,7 @@ export interface Series {
   /** The x values of the points that are left out. The line is broken there. */
   readonly gaps?: readonly number[];
   readonly isReference?: boolean;
-  /** Whether an x has several values, so that a line through the points would be false. */
+  /** Whether the points have no order, so that a line through them would be false. */
   readonly isScattered?: boolean;
   /** Whether the markers would cover the line. */
   readonly isDense?: boolean;
@@ -73,6 +82,10 @@ export interface ChartAxis {
   readonly high: number;
   /** Tick positions; by default plotly chooses them. */
   readonly ticks?: readonly number[];
+  /** The words at the positions 0, 1, 2, … */
+  readonly categories?: readonly string[];
+  /** Whether bars stand on zero, so that the axis must end there. */
+  readonly hasBars?: boolean;
   /** Follows a value in a sentence, and the labels of the ticks if the title does not name it. */
   readonly unit?: string;
   /** Whether it shows probabilities as fractions. */
@@ -119,6 +132,9 @@ export interface DataPoint extends Point {
   readonly interval: Interval | null;
   /** What the value was computed from, such as '3 of 40 trials'. */
   readonly basis?: string;
+  /** What the hover text calls its x, if that is no number of a parameter. */
+  readonly setting?: string;
+  readonly across?: ChartPoint['across'];
   readonly caveat?: string;
 }
 
@@ -137,10 +153,8 @@ export interface PlottedLine {
   /** Identifies the line in `crossings`. */
   readonly name: string;
   readonly label: string;
-  /** In ascending order of x. */
+  /** In the order in which they are joined. */
   readonly values: readonly DataPoint[];
-  /** Whether an x has several values that no curve connects. */
-  readonly isScattered: boolean;
   readonly exact: Exact | undefined;
 }
 
@@ -162,13 +176,14 @@ export function buildPoints(
   values: readonly DataPoint[],
   { scale, format }: Unit,
 ): ChartPoint[] {
-  return values.map(({ x, y, interval, basis, caveat }) => ({
+  return values.map(({ x, y, interval, basis, caveat, setting, across }) => ({
     x: toAxisUnits(parameter, x),
     y: scale(y),
     ...(interval && { low: scale(interval.low), high: scale(interval.high) }),
     ...(caveat && { caveat }),
+    ...(across && { across }),
     hover: [
-      `${label}, ${formatSetting(parameter, x)}`,
+      `${label}, ${setting ?? formatSetting(parameter, x)}`,
       basis === undefined ? format(y) : `${format(y)}: ${basis}`,
       ...(interval ? [formatInterval(interval, format)] : []),
     ].join('\n'),
@@ -207,6 +222,33 @@ export function spreadValues(from: number, to: number, count: number, log: boole
   );
 }
 
+/**
+ * Chooses where to evaluate a user's formula. If the measured values of x are whole numbers, a formula that rounds, such as
+ * the size of a majority, is evaluated only at them, because its steps in between would say nothing.
+ *
+ * @param between the places for a smooth curve
+ */
+export function placeFormula(
+  formula: (x: number) => number,
+  parameter: string,
+  measured: readonly number[],
+  between: readonly number[],
+): readonly number[] {
+  const sizes = distinct(measured).sort((a, b) => a - b);
+  if (isShare(parameter) || !sizes.every(Number.isInteger)) return between;
+  const scale = sizes.reduce((most, x) => Math.max(most, Math.abs(formula(x)) || 0), 0);
+  // Rounding makes a formula jump at a whole or a half number, or stand still between them.
+  const jumpsAt = (x: number): boolean => !(Math.abs(formula(x + 1e-9) - formula(x - 1e-9)) <= 1e-6 * scale);
+  const [first = 0, last = first] = [sizes[0], sizes.at(-1)];
+  const probes = distinct(between.flatMap((x) => [Math.round(x), Math.floor(x) + 0.5])).filter(
+    (x) => x > first && x < last,
+  );
+  const isStepped =
+    new Set(sizes.map((x) => formula(x))).size > 1 &&
+    probes.every((x) => formula(x + 0.1) === formula(x + 0.2));
+  return isStepped || probes.some(jumpsAt) ? sizes : between;
+}
+
 export const FAILURE_AXIS: ChartAxis = { title: 'Failure probability', low: 0, high: 1, isFraction: true };
 
 /** Exact probabilities are kept to twelve decimals, so a smaller complement would be mostly rounding error. */
@@ -226,6 +268,13 @@ export function complementEstimate(estimate: Estimate): Estimate {
     low: roundValue(1 - high),
     high: roundValue(1 - low),
   };
+}
+
+/** One minus a rate, or minus the mean of a user's rates. */
+export function complementValue(value: Value): Value {
+  if (typeof value === 'number') return 1 - value;
+  if (value === null || isEstimate(value)) return value && complementEstimate(value);
+  return { ...value, mean: 1 - value.mean, low: 1 - value.high, high: 1 - value.low };
 }
 
 export const nameFailure = (outcome: string): string =>

@@ -18,9 +18,15 @@ import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { HEIGHT, MARGIN, MARKER } from '../../core/theme.js';
 import { formatRange, formatSpan } from '../captions.js';
-import { getPath, type LineChart, type Series } from '../line-chart/series.js';
+import {
+  type ChartAxis,
+  type ChartPoint,
+  getPath,
+  type LineChart,
+  type Series,
+} from '../line-chart/series.js';
 import { hasInterval } from '../message-measure.js';
-import { countTrials, type Line, QUANTITY, SWEEP, type Table } from './table.js';
+import { countTrials, isParameter, type Line, QUANTITY, type Table } from './table.js';
 
 interface Description {
   readonly table: Table;
@@ -44,34 +50,40 @@ export function formatCaption(description: Description): string {
   // The subject has the sweeps and protocols.
   const parameters = distinct(lines.flatMap(({ key }) => Object.keys(key))).filter(
     (name) =>
-      ![SWEEP, QUANTITY].includes(name) &&
+      isParameter(name) &&
       !(name === 'protocol' && table.subject) &&
       new Set(lines.map(({ key }) => key[name])).size > 1,
   );
   const origin = describeOrigin(lines);
   const missing = table.entries.filter(({ value }) => value === null).length;
+  const x = nameAxis('x', description);
+  const groups = [
+    ...(table.categories ? [x] : []),
+    ...parameters.map((name) => (name === 'crashed' ? 'crashed nodes' : formatAxisName(name))),
+  ];
   return [
-    `${capitalize(shown)} against ${nameAxis('x', description)}`,
-    parameters.length > 0
-      ? `, by ${formatList(parameters.map((name) => (name === 'crashed' ? 'crashed nodes' : formatAxisName(name))))}`
-      : '',
-    table.subject ? `${parameters.length > 0 ? ',' : ''} for ${table.subject}.` : '.',
+    table.isCumulative ? `Cumulative distribution of ${x}` : capitalize(shown),
+    table.isCumulative || table.categories ? '' : ` against ${x}`,
+    groups.length > 0 ? `${table.categories ? '' : ','} by ${formatList(groups)}` : '',
+    table.subject ? `${groups.length > 0 ? ',' : ''} for ${table.subject}.` : '.',
     table.sampling,
-    origin !== null
-      ? ` Lines are ${origin}.`
-      : table.sampling && !chart.series.some((one) => one.isScattered)
-        ? ' Lines join the points.'
-        : '',
+    origin === null ? describeJoins(table) : ` Lines are ${origin}.`,
     describeIntervals(description),
     describeMeans(lines),
     missing > 0
-      ? ` Not shown: ${formatQuantity(missing, 'point')} without a value${empty.length > 0 ? `, including all of ${listLabels(empty)}` : ''}.`
+      ? ` Not shown: ${formatQuantity(missing, table.categories ? 'bar' : table.isCumulative ? 'line' : 'point')} without a value${empty.length > 0 ? `, including all of ${listLabels(empty)}` : ''}.`
       : '',
     describeReference(chart),
     table.remarks,
     table.omitted ?? '',
     ...(chart.notes ?? []).map((note) => ` ${note}.`),
   ].join('');
+}
+
+function describeJoins({ result, categories, isScattered, isCumulative, sampling }: Table): string {
+  if (result?.along !== undefined)
+    return ` Lines join the points in the order of ${formatAxisName(result.along)}.`;
+  return result || categories || isScattered || isCumulative || !sampling ? '' : ' Lines join the points.';
 }
 
 /** A label may have commas of its own. */
@@ -105,16 +117,34 @@ function describeOrigin(lines: readonly Line[]): string | null {
   );
 }
 
-function describeIntervals({ lines, chart }: Description): string {
-  const values = lines.flatMap(({ entries }) => entries.map(({ value }) => value));
-  const sampled = values.filter((value) => isEstimate(value) || isMeasured(value));
-  const first = sampled.find(hasInterval);
-  if (first === undefined) return sampled.length > 0 ? ' Points are means, without intervals.' : '';
+function describeIntervals({ table, lines, chart }: Description): string {
+  const entries = lines.flatMap((line) => line.entries);
+  const sampled = entries.flatMap(({ value, runs }) =>
+    isEstimate(value) || isMeasured(value) ? { value, runs } : [],
+  );
+  const bounded = sampled.filter(({ value }) => hasInterval(value));
+  const [first] = bounded;
+  const isAcross = chart.series.some(({ points }) => points.some(({ across }) => across));
+  if (first === undefined) {
+    if (isAcross) return ' Horizontal bars show confidence intervals.';
+    return sampled.length > 0 ? ` ${table.categories ? 'Bars' : 'Points'} are means, without intervals.` : '';
+  }
   const series = chart.series.filter(({ points }) => points.some(({ low }) => low !== undefined));
-  const shapes = formatList(distinct(series.map(({ isDense }) => (isDense ? 'bands' : 'bars')))) || 'bars';
-  const where = sampled.length < values.length ? ' on sampled values' : '';
-  const method = isEstimate(first) ? '(Wilson)' : 'of the mean';
-  return ` ${capitalize(shapes)}${where} show ${formatShare(first.confidence)} intervals ${method}${formatHiddenBarsNote(chart)}.`;
+  const shapes = table.categories
+    ? 'error bars'
+    : formatList(distinct(series.map(({ isDense }) => (isDense ? 'bands' : 'bars')))) || 'bars';
+  const where = isAcross
+    ? ' in both directions'
+    : sampled.length < entries.length
+      ? ' on sampled values'
+      : '';
+  const methods = distinct(
+    bounded.map(({ value, runs }) =>
+      isEstimate(value) ? '(Wilson)' : runs ? 'of the mean (Student’s t)' : 'of the mean',
+    ),
+  );
+  const hidden = chart.y.hasBars ? '' : formatHiddenBarsNote(chart);
+  return ` ${capitalize(shapes)}${where} show ${formatShare(first.value.confidence)} intervals ${methods.join(' or ')}${hidden}.`;
 }
 
 /** A run may have no value, such as the time of a decision that it never made. */
@@ -134,6 +164,7 @@ function describeMeans(lines: readonly Line[]): string {
 export function formatAltText(description: Description): string {
   const { table, lines, chart } = description;
   const { x, y, marks = [] } = chart;
+  if (table.categories || table.result || table.isCumulative) return describeValues(description);
   const span = Math.abs(y.high - y.low);
   const series = chart.series
     .filter(({ isReference, points }) => !isReference && points.length > 0)
@@ -168,6 +199,37 @@ export function formatAltText(description: Description): string {
     table.omitted ?? '',
     describeReference(chart),
   ].join('');
+}
+
+/** The most series, and points of each, whose values an alt text gives. */
+const MAX_DESCRIBED = 6;
+
+/** The alt text of a chart without a trend along x. It gives the heights of bars, and the ends of other series. */
+function describeValues(description: Description): string {
+  const { table, chart } = description;
+  const { categories, isCumulative } = table;
+  const format = ({ unit }: ChartAxis, value: number): string =>
+    unit ? formatShare(value / 100) : formatNumeral(value);
+  const describe = ({ points }: Series): string => {
+    const [first, last] = [points[0], points.at(-1)] as [ChartPoint, ChartPoint];
+    if (categories)
+      return formatList(
+        points.slice(0, MAX_DESCRIBED).map(({ x, y }) => `${categories[x]} ${format(chart.y, y)}`),
+      );
+    const place = ({ x, y }: Point): string => `${format(chart.y, y)} at ${format(chart.x, x)}`;
+    if (!isCumulative) return first === last ? place(first) : `from ${place(first)} to ${place(last)}`;
+    const half = points.find(({ y }) => y >= 50);
+    return `${half ? `reaches 50% at ${format(chart.x, half.x)}, and ` : ''}ends at ${format(chart.y, last.y)}`;
+  };
+  const series = chart.series.filter(({ points }) => points.length > 0).slice(0, MAX_DESCRIBED);
+  const [y, x] = [nameAxis('y', description), nameAxis('x', description)];
+  const kind = isCumulative
+    ? `Cumulative distribution of ${x}`
+    : categories
+      ? `${chart.y.hasBars ? 'Bar chart' : 'Dot plot'} of ${y} by ${x}`
+      : `Chart of ${y} against ${x}`;
+  const parts = series.map((one) => (series.length > 1 ? `${one.label}: ${describe(one)}` : describe(one)));
+  return `${kind}. ${capitalize(parts.join('; '))}.`;
 }
 
 /** A caption note if some error bars are hidden by their markers. */

@@ -3,99 +3,204 @@
 import { isComparison } from '../../../engines/compare/rows.js';
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Parameters } from '../../../model/system.js';
-import { distinct, groupBy } from '../../../util/collections.js';
+import { distinct } from '../../../util/collections.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
+import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { readNumber, type Value } from '../row-formula.js';
+import {
+  countValues,
+  hasType,
+  isCounter,
+  listPlainColumns,
+  measureVariation,
+  readSetting,
+  splitRows,
+  sum,
+} from './columns.js';
+import { findParametersOfRuns, numbersRuns } from './runs.js';
+import { ORIGIN } from './table.js';
 
 /** A column with more values than this is taken for a result or a running number, and not for a parameter. */
 const MAX_PARAMETER_VALUES = 24;
 
-/** Columns of a sample that are results. */
-const SAMPLE_RESULTS = ['violations', 'unfinished', 'warning', 'point'];
+export const OWN_DATA = 'own data';
 
-const read = (row: PointRow, column: string): number | string =>
-  typeof row[column] === 'number' ? row[column] : String(row[column] ?? '');
+interface Question {
+  /** The columns that locate a point on its line: x, both axes of a heat map, or none for a distribution. */
+  readonly axes: readonly string[];
+  /** The other columns and formulas that are plotted. */
+  readonly drawn: readonly unknown[];
+  /** The first quantity along y, in each row. */
+  readonly heights: readonly Value[];
+  /** The user's choice. Simulated rows are split by their other parameters too, because they are no runs. */
+  readonly by?: readonly string[] | undefined;
+}
 
-const identify = (row: PointRow, columns: readonly string[]): string =>
-  JSON.stringify(columns.map((column) => read(row, column)));
+/** Gives each row the values that name its line. The rows of a line that share a point are runs. */
+export function findKeys(rows: readonly PointRow[], question: Question): Parameters[] {
+  const { heights, by } = question;
+  const heightOf = new Map(rows.map((row, i) => [row, heights[i] ?? null]));
+  const simulated = rows.filter(isSimulated);
+  const own = rows.filter((row) => !isSimulated(row));
+  const isMixed = simulated.length > 0 && own.length > 0;
+  const columns = distinct([
+    ...(isMixed && hasType(rows, 'protocol', 'string') && !question.axes.includes('protocol')
+      ? ['protocol']
+      : []),
+    ...(by ?? []),
+    ...(simulated.length > 0 ? chooseColumns(simulated, question, heightOf) : []),
+    ...(own.length > 0 && by === undefined ? chooseColumns(own, question, heightOf) : []),
+  ]);
+  const protocols = new Set(simulated.map(({ protocol }) => protocol));
+  const needsOrigin =
+    isMixed && (protocols.has(undefined) || own.some(({ protocol }) => !protocol || protocols.has(protocol)));
+  return rows.map((row) => ({
+    ...Object.fromEntries(columns.map((column) => [column, readSetting(row, column)])),
+    ...(needsOrigin && { [ORIGIN]: isSimulated(row) ? 'simulated' : OWN_DATA }),
+  }));
+}
+
+function chooseColumns(
+  rows: readonly PointRow[],
+  { axes, drawn }: Question,
+  heightOf: ReadonlyMap<PointRow, Value>,
+): string[] {
+  const count = (columns: readonly string[]): number => countValues(rows, columns);
+  const arePoints = rows.some((row) => isSimulated(row) || typeof (heightOf.get(row) ?? 0) === 'object');
+  const plain = listPlainColumns(rows, [...axes, ...drawn]);
+  const candidates = plain.filter((column) => {
+    const values = count([column]);
+    const repeats = values <= rows.length / 1.5;
+    if (values > MAX_PARAMETER_VALUES) return !arePoints && repeats && isCounter(rows, column);
+    return repeats || hasType(rows, column, 'string') || count(axes) === 1;
+  });
+  const ranked = rankColumns(rows, candidates);
+  const chosen = dropRedundant(rows, axes, ranked);
+  const measured = rows.filter((row) => heightOf.get(row) !== null);
+  const readHeight = (row: PointRow): number => readNumber(heightOf.get(row) ?? Number.NaN);
+
+  if (!arePoints) {
+    const isGrid = count([...axes, ...chosen]) === rows.length && isFilled(rows, axes, chosen);
+    const runColumn = chosen.findLast(
+      (column) =>
+        count([column]) > MAX_PARAMETER_VALUES ||
+        numbersRuns(
+          column,
+          splitRows(measured, [...axes, ...chosen.filter((other) => other !== column)]),
+          readHeight,
+        ),
+    );
+    if (isGrid && runColumn !== undefined)
+      return candidates.filter((column) => chosen.includes(column) && column !== runColumn);
+    // Without an axis, a line needs several runs.
+    if (!isGrid || axes.length === 0) {
+      const few = candidates.filter((column) => count([column]) <= MAX_PARAMETER_VALUES);
+      return findParametersOfRuns(rows, axes, few);
+    }
+  }
+  warnOfRivals(rows, axes, chosen, ranked);
+  const [x] = axes;
+  const isNumeric = axes.length === 1 && x !== undefined && !hasType(rows, x, 'string');
+  const all = isNumeric
+    ? splitSaws(
+        measured.toSorted((a, b) => a[x] - b[x]),
+        chosen,
+        ranked,
+        readHeight,
+      )
+    : chosen;
+  return candidates.filter((column) => all.includes(column));
+}
+
+const listSampledParameters = ([first = {}]: readonly PointRow[]): string[] =>
+  Object.values(first).flatMap((value) => Object.keys(sampleOrigins.get(value)?.parameters ?? {}));
 
 /**
- * Gives each row the values that tell it from the other rows with its x. Of the columns that can, those with the fewest
- * values are chosen, because a parameter repeats and a result does not.
- *
- * @param drawn the columns and formulas along y
- * @param heights the first of them, in each row
+ * Sorts the likeliest parameter first. That has the fewest values, because a parameter repeats and a result does not. In a
+ * tie, it is a parameter of the sampled system, then one that is no boolean, then the first.
  */
-export function findKeys(
-  rows: readonly PointRow[],
-  x: string,
-  drawn: readonly unknown[],
-  heights: readonly Value[],
-): Parameters[] {
-  const count = (columns: readonly string[]): number =>
-    new Set(rows.map((row) => identify(row, columns))).size;
-  const has = (column: string, type: string): boolean => rows.some((row) => typeof row[column] === type);
-  const sampled = Object.values(rows[0] ?? {}).flatMap((value) =>
-    Object.keys(sampleOrigins.get(value)?.parameters ?? {}),
-  );
-  const candidates = distinct(rows.flatMap((row) => Object.keys(row)))
-    .filter((column) => ![x, ...drawn, ...SAMPLE_RESULTS].includes(column))
-    .filter((column) =>
-      rows.every((row) => row[column] === null || !/object|function/.test(typeof row[column])),
-    )
-    .map((column) => ({ column, values: count([column]) }))
-    .filter(({ values }) => values > 1 && values <= MAX_PARAMETER_VALUES)
-    .filter(({ column, values }) => values <= rows.length / 1.5 || has(column, 'string') || count([x]) === 1);
-  // Of two columns that do the same, a parameter of the sampled system stays, then one that is no boolean, then the first.
-  const rank = (column: string): number => (sampled.includes(column) ? 0 : has(column, 'boolean') ? 2 : 1);
-  const ranked = candidates.toSorted((a, b) => a.values - b.values || rank(a.column) - rank(b.column));
+function rankColumns(rows: readonly PointRow[], columns: readonly string[]): string[] {
+  const sampled = listSampledParameters(rows);
+  return columns
+    .map((column) => ({
+      column,
+      values: countValues(rows, [column]),
+      rank: sampled.includes(column) ? 0 : hasType(rows, column, 'boolean') ? 2 : 1,
+    }))
+    .sort((a, b) => a.values - b.values || a.rank - b.rank)
+    .map(({ column }) => column);
+}
 
-  let chosen = candidates.map(({ column }) => column);
-  const separated = count([x, ...chosen]);
-  for (const { column } of ranked.toReversed()) {
+/** Keeps the likeliest columns that tell as many rows apart as all of them do. */
+function dropRedundant(
+  rows: readonly PointRow[],
+  axes: readonly string[],
+  ranked: readonly string[],
+): string[] {
+  const separated = countValues(rows, [...axes, ...ranked]);
+  let chosen = [...ranked];
+  for (const column of ranked.toReversed()) {
     const others = chosen.filter((other) => other !== column);
     const isRequired = column === 'protocol' && isComparison(rows);
-    if (!isRequired && count([x, ...others]) === separated) chosen = others;
+    if (!isRequired && countValues(rows, [...axes, ...others]) === separated) chosen = others;
   }
+  return chosen;
+}
+
+/** Whether most lines have most points. Measured columns can tell runs apart too, but only by chance. */
+function isFilled(rows: readonly PointRow[], axes: readonly string[], chosen: readonly string[]): boolean {
+  const words = chosen.filter((column) => hasType(rows, column, 'string'));
+  const sizes = splitRows(rows, words).map((some) => countValues(some, axes) * countValues(some, chosen));
+  return 2 * rows.length > sum(sizes);
+}
+
+function warnOfRivals(
+  rows: readonly PointRow[],
+  axes: readonly string[],
+  chosen: readonly string[],
+  ranked: readonly string[],
+): void {
+  const count = (columns: readonly string[]): number => countValues(rows, columns);
+  const sampled = listSampledParameters(rows);
   for (const column of chosen.filter((one) => !sampled.includes(one))) {
-    const rival = ranked.find(({ column: other }) => {
+    const rival = ranked.find((other) => {
       const swapped = chosen.map((one) => (one === column ? other : one));
       return (
-        count([x, ...swapped]) === separated &&
+        count([...axes, ...swapped]) === count([...axes, ...chosen]) &&
         count(swapped) === count(chosen) &&
         count([...chosen, other]) > count(chosen)
       );
     });
     if (rival === undefined) continue;
     printWarning(
-      `The rows are split into lines by '${column}', but '${rival.column}' would give other lines. Remove the column that is not a parameter from the rows.`,
+      `The rows are split into lines by '${column}', but '${rival}' would give other lines. Name the parameters with the option \`by\`.`,
     );
   }
+}
 
-  // Two variants may have been run at different sizes, so that no x repeats. One line through both would be a saw.
-  const points = rows
-    .flatMap((row, i) => {
-      const height = heights[i] ?? null;
-      return height === null ? [] : { row, y: readNumber(height) };
-    })
-    .sort((a, b) => a.row[x] - b.row[x]);
-  const split = (columns: readonly string[]) => [
-    ...groupBy(points, ({ row }) => identify(row, columns)).values(),
-  ];
-  const measureLength = (columns: readonly string[]): number =>
-    split(columns)
-      .flatMap((line) => line.map(({ y }, i) => Math.abs(y - (line[i - 1]?.y ?? y))))
-      .reduce((a, b) => a + b, 0);
-  for (const { column } of ranked) {
-    const more = [...chosen, column];
-    const changes = split(chosen).flatMap((line) =>
-      line.filter(({ row }, i) => i > 0 && read(row, column) !== read(line[i - 1]?.row ?? row, column)),
+/**
+ * Two variants may have been run at different sizes, so that no x repeats. One line through both would be a saw.
+ *
+ * @param rows in ascending order of x
+ */
+function splitSaws(
+  rows: readonly PointRow[],
+  columns: readonly string[],
+  ranked: readonly string[],
+  readHeight: (row: PointRow) => number,
+): readonly string[] {
+  const measure = (lines: readonly PointRow[][]): number =>
+    sum(lines.map((line) => measureVariation(line.map(readHeight))));
+  let chosen = columns;
+  for (const column of ranked) {
+    const [before, after] = [splitRows(rows, chosen), splitRows(rows, [...chosen, column])];
+    const changes = before.flatMap((line) =>
+      line.filter((row, i) => readSetting(row, column) !== readSetting(line[i - 1] ?? row, column)),
     );
-    const alternates = changes.length > split(more).length - split(chosen).length;
-    const isSaw = alternates && measureLength(more) < 0.6 * measureLength(chosen);
-    if (isSaw && split(more).every((line) => line.length > 1)) chosen = more;
+    const alternates = changes.length > after.length - before.length;
+    const isSaw = alternates && measure(after) < 0.6 * measure(before);
+    if (isSaw && after.every((line) => line.length > 1)) chosen = [...chosen, column];
   }
-  const columns = candidates.map(({ column }) => column).filter((column) => chosen.includes(column));
-  return rows.map((row) => Object.fromEntries(columns.map((column) => [column, read(row, column)])));
+  return chosen;
 }

@@ -1,100 +1,195 @@
 /* Converts a user's rows to the table of a line chart. */
-import { isComparison, listRowDetails } from '../../../engines/compare/rows.js';
+
 import { findHiddenFailures, markRow, removeNotice } from '../../../engines/results/unproven-results.js';
+import type { Parameters } from '../../../model/system.js';
+
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { formatValue } from '../../../util/argument-checks.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
-import {
-  capitalize,
-  formatAxisTitle,
-  formatRateTitle,
-  isShare,
-  slugify,
-  stripTitle,
-} from '../../core/format-text.js';
-import { describeRowSources } from '../../core/provenance.js';
-import { formatCutoffNote, formatSpan, nameSystem } from '../captions.js';
-import { describeMethod } from '../comparison/describe-method.js';
+import { capitalize, formatRateTitle, isShare, slugify, toPercent } from '../../core/format-text.js';
+import { listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
 import type { PointRow } from '../heat-map/cells.js';
-import { complementEstimate, nameFailure } from '../line-chart/series.js';
+import { complementValue, nameFailure } from '../line-chart/series.js';
 import {
   type Drawn,
   isKnownRate,
   nameQuantity,
   readNumber,
   readQuantity,
-  rejectValue,
   type Value,
 } from '../row-formula.js';
+import { identify, isMonotonic, listSteps, readSetting } from './columns.js';
+import { describeRows } from './describe-rows.js';
 import { findKeys } from './find-keys.js';
-import { type Entry, QUANTITY, type Table } from './table.js';
+import { averageRuns } from './runs.js';
+import { type Entry, isParameter, QUANTITY, type Table } from './table.js';
+import { classifyX, type RowSelection } from './x-column.js';
 
-/** The options of `curve` that choose what to take from the rows. */
-interface Selection {
-  readonly x: string;
-  readonly drawn: readonly Drawn<PointRow>[];
-  readonly failure: boolean;
+/** The rows that one marker or bar stands for. */
+interface Point {
+  readonly key: Parameters;
+  readonly indices: readonly number[];
+  /** The first of them. */
+  readonly row: PointRow;
 }
 
 /** @throws ArgumentError if a row is not an object, or has the wrong kind of value in a column that is plotted */
-export function tabulateRows(rows: readonly PointRow[], { x, drawn, failure }: Selection): Table {
-  checkRows(rows, x);
-  const labels = labelQuantities(drawn);
-  const values = drawn.map((y) => readQuantity(rows, y));
-  const keys = findKeys(rows, x, drawn, values[0] ?? []);
-  const isRate = drawn.every((y, i) => isKnownRate(rows, y, values[i] ?? []));
-  const sources = describeRowSources(rows);
-  const tabulated = rows.map((row) => tabulateRow(row, []));
-  const plotted = values.map((own) => (failure ? own.map(complementValue) : own));
-  // The quantities that the rows do not already have as a column of that name.
-  const derived = labels
-    .map((label, i) => [failure ? nameFailure(label) : label, plotted[i] ?? []] as const)
-    .filter(([label, own]) =>
-      own.some((value, i) => value !== null && tabulated[i]?.[label] !== readNumber(value)),
-    );
-  return {
-    x,
-    entries: labels.flatMap((label, quantity) =>
-      rows.map(
-        (row, i): Entry => ({
-          key: { ...keys[i], [QUANTITY]: label },
-          x: row[x],
-          value: values[quantity]?.[i] ?? null,
-          source: row,
-        }),
-      ),
-    ),
-    isRate,
-    xTitle: formatAxisTitle(x, sources.length > 0),
-    yTitle: formatTitle(drawn, labels, isRate, values.flat()),
-    subject: formatList(distinct(sources.map(({ system }) => nameSystem(system))).filter(Boolean)),
-    sampling:
-      drawn.some((y) => typeof y === 'function') ||
-      values.flat().some((value) => value !== null && typeof value === 'object')
-        ? describeSampling(rows, sources)
-        : '',
-    remarks:
-      formatCutoffNote(rows) +
-      (isComparison(rows) || listRowDetails(rows).length > 0 ? ` ${describeMethod(rows, drawn)}` : ''),
-    name: slugify(`${drawn.map((y) => (typeof y === 'string' ? y : 'formula')).join(' ')} by ${x}`),
-    rows: rows.map((row, i) =>
-      markRow(
-        tabulateRow(
-          row,
-          derived.map(([label, own]) => [label, own[i] ?? null]),
-        ),
-        findHiddenFailures(
-          row,
-          values.map((own) => own[i]),
-        ),
-      ),
-    ),
-    sources,
+export function tabulateRows(
+  rows: readonly PointRow[],
+  selection: RowSelection & { readonly failure: boolean },
+): Table {
+  const { x, drawn, by, failure } = selection;
+  checkRows('curve()', rows, by);
+  const column = classifyX(rows, selection);
+  const isResult = column.kind === 'result';
+  const axes = isResult ? [column.along ?? []].flat() : [column.name];
+  const quantities = isResult ? [...drawn, x] : drawn;
+  const given = quantities.map((quantity) => readQuantity(rows, quantity));
+  const heights = given[0] ?? [];
+  const keys = findKeys(rows, { axes, drawn: quantities, heights, by });
+  const areRuns = column.kind !== 'cloud' && axes.length > 0 && !isStaircase(rows, x, heights);
+  const groups = groupBy(rows.keys(), (i) =>
+    areRuns ? JSON.stringify(keys[i]) + identify(rows[i] as PointRow, axes) : i,
+  );
+  const points = Array.from(groups.values(), (indices): Point => {
+    const [first = 0] = indices;
+    return { key: keys[first] as Parameters, indices, row: rows[first] as PointRow };
+  });
+  const means = given.map((own) =>
+    averageRuns(points.map(({ indices }) => indices.map((i) => own[i] ?? null))),
+  );
+  const areRates = quantities.map(
+    (quantity, i) => means[i]?.some(isEstimate) === true || isKnownRate(rows, quantity, given[i] ?? []),
+  );
+  const values = means.slice(0, drawn.length);
+  const isRate = areRates.slice(0, drawn.length).every(Boolean);
+  const result = isResult ? { along: column.along, isRate: areRates.at(-1) as boolean } : undefined;
+  const results = isResult ? (means.at(-1) as Value[]) : [];
+  const categories =
+    column.kind === 'word' ? distinct(rows.map((row) => String(row[column.name]))) : undefined;
+
+  const locate = ({ row }: Point, i: number): Pick<Entry, 'x' | 'result'> => {
+    if (result) return locateResult(results[i] ?? null, result, row);
+    return { x: categories?.indexOf(String(row[x as string])) ?? row[x as string] };
   };
+  const labels = labelQuantities(drawn);
+  const entries = labels.flatMap((label, quantity) =>
+    points.map((point, i): Entry => {
+      const { length } = point.indices;
+      return {
+        key: { ...point.key, [QUANTITY]: label },
+        ...locate(point, i),
+        value: results[i] === null ? null : (values[quantity]?.[i] ?? null),
+        ...(length > 1 ? { runs: length, source: { trials: length } } : { source: point.row }),
+      };
+    }),
+  );
+  const systems = listSystems(rows);
+  const plotted = labels.map(
+    (label, i) =>
+      [
+        failure ? nameFailure(label) : nameColumn(drawn[i], label),
+        (values[i] ?? []).map((value) => (failure ? complementValue(value) : value)),
+      ] as const,
+  );
+  return {
+    x: typeof x === 'string' && !result ? x : nameQuantity(x),
+    ...(categories && { categories }),
+    ...(result && { result }),
+    isScattered:
+      column.kind === 'cloud' ||
+      (axes.length === 0 && new Set(keys.map((key) => JSON.stringify(key))).size < rows.length),
+    entries,
+    isRate,
+    xTitle: result
+      ? formatTitle([x], [nameQuantity(x)], result.isRate, results, systems)
+      : titleParameter(x as string, systems, categories !== undefined),
+    yTitle: formatTitle(drawn, labels, isRate, values.flat(), systems),
+    ...describeRows(rows, keys, quantities, {
+      isSampled:
+        quantities.some((y) => typeof y === 'function') ||
+        given.flat().some((value) => typeof (value ?? 0) === 'object'),
+      runs: points.map(({ indices }) => indices.length).filter((count) => count > 1),
+      unit: categories ? 'bar' : 'point',
+    }),
+    name: slugify(`${drawn.map((y) => nameColumn(y, 'formula')).join(' ')} by ${nameColumn(x, 'formula')}`),
+    rows: tabulatePoints(
+      points,
+      axes,
+      [...plotted, ...(result ? [[nameColumn(x, nameQuantity(x)), results] as const] : [])],
+      values,
+    ),
+  };
+}
+
+const nameColumn = (quantity: unknown, ifFormula: string): string =>
+  typeof quantity === 'string' ? quantity : ifFormula;
+
+/** Whether the rows are a cumulative distribution that the user has computed, whose ties are vertical steps and no runs. */
+function isStaircase(rows: readonly PointRow[], x: Drawn<PointRow>, heights: readonly Value[]): boolean {
+  if (typeof x !== 'string' || !heights.every((height) => typeof height === 'number')) return false;
+  const steps = listSteps(heights)
+    .map(Math.abs)
+    .filter((step) => step > 0);
+  const isShares = heights.every((height) => height >= 0 && height <= 1) && heights.includes(1);
+  const isEven = steps.length > 2 && steps.every((step) => Math.abs(step - 1 / rows.length) < 1e-9);
+  return isShares && isEven && isMonotonic(heights) && isMonotonic(rows.map((row) => row[x]));
+}
+
+function locateResult(
+  value: Value,
+  { along, isRate }: NonNullable<Table['result']>,
+  row: PointRow,
+): Pick<Entry, 'x' | 'result'> {
+  const scale = isRate ? toPercent : Number;
+  const x = scale(readNumber(value ?? Number.NaN));
+  const hasEnds = typeof value === 'object' && value !== null && Number.isFinite(value.low);
+  const [low, high] = hasEnds ? [scale(value.low), scale(value.high)] : [x, x];
+  return { x, result: { low, high, along: along === undefined ? 0 : row[along] } };
+}
+
+/**
+ * Gives each point its row with all columns, or else the parameters of its runs.
+ *
+ * @param plotted the label of each quantity, and its value at each point
+ */
+function tabulatePoints(
+  points: readonly Point[],
+  axes: readonly string[],
+  plotted: readonly (readonly [string, readonly Value[]])[],
+  values: readonly (readonly Value[])[],
+): Row[] {
+  const hasRuns = points.some(({ indices }) => indices.length > 1);
+  const rows = points.map(({ key, indices, row }): PointRow => {
+    if (!hasRuns) return row;
+    const settings = Object.entries(key).map(([name, value]) => [isParameter(name) ? name : 'origin', value]);
+    const trials = indices.length > 1 ? undefined : Object.values(row).find(isEstimate)?.trials;
+    return {
+      ...Object.fromEntries([...settings, ...axes.map((axis) => [axis, readSetting(row, axis)])]),
+      runs: trials ?? indices.length,
+    };
+  });
+  const tabulated = rows.map((row) => tabulateRow(row, []));
+  // The quantities that the rows do not already have as a column of that name.
+  const derived = plotted.filter(([label, own]) =>
+    own.some((value, i) => value !== null && tabulated[i]?.[label] !== readNumber(value)),
+  );
+  return rows.map((row, i) =>
+    markRow(
+      tabulateRow(
+        row,
+        derived.map(([label, own]) => [label, own[i] ?? null]),
+      ),
+      findHiddenFailures(
+        row,
+        values.map((own) => own[i]),
+      ),
+    ),
+  );
 }
 
 /** Numbers the quantities that would have the same label, such as two long formulas. */
@@ -107,54 +202,42 @@ function labelQuantities(drawn: readonly Drawn<PointRow>[]): string[] {
   );
 }
 
-const complementValue = (value: Value): Value =>
-  value === null ? null : isEstimate(value) ? complementEstimate(value) : 1 - readNumber(value);
-
 function formatTitle(
   [first]: readonly Drawn<PointRow>[],
   labels: readonly string[],
   isRate: boolean,
   values: readonly Value[],
+  systems: readonly string[],
 ): string {
-  const areEstimates = values.every((value) => value === null || isEstimate(value));
+  const areEstimates = values.some(isEstimate);
   if (labels.length > 1) return isRate ? (areEstimates ? formatRateTitle(labels) : 'Rate (%)') : 'Value';
-  if (typeof first === 'string' && isRate && areEstimates) return formatRateTitle(labels);
-  if (typeof first === 'string' && !isRate && !isShare(first)) {
-    const title = formatAxisTitle(first, values.some(isMeasured));
-    return values.some(isMeasured) && !/^mean/i.test(title) ? `Mean ${stripTitle(title)}` : title;
-  }
+  if (typeof first === 'string' && isRate && areEstimates) return titleRate([first], systems);
+  if (typeof first === 'string' && !isRate && !isShare(first))
+    return values.some(isMeasured) ? titleMean(first, systems) : titleParameter(first, []);
   const name = (labels[0] as string).replace(/\.(mean|rate)\b/g, '').replace(/\.(p95|median)\b/g, ' $1');
-  return `${capitalize(name)}${isRate ? ' (%)' : ''}`;
+  const isTime = systems.length > 0 && /^time( p95| median)?$/.test(name);
+  return `${capitalize(name)}${isRate ? ' (%)' : isTime ? ' (ms)' : ''}`;
 }
 
-function describeSampling(rows: readonly PointRow[], sources: Table['sources']): string {
-  const list = (name: 'trials' | 'seed'): unknown[] =>
-    distinct([...rows, ...sources].flatMap((one) => one[name] ?? []));
-  const trials = list('trials').filter((count) => typeof count === 'number');
-  if (trials.length === 0) return '';
-  const seeds = list('seed').map(String);
-  return ` ${formatSpan(trials, 'trial')} per point${seeds.length > 0 ? `, seed ${formatList(seeds)}` : ''}.`;
-}
-
-function checkRows(rows: readonly PointRow[], x: string): void {
+/** @throws ArgumentError unless these are objects, of which some have each column of `by` */
+export function checkRows(caller: string, rows: readonly PointRow[], by: readonly string[] = []): void {
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(
-      `curve() needs an array with at least one row, but was given ${formatValue(rows)}.`,
+      `${caller} needs an array with at least one row, but was given ${formatValue(rows)}.`,
     );
   }
-  for (const [i, row] of rows.entries()) {
-    if (typeof row !== 'object' || row === null) {
-      throw new ArgumentError(
-        `Row ${i} passed to curve() must be an object such as { nodes: 3 }, but is ${formatValue(row)}.`,
-      );
-    }
-    if (typeof row[x] === 'string') {
-      throw new ArgumentError(
-        `The x axis of curve() needs numbers, but '${x}' is ${formatValue(row[x])} in row ${i}. Put a numeric column on it, and '${x}' names the lines. For words on an axis, use heatMap or table.`,
-      );
-    }
-    if (!Number.isFinite(row[x])) rejectValue(row, i, x, row[x]);
+  const i = rows.findIndex((row) => typeof row !== 'object' || row === null);
+  if (i >= 0) {
+    throw new ArgumentError(
+      `Row ${i} passed to ${caller} must be an object such as { nodes: 3 }, but is ${formatValue(rows[i])}.`,
+    );
   }
+  const unknown = by.find((column) => rows.every((row) => /undefined|object/.test(typeof row[column])));
+  if (unknown === undefined) return;
+  const plain = Object.keys(rows[0]).filter((column) => typeof rows[0][column] !== 'object');
+  throw new ArgumentError(
+    `\`by\` of ${caller} must name columns of words or numbers, but has '${unknown}'. The rows have ${formatList(plain)}.`,
+  );
 }
 
 /** Flattens a row's plain values, estimates and measures into CSV columns. */
@@ -181,7 +264,9 @@ function tabulateRow(row: object, derived: readonly (readonly [string, Value])[]
   for (const [label, value] of derived) {
     add({
       [label]: value === null ? null : readNumber(value),
-      ...(isEstimate(value) && { [`${label} low`]: value.low, [`${label} high`]: value.high }),
+      ...(typeof value === 'object' &&
+        value !== null &&
+        Number.isFinite(value.low) && { [`${label} low`]: value.low, [`${label} high`]: value.high }),
     });
   }
   for (const [name, value] of Object.entries(row))

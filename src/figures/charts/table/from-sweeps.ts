@@ -15,17 +15,11 @@ import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { checkSweep } from '../../core/check-arguments.js';
 import type { Row } from '../../core/figure-types.js';
-import {
-  formatAxisName,
-  formatAxisTitle,
-  formatLineLabel,
-  formatRateTitle,
-  isShare,
-  slugify,
-} from '../../core/format-text.js';
+import { formatLineLabel, isShare, slugify } from '../../core/format-text.js';
 import { describeSweepSource } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
-import { describeSystem, formatCutoffNote, formatTrials, formatWarning } from '../captions.js';
+import { listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
+import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
@@ -112,7 +106,7 @@ export function checkVaries(datasets: readonly Dataset[], x: string): void {
     }
     if (!sweep.points.every(({ parameters }) => typeof parameters[x] === 'number'))
       throw new ArgumentError(
-        `\`x\` must be a numeric parameter, but '${x}' has values that are not numbers.`,
+        `\`x\` must be a numeric parameter, but '${x}' has words. For bars, write curve(rows, { x: '${x}', y: 'success' }).`,
       );
   }
 }
@@ -169,7 +163,7 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
   return {
     ...described,
     isRate: true,
-    yTitle: formatRateTitle(outcomes),
+    yTitle: titleRate(outcomes, listSweptSystems(datasets)),
     name: slugify(`${nameSystems(datasets)} ${failure ? 'failure' : ''} ${x}`),
     remarks:
       described.remarks +
@@ -293,11 +287,10 @@ export function tabulateMeasure(given: readonly Dataset[], x: string, measure: s
     });
   });
   const described = describeSweeps(datasets, x, entries);
-  const isTime = measure === 'time' && datasets.every(({ sweep }) => 'method' in sweep);
   return {
     ...described,
     isRate: false,
-    yTitle: `Mean ${formatAxisName(measure)}${isTime ? ' (ms)' : ''}`,
+    yTitle: titleMean(measure, listSweptSystems(datasets)),
     name: slugify(`${nameSystems(datasets)} ${measure} ${x}`),
     remarks: datasets.map(({ note }) => note).join('') + described.remarks,
     rows: datasets.flatMap((dataset) =>
@@ -314,19 +307,24 @@ function describeSweeps(
   datasets: readonly Dataset[],
   x: string,
   entries: readonly Entry[],
-): Pick<Table, 'x' | 'xTitle' | 'entries' | 'subject' | 'sampling' | 'remarks'> {
+): Pick<Table, 'x' | 'xTitle' | 'entries' | 'fixed' | 'subject' | 'sampling' | 'remarks'> {
   const subjects = datasets.map(({ sweep, label }) => {
     const system = describeSystem(sweep);
     return system.includes(label) ? system : system ? `${label} (${system})` : label;
   });
+  const [first] = datasets;
   const samplings = groupBy(datasets, ({ sweep }) => `${formatTrials(sweep)} per point, seed ${sweep.seed}`);
   const samples = distinct(
     entries.flatMap(({ value, source, isRecorded }) => (value === null || isRecorded ? [] : source)),
   );
   return {
     x,
-    xTitle: formatAxisTitle(x),
+    xTitle: titleParameter(x, listSweptSystems(datasets)),
     entries,
+    fixed:
+      first === undefined || datasets.length > 1
+        ? {}
+        : { [SWEEP]: first.label || first.sweep.name, ...listFixed(first.sweep) },
     subject: formatList(subjects),
     sampling: Array.from(samplings, ([text, group]) =>
       samplings.size === 1 ? ` ${text}.` : ` ${formatList(group.map(({ label }) => label))}: ${text}.`,
@@ -334,6 +332,11 @@ function describeSweeps(
     remarks: formatCutoffNote(samples) + distinct(datasets.map(({ sweep }) => formatWarning(sweep))).join(''),
   };
 }
+
+const listSweptSystems = (datasets: readonly Dataset[]): string[] =>
+  datasets.flatMap(({ sweep }) =>
+    'method' in sweep ? listSystems(sweep.points.map(({ sample }) => sample)) : sweep.name,
+  );
 
 /** Adds a column that names the sweep. */
 function labelRows({ label }: Dataset, rows: readonly Row[]): readonly Row[] {

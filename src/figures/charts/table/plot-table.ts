@@ -5,27 +5,21 @@ import { isMeasured } from '../../../stats/histogram.js';
 import { suggestFraction } from '../../../util/argument-checks.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
-import { printWarning } from '../../../util/warn-in-cell.js';
 import type { Figure } from '../../core/figure.js';
-import {
-  formatAxisName,
-  formatNumeral,
-  formatQuantity,
-  isShare,
-  toAxisUnits,
-} from '../../core/format-text.js';
+import { formatNumeral, formatQuantity, isShare, toAxisUnits } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
-import { evaluateLevel } from '../level.js';
+import { drawPlainLevel, evaluateLevel } from '../level.js';
 import { computePlainAxis, findExtent, placeTicksAt, resolveAxes } from '../line-chart/axes.js';
 import { createLineChart } from '../line-chart/facets.js';
 import {
   buildPoints,
   type ChartAxis,
-  complementEstimate,
+  type ChartPoint,
   complementExact,
+  complementValue,
   type DataPoint,
   FAILURE_AXIS,
   type Mark,
@@ -35,6 +29,7 @@ import {
   PLAIN_UNIT,
   type Plotted,
   type PlottedLine,
+  placeFormula,
   type Series,
   spreadValues,
 } from '../line-chart/series.js';
@@ -48,7 +43,9 @@ import {
   FEW_RUNS_KEY,
   hasFewRuns,
   type Line,
+  labelSetting,
   QUANTITY,
+  SWEEP,
   splitLines,
   type Table,
 } from './table.js';
@@ -86,15 +83,18 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const unproven = findUnproven(lines.flatMap(({ entries }) => entries));
   const plotted: Plotted = {
     x,
-    lines: lines.map((line) => readLine(line, failure, unproven)),
+    lines: lines.map((line) => readLine(line, table, failure, unproven)),
     shares,
     failure,
     style,
   };
   checkUnits(plotted, marks);
-  const series = lines.map((line, i) => buildSeries(line, plotted.lines[i] as PlottedLine, plotted));
+  const series = lines.map((line, i) => buildSeries(line, plotted.lines[i] as PlottedLine, plotted, table));
   const all = [...series, ...buildReference(options.reference, plotted)];
-  const level = evaluateLevel(options.level, plotted);
+  const level =
+    table.categories || table.result || table.isCumulative || table.isScattered
+      ? drawPlainLevel(options.level, plotted, table.isCumulative)
+      : evaluateLevel(options.level, plotted);
   const { more = '', ...guessed } = options.evaluateGuess?.(lines, series) ?? {};
   const heights = [...marks, level.chart.level, guessed.guess].flatMap((spot) => spot?.y ?? []);
   const y = shares
@@ -105,7 +105,7 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const chart = resolveAxes(
     {
       series: all,
-      x: computeXAxis(table),
+      x: computeXAxis(table, style),
       y,
       marks: marks.map((mark) => ({
         ...mark,
@@ -135,8 +135,8 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
 
 /** @throws ArgumentError if the value is no rate */
 function renameAsFailure(entry: Entry): Entry {
-  const { key, value } = entry;
-  if (isMeasured(value) || (typeof value === 'number' && (value < 0 || value > 1))) {
+  const { key, value, runs } = entry;
+  if (value !== null && ((isMeasured(value) && !runs) || readNumber(value) < 0 || readNumber(value) > 1)) {
     throw new ArgumentError(
       `\`failure\` needs rates from 0 to 1, but '${key[QUANTITY]}' has the value ${formatNumeral(readNumber(value))}. ${suggestFraction(value) || 'Remove the option.'}`,
     );
@@ -175,56 +175,54 @@ function findUnproven(entries: readonly Entry[]): Map<Entry, UnprovenResult[]> {
 
 function readLine(
   { name, label, entries, exact }: Line,
+  table: Table,
   failure: boolean,
   unproven: ReadonlyMap<Entry, unknown>,
 ): PlottedLine {
   const values = entries.map((entry) => ({
     ...readPoint(entry, failure),
+    ...locatePoint(entry, table),
     ...(unproven.has(entry) && { caveat: UNPROVEN_KEY }),
   }));
-  // Plain numbers that only rise or only fall are a curve with vertical steps, such as a cumulative distribution.
-  const steps = values.slice(1).map(({ y }, i) => Math.sign(y - (values[i] as DataPoint).y));
-  const isStaircase =
-    values.every(({ interval }) => interval === null) &&
-    !(steps.includes(1) && steps.includes(-1)) &&
-    values[0]?.x !== values.at(-1)?.x;
-  const isScattered = !isStaircase && values.some(({ x }, i) => x === values[i - 1]?.x);
-  return {
-    name,
-    label,
-    values,
-    isScattered,
-    exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact,
-  };
+  return { name, label, values, exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact };
 }
 
-function readPoint({ x, value, source }: Entry, failure: boolean): DataPoint {
+function readPoint({ x, value: given, source, runs }: Entry, failure: boolean): DataPoint {
+  const value = failure ? complementValue(given) : given;
   if (isEstimate(value)) {
-    const estimate = failure ? complementEstimate(value) : value;
-    const basis = `${formatNumeral(estimate.count)} of ${formatQuantity(estimate.trials, 'trial')}`;
-    return { x, y: estimate.rate, interval: estimate, basis };
+    const basis = `${formatNumeral(value.count)} of ${formatQuantity(value.trials, 'trial')}`;
+    return { x, y: value.rate, interval: value, basis };
   }
-  if (!isMeasured(value))
-    return { x, y: failure ? 1 - (value as number) : (value as number), interval: null };
+  if (!isMeasured(value)) return { x, y: value as number, interval: null };
+  // The interval of a user's runs allows for their number. It cannot allow for those that are missing.
+  const isDoubtful = hasFewRuns(value, source) && (runs === undefined || 2 * value.trials < runs);
   return {
     x,
     y: value.mean,
     interval: hasInterval(value) ? value : null,
-    basis: `mean of ${formatQuantity(value.trials, 'trial')}`,
-    ...(hasFewRuns(value, source) && { caveat: FEW_RUNS_KEY }),
+    basis: `mean of ${formatQuantity(value.trials, runs ? 'run' : 'trial')}`,
+    ...(isDoubtful && { caveat: FEW_RUNS_KEY }),
   };
 }
 
-function buildSeries(line: Line, own: PlottedLine, plotted: Plotted): Series {
+/** Describes the place of a point whose x is a word or a result. */
+function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setting' | 'across'> {
+  if (table.categories) return { setting: table.categories[x] as string };
+  if (result === undefined) return {};
+  const along = table.result?.along;
+  return {
+    ...(along !== undefined && { setting: labelSetting(along, result.along) }),
+    ...(result.high > result.low && { across: result }),
+  };
+}
+
+/** A single line has a label at each of at most this many points, and otherwise at its ends. */
+const MAX_POINT_LABELS = 8;
+
+function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Table): Series {
   const { label, factors, gaps } = line;
-  const { x, shares, failure } = plotted;
+  const { x, shares, failure, lines } = plotted;
   const unit = shares ? PERCENT_UNIT : PLAIN_UNIT;
-  const { isScattered } = own;
-  if (isScattered) {
-    printWarning(
-      `Several rows have the same ${formatAxisName(x)}, and no column tells them apart, so the points are not joined. For lines, add a column that names each row's line.`,
-    );
-  }
   const curve = traceExactCurve(own, plotted);
   if (line.exact?.origin === 'given' && (shares || failure)) {
     const { at } = line.exact;
@@ -233,10 +231,21 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted): Series {
       curve.map((spot) => at(spot.x)),
     );
   }
+  const settings = { ...line.key, ...table.fixed, [QUANTITY]: line.key[QUANTITY] as string };
+  const subject = String(table.fixed?.protocol ?? table.fixed?.[SWEEP] ?? '');
+  // No axis shows the parameter along which results are joined.
+  const addLabel = (point: ChartPoint, i: number, { length }: readonly ChartPoint[]): ChartPoint => {
+    const text = table.result && own.values[i]?.setting;
+    const isEnd = lines.length <= 4 && (i === 0 || i === length - 1);
+    return text && (isEnd || (lines.length === 1 && length <= MAX_POINT_LABELS))
+      ? { ...point, label: text }
+      : point;
+  };
   return {
     label,
     factors,
-    points: buildPoints(label, x, own.values, unit),
+    settings: [subject, ...Object.entries(settings).map(([name, value]) => labelSetting(name, value))],
+    points: buildPoints(label, x, own.values, unit).map(addLabel),
     recorded: buildPoints(
       label,
       x,
@@ -248,7 +257,8 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted): Series {
       y: unit.scale(failure ? complementExact(1 - spot.y) : spot.y),
     })),
     gaps: gaps.map((at) => toAxisUnits(x, at)),
-    isScattered,
+    isScattered: table.isScattered ?? false,
+    isDense: table.isCumulative ?? false,
   };
 }
 
@@ -263,7 +273,8 @@ function traceExactCurve({ values, exact }: PlottedLine, { x, style }: Plotted):
   const zoomed = spreadValues(start, end, style.xRange ? CURVE_POINTS : 0, log).filter(
     (at) => at > from && at < to,
   );
-  const places = exact.isContinuous ? [...spreadValues(from, to, CURVE_POINTS, log), ...zoomed] : own;
+  const between = [...spreadValues(from, to, CURVE_POINTS, log), ...zoomed];
+  const places = exact.isContinuous ? placeFormula(exact.at, x, own, between) : own;
   return [...new Set(places)]
     .sort((a, b) => a - b)
     .map((at) => ({ x: at, y: exact.at(at) }))
@@ -271,10 +282,17 @@ function traceExactCurve({ values, exact }: PlottedLine, { x, style }: Plotted):
 }
 
 /** The axis covers the points without a value too. A probability that spans more than 60 percentage points gets the full 0 to 100%. */
-function computeXAxis({ x, xTitle: title, entries }: Table): ChartAxis {
-  const values = entries.map((entry) => toAxisUnits(x, entry.x));
+function computeXAxis(table: Table, { xType }: Style): ChartAxis {
+  const { x, xTitle: title, entries, categories, result } = table;
+  if (categories) return { title, low: -0.5, high: categories.length - 0.5, categories, fixed: true };
+  const values = entries
+    .flatMap((entry) => (entry.result ? [entry.result.low, entry.result.high] : toAxisUnits(x, entry.x)))
+    .filter(Number.isFinite);
   const [low, high] = findExtent(values);
+  if (result || table.isCumulative || table.isScattered)
+    return { title, low, high, ...(result?.isRate && { unit: '%' }) };
   if (!isShare(x)) return { title, low, high, ...placeTicksAt(values) };
+  if (xType === 'log') return { title, low, high, unit: '%', ...placeTicksAt(values) };
   if (high - low > 60 && low >= 0 && high <= 100) return { title, ...PERCENT_AXIS };
   return high > low
     ? { title, low, high, unit: '%' }

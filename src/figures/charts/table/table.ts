@@ -14,12 +14,20 @@ import type { Value } from '../row-formula.js';
 /** The columns of a key that are not parameters. */
 export const SWEEP = '(sweep)';
 export const QUANTITY = '(quantity)';
+/** Tells a user's own rows from simulated ones. */
+export const ORIGIN = '(origin)';
+
+export const isParameter = (column: string): boolean => ![SWEEP, QUANTITY, ORIGIN].includes(column);
 
 export interface Entry {
   /** The entries with equal keys form a line. A column that does not apply to an entry is ''. */
   readonly key: Parameters;
   readonly x: number;
   readonly value: Value;
+  /** If x is a result: its interval, and the value of the parameter along which the line runs. */
+  readonly result?: { readonly low: number; readonly high: number; readonly along: number };
+  /** The number of a user's rows that the value is the mean of. */
+  readonly runs?: number;
   /** The sample or row that has the value. */
   readonly source: object;
   readonly exact?: Exact | undefined;
@@ -28,8 +36,18 @@ export interface Entry {
 }
 
 export interface Table {
-  /** The name of the parameter along the x axis. */
+  /** The name of the column along the x axis. */
   readonly x: string;
+  /** The words along x, which get bars. The x of an entry is an index into them. */
+  readonly categories?: readonly string[];
+  /** Set if x is a result. A rate is in per cent already. */
+  readonly result?: { readonly along: string | undefined; readonly isRate: boolean };
+  /** Set if each line is a cumulative distribution, given by its corners. */
+  readonly isCumulative?: boolean;
+  /** Set if nothing gives the points an order. */
+  readonly isScattered?: boolean;
+  /** The settings that all lines share, such as the only protocol. */
+  readonly fixed?: Parameters;
   readonly entries: readonly Entry[];
   /** Whether the values are known to be rates. Their size does not tell. */
   readonly isRate: boolean;
@@ -58,11 +76,13 @@ export interface Line {
   readonly label: string;
   /** The x values at which it has no value. */
   readonly gaps: readonly number[];
-  /** Those with a value, in ascending order of x. There may be none. */
+  /** Those with a value, in the order in which they are joined. There may be none. */
   readonly entries: readonly Entry[];
   readonly recorded: readonly Entry[];
   readonly exact: Exact | undefined;
 }
+
+const readOrder = ({ x, result }: Entry): number => result?.along ?? x;
 
 /** Splits the entries into lines. */
 export function splitLines(entries: readonly Entry[]): Line[] {
@@ -80,7 +100,7 @@ export function splitLines(entries: readonly Entry[]): Line[] {
   );
   return groups.map((group, i) => {
     const { key, exact } = group[0] as Entry;
-    const drawn = group.filter(({ value }) => value !== null).sort((a, b) => a.x - b.x);
+    const drawn = group.filter(({ value }) => value !== null).sort((a, b) => readOrder(a) - readOrder(b));
     const factors = columns.map((labels) => labels[i] as string);
     const quantity = String(key[QUANTITY]);
     return {
@@ -88,7 +108,7 @@ export function splitLines(entries: readonly Entry[]): Line[] {
       name: formatLineLabel(varies(QUANTITY) ? key : { ...key, [QUANTITY]: '' }) || quantity,
       factors,
       label: factors.filter(Boolean).join(', ') || quantity,
-      gaps: group.flatMap(({ x, value }) => (value === null ? x : [])),
+      gaps: group.flatMap(({ x, value, result }) => (value === null && !result ? x : [])),
       entries: drawn.filter(({ isRecorded }) => !isRecorded),
       recorded: drawn.filter(({ isRecorded }) => isRecorded),
       exact,
@@ -100,13 +120,14 @@ export function splitLines(entries: readonly Entry[]): Line[] {
 const ANSWERS: readonly unknown[] = ['true', 'false', 'yes', 'no', 'on', 'off', 'none'];
 
 function labelValues(column: string, values: readonly (number | string)[]): string[] {
-  const needsName =
-    column !== SWEEP && column !== QUANTITY && values.some((value) => ANSWERS.includes(value));
-  return values.map((value) => {
-    if (typeof value === 'number' && column === 'crashed') return `${value} crashed`;
-    return needsName && value !== '' ? `${column}: ${value}` : formatSetting(column, value);
-  });
+  const needsName = isParameter(column) && values.some((value) => ANSWERS.includes(value));
+  return values.map((value) =>
+    needsName && value !== '' ? `${column}: ${value}` : labelSetting(column, value),
+  );
 }
+
+export const labelSetting = (column: string, value: number | string): string =>
+  typeof value === 'number' && column === 'crashed' ? `${value} crashed` : formatSetting(column, value);
 
 /** Shortens 'paxos, 3 nodes' and 'paxos, 5 nodes' to '3 nodes' and '5 nodes'. */
 function removeSharedParts(labels: readonly string[]): readonly string[] {

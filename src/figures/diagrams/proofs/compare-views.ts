@@ -4,7 +4,7 @@ import { canonicalJson } from '../../../model/values/value.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
-import { formatPanelLabel } from '../../charts/panels.js';
+import { formatPanelLabel } from '../../charts/panel-grid.js';
 import { checkRun, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Point } from '../../core/geometry.js';

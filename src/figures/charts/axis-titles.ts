@@ -1,0 +1,75 @@
+/* The default titles of axes, which say what was counted and in which unit. */
+import { listRowDetails } from '../../engines/compare/rows.js';
+import { distinct } from '../../util/collections.js';
+import {
+  capitalize,
+  formatAxisName,
+  formatAxisTitle,
+  formatRateTitle,
+  stripTitle,
+} from '../core/format-text.js';
+import { describeRowSources } from '../core/provenance.js';
+
+/** The parameters, outcomes and measures of built-in experiments whose names do not say enough. */
+const TITLES: { readonly [system: string]: { readonly [column: string]: string } } = {
+  commit: { success: 'All commit or all abort (% of runs)' },
+  'flood-set': { step: 'Length of a round (ms)' },
+  gossip: {
+    every: 'Length of a round (ms)',
+    reached: 'Fraction of nodes reached',
+    everyone: 'All nodes reached (% of runs)',
+  },
+  'mutual-exclusion': { use: 'Time in the critical section (ms)' },
+  raft: {
+    least: 'Minimum election timeout (ms)',
+    spread: 'Spread of the election timeout (ms)',
+    within: 'Deadline (ms)',
+  },
+};
+
+/** The titles of what `compare` measures in every system. */
+const COMPARED: { readonly [column: string]: string } = {
+  messages: 'Messages per run',
+  time: 'Time to success (ms)',
+};
+
+/** Stands for the results of `compare` in a list of systems. */
+const COMPARISON = '(comparison)';
+
+/** Lists the names of the systems that these rows or samples come from. It is empty for a user's own numbers. */
+export function listSystems(rows: readonly object[]): string[] {
+  const details = listRowDetails(rows);
+  return details.length > 0
+    ? [COMPARISON, ...distinct(details.map(({ setup }) => setup.system.name))]
+    : distinct(describeRowSources(rows).map(({ system }) => system));
+}
+
+/** Finds the title on which all these systems agree. */
+function findTitle(column: string, systems: readonly string[]): string | undefined {
+  const read = (titles = {}): string | undefined =>
+    Object.hasOwn(titles, column) ? Reflect.get(titles, column) : undefined;
+  const titles = distinct(systems.filter((name) => name !== COMPARISON).map((name) => read(TITLES[name])));
+  return titles.length === 1 ? titles[0] : undefined;
+}
+
+/** @param hasWords whether the axis shows words, which have no unit */
+export function titleParameter(column: string, systems: readonly string[], hasWords = false): string {
+  if (hasWords) return capitalize(formatAxisName(column));
+  return findTitle(column, systems) ?? formatAxisTitle(column, systems.length > 0);
+}
+
+export function titleRate(outcomes: readonly string[], systems: readonly string[]): string {
+  const [first = ''] = outcomes;
+  return (outcomes.length === 1 ? findTitle(first, systems) : undefined) ?? formatRateTitle(outcomes);
+}
+
+/** The title of a measure's own values, as along the x axis of a distribution. */
+export function titleMeasure(column: string, systems: readonly string[]): string {
+  const isCompared = systems.includes(COMPARISON) && Object.hasOwn(COMPARED, column);
+  return isCompared ? (COMPARED[column] as string) : titleParameter(column, systems);
+}
+
+export function titleMean(column: string, systems: readonly string[]): string {
+  const title = titleMeasure(column, systems);
+  return /^mean/i.test(title) ? title : `Mean ${stripTitle(title)}`;
+}

@@ -1,0 +1,237 @@
+import { listRowDetails } from '../../engines/compare/rows.js';
+import { addToHistogram, type Distributed, describeHistogram, isMeasured } from '../../stats/histogram.js';
+import { checkString, formatValue, isRecord } from '../../util/argument-checks.js';
+import { distinct, groupBy } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
+import { isSweep } from '../core/check-arguments.js';
+import type { Figure } from '../core/figure.js';
+import { formatShare, slugify } from '../core/format-text.js';
+import type { Point } from '../core/geometry.js';
+import {
+  CHART_OPTIONS,
+  type ChartOptions,
+  type OptionTable,
+  parseOptions,
+  type Style,
+} from '../core/options.js';
+import { isSimulated } from '../core/provenance.js';
+import { listSystems, titleMeasure } from './axis-titles.js';
+import { addEvidence } from './comparison/comparison-sweep.js';
+import type { PointRow } from './heat-map/cells.js';
+import { findExtent } from './line-chart/axes.js';
+import { checkColumns } from './row-formula.js';
+import { sum } from './table/columns.js';
+import { describeRows } from './table/describe-rows.js';
+import { findKeys } from './table/find-keys.js';
+import { checkRows } from './table/from-rows.js';
+import { plotTable } from './table/plot-table.js';
+import { countTrials, type Entry, isParameter, QUANTITY, splitLines } from './table/table.js';
+
+export interface DistributionOptions extends ChartOptions {
+  /** The columns that name the lines of your own rows; `[]` for one line. Default: the columns that look like parameters. */
+  readonly by?: string | readonly string[];
+  /** Marks this percentile on each line, such as 0.99, and lists it in the figure's `crossings`. */
+  readonly level?: number;
+  /** Names the figure's files. Default: the measure, such as 'time-distribution'. */
+  readonly name?: string;
+}
+
+const OPTIONS: OptionTable<DistributionOptions> = {
+  by: { check: checkColumns },
+  level: {},
+  name: { check: checkString },
+  ...CHART_OPTIONS,
+};
+
+/** The values of some runs. Null, undefined, NaN and Infinity stand for a run that never finished. */
+type Numbers = readonly (number | null | undefined)[];
+
+/** The values of one line, and the number of its runs, with or without a value. */
+interface Runs {
+  readonly values: Distributed['distribution'];
+  readonly total: number;
+}
+
+/** A line with more steps is drawn to this precision, which is below a pixel. `figure.rows` has them all. */
+const MAX_STEPS = 500;
+
+/**
+ * Plots the cumulative distribution of a measure: the share of the runs whose value is at most x. Each row of `compare` gets a
+ * line. Runs without a value, such as those that never succeed and so have no `time`, keep their line below 100%.
+ *
+ * @param rows the rows of `compare`, your own rows with one run each, or both. It may also be an array of numbers, or an object of such
+ *   arrays whose keys are their labels.
+ * @param measure the column to plot, or a name for your numbers
+ * @throws ArgumentError for an unknown option or column, or a measure that has not kept its values
+ * @example
+ * const rows = compare(paxos, { nodes: 5, loss: [0.1, 0.3], delay: 'uniform:1:4' }, { trials: 200 });
+ * show(distribution(rows, 'time'));
+ * distribution([12, 15, 15, 40], 'latency').rows[1]   // { latency: 15, runs: 2, fraction: 0.75 }
+ */
+export function distribution(
+  rows: readonly object[] | Numbers | object,
+  measure?: string | DistributionOptions,
+  options: DistributionOptions = {},
+): Figure {
+  if (isRecord(measure)) return distribution(rows, undefined, measure);
+  const style = parseOptions('distribution()', options, OPTIONS);
+  const fallback = listRowDetails([rows].flat()).length > 0 ? 'time' : 'value';
+  const column = checkString('The measure of distribution()', measure ?? fallback);
+  const by = options.by === undefined ? undefined : [options.by].flat();
+  const all = toRows(rows, column);
+  checkRows('distribution()', all, by);
+  checkColumn(all, column);
+
+  const heights = all.map((row) =>
+    Array.isArray(row[column]) ? summarize(row[column]) : (row[column] ?? null),
+  );
+  const keys = findKeys(all, { axes: [], drawn: [column], heights, by });
+  const lines = Array.from(groupBy(all.keys(), (i) => JSON.stringify(keys[i])).values(), (indices) => {
+    const own = indices.map((i) => all[i] as PointRow);
+    return { key: { ...keys[indices[0] as number], [QUANTITY]: column }, own, ...countRuns(own, column) };
+  });
+  const ends = findEnds(lines, style);
+  const entries = lines.flatMap(({ key, own, ...runs }): Entry[] => {
+    const source = own[0] as PointRow;
+    if (runs.values.length === 0 && !neverFinishes(own, column))
+      return [{ key, x: ends[0], value: null, source }];
+    return traceSteps(runs, ends, options.level).map(({ x, y }) => ({ key, x, value: y, source }));
+  });
+  const labels = splitLines(entries).map(({ label }) => (lines.length > 1 ? `${label}: ` : ''));
+  const unfinished = lines.flatMap(({ values, total }, i) => {
+    const missing = 1 - sum(values.map(({ count }) => count)) / total;
+    return missing > 0 ? `${labels[i]}${formatShare(missing)} of the runs` : [];
+  });
+  const ownRuns = lines.flatMap(({ own, total }) => (own.some(isSimulated) ? [] : total));
+  const described = describeRows(all, keys, [column], {
+    isSampled: all.some(isSimulated),
+    runs: ownRuns,
+    unit: 'line',
+  });
+  const table = {
+    ...described,
+    x: column,
+    entries,
+    isCumulative: true,
+    isRate: true,
+    xTitle: titleMeasure(column, listSystems(all)),
+    yTitle: 'Cumulative share of runs (%)',
+    sampling:
+      described.sampling +
+      (unfinished.length > 0
+        ? ` Runs without a value keep a line below 100% (${unfinished.join('; ')}).`
+        : ''),
+    name: slugify(`${column} distribution`),
+    rows: lines.flatMap(({ key, values, total }) => {
+      const settings = Object.entries(key).flatMap(([name, value]) =>
+        name === QUANTITY ? [] : [[isParameter(name) ? name : 'origin', value]],
+      );
+      return accumulate({ values, total }).map(({ x, y }, i) => ({
+        ...Object.fromEntries(settings),
+        [column]: x,
+        runs: values[i]?.count ?? 0,
+        fraction: y,
+      }));
+    }),
+  };
+  return addEvidence(plotTable(table, style, options), all);
+}
+
+/** Converts each form of the first argument to rows. */
+function toRows(given: unknown, column: string): PointRow[] {
+  const isNumbers = (items: unknown): boolean =>
+    Array.isArray(items) && items.length > 0 && items.every((item) => typeof (item ?? 0) === 'number');
+  if (isNumbers(given)) return [{ [column]: given }];
+  if (isSweep(given))
+    throw new ArgumentError(
+      'A sweep keeps only the means of its measures. Use compare(), whose rows keep every value.',
+    );
+  if (!isRecord(given)) return given as PointRow[];
+  if (Object.values(given).every(isNumbers))
+    return Object.entries(given).map(([name, values]) => ({ name, [column]: values }));
+  return [isMeasured(given) ? { [column]: given } : given];
+}
+
+function checkColumn(rows: readonly PointRow[], column: string): void {
+  const isValid = (value: unknown): boolean =>
+    [value].flat().every((one) => typeof (one ?? 0) === 'number') ||
+    (isMeasured(value) && 'distribution' in value);
+  const known = distinct(rows.flatMap((row) => Object.keys(row).filter((name) => isValid(row[name]))));
+  const i = rows.findIndex((row) => !isValid(row[column]));
+  if (i < 0 && known.includes(column)) return;
+  const value = rows[i]?.[column];
+  const problem = isMeasured(value)
+    ? 'has kept only its mean. Use compare(), whose rows keep every value'
+    : `${i < 0 ? 'is in no row' : `is ${isRecord(value) ? 'no measure' : formatValue(value)} in row ${i}`}. The rows have ${formatList(known) || 'no numbers'}`;
+  throw new ArgumentError(`distribution() needs a measure or numbers, but '${column}' ${problem}.`);
+}
+
+function summarize(numbers: Numbers): Distributed {
+  const histogram = {};
+  for (const value of numbers) if (Number.isFinite(value)) addToHistogram(histogram, value as number, 1);
+  return describeHistogram(histogram, 0.95);
+}
+
+/** @throws ArgumentError if several simulated rows would share a line */
+function countRuns(rows: readonly PointRow[], column: string): Runs {
+  const [first = {}] = rows;
+  const measured = first[column];
+  if (!isMeasured(measured)) {
+    const numbers = rows.flatMap((row) => row[column]);
+    return { values: summarize(numbers).distribution, total: numbers.length };
+  }
+  if (rows.length > 1)
+    throw new ArgumentError(
+      'Two rows of distribution() have the same protocol and parameters. Give the protocols different labels.',
+    );
+  const total = countTrials(measured, first);
+  return {
+    values: (measured as Distributed).distribution,
+    total: total < Infinity ? total : measured.trials,
+  };
+}
+
+/** Whether a line without values belongs at 0%. Otherwise they are unknown, as the messages of runs that were cut off are. */
+const neverFinishes = ([row = {}]: readonly PointRow[], column: string): boolean =>
+  column === 'time' && row.success?.count === 0;
+
+/** All lines span the same range, which starts at zero if the values are not far from it. */
+function findEnds(lines: readonly Runs[], { xType }: Style): [number, number] {
+  const values = lines.flatMap((line) => line.values.map(({ value }) => value));
+  const [least, most] = findExtent(xType === 'log' ? values.filter((value) => value > 0) : values);
+  if (least > most)
+    throw new ArgumentError('There is nothing to plot, because no run has a value that the x axis can show.');
+  if (xType === 'log') return [least / 1.1, most * 1.1];
+  const start = least >= 0 && (least <= most / 2 || least === most) ? 0 : least - (most - least) / 20;
+  return [start, most + ((most - start) / 20 || 1)];
+}
+
+/** The share of the runs up to each value. */
+function accumulate({ values, total }: Runs): Point[] {
+  let seen = 0;
+  return values.map(({ value, count }) => {
+    seen += count;
+    return { x: value, y: seen / total };
+  });
+}
+
+/**
+ * The corners of a line.
+ *
+ * @param level the share whose step must be exact
+ */
+function traceSteps(runs: Runs, [start, end]: readonly [number, number], level = 1): Point[] {
+  const all = accumulate(runs);
+  const findBand = (i: number): number => Math.floor(MAX_STEPS * ((all[i]?.y ?? -1) - level) + 1e-9);
+  const steps = all.filter((_, i) => findBand(i) !== findBand(i - 1) || i === all.length - 1);
+  // A log axis starts above the values at or below zero.
+  const base = all.findLast(({ x }) => x < start)?.y ?? 0;
+  const corners = steps
+    .filter(({ x }) => x >= start)
+    .flatMap(({ x, y }, i, shown) => [
+      { x, y: shown[i - 1]?.y ?? base },
+      { x, y },
+    ]);
+  return [{ x: start, y: base }, ...corners, { x: end, y: all.at(-1)?.y ?? 0 }];
+}

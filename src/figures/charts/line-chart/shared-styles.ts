@@ -1,0 +1,81 @@
+/* Gives each name one style in all panels of a figure, and one entry in its legend. */
+import { distinct, groupBy } from '../../../util/collections.js';
+import type { SharedStyles } from '../../core/options.js';
+import type { Recipe } from '../../core/redraw.js';
+import type { SeriesStyle } from '../../core/theme.js';
+import { encodeSeries, type LegendEntries, NEUTRAL_STYLE } from './encoding.js';
+import { isUnnamed, type LineChart, type Series } from './series.js';
+
+export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entries: LegendEntries } {
+  // A panel with the user's own colours keeps them.
+  const charts = given.map(({ chart, style }) =>
+    style.layout.colorway ? undefined : (chart as LineChart | undefined),
+  );
+  const named = nameSeries(charts);
+  const all = named.flat().filter((one) => one !== undefined);
+  const [first] = charts.filter((chart) => chart !== undefined);
+  if (first === undefined || all.length === 0) return { recipes: [...given], entries: { items: [] } };
+
+  // The entry of a name that is drawn in several ways shows the one with the most detail.
+  const byLabel = [...groupBy(all, ({ label }) => label).values()].map(
+    (uses) => uses.find(({ isDense }) => !isDense) ?? (uses[0] as Series),
+  );
+  const lines = byLabel.filter(({ isReference }) => !isReference);
+  const isAlike = new Set(lines.map(({ factors }) => factors.length)).size === 1;
+  const series = [
+    ...lines.map((one) => (isAlike ? one : { ...one, factors: [one.label] })),
+    ...byLabel.filter(({ isReference }) => isReference),
+  ];
+  const labelled = charts.filter((_, i) => named[i]?.some(Boolean)) as LineChart[];
+  const { level: _, ...model } = labelled.find(({ x }) => !x.categories) ?? (labelled[0] as LineChart);
+  const encoding = encodeSeries({ ...model, series }, { layout: {} });
+  const styles = new Map(series.map(({ label }, i) => [label, encoding.styles[i] as SeriesStyle]));
+  const findStyle = (label: string | undefined): SeriesStyle => styles.get(label ?? '') ?? NEUTRAL_STYLE;
+
+  // One panel with names can label its own lines. So can one whose options place its labels or legend.
+  const keepsLabels = ({ style }: Recipe): boolean => style.showlegend === false || 'legend' in style.layout;
+  const hasLegend = (recipe: Recipe): boolean => labelled.length > 1 && !keepsLabels(recipe);
+  const recipes = given.map((recipe, i) => {
+    const chart = charts[i];
+    if (chart === undefined) return recipe;
+    const own = named[i] ?? [];
+    const shared: SharedStyles = {
+      styles: chart.series.map((_, at) =>
+        lines.length > 0 || own[at] ? findStyle(own[at]?.label) : NEUTRAL_STYLE,
+      ),
+      ...(isUnnamed(chart) &&
+        own[0] === undefined &&
+        chart.x.categories && { words: chart.x.categories.map(findStyle) }),
+      hasLegend: hasLegend(recipe),
+      ...(hasLegend(recipe) && { labelsCrossings: true }),
+    };
+    return { ...recipe, style: { ...recipe.style, shared } };
+  });
+  const needsLegend = given.some((recipe, i) => hasLegend(recipe) && named[i]?.some(Boolean));
+  return { recipes, entries: needsLegend ? encoding : { items: [] } };
+}
+
+/**
+ * Names the series of each chart. A single line is labelled with its quantity, which its axis already names. It takes the
+ * name of a line elsewhere that has its settings, or else the setting in which the single lines differ.
+ */
+function nameSeries(charts: readonly (LineChart | undefined)[]): (Series | undefined)[][] {
+  const isSingle = ({ factors, isReference }: Series): boolean => factors.length === 0 && !isReference;
+  const all = charts.flatMap((chart) => chart?.series ?? []);
+  const others = all.filter((one) => !isSingle(one) && !one.isReference);
+  const subjects = distinct(all.filter(isSingle).flatMap(({ settings = [] }) => settings[0] || []));
+  return charts.map((chart) =>
+    (chart?.series ?? []).map((one) => {
+      if (!isSingle(one)) return one;
+      const { settings = [] } = one;
+      const twin = others.find(({ factors }) =>
+        factors.every((factor) => factor === '' || settings.includes(factor)),
+      );
+      if (twin) return { ...one, label: twin.label, factors: twin.factors };
+      const [subject] = settings;
+      return subject && subjects.length > 1 && !chart?.x.categories
+        ? { ...one, label: subject, factors: [subject] }
+        : undefined;
+    }),
+  );
+}
