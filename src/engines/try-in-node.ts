@@ -1,20 +1,34 @@
 import { SerializationError } from './batches/serializer/serialization-error.js';
 
+/** A missing module is no error at run time, so a test loads each of these. The paths are relative to this file. */
+export const NODE_MODULE_PATHS: { readonly [name in keyof NodeModules]: string } = {
+  capturedConstants: './purity/captured-constants.node.js',
+  capturedValues: './purity/captured-values.node.js',
+  findGenerator: './purity/find-generator.node.js',
+  mutatedVariables: './explore/diagnostics/mutated-variables.node.js',
+};
+
+export interface NodeModules {
+  readonly capturedConstants: typeof import('./purity/captured-constants.node.js');
+  readonly capturedValues: typeof import('./purity/captured-values.node.js');
+  readonly findGenerator: typeof import('./purity/find-generator.node.js');
+  readonly mutatedVariables: typeof import('./explore/diagnostics/mutated-variables.node.js');
+}
+
+type Load = <Name extends keyof NodeModules>(name: Name) => NodeModules[Name];
+
 /**
  * Runs an analysis of source code, or returns undefined where that is unavailable. Such analyses run only in Node: a static
  * import would add the parser to every web page.
- *
- * @param analyse gets a `require` for paths relative to this folder
  */
-export function tryInNode<Result>(
-  analyse: (require: (path: string) => unknown) => Result,
-): Result | undefined {
+export function tryInNode<Result>(analyse: (load: Load) => Result): Result | undefined {
   // If a test runner compiles the sources, `require` would load a second copy of the library, and that would
   // take the first for the user's code.
   if (String(import.meta.url).endsWith('.ts')) return undefined;
   try {
     const node = globalThis.process?.getBuiltinModule?.('node:module');
-    return node && analyse(node.createRequire(import.meta.url));
+    const require = node?.createRequire(import.meta.url);
+    return require && analyse((name) => require(NODE_MODULE_PATHS[name]));
   } catch (error) {
     if (error instanceof SerializationError) return undefined;
     // An application's bundle lacks the files, and the grader's process may not use the inspector.

@@ -8,8 +8,7 @@ import { describeNondeterminism } from '../../model/step/handler-mistakes.js';
 import type { System } from '../../model/system.js';
 import { ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
-import { tryInNode } from '../try-in-node.js';
-import type * as FindGenerator from './find-generator.node.js';
+import { type NodeModules, tryInNode } from '../try-in-node.js';
 
 /**
  * A sweep or a check builds many systems from the same code, and inspecting each would take longer than running it. So the
@@ -22,12 +21,11 @@ const BUDGET = { roles: 20, reads: 300 };
 let inspected = new WeakSet<AnyRole>();
 const inspections = new Map<string, typeof BUDGET>();
 
-let finder: typeof FindGenerator | null | undefined;
+let finder: NodeModules['findGenerator'] | null | undefined;
 
 /** @throws ProtocolError if a handler refers to a source of random numbers or of the time that cannot be watched */
 export function refuseGenerators({ roles }: System): void {
-  if (finder === undefined)
-    finder = tryInNode((load) => load('./purity/find-generator.node.js') as typeof FindGenerator) ?? null;
+  if (finder === undefined) finder = tryInNode((load) => load('findGenerator')) ?? null;
   if (finder === null) return;
   const { countAnalyses, countReads, findGenerator } = finder;
 

@@ -9,7 +9,7 @@ import { type ProbeLimits, probe } from '../simulate/check-setup.js';
 import { experimentCalls, specifications } from '../specification.js';
 import type { Property } from '../state-space/properties.js';
 import { tryInNode } from '../try-in-node.js';
-import type * as CapturedValues from './captured-values.node.js';
+import type { CapturedValues } from './captured-values.node.js';
 
 /**
  * Reading a function's variables takes longer than building a system. So after the first builds, each check is a tenth further
@@ -43,7 +43,7 @@ export function watchOuterVariables(
   limits: ProbeLimits = {},
 ): OuterVariableGuard {
   /** The latest function with each source, and what it could read when its system was built. */
-  const watched = new Map<string, { reader: Reader; values: CapturedValues.CapturedValues }>();
+  const watched = new Map<string, { reader: Reader; values: CapturedValues }>();
   const judges = properties.flatMap((property) =>
     listReaders(property, () => `The property '${property.name}'`),
   );
@@ -62,16 +62,14 @@ export function watchOuterVariables(
       const functions = [...earlier.map(({ reader }) => reader), ...readers.values()].map(({ code }) => code);
       if (functions.length === 0) return;
       const isReadable = tryInNode((load) => {
-        const { findChange, readCapturedValues } = load(
-          './purity/captured-values.node.js',
-        ) as typeof CapturedValues;
+        const { findChange, readCapturedValues } = load('capturedValues');
         const current = readCapturedValues(functions);
         for (const { reader, values } of earlier) {
-          const variable = findChange(values, current.get(reader.code) as CapturedValues.CapturedValues);
+          const variable = findChange(values, current.get(reader.code) as CapturedValues);
           if (variable !== undefined) throw new ArgumentError(describeChange(reader, variable));
         }
         for (const [source, reader] of readers)
-          watched.set(source, { reader, values: current.get(reader.code) as CapturedValues.CapturedValues });
+          watched.set(source, { reader, values: current.get(reader.code) as CapturedValues });
         return true;
       });
       if (!isReadable) first ??= { system, behaviour: recordBehaviour(system, limits) };

@@ -22,7 +22,6 @@ import type { System } from '../../model/system.js';
 import type { Fields } from '../../model/values/copy-data.js';
 import { deepEqual } from '../../model/values/value.js';
 import { countSourceUses } from '../../util/nondeterminism.js';
-import type * as CapturedConstants from '../purity/captured-constants.node.js';
 import { tryInNode } from '../try-in-node.js';
 import { InPlaceSimulation } from './in-place-simulation.js';
 import { createStream, type StreamState } from './random-streams.js';
@@ -80,11 +79,7 @@ export function listConstants(system: System): readonly object[] | null {
       machines[system.roles.indexOf(role)]?.flatMap(listFunctions) ??
       listUserHandlers(role).map(({ handler }) => handler),
   );
-  const find = (load: (path: string) => unknown) =>
-    (load('./purity/captured-constants.node.js') as typeof CapturedConstants).listCapturedConstants(
-      functions,
-    );
-  return tryInNode(find) ?? null;
+  return tryInNode((load) => load('capturedConstants').listCapturedConstants(functions)) ?? null;
 }
 
 interface AuditOptions extends SimulationOptions {

@@ -1,7 +1,6 @@
 /** An analysis of a function's source, which is available only in Node. */
 import { MUTATING_FUNCTIONS, MUTATING_METHODS } from '../../../util/mutating-methods.js';
 import { tryInNode } from '../../try-in-node.js';
-import type * as MutatedVariables from './mutated-variables.node.js';
 
 /** The outer variables that a function both writes and reads. */
 export function findOuterState(source: string): string[] {
@@ -10,11 +9,5 @@ export function findOuterState(source: string): string[] {
   const calls = [...MUTATING_METHODS, ...MUTATING_FUNCTIONS].join('|');
   const mayWrite = new RegExp(String.raw`[^=!<>]=(?![=>])|\+\+|--|\bdelete\b|\.(${calls})\(`);
   if (!mayWrite.test(withoutDeclarations)) return [];
-  return (
-    tryInNode((load) =>
-      (load('./explore/diagnostics/mutated-variables.node.js') as typeof MutatedVariables).parseOuterState(
-        source,
-      ),
-    ) ?? []
-  );
+  return tryInNode((load) => load('mutatedVariables').parseOuterState(source)) ?? [];
 }
