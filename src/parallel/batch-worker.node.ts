@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { TrialRange } from '../engines/batches/batch-planner.js';
 import { splitHead } from '../engines/batches/worker-policy.js';
-import { AuditHistory } from '../engines/simulate/audited-simulation.js';
+import { AuditHistory } from '../engines/simulate/auditor.js';
 import {
   type Counts,
   countOutcomes,

@@ -18,12 +18,9 @@ import type { PlanKey } from '../fuzz/timed/plan.js';
 import { getMessage, type TimedRun } from '../fuzz/timed/timed-run.js';
 import { HANDLER_FAILURE, TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { buildEnd } from '../results/end-state.js';
-import {
-  AuditedSimulation,
-  AuditHistory,
-  listConstants,
-  type SimulateTrial,
-} from '../simulate/audited-simulation.js';
+import { AuditedSimulation } from '../simulate/audited-simulation.js';
+import { AuditHistory } from '../simulate/auditor.js';
+import { listConstants, type SimulateTrial } from '../simulate/in-place-runner.js';
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';

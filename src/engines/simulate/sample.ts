@@ -19,7 +19,7 @@ import { areCountsEqual, type JobResult } from '../batches/worker-policy.js';
 import { watchOuterVariables } from '../purity/watch-outer-variables.js';
 import { getUnprovenPoint, queueNotice, recordUnproven } from '../results/unproven-results.js';
 import { silenceSteps } from '../silence-search.js';
-import { AuditHistory } from './audited-simulation.js';
+import { AuditHistory } from './auditor.js';
 import { warnOfSystem } from './check-setup.js';
 import { checkSystemSize } from './check-size.js';
 import {
