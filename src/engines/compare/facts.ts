@@ -6,7 +6,7 @@ import type { Value } from '../../model/values/value.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { specifications } from '../specification.js';
-import { isDownThroughout, listStoppingNodes } from './build-system.js';
+import { isDownThroughout, listStoppingNodes } from './faulty-nodes.js';
 import type { RowDetails } from './rows.js';
 
 export const FACTS = ['nodes', 'inputs', 'delays', 'network', 'faulty nodes', 'success'] as const;

@@ -12,13 +12,15 @@ import { checkSystemSize } from '../simulate/check-size.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
 import { termination } from '../state-space/properties.js';
-import { type BuiltSystem, buildSystem, listLiveNodes, listStoppingNodes } from './build-system.js';
+import { buildSystem } from './build-system.js';
+import type { BuiltSystem } from './call-protocol.js';
 import {
   checkCriterion,
   describeUnusedOutcomes,
   expectsDisagreement,
   findUnusedInputs,
 } from './check-criterion.js';
+import { listLiveNodes, listStoppingNodes } from './faulty-nodes.js';
 import { findMostTolerated } from './find-depth.js';
 import {
   adviseOnParameter,

@@ -12,8 +12,9 @@ import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { type ProbeLimits, probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
 import type { FaultOption } from '../supported-faults.js';
-import { buildSystem, isDownThroughout } from './build-system.js';
+import { buildSystem } from './build-system.js';
 import { type Criterion, chooseCriterion, type ProblemTraits } from './criterion.js';
+import { isDownThroughout } from './faulty-nodes.js';
 import type { ComparedProtocol, Settings, Strategy } from './options.js';
 
 /** Everything that determines the trials at one point, apart from the traitors. */

@@ -3,7 +3,7 @@ import { type Estimate, wilson } from '../../stats/confidence-interval.js';
 import { drain } from '../../util/drain-generator.js';
 import { markAsCache } from '../../util/memoize.js';
 import { runMuted } from '../../util/mute-console.js';
-import { compete, FINAL } from './rate-tasks.js';
+import { compete, FINAL } from './competition.js';
 import type { RowDetails } from './rows.js';
 import type { Totals } from './totals.js';
 import { type Scenario, TrialRunner } from './trials.js';

@@ -8,17 +8,11 @@ import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
 import { isUserError } from '../shrink/goals.js';
 import { Random } from '../state-space/random.js';
-import { listLiveNodes } from './build-system.js';
+import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING } from './competition.js';
+import { listLiveNodes } from './faulty-nodes.js';
+import { countHarmless } from './harm.js';
 import { DEFAULT_PLANS, type Strategy } from './options.js';
-import {
-  countHarmless,
-  FINAL,
-  FIRST_COMPETITION_TRIAL,
-  type RateResult,
-  type RateTask,
-  runRateTask,
-  SCREENING,
-} from './rate-tasks.js';
+import { type RateResult, type RateTask, runRateTask } from './rate-tasks.js';
 import { callsSigning } from './scripts/record-runs.js';
 import { searchScripts } from './scripts/script-search.js';
 import type { Recipe, Setup } from './set-up.js';
@@ -199,7 +193,7 @@ function explainAttack({ traitors, lossless }: Line, [attack]: readonly Attack[]
   return `It is judged as consensus, and traitors violate '${attack.violates}'. If it does not promise that, list what it does promise in the option \`properties\`.`;
 }
 
-/** The first attack found may be one that a single lost message spoils. Without loss a plan needs one run, this many more can be tried. */
+/** The first attack found may be one that a single lost message spoils. Without loss a plan needs only one run, so many more are tried. */
 function* listBreakingPlans({ lossless, traitors, warn }: Line): Work<Scenario[]> {
   const { plans } = lossless.settings;
   const runner = new TrialRunner(lossless, 0, warn);

@@ -23,8 +23,9 @@ import type { Cast } from '../../fuzz/timed/arena.js';
 import { TimedRunner } from '../../fuzz/timed/timed-runner.js';
 import { specifications } from '../../specification.js';
 import { Random } from '../../state-space/random.js';
+import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING } from '../competition.js';
+import { scoreHarm } from '../harm.js';
 import { DEFAULT_PLANS } from '../options.js';
-import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING, TIE_WEIGHTS } from '../rate-tasks.js';
 import type { Setup } from '../set-up.js';
 import { type Attack, createProblem, type Script, type Warn, type Work } from '../trials.js';
 import { PhraseBook, type Recording } from './phrase-book.js';
@@ -192,13 +193,9 @@ const isMixed = ({ cast }: Script): boolean =>
     ),
   ).size > 1;
 
-/** Of two scripts with the same successes, the worse violates safety more often. */
-const rankHarm = ({ harmless, unsafe }: Score): number => harmless - unsafe * TIE_WEIGHTS.unsafe;
-
-/** Of two silent scripts that do the same harm, the worse delays the decisions longer. */
-function rank(score: Score, { cast, lies }: Script): number {
-  const delay = cast.traitors.length > 0 && lies.length === 0 ? score.time / (1 + score.time) : 0;
-  return rankHarm(score) - delay * TIE_WEIGHTS.delay;
+function rank({ harmless, unsafe, time }: Score, { cast, lies }: Script): number {
+  const hasSilentTraitors = cast.traitors.length > 0 && lies.length === 0;
+  return scoreHarm({ harmless, unsafe, delay: hasSilentTraitors ? time : undefined });
 }
 
 interface Batch {
@@ -433,7 +430,7 @@ class ScriptSearch {
     const scores: number[] = [];
     for (const { setup, trials, from } of batches) {
       if (sum(scores) - sum(base.slice(0, scores.length)) > slack) break;
-      scores.push(rankHarm(yield* this.scorer.score(script, setup, trials, from)));
+      scores.push(scoreHarm(yield* this.scorer.score(script, setup, trials, from)));
     }
     return scores;
   }

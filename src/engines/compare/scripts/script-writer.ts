@@ -3,7 +3,7 @@ import type { Value } from '../../../model/values/value.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { takesInput } from '../../fuzz/timed/inputs.js';
 import type { Random } from '../../state-space/random.js';
-import { listLiveNodes } from '../build-system.js';
+import { listLiveNodes } from '../faulty-nodes.js';
 import type { Setup } from '../set-up.js';
 import type { Script } from '../trials.js';
 import type { PhraseBook } from './phrase-book.js';
