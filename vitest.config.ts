@@ -56,6 +56,7 @@ const main = [
   'test/cli/commands/grade-stored.test.ts',
   'test/engines/regression/*.test.ts',
   'test/examples/links.test.ts',
+  'test/experiments/registry.test.ts',
   'test/package/{host-globals,released-names}.test.ts',
   'test/setup/layers.test.ts',
 ];

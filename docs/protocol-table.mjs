@@ -19,7 +19,11 @@ export async function formatProtocolTable(names = null) {
   const { buildSystem } = await importBuilt('engines/compare/build-system');
   const lines = [HEADING, '| --- | --- | --- | --- |'];
   for (const experiment of library.experiments) {
-    const name = /** @type {string} */ (Object.keys(library).find((key) => library[key] === experiment));
+    const name = Object.keys(library).find((key) => library[key] === experiment);
+    if (name === undefined)
+      throw new Error(`Export the experiment '${experiment.experiment}' from src/experiments/index.ts.`);
+    if (!specifications.has(experiment))
+      throw new Error(`Give the experiment '${experiment.experiment}' a \`specification\`.`);
     if (names && !names.includes(name)) continue;
     const { success, timing } = specifications.get(experiment);
     const { system, taken } = buildSystem(experiment, {});

@@ -22,9 +22,9 @@ describe('the help text', () => {
       expect(code).toBe(0);
       expect(stdout).toContain(`quorumlab ${command} paxos-round --help`);
       for (const { experiment } of experiments) expect(stdout).toContain(experiment);
-      // No experiment's parameters are listed, and the help fits on a screen of 50 lines.
+      // No experiment's parameters are listed, and the help fits on a screen of 50 lines, apart from the growing list of names.
       expect(stdout).not.toMatch(/^ {2}--(nodes|loss|mutant) /m);
-      expect(stdout.split('\n').length).toBeLessThan(50);
+      expect(stdout.replace(/^Experiments: .*\n( {2}.*\n)*/m, '').split('\n').length).toBeLessThan(50);
       expect((await called(['help', command])).stdout).toBe(stdout);
     },
   );

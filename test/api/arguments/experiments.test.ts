@@ -93,9 +93,20 @@ const withTraitors = (name: Name, first?: readonly [parameter: string, called: s
 ];
 const attacked = (sizes: object, options?: object) => call.underAttack(library.oralMessages, sizes, options);
 
+/** Every experiment refuses these, so it needs an entry below only for checks of its own. */
+const commonRefusals = (Object.keys(library) as Name[])
+  .filter((name) => library.experiments.some((one) => one === call[name]))
+  .map((name): [Name, Refusal[]] => [
+    name,
+    [
+      [() => call[name](3), /takes its options as an object, but was given 3/],
+      [() => call[name]({ loss: 1.2 }), /`loss` of .* from 0 to 1, but is 1\.2/],
+      [() => call[name]({ bogus: 1 }), /no option 'bogus': it takes /],
+    ],
+  ]);
+
 testRefusals('experiments', {
-  raft: experimentRefusals('raft', 'nodes'),
-  gossip: experimentRefusals('gossip', 'nodes'),
+  ...Object.fromEntries(commonRefusals),
   mutualExclusion: [
     [() => call.mutualExclusion({ nodes: 0 }), /^`nodes` of mutual-exclusion .*, but is 0\.$/],
     [() => call.mutualExclusion({ channels: 'lifo' }), /one of fifo, unordered, but is 'lifo'\.$/],
@@ -251,8 +262,6 @@ testRefusals('experiments', {
     [() => call.experiment({ ...parts, system: () => null })(), /`system` of .*returned null/],
     [() => call.experiment({ ...parts, exact: () => ({ herad: 1 }) })(), /'herad'.*heard/],
   ],
-  paxos: experimentRefusals('paxos', 'rounds'),
-  paxosRound: experimentRefusals('paxosRound', 'nodes'),
   paxosCrash: [
     ...experimentRefusals('paxosCrash', 'nodes'),
     [
@@ -347,8 +356,6 @@ testRefusals('experiments', {
     [() => call.referencePaxosFaults(paxosRound()), /a system created by referencePaxos.*'paxos-round'/],
     [() => call.referencePaxosFaults(call.referencePaxos), /a system created by referencePaxos/],
   ],
-  twoGenerals: experimentRefusals('twoGenerals', 'messages'),
-  twoGeneralsResend: experimentRefusals('twoGeneralsResend', 'tries'),
   readRows: [
     [() => call.readRows(), /`path` of readRows\(\) must be a non-empty string/],
     [() => call.readRows('absent.csv'), /'absent\.csv' cannot be read: there is no such file/],
