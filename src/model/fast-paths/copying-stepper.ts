@@ -16,9 +16,10 @@ export interface DiscardingSink extends EffectSink {
 }
 
 /**
- * The fast path for searches, which try several steps from one state. It calls a machine's own handler on a copy of the state,
- * and copies the result. A step that leaves any of the facts of hidden-facts.ts, or starts from a state with some, goes through
- * the machine's adapter instead, which keeps track of them.
+ * Calls a machine's own handler on a copy of the state, and copies the result. See "Four ways to take a step" in docs/architecture.md.
+ *
+ * A step that leaves any of the facts of hidden-facts.ts, or starts from a state with some, goes through the machine's adapter
+ * instead, which keeps track of them.
  */
 export class CopyingStepper extends MachineStepper {
   /** For each machine, the copiers of the states that its handlers get, and of those that they leave. */

@@ -19,10 +19,7 @@ const FIRST_GUARDED_CALLS = 20_000;
 
 const START: NodeEvent = { event: 'start' };
 
-/**
- * Runs machines on their states in place, as a hand-written event loop would: a trial never goes back, so it needs no old
- * states. The system's other nodes take the usual fast path.
- */
+/** Calls a machine's own handler on the node's state itself. See "Four ways to take a step" in docs/architecture.md. */
 export class InPlaceStepper extends MachineStepper {
   /** The copy that `readState` has made of each node since its last step, or null. */
   private readonly snapshots: Value[];
