@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Application, Comment, ReflectionKind, TypeScript } from 'typedoc';
 // `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry, an index and the core page.
-import { formatProtocolTable, renewProtocolTable, TABLE_PAGES } from './protocol-table.mjs';
+import { formatProtocolTable, renewProtocolTable, TABLE_PAGE } from './protocol-table.mjs';
 
 /**
  * @typedef {import('typedoc').DeclarationReflection} Declaration
@@ -48,6 +48,7 @@ export const CORE = {
     'spaceTime',
     'lossCurve',
     'curve',
+    'distribution',
     'panels',
     'toleranceMap',
     'boxGrid',
@@ -291,6 +292,6 @@ function extractSummary(declaration) {
 
 if (process.argv[1] === import.meta.filename) {
   await writeReference(join(root, 'docs', 'api'));
-  for (const [page, names] of Object.entries(TABLE_PAGES))
-    writeFileSync(join(root, page), await renewProtocolTable(readFileSync(join(root, page), 'utf8'), names));
+  const page = join(root, TABLE_PAGE);
+  writeFileSync(page, await renewProtocolTable(readFileSync(page, 'utf8')));
 }

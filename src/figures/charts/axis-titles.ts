@@ -13,7 +13,7 @@ import { describeRowSources } from '../core/provenance.js';
 /** The parameters, outcomes and measures of built-in experiments whose names do not say enough. */
 const TITLES: { readonly [system: string]: { readonly [column: string]: string } } = {
   commit: { success: 'All commit or all abort (% of runs)' },
-  'flood-set': { step: 'Length of a round (ms)' },
+  floodset: { step: 'Length of a round (ms)' },
   gossip: {
     every: 'Length of a round (ms)',
     reached: 'Fraction of nodes reached',

@@ -159,11 +159,8 @@ export function lossCurve<Outcome extends string>(
 }
 
 /** Whether these are a user's rows, with the column that is to be plotted. */
-function hasOwnRows(
-  given: unknown,
-  { measure, outcomes = 'success' }: LossCurveOptions,
-): given is PointRow[] {
-  const [column = ''] = [measure ?? outcomes].flat();
+function hasOwnRows(given: unknown, options: LossCurveOptions | null): given is PointRow[] {
+  const [column = ''] = [options?.measure ?? options?.outcomes ?? 'success'].flat();
   return (
     Array.isArray(given) && given.every(isPlain) && given.some((row) => column in row && !('points' in row))
   );

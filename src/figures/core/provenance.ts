@@ -33,7 +33,7 @@ export function describeSweepSource(sweep: SweepData & { readonly subject?: stri
 
 /** One source for each system and seed that the estimates and measures in these rows were sampled with. */
 export function describeRowSources(rows: readonly object[]): FigureSource[] {
-  const origins = new Set(rows.flatMap(findOrigins));
+  const origins = new Set(rows.filter(isSimulated).flatMap(findOrigins));
   const groups = groupBy(origins, ({ system, seed }) => JSON.stringify([system, seed]));
   return [...groups.values()].map(mergeOrigins);
 }
@@ -69,7 +69,9 @@ export function describeRunSource({
 }
 
 /** Whether a row holds results that this library has sampled. */
-export const isSimulated = (row: object): boolean => findOrigins(row).length > 0;
+export const isSimulated = (row: object): boolean =>
+  sampleOrigins.has(row) ||
+  (Object.values(row).some((value) => typeof value === 'object') && findOrigins(row).length > 0);
 
 function findOrigins(row: { readonly measured?: object }): SampleOrigin[] {
   return [row, ...Object.values(row), ...Object.values(row.measured ?? {})].flatMap(

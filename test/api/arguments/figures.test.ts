@@ -68,7 +68,14 @@ testRefusals('figures', {
       () => call.heatMap(rows, map({ value: 'size' })),
       /^'size' must be a number, but is undefined in row 0\. The numeric columns of that row are: nodes/,
     ],
-    [() => call.heatMap([...rows, ...rows], map()), /^Two rows of a heat map have nodes 3 and rate 0\.5\. /],
+    [
+      () =>
+        call.heatMap(
+          ['a', 'b'].flatMap((site) => rows.map((row) => ({ ...row, site }))),
+          map(),
+        ),
+      /^Two rows of a heat map have nodes 3 and rate 0\.5\. /,
+    ],
     [
       () => call.heatMap(rows, map({ boundary: 3 })),
       /^`boundary` of a heat map must be a function .*, but is 3\.$/,
@@ -149,7 +156,23 @@ testRefusals('figures', {
       /loss 0 twice/,
     ],
   ],
+  distribution: [
+    [() => call.distribution(), /distribution\(\) needs an array/],
+    [() => call.distribution([]), /distribution\(\) needs .*an array of length 0/],
+    [() => call.distribution(rows, 'rat'), /'rat' is in no row\. The rows have .*rate/],
+    [() => call.distribution([{ time: 'slow' }], 'time'), /'time' is 'slow' in row 0/],
+    [() => call.distribution(rows, 3), /measure of distribution\(\).*3/],
+    [() => call.distribution([Number.NaN]), /no run has a value/],
+    [() => call.distribution([1, 2], { level: 95 }), /For 95%, write 0\.95/],
+    [() => call.distribution(rows, 'rate', { by: 'node' }), /`by` of distribution\(\).*'node'.*nodes/],
+  ],
   curve: [
+    [() => call.curve(rows, { x: 'nodes', y: 'rate', by: 'node' }), /`by` of curve\(\).*'node'.*nodes/],
+    [() => call.curve(rows, { x: 'nodes', y: 'rate', along: 'node' }), /'node' must be a number/],
+    [
+      () => call.curve([{ name: 'a', cost: 1 }], { x: 'name', y: 'cost', exact: () => 1 }),
+      /`exact`.*has words/,
+    ],
     [() => call.curve(), /curve/],
     [() => call.curve([], { x: 'nodes', y: 'rate' }), /curve\(\) needs .*an array of length 0/],
     [() => call.curve([null], { x: 'nodes', y: 'rate' }), /Row 0.*null/],

@@ -42,7 +42,7 @@ test('a system that is too large to solve keeps its closed form, and a line with
 test('a point without a time is left out, and the axis has its unit', () => {
   const figure = curve(rows, { x: 'loss', y: 'time' });
   expect(figure.caption).toContain('3 points without a value');
-  expect(JSON.stringify(figure.layout)).toContain('Mean time (ms)');
+  expect(JSON.stringify(figure.layout)).toContain('Mean time to success (ms)');
 });
 
 test('a formula or an added column still gets a line for each protocol', () => {

@@ -218,10 +218,10 @@ describe('rows', () => {
     expect(figure.caption).toMatch(/between 5 and 7 nodes.*only for the spacing/);
   });
 
-  test('of several curves in one column are refused', () => {
-    expect(() => curve([...rows, ...rows], { x: 'loss', y: 'success', level: 0.9 })).toThrow(
-      'one value for each x',
-    );
+  test('that repeat each point cross where their means do', () => {
+    const plot = (given: typeof rows) =>
+      curve(given, { x: 'loss', y: 'success', level: 0.9 }).crossings[0]?.value;
+    expect(plot([...rows, ...rows])).toBeCloseTo(plot(rows) as number);
   });
 });
 

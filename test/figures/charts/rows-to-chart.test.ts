@@ -107,10 +107,10 @@ describe('rows that repeat an x', () => {
     fc.assert(property, { numRuns: 10 });
   });
 
-  test('are not joined if no column tells them apart', () => {
-    const rows = range(1, 30, 1).flatMap((trial) => [0, 0.1].map((loss) => ({ trial, loss, cost: trial })));
-    expect(listLines(curve(rows, BY_LOSS))).toMatchObject([{ mode: 'markers' }]);
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining('no column tells them apart'));
+  test('are averaged with a warning if only a long counter tells them apart, and the height follows it', () => {
+    const rows = range(1, 30, 1).flatMap((size) => [0, 0.1].map((loss) => ({ size, loss, cost: size })));
+    expect(listLines(curve(rows, BY_LOSS))).toMatchObject([{ y: [15.5, 15.5] }]);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("by: ['size']"));
   });
 
   test.each([[['oral', 'king']], [[1, 64]]])(

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { crc32, inflateSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { curve } from '../../../src/figures/charts/curve.js';
+import { distribution } from '../../../src/figures/charts/distribution.js';
 import type { Figure } from '../../../src/figures/core/figure.js';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { displayBundle, endings } from '../../../src/figures/saving/save.node.js';
@@ -32,6 +33,28 @@ test('saves every format, creates missing folders, and returns the path', async 
   expect((await readdir(join(folder, 'all', 'kinds'))).sort()).toEqual(
     endings.map((end) => `figure${end}`).sort(),
   );
+});
+
+test('bars and distributions save in every format, with their hatching and their numbers', async () => {
+  const rows = ['Raft', 'Paxos'].flatMap((protocol) =>
+    [3, 5].map((nodes) => ({ protocol, nodes, time: nodes })),
+  );
+  const figures = {
+    bars: curve(rows, { x: 'protocol', y: 'time' }),
+    steps: distribution([4, 4, 6, null], 'time'),
+  };
+  const read = async (name: keyof typeof figures, ending: string) =>
+    readFile(await figures[name].save(join(folder, name + ending)), 'latin1');
+  for (const ending of endings) {
+    expect(await read('bars', ending)).not.toBe(await read('steps', ending));
+  }
+  expect(await read('bars', '.svg')).toContain('<pattern');
+  expect(await read('bars', '.pdf')).toContain('/Pattern');
+  expect((await read('steps', '.csv')).split(/\r?\n/).slice(0, 3)).toEqual([
+    'time,runs,fraction',
+    '4,2,0.5',
+    '6,1,0.75',
+  ]);
 });
 
 test('every format is byte-for-byte reproducible', async () => {

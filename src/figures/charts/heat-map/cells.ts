@@ -108,7 +108,7 @@ export function buildCells<R extends PointRow>(
     const key = `${at.column} ${at.line}`;
     if (taken.has(key)) {
       throw new ArgumentError(
-        `Two rows of a heat map have ${x} ${String(row[x])} and ${y} ${String(row[y])}. Remove one, or separate them with the \`beside\` option.`,
+        `Two rows of a heat map have ${x} ${String(row[x])} and ${y} ${String(row[y])}. Filter the rows, or separate them with the \`beside\` option.`,
       );
     }
     taken.add(key);

@@ -42,7 +42,7 @@ import {
   readQuantity,
   type Value,
 } from '../row-formula.js';
-import { countValues, identify } from '../table/columns.js';
+import { countValues, numberRows } from '../table/columns.js';
 import { findKeys } from '../table/find-keys.js';
 import { averageRuns } from '../table/runs.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
@@ -266,10 +266,14 @@ function mergeRuns(
   if (countValues(rows, axes) === rows.length || values.some((value) => typeof (value ?? 0) === 'object'))
     return items;
   const keys = findKeys(rows, { axes, drawn: [drawn], heights: values });
-  const cells = [...groupBy(items, ({ row }) => identify(row, axes)).values()];
+  const places = numberRows(rows, axes);
+  const cells = [...groupBy(items.keys(), (i) => places[i]).values()];
   if (keys.some((key) => Object.keys(key).length > 0) || rows.some(isSimulated)) return items;
-  const means = averageRuns(cells.map((runs) => runs.map(({ found }) => found)));
-  return cells.map((runs, i) => ({ row: { ...runs[0]?.row, trials: runs.length }, found: means[i] ?? null }));
+  const means = averageRuns(cells.map((runs) => runs.map((i) => values[i] ?? null)));
+  return cells.map((runs, i) => ({
+    row: { ...rows[runs[0] as number], trials: runs.length },
+    found: means[i] ?? null,
+  }));
 }
 
 /** The rows of a sweep, with defaults for the columns that the user did not choose. */

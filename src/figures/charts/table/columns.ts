@@ -1,6 +1,9 @@
 /* Queries on the columns of a user's rows. */
-import { distinct, groupBy } from '../../../util/collections.js';
+import { distinct } from '../../../util/collections.js';
 import type { PointRow } from '../heat-map/cells.js';
+
+/** A column with more values than this is taken for a result or a running number, and not for a parameter. */
+export const MAX_PARAMETER_VALUES = 24;
 
 /** Columns of a sample that are results. */
 const SAMPLE_RESULTS = ['violations', 'unfinished', 'warning', 'point'];
@@ -8,16 +11,36 @@ const SAMPLE_RESULTS = ['violations', 'unfinished', 'warning', 'point'];
 export const readSetting = (row: PointRow, column: string): number | string =>
   typeof row[column] === 'number' ? row[column] : String(row[column] ?? '');
 
-export const identify = (row: PointRow, columns: readonly string[]): string =>
-  JSON.stringify(columns.map((column) => readSetting(row, column)));
+/** Numbers the different combinations of values in these columns from 0, and gives each row its number. */
+export function numberRows(rows: readonly PointRow[], columns: readonly string[]): number[] {
+  let numbers = rows.map(() => 0);
+  for (const column of columns) {
+    const [values, pairs] = [new Map<unknown, number>(), new Map<number, number>()];
+    numbers = numbers.map((number, i) =>
+      intern(pairs, number * rows.length + intern(values, rows[i]?.[column] ?? '')),
+    );
+  }
+  return numbers;
+}
+
+function intern<Key>(known: Map<Key, number>, key: Key): number {
+  const number = known.get(key) ?? known.size;
+  if (number === known.size) known.set(key, number);
+  return number;
+}
 
 /** Groups the rows that agree in these columns, and keeps their order. */
-export const splitRows = (rows: readonly PointRow[], columns: readonly string[]): PointRow[][] => [
-  ...groupBy(rows, (row) => identify(row, columns)).values(),
-];
+export function splitRows(rows: readonly PointRow[], columns: readonly string[]): PointRow[][] {
+  const groups: PointRow[][] = [];
+  for (const [i, number] of numberRows(rows, columns).entries()) {
+    groups[number] ??= [];
+    groups[number].push(rows[i] as PointRow);
+  }
+  return groups;
+}
 
 export const countValues = (rows: readonly PointRow[], columns: readonly string[]): number =>
-  new Set(rows.map((row) => identify(row, columns))).size;
+  1 + numberRows(rows, columns).reduce((a, b) => Math.max(a, b), -1);
 
 export const hasType = (rows: readonly PointRow[], column: string, type: string): boolean =>
   rows.some((row) => typeof row[column] === type);
@@ -27,7 +50,10 @@ export function listPlainColumns(rows: readonly PointRow[], plotted: readonly un
   return distinct(rows.flatMap((row) => Object.keys(row)))
     .filter((column) => !plotted.includes(column) && !SAMPLE_RESULTS.includes(column))
     .filter((column) =>
-      rows.every((row) => row[column] === null || !/object|function/.test(typeof row[column])),
+      rows.every(
+        (row) =>
+          row[column] === null || (typeof row[column] !== 'object' && typeof row[column] !== 'function'),
+      ),
     )
     .filter((column) => countValues(rows, [column]) > 1);
 }

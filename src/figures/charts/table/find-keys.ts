@@ -13,6 +13,7 @@ import {
   hasType,
   isCounter,
   listPlainColumns,
+  MAX_PARAMETER_VALUES,
   measureVariation,
   readSetting,
   splitRows,
@@ -21,13 +22,10 @@ import {
 import { findParametersOfRuns, numbersRuns } from './runs.js';
 import { ORIGIN } from './table.js';
 
-/** A column with more values than this is taken for a result or a running number, and not for a parameter. */
-const MAX_PARAMETER_VALUES = 24;
-
 export const OWN_DATA = 'own data';
 
 interface Question {
-  /** The columns that locate a point on its line: x, both axes of a heat map, or none for a distribution. */
+  /** The columns that locate a point on its line: x, both axes of a heat map, or none for a distribution or a cloud of points. */
   readonly axes: readonly string[];
   /** The other columns and formulas that are plotted. */
   readonly drawn: readonly unknown[];
@@ -80,24 +78,23 @@ function chooseColumns(
   const measured = rows.filter((row) => heightOf.get(row) !== null);
   const readHeight = (row: PointRow): number => readNumber(heightOf.get(row) ?? Number.NaN);
 
-  if (!arePoints) {
-    const isGrid = count([...axes, ...chosen]) === rows.length && isFilled(rows, axes, chosen);
-    const runColumn = chosen.findLast(
-      (column) =>
-        count([column]) > MAX_PARAMETER_VALUES ||
-        numbersRuns(
-          column,
-          splitRows(measured, [...axes, ...chosen.filter((other) => other !== column)]),
-          readHeight,
-        ),
+  const areApart = count([...axes, ...chosen]) === rows.length;
+  if (arePoints && !areApart && axes.length > 0) {
+    printWarning(
+      `Several rows have the same ${axes.join(' and ')}, and no parameter tells them apart, so their mean is drawn. For a line each, give them a column with their names, or name a column in the option \`by\`.`,
     );
-    if (isGrid && runColumn !== undefined)
-      return candidates.filter((column) => chosen.includes(column) && column !== runColumn);
-    // Without an axis, a line needs several runs.
-    if (!isGrid || axes.length === 0) {
-      const few = candidates.filter((column) => count([column]) <= MAX_PARAMETER_VALUES);
-      return findParametersOfRuns(rows, axes, few);
-    }
+  }
+  if (!arePoints) {
+    if (!areApart || !isFilled(rows, axes, chosen)) return findParametersOfRuns(rows, axes, plain);
+    const listOthers = (column: string): string[] =>
+      candidates.filter((other) => other !== column && chosen.includes(other));
+    const runColumn = chosen.findLast((column) =>
+      numbersRuns(column, splitRows(measured, [...axes, ...listOthers(column)]), readHeight),
+    );
+    if (runColumn !== undefined) return listOthers(runColumn);
+    // Without an axis, a line needs several runs. And nobody could read a line for each value of a long counter.
+    if (axes.length === 0 || chosen.some((column) => count([column]) > MAX_PARAMETER_VALUES))
+      return findParametersOfRuns(rows, axes, plain);
   }
   warnOfRivals(rows, axes, chosen, ranked);
   const [x] = axes;
@@ -193,7 +190,7 @@ function splitSaws(
   const measure = (lines: readonly PointRow[][]): number =>
     sum(lines.map((line) => measureVariation(line.map(readHeight))));
   let chosen = columns;
-  for (const column of ranked) {
+  for (const column of ranked.filter((one) => countValues(rows, [one]) <= MAX_PARAMETER_VALUES)) {
     const [before, after] = [splitRows(rows, chosen), splitRows(rows, [...chosen, column])];
     const changes = before.flatMap((line) =>
       line.filter((row, i) => readSetting(row, column) !== readSetting(line[i - 1] ?? row, column)),

@@ -22,7 +22,7 @@ import {
   readQuantity,
   type Value,
 } from '../row-formula.js';
-import { identify, isMonotonic, listSteps, readSetting } from './columns.js';
+import { isMonotonic, listSteps, numberRows, readSetting } from './columns.js';
 import { describeRows } from './describe-rows.js';
 import { findKeys } from './find-keys.js';
 import { averageRuns } from './runs.js';
@@ -50,11 +50,15 @@ export function tabulateRows(
   const quantities = isResult ? [...drawn, x] : drawn;
   const given = quantities.map((quantity) => readQuantity(rows, quantity));
   const heights = given[0] ?? [];
-  const keys = findKeys(rows, { axes, drawn: quantities, heights, by });
+  const keys = findKeys(rows, {
+    axes: column.kind === 'cloud' ? [] : axes,
+    drawn: [...drawn, x],
+    heights,
+    by,
+  });
   const areRuns = column.kind !== 'cloud' && axes.length > 0 && !isStaircase(rows, x, heights);
-  const groups = groupBy(rows.keys(), (i) =>
-    areRuns ? JSON.stringify(keys[i]) + identify(rows[i] as PointRow, axes) : i,
-  );
+  const places = numberRows(rows, axes);
+  const groups = groupBy(rows.keys(), (i) => (areRuns ? `${JSON.stringify(keys[i])} ${places[i]}` : i));
   const points = Array.from(groups.values(), (indices): Point => {
     const [first = 0] = indices;
     return { key: keys[first] as Parameters, indices, row: rows[first] as PointRow };

@@ -13,11 +13,12 @@ import { readNumber, type Value } from '../row-formula.js';
 import {
   countValues,
   hasType,
-  identify,
   isCounter,
   isMonotonic,
   listSteps,
+  MAX_PARAMETER_VALUES,
   measureVariation,
+  numberRows,
   splitRows,
   sum,
 } from './columns.js';
@@ -59,8 +60,10 @@ export function numbersRuns(
   const profiles = points
     .filter((runs) => runs.length === longest)
     .map((runs) => runs.toSorted((a, b) => a[column] - b[column]).map(readHeight))
-    .filter((heights) => measureVariation(heights) > 0)
-    .map((heights) => heights.map((height) => height / measureVariation(heights)));
+    .flatMap((heights) => {
+      const variation = measureVariation(heights);
+      return variation > 0 ? [heights.map((height) => height / variation)] : [];
+    });
   if (profiles.length === 0) return counts && longest > 2;
   if (profiles.every(isMonotonic)) return false;
   const mean = (profiles[0] ?? []).map(
@@ -78,6 +81,7 @@ export function findParametersOfRuns(
   axes: readonly string[],
   columns: readonly string[],
 ): string[] {
+  const few = columns.filter((column) => countValues(rows, [column]) <= MAX_PARAMETER_VALUES);
   const chosen: string[] = [];
   const splits = (column: string): boolean =>
     countValues(rows, [...axes, ...chosen, column]) > countValues(rows, [...axes, ...chosen]);
@@ -87,19 +91,17 @@ export function findParametersOfRuns(
     (isWord(column) && isBalanced(rows, [...axes, ...chosen], column, 0.75));
   // An inner loop shows its blocks only once the outer ones are known.
   for (;;) {
-    const next = columns.find((column) => splits(column) && isSet(column));
+    const next = few.find((column) => splits(column) && isSet(column));
     if (next === undefined) break;
     chosen.push(next);
   }
   const parameters = columns.filter((column) => chosen.includes(column));
   const doubtful = columns.find((column) => {
-    const repeats = countValues(rows, [...axes, ...chosen, column]) < rows.length;
-    if (hasType(rows, column, 'string')) return splits(column) && repeats;
-    return (
-      splits(column) &&
-      isBalanced(rows, [...axes, ...chosen], column, 1) &&
-      (repeats || !isCounter(rows, column))
-    );
+    const count = countValues(rows, [...axes, ...chosen, column]);
+    if (hasType(rows, column, 'string')) return few.includes(column) && count < rows.length && splits(column);
+    // Numbers that never repeat were measured, or count the rows.
+    const repeats = 2 * countValues(rows, [column]) <= rows.length;
+    return repeats && splits(column) && isBalanced(rows, [...axes, ...chosen], column, 1);
   });
   if (doubtful !== undefined) {
     const format = (names: readonly string[]): string =>
@@ -113,8 +115,9 @@ export function findParametersOfRuns(
 
 /** Whether the runs at each point have the values of a column one block after the other, in blocks of similar length. */
 function comesInBlocks(rows: readonly PointRow[], axes: readonly string[], column: string): boolean {
-  const blocks = splitRows(rows, axes).flatMap((runs) => {
-    const values = runs.map((row) => identify(row, [column]));
+  const points = splitRows(rows, axes);
+  const blocks = points.flatMap((runs) => {
+    const values = numberRows(runs, [column]);
     return values.filter((value, i) => value !== values[i - 1]);
   });
   if (blocks.length > countValues(rows, [...axes, column])) return false;
@@ -124,7 +127,7 @@ function comesInBlocks(rows: readonly PointRow[], axes: readonly string[], colum
   const [shortest] = findExtent(lengthsByValue.flat());
   // A loop over the runs may be the outermost.
   if (isCounter(rows, column) && lengthsByValue.length > shortest) return false;
-  const isAlone = ({ length }: readonly number[]): boolean => length === 1 && countValues(rows, axes) > 1;
+  const isAlone = ({ length }: readonly number[]): boolean => length === 1 && points.length > 1;
   const isEven = (lengths: readonly number[]): boolean => {
     const [least, most] = findExtent(lengths);
     return 2 * least >= most;
