@@ -36,7 +36,8 @@ export async function benchSite(): Promise<void> {
     await page.goto(`${server.url}/${app}/index.html?path=notebooks/00-start-here.ipynb`);
     await ready(page);
     const idle = performance.now();
-    await page.evaluate(`jupyterapp.shell.currentWidget.content.activeCellIndex = 1;
+    await page.evaluate(`const { content } = jupyterapp.shell.currentWidget;
+      content.activeCellIndex = content.widgets.findIndex(({ model }) => model.id === 'first');
       void jupyterapp.commands.execute('notebook:run-cell')`);
     await page.waitForSelector('.js-plotly-plot .main-svg');
     const drawn = performance.now();

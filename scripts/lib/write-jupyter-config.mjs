@@ -76,9 +76,11 @@ function listJupyterFiles({ root, venv, state }, node) {
       env: { QUORUMLAB_STATE: state },
     }),
     ...listExtensionFiles(share),
-    // Disables the news prompt and its network request.
     [join(share, 'lab', 'settings', 'overrides.json')]: formatJupyterJson({
+      // Disables the news prompt and its network request.
       '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false },
+      // On a laptop's screen, this column would cut off the notebooks' names.
+      '@jupyterlab/filebrowser-extension:browser': { showLastModifiedColumn: false },
     }),
     // The server would drop output beyond 1 MB per second. Our kernel truncates long output itself and saves the rest
     // in a file.

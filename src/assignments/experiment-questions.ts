@@ -37,6 +37,12 @@ export const EXPERIMENT_QUESTIONS = [
     id: 'oral-messages-experiment',
     points: 3,
     rubric:
-      'The figure shows the success of both depths against traitors and against loss (1). OM(1) survives one traitor and OM(2) two, as the theorem says for 7 > 3m; both fall to three (1). OM(2) is better at low loss, about 88% against 77% at 10%, because a further round of relays outvotes a few missing orders. From about 20% it is no better: longer paths are lost more often, and each loss counts as retreat. It is not safe, since every failure is a wrong decision (1).',
+      'The figure shows the success of both depths against traitors and against loss (1). OM(1) survives one traitor and OM(2) two, as the theorem says for 7 > 3m; both fall to three (1). OM(2) is better at low loss, about 92% against 77% at 10%, because a further round of relays outvotes a few missing orders. By 30% it is no better: longer paths are lost more often, and each loss counts as retreat. It is not safe, since every failure is a wrong decision (1). Also accept the results of oralMessages, which loses the orders of a round together: about 88% at 10%, and no better from about 20%.',
+  }),
+  writtenAnswer({
+    id: 'tolerance-experiment',
+    points: 3,
+    rubric:
+      'The map shows both protocols from 3 to 9 nodes. OM(k) needs 3k + 1 nodes, and the phase king 4k + 1: it is also broken at 4 nodes with one traitor, and at 7 and 8 with two. Accept a cell that the search has missed (1). Explains the attack on one of these cells. Typically the traitors withhold or invert their votes, so that loyal nodes that agree lack the votes to ignore a traitorous king (1). The attack fails once the n - k loyal votes alone are more than n/2 + k, that is, from n = 4k + 1. So n > 3k is necessary, but not enough for every protocol (1).',
   }),
 ];

@@ -214,12 +214,24 @@ describe('in a notebook with figures and captions', () => {
   });
 });
 
-test('the first screen of notebook 00 shows its plot down to the title of the x axis', async () => {
+test('running the first cell of notebook 00 shows the whole game on the first screen', async () => {
   const file = '00-start-here.ipynb';
   copyFileSync(join(committed, file), join(folder, file));
   await lab.open(file, { kernel: 'shared' });
+  const cell = page.locator('.jp-CodeCell').first();
+  await cell.locator('.cm-content').click();
+  await execute('notebook:run-cell', {});
+  await cell.locator('.go:enabled').first().waitFor();
   const { top, bottom } = await measurePane();
-  const title = page.locator('.jp-CodeCell').first().locator('.xtitle');
-  await expect.poll(async () => (await measure(title)).bottom).toBeLessThan(bottom);
+  expect((await measure(cell.locator('.board'))).bottom).toBeLessThan(bottom);
   expect((await measure(page.getByRole('heading', { name: 'Start here' }))).top).toBeGreaterThan(top);
+});
+
+test("the file browser shows a notebook's whole name", async () => {
+  const file = '06-paxos-algorithm.ipynb';
+  copyFileSync(join(committed, file), join(folder, file));
+  await execute('filebrowser:refresh', {});
+  const name = page.locator('.jp-DirListing-itemText', { hasText: file });
+  expect(await name.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  expect((await measure(name)).width).toBeGreaterThan(0);
 });

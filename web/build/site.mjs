@@ -41,12 +41,14 @@ const settings = {
     ],
   },
 };
-/** Only JupyterLab has a Markdown viewer. */
+/** Only JupyterLab has a Markdown viewer, and a file browser in a narrow panel. */
 const labSettings = {
   'jupyter-config-data': {
     settingsOverrides: {
       ...settingsOverrides,
       '@jupyterlab/docmanager-extension:plugin': { defaultViewers: { markdown: 'Markdown Preview' } },
+      // On a laptop's screen, this column would cut off the notebooks' names.
+      '@jupyterlab/filebrowser-extension:browser': { showLastModifiedColumn: false },
     },
   },
 };

@@ -100,6 +100,7 @@ export const CURRENT_EDITION: Edition = {
   '09a-three-generals': {
     ringAttack: '9a.1',
     'broadcast-ring': '9a.2',
+    'tolerance-experiment': '9a.3',
     'survives-covering': null,
   },
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paxosRound, run, solve, twoGenerals } from '../../../dist/index.js';
+import { run, solve, twoGenerals } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { plan, risky, troubled, createParty } = await evaluateCells('00', [
@@ -9,10 +9,15 @@ const { plan, risky, troubled, createParty } = await evaluateCells('00', [
   'createParty',
 ]);
 
-test.each([3, 5, 7])('half of the Paxos rounds of %i nodes fail at about 30%% loss', (nodes) => {
-  const [half] = solve(paxosRound({ nodes, loss: 0.3 })).outcomes.success.crossings(0.5);
-  expect(Math.abs(half!.value - 0.3)).toBeLessThan(0.035);
-});
+test.each([1, 2, 3, 6])(
+  'with %i messages, the first plot counts the runs that lose exactly the last one, so the risk remains',
+  async (MESSAGES) => {
+    const { result } = await evaluateCells('00', ['result'], { MESSAGES });
+    for (const { loss, alone } of result)
+      expect(Math.abs(alone.rate - loss * (1 - loss) ** (MESSAGES - 1))).toBeLessThan(0.02);
+    expect(result[1].alone.low).toBeGreaterThan(0);
+  },
+);
 
 test('a general attacks alone if the proposal arrives and its acknowledgement is lost, and never without loss', () => {
   const getRisk = (loss: number) => solve(twoGenerals({ messages: 2, loss })).outcomes.alone.at(loss).value;

@@ -1,11 +1,13 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   type AnyRole,
   anything,
+  compare,
   type End,
   everyRun,
   generals,
   lying,
+  oralMessages,
   orderTree,
   type Run,
   range,
@@ -156,4 +158,59 @@ test("the notebook's OM(m) relays the same orders and reaches the same decisions
     expect(listLoyalDecisions(ours)).toEqual(listLoyalDecisions(theirs));
     expect(orderTree(ours, { lieutenant: 2 }).rows).toEqual(orderTree(theirs, { lieutenant: 2 }).rows);
   }
+});
+
+describe('the experiment', async () => {
+  const { oral, search } = await evaluateCells('09', ['oral', 'search']);
+  const options = { ...search, seed: 9 };
+
+  test.each([1, 2])('against %i traitors, 3k generals fail and 3k + 1 hold', async (K) => {
+    const { attacked } = await evaluateCells('09', ['attacked'], { K, search: options });
+    expect(attacked).toHaveLength(2 * (K + 2));
+    for (const { nodes, traitors, success } of attacked)
+      expect(success.rate, `${nodes} nodes, ${traitors} traitors`).toBe(Number(nodes > 3 * traitors));
+  });
+
+  test('further generals do not make up for a missing round, and the short search finds that attack', () => {
+    const rows = compare(oral, { nodes: [7, 8, 10], depth: 1, traitors: 2 }, { ...options, trials: 10 });
+    expect(rows.map(({ success }) => success.rate)).toEqual([0, 0, 0]);
+  });
+
+  test('two silent traitors make the lieutenants of OM(2) disobey among six generals, but not among seven', () => {
+    const silent = role<object, never>({ start: () => [{}] });
+    const decide = (nodes: number) => listLoyalDecisions(run(om(nodes, 2, { 4: silent, 5: silent })));
+    expect(decide(6)).toEqual([1, 0, 0, 0]);
+    expect(decide(7)).toEqual([1, 1, 1, 1, 1]);
+  });
+
+  test.each([
+    [4, 1],
+    [5, 1],
+    [6, 1],
+    [5, 2],
+  ])('among %i generals, loss alone breaks OM(%i), and a traitor makes it worse', (nodes, depth) => {
+    const grid = { nodes, depth, loss: 0.1, traitors: [0, 1] };
+    const [alone, attacked] = compare(oral, grid, { ...options, trials: 300 });
+    expect(alone!.success.high).toBeLessThan(1);
+    expect(attacked!.success.high).toBeLessThan(alone!.success.low);
+    expect([alone!.undecided.rate, attacked!.undecided.rate]).toEqual([0, 0]);
+  });
+
+  test.each([0.1, 0.3])('at a loss of %f, five generals do worse than four or six', (loss) => {
+    const [five, ...others] = compare(oral, { nodes: [5, 4, 6], depth: 1, loss }, options);
+    for (const { success } of others) expect(success.low).toBeGreaterThan(five!.success.high);
+  });
+
+  test.each([
+    ["the notebook's", oral],
+    ["the library's", oralMessages],
+  ])('among seven generals, %s OM(2) beats OM(1) at low loss only', (_, protocol) => {
+    const [low, high] = [0.1, 0.3].map((loss) =>
+      compare(protocol, { nodes: 7, depth: [1, 2], loss }, { ...options, trials: 400 }).map(
+        (row) => row.success,
+      ),
+    );
+    expect(low![1]!.low).toBeGreaterThan(low![0]!.high);
+    expect(high![1]!.low).toBeLessThan(high![0]!.high);
+  });
 });

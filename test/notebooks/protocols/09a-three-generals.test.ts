@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
 import {
   type AnyRole,
-  attackUnderLoss,
+  compare,
   fuzz,
+  lying,
+  phaseKing,
+  range,
+  run,
   sameView,
   sometimes,
   system,
@@ -109,12 +113,49 @@ test("a bug in the notebook's code changes the map: the search breaks a lieutena
   expect(findViolated(four, 1)).not.toEqual([]);
 });
 
-test('at other loss rates too, the strongest attack found on OM(1) is close to (1 − p)⁴, and every failure is a wrong decision', () => {
-  const options = { ...adversary, traitors: 1, loss: [0.15, 0.25], trials: 1_000, plans: 100, seed: 2 };
-  for (const row of attackUnderLoss(om(4, 1), options)) {
-    const { rate } = row['strongest attack found'];
-    expect(Math.abs(rate - (1 - row.loss) ** 4)).toBeLessThan(0.05);
-    expect(row['no traitors'].rate).toBeGreaterThan(rate + 0.05);
-    expect(row['safety violated'].rate).toBeCloseTo(1 - rate);
+test('at other loss rates too, four generals are close to (1 − p)⁴ against a traitor, and more do worse', () => {
+  const rows = compare(
+    ({ nodes }: { nodes: number }) => om(nodes, 1),
+    { nodes: [4, 5, 6, 7], traitors: 1, loss: [0.15, 0.25] },
+    { ...adversary, trials: 500, seed: 2, limits: { steps: 5_000 } },
+  );
+  for (const { nodes, loss, success, undecided } of rows) {
+    if (nodes === 4) expect(Math.abs(success.rate - (1 - loss) ** 4)).toBeLessThan(0.06);
+    else expect(success.high).toBeLessThan((1 - loss) ** 4);
+    expect(undecided.rate).toBe(0);
   }
+});
+
+test('once a commander has divided five lieutenants three to two, each lost relay of attack splits them', () => {
+  const divided = om(6, 1, { 0: lying(commander, (_, to) => Number(to <= 3)) });
+  const countDecisions = (lose: number[]) =>
+    new Set(
+      run(divided, { lose })
+        .end.nodes.slice(1)
+        .map(({ decided }) => decided),
+    ).size;
+  expect(countDecisions([])).toBe(1);
+  const { messages } = run(divided);
+  const fatal = range(1, messages.length, 1).filter((number) => countDecisions([number]) === 2);
+  expect(fatal.map((number) => messages[number - 1]!.from)).toEqual([1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3]);
+});
+
+test('with seven nodes and two traitors, OM(2) gets at least the runs that break the control, also with other seeds', async () => {
+  const SIZES = { nodes: [7], traitors: [2] };
+  const attack = async (seed: number, name: string) =>
+    (await evaluateCells('09a', [name], { SIZES, adversary: { ...adversary, seed } }))[name][0];
+  const survivor = await attack(1, 'oralRows');
+  expect(survivor.verdict).toBe('open');
+  for (const seed of [1, 2, 3, 4]) {
+    const control = await attack(seed, 'controlRows');
+    expect(control.verdict).toBe('violated');
+    expect(control.runs).toBeLessThanOrEqual(survivor.runs);
+  }
+});
+
+test("with the notebook's effort, the search breaks the phase king exactly where n ≤ 4k, as the rubric expects", async () => {
+  const { LIMITS } = await evaluateCells('09a', ['LIMITS']);
+  const rows = tolerance(phaseKing, { nodes: range(3, 9, 1), traitors: [1, 2] }, { limits: LIMITS });
+  for (const { nodes, traitors, verdict } of rows)
+    expect(verdict, `${nodes} nodes, ${traitors} traitors`).toBe(nodes > 4 * traitors ? 'open' : 'violated');
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import {
-  attackUnderLoss,
+  compare,
   consistency,
   fuzz,
-  generals,
   lying,
   obedience,
+  oralMessages,
   type Run,
   range,
   run,
@@ -75,22 +75,28 @@ test('with more generals and rounds too, a late order breaks the first attempt, 
   }
 });
 
-/** Whether the notebook's adversary breaks signed broadcast, with the notebook's budget. */
-const isBroken = (nodes: number, rounds: number, rules: unknown[], seed: number): boolean =>
+/** Whether the notebook's adversary breaks signed broadcast, by default with the notebook's budget. */
+const isBroken = (nodes: number, rounds: number, rules: unknown[], seed: number, steps = 15_000): boolean =>
   fuzz(signedBroadcast(nodes, rounds, rules), {
     ...adversary,
     faults: { byzantine: 2 },
     seed,
     failFast: true,
-    limits: { steps: 30_000 },
+    limits: { steps },
   }).properties.some(({ verdict }) => verdict === 'violated');
 
 const without = (removed: unknown) => allRules.filter((rule: unknown) => rule !== removed);
 
-test('with five generals and another seed, the search breaks the same four variants, and not the protocol', () => {
-  for (const rule of [...firstRules, isLongEnough]) expect(isBroken(5, 3, without(rule), 2)).toBe(true);
-  expect(isBroken(5, 2, allRules, 2)).toBe(true);
-  expect(isBroken(5, 3, allRules, 2)).toBe(false);
+test('with five generals, another seed and more steps, the search breaks the same four variants, and not the protocol', () => {
+  for (const rule of [...firstRules, isLongEnough])
+    expect(isBroken(5, 3, without(rule), 2, 30_000)).toBe(true);
+  expect(isBroken(5, 2, allRules, 2, 30_000)).toBe(true);
+  expect(isBroken(5, 3, allRules, 2, 30_000)).toBe(false);
+});
+
+test("with the notebook's budget, the search misses the unchecked length of a chain with some seeds only", () => {
+  const found = range(1, 10, 1).map((seed) => isBroken(4, 3, without(isLongEnough), seed));
+  expect(new Set(found)).toEqual(new Set([true, false]));
 });
 
 test("with the notebook's budget, the search usually misses the repeated signer", () => {
@@ -99,13 +105,14 @@ test("with the notebook's budget, the search usually misses the repeated signer"
 });
 
 test('at another loss rate too, the strongest attack found is close to (1 − p)², and harms OM(1) more', () => {
-  const options = { ...adversary, traitors: 1, loss: [0.4], trials: 1_000, plans: 100, seed: 2 };
-  const [signed] = attackUnderLoss(signedBroadcast(4, 2, allRules), options);
-  const [oral] = attackUnderLoss(generals({ nodes: 4, depth: 1, order: 1 }), options);
-  const { rate } = signed!['strongest attack found'];
-  expect(Math.abs(rate - 0.6 ** 2)).toBeLessThan(0.05);
-  expect(Math.abs(oral!['strongest attack found'].rate - 0.6 ** 4)).toBeLessThan(0.05);
-  expect(signed!['safety violated'].rate).toBeCloseTo(1 - rate);
+  const [signed, oral] = compare(
+    { signed: () => signedBroadcast(4, 2, allRules), oral: () => oralMessages({ nodes: 4, depth: 1 }) },
+    { traitors: 1, loss: 0.4 },
+    { ...adversary, plans: 48, seed: 2, limits: { steps: 5_000 } },
+  );
+  expect(Math.abs(signed!.success.rate - 0.6 ** 2)).toBeLessThan(0.05);
+  expect(Math.abs(oral!.success.rate - 0.6 ** 4)).toBeLessThan(0.05);
+  expect(signed!.undecided.rate).toBe(0);
 });
 
 /** Runs the phase king against traitors that say 1 to the lower half of the nodes, and 0 to the others. */

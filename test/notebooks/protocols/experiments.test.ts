@@ -5,7 +5,6 @@ import {
   compare,
   decisionsIn,
   type End,
-  oralMessages,
   type System,
   sample,
   solve,
@@ -145,36 +144,5 @@ describe('08: silence under loss', async () => {
       ways.reduce((sum, count, k) => sum + count * q ** k * (p * (1 - p ** (k + 1))) ** (others - k), 0);
     expectCurve((loss) => 1 - three(loss), agree(2, [1, 2, 1]));
     expectCurve((loss) => 1 - six(loss), agree(5, [1, 5, 10, 10, 5, 1]));
-  });
-});
-
-describe('09: oral messages', async () => {
-  const { om } = await evaluateCells('09', ['om']);
-
-  test("the library's OM(1) fails under loss as often as the notebook's", () => {
-    const [theirs, ours] = [() => oralMessages({ nodes: 4, depth: 1 }), om(4, 1)].map((protocol) =>
-      compare(protocol, { loss: LOSSES }, { trials: 200, seed: 9 }).map((row) => row.success.rate),
-    );
-    expect(ours).toEqual(theirs);
-  });
-
-  test('at 10% loss, seven generals do worse than four, and than six or eight, whose votes cannot tie', () => {
-    const [seven, ...others] = compare(
-      oralMessages,
-      { nodes: [7, 4, 6, 8], depth: 1, loss: 0.1 },
-      { seed: 9 },
-    );
-    for (const { success } of others) expect(success.low).toBeGreaterThan(seven!.success.high);
-    expect(seven!.undecided.rate).toBe(0);
-  });
-
-  test('among seven generals, OM(2) beats OM(1) at low loss only', () => {
-    const [low, high] = [0.1, 0.3].map((loss) =>
-      compare(oralMessages, { nodes: 7, depth: [1, 2], loss }, { trials: 400, seed: 9 }).map(
-        (row) => row.success,
-      ),
-    );
-    expect(low![1]!.low).toBeGreaterThan(low![0]!.high);
-    expect(high![1]!.low).toBeLessThan(high![0]!.high);
   });
 });
