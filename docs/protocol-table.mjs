@@ -1,10 +1,6 @@
-// Generates the table of built-in protocols from their declarations, for the README, the student guide and the core API.
+// Generates the table of built-in protocols from their declarations, for the student guide and the core API.
 
-/** The pages that have the table, with the protocols that they list. Null stands for all. */
-export const TABLE_PAGES = {
-  'README.md': ['paxosRound', 'paxos', 'oralMessages', 'signedMessages', 'phaseKing', 'bracha'],
-  'docs/students.md': null,
-};
+export const TABLE_PAGE = 'docs/students.md';
 
 const HEADING = '| protocol | parameters, with their defaults | takes `traitors` | success means that |';
 
@@ -12,8 +8,7 @@ const HEADING = '| protocol | parameters, with their defaults | takes `traitors`
 const importBuilt = (/** @type {string} */ path) =>
   import(new URL(`../dist/modules/${path}.js`, import.meta.url).href);
 
-/** @param {readonly string[] | null} names */
-export async function formatProtocolTable(names = null) {
+export async function formatProtocolTable() {
   const library = await importBuilt('experiments/index');
   const { specifications } = await importBuilt('engines/specification');
   const { buildSystem } = await importBuilt('engines/compare/build-system');
@@ -24,7 +19,6 @@ export async function formatProtocolTable(names = null) {
       throw new Error(`Export the experiment '${experiment.experiment}' from src/experiments/index.ts.`);
     if (!specifications.has(experiment))
       throw new Error(`Give the experiment '${experiment.experiment}' a \`specification\`.`);
-    if (names && !names.includes(name)) continue;
     const { success, timing } = specifications.get(experiment);
     const { system, taken } = buildSystem(experiment, {});
     const parameters = Object.entries(experiment.parameters)
@@ -51,10 +45,9 @@ function formatParameter(name, value, choices) {
  * Returns a page with its table brought up to date.
  *
  * @param {string} page
- * @param {readonly string[] | null} names
  */
-export async function renewProtocolTable(page, names) {
+export async function renewProtocolTable(page) {
   const [before, rest] = page.split(HEADING);
   if (rest === undefined) throw new Error(`The page has no table of protocols. Add the line: ${HEADING}`);
-  return before + (await formatProtocolTable(names)) + rest.replace(/^(\r?\n\|.*)*/, '');
+  return before + (await formatProtocolTable()) + rest.replace(/^(\r?\n\|.*)*/, '');
 }

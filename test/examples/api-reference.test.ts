@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { CORE, writeReference } from '../../docs/api.mjs';
-import { renewProtocolTable, TABLE_PAGES } from '../../docs/protocol-table.mjs';
+import { renewProtocolTable, TABLE_PAGE } from '../../docs/protocol-table.mjs';
 import * as library from '../../src/index.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
 
@@ -38,10 +38,7 @@ test('a value that five notebooks import is in the core API', () => {
   expect(common.filter((name) => !Object.values(CORE).flat().includes(name))).toEqual([]);
 });
 
-test.each(Object.entries(TABLE_PAGES))(
-  'the table of protocols in %s matches their declarations',
-  async (page, names) => {
-    const text = readFileSync(resolve(import.meta.dirname, '..', '..', page), 'utf8');
-    expect(await renewProtocolTable(text, names)).toBe(text);
-  },
-);
+test('the table of protocols in the student guide matches their declarations', async () => {
+  const text = readFileSync(resolve(import.meta.dirname, '..', '..', TABLE_PAGE), 'utf8');
+  expect(await renewProtocolTable(text)).toBe(text);
+});
