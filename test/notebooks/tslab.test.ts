@@ -66,3 +66,38 @@ test('on unmodified tslab, outputs appear in order in their own cells, and an ou
   expect(read(3, 'text/html')).toEqual([expect.stringContaining('data-ql-saved')]);
   expect(read(4)).toEqual(['']);
 });
+
+/** Interrupts a loop on tslab, which runs on the given Node, and prints the status of the next cell. */
+const INTERRUPT = `
+import runpy, sys, time
+from pathlib import Path
+from jupyter_client import KernelManager
+script, folder, node = sys.argv[1], Path(sys.argv[2]), sys.argv[3]
+runpy.run_path(script)["install"](folder, False)
+manager = KernelManager(kernel_name="tslab")
+manager.kernel_spec.argv[0] = node
+manager.start_kernel(cwd=folder)
+try:
+    client = manager.client()
+    client.start_channels()
+    client.wait_for_ready()
+    client.execute("(globalThis as any).process.getBuiltinModule('fs').writeFileSync('looping', ''); while (true) {}")
+    while manager.is_alive() and not (folder / "looping").exists():
+        time.sleep(0.1)
+    manager.interrupt_kernel()
+    status = "aborted"
+    while manager.is_alive() and status.startswith("abort"):
+        time.sleep(0.5)
+        status = manager.is_alive() and client.execute("1", reply=True)["content"]["status"] or "dead"
+    print(status)
+finally:
+    manager.shutdown_kernel(now=True)`;
+
+test.skipIf(process.platform === 'win32')(
+  'unmodified tslab survives an interrupt on an installed Node, as the manual advises',
+  async () => {
+    const script = join(root, 'scripts', 'run-on-tslab.py');
+    const args = ['-c', INTERRUPT, script, join(scratch, 'interrupt'), process.execPath];
+    expect((await promisify(execFile)(python, args)).stdout.trim()).toBe('ok');
+  },
+);
