@@ -63,7 +63,7 @@ export function describeHistogram(histogram: Histogram, confidence: number): Dis
 /** The 97.5% quantiles of Student's t for 1 to 5 degrees of freedom, where the series below is too coarse. */
 const T_QUANTILES = [12.706205, 4.302653, 3.182446, 2.776445, 2.570582];
 
-/** Summarizes two or more values. The 95% interval is Student's, because they may be few. */
+/** Summarizes some values. The 95% interval is Student's, because they may be few, and NaN for a single one. */
 export function summarizeValues(values: readonly number[]): Measured {
   const histogram: { [value: string]: number } = {};
   for (const value of values) addToHistogram(histogram, value, 1);
@@ -77,6 +77,7 @@ export function summarizeValues(values: readonly number[]): Measured {
     (3 * z ** 7 + 19 * z ** 5 + 17 * z ** 3 - 15 * z) / 384,
     (79 * z ** 9 + 776 * z ** 7 + 1482 * z ** 5 - 1920 * z ** 3 - 945 * z) / 92160,
   ];
+  if (degrees === 0) return { ...summary, low: Number.NaN, high: Number.NaN };
   const t = T_QUANTILES[degrees - 1] ?? z + terms.reduceRight((sum, term) => (sum + term) / degrees, 0);
   const half = ((summary.high - summary.mean) * t) / z;
   return { ...summary, low: summary.mean - half, high: summary.mean + half };

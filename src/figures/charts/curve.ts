@@ -21,6 +21,7 @@ import {
   parseOptions,
   type Style,
 } from '../core/options.js';
+import { describeSystem } from './captions.js';
 import { fitRangeToFractions, isLabelledAsRate } from './check-units.js';
 import {
   addEvidence,
@@ -36,7 +37,7 @@ import { addMessageMeasure, listPlottableMeasures } from './message-measure.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
 import { type Column, checkColumns, type Drawn, readNumber } from './row-formula.js';
 import { evaluateGuess, type Guess } from './student-guess.js';
-import { tabulateRows } from './table/from-rows.js';
+import { checkRows, tabulateRows } from './table/from-rows.js';
 import { checkVaries, tabulateMeasure, tabulateOutcomes } from './table/from-sweeps.js';
 import { plotTable, type TableOptions } from './table/plot-table.js';
 import type { Table } from './table/table.js';
@@ -63,8 +64,8 @@ export interface CurveOptions<R> extends ChartOptions {
    * that has none. If other columns split the rows, give one for each line.
    */
   readonly exact?: Exactly | readonly (Exactly | null)[];
-  /** A labelled line to compare the data with, such as `{ label: 'GST', y: (x) => x }`, in the units of the columns. */
-  readonly reference?: ReferenceLine;
+  /** A labelled line to compare the data with, or several, such as `{ label: 'GST', y: (x) => x }`, in the units of the columns. */
+  readonly reference?: ReferenceLine | readonly ReferenceLine[];
   /** Draws a horizontal line at this y, in the units of the columns, and finds its crossings as `lossCurve` does. */
   readonly level?: number;
   /** Points to highlight, in the units of the columns: `{ x: 0.1835, y: 0, label: '18.35%' }`. */
@@ -148,9 +149,10 @@ function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<Po
   if (drawn.length === 0)
     throw new ArgumentError('The option `y` of curve() is empty. Give one or more column names or formulas.');
   const names = drawn.filter((y) => typeof y === 'string');
-  const { failure = false, by, along } = options;
+  const { failure = false, percent, along } = options;
+  const by = options.by === undefined ? undefined : [options.by].flat();
   const isFunction = [options.exact, options.guess, options.level].some((option) => option != null);
-  const selection = { x, drawn, failure, by: by === undefined ? by : [by].flat(), along, isFunction };
+  const selection = { x, drawn, failure, percent, by, along, isFunction };
   if (isSweep(rows)) {
     const sweep = rows as Sweep;
     const results = [...sweep.outcomes, ...listPlottableMeasures(sweep)];
@@ -158,15 +160,16 @@ function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<Po
       sweep.varied.includes(name)
         ? sweep.points.every(({ parameters }) => typeof parameters[name] === 'number')
         : !results.includes(name);
-    if (typeof x === 'string' && names.length === drawn.length && isOnAxis(x))
+    const isPlain = along === undefined && (by ?? []).every((name) => sweep.varied.includes(name));
+    if (typeof x === 'string' && names.length === drawn.length && isPlain && isOnAxis(x))
       return tabulateSweep(sweep, x, names, options);
     const counted = [x, ...names].includes('messages') && !sweep.varied.includes('messages');
     const { points } = addMessageMeasure(sweep, counted && 'messages').sweep;
-    return tabulateRows(
-      points.map(({ parameters, sample }) => ({ ...sample.measured, ...sample, ...parameters })),
-      selection,
-    );
+    const flat = points.map(({ parameters, sample }) => ({ ...sample.measured, ...sample, ...parameters }));
+    checkRows('curve()', flat, by);
+    return { ...tabulateRows(flat, selection), subject: describeSystem(sweep) };
   }
+  checkRows('curve()', rows, by);
   if (typeof x !== 'string' || along !== undefined) return tabulateRows(rows, selection);
   // As a sweep, the results of `compare` keep their exact lines.
   const isSwept =
@@ -250,7 +253,7 @@ function checkApplicable(
 
 /** Options take rates as fractions, also along x. */
 const convertToPercentAlongX = ({ reference, marks }: TableOptions): TableOptions => ({
-  reference: reference && { ...reference, y: (x) => reference.y(x / 100) },
+  reference: [reference ?? []].flat().map(({ label, y }) => ({ label, y: (x) => y(x / 100) })),
   marks: marks?.map((mark) => ({ ...mark, x: toPercent(mark.x) })),
 });
 

@@ -6,7 +6,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
-import { formatShare, slugify } from '../core/format-text.js';
+import { formatNumeral, formatQuantity, slugify } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
 import {
   CHART_OPTIONS,
@@ -86,7 +86,7 @@ export function distribution(
   const heights = all.map((row) =>
     Array.isArray(row[column]) ? summarize(row[column]) : (row[column] ?? null),
   );
-  const keys = findKeys(all, { axes: [], drawn: [column], heights, by });
+  const keys = findKeys(all, { axes: [], drawn: [column], quantities: [heights], by });
   const lines = Array.from(groupBy(all.keys(), (i) => JSON.stringify(keys[i])).values(), (indices) => {
     const own = indices.map((i) => all[i] as PointRow);
     return { key: { ...keys[indices[0] as number], [QUANTITY]: column }, own, ...countRuns(own, column) };
@@ -100,8 +100,8 @@ export function distribution(
   });
   const labels = splitLines(entries).map(({ label }) => (lines.length > 1 ? `${label}: ` : ''));
   const unfinished = lines.flatMap(({ values, total }, i) => {
-    const missing = 1 - sum(values.map(({ count }) => count)) / total;
-    return missing > 0 ? `${labels[i]}${formatShare(missing)} of the runs` : [];
+    const missing = total - sum(values.map(({ count }) => count));
+    return missing > 0 ? `${labels[i]}${formatNumeral(missing)} of ${formatQuantity(total, 'run')}` : [];
   });
   const ownRuns = lines.flatMap(({ own, total }) => (own.some(isSimulated) ? [] : total));
   const described = describeRows(all, keys, [column], {
@@ -120,7 +120,7 @@ export function distribution(
     sampling:
       described.sampling +
       (unfinished.length > 0
-        ? ` Runs without a value keep a line below 100% (${unfinished.join('; ')}).`
+        ? ` Runs that failed or have no value keep a line below 100% (${unfinished.join('; ')}).`
         : ''),
     name: slugify(`${column} distribution`),
     rows: lines.flatMap(({ key, values, total }) => {
@@ -194,7 +194,7 @@ function countRuns(rows: readonly PointRow[], column: string): Runs {
 
 /** Whether a line without values belongs at 0%. Otherwise they are unknown, as the messages of runs that were cut off are. */
 const neverFinishes = ([row = {}]: readonly PointRow[], column: string): boolean =>
-  column === 'time' && row.success?.count === 0;
+  isMeasured(row[column]) ? column === 'time' && row.success?.count === 0 : column in row;
 
 /** All lines span the same range, which starts at zero if the values are not far from it. */
 function findEnds(lines: readonly Runs[], { xType }: Style): [number, number] {

@@ -105,21 +105,21 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
 /**
  * Draws the level of a chart whose y is no function of x, and so has no crossings. Those of a distribution are its percentiles.
  *
+ * @param xTitle of a distribution, for its unit
  * @throws ArgumentError for an invalid level
  */
-export function drawPlainLevel(
-  given: number | undefined,
-  plotted: Plotted,
-  isCumulative = false,
-): LevelReport {
+export function drawPlainLevel(given: number | undefined, plotted: Plotted, xTitle?: string): LevelReport {
   if (given === undefined) return evaluateLevel(given, plotted);
   checkLevel(given, plotted);
   const { lines, shares, failure } = plotted;
   const level = failure ? Number((1 - given).toFixed(15)) : given;
   const label = shares ? `${toPercent(level)}%` : String(level);
-  const found = (isCumulative ? lines : []).map((line, series) => {
+  const unit = /\(([^()]+)\)$/.exec(xTitle ?? '')?.[1];
+  const format = (x: number): string =>
+    formatNumeral(x < 100 ? Number(x.toPrecision(3)) : Math.round(x)) + (unit ? ` ${unit}` : '');
+  const found = (xTitle === undefined ? [] : lines).map((line, series) => {
     const x = line.values.find(({ y }) => y >= level - 1e-12)?.x;
-    const place = x === undefined ? `never reaches ${label}` : `reaches ${label} at ${formatNumeral(x)}`;
+    const place = x === undefined ? `never reaches ${label}` : `reaches ${label} at ${format(x)}`;
     return {
       series,
       x,
@@ -131,7 +131,7 @@ export function drawPlainLevel(
   const text = found.map(({ hover }) => ` ${hover}.`).join('');
   const crossings = reached.map(({ line: _, ...spot }) => ({
     ...spot,
-    label: formatNumeral(spot.x < 100 ? Number(spot.x.toPrecision(3)) : Math.round(spot.x)),
+    label: `${label} within ${format(spot.x)}`,
   }));
   return {
     chart: { level: { y: shares ? toPercent(level) : level, label, unit: '', crossings } },

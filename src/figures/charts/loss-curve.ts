@@ -56,8 +56,8 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
    * A rate must be above 0 and below 1.
    */
   readonly level?: number;
-  /** A labelled line to compare the rates with, such as `{ label: '1 − p', y: (loss) => 1 - loss }`. */
-  readonly reference?: ReferenceLine;
+  /** A labelled line to compare the rates with, or several, such as `{ label: '1 − p', y: (loss) => 1 - loss }`. */
+  readonly reference?: ReferenceLine | readonly ReferenceLine[];
   /** A sweep over the same points with more trials, drawn as small white dots. */
   readonly recorded?: Recorded<Outcome>;
   /**

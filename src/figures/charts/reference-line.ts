@@ -19,6 +19,10 @@ export interface ReferenceLine {
 
 /** @param caller such as 'curve()' */
 export function checkReference(caller: string, given: unknown): void {
+  if (Array.isArray(given)) {
+    for (const one of given.flat()) checkReference(caller, one);
+    return;
+  }
   const height = typeof given === 'number' ? given : (given as { readonly y?: unknown } | null)?.y;
   if (typeof height === 'number') {
     throw new ArgumentError(
@@ -33,9 +37,8 @@ export function checkReference(caller: string, given: unknown): void {
 
 const REFERENCE_POINTS = 201;
 
-/** The series of a reference line, if there is one, across the x values of the data. */
-export function buildReference(reference: ReferenceLine | undefined, plotted: Plotted): Series[] {
-  if (reference === undefined) return [];
+/** The series of a reference line, across the x values of the data. */
+export function buildReference(reference: ReferenceLine, plotted: Plotted): Series {
   const { x, lines, shares, failure, style } = plotted;
   const log = style.xType === 'log';
   const values = lines.flatMap((line) => line.values);
@@ -63,5 +66,5 @@ export function buildReference(reference: ReferenceLine | undefined, plotted: Pl
     const y = failure ? complementExact(spot.y) : spot.y;
     return { x: toAxisUnits(x, spot.x), y: shares ? toPercent(y) : y };
   });
-  return [{ label: reference.label, factors: [], points: [], recorded: [], exact, isReference: true }];
+  return { label: reference.label, factors: [], points: [], recorded: [], exact, isReference: true };
 }

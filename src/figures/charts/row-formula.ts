@@ -60,8 +60,12 @@ export function rejectValue(row: object, i: number, column: string, value: unkno
   const columns = Object.entries(row).flatMap(([name, of]) =>
     typeof of === 'number' || isEstimate(of) || isMeasured(of) ? [name] : [],
   );
+  const counting =
+    typeof value === 'string' && Number.isNaN(Number(value)) && column in row
+      ? ` To count a word, add a column that is true or false: rows.map((row) => ({ ...row, matches: row[${formatValue(column)}] === ${formatValue(value)} })).`
+      : '';
   throw new ArgumentError(
-    `'${column}' must be a number, but is ${formatValue(value)} in row ${i}. The numeric columns of that row are: ${formatList(columns) || 'none'}.`,
+    `'${column}' must be a number, but is ${formatValue(value)} in row ${i}. The numeric columns of that row are: ${formatList(columns) || 'none'}.${counting}`,
   );
 }
 

@@ -83,6 +83,9 @@ export function formatAxisName(parameter: string): string {
   );
 }
 
+/** Sets off a unit of time at the end of a name: `latency (ms)`. */
+const formatUnit = (name: string): string => name.replace(/(?<!\bper|\bin) ([mun]?s)$/, ' ($1)');
+
 /**
  * The default title of a parameter's axis: `Message loss (%)`, `Message delay (ms)`, `Nodes`.
  *
@@ -90,10 +93,7 @@ export function formatAxisName(parameter: string): string {
  */
 export function formatAxisTitle(parameter: string, isSimulated = true): string {
   if (/^[mun]s$/.test(parameter)) return `Time (${parameter})`;
-  const name =
-    parameter === 'delay'
-      ? 'message delay'
-      : formatAxisName(parameter).replace(/(?<!\bper|\bin) ([mun]?s)$/, ' ($1)');
+  const name = parameter === 'delay' ? 'message delay' : formatUnit(formatAxisName(parameter));
   return `${capitalize(name)}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
 }
 
@@ -116,6 +116,8 @@ export function formatSetting(parameter: string, value: number | string): string
   const name = formatSettingName(parameter);
   if (typeof value === 'string') return value;
   if (isShare(parameter)) return `${name} ${formatNumeral(toPercent(value))}%`;
+  const [, quantity, unit] = /^(.+) \((\S+)\)$/.exec(formatUnit(name)) ?? [];
+  if (unit !== undefined) return `${quantity} ${formatNumeral(value)}${unit === '%' ? '' : ' '}${unit}`;
   if (!/[^s]s$/.test(name)) return `${name} ${formatNumeral(value)}`;
   return `${formatNumeral(value)} ${value === 1 ? singular(name) : name}`;
 }

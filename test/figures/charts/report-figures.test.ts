@@ -125,8 +125,20 @@ describe('a result on x', () => {
     expect(listLines(curve(runs, { x: 'served', y: 'latency' }))).toMatchObject([{ x: throughput }]);
   });
 
+  test('keeps the points at which it has stopped growing', () => {
+    const rows = load.map((row, i) => ({ ...row, served: 100 * Math.min(3, i + 1) }));
+    expect(listLines(curve(rows, { x: 'served', y: 'latency' }))[0]?.y).toEqual(
+      rows.map(({ latency }) => latency),
+    );
+  });
+
   test('is not assumed for sizes that were only run out of order', () => {
-    const rows = [3, 5, 9, 7, 15].map((nodes, id) => ({ id, nodes, cost: nodes ** 2 }));
+    const rows = [3, 5, 9, 7, 15].map((nodes, id) => ({
+      id,
+      nodes,
+      messages: 7 * 2 ** id + id,
+      cost: nodes ** 2,
+    }));
     expect(listLines(curve(rows, { x: 'nodes', y: 'cost' }))).toMatchObject([{ x: [3, 5, 7, 9, 15] }]);
   });
 });
@@ -204,7 +216,8 @@ describe('runs', () => {
         }));
         expect(listLines(curve(runs, BY_NODES))).toMatchObject(expected);
       }
-      expect(warn).not.toHaveBeenCalled();
+      // A measured column may tell a few runs apart by chance, which gets a warning.
+      if (count > 3) expect(warn).not.toHaveBeenCalled();
     },
   );
 
@@ -244,6 +257,48 @@ describe('runs', () => {
     // The numbers 1 to n have the variance n (n + 1) / 12.
     const { mean: centre, high } = summarizeValues(range(1, count, 1));
     expect((high - centre) / Math.sqrt((count + 1) / 12)).toBeCloseTo(t, 3);
+  });
+
+  test('are not split by ids, or by numbers that differ at the only point', () => {
+    const runs = createRuns(3).map((run, i) => ({ ...run, cpu: random(), started: `10:${i}` }));
+    const some = runs.slice(0, 12).map(({ nodes, time, started }) => ({ nodes, time, started }));
+    expect(listLines(curve(some, BY_NODES))).toHaveLength(1);
+    const few = runs.slice(0, 3).map(({ program, time, cpu }) => ({ program, time, cpu }));
+    expect(listLines(curve(few, { x: 'program', y: 'time' }))).toHaveLength(1);
+  });
+
+  test('are not assumed where a parameter gives crossing curves, a staggered grid or only the second y', () => {
+    const rate = (nodes: number, loss: number) => 0.5 + (0.2 - loss) * Math.log(nodes) + random() / 100;
+    for (const sizes of [range(3, 11, 2), range(1, 7, 1)]) {
+      const crossing = sizes.flatMap((nodes) =>
+        [0.1, 0.2, 0.3].map((loss) => ({ nodes, loss, rate: rate(nodes, loss) })),
+      );
+      expect(listLines(curve(crossing, { x: 'loss', y: 'rate' }))).toHaveLength(sizes.length);
+    }
+    const staggered = range(1, 5, 1).flatMap((faults) =>
+      [1, 4].map((more) => ({ faults, nodes: 3 * faults + more, time: faults * more })),
+    );
+    expect(listLines(curve(staggered, BY_NODES))).toHaveLength(5);
+    const deep = [4, 7].flatMap((nodes) =>
+      [0, 1, 2].map((depth) => ({ nodes, depth, quorum: nodes - 1, time: nodes ** depth })),
+    );
+    expect(listLines(curve(deep, { x: 'nodes', y: ['quorum', 'time'] }))).toHaveLength(6);
+  });
+
+  test('are split by a parameter of an inner loop on which they depend', () => {
+    const runs = createRuns(6).map((run, i) => ({
+      ...run,
+      rounds: 1 + (i % 3),
+      time: run.time + 200 * (i % 3),
+    }));
+    expect(listLines(curve(runs, BY_NODES))).toHaveLength(6);
+  });
+
+  test('of which most have no value get an open marker, and the caption counts the others', () => {
+    const runs = [5, null, null, null, 1, 2, 3, 4].map((time, i) => ({ nodes: i < 4 ? 3 : 5, time }));
+    const figure = curve(runs, BY_NODES);
+    expect(tracesOf(figure, 'caveat')).toMatchObject([{ x: [3] }]);
+    expect(figure.caption).toContain('runs that have a value: 1 to 4 runs');
   });
 
   test('of true and false give a rate with its Wilson interval', () => {

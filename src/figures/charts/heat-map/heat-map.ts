@@ -193,7 +193,7 @@ function plotRows(
   );
   if (values.every((found) => found === null))
     throw new ArgumentError(`There is nothing to plot, because '${label}' has no value in any row.`);
-  const items = mergeRuns(rows, values, beside === undefined ? [x, y] : [x, y, beside], value);
+  const items = mergeRuns(rows, values, beside === undefined ? [x, y] : [x, y, beside], options);
   const cells = maps.map((map) =>
     buildCells(
       items.filter(({ row }) => map === null || row[beside as string] === map),
@@ -260,18 +260,21 @@ function mergeRuns(
   rows: readonly PointRow[],
   values: readonly Value[],
   axes: readonly string[],
-  drawn: unknown,
+  { value: drawn, percent }: HeatMapOptions<PointRow>,
 ): { row: PointRow; found: Value }[] {
   const items = rows.map((row, i) => ({ row, found: values[i] ?? null }));
   if (countValues(rows, axes) === rows.length || values.some((value) => typeof (value ?? 0) === 'object'))
     return items;
-  const keys = findKeys(rows, { axes, drawn: [drawn], heights: values });
+  const keys = findKeys(rows, { axes, drawn: [drawn], quantities: [values] });
   const places = numberRows(rows, axes);
   const cells = [...groupBy(items.keys(), (i) => places[i]).values()];
   if (keys.some((key) => Object.keys(key).length > 0) || rows.some(isSimulated)) return items;
-  const means = averageRuns(cells.map((runs) => runs.map((i) => values[i] ?? null)));
+  const means = averageRuns(
+    cells.map((runs) => runs.map((i) => values[i] ?? null)),
+    percent !== false,
+  );
   return cells.map((runs, i) => ({
-    row: { ...rows[runs[0] as number], trials: runs.length },
+    row: { ...rows[runs[0] as number], trials: runs.filter((at) => values[at] !== null).length },
     found: means[i] ?? null,
   }));
 }

@@ -57,7 +57,10 @@ export function drawLineChart(given: LineChart, style: Style): Plot {
   const plotHeight = measurePlotArea(plan).height;
   const surroundings = { height, plotHeight, axisHeight, notesHeight: notes.height };
   const barWidth = measureBar(given);
-  const series = chart.series.flatMap((one, i) => {
+  const layers = [...chart.series.entries()].sort(
+    ([, a], [, b]) => Number(!a.isBehind) - Number(!b.isBehind),
+  );
+  const series = layers.flatMap(([i, one]) => {
     const own = encoding.styles[i] as SeriesStyle;
     if (!chart.y.hasBars) return drawSeries(one, own, i, !chart.x.categories);
     return drawBarSeries(one, barWidth, own, shared?.words);
@@ -247,7 +250,13 @@ function drawSeries(series: Series, style: SeriesStyle, index: number, isJoined:
         ];
   const exactLine = { color: colour, dash, width: series.isReference ? HAIRLINE : LINE, simplify: false };
   const line = { color: colour, dash, width: sampled ? HAIRLINE : LINE };
-  const marker = { symbol, size: MARKER, color: colour, opacity: 1, line: { color: PAPER, width: 1 } };
+  const marker = {
+    symbol,
+    size: series.isBehind ? MARKER + 6 : MARKER,
+    color: colour,
+    opacity: 1,
+    line: { color: PAPER, width: 1 },
+  };
   const markers = {
     // A white rim would erase the neighbours in a cloud of points.
     marker: isScattered ? { symbol, size: MARKER - 3, color: colour, opacity: 0.6 } : marker,

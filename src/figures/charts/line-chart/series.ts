@@ -48,6 +48,8 @@ export interface Series {
   readonly isScattered?: boolean;
   /** Whether the markers would cover the line. */
   readonly isDense?: boolean;
+  /** Whether it is drawn behind the others, with larger markers, so that both show where they agree. */
+  readonly isBehind?: boolean;
 }
 
 /** A horizontal line and its crossings, in axis units. */

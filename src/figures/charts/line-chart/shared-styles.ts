@@ -68,11 +68,12 @@ function nameSeries(charts: readonly (LineChart | undefined)[]): (Series | undef
     (chart?.series ?? []).map((one) => {
       if (!isSingle(one)) return one;
       const { settings = [] } = one;
-      const twin = others.find(({ factors }) =>
+      const [subject] = settings;
+      const peers = others.filter((other) => !other.settings?.[0] || other.settings[0] === subject);
+      const twin = peers.find(({ factors }) =>
         factors.every((factor) => factor === '' || settings.includes(factor)),
       );
       if (twin) return { ...one, label: twin.label, factors: twin.factors };
-      const [subject] = settings;
       return subject && subjects.length > 1 && !chart?.x.categories
         ? { ...one, label: subject, factors: [subject] }
         : undefined;

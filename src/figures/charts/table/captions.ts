@@ -125,26 +125,27 @@ function describeIntervals({ table, lines, chart }: Description): string {
   const bounded = sampled.filter(({ value }) => hasInterval(value));
   const [first] = bounded;
   const isAcross = chart.series.some(({ points }) => points.some(({ across }) => across));
+  const across = isAcross ? ` Horizontal bars show the intervals of ${stripTitle(table.xTitle)}.` : '';
   if (first === undefined) {
-    if (isAcross) return ' Horizontal bars show confidence intervals.';
+    if (isAcross) return across;
     return sampled.length > 0 ? ` ${table.categories ? 'Bars' : 'Points'} are means, without intervals.` : '';
   }
   const series = chart.series.filter(({ points }) => points.some(({ low }) => low !== undefined));
   const shapes = table.categories
     ? 'error bars'
     : formatList(distinct(series.map(({ isDense }) => (isDense ? 'bands' : 'bars')))) || 'bars';
-  const where = isAcross
-    ? ' in both directions'
-    : sampled.length < entries.length
-      ? ' on sampled values'
-      : '';
-  const methods = distinct(
-    bounded.map(({ value, runs }) =>
-      isEstimate(value) ? '(Wilson)' : runs ? 'of the mean (Student’s t)' : 'of the mean',
-    ),
-  );
+  if (table.categories && bounded.every(({ value }) => value.low === value.high))
+    return ' All runs of a bar have the same value.';
+  const where = sampled.length < entries.length ? ' on sampled values' : '';
+  const means = bounded.filter(({ value }) => !isEstimate(value));
+  const methods = [
+    ...(means.length < bounded.length ? ['(Wilson)'] : []),
+    ...(means.length > 0
+      ? [means.every(({ runs }) => runs) ? 'of the mean (Student’s t)' : 'of the mean']
+      : []),
+  ];
   const hidden = chart.y.hasBars ? '' : formatHiddenBarsNote(chart);
-  return ` ${capitalize(shapes)}${where} show ${formatShare(first.value.confidence)} intervals ${methods.join(' or ')}${hidden}.`;
+  return ` ${capitalize(isAcross ? `vertical ${shapes}` : shapes)}${where} show ${formatShare(first.value.confidence)} intervals ${methods.join(' or ')}${hidden}.${across}`;
 }
 
 /** A run may have no value, such as the time of a decision that it never made. */

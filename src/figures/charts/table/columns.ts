@@ -58,10 +58,25 @@ export function listPlainColumns(rows: readonly PointRow[], plotted: readonly un
     .filter((column) => countValues(rows, [column]) > 1);
 }
 
-/** Whether a column counts up from 0 or 1, as the number of a run does. */
+/** Whether a column counts up in steps of 1, as the number of a run or its seed does. From 2 to 19, that is more often a size. */
 export function isCounter(rows: readonly PointRow[], column: string): boolean {
   const values = distinct(rows.map((row) => row[column])).sort((a, b) => a - b);
-  return (values[0] === 0 || values[0] === 1) && values.every((value, i) => value === values[0] + i);
+  const [first] = values;
+  return (
+    Number.isInteger(first) && (first <= 1 || first >= 20) && values.every((value, i) => value === first + i)
+  );
+}
+
+/** Whether the values have at most two significant digits, as those that people choose mostly do. */
+export const areRound = (values: readonly number[]): boolean =>
+  values.every((value) => Number(Number(value).toPrecision(2)) === value);
+
+/** Whether the values, once sorted, have equal differences or equal ratios. */
+export function isEvenlySpaced(values: readonly number[]): boolean {
+  const sorted = distinct(values).sort((a, b) => a - b);
+  return [sorted, sorted.map(Math.log)]
+    .map(listSteps)
+    .some(([first = 0, ...others]) => others.every((step) => Math.abs(step - first) <= 1e-9 * first));
 }
 
 export const listSteps = (values: readonly number[]): number[] =>
@@ -76,3 +91,18 @@ export const sum = (values: readonly number[]): number => values.reduce((a, b) =
 
 /** Adds up how far a line rises and falls. */
 export const measureVariation = (values: readonly number[]): number => sum(listSteps(values).map(Math.abs));
+
+/** Adds up the squared deviations of a number from its mean among the rows that agree in these columns. */
+export function measureScatter(
+  rows: readonly PointRow[],
+  columns: readonly string[],
+  read: (row: PointRow) => number,
+): number {
+  return sum(
+    splitRows(rows, columns).map((runs) => {
+      const values = runs.map(read).filter(Number.isFinite);
+      const mean = sum(values) / values.length;
+      return sum(values.map((value) => (value - mean) ** 2));
+    }),
+  );
+}

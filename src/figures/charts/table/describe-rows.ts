@@ -39,10 +39,7 @@ export function describeRows(
     details.length > 0 ? details.map(({ subject }) => subject) : sources.map(({ system }) => system);
   const systems = formatList(distinct(names.map(nameSystem)).filter(Boolean));
   const subject = [systems, formatSettings(Object.fromEntries(grid))].filter(Boolean).join(', ');
-  const averaging =
-    runs.length === 0
-      ? ''
-      : `each ${unit} ${unit === 'line' ? 'has' : 'is the mean of'} ${formatSpan(runs, 'run')}`;
+  const averaging = runs.length === 0 ? '' : `each ${unit} summarizes ${formatSpan(runs, 'run')}`;
   const method = formatCutoffNote(rows) + (details.length > 0 ? ` ${describeMethod(rows, drawn)}` : '');
   const common = { sources, fixed: Object.fromEntries(Object.entries(rows[0] ?? {}).filter(isShared(rows))) };
 

@@ -9,12 +9,16 @@ import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { readNumber, type Value } from '../row-formula.js';
 import {
+  areRound,
   countValues,
   hasType,
   isCounter,
+  isEvenlySpaced,
+  isMonotonic,
   listPlainColumns,
   MAX_PARAMETER_VALUES,
   measureVariation,
+  numberRows,
   readSetting,
   splitRows,
   sum,
@@ -24,20 +28,25 @@ import { ORIGIN } from './table.js';
 
 export const OWN_DATA = 'own data';
 
+/** The most lines that have a name each, and too few rows for it to repeat. */
+const MAX_NAMES = 7;
+
 interface Question {
   /** The columns that locate a point on its line: x, both axes of a heat map, or none for a distribution or a cloud of points. */
   readonly axes: readonly string[];
   /** The other columns and formulas that are plotted. */
   readonly drawn: readonly unknown[];
-  /** The first quantity along y, in each row. */
-  readonly heights: readonly Value[];
+  /** The value of each plotted quantity in each row. */
+  readonly quantities: readonly (readonly Value[])[];
   /** The user's choice. Simulated rows are split by their other parameters too, because they are no runs. */
   readonly by?: readonly string[] | undefined;
 }
 
 /** Gives each row the values that name its line. The rows of a line that share a point are runs. */
 export function findKeys(rows: readonly PointRow[], question: Question): Parameters[] {
-  const { heights, by } = question;
+  const { quantities, by } = question;
+  // The quantity that varies most shows best which columns matter.
+  const [heights = []] = quantities.toSorted((a, b) => new Set(b).size - new Set(a).size);
   const heightOf = new Map(rows.map((row, i) => [row, heights[i] ?? null]));
   const simulated = rows.filter(isSimulated);
   const own = rows.filter((row) => !isSimulated(row));
@@ -71,7 +80,11 @@ function chooseColumns(
     const values = count([column]);
     const repeats = values <= rows.length / 1.5;
     if (values > MAX_PARAMETER_VALUES) return !arePoints && repeats && isCounter(rows, column);
-    return repeats || hasType(rows, column, 'string') || count(axes) === 1;
+    if (repeats || (arePoints && count(axes) === 1)) return true;
+    // Many different words are ids or dates. Different numbers at a single point are a parameter if they look chosen.
+    if (hasType(rows, column, 'string')) return arePoints || values <= MAX_NAMES;
+    const numbers = rows.map((row) => row[column]);
+    return count(axes) === 1 && isMonotonic(numbers) && (areRound(numbers) || isEvenlySpaced(numbers));
   });
   const ranked = rankColumns(rows, candidates);
   const chosen = dropRedundant(rows, axes, ranked);
@@ -85,7 +98,11 @@ function chooseColumns(
     );
   }
   if (!arePoints) {
-    if (!areApart || !isFilled(rows, axes, chosen)) return findParametersOfRuns(rows, axes, plain);
+    const splitRuns = (suspect?: string): string[] =>
+      findParametersOfRuns(rows, axes, plain, readHeight, suspect);
+    if (!areApart) return splitRuns();
+    const numeric = chosen.filter((column) => !hasType(rows, column, 'string'));
+    if (!isGrid(rows, axes, chosen)) return splitRuns(numeric.length === 1 ? numeric[0] : undefined);
     const listOthers = (column: string): string[] =>
       candidates.filter((other) => other !== column && chosen.includes(other));
     const runColumn = chosen.findLast((column) =>
@@ -94,7 +111,7 @@ function chooseColumns(
     if (runColumn !== undefined) return listOthers(runColumn);
     // Without an axis, a line needs several runs. And nobody could read a line for each value of a long counter.
     if (axes.length === 0 || chosen.some((column) => count([column]) > MAX_PARAMETER_VALUES))
-      return findParametersOfRuns(rows, axes, plain);
+      return splitRuns();
   }
   warnOfRivals(rows, axes, chosen, ranked);
   const [x] = axes;
@@ -145,11 +162,15 @@ function dropRedundant(
   return chosen;
 }
 
-/** Whether most lines have most points. Measured columns can tell runs apart too, but only by chance. */
-function isFilled(rows: readonly PointRow[], axes: readonly string[], chosen: readonly string[]): boolean {
+/**
+ * Whether most lines have most points, or the rows come line after line. Measured columns can tell runs apart too, but only by
+ * chance.
+ */
+function isGrid(rows: readonly PointRow[], axes: readonly string[], chosen: readonly string[]): boolean {
   const words = chosen.filter((column) => hasType(rows, column, 'string'));
   const sizes = splitRows(rows, words).map((some) => countValues(some, axes) * countValues(some, chosen));
-  return 2 * rows.length > sum(sizes);
+  const isInOrder = isMonotonic(numberRows(rows, chosen)) && 1.5 * countValues(rows, chosen) <= rows.length;
+  return 2 * rows.length > sum(sizes) || isInOrder;
 }
 
 function warnOfRivals(

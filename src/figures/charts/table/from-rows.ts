@@ -11,6 +11,7 @@ import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import { capitalize, formatRateTitle, isShare, slugify, toPercent } from '../../core/format-text.js';
+import { isSimulated } from '../../core/provenance.js';
 import { listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { complementValue, nameFailure } from '../line-chart/series.js';
@@ -40,10 +41,9 @@ interface Point {
 /** @throws ArgumentError if a row is not an object, or has the wrong kind of value in a column that is plotted */
 export function tabulateRows(
   rows: readonly PointRow[],
-  selection: RowSelection & { readonly failure: boolean },
+  selection: RowSelection & { readonly failure: boolean; readonly percent?: boolean | undefined },
 ): Table {
-  const { x, drawn, by, failure } = selection;
-  checkRows('curve()', rows, by);
+  const { x, drawn, by, failure, percent } = selection;
   const column = classifyX(rows, selection);
   const isResult = column.kind === 'result';
   const axes = isResult ? [column.along ?? []].flat() : [column.name];
@@ -53,7 +53,7 @@ export function tabulateRows(
   const keys = findKeys(rows, {
     axes: column.kind === 'cloud' ? [] : axes,
     drawn: [...drawn, x],
-    heights,
+    quantities: given.slice(0, drawn.length),
     by,
   });
   const areRuns = column.kind !== 'cloud' && axes.length > 0 && !isStaircase(rows, x, heights);
@@ -64,7 +64,10 @@ export function tabulateRows(
     return { key: keys[first] as Parameters, indices, row: rows[first] as PointRow };
   });
   const means = given.map((own) =>
-    averageRuns(points.map(({ indices }) => indices.map((i) => own[i] ?? null))),
+    averageRuns(
+      points.map(({ indices }) => indices.map((i) => own[i] ?? null)),
+      percent !== false,
+    ),
   );
   const areRates = quantities.map(
     (quantity, i) => means[i]?.some(isEstimate) === true || isKnownRate(rows, quantity, given[i] ?? []),
@@ -81,6 +84,7 @@ export function tabulateRows(
     return { x: categories?.indexOf(String(row[x as string])) ?? row[x as string] };
   };
   const labels = labelQuantities(drawn);
+  const isMixed = rows.some(isSimulated);
   const entries = labels.flatMap((label, quantity) =>
     points.map((point, i): Entry => {
       const { length } = point.indices;
@@ -89,6 +93,7 @@ export function tabulateRows(
         ...locate(point, i),
         value: results[i] === null ? null : (values[quantity]?.[i] ?? null),
         ...(length > 1 ? { runs: length, source: { trials: length } } : { source: point.row }),
+        ...(isMixed && !isSimulated(point.row) && { isOwn: true }),
       };
     }),
   );
@@ -268,6 +273,7 @@ function tabulateRow(row: object, derived: readonly (readonly [string, Value])[]
   for (const [label, value] of derived) {
     add({
       [label]: value === null ? null : readNumber(value),
+      ...('runs' in row && isMeasured(value) && { [`${label} runs`]: value.trials }),
       ...(typeof value === 'object' &&
         value !== null &&
         Number.isFinite(value.low) && { [`${label} low`]: value.low, [`${label} high`]: value.high }),

@@ -1,5 +1,6 @@
 /* Draws a table as a line chart. */
 import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
+import type { Parameters } from '../../../model/system.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { suggestFraction } from '../../../util/argument-checks.js';
@@ -56,7 +57,7 @@ export interface TableOptions {
   readonly failure?: boolean | undefined;
   readonly percent?: boolean | undefined;
   readonly level?: number | undefined;
-  readonly reference?: ReferenceLine | undefined;
+  readonly reference?: ReferenceLine | readonly ReferenceLine[] | undefined;
   readonly marks?: readonly Mark[] | undefined;
   /** A user's formulas, in place of the table's exact values. */
   readonly formulas?: readonly (((x: number) => number) | null)[];
@@ -90,10 +91,14 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   };
   checkUnits(plotted, marks);
   const series = lines.map((line, i) => buildSeries(line, plotted.lines[i] as PlottedLine, plotted, table));
-  const all = [...series, ...buildReference(options.reference, plotted)];
+  const all = [...series, ...[options.reference ?? []].flat().map((one) => buildReference(one, plotted))];
   const level =
     table.categories || table.result || table.isCumulative || table.isScattered
-      ? drawPlainLevel(options.level, plotted, table.isCumulative)
+      ? drawPlainLevel(
+          options.level,
+          plotted,
+          table.isCumulative ? (style.xTitle ?? table.xTitle) : undefined,
+        )
       : evaluateLevel(options.level, plotted);
   const { more = '', ...guessed } = options.evaluateGuess?.(lines, series) ?? {};
   const heights = [...marks, level.chart.level, guessed.guess].flatMap((spot) => spot?.y ?? []);
@@ -195,13 +200,13 @@ function readPoint({ x, value: given, source, runs }: Entry, failure: boolean): 
   }
   if (!isMeasured(value)) return { x, y: value as number, interval: null };
   // The interval of a user's runs allows for their number. It cannot allow for those that are missing.
-  const isDoubtful = hasFewRuns(value, source) && (runs === undefined || 2 * value.trials < runs);
+  const isDoubtful = runs ? 2 * value.trials < runs : hasFewRuns(value, source);
   return {
     x,
     y: value.mean,
     interval: hasInterval(value) ? value : null,
     basis: `mean of ${formatQuantity(value.trials, runs ? 'run' : 'trial')}`,
-    ...(isDoubtful && { caveat: FEW_RUNS_KEY }),
+    ...(isDoubtful && { caveat: runs ? 'most runs have no value' : FEW_RUNS_KEY }),
   };
 }
 
@@ -231,8 +236,8 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
       curve.map((spot) => at(spot.x)),
     );
   }
-  const settings = { ...line.key, ...table.fixed, [QUANTITY]: line.key[QUANTITY] as string };
-  const subject = String(table.fixed?.protocol ?? table.fixed?.[SWEEP] ?? '');
+  const settings: Parameters = { ...line.key, ...table.fixed, [QUANTITY]: line.key[QUANTITY] as string };
+  const subject = String(settings.protocol ?? settings[SWEEP] ?? '');
   // No axis shows the parameter along which results are joined.
   const addLabel = (point: ChartPoint, i: number, { length }: readonly ChartPoint[]): ChartPoint => {
     const text = table.result && own.values[i]?.setting;
@@ -259,6 +264,7 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
     gaps: gaps.map((at) => toAxisUnits(x, at)),
     isScattered: table.isScattered ?? false,
     isDense: table.isCumulative ?? false,
+    ...(line.entries[0]?.isOwn && { isBehind: true }),
   };
 }
 

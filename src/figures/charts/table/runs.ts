@@ -14,9 +14,8 @@ import {
   countValues,
   hasType,
   isCounter,
-  isMonotonic,
-  listSteps,
   MAX_PARAMETER_VALUES,
+  measureScatter,
   measureVariation,
   numberRows,
   splitRows,
@@ -24,24 +23,27 @@ import {
 } from './columns.js';
 
 /**
- * Averages the runs at each point. If each is 0 or 1, the mean is a rate.
+ * Averages the runs at each point.
  *
  * @param points the values of the runs at each point
+ * @param mayBeRates whether runs that are all 0 or 1 are outcomes, whose mean is a rate
  */
-export function averageRuns(points: readonly (readonly Value[])[]): Value[] {
-  const present = points.map((runs) => runs.filter((value) => value !== null));
-  const numbers = present.flat().filter((value) => typeof value === 'number');
+export function averageRuns(points: readonly (readonly Value[])[], mayBeRates: boolean): Value[] {
+  const numbers = points.flat().filter((value) => typeof value === 'number');
   const areOutcomes =
-    present.some((runs) => runs.length > 1) && numbers.every((value) => value === 0 || value === 1);
-  return present.map((runs) => {
-    const [first = null] = runs;
-    if (areOutcomes && typeof first === 'number') return wilson(sum(runs.map(readNumber)), runs.length);
-    return runs.length > 1 ? summarizeValues(runs.map(readNumber)) : first;
+    mayBeRates &&
+    points.some((runs) => runs.length > 1) &&
+    numbers.every((value) => value === 0 || value === 1);
+  return points.map((runs) => {
+    const present = runs.filter((value) => value !== null);
+    const [first = null] = present;
+    if (areOutcomes && typeof first === 'number') return wilson(sum(present.map(readNumber)), present.length);
+    return runs.length > 1 && first !== null ? summarizeValues(present.map(readNumber)) : first;
   });
 }
 
 /**
- * Whether a column of a full grid only numbers the runs. The height depends on a parameter steadily, or in the same way at
+ * Whether a counter in a full grid only numbers the runs. The height depends on a parameter steadily, or in the same way at
  * each point. Along the number of a run, it is noise.
  *
  * @param points the rows that differ only in this column
@@ -51,57 +53,61 @@ export function numbersRuns(
   points: readonly (readonly PointRow[])[],
   readHeight: (row: PointRow) => number,
 ): boolean {
-  const rows = points.flat();
-  const count = countValues(rows, [column]);
-  const counts = isCounter(rows, column);
-  // Seeds need not count up, but a few arbitrary numbers are more often sizes.
-  if (!rows.every((row) => Number.isInteger(row[column])) || count < (counts ? 3 : 5)) return false;
   const longest = findExtent(points.map((runs) => runs.length))[1];
+  if (longest < 3 || !isCounter(points.flat(), column)) return false;
   const profiles = points
     .filter((runs) => runs.length === longest)
     .map((runs) => runs.toSorted((a, b) => a[column] - b[column]).map(readHeight))
-    .flatMap((heights) => {
-      const variation = measureVariation(heights);
-      return variation > 0 ? [heights.map((height) => height / variation)] : [];
-    });
-  if (profiles.length === 0) return counts && longest > 2;
-  if (profiles.every(isMonotonic)) return false;
-  const mean = (profiles[0] ?? []).map(
-    (_, i) => sum(profiles.map((one) => one[i] as number)) / profiles.length,
+    .filter((heights) => measureVariation(heights) > 0);
+  if (profiles.length === 0) return true;
+  const span = sum(profiles.map(findExtent).map(([least, most]) => most - least));
+  const isSteady = span >= (longest > 3 ? 0.85 : 0.99) * sum(profiles.map(measureVariation));
+  // Scaled, each profile varies by 1. Their mean does too if they agree, and by less if noise cancels.
+  const scales = profiles.map((heights) => profiles.length * measureVariation(heights));
+  const mean = Array.from({ length: longest }, (_, i) =>
+    sum(profiles.map((heights, at) => (heights[i] as number) / (scales[at] as number))),
   );
-  // Each profile varies by 1. Their mean does too if they agree, and by less if noise cancels.
-  if (measureVariation(mean) < 0.8) return true;
-  const turns = listSteps(listSteps(mean).map(Math.sign)).filter((change) => Math.abs(change) === 2);
-  return counts && turns.length > 1;
+  return !isSteady && measureVariation(mean) < 0.8;
 }
 
-/** Chooses the parameters among the columns of runs, and warns if the means mix the values of another likely one. */
+/**
+ * Chooses the parameters among the columns of runs, and warns if the means mix the values of another likely one.
+ *
+ * @param suspect a column that is in doubt already
+ */
 export function findParametersOfRuns(
   rows: readonly PointRow[],
   axes: readonly string[],
   columns: readonly string[],
+  readHeight: (row: PointRow) => number,
+  suspect?: string,
 ): string[] {
   const few = columns.filter((column) => countValues(rows, [column]) <= MAX_PARAMETER_VALUES);
-  const chosen: string[] = [];
+  const known = [...axes];
   const splits = (column: string): boolean =>
-    countValues(rows, [...axes, ...chosen, column]) > countValues(rows, [...axes, ...chosen]);
-  const isWord = (column: string): boolean => !hasType(rows, column, 'number');
+    countValues(rows, [...known, column]) > countValues(rows, known);
+  const repeats = (column: string): boolean => 2 * countValues(rows, [...known, column]) <= rows.length;
+  const measureVariance = (groups: readonly string[]): number =>
+    measureScatter(rows, groups, readHeight) / (rows.length - countValues(rows, groups));
+  const matters = (column: string): boolean =>
+    repeats(column) && measureVariance([...known, column]) < 0.5 * measureVariance(known);
   const isSet = (column: string): boolean =>
-    comesInBlocks(rows, [...axes, ...chosen], column) ||
-    (isWord(column) && isBalanced(rows, [...axes, ...chosen], column, 0.75));
+    comesInBlocks(rows, known, column) ||
+    (hasType(rows, column, 'number')
+      ? isBalanced(rows, known, column, 1) && matters(column)
+      : isBalanced(rows, known, column, 0.75) && repeats(column));
   // An inner loop shows its blocks only once the outer ones are known.
   for (;;) {
     const next = few.find((column) => splits(column) && isSet(column));
     if (next === undefined) break;
-    chosen.push(next);
+    known.push(next);
   }
-  const parameters = columns.filter((column) => chosen.includes(column));
-  const doubtful = columns.find((column) => {
-    const count = countValues(rows, [...axes, ...chosen, column]);
-    if (hasType(rows, column, 'string')) return few.includes(column) && count < rows.length && splits(column);
-    // Numbers that never repeat were measured, or count the rows.
-    const repeats = 2 * countValues(rows, [column]) <= rows.length;
-    return repeats && splits(column) && isBalanced(rows, [...axes, ...chosen], column, 1);
+  const parameters = columns.filter((column) => known.includes(column));
+  const doubtful = columns.filter(splits).find((column) => {
+    if (column === suspect) return true;
+    // Values that never recur were measured, or count the rows.
+    if (2 * countValues(rows, [column]) > rows.length) return false;
+    return hasType(rows, column, 'string') ? few.includes(column) : isBalanced(rows, known, column, 1);
   });
   if (doubtful !== undefined) {
     const format = (names: readonly string[]): string =>

@@ -28,6 +28,8 @@ export interface Entry {
   readonly result?: { readonly low: number; readonly high: number; readonly along: number };
   /** The number of a user's rows that the value is the mean of. */
   readonly runs?: number;
+  /** Whether it is a user's own, in a table that has simulated values too. */
+  readonly isOwn?: boolean;
   /** The sample or row that has the value. */
   readonly source: object;
   readonly exact?: Exact | undefined;

@@ -7,14 +7,15 @@ import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { type Drawn, rejectValue } from '../row-formula.js';
 import {
+  areRound,
   countValues,
   hasType,
   isCounter,
+  isEvenlySpaced,
   isMonotonic,
   listPlainColumns,
-  listSteps,
+  measureScatter,
   splitRows,
-  sum,
 } from './columns.js';
 
 export type XColumn =
@@ -46,7 +47,11 @@ export function classifyX(rows: readonly PointRow[], selection: RowSelection): X
   if (typeof x === 'string' && (hasType(rows, x, 'string') || hasType(rows, x, 'boolean'))) {
     if (along !== undefined)
       throw new ArgumentError(`\`along\` does not apply, because '${x}' has words and gets bars. Remove it.`);
-    check(x, (value) => /string|boolean|number/.test(typeof value));
+    const i = rows.findIndex((row) => !/string|boolean|number/.test(typeof row[x]));
+    if (i >= 0)
+      throw new ArgumentError(
+        `Row ${i} has no word in '${x}', so its bar has no place. Give it one, or filter it out.`,
+      );
     return { kind: 'word', name: x };
   }
   if (along !== undefined) {
@@ -75,50 +80,49 @@ export function classifyX(rows: readonly PointRow[], selection: RowSelection): X
   }
   if (rows.some((row) => typeof (row[x] ?? 0) === 'object')) return chooseSwept();
 
-  check(x, Number.isFinite);
-  const isSet = isFunction || isShare(x) || swept.includes(x) || countValues(rows, [x]) < 0.75 * rows.length;
-  if (isSet) return { kind: 'number', name: x };
-  if (swept.length > 0) return chooseSwept();
-  const lines = splitRows(rows, words).map((line) => line.map((row) => row[x]));
-  if (lines.every((line) => isMonotonic(line) || isEvenlySpaced(line))) return { kind: 'number', name: x };
-  const parameter = findParameter(rows, x, numeric, words);
+  const measured = rows.filter((row) => Number.isFinite(row[x]));
+  const counts = splitRows(measured, [x]).map(({ length }) => length);
+  const isSet = isFunction || isShare(x) || swept.includes(x) || counts.every((count) => count > 1);
+  const isVaried = counts.length >= 0.75 * measured.length;
+  if (!isSet && isVaried && swept.length > 0) return chooseSwept();
+  const lines = splitRows(measured, words).map((line) => line.map((row) => row[x]));
+  const isInOrder = (line: readonly number[]): boolean =>
+    distinct(line).length === line.length && (isMonotonic(line) || isEvenlySpaced(line));
+  const isNumber = isSet || swept.length > 0 || lines.every(isInOrder);
+  const parameter = isNumber ? undefined : findParameter(measured, x, numeric, words);
   if (parameter !== undefined) return { kind: 'result', along: parameter };
-  return { kind: lines.some((line) => line.length > CLOUD_POINTS) ? 'cloud' : 'number', name: x };
+  check(x, Number.isFinite);
+  const isCloud =
+    !isNumber && isVaried && lines.some((line) => line.length > CLOUD_POINTS && !isMonotonic(line));
+  return { kind: isCloud ? 'cloud' : 'number', name: x };
 }
 
-/** Finds the column that was set while x was measured: one that the rows follow, or whose runs have similar values of x. */
+/** Finds the column that was set while x was measured: one whose runs have similar values of x, or one that the rows follow. */
 function findParameter(
   rows: readonly PointRow[],
   x: string,
   numeric: readonly string[],
   words: readonly string[],
 ): string | undefined {
-  const measureScatter = (columns: readonly string[]): number =>
-    sum(
-      splitRows(rows, columns).flatMap((runs) => {
-        const mean = sum(runs.map((row) => row[x])) / runs.length;
-        return runs.map((row) => (row[x] - mean) ** 2);
-      }),
-    );
-  const isRound = rows.every((row) => Number(Number(row[x]).toPrecision(2)) === row[x]);
+  const measure = (...columns: string[]): number =>
+    measureScatter(rows, [...words, ...columns], (row) => row[x]);
+  const lines = splitRows(rows, words);
+  const looksChosen = areRound(rows.map((row) => row[x]));
+  const isSteady = lines.every((line) => isMonotonic(line.map((row) => row[x])));
   const repeated = numeric
-    .filter((column) => !isRound && 2 * countValues(rows, [...words, column]) <= rows.length)
-    .filter((column) => 2 * measureScatter([...words, column]) < measureScatter(words))
-    .sort((a, b) => measureScatter([...words, a]) - measureScatter([...words, b]));
+    .filter((column) => !looksChosen && !isSteady && 2 * countValues(rows, [...words, column]) <= rows.length)
+    .filter((column) => 4 * countValues(rows, [x]) >= 3 * rows.length && 2 * measure(column) < measure())
+    .sort((a, b) => measure(a) - measure(b));
   const ordered = numeric.filter((column) => {
     // A running number gives the order in which the rows were written, and nothing else.
-    if (isCounter(rows, column) && (isRound || countValues(rows, [column]) > CLOUD_POINTS)) return false;
-    return splitRows(rows, words)
+    if (isCounter(rows, column) && (looksChosen || isSteady || countValues(rows, [column]) > CLOUD_POINTS))
+      return false;
+    return lines
       .map((line) => line.map((row) => row[column]))
-      .every((line) => distinct(line).length === line.length && (isMonotonic(line) || isEvenlySpaced(line)));
+      .every((line) => {
+        const isChosen = isEvenlySpaced(line) || (!looksChosen && areRound(line) && isMonotonic(line));
+        return line.length > 3 && distinct(line).length === line.length && isChosen;
+      });
   });
   return repeated[0] ?? ordered[0];
-}
-
-/** Whether the values, once sorted, have equal differences or equal ratios. */
-function isEvenlySpaced(values: readonly number[]): boolean {
-  const sorted = distinct(values).sort((a, b) => a - b);
-  return [sorted, sorted.map(Math.log)]
-    .map(listSteps)
-    .some(([first = 0, ...others]) => others.every((step) => Math.abs(step - first) <= 1e-9 * first));
 }
