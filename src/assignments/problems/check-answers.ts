@@ -11,11 +11,12 @@ import { describeValue } from '../../figures/narration/describe-value.js';
 import { getMessageType } from '../../figures/narration/message-labels.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
 import { formatValue, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { verify } from '../authoring/verify.js';
 import { AnswerError, catchFinding, type Finding } from '../shared/feedback.js';
 import {
+  addExtraNodes,
   createSystem,
   type FeatureTest,
   listNames,
@@ -124,6 +125,7 @@ function withholdRun(finding: Finding): Finding {
 /** Finds a feature's script in which a repair does not act like the key's. */
 export function findDeviation(problem: Problem, roles: Roles): Finding | undefined {
   for (const test of problem.tests) {
+    if (test.extraNodes) continue;
     const run = attemptScript(problem, roles, test.script);
     const difference = typeof run === 'string' ? run : compareRun(problem, run, test);
     if (difference === undefined) continue;
@@ -133,7 +135,37 @@ export function findDeviation(problem: Problem, roles: Roles): Finding | undefin
       ...(typeof run !== 'string' && { run, names: listNames(problem) }),
     };
   }
-  return undefined;
+  return problem.tests.flatMap((test) => (test.extraNodes && tryExtraNodes(problem, roles, test)) ?? [])[0];
+}
+
+/** The task did not ask for these nodes, so a failure is left to the marker. */
+function tryExtraNodes(problem: Problem, roles: Roles, test: FeatureTest): Finding | undefined {
+  const setting = addExtraNodes(problem, test);
+  let run: Run;
+  try {
+    run = runScript(setting, roles, test.script);
+  } catch (error) {
+    // The repair does not support further nodes, which is no mistake.
+    if (error instanceof ArgumentError || error instanceof ProtocolError) return undefined;
+    throw error;
+  }
+  const [expected, actual] = [test.carried ?? [], listCarried(run, problem.values)];
+  if (deepEqual(expected, actual)) return undefined;
+  const format = (values: readonly Value[]): string => formatList(values.map(describeValue)) || 'no value';
+  const added = formatList(listNames({ nodes: test.extraNodes ?? [] }));
+  return {
+    verdict: 'not checked',
+    message: `But your repair may be safe only because the problem has so few nodes. With ${added} added, it differs from the sample repair in this run: ${test.script.join('; ')}. The last message must carry ${format(expected)}, but yours carries ${format(actual)}.`,
+    run,
+    names: listNames(setting),
+  };
+}
+
+/** Lists the `values` that are fields of the last message that arrives. */
+export function listCarried({ events }: Run, values: readonly Value[]): Value[] {
+  const last = events.findLast(({ kind }) => kind === 'message')?.message;
+  const fields = isRecord(last) ? Object.values(last) : [last];
+  return values.filter((value) => fields.some((field) => deepEqual(field as Value, value)));
 }
 
 /** An added message or timer counts too. Otherwise one protocol with every option would pass in all variants. */

@@ -32,6 +32,11 @@ export interface ProtocolFeature {
   readonly text: string;
   /** A script for `scriptedRun`. A repair that does not act like the correct variant in it is left to the marker. */
   readonly script: readonly string[];
+  /**
+   * Further nodes for this script, to test a rule that the problem's own nodes are too few to need. A repair need not support
+   * them. But if it can follow the script, the last message that arrives must carry the same `values`. Default: none.
+   */
+  readonly extraNodes?: ProtocolVariant['nodes'];
 }
 
 /** A correct protocol and its system model. Timing is asynchronous, and any message may be lost. */
@@ -146,6 +151,13 @@ function validateIdea(what: string, idea: unknown): void {
   }
 }
 
+/** Returns the node's name. */
+function validateNode(node: unknown): string {
+  const { name, role } = checkOptionNames('a node of a variant', node, ['name', 'role', 'input']);
+  checkString('`role` of a node', role);
+  return checkString('`name` of a node', name);
+}
+
 /** Validates what a family's `variant` has returned. */
 export function validateVariant(variant: ProtocolVariant): ProtocolVariant {
   const allowed = [
@@ -174,13 +186,14 @@ export function validateVariant(variant: ProtocolVariant): ProtocolVariant {
   checkString('`model` of a variant', model);
   checkOptionNames('`faults` of a variant', faults, ['crash', 'recover', 'byzantine']);
   checkFilled('`values` of a variant', values);
-  const names = checkFilled('`nodes` of a variant', nodes).map((node) => {
-    const { name, role } = checkOptionNames('a node of a variant', node, ['name', 'role', 'input']);
-    checkString('`role` of a node', role);
-    return checkString('`name` of a node', name);
-  });
+  const names = checkFilled('`nodes` of a variant', nodes).map(validateNode);
   for (const feature of checkFilled('`features` of a variant', features)) {
-    const { text, script } = checkOptionNames('a feature', feature, ['text', 'script']);
+    const {
+      text,
+      script,
+      extraNodes = [],
+    } = checkOptionNames('a feature', feature, ['text', 'script', 'extraNodes']);
+    checkArray('`extraNodes` of a feature', extraNodes).forEach(validateNode);
     checkFilled(`\`script\` of the feature '${checkString('`text` of a feature', text)}'`, script);
   }
   const checkNodes = (what: string, list: readonly unknown[]): void => {

@@ -12,7 +12,14 @@ import { writeScript } from '../../play/write-script.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatThrown } from '../../util/user-values.js';
 import { createPicker, type Picker } from '../shared/per-student-questions.js';
-import { attemptScript, checkBreak, checkRepair, listDecisions, summarizeSend } from './check-answers.js';
+import {
+  attemptScript,
+  checkBreak,
+  checkRepair,
+  listCarried,
+  listDecisions,
+  summarizeSend,
+} from './check-answers.js';
 import {
   type FaultIdea,
   type ProblemFamily,
@@ -21,6 +28,7 @@ import {
   validateVariant,
 } from './family.js';
 import {
+  addExtraNodes,
   createSystem,
   type FeatureTest,
   listNames,
@@ -163,18 +171,20 @@ function createTest(
   broken: Roles,
   repaired: Roles,
 ): FeatureTest | undefined {
-  const intended = attemptScript(variant, repaired, feature.script);
+  const setting = addExtraNodes(variant, feature);
+  const intended = attemptScript(setting, repaired, feature.script);
   if (typeof intended === 'string')
     throw new ArgumentError(
       `A variant cannot follow the script of its feature "${feature.text}" ${intended}`,
     );
   // The fault itself can make the script impossible.
-  const runs = [intended, attemptScript(variant, broken, feature.script)].filter(
+  const runs = [intended, attemptScript(setting, broken, feature.script)].filter(
     (run) => typeof run !== 'string',
   );
   if (runs.some(({ end }) => decisionsIn(end).length > 1)) return undefined;
   const sends = new Set(runs.flatMap(({ messages }) => messages.map(summarizeSend)));
-  return { ...feature, decisions: listDecisions(intended), sends: [...sends].sort() };
+  const test = { ...feature, decisions: listDecisions(intended), sends: [...sends].sort() };
+  return feature.extraNodes ? { ...test, carried: listCarried(intended, variant.values) } : test;
 }
 
 /**

@@ -24,6 +24,8 @@ export interface FeatureTest extends ProtocolFeature {
   readonly decisions: readonly (readonly Value[])[];
   /** The messages that may be sent, as `sender receiver type`. */
   readonly sends: readonly string[];
+  /** With `extraNodes`, the problem's values in the last message that arrives. */
+  readonly carried?: readonly Value[];
 }
 
 /** What only the teacher gets. */
@@ -49,6 +51,14 @@ export type Roles = Readonly<Record<string, AnyRole>>;
 type Setting = Pick<ProtocolVariant, 'nodes' | 'faults'>;
 
 export const listNames = ({ nodes }: Setting): string[] => nodes.map(({ name }) => name);
+
+export const addExtraNodes = <Given extends Setting>(
+  setting: Given,
+  { extraNodes = [] }: ProtocolFeature,
+): Given => ({
+  ...setting,
+  nodes: [...setting.nodes, ...extraNodes],
+});
 
 export const listRoleNames = ({ nodes }: Setting): string[] => [...new Set(nodes.map(({ role }) => role))];
 

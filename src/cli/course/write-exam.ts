@@ -108,7 +108,7 @@ export async function writeExam(
 const describeDesign = ({ idea, quorums, moves }: NonNullable<IssuedCopy['design']>): string => `
 Every sheet has the same fault. To draw again, choose another --name.
   Fault: ${idea.fault}
-${quorums === undefined ? '' : `  Quorums: ${quorums}\n`}  Break: ${formatQuantity(moves, 'move')}
+${quorums === undefined ? '' : `  Quorums: ${quorums}, in the repaired protocol\n`}  Break: ${formatQuantity(moves, 'move')}
 `;
 
 function checkExamName(course: string, name: string): void {

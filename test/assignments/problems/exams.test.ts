@@ -46,6 +46,16 @@ describe.each(BUILT_IN_FAMILIES)('an exam on $name', (family) => {
     expect(unfit).toEqual([]);
   });
 
+  test('has no fault that leaves a constant unused', () => {
+    const sources = ideas.flatMap(({ edits }) =>
+      edits.flatMap((edit) => variants.map(({ source }) => source.replace(...edit))),
+    );
+    const unused = [...new Set(sources)].flatMap((source) =>
+      (source.match(/(?<=^const )[A-Z]+/gm) ?? []).filter((name) => source.split(name).length === 2),
+    );
+    expect([...new Set(unused)]).toEqual([]);
+  });
+
   test('has no two labels that look alike in handwriting', () => {
     const pairs = vocabularies.flatMap((words) => words.flatMap((one) => words.map((other) => [one, other])));
     const alike = pairs.filter(
@@ -60,6 +70,19 @@ test('an exam on Paxos has majorities and both phases, as notebook 07 teaches', 
     expect(source.match(/nodes.length > ACCEPTORS.length \/ 2/g)).toHaveLength(2);
     expect(source).not.toContain('propose(me, node, node.input)');
   }
+});
+
+test('a new exam on Paxos has no fault in selecting a report, but a stored design with one still yields sheets', async () => {
+  const selection = drawExamVariants('paxos').ideas.filter(({ edits }) =>
+    edits.join().includes('highestRound'),
+  );
+  expect(selection).toEqual([]);
+
+  const paxos = findFamily('paxos');
+  const ideas = paxos.ideas.filter(({ fault }) => fault.includes('each report'));
+  const design = await designExam({ ...paxos, exam: { ...paxos.exam, ideas } }, 'final');
+  const { key } = await generateProblem(narrowFamily(paxos, design), 'Eve', 0);
+  expect(key).toMatchObject({ fault: ideas[0]?.fault, moves: design.moves });
 });
 
 test('the key of two-phase commit tells the marker to reject a commit without every vote', async () => {

@@ -1,8 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { listCarried } from '../../../dist/assignments/problems/check-answers.js';
 import { BUILT_IN_FAMILIES } from '../../../dist/assignments/problems/families/index.js';
-import { generateProblem, replaceWords } from '../../../dist/assignments/problems/generate.js';
+import { paxosFamily } from '../../../dist/assignments/problems/families/paxos.js';
+import { compileSource, generateProblem, replaceWords } from '../../../dist/assignments/problems/generate.js';
+import { addExtraNodes, loadRoles, runScript } from '../../../dist/assignments/problems/problem.js';
 import { createPicker } from '../../../dist/assignments/shared/per-student-questions.js';
 import { root } from '../../cli/run-cli.js';
 import { folderWith } from '../../support/temp-folder.js';
@@ -69,4 +72,19 @@ describe.each(BUILT_IN_FAMILIES)('$name', (family) => {
     for (const source of sources) expect((await judgeSource(problem, source)).verdict).toBe('wrong');
     expect((await judgeSource(problem, writeTextbook(family, problem))).verdict).not.toBe('right');
   });
+});
+
+test('in every variant of Paxos that has runs with a third leader, it proposes the value of the highest round', async () => {
+  const pick = createPicker('variants');
+  const variants = Array.from({ length: 500 }, () => paxosFamily.variant(pick));
+  const proposed = new Set<unknown>();
+  for (const variant of new Map(variants.map((one) => [one.source, one])).values()) {
+    const roles = loadRoles({ ...variant, program: await compileSource(variant.source) });
+    for (const feature of variant.features.filter(({ extraNodes }) => extraNodes)) {
+      const run = runScript(addExtraNodes(variant, feature), roles, feature.script);
+      proposed.add(listCarried(run, variant.values).join());
+    }
+  }
+  // Leader 2 has the input coffee.
+  expect([...proposed]).toEqual(['coffee']);
 });

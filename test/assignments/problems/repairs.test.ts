@@ -5,7 +5,11 @@ import {
   broadcastFamily,
   createBroadcastVariant,
 } from '../../../dist/assignments/problems/families/consistent-broadcast.js';
-import { createPaxosVariant, paxosFamily } from '../../../dist/assignments/problems/families/paxos.js';
+import {
+  createPaxosVariant,
+  type PaxosChoices,
+  paxosFamily,
+} from '../../../dist/assignments/problems/families/paxos.js';
 import {
   commitFamily,
   createCommitVariant,
@@ -204,6 +208,66 @@ test.each<[keyof typeof families, string, string, string]>([
     expect(finding.message).toMatch(
       verdict === 'right' ? /exhaustive search/ : /^The search cannot finish.*each voter only once/,
     );
+  },
+);
+
+const ADOPTING = /const highestRound.*?\n {6}\}/s;
+const WRONG_ADOPTIONS = [
+  'if (accepted !== null && (me.highest === null || accepted.round < me.highest.round)) me.highest = accepted;',
+  'if (accepted !== null) me.highest = accepted;',
+  'me.highest ??= accepted;',
+];
+
+test.each<[PaxosChoices['quorums'], PaxosChoices['setting'], RegExp, boolean]>([
+  ['majority of 3', 'restarts', /each report/, false],
+  ['majority of 3', 'retries', /by its arrival/, false],
+  ['majority of 3', 'resends', /below its promise/, false],
+  ['majority of 4', 'resends', /each report/, true],
+  ['3, then 2 of 4', 'restarts', /each report/, true],
+  ['2, then 3 of 4', 'resends', /each report/, true],
+  ['weighted', 'restarts', /each report/, true],
+  ['grid', 'restarts', /each report/, true],
+])(
+  'a Paxos leader that adopts the lowest round, or the last or first report, does not pass with %s, %s and the fault %s',
+  async (quorums, setting, fault, skips) => {
+    const variant = createPaxosVariant({
+      quorums,
+      setting,
+      skips,
+      announces: !skips,
+      rejects: false,
+      fragile: 'A',
+    });
+    const { problem, key } = await generateProblem(fixFamily(paxosFamily, variant, fault), 'fixed');
+    for (const rule of WRONG_ADOPTIONS) {
+      const { verdict, message } = await judgeSource(problem, key.repair.replace(ADOPTING, rule));
+      expect(verdict, rule).toBe(setting === 'retries' ? 'wrong' : 'not checked');
+      if (setting !== 'retries')
+        expect(message).toMatch(/leader 3.*must carry '?coffee.*yours carries '?tea/);
+    }
+  },
+);
+
+test.each([false, true])(
+  'a fault in adopting a report is not planted where one acceptance is a quorum, so that every rule is right (skips: %s)',
+  async (skips) => {
+    const variant = createPaxosVariant({
+      quorums: 'all, then 1 of 3',
+      setting: 'restarts',
+      fragile: 'A',
+      skips,
+    } as never);
+    const family = { ...fixFamily(paxosFamily, variant, /each report/), moves: paxosFamily.moves };
+    await expect(generateProblem(family, '')).rejects.toThrow(/No variant suits/);
+  },
+);
+
+test.each(['node.id === 0 ? 1 : 2', '10 * node.id + 5', '[[1], [2]][node.id][0]'])(
+  'a Paxos repair whose rounds are %s is right, whether or not it suits a third leader',
+  async (round) => {
+    const { problem, key } = await getProblem('reportsTwice');
+    const finding = await judgeSource(problem, key.repair.replace('node.id + 1', round));
+    expect(finding.verdict, finding.message).toBe('right');
   },
 );
 

@@ -50,7 +50,9 @@ test('course exam writes repeatable sheets, a file for printing, and a key outsi
   for (const { solved } of stored) {
     // A sheet's key has that sheet's names for the messages, which are capitalized.
     expect(first.stdout).toMatch(new RegExp(`Fault: ${solved.key.fault.replace(/[A-Z]\w+/g, '\\w+')}`));
-    expect(first.stdout).toContain(`Quorums: unanimity of ${solved.problem.nodes.length - 1} participants`);
+    expect(first.stdout).toContain(
+      `Quorums: unanimity of ${solved.problem.nodes.length - 1} participants, in the repaired protocol`,
+    );
     expect(first.stdout).toContain(`Break: ${solved.key.moves} moves`);
   }
 });

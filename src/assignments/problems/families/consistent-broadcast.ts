@@ -364,6 +364,18 @@ export function createBroadcastVariant(choices: BroadcastChoices): ProtocolVaria
   };
 }
 
+/** On a sheet, a constant that no line uses would point at the fault. */
+const EXAM_IDEAS: FaultIdea[] = [
+  {
+    ...(IDEAS[0] as FaultIdea),
+    edits: [
+      [THRESHOLD, 'nodes.length > (WITNESSES.length - TRAITORS) / 2'],
+      [THRESHOLD, 'nodes.length >= WITNESSES.length - 2 * TRAITORS'],
+    ],
+  },
+  ...IDEAS.slice(1),
+];
+
 export const broadcastFamily: ProblemFamily = {
   name: 'broadcast',
   title: 'Byzantine broadcast by echoes',
@@ -378,4 +390,5 @@ export const broadcastFamily: ProblemFamily = {
     ['Offer', 'Endorse', 'Share', 'Poll', 'Chosen', 'train', 'ferry'],
     ['Claim', 'Vouch', 'Copy', 'Ask', 'Verdict', 'apple', 'pear'],
   ],
+  exam: { ideas: EXAM_IDEAS },
 };

@@ -250,7 +250,27 @@ function listFeatures(choices: PaxosChoices): ProtocolFeature[] {
   if (choices.skips) add('Leader 1 skips the first phase of its first round.', ...firstRound);
   add('Each leader can decide alone.', ...firstRound);
   add('Each leader can decide alone.', ...fullRound('leader 2'));
-  add('Leader 2 can complete a round after leader 1.', ...firstRound, ...fullRound('leader 2'));
+  const succession = 'Leader 2 can complete a round after leader 1.';
+  add(succession, ...firstRound, ...fullRound('leader 2'));
+  // With two rounds, all reported proposals are the same, so any rule for adopting one is safe. A third leader gets the
+  // reports of two rounds, in both orders.
+  // It has no choice if one report is a quorum, and all values are the same if one acceptance is.
+  const hasChoice = [info, accept].every(([, quorums]) => !quorums.split(' ').includes('A'));
+  for (const order of hasChoice ? ['AB', 'BA'] : []) {
+    const script = [
+      ...(choices.skips ? [] : collect('leader 1')),
+      'leader 1 -> A: Begin',
+      ...collect('leader 2', acceptors.slice(1)),
+      'leader 2 -> B: Begin',
+      ...collect('leader 3', order + acceptors.slice(2)),
+      'leader 3 -> C: Begin',
+    ];
+    features.push({
+      text: succession,
+      script,
+      extraNodes: [{ name: 'leader 3', role: 'leader', input: 'tea' }],
+    });
+  }
   // In every round, because a larger quorum in just one of them hides most faults.
   const retry = [`leader 1 -x ${all}: ${firstRequest}`, 'leader 1 times out'];
   const rounds = [
@@ -307,10 +327,21 @@ const REPORTING = "node.send(from, { type: 'Last', round, accepted: me.accepted 
 const PROMISING = `me.promised = round;\n      ${REPORTING}`;
 
 const hasRestart = ({ faults }: ProtocolVariant): boolean => faults?.crash !== undefined;
+const skipsFirstPhase = ({ source }: ProtocolVariant): boolean =>
+  source.includes('if (node.id === 0) propose(');
 const hasResend = ({ source }: ProtocolVariant): boolean => source.includes("'resend'");
 /** A break with three rounds is short enough only with three acceptors. */
 const hasThirdRound = ({ source, nodes }: ProtocolVariant): boolean =>
   source.includes("'retry'") && nodes.length === 5;
+
+const KEEPS_LAST_REPORT: FaultIdea = {
+  fault: 'The leader lets each report replace the one before.',
+  effect: 'An empty or older report erases that of the chosen value, so the leader proposes another.',
+  edits: [[ADOPTING, 'me.highest = accepted;']],
+  // Rules out the variants in which no two reports can differ, so that any repair would pass. Those that skip the first phase
+  // have too short a break anyway. They stay in the draw, because the numbers of practice problems depend on it.
+  suits: (variant) => !variant.quorums?.startsWith('all, then 1') || skipsFirstPhase(variant),
+};
 
 const IDEAS: FaultIdea[] = [
   {
@@ -344,7 +375,7 @@ const IDEAS: FaultIdea[] = [
       ],
       ["{ type: 'Reject', round });\n        return;\n", "{ type: 'Reject', round });\n"],
     ],
-    suits: ({ source }) => !source.includes('if (node.id === 0) propose('),
+    suits: (variant) => !skipsFirstPhase(variant),
   },
   {
     fault: 'Accepting a proposal does not raise the promise.',
@@ -376,11 +407,7 @@ const IDEAS: FaultIdea[] = [
     edits: [[REPORTING, `${REPORTING}\n      me.accepted = null;`]],
     suits: (variant) => hasResend(variant) || hasThirdRound(variant),
   },
-  {
-    fault: 'The leader lets each report replace the one before.',
-    effect: 'An empty or older report erases that of the chosen value, so the leader proposes another.',
-    edits: [[ADOPTING, 'me.highest = accepted;']],
-  },
+  KEEPS_LAST_REPORT,
   {
     fault: 'The leader selects a reported proposal by its arrival, not by its round.',
     effect: 'The report of the chosen value loses to an older one.',
@@ -505,8 +532,8 @@ const EXAM_IDEAS: FaultIdea[] = [
     edits: [[MAJORITIES, MAJORITIES.replaceAll(' > ', ' >= ')]],
     suits: ({ nodes }) => nodes.length === 6,
   },
-  // With majorities, a break of three rounds is too long to draw.
-  ...IDEAS.slice(1).filter(({ suits }) => suits !== hasThirdRound),
+  // With majorities, a break of three rounds is too long to draw. And on paper, no third leader tests how a report is selected.
+  ...IDEAS.slice(1).filter((idea) => idea.suits !== hasThirdRound && idea !== KEEPS_LAST_REPORT),
 ];
 
 const VOCABULARIES = [
