@@ -106,7 +106,7 @@ const long = [
   'test/engines/state-space/successors.test.ts',
   'test/experiments/{builder-options,closed-forms,declarations,loss,solved-lines,snapshots/*,unproven-results}.test.ts',
   'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
-  'test/grading/{answers,class/accounting,class/changed-grades,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,student-copy}.test.ts',
+  'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,student-copy}.test.ts',
   'test/play/hint-search.test.ts',
   'test/protocols/{failure-detector,gossip,network-requirements,quorum-sizes}.test.ts',
   'test/protocols/*/{ben-or,chandy-lamport,leaders,malformed-messages,oral-messages,paxos-node,raft,two-phase-commit}.test.ts',

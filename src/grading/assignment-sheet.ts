@@ -2,6 +2,7 @@ import * as library from '../index.js';
 import { type Cell, getSource, type Notebook } from '../jupyter/notebook.js';
 import { splitStatements } from '../syntax/typescript-statements.js';
 import { type CourseChecks, findAssignments } from './find-assignments.js';
+import { isFigureId } from './marking/student-work.js';
 import { findWritten } from './release/apply-points.js';
 
 /**
@@ -72,8 +73,7 @@ export function createAssignmentSheet<Given extends Notebook>(
 const isStatement = (cell: Cell): boolean =>
   cell.cell_type === 'markdown' && /^\*\*\w+\.\d+ \(/m.test(getSource(cell));
 
-const isFigureCell = ({ cell_type, id }: Cell): boolean =>
-  cell_type === 'code' && id?.startsWith('figure-') === true;
+const isFigureCell = ({ cell_type, id }: Cell): boolean => cell_type === 'code' && isFigureId(id);
 
 const savesFigure = (cell: Cell): boolean =>
   cell.cell_type === 'code' && !isFigureCell(cell) && getSource(cell).includes('.save(');

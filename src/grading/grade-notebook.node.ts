@@ -1,5 +1,5 @@
 import { isUneditedNote } from '../jupyter/cell-fingerprint.js';
-import type { FileCell } from '../jupyter/parse-ipynb.js';
+import { type FileCell, toRecord } from '../jupyter/parse-ipynb.js';
 import { readSavedScores } from '../notebook/saved-scores.js';
 import {
   type CourseChecks,
@@ -11,6 +11,7 @@ import {
 import { type CellGrade, flagAnswer, type GradingOptions } from './grade.js';
 import type { Grader } from './grader-pool.node.js';
 import { compareWithHandouts, type Stub } from './handout-cells.node.js';
+import { isFigureId, PLOTLY } from './marking/student-work.js';
 
 export { type CellGrade, pickBestGrade, pickBestGrades } from './grade.js';
 
@@ -31,9 +32,10 @@ export async function gradeNotebook(
   { handouts = [], ...options }: NotebookOptions,
 ): Promise<CellGrade[]> {
   const { isHandout, stubs } = compareWithHandouts(cells, handouts);
-  const jobCells = cells.map(({ isCode, source, outputs = [] }, i) => ({
+  const jobCells = cells.map(({ id, isCode, source, outputs = [] }, i) => ({
     source: isCode ? source : '',
     isHandout: isHandout[i] === true || LOADS_CHECKS.test(source),
+    isFigure: isFigureId(id) || outputs.some(({ data }) => PLOTLY in toRecord(data)),
     isRefused: !isHandout[i] && outputs.some(({ ename }) => ename === 'TypeScriptError'),
   }));
   const found = await grader.grade({ cells: jobCells, ...options });

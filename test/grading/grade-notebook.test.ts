@@ -262,6 +262,24 @@ test("an answer with a recursive binomial coefficient passes for every student's
     expect(await gradeSources(cells, { student: `s${i}` })).toMatchObject([{ verdict: 'right' }]);
 });
 
+const plotted = (source: string): TestCell => ({
+  source,
+  outputs: [{ data: { 'application/vnd.plotly.v1+json': {} } }],
+});
+const PRACTICE = "check.survives('last-message', todo());";
+
+test.each<[string, TestCell[], number[]]>([
+  ['a cell between the last answer and an exercise without points', [RIGHT, 'draw();', PRACTICE], [0, 2]],
+  ['a cell with a saved plot', [plotted('draw();'), 'other();', RIGHT], [1, 2]],
+  ["an assignment's cell for a figure", [{ id: 'figure-mine', source: 'draw(;' }, RIGHT], [1]],
+  ['only the figure that no answer uses', [plotted(EXTRA), plotted('draw();'), USES_EXTRA], [0, 2]],
+])('the grader skips %s', async (_, cells, expected) => {
+  const ran: number[] = [];
+  const grade = (job: GradingJob) => runNotebook(job, { onCell: async (cell) => void ran.push(cell) });
+  expect((await gradeSources(cells, {}, { grade }))[0]).toMatchObject({ verdict: 'right' });
+  expect(ran).toEqual(expected);
+});
+
 describe('when the grader knows the notebook that was handed out,', () => {
   const STUB = { source: 'const mine = () => todo();\ncheck.bothAttack(mine);', id: 'first' };
   const HANDOUT = [EXTRA, 'const unused = 1;', 'extra.value--;', 'console.log(extra);', STUB];

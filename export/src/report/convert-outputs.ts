@@ -77,7 +77,7 @@ async function convertBundle(output: JsonObject, context: CellContext): Promise<
   // What `compare` has run is in the figure's caption, which must follow the figure directly.
   if (html.startsWith('<div class="ql-evidence')) return [];
   const isStandalone = html.startsWith('<div data-ql-');
-  if (isStandalone && context.web) {
+  if (isStandalone && context.web?.runsWidgets) {
     const widget: Widget = { ...createParagraph(createText(plain)), html };
     return [widget];
   }

@@ -82,9 +82,11 @@ async function readAddress(address: string, { cell, readImage }: CellContext): P
     return readBundle(asObject(bundle));
   }
   const path = decodePercent(address.replace(/[?#].*/s, '')).replaceAll('\\', '/');
-  if (/^([a-z][a-z\d+.-]*:|\/)/i.test(path) || !readImage) {
+  if (/^([a-z][a-z\d+.-]*:|\/)/i.test(path)) {
     throw new Error('remote URLs and absolute paths are not supported. Paste the image into the cell');
   }
+  if (!readImage)
+    throw new Error('it is a separate file, and only images inside the notebook are shown here');
   return readImage(path);
 }
 

@@ -28,7 +28,11 @@ export interface CellContext {
   /** Holds the parser that remembers LaTeX macros, which all cells share as in JupyterLab. Starts as `{}`. */
   readonly macros: { parse?: ParseTex };
   /** Set for a web page, which keeps what paper cannot show: relative links, folded text and wide tables. */
-  readonly web?: { readonly resolveLink: (link: string) => string | undefined };
+  readonly web?: {
+    readonly resolveLink: (link: string) => string | undefined;
+    /** Whether games and sliders keep their scripts. Otherwise they appear as their saved pictures. */
+    readonly runsWidgets?: boolean;
+  };
 }
 
 export const asObject = (value: unknown): JsonObject =>

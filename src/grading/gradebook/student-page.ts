@@ -44,7 +44,7 @@ export function renderStudentPage(
     rows.map(({ comment }) => renderComment(comment)).join('');
   const sections = [...byNotebook].map(
     ([notebook, own]) =>
-      `<h2>${escapeMarkup(notebook)}</h2>\n${renderComments(general.filter((row) => row.notebook === notebook))}${own.map(renderAnswer).join('\n')}`,
+      `<h2>${escapeMarkup(notebook)}</h2>\n${renderComments(general.filter((row) => row.notebook === notebook))}${own.filter(hasFeedback).map(renderAnswer).join('\n')}`,
   );
   const open = sumPossible(grades.filter((grade) => isPending(grade) && !grade.notDue));
   const counted = grades.filter(({ notDue }) => !notDue);
@@ -62,6 +62,10 @@ export function renderStudentPage(
     },
   );
 }
+
+/** Nothing needs to be said about an optional exercise that the student left alone. */
+const hasFeedback = ({ of, verdict, comment }: GradebookRow): boolean =>
+  of > 0 || verdict !== 'not started' || comment !== undefined;
 
 function renderUngradedFiles(files: readonly FileReport[]): string {
   const lines = files

@@ -11,11 +11,12 @@ import { fingerprint, normalizeSource } from './fingerprint.node.js';
 import type { HandedOut } from './handed-out.node.js';
 import { type AnswerVersion, type ShownCell, WRITTEN } from './review.js';
 import {
+  isFigureId,
   isQuestion,
   listImages,
   listPictures,
   selectAround,
-  selectDiscussedFigures,
+  selectShown,
   selectUsedCode,
   showCells,
 } from './student-work.js';
@@ -23,12 +24,16 @@ import { findUnplacedCells } from './unplaced-work.node.js';
 
 const DEFINES_MACRO = /\\((re)?newcommand|(re)?newenvironment|def|let|DeclareMathOperator)\b/;
 
+const createNote = (source: string): FileCell => ({ isCode: false, source, printed: '' });
+
 /** Keeps a marker from taking the handout's figure for the student's own. */
-const HANDOUT_LABEL: FileCell = {
-  isCode: false,
-  source: '**From the handout.** The cell that draws the figure below is unchanged.',
-  printed: '',
-};
+const HANDOUT_LABEL = createNote('**From the handout.** The cell that draws the figure below is unchanged.');
+const NO_OUTPUT = createNote(
+  '**No output was saved for this code.** It was not run, its output was cleared, or it shows nothing.',
+);
+const NO_FIGURE = createNote(
+  '**No figure was saved in the outputs of this answer.** A figure is there only if its cell shows it, and was run before the notebook was saved.',
+);
 
 /** Turns a notebook's grades into attempts, adds its written answers, and gives each the student's work. */
 export function reviewAnswers(
@@ -91,9 +96,8 @@ export function reviewAnswers(
     const answers = new Set(copies.map((at) => cells[at]));
     const others = [...around].filter((one) => !answers.has(one));
     const [first = 0] = copies;
-    const shown = [
-      ...new Set([...selectDiscussedFigures(cells, first, text, [...around], isOwn), ...around]),
-    ].flatMap((one) => {
+    const work = selectShown(cells, answer, isOwn);
+    const shown = work.flatMap((one) => {
       if (answers.has(one))
         return {
           ...one,
@@ -107,6 +111,13 @@ export function reviewAnswers(
 
     // A student may have drawn the figure without a text, or have written in a new cell.
     const isBlank = text === '' && !others.some(isOwn);
+    if (!isBlank)
+      shown.push(
+        ...explainMissingFigure(
+          work.filter((one) => around.has(one) || isOwn(one)),
+          isOwn,
+        ),
+      );
     const version = createVersion(showCells(shown), fingerprintWritten(answer, isOwn), first);
     const review = {
       rubric,
@@ -144,6 +155,14 @@ export function reviewAnswers(
     .filter(({ id }) => file.handouts.some((handout) => listRequired(handout, [file]).includes(id)))
     .filter(({ id }) => ownCells.length > 0 && !found.some((one) => one.id === id));
   return [...grades.map(reviewCode), ...found.map(reviewWritten), ...moved.map(reviewMoved)];
+}
+
+/** Returns a note if an answer has the student's code or a cell for a figure, but no picture. */
+function explainMissingFigure(cells: readonly FileCell[], isOwn: HandedOut['isOwn']): FileCell[] {
+  if (cells.some((one) => listPictures(one).length > 0 || listImages(one.attachments).length > 0)) return [];
+  const code = cells.filter((one) => one.isCode && (isOwn(one) || isFigureId(one.id)));
+  if (code.length === 0) return [];
+  return [code.some(isOwn) && code.every(({ outputs }) => !outputs?.length) ? NO_OUTPUT : NO_FIGURE];
 }
 
 const describeWritten = (id: string, rivals: readonly string[]): string =>

@@ -6,6 +6,7 @@ import {
 } from '../../assignments/authoring/notebook-text.js';
 import { isUneditedNote } from '../../jupyter/cell-fingerprint.js';
 import { type FileCell, joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
+import type { FoundWrittenAnswer } from '../written-answers.js';
 import type { ShownCell } from './review.js';
 
 /** Limits for one cell, so that one notebook cannot make the class's page unusable. */
@@ -15,6 +16,9 @@ const MAX_OUTPUTS = 10;
 const MAX_CELLS = 100;
 
 export const PLOTLY = 'application/vnd.plotly.v1+json';
+
+/** Whether a code cell with this id is the one that an assignment provides for the student's figure. */
+export const isFigureId = (id = ''): boolean => id.startsWith('figure-');
 
 /** Returns a test for whether a cell has text that the handout lacks. */
 export function createOwnCellTest(handout: readonly FileCell[]): (cell: FileCell) => boolean {
@@ -74,7 +78,7 @@ export const listPictures = ({ outputs = [] }: FileCell): unknown[] =>
  * surroundings have none, the plots right above its question. If they have a code cell that drew none, the student may
  * have changed an earlier experiment instead, so the plots of all changed cells count too.
  */
-export function selectDiscussedFigures(
+function selectDiscussedFigures(
   cells: readonly FileCell[],
   at: number,
   text: string,
@@ -98,6 +102,16 @@ export function selectDiscussedFigures(
     ? cells.filter((cell) => isOwn(cell) && isPlot(cell))
     : [];
   return [...captioned, ...changed, ...cells.slice(from, Math.max(question, 0))];
+}
+
+/** Selects the cells that the marker sees as a written answer: the figures that it discusses, and its surroundings. */
+export function selectShown(
+  cells: readonly FileCell[],
+  { copies, text }: FoundWrittenAnswer,
+  isOwn: (cell: FileCell) => boolean,
+): FileCell[] {
+  const around = copies.flatMap((at) => selectAround(cells, at, isOwn));
+  return [...new Set([...selectDiscussedFigures(cells, copies[0] ?? 0, text, around, isOwn), ...around])];
 }
 
 /** Matches the names that a line declares, or the one that it assigns to or calls a method of. */

@@ -15,7 +15,15 @@ import type { FoundWrittenAnswer } from '../written-answers.js';
 import { fingerprintUnplaced, normalizeSource } from './fingerprint.node.js';
 import type { HandedOut } from './handed-out.node.js';
 import type { AnswerVersion } from './review.js';
-import { isQuestion, listImages, selectAround, selectUsedCode, showCells } from './student-work.js';
+import {
+  isQuestion,
+  listImages,
+  listPictures,
+  selectAround,
+  selectShown,
+  selectUsedCode,
+  showCells,
+} from './student-work.js';
 
 export interface UnplacedCells {
   /** The positions, from 1, of the student's cells that are part of no answer. */
@@ -47,6 +55,13 @@ export function findUnplacedCells(
     // A cell that the student added after one answer may as well be for the next question.
     ...[...beside].filter((cell) => cell.isCode && !isAdded(cell)),
   ]);
+  // The student's figures that an answer shows, with the code beside them.
+  const figures = new Set(
+    asked.flatMap((answer) => {
+      const code = selectShown(cells, answer, isOwn).filter((cell) => cell.isCode && isOwn(cell));
+      return code.some((cell) => listPictures(cell).length > 0) ? code : [];
+    }),
+  );
   const givenLines = new Set(given.flatMap(({ source }) => source.split('\n').map((line) => line.trim())));
   const listOwnLines = ({ source }: FileCell): string[] =>
     source
@@ -66,7 +81,9 @@ export function findUnplacedCells(
     const [citation, heading] = [new RegExp(number, 'i'), new RegExp(`^\\W{0,9}(\\p{L}+ )?${number}`, 'iu')];
     const hasLine = (cell: FileCell, pattern: RegExp): boolean =>
       listOwnLines(cell).some((line) => pattern.test(line));
+    const shown = selectShown(cells, answer, isOwn);
     const mayHold = (cell: FileCell): boolean => {
+      if (figures.has(cell) && !shown.includes(cell)) return hasLine(cell, isBlank ? citation : heading);
       if (!isBlank)
         return (
           hasLine(cell, heading) || !(placed.has(cell) || beside.has(cell) || (cell.isCode && !isAdded(cell)))
@@ -88,7 +105,7 @@ export function findUnplacedCells(
 
   return {
     positions: cells.flatMap((cell, i) =>
-      isOwn(cell) && !placed.has(cell) && !beside.has(cell) ? i + 1 : [],
+      isOwn(cell) && !placed.has(cell) && !beside.has(cell) && !figures.has(cell) ? i + 1 : [],
     ),
     findFor,
   };

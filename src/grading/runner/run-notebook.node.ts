@@ -25,7 +25,9 @@ export async function runNotebook(
   });
   const last = checking.at(-1);
   if (last === undefined) return [];
-  const running = selectCells(job, graph, checking, last);
+  const mayEarnPoints = (cell: number): boolean =>
+    mentioned[cell]?.length === 0 || mentioned[cell]?.some(({ of }) => of > 0) === true;
+  const running = selectCells(job, graph, checking, checking.findLast(mayEarnPoints) ?? -1);
   const plan: Plan = {
     job,
     graph,
@@ -105,15 +107,21 @@ async function addSuggestions(
   }
 }
 
-/** Selects every cell up to `last`, except handout cells on which nothing that runs depends. */
+/**
+ * Selects the checking cells, the student's other cells up to `lastScored` apart from figures, and whatever these depend on.
+ * A figure's simulation is slow in the sandbox, and the marker sees its saved output.
+ */
 function selectCells(
   job: GradingJob,
   graph: DependencyGraph,
   checking: readonly number[],
-  last: number,
+  lastScored: number,
 ): Set<number> {
-  const edited = [...job.cells.keys()].filter((cell) => cell <= last && !job.cells[cell]?.isHandout);
-  const running = new Set([...checking, ...edited.filter((cell) => job.cells[cell]?.source !== '')]);
+  const last = checking.at(-1) as number;
+  const edited = job.cells.flatMap(({ source, isHandout, isFigure }, cell) =>
+    cell <= lastScored && source !== '' && !isHandout && !isFigure ? cell : [],
+  );
+  const running = new Set([...checking, ...edited]);
   for (let size = 0; size < running.size; ) {
     size = running.size;
     const statements = [...running].flatMap((cell) => graph.cells[cell] ?? []);

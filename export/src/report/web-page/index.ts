@@ -40,7 +40,7 @@ export function createWebPage(
   { resolveLink, readImage, saveFile }: WebPageOptions,
 ): Promise<Report<WebPage>> {
   return collectWarnings(async (warn) => {
-    const shared = { macros: {}, readImage, web: { resolveLink } };
+    const shared = { macros: {}, readImage, web: { resolveLink, runsWidgets: true } };
     const sections: Section[] = [];
     for (const cell of parseNotebook(json, warn).cells) {
       const context = { ...shared, cell, warn: (message: string) => warn(message, cell.number) };

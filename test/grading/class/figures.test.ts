@@ -1,0 +1,119 @@
+/* What the marker sees of a student's figure for assignment 4.4 of the workbook. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { renderVersion } from '../../../src/grading/gradebook/html-page.js';
+import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
+import type { Grader } from '../../../src/grading/grader-pool.node.js';
+import { renderAnswers } from '../../../src/grading/marking/render-answers.node.js';
+import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
+import { createFolder } from './support.js';
+
+type Cell = { id: string; cell_type: string; source: string | string[]; outputs?: object[] };
+
+const HANDOUT = readFileSync(new URL('../../../notebooks/04-two-generals.ipynb', import.meta.url), 'utf8');
+const FIGURE = 'figure-retransmission-experiment';
+const ANSWER = 'answer-retransmission-experiment';
+
+const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"><circle r="9"/></svg>';
+const display = (data: object) => ({ output_type: 'display_data', data: { 'image/svg+xml': SVG, ...data } });
+const DRAWING =
+  'const mine = lossCurve(sweep(resending, { tries: [40], loss: [0.5] }, trials));\nshow(mine);';
+const DRAWN = { source: DRAWING, outputs: [display({ 'application/vnd.plotly.v1+json': { data: [] } })] };
+
+type Edit = (cells: Cell[]) => Cell[];
+const change =
+  (id: string, fields: Partial<Cell>): Edit =>
+  (cells) =>
+    cells.map((cell) => (cell.id === id ? { ...cell, ...fields } : cell));
+const addBelow =
+  (id: string, ...added: Pick<Cell, 'source' | 'outputs'>[]): Edit =>
+  (cells) =>
+    cells.flatMap((cell) =>
+      cell.id === id
+        ? [cell, ...added.map((one, i) => ({ id: `own-${i}`, cell_type: 'code', ...one }))]
+        : cell,
+    );
+const changeExperiment: Edit = (cells) =>
+  change(cells.find(({ source }) => String(source).includes(".save('"))?.id ?? '', DRAWN)(cells);
+const answer = (text = ''): Edit =>
+  change(ANSWER, { source: `**Answer 4.4.**\n\nThe risk peaks early. ${text}` });
+
+async function grade(...edits: Edit[]) {
+  const notebook = JSON.parse(HANDOUT);
+  notebook.cells = edits.reduce((cells, edit) => edit(cells), notebook.cells);
+  const ran: string[] = [];
+  const grader: Grader = {
+    grade: (job) =>
+      runNotebook(job, { onCell: async (cell) => void ran.push(job.cells[cell]?.source ?? '') }),
+  };
+  const folder = createFolder({ 'ada/04-two-generals.ipynb': JSON.stringify(notebook) });
+  const gradebook = await renderAnswers(await gradeClass(folder, { grader }));
+  const find = (number: string) => gradebook.grades.find(({ assignment }) => assignment === number);
+  return {
+    ran,
+    verdicts: ['4.3', '4.4'].map((number) => find(number)?.verdict),
+    card: find('4.4')?.review?.versions.map(renderVersion).join() ?? '',
+    feedback: renderStudentPage('ada', gradebook),
+  };
+}
+
+test.each([
+  ['the given cell', change(FIGURE, DRAWN)],
+  ['a cell below the answer', addBelow(ANSWER, DRAWN)],
+  ['two cells below the answer', addBelow(ANSWER, { source: 'const limit = 40;' }, DRAWN)],
+  ["the chapter's cell", changeExperiment],
+])('a figure in %s is shown, is not run again, and leaves the blank answer 4.3 blank', async (_, draw) => {
+  const { ran, verdicts, card } = await grade(answer(), draw);
+  expect(card).toContain('<img');
+  expect(card).not.toMatch(/No (output|figure) was saved/);
+  expect(ran.join()).toContain('check.');
+  expect(ran).not.toContain(DRAWING);
+  expect(verdicts).toEqual(['not started', 'by hand']);
+});
+
+test.each([
+  ['above the question of a blank answer', [addBelow('bounded-answer', DRAWN)]],
+  [
+    'whose cell names a blank answer',
+    [answer(), addBelow(ANSWER, { ...DRAWN, source: `// For 4.3\n${DRAWING}` })],
+  ],
+])('a figure %s leaves that answer to the marker', async (_, edits) => {
+  expect((await grade(...edits)).verdicts).toEqual(['by hand', 'by hand']);
+});
+
+test.each(['sliders', 'game'])(
+  'the marker sees the saved picture of an output with a script for %s',
+  async (kind) => {
+    const outputs = [display({ 'text/html': `<div data-ql-${kind}="{}"></div><script></script>` })];
+    const { card } = await grade(answer(), change(FIGURE, { source: 'mine;', outputs }));
+    expect(card.match(/<img|<script|data-ql-/g)).toEqual(['<img']);
+  },
+);
+
+const PATH = { output_type: 'execute_result', data: { 'text/plain': "'out/mine.svg'" } };
+
+test.each([
+  ['was not run', [answer(), change(FIGURE, { source: DRAWING })], /No output was saved/],
+  [
+    'was only written to a file',
+    [answer(), change(FIGURE, { source: 'await mine.save(path);', outputs: [PATH] })],
+    /No figure was saved/,
+  ],
+  ['was not drawn', [answer()], /No figure was saved/],
+  ['is a linked file', [answer('![](out/mine.svg)')], /out\/mine.svg.* is left out: it is a separate file/],
+  ['is on the web', [answer('![](https://example.org/mine.svg)')], /is left out: remote URLs/],
+])('the marker and the student are told if a figure %s', async (_, edits, reason) => {
+  const { card, feedback } = await grade(...edits);
+  expect(card).not.toContain('<img');
+  for (const page of [card, feedback]) expect(page).toMatch(reason);
+});
+
+test('the feedback mentions an exercise without points only if the student has tried it', async () => {
+  const heading = 'Assignment survives-last-message';
+  expect((await grade(answer())).feedback).not.toContain(heading);
+  const tried = change('survives', {
+    source: "check.survives('last-message', machine({ state: () => ({}) }));",
+  });
+  expect((await grade(answer(), tried)).feedback).toContain(heading);
+});
