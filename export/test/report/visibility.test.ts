@@ -114,7 +114,7 @@ const result = (text: string) => ({ output_type: 'execute_result', data: { 'text
 
 it.each([
   ["await figure.save(folder + '/loss.svg');", "'written/loss.svg'"],
-  ["await table(rows).save('written/a, b.tex') // for LaTeX", "'written/a, b.tex'"],
+  ["await table(rows).save(folder + '/a, b.tex') // for LaTeX", "'written/a, b.tex'"],
   [
     "const path = await figure.save('~/loss.PDF', {\n  width: '85mm',\n});\npath",
     String.raw`"C:\\written\\O'Neil\\loss.PDF"`,
