@@ -7,6 +7,7 @@ import { isRelative } from '../compiler/module-resolver.js';
 import { findProvidedName, isInstalled, providedNames } from '../modules/provided-packages.js';
 import { findProjectRoot, listImportable } from '../modules/resolve-local-file.js';
 import { adviseInstallFromClone } from '../modules/unpublished-packages.js';
+import { adviseOnTableImport } from './table-import-hint.js';
 
 export const NODE_TYPES_HINT = "Install Node's types with: npm install --save-dev @types/node";
 
@@ -41,6 +42,8 @@ export function terminalHint(folder: string): string {
 }
 
 export function adviseOnMissingImport(specifier: string, importer: Importer): Advice {
+  const onTable = adviseOnTableImport(specifier);
+  if (onTable !== undefined) return onTable;
   if (isRelative(specifier)) return adviseOnMissingFile(specifier, importer);
   if (/^~[/\\]/.test(specifier)) {
     const path = relative(importer.folder, join(homedir(), specifier.slice(2))).replaceAll('\\', '/');

@@ -14,6 +14,7 @@ import type { Script } from '../compiler/cell-source.js';
 import type { Tslab } from '../compiler/load-tslab.js';
 import { isRelative } from '../compiler/module-resolver.js';
 import { adviseOnMissingImport } from '../diagnostics/missing-import-hints.js';
+import { adviseOnTableImport } from '../diagnostics/table-import-hint.js';
 import { evictPartialModules } from '../interrupt/atomic-module-load.js';
 import { findProvidedName, requireProvided } from './provided-packages.js';
 import { isCompiled, relativeLabel, resolveLocalFile } from './resolve-local-file.js';
@@ -62,6 +63,9 @@ export function createLoader(tslab: Tslab, cwd: string): Loader {
         ? fileURLToPath(String(written))
         : String(written);
       if (specifier === 'tslab') return tslab.publicModule();
+      const advice = adviseOnTableImport(specifier);
+      // Node would run the table as JavaScript.
+      if (advice !== undefined) throw new Error([advice.message, ...advice.details].join('\n'));
       const file = resolveUserFile(specifier);
       // Leave packages and unresolved paths to Node.
       if (file === undefined) return requirePackage(specifier, path, node);

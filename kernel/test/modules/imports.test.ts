@@ -246,6 +246,16 @@ test('a module can define its own `require` with createRequire', async () => {
   expect(await evaluate("import { own } from './own-require';\nown")).toBe("[ 'function', 3, true ]");
 });
 
+test.each([
+  "import measured from './measured.csv';\nmeasured",
+  "import * as measured from 'measured.csv';\nmeasured",
+  "import './measured.csv';",
+  "await import('./measured' + '.csv')",
+])('importing a CSV file names readRows: %s', async (cell) => {
+  write('measured.csv', 'loss,success\n0,1\n');
+  expect(await readTraceback(cell)).toMatch(/readRows\('.*measured\.csv'\)/);
+});
+
 test('a failed dynamic import names the missing file', async () => {
   expect(await readTraceback("await import('./not' + '-there')")).toContain(
     "Cannot find the file './not-there'.",
