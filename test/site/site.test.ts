@@ -247,7 +247,7 @@ for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '
     expect(printed.join('')).toMatch(/^Warning: sized\.pdf: .* cannot show '丢'\./);
     const read = async (path: string): Promise<Buffer> => {
       const { content, format } = await page.evaluate<{ content: string; format: string }>(
-        `jupyterapp.serviceManager.contents.get('${path}', { content: true })`,
+        `jupyterapp.serviceManager.contents.get('notebooks/${path}', { content: true })`,
       );
       return Buffer.from(content, format === 'base64' ? 'base64' : 'utf8');
     };
@@ -258,6 +258,46 @@ for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '
     expect(String(await read('sized.svg'))).not.toContain(' dy=');
     const box = /MediaBox \[0 0 (\S+) (\S+)\]/.exec(String(await read('sized.pdf')));
     expect(box?.slice(1).map(Number)).toEqual([expect.closeTo(4 * 72), expect.closeTo(3 * 72)]);
+  });
+
+  test('save writes beside the notebook, where readRows and recorded find the files', async () => {
+    const printed = await runCode(
+      page,
+      `import * as files from 'quorumlab';
+await files.table([{ name: 'Räft €', time: 1.5 }]).save('out/mine.csv');
+await files.table([{ time: 2 }]).save('../top.csv');
+await files.saveSweep(files.sweep(files.paxosRound, { loss: [0, 1] }, { trials: 7, seed: 5 }), 'out/swept.csv');
+JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/top.csv'), files.recorded('out/swept.csv').seed]))`,
+    );
+    expect(printed).toEqual(["[ [ { name: 'Räft €', time: 1.5 } ], [ { time: 2 } ], 5 ]"]);
+    for (const path of ['notebooks/out/mine.csv', 'top.csv'])
+      expect(await page.evaluate(`jupyterapp.serviceManager.contents.get('${path}')`)).toMatchObject({
+        path,
+      });
+    expect(await runCode(page, "files.readRows('mine.csv')")).toEqual([
+      expect.stringContaining("the file browser has no 'notebooks/mine.csv'"),
+    ]);
+    expect(await runCode(page, "files.recorded('out/mine.csv')")).toEqual([
+      expect.stringContaining("readRows('out/mine.csv')"),
+    ]);
+  });
+
+  test('readRows reads a file that the student has uploaded, in the encoding of Excel', async () => {
+    const browser = await site.context.newPage();
+    onTestFinished(() => browser.close());
+    await browser.goto(`${site.url}/tree/index.html?path=notebooks`);
+    await browser.locator('.jp-DirListing-item', { hasText: '00-start-here' }).waitFor();
+    const chooser = browser.waitForEvent('filechooser');
+    await browser.getByText('Upload', { exact: true }).click();
+    const buffer = Buffer.from('name;time\r\nRäft;1,5\r\n', 'latin1');
+    await (await chooser).setFiles({ name: 'measured.csv', mimeType: 'text/csv', buffer });
+    await browser.locator('.jp-DirListing-item', { hasText: 'measured.csv' }).waitFor();
+
+    const code =
+      "import { readRows } from 'quorumlab';\nreadRows('measured.csv').map((row) => row.name + 2 * row.time)";
+    expect(await runCode(page, code)).toEqual(["[ 'Räft3' ]"]);
+    const importing = async () => (await runCode(page, "import rows from './measured.csv';\nrows")).join();
+    expect(await importing()).toContain("readRows('./measured.csv')");
   });
 
   test('errors and warnings explain common mistakes, as in the Node kernel', async () => {

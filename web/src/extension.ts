@@ -13,7 +13,7 @@ import type {
 } from './page/jupyterlab.js';
 import { type Helpers, Kernel } from './page/jupyterlite-kernel.js';
 import { containers, getSharedModule, setSharedModules } from './page/shared-modules.js';
-import { readNotebooks, save } from './site/browser-storage.js';
+import { read, readNotebooks, save } from './site/browser-storage.js';
 import { typesetLazily } from './site/lazy-mathjax.js';
 import { loadWidgets } from './site/lazy-widgets.js';
 import { installLinkHandler } from './site/link-handler.js';
@@ -49,7 +49,8 @@ async function createKernelPlugin(): Promise<object> {
       let widgets: Promise<void> | undefined;
       const helpers: Helpers = {
         draw,
-        save: (file) => save(contents, file),
+        save: (folder, file) => save(contents, folder, file),
+        read: (folder, path) => read(contents, folder, path),
         notebooks: () => readNotebooks(contents, 'notebooks'),
         loadWidgets() {
           widgets ??= loadWidgets(application).catch((error) => {

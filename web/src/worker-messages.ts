@@ -47,9 +47,13 @@ export interface File {
   readonly content: string;
 }
 
+/** The content of a file, or the reason why it cannot be read. */
+export type FileReply = Omit<File, 'path'> | { readonly problem: string };
+
 export interface Page {
   answer(answer: OutgoingMessage): void;
   draw(picture: Picture): Promise<Rendered>;
+  /** Its path is relative to the notebook. */
   save(file: File): Promise<void>;
   /** Returns the reader's notebooks as last saved. */
   notebooks(): Promise<readonly SavedNotebook[]>;

@@ -4,7 +4,11 @@ import { RESTORE, type Table } from './raw-table.js';
 
 export function parseParquetTable(file: string, bytes: Uint8Array): Table {
   // Loaded on demand. hyparquet's row reader is asynchronous and `recorded` is not, so this calls its column reader.
-  const load = process.getBuiltinModule('node:module').createRequire(import.meta.url);
+  const load = process.getBuiltinModule('node:module')?.createRequire(import.meta.url);
+  if (load === undefined)
+    throw new ArgumentError(
+      `${file} is a Parquet file, which a web page cannot load. Save the sweep as CSV or JSON.`,
+    );
   const { parquetMetadata, parquetSchema }: typeof import('hyparquet/src/metadata.js') =
     load('hyparquet/src/metadata.js');
   const { readColumn }: typeof import('hyparquet/src/column.js') = load('hyparquet/src/column.js');

@@ -1,5 +1,6 @@
-/** Signals interrupts to a busy worker, which polls for them in `interrupt-polling.ts`. */
+/** Signals interrupts to a busy worker, which polls for them in `interrupt-polling.ts`, and answers its requests for files. */
 import type { InterruptChannel } from '../stand-ins/kernel/interrupt-polling.js';
+import type { FileReply } from '../worker-messages.js';
 
 /** The channel on which JupyterLite's service worker forwards requests to pages. */
 const CHANNEL = '/sw-api.v1';
@@ -8,6 +9,8 @@ interface PollRequest {
   readonly browsingContextId?: string;
   readonly requestId?: string;
   readonly pathname?: string;
+  /** The path of a file to read. Without it, the worker asks whether to stop. */
+  readonly read?: string;
 }
 
 export class InterruptSender {
@@ -16,13 +19,13 @@ export class InterruptSender {
   readonly #channel = new BroadcastChannel(CHANNEL);
   #stop = false;
 
-  constructor(id: string) {
+  constructor(id: string, read: (path: string) => Promise<FileReply>) {
     this.#id = id;
-    this.#channel.onmessage = ({ data }: MessageEvent<PollRequest>) => {
+    this.#channel.onmessage = async ({ data }: MessageEvent<PollRequest>) => {
       if (data.browsingContextId !== id || data.pathname === undefined) return;
-      const response = { stop: this.#stop };
+      const response = data.read === undefined ? { stop: this.#stop } : await read(data.read);
       this.#channel.postMessage({ browsingContextId: id, requestId: data.requestId, response });
-      this.#stop = false;
+      if (data.read === undefined) this.#stop = false;
     };
   }
 

@@ -3,14 +3,17 @@
 import typescript from 'site:typescript';
 import { proxy, type Remote, transfer, wrap } from 'comlink';
 import { VERSION } from '../../../dist/util/version.js';
-import type { KernelWorker, OutgoingMessage, Page } from '../worker-messages.js';
+import type { File, FileReply, KernelWorker, OutgoingMessage, Page } from '../worker-messages.js';
 import { base, site } from './base-urls.js';
 import { Compiler } from './compiler-client.js';
 import { InterruptSender } from './interrupt-sender.js';
 import type { KernelOptions, Message, Signal } from './jupyterlab.js';
 
 /** The services that the page provides to a kernel. */
-export interface Helpers extends Pick<Page, 'draw' | 'save' | 'notebooks'> {
+export interface Helpers extends Pick<Page, 'draw' | 'notebooks'> {
+  /** @param folder the notebook's, from which relative paths start */
+  save(folder: string, file: File): Promise<void>;
+  read(folder: string, path: string): Promise<FileReply>;
   loadWidgets(): Promise<void>;
   /** Preloads everything else, so that it is available offline. */
   loadRest(): void;
@@ -66,7 +69,7 @@ export class Kernel {
     this.#helpers = helpers;
     this.#worker = new Worker(new URL('worker.js', base), { type: 'module', name: `kernel ${id}` });
     this.#remote = wrap<KernelWorker>(this.#worker);
-    this.#interrupts = new InterruptSender(id);
+    this.#interrupts = new InterruptSender(id, (path) => helpers.read(location, path));
     this.ready = new Promise((resolve, reject) => {
       this.#worker.onerror = ({ message }) =>
         reject(new Error(`The kernel did not start: ${message}. Check your connection and reload the page.`));
@@ -75,7 +78,8 @@ export class Kernel {
   }
 
   async #begin(): Promise<void> {
-    const { draw, save, notebooks } = this.#helpers;
+    const { draw, notebooks } = this.#helpers;
+    const save = (file: File) => this.#helpers.save(this.location, file);
     const page = { answer: (answer: OutgoingMessage) => this.#answer(answer), draw, save, notebooks };
     await this.#remote.begin(this.#interrupts.describeChannel(site), proxy(page));
     this.#compiler = new Compiler((port) => {

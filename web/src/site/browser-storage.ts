@@ -1,12 +1,42 @@
 /** Access to the reader's files, which JupyterLite stores in the browser. */
 import type { SavedNotebook } from '../../../dist/notebook/saved-notebooks.node.js';
 import type { Contents } from '../page/jupyterlab.js';
-import type { File } from '../worker-messages.js';
+import type { File, FileReply } from '../worker-messages.js';
 
-/** Writes a file to JupyterLite's storage, creating missing folders. */
-export async function save(contents: Contents, { path, format, content }: File): Promise<void> {
-  await createFolders(contents, path);
-  await contents.save(path, { type: 'file', format, content });
+/** Resolves a path from `folder`. The top of the file browser is the root, and as on a disk, its own parent. */
+function resolvePath(folder: string, path: string): string {
+  const names: string[] = [];
+  for (const name of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {
+    if (name === '..') names.pop();
+    else if (name !== '' && name !== '.') names.push(name);
+  }
+  return names.join('/');
+}
+
+/** Writes a file to JupyterLite's storage, creating missing folders. Its path is relative to `folder`. */
+export async function save(
+  contents: Contents,
+  folder: string,
+  { path, format, content }: File,
+): Promise<void> {
+  const resolved = resolvePath(folder, path);
+  await createFolders(contents, resolved);
+  await contents.save(resolved, { type: 'file', format, content });
+}
+
+/** Reads a file whose path is relative to `folder`. Never rejects, because the kernel is blocked until it has the reply. */
+export async function read(contents: Contents, folder: string, path: string): Promise<FileReply> {
+  const resolved = resolvePath(folder, path);
+  const file = await contents.get(resolved, { content: true }).catch(() => undefined);
+  if (file === undefined) {
+    return {
+      problem: `the file browser has no '${resolved}'. Paths start in the notebook's folder. Upload your file there, with File > Open… and then Upload`,
+    };
+  }
+  const { type, format, content } = file;
+  if (type === 'directory') return { problem: 'it is not a file' };
+  if (format === 'json') return { format: 'text', content: JSON.stringify(content) };
+  return { format: format === 'base64' ? 'base64' : 'text', content: String(content) };
 }
 
 /** Creates the folders above the file `path`. */

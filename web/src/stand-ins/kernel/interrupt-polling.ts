@@ -8,7 +8,7 @@ import { InterruptedError } from '../../../../kernel/src/diagnostics/format-erro
 /** The two ways in which a worker can poll the page. */
 export interface InterruptChannel {
   readonly shared?: SharedArrayBuffer | undefined;
-  readonly request: { readonly address: string; readonly body: unknown };
+  readonly request: { readonly address: string; readonly body: object };
 }
 
 /** A request takes some milliseconds. */
@@ -49,17 +49,22 @@ export function isInterrupted(): boolean {
 function request(): boolean {
   const now = readClock();
   if (!channel || now < nextRequestTime) return false;
-  const xhr = new XMLHttpRequest();
-  xhr.open('POST', channel.request.address, false);
-  let answer: { readonly stop?: boolean } | undefined;
-  try {
-    xhr.send(JSON.stringify(channel.request.body));
-    if (xhr.status === 200) answer = JSON.parse(xhr.responseText);
-  } catch {
-    // There is no service worker yet.
-  }
+  const answer = askPage<{ readonly stop?: boolean }>({});
   nextRequestTime = readClock() + (answer ? REQUEST_EVERY_MS : TRY_AGAIN_MS);
   return answer?.stop === true;
+}
+
+/** Makes a synchronous request to the page. Returns undefined if there is no service worker to forward it, or none yet. */
+export function askPage<Answer>(question: object): Answer | undefined {
+  if (!channel) return undefined;
+  const xhr = new XMLHttpRequest();
+  xhr.open('POST', channel.request.address, false);
+  try {
+    xhr.send(JSON.stringify({ ...channel.request.body, ...question }));
+    return xhr.status === 200 ? JSON.parse(xhr.responseText) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Records an interrupt that arrived while the cell was awaiting. */

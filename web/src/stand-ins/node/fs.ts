@@ -1,24 +1,25 @@
-/** A read-only file system with the one folder that the library reads: `data/`, embedded by the build. */
+/** A read-only file system. URLs name the files of `data/`, which the build embeds. Paths name the reader's files. */
 import files from 'site:data';
+import { requestFile } from '../../worker/request-file.js';
 
-const nameIn = (path: string | URL): string => String(path).replace(/^.*\//, '');
-
-export function readFileSync(path: string | URL): string {
-  const text = files[nameIn(path)];
+export function readFileSync(path: string | URL, encoding?: 'utf8'): string | Uint8Array {
+  if (typeof path === 'string' && encoding === undefined) return requestFile(path);
+  const text = files[String(path).replace(/^.*\//, '')];
   if (text !== undefined) return text;
-  throw new Error(
-    `'${path}' cannot be read: the site has no file system. Use a local installation to read files.`,
-  );
+  throw new Error(`'${path}' cannot be read on the site. Use a local installation.`);
 }
 
 export function readdirSync(): string[] {
   return Object.keys(files);
 }
 
-export const existsSync = (): boolean => false;
-
-export function statSync(): never {
-  throw new Error(
-    'the site loads only the built-in sweeps, by name; download the file and load it in a local notebook',
-  );
+export function existsSync(path: string): boolean {
+  try {
+    requestFile(path);
+    return true;
+  } catch {
+    return false;
+  }
 }
+
+export const statSync = (path: string) => ({ size: requestFile(path).length, isFile: () => true });
