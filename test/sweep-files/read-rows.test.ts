@@ -23,6 +23,8 @@ describe('readRows gives the same rows for a file with', () => {
   test.each<[string, string | Uint8Array]>([
     ['quoted commas', TIDY],
     ['a byte order mark and CRLF', `\uFEFF${TIDY.replaceAll('\n', '\r\n')}`],
+    ['all fields quoted', '"protocol","loss","messages"\n"Paxos, 3 rounds","0.1","1250"\n"Räft","0.25","19"'],
+    ["R's quotes", '"";"protocol";"loss";"messages"\n"1";"Paxos, 3 rounds";0,1;1250\n"2";"Räft";0,25;19'],
     ['CR', TIDY.replaceAll('\n', '\r')],
     ['UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le')],
     ['big-endian UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le').swap16()],

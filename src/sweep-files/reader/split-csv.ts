@@ -31,7 +31,7 @@ export function splitRecords(text: string, delimiter: string): CsvRecord[] {
 /**
  * Removes the spaces around quoted fields, with which d3-dsv would not see the quotes.
  *
- * @param onStrayQuote is told the line of a quote that does not enclose a whole field, after which d3-dsv would merge rows
+ * @param onStrayQuote is told the line of a quote that does not enclose a whole field. It is removed, because d3-dsv would merge rows after it.
  */
 export function trimQuotedFields(
   text: string,
@@ -40,10 +40,10 @@ export function trimQuotedFields(
 ): string {
   const boundary = `[${delimiter}\\r\\n]`;
   const quoted = new RegExp(`(^|${boundary}) *"(?:([^"]*(?:""[^"]*)*") *(?=${boundary}|$))?`, 'g');
-  return text.replace(quoted, (match, before: string, rest: string | undefined, offset: number) => {
+  return text.replace(quoted, (_, before: string, rest: string | undefined, offset: number) => {
     if (rest !== undefined) return `${before}"${rest}`;
     onStrayQuote?.(countLines(text.slice(0, offset) + before));
-    return match;
+    return before;
   });
 }
 
