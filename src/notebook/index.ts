@@ -35,4 +35,4 @@ export { type PracticeProblem, playHomework, practiceProblem } from './generated
 export { myPoints } from './my-points.js';
 export { decisions } from './node-decisions.js';
 export { withProgress } from './progress-bar.js';
-export { percent, type Table, type TableRow, table } from './table.js';
+export { percent, type Table, type TableOptions, type TableRow, table } from './table.js';

@@ -1,32 +1,61 @@
-import { type ComparisonResult, isComparison } from '../engines/compare/rows.js';
+import type { ComparisonResult } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
+import { formatSpan } from '../figures/charts/captions.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
-import { escapeMarkup } from '../figures/core/format-text.js';
+import { escapeMarkup, formatShare } from '../figures/core/format-text.js';
 import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { type Estimate, isEstimate } from '../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../stats/histogram.js';
-import { formatCsv } from '../sweep-files/format-csv.js';
+import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../sweep-files/columns.js';
+import { formatCsv, listHeadings } from '../sweep-files/format-csv.js';
 import { sweepRows } from '../sweep-files/tabulate-sweep.js';
-import { checkInteger, checkOptionNames, formatValue, isRecord } from '../util/argument-checks.js';
+import {
+  checkBoolean,
+  checkInteger,
+  checkOptionNames,
+  checkString,
+  type Fields,
+  formatValue,
+  invalidArgument,
+  isRecord,
+} from '../util/argument-checks.js';
+import { distinct } from '../util/collections.js';
 import { ArgumentError } from '../util/errors.js';
-import { alignColumns, formatPercent, roundSignificant } from '../util/format-text.js';
+import { alignColumns, formatPercent } from '../util/format-text.js';
 import { expandPath } from '../util/user-path.js';
+import { findResults, flattenRow, type Result } from './tables/find-results.js';
+import { type ChosenColumn, formatColumns, type TableText } from './tables/format-columns.js';
+import { escapeLatex, formatLatex } from './tables/format-latex.js';
 import { hasSearches, type LabelledSearches, tabulateSearches } from './tabulate-searches.js';
 
 /** A table row: a number, string or boolean for each column. */
 export type TableRow = { readonly [column: string]: number | string | boolean };
 
-/** A row for `table`, whose cells may also be estimates and measures. */
-type TableRowInput = { readonly [column: string]: TableRow[string] | Estimate | Measured };
+/** A row for `table`, whose cells may also be estimates and measures, or have no value. */
+type TableRowInput = { readonly [column: string]: TableRow[string] | Estimate | Measured | null | undefined };
+
+export interface TableOptions {
+  /**
+   * The columns to show, in order: their names, or an object that gives each a heading. A name may also be a field of a
+   * result, such as 'time median', 'time p95' or 'success count'. Default: all columns.
+   */
+  readonly columns?: readonly string[] | { readonly [column: string]: string };
+  /** Shows each rate and mean with its confidence interval: `99.7 [98.1, 99.9]`. Default: only for all columns of a sweep or a figure. */
+  readonly intervals?: boolean;
+  /** The decimal places of some columns, such as `{ time: 1 }`. */
+  readonly digits?: { readonly [column: string]: number };
+  /** The heading of the column with the searches' keys. Default: 'search'. */
+  readonly label?: string;
+}
 
 /** A table that a cell can display, and that can be saved to a file. */
 export interface Table extends Displayable {
   /**
-   * Writes the table as CSV (.csv, with every digit), Markdown (.md) or a LaTeX `tabular` (.tex). Missing folders are
-   * created, and an existing file is replaced atomically.
+   * Writes the table as Markdown (.md), as a LaTeX `tabular` that fits the text's width (.tex), or as CSV (.csv), which has the
+   * columns' own names, every digit, and rates as fractions. Missing folders are created, and an existing file is replaced atomically.
    *
    * @returns the path
    * @throws ArgumentError for another extension, or a path that cannot be written
@@ -58,71 +87,42 @@ export function percent(share: number, digits = 1): string {
 }
 
 /**
- * Creates a table from `rows`, with the columns of the first row. Numbers are right-aligned, and fractions are rounded
- * to six significant digits. An estimate shows its rate and a measure its mean, as in the rows of `compare`.
+ * Creates a table from `rows`. An estimate shows its rate in per cent, and a measure its mean, as in the rows of `compare` or
+ * of a figure. Both are rounded to the precision of their confidence intervals, and the headings then have units. Other fractions are
+ * rounded to six significant digits. A missing value, such as null or NaN, is a dash.
+ *
  * A sweep gives a row for each outcome at each point. An object with results of `explore` or
  * `fuzz` gives a row for each of them, with its key, the verdict of each property, and the number of states or runs.
  * JavaScript lists keys that are whole numbers first, in ascending order.
  *
- * @param options.label the heading of the column with the searches' keys. Default: 'search'.
- * @throws ArgumentError if there are no rows, a row has different columns from the first, or a cell is not a number,
- *   string or boolean
+ * @throws ArgumentError if there are no rows, an option names an unknown column, or a cell holds another kind of object
  * @example
  * show(table([{ nodes: 3, success: percent(0.78) }, { nodes: 5, success: percent(0.746) }]));
+ *
+ * const rows = compare(paxosRound, { nodes: [3, 5], loss: 0.1 }, { trials: 300 });
+ * show(table(rows, { columns: ['nodes', 'success', 'time'], intervals: true }));
  *
  * const search = (lose: number) => explore(twoGenerals({ messages: 2 }), { faults: { lose }, properties: [termination] });
  * show(table({ none: search(0), one: search(1) }, { label: 'losses' }));
  */
 export function table(
-  rows: readonly TableRowInput[] | readonly ComparisonResult[] | AnySweep | LabelledSearches,
-  options: { readonly label?: string } = {},
+  rows: readonly (TableRowInput | ComparisonResult)[] | AnySweep | LabelledSearches,
+  options: TableOptions = {},
 ): Table {
+  checkOptionNames('table()', options, ['columns', 'intervals', 'digits', 'label']);
   if (isSweep(rows)) {
     const samples = rows.points.map(({ sample }) => sample);
-    return createTable(tabulateSweep(rows), samples);
+    return createTable(tabulateSweep(rows), samples, options);
   }
-  if (isComparison(rows)) {
-    // Each protocol has only its own outcomes and measures.
-    const blank = Object.fromEntries(rows.flatMap(Object.keys).map((column) => [column, '']));
-    return addEvidence(
-      createTable(
-        rows.map((row) => ({ ...blank, ...summarizeRow(row) })),
-        rows,
-      ),
-      rows,
-    );
+  if (hasSearches(rows)) {
+    const { label = 'search' } = options;
+    if (typeof label !== 'string') throw invalidArgument('label of table()', 'a string', label);
+    return createTable(tabulateSearches(rows, label), Object.values(rows), options);
   }
-  if (!hasSearches(rows))
-    return createTable(Array.isArray(rows) ? rows.map(summarizeRow) : (rows as readonly TableRow[]), rows);
-  checkOptionNames('table()', options, ['label']);
-  const { label = 'search' } = options;
-  if (typeof label !== 'string')
-    throw new ArgumentError(`\`label\` of table() must be a string, but is ${formatValue(label)}.`);
-  return createTable(tabulateSearches(rows, label), Object.values(rows));
+  return addEvidence(createTable(checkRows(rows), rows, options), rows);
 }
 
-/** Replaces each estimate by its rate, and each measure by its mean. */
-function summarizeRow(row: unknown): TableRow {
-  const summarize = (value: unknown): unknown => {
-    if (isMeasured(value)) return value.trials > 0 ? value.mean : '';
-    return isEstimate(value) ? value.rate : value;
-  };
-  return (
-    isRecord(row)
-      ? Object.fromEntries(Object.entries(row).map(([column, value]) => [column, summarize(value)]))
-      : row
-  ) as TableRow;
-}
-
-/** The rows of a sweep's file, without the columns that are empty. */
-function tabulateSweep(sweep: AnySweep): TableRow[] {
-  const rows = sweepRows(sweep);
-  const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => row[column] !== null));
-  return rows.map((row) => Object.fromEntries(columns.map((column) => [column, row[column] ?? ''])));
-}
-
-/** @param results what the rows were made from, for the notice on results outside the proven range */
-function createTable(rows: readonly TableRow[], results: readonly object[]): Table {
+function checkRows(rows: unknown): readonly Fields[] {
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(
       `table() takes an array of at least one row, but was given ${formatValue(rows)}.`,
@@ -135,104 +135,156 @@ function createTable(rows: readonly TableRow[], results: readonly object[]): Tab
       );
     }
   }
-  const columns = Object.keys(rows[0] as TableRow);
-  for (const [i, row] of rows.entries()) {
-    const more = Object.keys(row).find((column) => !columns.includes(column));
-    if (more !== undefined) {
-      throw new ArgumentError(
-        `Row ${i + 1} of a table has a column '${more}', but the first row has only ${columns.join(', ')}. Give all rows the same columns.`,
-      );
-    }
-  }
-  const notice = formatNotice(results.flatMap(findUnproven));
-  const { html, text } = appendNotice(renderTable(rows), notice);
-  // The file must match what the cell shows, even if the caller changes the rows later.
-  const snapshot = rows.map((row) => ({ ...row }));
+  return rows;
+}
+
+/** The rows of a sweep's file, without the columns that are empty. */
+function tabulateSweep(sweep: AnySweep): readonly Fields[] {
+  const rows = sweepRows(sweep);
+  const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => row[column] !== null));
+  return checkRows(rows.map((row) => Object.fromEntries(columns.map((column) => [column, row[column]]))));
+}
+
+/** @param sources what the rows were made from, for the notice on results outside the proven range */
+function createTable(rows: readonly Fields[], sources: readonly object[], options: TableOptions): Table {
+  // These are copies, so the file matches what the cell shows even if the caller changes the rows later.
+  const flat = rows.map(flattenRow);
+  const given = listHeadings(rows);
+  const results = findResults(rows, flat, listHeadings(flat));
+  const sampled = rows.flatMap(Object.values).filter((cell) => isEstimate(cell) || isMeasured(cell));
+  const isSimulated = sampled.length > 0 || results.some(({ isRate }) => isRate) || rows.some(isSweepRow);
+  // The rows of figures and sweeps have a column for each field of a result, which is too many for a page.
+  const spread = isSimulated && sampled.length === 0 && options.columns === undefined ? results : [];
+  const intervals = checkBoolean('intervals of table()', options.intervals ?? spread.length > 0);
+  const folded = spread.flatMap(({ name, low, high }) => [
+    low,
+    high,
+    `${name} count`,
+    `${name} trials`,
+    `${name} p95`,
+  ]);
+  const chosen = chooseColumns(flat, given, options);
+  const isEmpty = (name: string): boolean => spread.length > 0 && flat.every((row) => row[name] === null);
+  const columns = chosen.filter(({ name }) => !folded.includes(name) && !isEmpty(name));
+  const shown = results.filter(({ value }) => columns.some(({ name }) => name === value));
+  const text = formatColumns(flat, columns, { results, isSimulated, intervals });
+
+  const method = shown.length > 0 ? describeSampling(flat, sampled, intervals) : '';
+  const notice = formatNotice(sources.flatMap(findUnproven));
+  const notes = [method, notice ?? ''].filter(Boolean);
+  const { html, text: plain } = renderText(text, (cell) => escapeMarkup(keepIntervalWhole(cell)));
   return {
-    [displaySymbol]: () => ({ 'text/html': html, 'text/plain': text }),
-    async save(path, options: object = {}) {
-      const ending = parseEnding('table', path, Object.keys(FORMATS)) as keyof typeof FORMATS;
-      checkOptionNames('save of a table', options, []);
+    [displaySymbol]: () => ({
+      'text/html': html + notes.map(formatHtmlNote).join(''),
+      'text/plain': [plain, ...notes].join('\n\n'),
+    }),
+    async save(path, saveOptions: object = {}) {
+      const printed = [method, removeAdvice(notice ?? '')].filter(Boolean);
+      const formats = {
+        '.csv': () => formatCsv(selectCsvColumns(flat, chosen, options.intervals ? shown : [])),
+        '.md': () => formatMarkdown(text) + printed.map((note) => `\n${escapeMarkdown(note)}\n`).join(''),
+        '.tex': () => formatLatex(text) + printed.map(formatLatexNote).join(''),
+      };
+      const ending = parseEnding('table', path, Object.keys(formats)) as keyof typeof formats;
+      checkOptionNames('save of a table', saveOptions, []);
       const { saveFile } = await import('../figures/saving/save.node.js');
       const file = expandPath(path);
-      const footnote = notice === null ? '' : NOTICE_FORMATS[ending](removeAdvice(notice));
-      await saveFile(file, FORMATS[ending](snapshot) + footnote);
+      await saveFile(file, formats[ending]());
       return file;
     },
   };
 }
 
-const FORMATS = {
-  '.csv': formatCsv,
-  '.md': (rows: readonly TableRow[]) => formatMarkdown(formatCells(rows)),
-  '.tex': (rows: readonly TableRow[]) => formatLatex(formatCells(rows)),
-};
+const isSweepRow = (row: Fields): boolean => 'outcome' in row && 'trials' in row;
 
-/** A CSV file has no place for a notice. */
-const NOTICE_FORMATS = {
-  '.csv': () => '',
-  '.md': (notice: string) => `\n${escapeMarkdown(notice)}\n`,
-  '.tex': (notice: string) => `\\par\\smallskip{\\footnotesize ${escapeLatex(notice)}\\par}\n`,
-};
-
-function appendNotice({ html, text }: ReturnType<typeof renderTable>, notice: string | null) {
-  if (notice === null) return { html, text };
-  const paragraph = `<p class="tex2jax_ignore mathjax_ignore" style="white-space:pre-wrap">${escapeMarkup(notice)}</p>`;
-  return { html: html + paragraph, text: `${text}\n\n${notice}` };
+function chooseColumns(
+  rows: readonly Fields[],
+  defaults: readonly string[],
+  { columns = defaults, digits = {} }: TableOptions,
+): ChosenColumn[] {
+  const names = Array.isArray(columns) ? columns : isRecord(columns) ? Object.keys(columns) : [];
+  if (names.length === 0 && columns !== defaults)
+    throw invalidArgument('columns of table()', "a list of columns, such as ['nodes', 'success']", columns);
+  if (!isRecord(digits)) throw invalidArgument('digits of table()', 'an object such as { time: 1 }', digits);
+  for (const name of [...names, ...Object.keys(digits)]) {
+    if (rows.some((row) => Object.hasOwn(row, name) && row[name] !== undefined)) continue;
+    throw new ArgumentError(
+      defaults.includes(name)
+        ? `The column '${name}' of a table holds undefined in every row. Check the spelling of the field that it comes from.`
+        : `The rows of table() have no column ${formatValue(name)}. Choose from: ${defaults.join(', ')}.`,
+    );
+  }
+  return names.map((name) => ({
+    name,
+    heading: isRecord(columns)
+      ? checkString(`The heading of the column '${name}'`, columns[name])
+      : undefined,
+    digits: Object.hasOwn(digits, name)
+      ? checkInteger(`digits.${name} of table()`, digits[name], 0, 20)
+      : undefined,
+  }));
 }
 
-function formatCells(rows: readonly TableRow[]): TableText {
-  const columns = Object.keys(rows[0] as TableRow);
-  const cells = rows.map((row) => columns.map((column) => formatCell(column, row[column])));
-  const numeric = columns.flatMap((column, i) => {
-    const values = rows.map((row) => row[column]);
-    const hasNumber = values.some((value) => typeof value === 'number');
-    return values.every((value) => isNumeric(value) || (hasNumber && isBlank(value))) ? [i] : [];
+function selectCsvColumns(
+  rows: readonly Fields[],
+  columns: readonly ChosenColumn[],
+  withIntervals: readonly Result[],
+): Fields[] {
+  const names = columns.flatMap(({ name }) => {
+    const result = withIntervals.find(({ value }) => value === name);
+    return result === undefined ? [name] : [name, result.low, result.high];
   });
-  return { columns, cells, numeric };
+  return rows.map((row) => Object.fromEntries(names.map((name) => [name, row[name]])));
+}
+
+function describeSampling(
+  rows: readonly Fields[],
+  sampled: readonly (Estimate | Measured)[],
+  intervals: boolean,
+): string {
+  // A measure counts only the runs that gave it a value.
+  const trials = distinct(sampled.filter(isEstimate).map(({ trials }) => trials));
+  const levels = distinct([
+    ...sampled.map(({ confidence }) => confidence),
+    ...rows.filter(isSweepRow).map((row) => Number(row[CONFIDENCE] ?? DEFAULT_CONFIDENCE)),
+  ]).map((level) => `${formatShare(level)} `);
+  return [
+    ...(trials.length > 0 ? [`Sampled with ${formatSpan(trials, 'trial')} per row.`] : []),
+    ...(intervals ? [`Brackets show ${levels.length === 1 ? levels[0] : ''}confidence intervals.`] : []),
+  ].join(' ');
+}
+
+/** A narrow column may then break before the interval, but not inside it. */
+const keepIntervalWhole = (cell: string): string => cell.replace(/(?<= \[[-\d.]+,) /, '\u00a0');
+
+const formatHtmlNote = (note: string): string =>
+  `<p class="tex2jax_ignore mathjax_ignore" style="white-space:pre-wrap">${escapeMarkup(note)}</p>`;
+
+const formatLatexNote = (note: string): string =>
+  `\\par\\smallskip{\\footnotesize\\noindent ${escapeLatex(note)}\\par}\n`;
+
+interface RenderedTable {
+  readonly html: string;
+  readonly text: string;
 }
 
 /**
- * Renders validated rows as HTML and plain text.
+ * Renders rows of plain values as HTML and plain text.
  *
  * @param toHtml converts the text of a cell, which it must escape
  */
-export function renderTable(
-  rows: readonly TableRow[],
-  toHtml: (text: string) => string = escapeMarkup,
-): { readonly html: string; readonly text: string } {
-  const { columns, cells, numeric } = formatCells(rows);
+export function renderTable(rows: readonly TableRow[], toHtml?: (text: string) => string): RenderedTable {
+  const columns = Object.keys(rows[0] as TableRow).map((name) => ({ name }));
+  return renderText(formatColumns(rows, columns), toHtml);
+}
+
+function renderText({ columns, cells, numeric }: TableText, toHtml = escapeMarkup): RenderedTable {
   const tag = (name: 'th' | 'td') => (text: string, i: number) =>
     `<${name} style="text-align:${numeric.includes(i) ? 'right' : 'left'}">${toHtml(text)}</${name}>`;
   const html =
     `<table><thead><tr>${columns.map(tag('th')).join('')}</tr></thead>` +
     `<tbody>${cells.map((row) => `<tr>${row.map(tag('td')).join('')}</tr>`).join('')}</tbody></table>`;
   return { html, text: alignColumns([columns, ...cells], numeric).join('\n') };
-}
-
-/** Matches numbers and numeric strings, such as '74.6%'. */
-const isNumeric = (value: unknown) =>
-  typeof value === 'number' || (typeof value === 'string' && /^-?\d[\d.,]*(e-\d+)? ?%?$/.test(value));
-
-/** Matches an empty cell, and a dash that stands for no value. */
-const isBlank = (value: unknown): boolean => typeof value === 'string' && /^[-–—]?$/.test(value);
-
-function formatCell(column: string, value: unknown): string {
-  if (typeof value === 'number')
-    return Number.isInteger(value) ? String(value) : String(roundSignificant(value, 6));
-  if (typeof value === 'string' || typeof value === 'boolean') return String(value);
-  throw new ArgumentError(
-    `The column '${column}' of a table holds ${formatValue(value)}, but a cell must be a number, a string or a boolean.`,
-  );
-}
-
-// Tables as Markdown and LaTeX. Every cell is text: nothing in it is read as markup.
-
-interface TableText {
-  readonly columns: readonly string[];
-  readonly cells: readonly (readonly string[])[];
-  /** The indices of the columns that are aligned right. */
-  readonly numeric: readonly number[];
 }
 
 /** A pipe table, as GitHub, Jupyter and Pandoc read it. */
@@ -244,39 +296,4 @@ function formatMarkdown({ columns, cells, numeric }: TableText): string {
 
 function escapeMarkdown(text: string): string {
   return text.replace(/[\\`*_[\]<>|&~^@$]/g, '\\$&').replace(/\r\n?|\n/g, '<br>');
-}
-
-/** A `tabular` that needs no package, for `\input` inside a `table` environment. */
-function formatLatex({ columns, cells, numeric }: TableText): string {
-  const formatRow = (row: readonly string[]): string => `${row.map(escapeLatex).join(' & ')} \\\\`;
-  const alignment = columns.map((_, i) => (numeric.includes(i) ? 'r' : 'l')).join('');
-  const body = ['\\hline', formatRow(columns), '\\hline', ...cells.map(formatRow), '\\hline'];
-  return `\\begin{tabular}{${alignment}}\n${body.join('\n')}\n\\end{tabular}\n`;
-}
-
-const LATEX: Readonly<Record<string, string>> = {
-  '\\': '\\textbackslash{}',
-  '~': '\\textasciitilde{}',
-  '^': '\\textasciicircum{}',
-  '<': '\\textless{}',
-  '>': '\\textgreater{}',
-  '|': '\\textbar{}',
-  '`': '\\textasciigrave{}',
-  // The \\ that ends the previous row would take these as arguments.
-  '[': '{[}',
-  '*': '{*}',
-  // Common in results, and unknown to pdfLaTeX.
-  '−': '$-$',
-  '≤': '$\\leq$',
-  '≥': '$\\geq$',
-  '≠': '$\\neq$',
-  '≈': '$\\approx$',
-  '∞': '$\\infty$',
-};
-
-function escapeLatex(text: string): string {
-  return text
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .replace(/./gu, (character) => LATEX[character] ?? character.replace(/[&%$#_{}]/, '\\$&'))
-    .replace(/-(?=-)/g, '-{}');
 }

@@ -33,6 +33,15 @@ describe('a plain-text table', () => {
     ).toEqual(['lost  more', '3, 4  1', '12    none']);
   });
 
+  test('has the columns of all rows, and a dash for each missing value', () => {
+    expect(
+      text([
+        { a: 1, b: null },
+        { a: Number.NaN, b: 2, c: 3 },
+      ]),
+    ).toEqual(['a  b  c', '1  –  –', '–  2  3']);
+  });
+
   test('shows fractions to six significant digits, integers in full, and booleans as words', () => {
     expect(text([{ third: 1 / 3, whole: 12345678, small: 1e-9, is: true }])[1]).toBe(
       '0.333333  12345678   1e-9  true',
@@ -77,12 +86,7 @@ describe('table()', () => {
     ],
     ['a row that is a list', [[3]], /Row 1 .* is an array of length 1/],
     ['a cell that is a list', [{ lost: [3] }], /The column 'lost' of a table holds an array of length 1/],
-    ['a missing cell', [{ nodes: 3, loss: 0 }, { nodes: 5 }], /The column 'loss' of a table holds undefined/],
-    [
-      'a column that the first row lacks',
-      [{ nodes: 3 }, { nodes: 5, los: 0 }],
-      /Row 2 of a table has a column 'los', but the first row has only nodes/,
-    ],
+    ['a misspelt field', [{ nodes: 3, loss: undefined }], /The column 'loss' of a table holds undefined/],
   ])('refuses %s', (_, rows, message) => {
     expect(() => table(rows as never)).toThrow(message);
   });

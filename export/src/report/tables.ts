@@ -33,7 +33,7 @@ export function createTable(rows: readonly (readonly string[])[]): Block[] {
   );
 }
 
-/** A table that is too wide continues below itself, with its first column repeated. */
+/** A table that is too wide continues below itself, with the columns repeated that tell its rows apart. */
 export function layOutTable(
   unplaced: readonly (readonly UnplacedCell[])[],
   hasHeader: boolean,
@@ -54,13 +54,23 @@ export function layOutTable(
       };
     }
   }
-  const [first, ...others] = columns;
-  if (!first) return [];
-  let current = [first];
+  if (columns.length === 0) return [];
+  const keys = columns.slice(
+    0,
+    countKeyColumns(
+      rows,
+      columns.map(({ min }) => min),
+    ),
+  );
+  let current = [...keys];
   const groups = [current];
-  for (const column of others) {
-    if (split && current.length > 1 && sum(current.map(({ min }) => min)) + column.min > TEXT_WIDTH) {
-      current = [first];
+  for (const column of columns.slice(keys.length)) {
+    if (
+      split &&
+      current.length > keys.length &&
+      sum(current.map(({ min }) => min)) + column.min > TEXT_WIDTH
+    ) {
+      current = [...keys];
       groups.push(current);
     }
     current.push(column);
@@ -86,6 +96,16 @@ export function layOutTable(
     };
     return part === 0 ? [table] : [createParagraph(createNote('Table continued: further columns')), table];
   });
+}
+
+/** Counts the first columns that together tell the rows apart. If they need most of the page, only the first counts. */
+function countKeyColumns(rows: readonly (readonly TableCell[])[], widths: readonly number[]): number {
+  if (sum(widths) <= TEXT_WIDTH) return 1;
+  for (let count = 1; sum(widths.slice(0, count)) <= 0.6 * TEXT_WIDTH; count++) {
+    const keys = rows.map((row) => JSON.stringify(row.filter(({ column }) => column < count)));
+    if (new Set(keys).size === rows.length) return count;
+  }
+  return 1;
 }
 
 /** Assigns columns, clips overlapping spans and pads short rows, so that the cells tile a rectangle. */
@@ -128,7 +148,7 @@ function measureInline(inline: Inline): number[] {
   if (inline.type === 'image') return Array<number>(4).fill(inline.width / 4);
   if (inline.type === 'equation')
     return [Math.min(inline.text.length * 1.4 * CHARACTER_WIDTH, TEXT_WIDTH / 2)];
-  const pieces = inline.text.match(new RegExp(`\\S{1,${MAX_WORD_LENGTH}}(?: %)?`, 'gu')) ?? [];
+  const pieces = inline.text.match(new RegExp(`[\\S\u00a0]{1,${MAX_WORD_LENGTH}}(?: %)?`, 'gu')) ?? [];
   return pieces.map(
     (word) =>
       sum(

@@ -303,3 +303,16 @@ it('prints a long error once, and neither it nor a warning as a table', async ()
   expect(text.match(/TypeScriptError/g)).toHaveLength(1);
   expect(text).toContain(first);
 });
+
+it('repeats the columns that tell the rows apart where a wide table continues', async () => {
+  const results = Array.from({ length: 9 }, (_, i) => `undecided${i}`);
+  const rows = [
+    ['protocol', 'nodes', ...results],
+    ['-', '-', ...results.map(() => '-')],
+    ...[3, 5].map((nodes) => ['Paxos', nodes, ...results.map(() => 0)]),
+  ];
+  const { texts } = await openReport([markdown(rows.map((row) => `| ${row.join(' | ')} |`).join('\n'))]);
+  const headings = texts('th').map((heading) => heading.trim());
+  expect(headings.filter((heading) => heading === 'nodes')).toHaveLength(2);
+  expect(headings.filter((heading) => heading.startsWith('undecided'))).toEqual(results);
+});

@@ -57,7 +57,9 @@ describe("a system's own outcomes and measures", () => {
     ];
     for (const { caption } of figures)
       expect(caption).toMatch(/Rows of paxos have no (reached|alone), and are left out/);
-    expect(Reflect.get(table(rows), Symbol.for('Jupyter.display'))()['text/plain']).toMatch(/alone +reached/);
+    expect(Reflect.get(table(rows), Symbol.for('Jupyter.display'))()['text/plain']).toMatch(
+      /Alone \(%\) +Mean reached/,
+    );
   });
 
   test('commit has `committed`, gossip `reached`, and Ben-Or its true rounds', () => {

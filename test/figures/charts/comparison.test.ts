@@ -67,9 +67,10 @@ test('rows of two calls with the same labels are refused', () => {
 
 test('a heat map has a map for each protocol, and a table a line for each row', () => {
   expect(heatMap(rows).rows.map(({ protocol }) => protocol)).toEqual(rows.map(({ protocol }) => protocol));
-  const lines = display(table(rows))['text/plain'].split('\n');
+  const lines = display(table(rows))['text/plain'].split('\n\n')[0].split('\n');
   expect(lines).toHaveLength(1 + rows.length);
-  expect(lines[1].split(/ +/)).toEqual(['Paxos', '3', '1', '0', '1', '0', '0', '8', '4']);
+  const [protocol, ...numbers] = lines[1].split(/ +/);
+  expect([protocol, ...numbers.map(Number)]).toEqual(['Paxos', 3, 1, 0, 100, 0, 0, 8, 4]);
 });
 
 test('the rows display as a figure, or as a table if nothing varies', async () => {
