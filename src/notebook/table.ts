@@ -1,10 +1,12 @@
 import type { ComparisonResult } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
+import { listSystems } from '../figures/charts/axis-titles.js';
 import { formatSpan } from '../figures/charts/captions.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
 import { escapeMarkup, formatShare } from '../figures/core/format-text.js';
+import { figureRowSources } from '../figures/core/provenance.js';
 import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { type Estimate, isEstimate } from '../stats/confidence-interval.js';
@@ -145,16 +147,17 @@ function tabulateSweep(sweep: AnySweep): readonly Fields[] {
   return checkRows(rows.map((row) => Object.fromEntries(columns.map((column) => [column, row[column]]))));
 }
 
-/** @param sources what the rows were made from, for the notice on results outside the proven range */
+/** @param sources what the rows were made from, which tells their units and whether they are outside the proven range */
 function createTable(rows: readonly Fields[], sources: readonly object[], options: TableOptions): Table {
   // These are copies, so the file matches what the cell shows even if the caller changes the rows later.
   const flat = rows.map(flattenRow);
   const given = listHeadings(rows);
   const results = findResults(rows, flat, listHeadings(flat));
   const sampled = rows.flatMap(Object.values).filter((cell) => isEstimate(cell) || isMeasured(cell));
-  const isSimulated = sampled.length > 0 || results.some(({ isRate }) => isRate) || rows.some(isSweepRow);
   // The rows of figures and sweeps have a column for each field of a result, which is too many for a page.
-  const spread = isSimulated && sampled.length === 0 && options.columns === undefined ? results : [];
+  const isSpread =
+    options.columns === undefined && rows.some((row) => figureRowSources.has(row) || isSweepRow(row));
+  const spread = isSpread ? results : [];
   const intervals = checkBoolean('intervals of table()', options.intervals ?? spread.length > 0);
   const folded = spread.flatMap(({ name, low, high }) => [
     low,
@@ -167,7 +170,7 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   const isEmpty = (name: string): boolean => spread.length > 0 && flat.every((row) => row[name] === null);
   const columns = chosen.filter(({ name }) => !folded.includes(name) && !isEmpty(name));
   const shown = results.filter(({ value }) => columns.some(({ name }) => name === value));
-  const text = formatColumns(flat, columns, { results, isSimulated, intervals });
+  const text = formatColumns(flat, columns, { results, systems: findSystems(rows, sources), intervals });
 
   const method = shown.length > 0 ? describeSampling(flat, sampled, intervals) : '';
   const notice = formatNotice(sources.flatMap(findUnproven));
@@ -196,6 +199,12 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
 }
 
 const isSweepRow = (row: Fields): boolean => 'outcome' in row && 'trials' in row;
+
+/** Names the simulated systems that the rows come from. It is empty for a user's own numbers. */
+function findSystems(rows: readonly Fields[], sources: readonly object[]): string[] {
+  const drawn = rows.flatMap((row) => figureRowSources.get(row) ?? []).map(({ system }) => system);
+  return distinct([...listSystems(sources), ...drawn]);
+}
 
 function chooseColumns(
   rows: readonly Fields[],

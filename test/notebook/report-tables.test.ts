@@ -8,6 +8,7 @@ import {
   lossCurve,
   paxosRound,
   readRows,
+  sweep,
   type Table,
   table,
   wilson,
@@ -41,7 +42,7 @@ const rows = [
 describe('a table of results', () => {
   test('has units, is rounded to the precision of its intervals, and states its trials', () => {
     expect(getCells(table(rows))).toEqual([
-      ['Message loss (%)', 'Success (%)', 'Unsafe (%)', 'Mean time (ms)'],
+      ['Message loss (%)', 'Success (%)', 'Unsafe (%)', 'Mean time'],
       ['7', '99.7', '0.3', '214'],
       ['30', '33.3', '0.0', '1293'],
     ]);
@@ -64,11 +65,19 @@ describe('a table of results', () => {
     const columns = { success: 'Agreed', time: 'Latency', 'time p95': 'Tail' };
     const shown = table(rows, { columns, intervals: true, digits: { 'time p95': 1 } });
     expect(getCells(shown).slice(0, 2)).toEqual([
-      ['Agreed (%)', 'Latency (ms)', 'Tail (ms)'],
+      ['Agreed (%)', 'Latency', 'Tail'],
       ['99.7 [98.1, 99.9]', '214 [208, 220]', '428.9'],
     ]);
     expect((shown[displaySymbol]() as MimeBundle)['text/html']).toContain('[98.1,\u00a099.9]');
     expect(getText(shown)).toContain('95% confidence intervals');
+  });
+
+  test('gives simulated times their unit, also under a heading of the user', () => {
+    const compared = compare(paxosRound, { nodes: 3 }, { trials: 10 });
+    expect(getCells(table(compared))[0]).toContain('Mean time (ms)');
+    expect(getCells(table(compared, { columns: { 'time p95': 'Tail' } }))[0]).toEqual(['Tail (ms)']);
+    const swept = sweep(paxosRound, { delay: [1, 2] }, { trials: 10 });
+    expect(getCells(table(swept))[0]).toContain('Message delay (ms)');
   });
 
   test('keeps the names, the fractions and every digit in CSV', async () => {
@@ -104,6 +113,13 @@ describe("a table of a figure's rows", () => {
       '214 [208, 220]',
     ]);
     expect(readRows(await table(figure.rows).save(join(folder, 'figure.csv')))).toEqual(figure.rows);
+  });
+
+  test("shows the means of a user's runs, whose unit it does not know", () => {
+    const runs = [3, 5].flatMap((nodes) => [0.11, 0.14, 0.12].map((time) => ({ nodes, time: nodes * time })));
+    const [headings, first] = getCells(table(curve(runs, { x: 'nodes', y: 'time' }).rows));
+    expect(headings?.join()).not.toMatch(/%|ms/);
+    expect(first?.at(-1)).toMatch(/^0\.37 \[0\.\d\d, 0\.\d\d\]$/);
   });
 
   test('has units for the rows of compare', () => {

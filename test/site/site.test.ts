@@ -283,9 +283,11 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
   });
 
   test('readRows reads a file that the student has uploaded, in the encoding of Excel', async () => {
-    const browser = await site.context.newPage();
+    const opened = site.context.waitForEvent('page');
+    await choose(page, 'View', 'application:open-tree');
+    const browser = await opened;
     onTestFinished(() => browser.close());
-    await browser.goto(`${site.url}/tree/index.html?path=notebooks`);
+    await browser.locator('.jp-DirListing-item', { hasText: 'notebooks' }).dblclick();
     await browser.locator('.jp-DirListing-item', { hasText: '00-start-here' }).waitFor();
     const chooser = browser.waitForEvent('filechooser');
     await browser.getByText('Upload', { exact: true }).click();

@@ -4,7 +4,7 @@ import { Figure } from './figure.js';
 import type { FigureParts, FigureSource } from './figure-types.js';
 import { applyLayout, mapLeaves } from './layout-overrides.js';
 import type { Style } from './options.js';
-import { createProvenance } from './provenance.js';
+import { createProvenance, figureRowSources } from './provenance.js';
 import { drawRecipe, type Plot, type Recipe } from './redraw.js';
 
 /** The parts of a figure that do not depend on its size or style. */
@@ -20,6 +20,7 @@ export function createFigure({ sources = [], ...description }: Description, reci
     return style.greyscale ? convertToGreyscale(styled) : styled;
   };
   const unique = [...new Map(sources.map((source) => [JSON.stringify(source), source])).values()];
+  for (const row of description.rows) figureRowSources.set(row, unique);
   return new Figure({
     ...description,
     ...drawRecipe({ ...recipe, draw }),

@@ -8,6 +8,7 @@ import {
 import type { Run } from '../../engines/simulate/run.js';
 import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
 import { groupBy } from '../../util/collections.js';
+import { markAsCache } from '../../util/memoize.js';
 import { VERSION } from '../../util/version.js';
 import type { FigureProvenance, FigureSource } from './figure-types.js';
 
@@ -67,6 +68,9 @@ export function describeRunSource({
     ...(seed !== 'explore' && { seed, trials: 1 }),
   };
 }
+
+/** The rows of each figure, with its sources. Their cells are plain numbers, which no longer show where they came from. */
+export const figureRowSources = markAsCache(new WeakMap<object, readonly FigureSource[]>());
 
 /** Whether a row holds results that this library has sampled. */
 export const isSimulated = (row: object): boolean =>

@@ -1,11 +1,6 @@
 /* Gives a table's columns their headings, units and rounding. */
-import {
-  capitalize,
-  formatAxisName,
-  formatAxisTitle,
-  isShare,
-  stripTitle,
-} from '../../figures/core/format-text.js';
+import { titleParameter } from '../../figures/charts/axis-titles.js';
+import { capitalize, isShare, stripTitle } from '../../figures/core/format-text.js';
 import { type Fields, formatValue, invalidArgument, suggestFraction } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatRate, roundSignificant } from '../../util/format-text.js';
@@ -28,12 +23,12 @@ export interface ChosenColumn {
 
 export interface Presentation {
   readonly results: readonly Result[];
-  /** False for a user's own numbers, whose times may be in any unit. */
-  readonly isSimulated: boolean;
+  /** The simulated systems. It is empty for a user's own numbers, whose times may be in any unit. */
+  readonly systems: readonly string[];
   readonly intervals: boolean;
 }
 
-const PLAIN: Presentation = { results: [], isSimulated: false, intervals: false };
+const PLAIN: Presentation = { results: [], systems: [], intervals: false };
 const NO_VALUE = '–';
 
 export function formatColumns(
@@ -52,10 +47,14 @@ export function formatColumns(
 function formatColumn(
   rows: readonly Fields[],
   { name, heading, digits }: ChosenColumn,
-  { results, isSimulated, intervals }: Presentation,
+  { results, systems, intervals }: Presentation,
 ): { heading: string; cells: string[] } {
   const result = results.find(({ statistics }) => statistics.has(name));
-  const isPercentage = result?.isRate === true || (isSimulated && isShare(name));
+  const isPercentage =
+    result?.isRate === true ||
+    (results.length > 0 &&
+      isShare(name) &&
+      (systems.length > 0 || !rows.some((row) => Number(row[name]) > 1)));
   if (isPercentage) checkFractions(rows, name);
   // Without a decimal, an interval near 0 or 100 would mix precisions: 99 [95, 99.8].
   const decimals = result && chooseDecimals(rows, result, results, intervals && result.isRate ? 1 : 0);
@@ -72,11 +71,11 @@ function formatColumn(
   });
   if (results.length === 0) return { heading: heading ?? name, cells };
 
-  const { quantity, unit } = nameQuantity(result?.name ?? name, isSimulated);
+  const { quantity, unit } = nameQuantity(result?.name ?? name, systems);
   const title = heading ?? (result === undefined ? quantity : nameStatistic(rows, name, result, quantity));
   if (isPercentage) return { heading: title.includes('%') ? title : `${title} (%)`, cells };
   return {
-    heading: unit === '' || unit === '%' || /\(|\bms\b/.test(title) ? title : `${title} (${unit})`,
+    heading: unit === '' || unit.startsWith('%') || /\(|\bms\b/.test(title) ? title : `${title} (${unit})`,
     cells,
   };
 }
@@ -95,10 +94,9 @@ function checkFractions(rows: readonly Fields[], column: string): void {
 }
 
 /** Names a column as a chart names its axis, unless it is a symbol or already a phrase. */
-function nameQuantity(name: string, isSimulated: boolean): { quantity: string; unit: string } {
-  if (!/^[a-z]{3}[a-z\d]*$/i.test(name)) return { quantity: name.replace(/^[a-z]{3}/, capitalize), unit: '' };
-  const [, quantity = formatAxisName(name), unit = ''] =
-    /^(.*?)(?: \((.*)\))?$/.exec(formatAxisTitle(name, isSimulated)) ?? [];
+function nameQuantity(name: string, systems: readonly string[]): { quantity: string; unit: string } {
+  if (!/^[a-z]{3}\w*$/i.test(name)) return { quantity: name.replace(/^[a-z]{3}/, capitalize), unit: '' };
+  const [, quantity = name, unit = ''] = /^(.*?)(?: \((.*)\))?$/.exec(titleParameter(name, systems)) ?? [];
   return { quantity, unit };
 }
 

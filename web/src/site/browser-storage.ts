@@ -30,7 +30,7 @@ export async function read(contents: Contents, folder: string, path: string): Pr
   const file = await contents.get(resolved, { content: true }).catch(() => undefined);
   if (file === undefined) {
     return {
-      problem: `the file browser has no '${resolved}'. Paths start in the notebook's folder. Upload your file there, with File > Open… and then Upload`,
+      problem: `the file browser has no '${resolved}'. Paths start in the notebook's folder. Upload your file there, with View > File Browser and then Upload`,
     };
   }
   const { type, format, content } = file;
