@@ -121,10 +121,10 @@ export function table(
     if (typeof label !== 'string') throw invalidArgument('label of table()', 'a string', label);
     return createTable(tabulateSearches(rows, label), Object.values(rows), options);
   }
-  return addEvidence(createTable(checkRows(rows), rows, options), rows);
+  return addEvidence(createTable(checkRecords(rows), rows, options), rows);
 }
 
-function checkRows(rows: unknown): readonly Fields[] {
+function checkRecords(rows: unknown): readonly Fields[] {
   if (!Array.isArray(rows) || rows.length === 0) {
     throw new ArgumentError(
       `table() takes an array of at least one row, but was given ${formatValue(rows)}.`,
@@ -144,7 +144,7 @@ function checkRows(rows: unknown): readonly Fields[] {
 function tabulateSweep(sweep: AnySweep): readonly Fields[] {
   const rows = sweepRows(sweep);
   const columns = Object.keys(rows[0] ?? {}).filter((column) => rows.some((row) => row[column] !== null));
-  return checkRows(rows.map((row) => Object.fromEntries(columns.map((column) => [column, row[column]]))));
+  return checkRecords(rows.map((row) => Object.fromEntries(columns.map((column) => [column, row[column]]))));
 }
 
 /** @param sources what the rows were made from, which tells their units and whether they are outside the proven range */

@@ -19,12 +19,12 @@ const FALSE = /^(false|falsch|faux|falso)$/i;
 /** It would pass for a number with points between its thousands. */
 const IP_ADDRESS = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
 
-function readNumber(text: string, mark: DecimalMark): number | undefined {
+function readValue(text: string, mark: DecimalMark): number | undefined {
   if (INFINITY.test(text)) return text.startsWith('-') ? -Infinity : Infinity;
   return IP_ADDRESS.test(text) ? undefined : parseNumber(text, mark)?.value;
 }
 
-const isNumber = (text: string): boolean => MARKS.some((mark) => readNumber(text, mark) !== undefined);
+const isNumber = (text: string): boolean => MARKS.some((mark) => readValue(text, mark) !== undefined);
 const isBoolean = (text: string): boolean => TRUE.test(text) || FALSE.test(text);
 
 /**
@@ -60,7 +60,7 @@ function isColumnOf(hasType: (text: string) => boolean, { cells }: TextColumn): 
   return count >= words.size;
 }
 
-function rejectCell(
+function rejectText(
   file: string,
   { heading }: TextColumn,
   { location, text }: TextCell,
@@ -78,13 +78,13 @@ function parseNumbers(file: string, column: TextColumn, mark: DecimalMark): numb
   const hasPercentages = column.cells.some(({ text }) => text.endsWith('%'));
   return column.cells.map((cell) => {
     if (MISSING.test(cell.text)) return Number.NaN;
-    const value = readNumber(cell.text, mark);
+    const value = readValue(cell.text, mark);
     if (value === undefined) {
       const reason = isNumber(cell.text) ? ` with a decimal ${MARK_NAMES[mark]}, which this file uses` : '';
-      rejectCell(file, column, cell, `is not a number${reason}. ${suggestCorrection(column)}`);
+      rejectText(file, column, cell, `is not a number${reason}. ${suggestCorrection(column)}`);
     }
     if (hasPercentages && !cell.text.endsWith('%') && Math.abs(value) > 1)
-      rejectCell(
+      rejectText(
         file,
         column,
         cell,
@@ -98,7 +98,7 @@ function parseBooleans(file: string, column: TextColumn): (boolean | null)[] {
   return column.cells.map((cell) => {
     if (MISSING.test(cell.text)) return null;
     if (isBoolean(cell.text)) return TRUE.test(cell.text);
-    return rejectCell(file, column, cell, `is neither true nor false. ${suggestCorrection(column)}`);
+    return rejectText(file, column, cell, `is neither true nor false. ${suggestCorrection(column)}`);
   });
 }
 
@@ -108,7 +108,7 @@ function detectDecimalMark(file: string, columns: readonly TextColumn[], delimit
   const ambiguous: { column: TextColumn; cell: TextCell }[] = [];
   for (const column of columns) {
     for (const cell of column.cells.filter(({ text }) => /[.,]/.test(text))) {
-      const [point, comma] = MARKS.map((mark) => readNumber(cell.text, mark));
+      const [point, comma] = MARKS.map((mark) => readValue(cell.text, mark));
       if (point === comma) continue;
       if (point === undefined) votes[',']++;
       else if (comma === undefined) votes['.']++;
@@ -122,7 +122,7 @@ function detectDecimalMark(file: string, columns: readonly TextColumn[], delimit
   const hasEvidence = votes[mark] > 0 || withPoint !== undefined;
   const first = mark === ',' ? withPoint : hasEvidence ? undefined : ambiguous[0];
   if (first === undefined) return mark;
-  const [point, comma] = MARKS.map((mark) => readNumber(first.cell.text, mark));
+  const [point, comma] = MARKS.map((mark) => readValue(first.cell.text, mark));
   const fix = `Add the option { decimal: '.' } for ${point}, or { decimal: ',' } for ${comma}.`;
-  return rejectCell(file, first.column, first.cell, `can be read in two ways. ${fix}`);
+  return rejectText(file, first.column, first.cell, `can be read in two ways. ${fix}`);
 }
