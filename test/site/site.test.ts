@@ -299,7 +299,7 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
       "import { readRows } from 'quorumlab';\nreadRows('measured.csv').map((row) => row.name + 2 * row.time)";
     expect(await runCode(page, code)).toEqual(["[ 'Räft3' ]"]);
     const importing = async () => (await runCode(page, "import rows from './measured.csv';\nrows")).join();
-    expect(await importing()).toContain("readRows('./measured.csv')");
+    expect(await importing()).toContain('Read it with readRows');
   });
 
   test('errors and warnings explain common mistakes, as in the Node kernel', async () => {

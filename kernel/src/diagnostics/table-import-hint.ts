@@ -2,7 +2,7 @@
 export function adviseOnTableImport(specifier: string): { message: string; details: string[] } | undefined {
   if (!/\.[ct]sv$/i.test(specifier)) return undefined;
   return {
-    message: `'${specifier}' is a table, and cannot be imported.`,
-    details: [`Read it with: import { readRows } from 'quorumlab'; const rows = readRows('${specifier}');`],
+    message: `'${specifier}' is a table, and cannot be imported. Read it with readRows.`,
+    details: [`Write: import { readRows } from 'quorumlab'; const rows = readRows('${specifier}');`],
   };
 }
