@@ -114,10 +114,10 @@ const long = [
 ];
 
 /**
- * Long tests that replace a module with `vi.mock`. They need their own worker: in a shared one, the mock misses the
- * modules that are already loaded, and stays in the others for later files.
+ * Long tests that need their own worker. In a shared one, `vi.mock` misses the modules that are already loaded, and stays in
+ * the others for later files. And the library's pool still has the threads of earlier files.
  */
-const isolated = ['test/grading/class/workbook-editions.test.ts'];
+const isolated = ['test/grading/class/workbook-editions.test.ts', 'test/parallel/idle-threads.test.ts'];
 
 /** `skip: false` is left out because it would override another tag of the same test. */
 const defineTag = (name: string, skip: boolean) => ({ name, ...(skip && { skip }) });
@@ -167,7 +167,7 @@ export default defineConfig({
     server: { deps: { external: [/\/dist\//] } },
     projects: [
       { extends: true, test: { name: 'isolated', include: isolated, isolate: true } },
-      { extends: true, test: { name: 'long', include: long, exclude: main } },
+      { extends: true, test: { name: 'long', include: long, exclude: [...isolated, ...main] } },
       { extends: true, test: { name: 'main', include: main } },
       {
         extends: true,
