@@ -1,6 +1,6 @@
 /** Cached bytecode is loaded only from a folder that no other account can write to or replace. */
 import { execFileSync } from 'node:child_process';
-import {
+import fs, {
   chmodSync,
   chownSync,
   existsSync,
@@ -8,10 +8,12 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
+  rmdirSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -41,6 +43,7 @@ beforeEach(() => {
 afterEach(() => {
   vi.unstubAllEnvs();
   vi.restoreAllMocks();
+  syncBuiltinESMExports();
 });
 
 function createFolder(path: string, mode: number): string {
@@ -126,6 +129,22 @@ describe.skipIf(process.platform === 'win32' || !isTemporaryFolderUsual())(
       makeHomeUnwritable();
       arrange();
       expect(prepareCacheFolder()).toBeUndefined();
+    });
+
+    test('a folder that is replaced by a link during the check is not followed', () => {
+      createFolder(join(home, '.quorumlab'), 0o777);
+      const { lstatSync } = fs;
+      vi.spyOn(fs, 'lstatSync').mockImplementation((path) => {
+        const found = lstatSync(path);
+        if (path === inHome && found.isDirectory()) {
+          rmdirSync(inHome);
+          symlinkSync(shared, inHome);
+        }
+        return found;
+      });
+      syncBuiltinESMExports();
+      expect(prepareCacheFolder()).toBe(inShared);
+      expect(lstatSync(inHome).isSymbolicLink()).toBe(true);
     });
 
     test.skipIf(uid !== 0)('no folder is used that another account owns, or that is inside one', () => {

@@ -5,7 +5,7 @@
 import { lstatSync, mkdirSync, realpathSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { homedir, tmpdir } from 'node:os';
-import { dirname, isAbsolute, join } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 
 const WRITABLE_BY_OTHERS = 0o022;
 /** In a folder with this bit, such as /tmp, only an entry's owner can replace it. */
@@ -36,11 +36,12 @@ function tryMakePrivate(locateParent: () => string, name: string): string | unde
     const path = join(parent, name);
     mkdirSync(path, { recursive: true, mode: 0o700 });
     if (isWindows) return path;
+    // Links are resolved first, so that the folder that is checked is the one that is used.
+    const real = join(realpathSync(dirname(path)), basename(path));
     // An open folder is not repaired, because it may already hold another account's files.
-    const found = lstatSync(path);
+    const found = lstatSync(real);
     const isPrivate =
       found.isDirectory() && found.uid === process.geteuid?.() && (found.mode & 0o777) === 0o700;
-    const real = realpathSync(path);
     return isPrivate && isProtected(real) ? real : undefined;
   } catch {
     // The home may be missing or read-only, which only costs time.
