@@ -43,7 +43,8 @@ const causes = [
   },
   // This must precede the next, which blames the clone.
   {
-    pattern: /Your cache folder contains root-owned files|Log files were not written due to an error writing/,
+    pattern:
+      /Your cache folder contains root-owned files|\bEACCES\b[\s\S]*cacache|\b(EROFS|ENOENT)\b.*[\\/]\.npm\b/,
     advice:
       'npm could not write to its cache, perhaps because your home folder is read-only. Set the environment variable ' +
       'npm_config_cache to a writable folder, then run the same command again.',

@@ -113,9 +113,11 @@ test.each([
   ["EACCES: permission denied, mkdir '/srv/quorumlab/.venv'", 'could not be written'],
   ['npm error code EACCES\nnpm error Your cache folder contains root-owned files', 'npm_config_cache'],
   [
-    "npm error   code: 'EACCES',\nnpm error Log files were not written due to an error writing to the directory: /home/ada/.npm/_logs",
+    "npm error Error: EACCES: permission denied, mkdir '/home/ada'\nnpm error     at async makeTmp (/usr/lib/node_modules/npm/node_modules/cacache/lib/content/write.js:156:3)",
     'npm_config_cache',
   ],
+  ["npm error rofs EROFS: read-only file system, open '/home/ada/.npm/_cacache/tmp/1f'", 'npm_config_cache'],
+  ["npm error enoent ENOENT: no such file or directory, mkdir '/home/ada/.npm'", 'npm_config_cache'],
   [
     'npm error code EACCES\nnpm error A complete log of this run can be found in: /home/ada/.npm/_logs/debug-0.log',
     'you own this folder',
