@@ -9,31 +9,28 @@ import { fillInputs } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { decisionsIn, evaluatePredicate, type Property } from '../state-space/properties.js';
 import { readProbeLimits, type Setup } from './set-up.js';
-import { type FaultFree, surveyRun } from './survey.js';
+import { type FaultFree, type Survey, surveyRun } from './survey.js';
 import { silenceNodes, type Warn } from './trials.js';
 
+/** How far to look for a run without faults that meets the criterion, after the first has not. */
+const RETRIES = { trials: 200, events: 20_000 };
+
 /**
- * Tries a user's criterion on a run without faults. If even that fails, it returns a warning, which completes "A …".
+ * Tries a user's criterion on runs without faults. If even those fail, it returns a warning, which completes "A …".
  *
  * @param faults the kinds of faulty node that the grid adds
  * @throws ArgumentError if the criterion asks something of a faulty node, so that one would always make it fail
  */
 export function checkCriterion(
-  { setup: { system, criterion }, survey }: FaultFree,
+  { setup, survey }: FaultFree,
   faults: readonly ('crashed' | 'byzantine')[],
 ): string | null {
+  const { system, criterion } = setup;
   if (criterion.source === 'built-in') return null;
   const run = survey();
   if (run === null) return null;
   const { nodes } = run.end;
-  const judged = criterion.properties.filter(
-    (one) => one.kind === 'always' || !criterion.transient.includes(one),
-  );
-  const failed = judged.find(
-    (property) =>
-      (run.ending !== 'event limit' || property.kind === 'always') &&
-      !evaluatePredicate(property, run.end, system),
-  );
+  const failed = findViolated(setup, run);
 
   for (const fault of faults) {
     const faulty = {
@@ -60,7 +57,7 @@ export function checkCriterion(
           'Skip them, as in (node) => node.crashed || node.byzantine || …, or remove it to judge the protocol as consensus.',
       );
   }
-  if (failed === undefined) return null;
+  if (failed === undefined || succeedsInLaterTrial(setup, run)) return null;
   const decisions = groupBy(nodes, ({ decided }) =>
     decided === undefined ? 'nothing' : JSON.stringify(decided),
   );
@@ -73,6 +70,24 @@ export function checkCriterion(
       ? ' It is judged as consensus. If it solves another problem, give its system an outcome `success`.'
       : '';
   return `run violates '${failed.name}' even without the grid's faults: ${formatList(counts.slice(0, 4))}.${advice}`;
+}
+
+function findViolated({ system, criterion }: Setup, { end, ending }: Survey): Property | undefined {
+  const isJudged = (property: Property): boolean =>
+    property.kind === 'always' || (ending !== 'event limit' && !criterion.transient.includes(property));
+  return criterion.properties.find((one) => isJudged(one) && !evaluatePredicate(one, end, system));
+}
+
+/** With random delays or coins, a run may fail by chance. The criterion then suits the protocol, and the rates tell the rest. */
+function succeedsInLaterTrial(setup: Setup, first: Survey): boolean {
+  let events = first.events;
+  for (let trial = 1; trial < RETRIES.trials && events < RETRIES.events; trial++) {
+    const run = surveyRun(setup, { trial });
+    if (run === null) return false;
+    if (findViolated(setup, run) === undefined) return true;
+    events += run.events;
+  }
+  return false;
 }
 
 export function describeUnusedOutcomes({ system, criterion }: Setup): string | null {

@@ -12,6 +12,7 @@ import {
   heatMap,
   lossCurve,
   machine,
+  majorityByDeadline,
   measure,
   oralMessages,
   paxos,
@@ -110,6 +111,24 @@ describe("a system's own outcomes and measures", () => {
     ]);
     expect(read()).toMatch(/has `committed`, but no outcome `success`, so it is judged as consensus/);
     expect(lossCurve(rows).caption).toContain('because no outcome is named “success”');
+  });
+
+  test('the criterion is doubted if every run without faults fails, but not if only some do', () => {
+    const createVoters = (shortestDelay: number) =>
+      system({
+        nodes: 3,
+        role: majorityByDeadline(2),
+        inputs: [1, 0, 1],
+        network: { delay: uniform(shortestDelay, 4) },
+      });
+    const read = captureWarnings();
+    for (const seed of [1, 2, 3, 4]) {
+      const { rate } = compare(createVoters(0), {}, { seed, trials: 200 })[0]!.success;
+      expect([rate > 0, rate < 0.3]).toEqual([true, true]);
+    }
+    expect(read()).toBe('');
+    compare(createVoters(3), {}, { trials: 10 });
+    expect(read()).toMatch(/violates 'consistency' even without the grid's faults/);
   });
 });
 
