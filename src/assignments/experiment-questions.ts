@@ -7,7 +7,7 @@ export const EXPERIMENT_QUESTIONS = [
     id: 'snapshot-experiment',
     points: 3,
     rubric:
-      'The figure shows both networks, with finishing and wrong totals against loss (1). The ring finishes more often at every loss above 0, because it needs 4 markers instead of 12: 66% against 28% at 10% loss (1). It also reports more wrong totals, up to 25% against 11%, but only because it finishes more often. A finished snapshot is equally trustworthy in both: it is right if the same four transfers arrived, which is 66% of them at 10% loss (1).',
+      'The figure shows both networks, with how often the snapshot finishes, and finds money missing, against loss; accept the label "wrong total" (1). The ring finishes more often at every loss above 0, because it needs 4 markers instead of 12: 66% against 28% at 10% loss (1). It also finds money missing more often, up to 25% against 11%, but only because it finishes more often. A finished snapshot is equally trustworthy in both. Accept either reason: it always counts the money that is really left, or it finds all the money if the same four transfers arrived, as in 66% of the finished snapshots at 10% loss (1).',
   }),
   writtenAnswer({
     id: 'commit-experiment',

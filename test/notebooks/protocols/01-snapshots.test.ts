@@ -36,7 +36,6 @@ const {
   finished,
   search,
   searches,
-  chat,
   moments,
   overtaken,
   recordedMoney,
@@ -49,7 +48,6 @@ const {
   'literal',
   'helpers-code',
   'explore-claims',
-  'chat',
   'moments',
   'overtaken',
   'lossyBank',
@@ -108,25 +106,6 @@ test('the recorded cut is consistent, and each process records the payments that
       one.end.nodes.map((_, id) => payments.filter(({ to }) => to === id).length),
     );
   }
-});
-
-test('one event happens before another exactly when its vector clock is smaller', () => {
-  const { events: all, messages } = chat as Run;
-  const events = all.filter(({ kind }) => kind !== 'start');
-  const precedes = (e: number, f: number): boolean =>
-    events.some(
-      ({ index, node }) =>
-        ((node === all[e]?.node && index > e) ||
-          messages.some(({ sentBy, receivedBy }) => sentBy === e && receivedBy === index)) &&
-        (index === f || precedes(index, f)),
-    );
-  const getClock = (index: number) => (all[index]!.after as { clock: number[] }).clock;
-  const pairs = events.flatMap(({ index: e }) =>
-    events.flatMap(({ index: f }) => (e < f ? [[e, f] as const] : [])),
-  );
-  const smaller = pairs.map(([e, f]) => getClock(e).every((count, i) => count <= getClock(f)[i]!));
-  expect(smaller).toEqual(pairs.map(([e, f]) => precedes(e, f)));
-  expect(new Set(smaller).size).toBe(2);
 });
 
 test('polling at one instant never counts money twice but misses some, and polling at different times does both', () => {
@@ -218,16 +197,17 @@ test.each([
   },
 );
 
-test.each([2, 3])(
-  'a snapshot of %i processes that finishes despite lost transfers finds the money that is left',
-  (nodes) => {
-    const ends = range(1, 300, 1)
-      .map((seed) => run(lossyBank({ nodes, loss: 0.2 }), { seed }).end as End<Branch>)
-      .filter(isFinished);
-    for (const end of ends) expect(recordedMoney(end)).toBe(sum(end.nodes.map(({ state }) => state.balance)));
-    expect(ends.filter((end) => recordedMoney(end) < 10 * nodes).length).toBeGreaterThan(10);
-  },
-);
+test.each([
+  [2, 0.4],
+  [3, 0.2],
+  [4, 0.1],
+])('a snapshot of %i processes that finishes at a loss of %f finds the money that is left', (nodes, loss) => {
+  const ends = range(1, 300, 1)
+    .map((seed) => run(lossyBank({ nodes, loss }), { seed }).end as End<Branch>)
+    .filter(isFinished);
+  for (const end of ends) expect(recordedMoney(end)).toBe(sum(end.nodes.map(({ state }) => state.balance)));
+  expect(ends.filter((end) => recordedMoney(end) < 10 * nodes).length).toBeGreaterThan(10);
+});
 
 test('whenever the transfers are made, a finished snapshot lacks exactly those that were sent before the cut and lost', () => {
   const places = new Set<boolean>();

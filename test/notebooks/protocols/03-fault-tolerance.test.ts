@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import {
   type AnyRole,
+  compare,
   consistency,
   constant,
   decides,
@@ -10,7 +11,6 @@ import {
   judge,
   majorityByDeadline,
   run,
-  sample,
   solve,
   system,
   uniform,
@@ -122,18 +122,32 @@ test.each([
   for (const loss of LOSSES) expect(probability('success', loss)).toBeCloseTo((1 - loss) ** messages, 12);
 });
 
-test.each(['101', '010'])('with the inputs %s, late votes do the same harm as lost ones', async (text) => {
-  const bits = [...text].map(Number);
-  const probability = await createSolver(bits, 'deadline vote');
-  const { slowVote } = await evaluateCells('03', ['slowVote'], { inputs: bits });
-  for (const deadline of [0.5, 2.5]) {
-    const expected = probability('disagreement', Math.exp(-deadline));
-    const trials = 4000;
-    const rate = sample(slowVote({ deadline }), { trials, seed: 8 }).outcomes.disagreement?.rate as number;
-    expect(rate).toBeGreaterThan(0);
-    expect(Math.abs(rate - expected)).toBeLessThan(4 * Math.sqrt((expected * (1 - expected)) / trials));
+test('the deadline vote beats the leader with the inputs 001 but not with 101, and never fails with 111', async () => {
+  const leader = await createSolver(inputs, 'leader decides');
+  const [close, clear, equal] = await Promise.all(
+    ['101', '001', '111'].map((bits) => createSolver([...bits].map(Number), 'deadline vote')),
+  );
+  for (const loss of [0.1, 0.2, 0.4]) expect(close!('success', loss)).toBeLessThan(leader('success', loss));
+  for (const loss of LOSSES) {
+    expect(clear!('success', loss)).toBeGreaterThan(leader('success', loss));
+    expect(equal!('success', loss)).toBeCloseTo(1, 12);
   }
 });
+
+test.each(['10', '1100', '1011', '10101'])(
+  'with the inputs %s, the deadline vote fails only by disagreeing, and the others only by waiting',
+  async (bits) => {
+    const { candidates } = await evaluateCells('03', ['candidates'], { INPUTS: [...bits].map(Number) });
+    for (const { protocol, unsafe, undecided } of compare(
+      candidates,
+      { loss: [0.2, 0.6] },
+      { trials: 100 },
+    )) {
+      const isVote = protocol === 'deadline vote';
+      expect([unsafe.count > 0, undecided.count > 0], protocol).toEqual([isVote, !isVote]);
+    }
+  },
+);
 
 test("the notebook's deadlineVote decides like the library's majorityByDeadline for every set of lost messages", () => {
   const [shown, library] = [deadlineVote(2), majorityByDeadline(2)].map((role) =>

@@ -227,6 +227,41 @@ describe('notebook 05', async () => {
   );
 
   test.each([2, 3])(
+    'with %i leaders, Paxos succeeds most often at low loss, thanks to later leaders',
+    async (LEADERS) => {
+      const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS });
+      const [small, majority, paxos] = compare(attempts, { loss: 0.1 }, { seed: 1 });
+      for (const other of [small, majority]) expect(paxos!.success.low).toBeGreaterThan(other!.success.high);
+      const byFirstLeader = range(0, 299, 1).filter(
+        (trial) => run(paxos!, { trial }).end.nodes[0]?.decided !== undefined,
+      );
+      expect(byFirstLeader.length / 300).toBeLessThan(majority!.success.low);
+    },
+  );
+
+  test.each([
+    [2, 0.2],
+    [3, 0.1],
+    [3, 0.4],
+  ])(
+    'with %i leaders and a loss of %f, the majority mostly fails to learn a chosen value',
+    async (LEADERS, loss) => {
+      const { attempts, findCause } = await evaluateCells('05', ['attempts', 'findCause'], { LEADERS });
+      const [row] = compare(attempts.majority, { loss }, { trials: 400, seed: 1 });
+      const failures = range(0, 399, 1)
+        .map((trial) => run(row!, { trial }))
+        .filter(({ end }) => findCause(end) !== null);
+      expect(failures).toHaveLength(row!.undecided.count);
+      const unlearned = failures.filter(({ messages }) => {
+        const leaders = messages.flatMap(({ to, message }) => (Object(message).type === 'Accept' ? to : []));
+        return new Set(leaders).size < leaders.length;
+      });
+      expect(failures.filter(({ end }) => findCause(end) === 'chosen, but not learned')).toEqual(unlearned);
+      expect(unlearned.length).toBeGreaterThan(0.6 * failures.length);
+    },
+  );
+
+  test.each([2, 3])(
     'voting again is unsafe whenever two of %i leaders hear from a majority',
     async (leaders) => {
       const { acceptAll, inTurn } = await evaluateCells('05', ['acceptAll', 'inTurn']);
@@ -399,6 +434,13 @@ describe('notebook 06', async () => {
     },
   );
 
+  test('of three, four and five nodes, four do worst, and even sizes also suffer from two more at high loss', () => {
+    for (const loss of range(0.05, 0.95, 0.1))
+      for (const odd of [3, 5]) expect(computeSuccess(4, loss)).toBeLessThan(computeSuccess(odd, loss));
+    for (const even of [2, 4, 6])
+      expect(computeSuccess(even + 2, 0.4)).toBeLessThan(computeSuccess(even, 0.4));
+  });
+
   test("small systems cross below 29% loss only because of the leader's own reply, which one crash cancels", () => {
     const evenChance = 1 - Math.SQRT1_2;
     expect(computeSuccess(5, 0.25)).toBeLessThan(computeSuccess(3, 0.25));
@@ -440,15 +482,14 @@ describe('notebook 07', async () => {
   const notebook = await evaluateCells('07', [
     'cluster',
     'forgetful',
-    'half',
     'isSafe',
-    'keepFirst',
     'rivals',
     'search',
     'sharedRound',
     'variants',
   ]);
-  const { cluster, isSafe, keepFirst } = notebook;
+  const { cluster, isSafe } = notebook;
+  const keepFirst = notebook.variants['first report'];
 
   test('two leaders and five acceptors agree in every run', () => {
     expect(listVerdicts(notebook.search(cluster(2, 5)))).toEqual(['found', 'holds', 'holds']);
@@ -459,15 +500,11 @@ describe('notebook 07', async () => {
     expect(sampleRuns(cluster(3, 5), faults)).toEqual(NO_VIOLATION);
   });
 
-  test.each([2, 3, 4])(
-    'with %i acceptors, the promise and unique rounds are needed, and half suffices only if that is odd',
-    (size) => {
-      expect(isSafe(cluster(2, size))).toBe(true);
-      expect(isSafe(cluster(2, size, notebook.variants['no promise']))).toBe(false);
-      expect(isSafe(cluster(2, size, notebook.sharedRound))).toBe(false);
-      expect(isSafe(cluster(2, size, notebook.half))).toBe(size % 2 === 1);
-    },
-  );
+  test.each([2, 3, 4])('with %i acceptors, the promise and unique rounds are needed', (size) => {
+    expect(isSafe(cluster(2, size))).toBe(true);
+    expect(isSafe(cluster(2, size, notebook.variants['no promise']))).toBe(false);
+    expect(isSafe(cluster(2, size, notebook.sharedRound))).toBe(false);
+  });
 
   test.each([1, 3])(
     'a forgotten promise breaks agreement among %i acceptors only after a restart',
@@ -486,18 +523,6 @@ describe('notebook 07', async () => {
     const { acceptor } = await evaluateCells('06', ['acceptor']);
     const strict = await evaluateCells('07', ['cluster'], { acceptor: () => acceptor([]) });
     expect(isSafe(strict.cluster(2, 3, notebook.sharedRound))).toBe(true);
-  });
-
-  test('in the run of the first-report bug, the correct rule proposes y in rounds 3 and 4', async () => {
-    const { staleReportFirst, fourLeaders } = await evaluateCells('07', ['staleReportFirst', 'fourLeaders']);
-    const getLastVote = (changes: object) =>
-      Object(
-        scriptedRun(cluster(4, 5, changes), staleReportFirst, { names: fourLeaders }).end.nodes.at(-1)?.state,
-      ).accepted;
-    expect([getLastVote({}), getLastVote(keepFirst)]).toEqual([
-      { round: 4, value: 'y' },
-      { round: 4, value: 'x' },
-    ]);
   });
 
   test.each([
@@ -524,7 +549,7 @@ describe('notebook 07', async () => {
     [0, exponential(1)],
     [1, exponential(1)],
     [2, uniform(0, 2)],
-  ])('without the promise, loss only hides the conflicts of leaders that start %i ms apart', (gap, delay) => {
+  ])('without the promise, loss hides the conflicts of leaders that start %i ms apart', (gap, delay) => {
     const [none, some, heavy] = [0, 0.2, 0.4].map(
       (loss) => sampleRivals('no promise', gap, { delay, loss }, 300).unsafe,
     );
@@ -534,10 +559,25 @@ describe('notebook 07', async () => {
       expect(sampleRivals('Paxos', gap, { delay, loss }, 300).unsafe.count).toBe(0);
   });
 
-  test('at 30% loss, the promise costs some successful runs', () => {
-    const getSuccess = (rules: string) =>
-      sampleRivals(rules, 1, { delay: exponential(1), loss: 0.3 }, 1_500).success;
-    expect(getSuccess('no promise').low).toBeGreaterThan(getSuccess('Paxos').high);
+  test.each([
+    [4, 'exponential', exponential(1)],
+    [6, 'exponential', exponential(1)],
+    [4, 'uniform', uniform(0, 2)],
+  ])('a little loss causes conflicts of leaders that start %i ms apart, with %s delays', (gap, _, delay) => {
+    const [none, some] = [0, 0.1].map(
+      (loss) => sampleRivals('no promise', gap, { delay, loss }, 4_000).unsafe,
+    );
+    expect(some!.low).toBeGreaterThan(none!.high);
+  });
+
+  test('only the losses of round 1 cause those conflicts, and only if delays vary', async () => {
+    const { lossAt } = await evaluateCells('07', ['lossAt']);
+    const [none, first, second] = [0, lossAt([0]), lossAt([1])].map(
+      (loss) => sampleRivals('no promise', 5, { delay: exponential(1), loss }, 3_000).unsafe,
+    );
+    expect(first!.low).toBeGreaterThan(none!.high);
+    expect(second!.rate).toBeLessThan(none!.high);
+    expect(sampleRivals('no promise', 4, { loss: 0.1 }, 1_000).unsafe.count).toBe(0);
   });
 
   test('a gap of 6 ms replaces the promise with bounded delays, but not with exponential ones', () => {

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   type AnyRole,
+  type ComparisonResult,
   compare,
   decisionsIn,
   type End,
@@ -9,7 +10,6 @@ import {
   sample,
   solve,
   system,
-  twoGeneralsResend,
 } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
@@ -63,6 +63,11 @@ describe('02: two-phase commit', async () => {
     expectCurve(solveFor(hasty, disagree), (_, q) => q ** (2 * n) * (1 - q ** n));
   });
 
+  test('if a bank votes no, the impatient banks never disagree', () => {
+    for (const votes of [['no'], ['yes', 'no'], ['no', 'yes', 'yes']])
+      expectCurve(solveFor(transaction(votes, { bank: impatient }), disagree), () => 0);
+  });
+
   test.each([2, 3])('%i banks that vote again commit if the first votes arrive, and never block', (n) => {
     const timeout = (me: { status: string }, node: unknown): void =>
       me.status === 'working' ? voteNo(me, node) : voteYes(me, node);
@@ -102,16 +107,26 @@ describe('04: retransmission', async () => {
     expect([enough - 1, enough].map((tries) => getRisk(tries) < 0.05)).toEqual([false, true]);
   });
 
-  test.each([1, 8])("the sliders show the notebook's protocol with %i tries", (tries) => {
-    const { alone } = solve(twoGeneralsResend({ tries })).outcomes;
-    expectCurve(
-      (loss) => alone.at(loss).value,
-      (p) => solveRisk(tries)?.at(p).value ?? Number.NaN,
-    );
-  });
+  test.each([
+    [1, 2],
+    [2, 5],
+    [5, 20],
+  ])(
+    'going from %i to %i tries lowers the risk at low loss, and raises it at high loss',
+    async (...TRIES) => {
+      const { results } = await evaluateCells('04', ['results'], { TRIES, LOSS: [0.3, 0.9] });
+      const getRow = (tries: number, loss: number) =>
+        results.find((row: { tries: number; loss: number }) => row.tries === tries && row.loss === loss);
+      const [few, many] = TRIES;
+      expect(getRow(many, 0.3).alone.high).toBeLessThan(getRow(few, 0.3).alone.rate);
+      expect(getRow(many, 0.9).alone.low).toBeGreaterThan(getRow(few, 0.9).alone.high);
+      for (const loss of [0.3, 0.9])
+        expect(getRow(many, loss).both.rate).toBeGreaterThan(getRow(few, loss).both.rate);
+    },
+  );
 });
 
-describe('08: silence under loss', async () => {
+describe('08: silence under delay and loss', async () => {
   const { floodSet, repeatedVoting } = await evaluateCells('08', ['floodSet', 'repeatedVoting']);
   const connect = (role: AnyRole, inputs: number[]): System => system({ nodes: inputs.length, role, inputs });
   const solveRisk = (nodes: number, rounds: number) =>
@@ -128,6 +143,53 @@ describe('08: silence under loss', async () => {
       expect([voting!.unsafe.rate > 0, voting!.undecided.rate > 0]).toEqual([false, true]);
     },
   );
+
+  async function compareUnderDelay(INPUTS: number[], ROUNDS: number) {
+    const { slow } = await evaluateCells('08', ['slow'], { INPUTS, ROUNDS });
+    const [flooding, voting] = [slow.FloodSet, slow['repeated voting']].map(
+      (protocol) => compare(protocol, { mean: 8 }, { trials: 300, seed: 9 })[0]!,
+    );
+    return { flooding: flooding!, voting: voting! };
+  }
+
+  test.each([
+    [[0, 1, 1, 1], 1],
+    [[0, 1, 1, 1], 4],
+    [[0, 0, 1, 1], 2],
+    [[0, 0, 0, 1], 2],
+    [[0, 1, 1], 2],
+  ])(
+    'with the inputs %j and %i rounds, delay makes FloodSet disagree, and spares the voters',
+    async (...setting) => {
+      const { flooding, voting } = await compareUnderDelay(...setting);
+      expect([flooding.unsafe.count > 0, flooding.undecided.count]).toEqual([true, 0]);
+      expect(voting.success.rate).toBe(1);
+    },
+  );
+
+  test('more rounds or more zeros make FloodSet disagree less often, under delay and under loss', async () => {
+    const { flooding } = await compareUnderDelay([0, 1, 1, 1], 2);
+    for (const [inputs, rounds] of [
+      [[0, 1, 1, 1], 3],
+      [[0, 0, 1, 1], 2],
+    ] as [number[], number][]) {
+      expect((await compareUnderDelay(inputs, rounds)).flooding.unsafe.high).toBeLessThan(
+        flooding.unsafe.low,
+      );
+      const [{ unsafe }] = compare(connect(floodSet(rounds), inputs), { loss: 0.5 }) as [ComparisonResult];
+      expect(unsafe.high).toBeLessThan(solveRisk(4, 2)(0.5));
+    }
+  });
+
+  test('with one round and one 0, the voters beat FloodSet at low loss only', () => {
+    const [low, high] = compare(connect(repeatedVoting, [0, 1, 1, 1]), { loss: [0.05, 0.3] });
+    expect(low!.success.low).toBeGreaterThan(0.95 ** 3);
+    expect(high!.success.high).toBeLessThan(0.7 ** 3);
+  });
+
+  test('five voters can disagree', async () => {
+    expect((await compareUnderDelay([0, 0, 1, 1, 1], 2)).voting.unsafe.count).toBeGreaterThan(0);
+  });
 
   test('more nodes hurt with one round, and with two they help only at low loss', () => {
     for (const nodes of [3, 6]) expectCurve(solveRisk(nodes, 1), (_, q) => 1 - q ** (nodes - 1));
