@@ -315,13 +315,19 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
 
   const estimate = (scenario: Scenario, entrants: number): Effort => {
     const rules = 'plan' in scenario ? 'plan' : 'cast';
-    const times = [performance.now()];
-    const deadline = performance.now() + budgetMs;
-    for (const _ of runner.measure(scenario, 500))
-      if (times.push(performance.now()) > 2 && performance.now() > deadline) break;
-    // The first trials fill the caches, and are slower than the rest.
-    const half = (times.length - 1) >> 1;
-    const trialMs = ((times.at(-1) as number) - (times[half] as number)) / (times.length - 1 - half);
+    const durations: number[] = [];
+    const start = performance.now();
+    let last = start;
+    for (const _ of runner.measure(scenario, 500)) {
+      const now = performance.now();
+      durations.push(now - last);
+      last = now;
+      if (now - start > budgetMs && durations.length >= (now - start > 1000 ? 2 : 6)) break;
+    }
+    // The first trials fill the caches, and are slower than the rest. The slowest may have waited for a busy machine.
+    const typical = durations.slice((durations.length - 1) >> 1).sort((a, b) => a - b);
+    if (typical.length > 1) typical.pop();
+    const trialMs = typical.reduce((a, b) => a + b, 0) / typical.length;
     const screenings = Math.max(1, listScreenings(line).length - 1);
     const finalists = Math.min(entrants, SCREENING[rules].winners * (screenings + 1));
     // The later stages of a competition together cost about as much again as the first.
@@ -331,7 +337,7 @@ export function estimateEffort(line: Line, budgetMs: number): Effort {
         : 2 *
           (screenings * entrants * SCREENING[rules].firstTrials +
             setups.size * finalists * FINAL[rules].firstTrials);
-    const isRandom = times.length > 2;
+    const isRandom = durations.length > 1;
     const count = isRandom ? competing + setups.size * trials : 2 * entrants;
     return { trials: count, ms: count * trialMs };
   };
