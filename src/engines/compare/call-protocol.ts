@@ -15,7 +15,7 @@ import { type ExperimentCall, experimentCalls, specifications } from '../specifi
 import { type ComparedProtocol, FAULTS } from './options.js';
 
 /** The parameters with which a Byzantine experiment scripts traitors of its own. */
-const SCRIPTING_PARAMETERS = ['strategy', 'commander', 'king', 'sender'];
+export const SCRIPTING_PARAMETERS = ['strategy', 'commander', 'king', 'sender'];
 
 export interface BuiltSystem {
   readonly system: System;

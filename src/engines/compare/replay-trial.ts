@@ -12,6 +12,7 @@ import { MAX_EVENTS } from '../simulate/run-limits.js';
 import { toMoves } from '../state-space/execution.js';
 import { initialLocals } from '../state-space/initial-local-states.js';
 import { Replay } from '../state-space/replay.js';
+import { SCRIPTING_PARAMETERS } from './call-protocol.js';
 import { VERDICTS } from './criterion.js';
 import type { RowDetails } from './rows.js';
 import { listOwnResults } from './totals.js';
@@ -79,8 +80,13 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
     .filter(({ kind, name }) => kind === 'outcome' && !(`outcome ${name}` in totals.errors))
     .map(({ name, subject, evaluate }) => [name, callPredicate(subject, evaluate, trial.end)]);
   replayRecords.set(recorded.events, { row, number, trial });
+  // The row's faults replace those that the experiment would have scripted.
+  const settings = Object.entries(recorded.parameters).filter(
+    ([name]) => !(Number(row.point.traitors) > 0 && SCRIPTING_PARAMETERS.includes(name)),
+  );
   return {
     ...recorded,
+    parameters: settings.length > 0 ? { ...Object.fromEntries(settings), ...row.point } : {},
     seed,
     point: stream,
     trial: number,

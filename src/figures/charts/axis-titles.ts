@@ -9,20 +9,21 @@ import {
   stripTitle,
 } from '../core/format-text.js';
 import { describeRowSources } from '../core/provenance.js';
+import { STATISTIC } from './row-formula.js';
 
 /** The parameters, outcomes and measures of built-in experiments whose names do not say enough. */
 const TITLES: { readonly [system: string]: { readonly [column: string]: string } } = {
   commit: { success: 'All commit or all abort (% of runs)' },
-  floodset: { step: 'Length of a round (ms)' },
+  floodset: { step: 'Round length (ms)' },
   gossip: {
-    every: 'Length of a round (ms)',
+    every: 'Round length (ms)',
     reached: 'Fraction of nodes reached',
     everyone: 'All nodes reached (% of runs)',
   },
   'mutual-exclusion': { use: 'Time in the critical section (ms)' },
   raft: {
-    least: 'Minimum election timeout (ms)',
-    spread: 'Spread of the election timeout (ms)',
+    least: 'Shortest timeout (ms)',
+    spread: 'Timeout spread (ms)',
     within: 'Deadline (ms)',
   },
 };
@@ -52,6 +53,10 @@ function findTitle(column: string, systems: readonly string[]): string | undefin
   return titles.length === 1 ? titles[0] : undefined;
 }
 
+/** Names a parameter for the label of a line or for a caption, with its unit if its own name says too little. */
+export const describeParameter = (column: string, systems: readonly string[]): string =>
+  stripTitle(findTitle(column, systems) ?? '') || column;
+
 /** @param hasWords whether the axis shows words, which have no unit */
 export function titleParameter(column: string, systems: readonly string[], hasWords = false): string {
   if (hasWords) return capitalize(formatAxisName(column));
@@ -67,6 +72,14 @@ export function titleRate(outcomes: readonly string[], systems: readonly string[
 export function titleMeasure(column: string, systems: readonly string[]): string {
   const isCompared = systems.includes(COMPARISON) && Object.hasOwn(COMPARED, column);
   return isCompared ? (COMPARED[column] as string) : titleParameter(column, systems);
+}
+
+/** The title of a field of a measure, such as 'time p95'. Undefined for any other name. */
+export function titleStatistic(name: string, systems: readonly string[]): string | undefined {
+  const [, column = '', statistic] = STATISTIC.exec(name) ?? [];
+  if (statistic === undefined || systems.length === 0) return undefined;
+  const prefix = statistic === 'p95' ? '95th percentile of' : capitalize(statistic);
+  return `${prefix} ${stripTitle(titleMeasure(column, systems))}`;
 }
 
 export function titleMean(column: string, systems: readonly string[]): string {

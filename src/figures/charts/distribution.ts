@@ -98,7 +98,8 @@ export function distribution(
       return [{ key, x: ends[0], value: null, source }];
     return traceSteps(runs, ends, options.level).map(({ x, y }) => ({ key, x, value: y, source }));
   });
-  const labels = splitLines(entries).map(({ label }) => (lines.length > 1 ? `${label}: ` : ''));
+  const systems = listSystems(all);
+  const labels = splitLines(entries, systems).map(({ label }) => (lines.length > 1 ? `${label}: ` : ''));
   const unfinished = lines.flatMap(({ values, total }, i) => {
     const missing = total - sum(values.map(({ count }) => count));
     return missing > 0 ? `${labels[i]}${formatNumeral(missing)} of ${formatQuantity(total, 'run')}` : [];
@@ -113,9 +114,10 @@ export function distribution(
     ...described,
     x: column,
     entries,
+    systems,
     isCumulative: true,
     isRate: true,
-    xTitle: titleMeasure(column, listSystems(all)),
+    xTitle: titleMeasure(column, systems),
     yTitle: 'Cumulative share of runs (%)',
     sampling:
       described.sampling +

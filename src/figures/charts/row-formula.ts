@@ -41,7 +41,7 @@ export const readNumber = (value: NonNullable<Value>): number =>
 export function readQuantity(rows: readonly object[], quantity: Drawn<never>): Value[] {
   const found: unknown[] = rows.map((row) =>
     typeof quantity === 'string'
-      ? Reflect.get(row, quantity)
+      ? readColumn(row, quantity)
       : evaluateFormula(row, quantity as (row: object) => number),
   );
   const isAbsent = found.every((value) => value === undefined);
@@ -54,6 +54,15 @@ export function readQuantity(rows: readonly object[], quantity: Drawn<never>): V
     const name = typeof quantity === 'string' ? quantity : nameQuantity(quantity);
     return rejectValue(rows[i] as object, i, name, value);
   });
+}
+
+/** Matches a field of a measure, as a table or a formula names it: 'time p95' or 'time.p95'. */
+export const STATISTIC = /^(\w+)[ .](mean|median|p95)$/;
+
+function readColumn(row: object, name: string): unknown {
+  const [, column = '', statistic = ''] = STATISTIC.exec(name) ?? [];
+  const measure: unknown = Reflect.get(row, column);
+  return name in row || !isMeasured(measure) ? Reflect.get(row, name) : Reflect.get(measure, statistic);
 }
 
 export function rejectValue(row: object, i: number, column: string, value: unknown): never {

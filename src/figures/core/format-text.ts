@@ -73,18 +73,16 @@ export function toAxisUnits(parameter: string, value: number): number {
 /** The parameters and measures that are times, and are therefore in ms. */
 const TIME_PARAMETERS = ['delay', 'timeout', 'deadline', 'lifetime', 'patience', 'wait', 'time', 'latency'];
 
-/** The name of a parameter's axis, without its unit: `message loss`, `nodes`. */
+/** The name of a parameter in words: `message loss`, `nodes`, or `latency (ms)` for `latency_ms`. */
 export function formatAxisName(parameter: string): string {
   return (
     (isShare(parameter) ? PROBABILITY_NAMES[parameter] : undefined) ??
     parameter
       .replace(/([a-z])([A-Z])/g, (_, a: string, b: string) => `${a} ${b.toLowerCase()}`)
       .replaceAll('_', ' ')
+      .replace(/(?<!\bper|\bin) ([mun]?s)$/, ' ($1)')
   );
 }
-
-/** Sets off a unit of time at the end of a name: `latency (ms)`. */
-const formatUnit = (name: string): string => name.replace(/(?<!\bper|\bin) ([mun]?s)$/, ' ($1)');
 
 /**
  * The default title of a parameter's axis: `Message loss (%)`, `Message delay (ms)`, `Nodes`.
@@ -93,7 +91,7 @@ const formatUnit = (name: string): string => name.replace(/(?<!\bper|\bin) ([mun
  */
 export function formatAxisTitle(parameter: string, isSimulated = true): string {
   if (/^[mun]s$/.test(parameter)) return `Time (${parameter})`;
-  const name = parameter === 'delay' ? 'message delay' : formatUnit(formatAxisName(parameter));
+  const name = parameter === 'delay' ? 'message delay' : formatAxisName(parameter);
   return `${capitalize(name)}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
 }
 
@@ -116,7 +114,7 @@ export function formatSetting(parameter: string, value: number | string): string
   const name = formatSettingName(parameter);
   if (typeof value === 'string') return value;
   if (isShare(parameter)) return `${name} ${formatNumeral(toPercent(value))}%`;
-  const [, quantity, unit] = /^(.+) \((\S+)\)$/.exec(formatUnit(name)) ?? [];
+  const [, quantity, unit] = /^(.+) \((\S+)\)$/.exec(name) ?? [];
   if (unit !== undefined) return `${quantity} ${formatNumeral(value)}${unit === '%' ? '' : ' '}${unit}`;
   if (!/[^s]s$/.test(name)) return `${name} ${formatNumeral(value)}`;
   return `${formatNumeral(value)} ${value === 1 ? singular(name) : name}`;

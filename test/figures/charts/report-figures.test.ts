@@ -125,6 +125,13 @@ describe('a result on x', () => {
     expect(listLines(curve(runs, { x: 'served', y: 'latency' }))).toMatchObject([{ x: throughput }]);
   });
 
+  test("runs along the parameter with the most values in a user's grid", () => {
+    const rows = [1, 50].flatMap((batch) =>
+      load.map((row) => ({ ...row, batch, served: row.served * batch + batch })),
+    );
+    expect(listNames(curve(rows, { x: 'served', y: 'latency' }))).toEqual(['batch 1', 'batch 50']);
+  });
+
   test('keeps the points at which it has stopped growing', () => {
     const rows = load.map((row, i) => ({ ...row, served: 100 * Math.min(3, i + 1) }));
     expect(listLines(curve(rows, { x: 'served', y: 'latency' }))[0]?.y).toEqual(
@@ -412,6 +419,14 @@ describe('an axis', () => {
     expect(times.filter((title) => !title.endsWith('(ms)'))).toEqual([]);
   });
 
+  test('names a percentile of a measure, which is a column as it is in a table', () => {
+    const figure = curve(compared, { x: 'loss', y: 'time p95' });
+    expect(listLines(figure).flatMap(({ y }) => y)).toEqual(compared.map(({ time }) => time.p95));
+    expect(axisOf(figure, 'y').title.text.replace('<br>', ' ')).toBe(
+      '95th percentile of time to success (ms)',
+    );
+  });
+
   test('says that the success of a commit protocol includes aborts', () => {
     const figure = lossCurve(compare(commit, { loss: [0, 0.5] }, { trials: 10 }), { exact: false });
     expect(axisOf(figure, 'y').title.text).toContain('abort');
@@ -448,4 +463,11 @@ test("a caption and its provenance do not name a user's function", () => {
     expect(caption).toContain('paxos-round');
     expect(JSON.stringify([caption, alt, provenance])).not.toMatch(/my ?Builder|my ?Cost/i);
   }
+});
+
+test("the diagram of a row's run has the row's faults in its caption", () => {
+  const [row] = compare(library.oralMessages, { nodes: 3, depth: 1, traitors: 1 }, { trials: 5 });
+  const { caption } = library.spaceTime(the(row));
+  expect(caption).toContain('1 traitor');
+  expect(caption).not.toContain('strategy random');
 });

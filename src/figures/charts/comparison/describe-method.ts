@@ -12,6 +12,7 @@ import {
   formatSetting,
   formatSettings,
 } from '../../core/format-text.js';
+import { describeParameter } from '../axis-titles.js';
 
 const STRATEGY_TEXTS = {
   strongest: 'make the strongest attack found',
@@ -146,11 +147,7 @@ function describeConfiguration(details: readonly RowDetails[]): string {
     list(
       ({ point, setup: { system } }) => point.nodes !== system.nodes && formatQuantity(system.nodes, 'node'),
     ),
-    list(({ defaults }) =>
-      formatSettings(
-        Object.fromEntries(Object.entries(defaults).filter(([name]) => !DESCRIBED_ELSEWHERE.includes(name))),
-      ),
-    ),
+    list(describeDefaults),
     list(
       ({ point, strategy, setup }) =>
         Number(point.traitors) > 0 &&
@@ -186,6 +183,14 @@ function describeConfiguration(details: readonly RowDetails[]): string {
   ]
     .filter(Boolean)
     .join(', ');
+}
+
+/** Lists the settings that the grid left out, except those that switch something off. */
+function describeDefaults({ defaults, setup }: RowDetails): string {
+  const settings = Object.entries(defaults)
+    .filter(([name, value]) => !DESCRIBED_ELSEWHERE.includes(name) && value !== 'none' && value !== 0)
+    .map(([name, value]) => [describeParameter(name, [setup.system.name]), value]);
+  return formatSettings(Object.fromEntries(settings));
 }
 
 function describeDepth(details: readonly RowDetails[]): string {

@@ -116,8 +116,9 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
       ? countTrials(estimate, row as object)
       : (estimate?.trials ?? []),
   );
+  const isAveraged = cells.some(({ isMean }) => isMean);
   const sampling = [
-    trials.length > 0 && `${formatSpan(trials, 'trial')} per cell`,
+    trials.length > 0 && `${formatSpan(trials, map.isSimulated || !isAveraged ? 'trial' : 'run')} per cell`,
     sweep && `seed ${sweep.seed}`,
   ].filter(Boolean);
   return [

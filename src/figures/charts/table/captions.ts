@@ -17,6 +17,7 @@ import {
 import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { HEIGHT, MARGIN, MARKER } from '../../core/theme.js';
+import { describeParameter } from '../axis-titles.js';
 import { formatRange, formatSpan } from '../captions.js';
 import {
   type ChartAxis,
@@ -59,7 +60,9 @@ export function formatCaption(description: Description): string {
   const x = nameAxis('x', description);
   const groups = [
     ...(table.categories ? [x] : []),
-    ...parameters.map((name) => (name === 'crashed' ? 'crashed nodes' : formatAxisName(name))),
+    ...parameters.map((name) =>
+      name === 'crashed' ? 'crashed nodes' : formatAxisName(describeParameter(name, table.systems)),
+    ),
   ];
   return [
     table.isCumulative ? `Cumulative distribution of ${x}` : capitalize(shown),

@@ -5,6 +5,7 @@ import type { Parameters } from '../../../model/system.js';
 
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
+import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
@@ -12,7 +13,7 @@ import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import { capitalize, formatRateTitle, isShare, slugify, toPercent } from '../../core/format-text.js';
 import { isSimulated } from '../../core/provenance.js';
-import { listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
+import { listSystems, titleMean, titleParameter, titleRate, titleStatistic } from '../axis-titles.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { complementValue, nameFailure } from '../line-chart/series.js';
 import {
@@ -113,6 +114,7 @@ export function tabulateRows(
       column.kind === 'cloud' ||
       (axes.length === 0 && new Set(keys.map((key) => JSON.stringify(key))).size < rows.length),
     entries,
+    systems,
     isRate,
     xTitle: result
       ? formatTitle([x], [nameQuantity(x)], result.isRate, results, systems)
@@ -220,12 +222,13 @@ function formatTitle(
 ): string {
   const areEstimates = values.some(isEstimate);
   if (labels.length > 1) return isRate ? (areEstimates ? formatRateTitle(labels) : 'Rate (%)') : 'Value';
+  const statistic = titleStatistic(labels[0] as string, systems);
+  if (statistic !== undefined) return statistic;
   if (typeof first === 'string' && isRate && areEstimates) return titleRate([first], systems);
   if (typeof first === 'string' && !isRate && !isShare(first))
     return values.some(isMeasured) ? titleMean(first, systems) : titleParameter(first, []);
   const name = (labels[0] as string).replace(/\.(mean|rate)\b/g, '').replace(/\.(p95|median)\b/g, ' $1');
-  const isTime = systems.length > 0 && /^time( p95| median)?$/.test(name);
-  return `${capitalize(name)}${isRate ? ' (%)' : isTime ? ' (ms)' : ''}`;
+  return `${capitalize(name)}${isRate ? ' (%)' : ''}`;
 }
 
 /** @throws ArgumentError unless these are objects, of which some have each column of `by` */
@@ -273,12 +276,14 @@ function tabulateRow(row: object, derived: readonly (readonly [string, Value])[]
   for (const [label, value] of derived) {
     add({
       [label]: value === null ? null : readNumber(value),
-      ...('runs' in row && isMeasured(value) && { [`${label} runs`]: value.trials }),
+      ...('runs' in row && isMeasured(value) && { [`${label} trials`]: value.trials }),
       ...(typeof value === 'object' &&
         value !== null &&
         Number.isFinite(value.low) && { [`${label} low`]: value.low, [`${label} high`]: value.high }),
     });
   }
+  const level = Object.values(row).find(isEstimate)?.confidence ?? DEFAULT_CONFIDENCE;
+  if (level !== DEFAULT_CONFIDENCE) add({ [CONFIDENCE]: level });
   for (const [name, value] of Object.entries(row))
     if (typeof value === 'boolean') add({ [name]: String(value) });
   return Object.fromEntries(columns);

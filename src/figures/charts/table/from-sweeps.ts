@@ -307,7 +307,7 @@ function describeSweeps(
   datasets: readonly Dataset[],
   x: string,
   entries: readonly Entry[],
-): Pick<Table, 'x' | 'xTitle' | 'entries' | 'fixed' | 'subject' | 'sampling' | 'remarks'> {
+): Pick<Table, 'x' | 'xTitle' | 'entries' | 'systems' | 'fixed' | 'subject' | 'sampling' | 'remarks'> {
   const subjects = datasets.map(({ sweep, label }) => {
     const system = describeSystem(sweep);
     return system.includes(label) ? system : system ? `${label} (${system})` : label;
@@ -321,6 +321,7 @@ function describeSweeps(
     x,
     xTitle: titleParameter(x, listSweptSystems(datasets)),
     entries,
+    systems: listSweptSystems(datasets),
     fixed:
       first === undefined || datasets.length > 1
         ? {}

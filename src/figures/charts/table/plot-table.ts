@@ -72,7 +72,7 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const { failure = false, marks = [] } = options;
   const shares = table.isRate && (!failure || options.percent === true);
   const split = applyFormulas(
-    splitLines(failure ? table.entries.map(renameAsFailure) : table.entries),
+    splitLines(failure ? table.entries.map(renameAsFailure) : table.entries, table.systems),
     options,
   );
   const lines = split.filter(({ entries }) => entries.length > 0);
@@ -192,7 +192,7 @@ function readLine(
   return { name, label, values, exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact };
 }
 
-function readPoint({ x, value: given, source, runs }: Entry, failure: boolean): DataPoint {
+function readPoint({ x, value: given, source, runs, isOwn }: Entry, failure: boolean): DataPoint {
   const value = failure ? complementValue(given) : given;
   if (isEstimate(value)) {
     const basis = `${formatNumeral(value.count)} of ${formatQuantity(value.trials, 'trial')}`;
@@ -206,7 +206,7 @@ function readPoint({ x, value: given, source, runs }: Entry, failure: boolean): 
     y: value.mean,
     interval: hasInterval(value) ? value : null,
     basis: `mean of ${formatQuantity(value.trials, runs ? 'run' : 'trial')}`,
-    ...(isDoubtful && { caveat: runs ? 'most runs have no value' : FEW_RUNS_KEY }),
+    ...(isDoubtful && { caveat: runs ? `most ${isOwn ? 'own ' : ''}runs have no value` : FEW_RUNS_KEY }),
   };
 }
 
@@ -216,7 +216,7 @@ function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setti
   if (result === undefined) return {};
   const along = table.result?.along;
   return {
-    ...(along !== undefined && { setting: labelSetting(along, result.along) }),
+    ...(along !== undefined && { setting: labelSetting(along, result.along, table.systems) }),
     ...(result.high > result.low && { across: result }),
   };
 }
@@ -249,7 +249,10 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
   return {
     label,
     factors,
-    settings: [subject, ...Object.entries(settings).map(([name, value]) => labelSetting(name, value))],
+    settings: [
+      subject,
+      ...Object.entries(settings).map(([name, value]) => labelSetting(name, value, table.systems)),
+    ],
     points: buildPoints(label, x, own.values, unit).map(addLabel),
     recorded: buildPoints(
       label,

@@ -8,6 +8,7 @@ import type { Measured } from '../../../stats/histogram.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatLineLabel, formatSetting } from '../../core/format-text.js';
+import { describeParameter } from '../axis-titles.js';
 import type { Exact } from '../line-chart/series.js';
 import type { Value } from '../row-formula.js';
 
@@ -48,6 +49,8 @@ export interface Table {
   readonly isCumulative?: boolean;
   /** Set if nothing gives the points an order. */
   readonly isScattered?: boolean;
+  /** The simulated systems, which tell the units of their parameters. */
+  readonly systems: readonly string[];
   /** The settings that all lines share, such as the only protocol. */
   readonly fixed?: Parameters;
   readonly entries: readonly Entry[];
@@ -87,7 +90,7 @@ export interface Line {
 const readOrder = ({ x, result }: Entry): number => result?.along ?? x;
 
 /** Splits the entries into lines. */
-export function splitLines(entries: readonly Entry[]): Line[] {
+export function splitLines(entries: readonly Entry[], systems: readonly string[]): Line[] {
   const groups = [...groupBy(entries, ({ key }) => JSON.stringify(key)).values()];
   const keys = groups.map((group) => (group[0] as Entry).key);
   const varies = (column: string): boolean => new Set(keys.map((key) => key[column] ?? '')).size > 1;
@@ -97,6 +100,7 @@ export function splitLines(entries: readonly Entry[]): Line[] {
       labelValues(
         column,
         keys.map((key) => key[column] ?? ''),
+        systems,
       ),
     ),
   );
@@ -121,15 +125,22 @@ export function splitLines(entries: readonly Entry[]): Line[] {
 /** A word usually speaks for itself, but these need the name of their column. */
 const ANSWERS: readonly unknown[] = ['true', 'false', 'yes', 'no', 'on', 'off', 'none'];
 
-function labelValues(column: string, values: readonly (number | string)[]): string[] {
+function labelValues(
+  column: string,
+  values: readonly (number | string)[],
+  systems: readonly string[],
+): string[] {
   const needsName = isParameter(column) && values.some((value) => ANSWERS.includes(value));
   return values.map((value) =>
-    needsName && value !== '' ? `${column}: ${value}` : labelSetting(column, value),
+    needsName && value !== '' ? `${column}: ${value}` : labelSetting(column, value, systems),
   );
 }
 
-export const labelSetting = (column: string, value: number | string): string =>
-  typeof value === 'number' && column === 'crashed' ? `${value} crashed` : formatSetting(column, value);
+export function labelSetting(column: string, value: number | string, systems: readonly string[]): string {
+  if (typeof value === 'number' && column === 'crashed') return `${value} crashed`;
+  if (typeof value === 'string' && column === 'delay' && value.includes(':')) return `delay ${value}`;
+  return formatSetting(describeParameter(column, systems), value);
+}
 
 /** Shortens 'paxos, 3 nodes' and 'paxos, 5 nodes' to '3 nodes' and '5 nodes'. */
 function removeSharedParts(labels: readonly string[]): readonly string[] {

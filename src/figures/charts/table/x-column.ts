@@ -109,10 +109,22 @@ function findParameter(
   const lines = splitRows(rows, words);
   const looksChosen = areRound(rows.map((row) => row[x]));
   const isSteady = lines.every((line) => isMonotonic(line.map((row) => row[x])));
-  const repeated = numeric
-    .filter((column) => !looksChosen && !isSteady && 2 * countValues(rows, [...words, column]) <= rows.length)
-    .filter((column) => 4 * countValues(rows, [x]) >= 3 * rows.length && 2 * measure(column) < measure())
-    .sort((a, b) => measure(a) - measure(b));
+  const isMeasured = !looksChosen && !isSteady && 4 * countValues(rows, [x]) >= 3 * rows.length;
+  const recurring = numeric.filter(
+    (column) => isMeasured && 2 * countValues(rows, [...words, column]) <= rows.length,
+  );
+  // In a grid, each value has as many rows as any other, and only the parameters together explain x.
+  const grid = recurring.filter(
+    (column) =>
+      !isCounter(rows, column) && new Set(splitRows(rows, [column]).map(({ length }) => length)).size === 1,
+  );
+  const repeated = recurring
+    .filter((column) => 2 * (grid.includes(column) ? measure(...grid) : measure(column)) < measure())
+    .sort(
+      (a, b) =>
+        Number(grid.includes(b)) - Number(grid.includes(a)) ||
+        countValues(rows, [b]) - countValues(rows, [a]),
+    );
   const ordered = numeric.filter((column) => {
     // A running number gives the order in which the rows were written, and nothing else.
     if (isCounter(rows, column) && (looksChosen || isSteady || countValues(rows, [column]) > CLOUD_POINTS))
