@@ -107,6 +107,8 @@ const commonRefusals = (Object.keys(library) as Name[])
 
 testRefusals('experiments', {
   ...Object.fromEntries(commonRefusals),
+  raft: experimentRefusals('raft', 'nodes'),
+  gossip: experimentRefusals('gossip', 'nodes'),
   mutualExclusion: [
     [() => call.mutualExclusion({ nodes: 0 }), /^`nodes` of mutual-exclusion .*, but is 0\.$/],
     [() => call.mutualExclusion({ channels: 'lifo' }), /one of fifo, unordered, but is 'lifo'\.$/],
@@ -262,6 +264,8 @@ testRefusals('experiments', {
     [() => call.experiment({ ...parts, system: () => null })(), /`system` of .*returned null/],
     [() => call.experiment({ ...parts, exact: () => ({ herad: 1 }) })(), /'herad'.*heard/],
   ],
+  paxos: experimentRefusals('paxos', 'rounds'),
+  paxosRound: experimentRefusals('paxosRound', 'nodes'),
   paxosCrash: [
     ...experimentRefusals('paxosCrash', 'nodes'),
     [
@@ -356,6 +360,8 @@ testRefusals('experiments', {
     [() => call.referencePaxosFaults(paxosRound()), /a system created by referencePaxos.*'paxos-round'/],
     [() => call.referencePaxosFaults(call.referencePaxos), /a system created by referencePaxos/],
   ],
+  twoGenerals: experimentRefusals('twoGenerals', 'messages'),
+  twoGeneralsResend: experimentRefusals('twoGeneralsResend', 'tries'),
   readRows: [
     [() => call.readRows(), /`path` of readRows\(\) must be a non-empty string/],
     [() => call.readRows('absent.csv'), /'absent\.csv' cannot be read: there is no such file/],
