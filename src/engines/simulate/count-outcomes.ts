@@ -62,8 +62,9 @@ export interface SampleOptions extends RunLimits {
   /** The confidence level of the intervals. Default: 0.95. */
   readonly confidence?: number;
   /**
-   * The number of threads, which does not affect the result if the handlers keep their rules. It helps for jobs of a second or more; a very short job
-   * starts none. {@link SampleOptions} describes which protocols can be copied to threads. Default: 1.
+   * The number of threads, which does not affect the result if the handlers keep their rules. It helps for jobs of a
+   * second or more; a very short job starts none. {@link SampleOptions} describes which protocols can be copied to
+   * threads. Default: 1.
    */
   readonly workers?: number | undefined;
   readonly limits?:
