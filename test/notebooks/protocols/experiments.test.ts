@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import {
   type AnyRole,
-  type ComparisonResult,
   compare,
   decisionsIn,
   type End,
@@ -176,7 +175,7 @@ describe('08: silence under delay and loss', async () => {
       expect((await compareUnderDelay(inputs, rounds)).flooding.unsafe.high).toBeLessThan(
         flooding.unsafe.low,
       );
-      const [{ unsafe }] = compare(connect(floodSet(rounds), inputs), { loss: 0.5 }) as [ComparisonResult];
+      const { unsafe } = compare(connect(floodSet(rounds), inputs), { loss: 0.5 })[0]!;
       expect(unsafe.high).toBeLessThan(solveRisk(4, 2)(0.5));
     }
   });
