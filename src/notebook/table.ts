@@ -1,5 +1,6 @@
 import type { ComparisonResult } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
+import { sampleOrigins } from '../engines/simulate/result-provenance.js';
 import { listSystems } from '../figures/charts/axis-titles.js';
 import { formatSpan } from '../figures/charts/captions.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
@@ -29,7 +30,12 @@ import { ArgumentError } from '../util/errors.js';
 import { alignColumns, formatPercent } from '../util/format-text.js';
 import { expandPath } from '../util/user-path.js';
 import { findResults, flattenRow, type Result } from './tables/find-results.js';
-import { type ChosenColumn, formatColumns, type TableText } from './tables/format-columns.js';
+import {
+  type ChosenColumn,
+  formatColumns,
+  type Presentation,
+  type TableText,
+} from './tables/format-columns.js';
 import { escapeLatex, formatLatex } from './tables/format-latex.js';
 import { hasSearches, type LabelledSearches, tabulateSearches } from './tabulate-searches.js';
 
@@ -170,7 +176,8 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   const isEmpty = (name: string): boolean => spread.length > 0 && flat.every((row) => row[name] === null);
   const columns = chosen.filter(({ name }) => !folded.includes(name) && !isEmpty(name));
   const shown = results.filter(({ value }) => columns.some(({ name }) => name === value));
-  const text = formatColumns(flat, columns, { results, systems: findSystems(rows, sources), intervals });
+  const systems = findSystems(rows, sources);
+  const text = formatColumns(flat, columns, { results, systems, intervals, ...findOwnColumns(rows, given) });
 
   const method = shown.length > 0 ? describeSampling(flat, sampled, intervals) : '';
   const notice = formatNotice(sources.flatMap(findUnproven));
@@ -198,12 +205,32 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   };
 }
 
-const isSweepRow = (row: Fields): boolean => 'outcome' in row && 'trials' in row;
+const isSweepRow = (row: Fields): boolean =>
+  ['outcome', 'count', 'trials', 'rate', 'low', 'high'].every((column) => column in row);
 
 /** Names the simulated systems that the rows come from. It is empty for a user's own numbers. */
 function findSystems(rows: readonly Fields[], sources: readonly object[]): string[] {
   const drawn = rows.flatMap((row) => figureRowSources.get(row) ?? []).map(({ system }) => system);
   return distinct([...listSystems(sources), ...drawn]);
+}
+
+/** Finds the plain numbers beside simulated results that the user computed, and whose units are therefore unknown. */
+function findOwnColumns(
+  rows: readonly Fields[],
+  columns: readonly string[],
+): Pick<Presentation, 'computed' | 'converted'> {
+  const [computed, converted] = [new Set<string>(), new Set<string>()];
+  for (const row of rows) {
+    const origins = Object.values(row).flatMap((cell) => sampleOrigins.get(cell as object) ?? []);
+    if (origins.length === 0) continue;
+    for (const name of columns.filter((column) => typeof row[column] === 'number')) {
+      const settings = origins.map(({ parameters }) => parameters[name]);
+      if (settings.includes(row[name] as number)) continue;
+      computed.add(name);
+      if (settings.every((setting) => typeof setting === 'number')) converted.add(name);
+    }
+  }
+  return { computed, converted };
 }
 
 function chooseColumns(

@@ -95,6 +95,26 @@ describe('a table of results', () => {
     );
   });
 
+  test.each([[[0.005, 0.01]], [[0.01, 0.1]]])(
+    'leaves the losses %j and times as the user converted them',
+    (loss) => {
+      const converted = compare(paxosRound, { nodes: 3, loss }, { trials: 10 }).map((row) => ({
+        loss: 100 * row.loss,
+        time: row.time.mean / 1000,
+        success: row.success,
+      }));
+      const [headings, ...cells] = getCells(table(converted));
+      expect(headings).toEqual(['Message loss', 'Time', 'Success (%)']);
+      expect(cells.map(([first]) => Number(first))).toEqual(loss.map((share) => 100 * share));
+    },
+  );
+
+  test("keeps every column of a user's rows that only resemble those of a sweep", () => {
+    const own = [{ outcome: 'ok', trials: 10, time: 5, 'time low': 4, 'time high': 6, 'time p95': 9 }];
+    expect(getCells(table(own))[1]?.slice(2).map(Number)).toEqual([5, 4, 6, 9]);
+    expect(getText(table(own))).not.toContain('confidence');
+  });
+
   test("does not take a user's times in seconds for rates or milliseconds", () => {
     const own = [{ time: 0.01234, 'time count': 30, 'time low': 0.01204, 'time high': 0.01264 }];
     const [headings, cells] = getCells(table(own));

@@ -26,6 +26,10 @@ export interface Presentation {
   /** The simulated systems. It is empty for a user's own numbers, whose times may be in any unit. */
   readonly systems: readonly string[];
   readonly intervals: boolean;
+  /** The columns that do not come from these systems, such as `time: row.time.mean / 1000`. */
+  readonly computed?: ReadonlySet<string>;
+  /** Those of them that are named after a parameter but have other values, such as `loss: 100 * row.loss`. */
+  readonly converted?: ReadonlySet<string>;
 }
 
 const PLAIN: Presentation = { results: [], systems: [], intervals: false };
@@ -47,14 +51,15 @@ export function formatColumns(
 function formatColumn(
   rows: readonly Fields[],
   { name, heading, digits }: ChosenColumn,
-  { results, systems, intervals }: Presentation,
+  { results, systems, intervals, computed, converted }: Presentation,
 ): { heading: string; cells: string[] } {
   const result = results.find(({ statistics }) => statistics.has(name));
   const isPercentage =
     result?.isRate === true ||
     (results.length > 0 &&
       isShare(name) &&
-      (systems.length > 0 || !rows.some((row) => Number(row[name]) > 1)));
+      !converted?.has(name) &&
+      !rows.some((row) => Number(row[name]) > 1));
   if (isPercentage) checkFractions(rows, name);
   // Without a decimal, an interval near 0 or 100 would mix precisions: 99 [95, 99.8].
   const decimals = result && chooseDecimals(rows, result, results, intervals && result.isRate ? 1 : 0);
@@ -71,7 +76,7 @@ function formatColumn(
   });
   if (results.length === 0) return { heading: heading ?? name, cells };
 
-  const { quantity, unit } = nameQuantity(result?.name ?? name, systems);
+  const { quantity, unit } = nameQuantity(result?.name ?? name, computed?.has(name) ? [] : systems);
   const title = heading ?? (result === undefined ? quantity : nameStatistic(rows, name, result, quantity));
   if (isPercentage) return { heading: title.includes('%') ? title : `${title} (%)`, cells };
   return {

@@ -108,7 +108,12 @@ function findHeader(records: readonly CsvRecord[]): number {
   const { fields } = records[index] as CsvRecord;
   const isBelowTitle =
     width > 2 && measureWidth(records[index - 1] as CsvRecord) === 1 && !isNumber(fields[0] ?? '');
-  return hasNumber(records[index]) && !isBelowTitle ? index - 1 : index;
+  // Without numbers, only padding tells a title of several fields from a header that is too short.
+  const above = records[index - 1] as CsvRecord;
+  const mayBeRow =
+    hasNumber(records[index]) ||
+    (!records.some(hasNumber) && measureWidth(above) > 1 && above.fields.length < width);
+  return mayBeRow && !isBelowTitle ? index - 1 : index;
 }
 
 /** In a file with spaces between its fields, `3 100` would pass for a number with a thousands separator. */

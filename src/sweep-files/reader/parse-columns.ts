@@ -71,8 +71,15 @@ function rejectText(
   );
 }
 
-const suggestCorrection = ({ heading }: TextColumn): string =>
-  `Correct the cell, or leave it empty if there is no value. To read the column as text, add the option { text: [${formatValue(heading)}] }.`;
+const suggestText = ({ heading }: TextColumn): string =>
+  `To read the column as text, add the option { text: [${formatValue(heading)}] }.`;
+
+const suggestCorrection = (column: TextColumn): string =>
+  `Correct the cell, or leave it empty if there is no value. ${suggestText(column)}`;
+
+/** Different 64-bit ids or times in nanoseconds would become the same number. JavaScript itself writes large numbers rounded. */
+const losesDigits = (text: string, value: number): boolean =>
+  /^-?\d{16,}$/.test(text) && BigInt(text) !== BigInt(value) && text !== String(value);
 
 function parseNumbers(file: string, column: TextColumn, mark: DecimalMark): number[] {
   const hasPercentages = column.cells.some(({ text }) => text.endsWith('%'));
@@ -83,7 +90,9 @@ function parseNumbers(file: string, column: TextColumn, mark: DecimalMark): numb
       const reason = isNumber(cell.text) ? ` with a decimal ${MARK_NAMES[mark]}, which this file uses` : '';
       rejectText(file, column, cell, `is not a number${reason}. ${suggestCorrection(column)}`);
     }
-    if (hasPercentages && !cell.text.endsWith('%') && Math.abs(value) > 1)
+    if (losesDigits(cell.text, value))
+      rejectText(file, column, cell, `has more digits than a number can hold. ${suggestText(column)}`);
+    if (hasPercentages && !cell.text.endsWith('%') && value !== 0)
       rejectText(
         file,
         column,
