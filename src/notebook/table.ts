@@ -170,6 +170,7 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
     high,
     `${name} count`,
     `${name} trials`,
+    `${name} runs`,
     `${name} p95`,
   ]);
   const chosen = chooseColumns(flat, given, options);
