@@ -28,22 +28,29 @@ export async function convertOutputs(context: CellContext): Promise<Block[]> {
   const blocks: Block[][] = [];
   for (const output of mergeStreams(context.cell.outputs)) {
     if (output.output_type === 'stream') {
-      blocks.push(formatOutput(asText(output.text), context, { isError: output.name === 'stderr' }));
+      const text = removePrintedPaths(asText(output.text), context.cell);
+      blocks.push(formatOutput(text, context, { isError: output.name === 'stderr' }));
     } else if (output.output_type === 'error') blocks.push(convertError(output, context));
     else if (!isSavedPath(output, context.cell)) blocks.push(await convertBundle(output, context));
   }
   return blocks.flat();
 }
 
-/** A file name with an extension that `save` writes, quoted as the kernel prints a string. */
-const SAVED_PATH = /^(['"`]).*\.(svg|png|pdf|html|json|csv|md|tex|docx)\1$/i;
+const SAVED_EXTENSION = /\.(svg|png|pdf|html|json|csv|md|tex|docx)$/i;
 
 /** A cell that ends with `save` has the path as its result, or with `Promise.all` a list of paths. */
 function isSavedPath({ output_type, data }: JsonObject, { source }: Cell): boolean {
   if (output_type !== 'execute_result' || !source.includes('.save(')) return false;
   const result = asText(asObject(data)['text/plain']);
   const items = /^\[.*\]$/s.test(result) ? result.slice(1, -1).split(/(?<=['"`]),\s/) : [result];
-  return items.every((item) => SAVED_PATH.test(item.trim()));
+  return items.every((item) => SAVED_EXTENSION.test(/^(['"`])(.*)\1$/.exec(item.trim())?.[2] ?? ''));
+}
+
+/** Removes what `console.log(await figure.save(…))` prints. A sentence that ends with a file name stays. */
+function removePrintedPaths(text: string, { source }: Cell): string {
+  if (!/console\.log\(\s*await [^;]{0,300}\.save\(/.test(source)) return text;
+  const isPath = (line: string): boolean => SAVED_EXTENSION.test(line) && /^(\S*$|\S*[/\\])/.test(line);
+  return text.replace(/^(.+)\r?\n?/gm, (whole, line) => (isPath(line) ? '' : whole));
 }
 
 /** The kernel splits a stream at arbitrary points. */

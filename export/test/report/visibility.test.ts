@@ -130,11 +130,24 @@ it.each([
   }
 });
 
+it.each(['written.svg', 'written/my loss.svg', String.raw`C:\Users\Ada Lovelace\written.pdf`])(
+  'a report omits the path %s if the cell prints the result of save',
+  async (path) => {
+    const source = 'console.log(await figure.save(path));';
+    const report = await openReport([
+      code(source, stream(`${path}\n`)),
+      code(source, stream(`before\n${path}\nafter\n`)),
+    ]);
+    expect(report.texts('pre')).toEqual([source, source, 'before\nafter']);
+  },
+);
+
 it.each([
   ['files[0]', result("'kept.csv'")],
   ['await figure.save(path);\nfigure.caption', result("'Success rate of kept.'")],
   ['await figure.save(path);\nsummary', result("[ 'a.svg', 'kept' ]")],
-  ['console.log(await figure.save(path));', stream('kept.svg')],
+  ['console.log(await figure.save(path));', stream('Read 30 rows of data/kept.csv')],
+  ['console.log(file);\nawait figure.save(path);', stream('kept.csv')],
 ])('a report keeps the output of %j', async (source, output) => {
   expect((await openReport([code(source, output)])).text).toContain('kept');
 });
