@@ -37,7 +37,9 @@ export function applyMark(
     listFormerFingerprints(versions),
   ]);
   // A blank answer was marked for the work outside it, so the mark does not outlast that work.
-  const isWithdrawn = !awaitsMark(best) && Boolean(mark.points) && marked.some(isUnplacedFingerprint);
+  const isGone = (one: string): boolean =>
+    isUnplacedFingerprint(one) && !best.review?.placedFigures?.includes(one);
+  const isWithdrawn = !awaitsMark(best) && Boolean(mark.points) && marked.some(isGone);
   const holds = isCovered(shown, marked) && !isWithdrawn;
 
   const counted = holds && mark.points !== undefined && chosen.length > 0 ? pickBest(chosen) : best;

@@ -124,6 +124,7 @@ export function reviewAnswers(
       question: showQuestion(id),
       versions: [{ ...version, formerFingerprints: fingerprintWritten(answer, differs) }],
       unplaced: unplaced.findFor(answer, isBlank),
+      placedFigures: unplaced.figures,
       unplacedCells,
       isSkipped: isBlank && found.some((one) => one.text !== ''),
     };

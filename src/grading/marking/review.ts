@@ -48,6 +48,8 @@ export interface Review {
   readonly versions: readonly AnswerVersion[];
   /** The student's other cells and files that may hold a written answer. */
   readonly unplaced?: readonly AnswerVersion[];
+  /** The fingerprints of the figures that the notebook's answers show. A mark may have been given for one as unplaced work. */
+  readonly placedFigures?: readonly string[];
   /** The positions, from 1, of the student's cells in this notebook that are part of no answer. */
   readonly unplacedCells?: readonly number[];
   /** Set if a written answer is blank, but the notebook has others, whose text may cover it. */

@@ -28,6 +28,8 @@ import {
 export interface UnplacedCells {
   /** The positions, from 1, of the student's cells that are part of no answer. */
   readonly positions: readonly number[];
+  /** The fingerprints of the student's figures that an answer shows. */
+  readonly figures: readonly string[];
   /** Finds the cells outside a written answer that may hold it, or a part of it. */
   readonly findFor: (answer: FoundWrittenAnswer, isBlank: boolean) => AnswerVersion[];
 }
@@ -97,19 +99,20 @@ export function findUnplacedCells(
     const binding = found.filter(
       (cell) => isBlank || hasLine(cell, heading) || (!cell.isCode && isAdded(cell) && !isQuestion(cell)),
     );
-    const fingerprints = binding.map(({ source, attachments }) =>
-      fingerprintUnplaced([normalizeSource(source), listImages(attachments)]),
-    );
-    return found.length === 0 ? [] : [createVersion(file, fingerprints, found)];
+    return found.length === 0 ? [] : [createVersion(file, binding.map(fingerprintUnplacedCell), found)];
   }
 
   return {
     positions: cells.flatMap((cell, i) =>
       isOwn(cell) && !placed.has(cell) && !beside.has(cell) && !figures.has(cell) ? i + 1 : [],
     ),
+    figures: [...figures].map(fingerprintUnplacedCell),
     findFor,
   };
 }
+
+const fingerprintUnplacedCell = ({ source, attachments }: FileCell): string =>
+  fingerprintUnplaced([normalizeSource(source), listImages(attachments)]);
 
 /** Matches a line that may start another answer: a heading, a line in bold, `Question 2` or `Q2:`. */
 const SECTION_HEADING =

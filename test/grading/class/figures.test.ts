@@ -1,11 +1,13 @@
 /* What the marker sees of a student's figure for assignment 4.4 of the workbook. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { renderVersion } from '../../../src/grading/gradebook/html-page.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import type { Grader } from '../../../src/grading/grader-pool.node.js';
 import { renderAnswers } from '../../../src/grading/marking/render-answers.node.js';
+import { listFingerprints } from '../../../src/grading/marking/review.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import { createFolder } from './support.js';
 
@@ -39,16 +41,19 @@ const changeExperiment: Edit = (cells) =>
 const answer = (text = ''): Edit =>
   change(ANSWER, { source: `**Answer 4.4.**\n\nThe risk peaks early. ${text}` });
 
-async function grade(...edits: Edit[]) {
+function submit(edits: readonly Edit[]): string {
   const notebook = JSON.parse(HANDOUT);
   notebook.cells = edits.reduce((cells, edit) => edit(cells), notebook.cells);
+  return createFolder({ 'ada/04-two-generals.ipynb': JSON.stringify(notebook) });
+}
+
+async function grade(...edits: Edit[]) {
   const ran: string[] = [];
   const grader: Grader = {
     grade: (job) =>
       runNotebook(job, { onCell: async (cell) => void ran.push(job.cells[cell]?.source ?? '') }),
   };
-  const folder = createFolder({ 'ada/04-two-generals.ipynb': JSON.stringify(notebook) });
-  const gradebook = await renderAnswers(await gradeClass(folder, { grader }));
+  const gradebook = await renderAnswers(await gradeClass(submit(edits), { grader }));
   const find = (number: string) => gradebook.grades.find(({ assignment }) => assignment === number);
   return {
     ran,
@@ -80,6 +85,24 @@ test.each([
   ],
 ])('a figure %s leaves that answer to the marker', async (_, edits) => {
   expect((await grade(...edits)).verdicts).toEqual(['by hand', 'by hand']);
+});
+
+test('a mark for a figure as unplaced work holds once another answer shows that figure, but not once it is gone', async () => {
+  const grader: Grader = { grade: runNotebook };
+  const gradeBlank = async (edits: Edit[], options = {}) => {
+    const { grades } = await gradeClass(submit([answer(), ...edits]), { grader, ...options });
+    return grades.find(({ assignment }) => assignment === '4.3');
+  };
+  const { id, review } = (await gradeBlank([addBelow(ANSWER, { source: DRAWING })])) ?? {};
+  const seen = listFingerprints([...(review?.versions ?? []), ...(review?.unplaced ?? [])]).join(' ');
+  const marks = `student,notebook,assignment,points,answer id\nada,04-two-generals.ipynb,#${id},1,${seen}\n`;
+  const overrides = join(createFolder({ 'overrides.csv': marks }), 'overrides.csv');
+
+  expect(await gradeBlank([addBelow(ANSWER, DRAWN)], { overrides })).toMatchObject({
+    verdict: 'set by teacher',
+    points: 1,
+  });
+  expect(await gradeBlank([], { overrides })).toMatchObject({ verdict: 'by hand', points: 0 });
 });
 
 test.each(['sliders', 'game'])(
