@@ -369,6 +369,17 @@ describe('in panels', () => {
     expect(readLegend(figure)).toEqual(['Once', 'Twice']);
   });
 
+  test('the legend shows a bar for a name that has no line', () => {
+    const figure = panels([lossCurve(compared, options), curve(compared, { x: 'protocol', y: 'messages' })]);
+    expect(figure.data.slice(-5).map(({ type }) => type)).toEqual([
+      'scatter',
+      'scatter',
+      'scatter',
+      'bar',
+      'bar',
+    ]);
+  });
+
   test('a bar has the colour of the line of its name', () => {
     const bars = curve(
       pick('Twice', 'Thrice').filter(({ loss }) => loss === 0.2),

@@ -52,7 +52,12 @@ export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entr
     return { ...recipe, style: { ...recipe.style, shared } };
   });
   const needsLegend = given.some((recipe, i) => hasLegend(recipe) && named[i]?.some(Boolean));
-  return { recipes, entries: needsLegend ? encoding : { items: [] } };
+  // A name that is drawn only as bars gets a bar in the legend, too.
+  const isBar = (label: string): boolean =>
+    all.some((one) => one.label === label && !one.isReference) &&
+    named.every((own, i) => charts[i]?.y.hasBars || !own.some((one) => one?.label === label));
+  const items = encoding.items.map((item) => (isBar(item.label) ? { ...item, mode: 'bar' } : item));
+  return { recipes, entries: needsLegend ? { ...encoding, items } : { items: [] } };
 }
 
 /**
