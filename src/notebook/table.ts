@@ -51,7 +51,7 @@ export interface TableOptions {
    * result, such as 'time median', 'time p95' or 'success count'. Default: all columns.
    */
   readonly columns?: readonly string[] | { readonly [column: string]: string };
-  /** Shows each rate and mean with its confidence interval: `99.7 [98.1, 99.9]`. Default: only for all columns of a sweep or a figure. */
+  /** Shows each rate and mean with its confidence interval: `99.7 [98.1, 99.9]`. Default: only for the rows of a sweep or a figure. */
   readonly intervals?: boolean;
   /** The decimal places of some columns, such as `{ time: 1 }`. */
   readonly digits?: { readonly [column: string]: number };
@@ -161,16 +161,17 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   const results = findResults(rows, flat, listHeadings(flat));
   const sampled = rows.flatMap(Object.values).filter((cell) => isEstimate(cell) || isMeasured(cell));
   // The rows of figures and sweeps have a column for each field of a result, which is too many for a page.
-  const isSpread =
-    options.columns === undefined && rows.some((row) => figureRowSources.has(row) || isSweepRow(row));
-  const spread = isSpread ? results : [];
-  const intervals = checkBoolean('intervals of table()', options.intervals ?? spread.length > 0);
+  const isSpread = rows.some((row) => figureRowSources.has(row) || isSweepRow(row));
+  const spread = isSpread && options.columns === undefined ? results : [];
+  const intervals = checkBoolean(
+    'intervals of table()',
+    options.intervals ?? (isSpread && results.length > 0),
+  );
   const folded = spread.flatMap(({ name, low, high }) => [
     low,
     high,
     `${name} count`,
     `${name} trials`,
-    `${name} runs`,
     `${name} p95`,
   ]);
   const chosen = chooseColumns(flat, given, options);
@@ -283,7 +284,9 @@ function describeSampling(
   const trials = distinct(sampled.filter(isEstimate).map(({ trials }) => trials));
   const levels = distinct([
     ...sampled.map(({ confidence }) => confidence),
-    ...rows.filter(isSweepRow).map((row) => Number(row[CONFIDENCE] ?? DEFAULT_CONFIDENCE)),
+    ...rows
+      .filter((row) => isSweepRow(row) || figureRowSources.has(row))
+      .map((row) => Number(row[CONFIDENCE] ?? DEFAULT_CONFIDENCE)),
   ]).map((level) => `${formatShare(level)} `);
   return [
     ...(trials.length > 0 ? [`Sampled with ${formatSpan(trials, 'trial')} per row.`] : []),

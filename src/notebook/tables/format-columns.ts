@@ -68,8 +68,12 @@ function formatColumn(
       typeof value === 'number' && Number.isFinite(value)
         ? formatNumber(value, isPercentage, digits ?? decimals?.[i])
         : formatCell(name, value);
+    // In a column with intervals, a value that never varies gets one too, so that the numbers line up.
     const hasInterval =
-      intervals && name === result?.value && Number(row[result.low]) < Number(row[result.high]);
+      intervals &&
+      name === result?.value &&
+      Number.isFinite(row[result.low]) &&
+      rows.some((other) => Number(other[result.low]) < Number(other[result.high]));
     return (
       format(row[name]) + (hasInterval ? ` [${format(row[result.low])}, ${format(row[result.high])}]` : '')
     );
@@ -108,7 +112,9 @@ function nameQuantity(name: string, systems: readonly string[]): { quantity: str
 function nameStatistic(rows: readonly Fields[], column: string, result: Result, quantity: string): string {
   const statistic = result.statistics.get(column);
   if (statistic !== '') return column === statistic ? capitalize(column) : `${quantity}, ${statistic}`;
-  const isMean = column !== result.name || rows.some((row) => `${column} p95` in row);
+  const isMean =
+    column !== result.name ||
+    rows.some((row) => `${column} p95` in row || (!result.isRate && `${column} trials` in row));
   return isMean && !/^mean/i.test(quantity) ? `Mean ${stripTitle(quantity)}` : quantity;
 }
 

@@ -239,6 +239,21 @@ describe('runs', () => {
     },
   );
 
+  test.each([
+    [2, (run: number) => run],
+    [5, (run: number) => -run / 2],
+    [10, (run: number) => (run * 17) % 41],
+  ])(
+    'of which there are %i, with the same drift at each point, are averaged with a warning',
+    (count, drift) => {
+      const runs = SIZES.flatMap((nodes) =>
+        range(1, count, 1).map((run) => ({ nodes, run, time: 20 * nodes + drift(run) })),
+      );
+      expect(listLines(curve(runs, BY_NODES))).toHaveLength(1);
+      expect(warn).toHaveBeenCalledWith(expect.stringContaining("by: ['run']"));
+    },
+  );
+
   test('are split by a numeric parameter, or as `by` says', () => {
     const runs = [10, 50].flatMap((clients) => createRuns(8).map((run) => ({ ...run, clients })));
     expect(listLines(curve(runs, BY_NODES))).toHaveLength(4);

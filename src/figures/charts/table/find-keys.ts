@@ -23,7 +23,7 @@ import {
   splitRows,
   sum,
 } from './columns.js';
-import { findParametersOfRuns, numbersRuns } from './runs.js';
+import { classifyColumn, findParametersOfRuns, warnOfMixing } from './runs.js';
 import { ORIGIN } from './table.js';
 
 export const OWN_DATA = 'own data';
@@ -105,13 +105,17 @@ function chooseColumns(
     if (!isGrid(rows, axes, chosen)) return splitRuns(numeric.length === 1 ? numeric[0] : undefined);
     const listOthers = (column: string): string[] =>
       candidates.filter((other) => other !== column && chosen.includes(other));
-    const runColumn = chosen.findLast((column) =>
-      numbersRuns(column, splitRows(measured, [...axes, ...listOthers(column)]), readHeight),
+    const kinds = chosen.map((column) =>
+      classifyColumn(column, splitRows(measured, [...axes, ...listOthers(column)]), readHeight),
     );
-    if (runColumn !== undefined) return listOthers(runColumn);
-    // Without an axis, a line needs several runs. And nobody could read a line for each value of a long counter.
-    if (axes.length === 0 || chosen.some((column) => count([column]) > MAX_PARAMETER_VALUES))
-      return splitRuns();
+    if (kinds.includes('runs')) return listOthers(chosen[kinds.lastIndexOf('runs')] as string);
+    const doubtful = chosen[kinds.lastIndexOf('doubtful')];
+    if (doubtful !== undefined) {
+      warnOfMixing(doubtful, listOthers(doubtful));
+      return listOthers(doubtful);
+    }
+    // Without an axis, a line needs several runs.
+    if (axes.length === 0) return splitRuns();
   }
   warnOfRivals(rows, axes, chosen, ranked);
   const [x] = axes;

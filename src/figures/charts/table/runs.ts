@@ -43,23 +43,24 @@ export function averageRuns(points: readonly (readonly Value[])[], mayBeRates: b
 }
 
 /**
- * Whether a counter in a full grid only numbers the runs. The height depends on a parameter steadily, or in the same way at
- * each point. Along the number of a run, it is noise.
+ * Tells whether a column of a full grid is a parameter, or only numbers the runs. The height depends on a parameter steadily, or
+ * in the same way at each point. Along the number of a run, it is noise. A counter is doubtful if its lines could not be read: they are
+ * very many, or many and in no order, or they coincide.
  *
  * @param points the rows that differ only in this column
  */
-export function numbersRuns(
+export function classifyColumn(
   column: string,
   points: readonly (readonly PointRow[])[],
   readHeight: (row: PointRow) => number,
-): boolean {
+): 'parameter' | 'runs' | 'doubtful' {
   const longest = findExtent(points.map((runs) => runs.length))[1];
-  if (longest < 3 || !isCounter(points.flat(), column)) return false;
+  if (longest < 2 || !isCounter(points.flat(), column)) return 'parameter';
   const profiles = points
     .filter((runs) => runs.length === longest)
     .map((runs) => runs.toSorted((a, b) => a[column] - b[column]).map(readHeight))
     .filter((heights) => measureVariation(heights) > 0);
-  if (profiles.length === 0) return true;
+  if (profiles.length === 0) return longest > 2 ? 'runs' : 'parameter';
   const span = sum(profiles.map(findExtent).map(([least, most]) => most - least));
   const isSteady = span >= (longest > 3 ? 0.85 : 0.99) * sum(profiles.map(measureVariation));
   // Scaled, each profile varies by 1. Their mean does too if they agree, and by less if noise cancels.
@@ -67,7 +68,10 @@ export function numbersRuns(
   const mean = Array.from({ length: longest }, (_, i) =>
     sum(profiles.map((heights, at) => (heights[i] as number) / (scales[at] as number))),
   );
-  return !isSteady && measureVariation(mean) < 0.8;
+  if (!isSteady && measureVariation(mean) < 0.8) return 'runs';
+  const [least, most] = findExtent(points.flat().map(readHeight));
+  const coincide = span / profiles.length / (longest - 1) < 0.02 * (most - least);
+  return coincide || longest > (isSteady ? MAX_PARAMETER_VALUES : 7) ? 'doubtful' : 'parameter';
 }
 
 /**
@@ -109,14 +113,15 @@ export function findParametersOfRuns(
     if (2 * countValues(rows, [column]) > rows.length) return false;
     return hasType(rows, column, 'string') ? few.includes(column) : isBalanced(rows, known, column, 1);
   });
-  if (doubtful !== undefined) {
-    const format = (names: readonly string[]): string =>
-      `by: [${names.map((name) => `'${name}'`).join(', ')}]`;
-    printWarning(
-      `Rows that differ in '${doubtful}' are taken for runs of one experiment. If it is a parameter, add \`${format([...parameters, doubtful])}\` to the options, and otherwise \`${format(parameters)}\`.`,
-    );
-  }
+  if (doubtful !== undefined) warnOfMixing(doubtful, parameters);
   return parameters;
+}
+
+export function warnOfMixing(column: string, parameters: readonly string[]): void {
+  const format = (names: readonly string[]): string => `by: [${names.map((name) => `'${name}'`).join(', ')}]`;
+  printWarning(
+    `Rows that differ in '${column}' are taken for runs of one experiment. If it is a parameter, add \`${format([...parameters, column])}\` to the options, and otherwise \`${format(parameters)}\`.`,
+  );
 }
 
 /** Whether the runs at each point have the values of a column one block after the other, in blocks of similar length. */
