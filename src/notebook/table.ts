@@ -1,4 +1,5 @@
-import type { ComparisonResult } from '../engines/compare/rows.js';
+import { describeDifferences, findDifferences } from '../engines/compare/differences.js';
+import { type ComparisonResult, listRowDetails } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
 import { sampleOrigins } from '../engines/simulate/result-provenance.js';
 import { listSystems } from '../figures/charts/axis-titles.js';
@@ -181,7 +182,7 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   const systems = findSystems(rows, sources);
   const text = formatColumns(flat, columns, { results, systems, intervals, ...findOwnColumns(rows, given) });
 
-  const method = shown.length > 0 ? describeSampling(flat, sampled, intervals) : '';
+  const method = shown.length > 0 ? describeSampling(rows, sampled, intervals) : '';
   const notice = formatNotice(sources.flatMap(findUnproven));
   const notes = [method, notice ?? ''].filter(Boolean);
   const { html, text: plain } = renderText(text, (cell) => escapeMarkup(keepIntervalWhole(cell)));
@@ -191,7 +192,9 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
       'text/plain': [plain, ...notes].join('\n\n'),
     }),
     async save(path, saveOptions: object = {}) {
-      const printed = [method, removeAdvice(notice ?? '')].filter(Boolean);
+      // A cell shows an unfair comparison below the table, and a file must say so itself.
+      const unfair = describeDifferences(findDifferences(listRowDetails(rows)));
+      const printed = [method, unfair, removeAdvice(notice ?? '')].filter(Boolean);
       const formats = {
         '.csv': () => formatCsv(selectCsvColumns(flat, chosen, options.intervals ? shown : [])),
         '.md': () => formatMarkdown(text) + printed.map((note) => `\n${escapeMarkdown(note)}\n`).join(''),

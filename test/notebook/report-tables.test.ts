@@ -168,3 +168,11 @@ describe('a wide table in LaTeX', () => {
     expect(parts.join().match(/\d{4}/g)?.map(Number)).toEqual(Object.values(results));
   });
 });
+
+test("a saved table states an unfair comparison, and the level of a user's intervals", async () => {
+  const protocols = { Fast: () => paxosRound({ delay: 1 }), Slow: () => paxosRound({ delay: 5 }) };
+  const unfair = compare(protocols, { nodes: 3 }, { trials: 5 });
+  expect(await save(table(unfair), 'unfair.tex')).toContain('Not like for like');
+  const runs = [4, 5, 9].map((time) => ({ nodes: 3, time }));
+  expect(getText(table(curve(runs, { x: 'nodes', y: 'time' }).rows))).toContain('95% confidence intervals');
+});

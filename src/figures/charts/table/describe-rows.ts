@@ -59,7 +59,7 @@ export function describeRows(
     ...common,
     subject: `${subject ? `${subject} (simulated)` : 'a simulation'} and ${formatList(own) || OWN_DATA}`,
     sampling: ` ${ownSentence}${averaging && `; ${averaging}`}. ${systems ? `${systems}: simulated` : 'The simulation ran'} with ${describeSampling(simulated, sources, unit)}.`,
-    remarks: method && ` What follows describes the simulation.${method}`,
+    remarks: method && `${method} These definitions and settings are those of the simulation.`,
   };
 }
 
