@@ -6,7 +6,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { checkRun, resolveNodeNames } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
-import { escapeMarkup, formatQuantity, slugify } from '../core/format-text.js';
+import { escapeLines, escapeMarkup, formatQuantity, slugify } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';
 import { describeRunSource } from '../core/provenance.js';
 import { textWidth } from '../core/text-layout.js';
@@ -142,10 +142,18 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
         return { ...drawText(text, { x, y: y + size / 2 + 4 }, INK, { yanchor: 'top' }), font: small };
       }),
       ...subVotes.map(({ x, y, children }) => {
-        const subject = names[children[0]?.order?.path.at(-1) as number];
-        const at = { x: x + size / 2 + 4, y: y - 8 };
+        const id = children[0]?.order?.path.at(-1) as number;
+        const subject = names[id] as string;
+        const left = x + size / 2 + 4;
+        // At the right edge, the label takes two lines, and then only the node's number.
+        const forms = [[`for ${subject}`], ['for', subject], ['for', `#${id}`]];
+        const lines =
+          forms.find((form) => form.every((line) => left + textWidth(line, SMALL_FONT) <= width)) ?? forms[2];
         return {
-          ...drawText(escapeMarkup(`for ${subject}`), at, INK, { xanchor: 'left', yanchor: 'top' }),
+          ...drawText(escapeLines((lines ?? []).join('\n')), { x: left, y: y - 8 }, INK, {
+            xanchor: 'left',
+            yanchor: 'top',
+          }),
           font: small,
         };
       }),

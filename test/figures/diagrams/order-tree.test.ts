@@ -96,3 +96,13 @@ test('sameView reports whether a node receives the same messages in two runs, an
   expect(other.alt).toContain('node 1 receives different messages in them');
   expect(labelsOf(other).filter((text) => text.endsWith('(differs)'))).toHaveLength(2);
 });
+
+test('the label of the last vote is wrapped if it would pass the right edge', () => {
+  const figure = orderTree(run(generals({ nodes: 6, depth: 2 })), { lieutenant: 1 });
+  expect(labelsOf(figure).filter((text) => text.startsWith('for'))).toEqual([
+    'for node 2',
+    'for node 3',
+    'for node 4',
+    expect.stringMatching(/^for<br>.*5$/),
+  ]);
+});
