@@ -5,6 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import {
   compare,
   curve,
+  heatMap,
   lossCurve,
   paxosRound,
   readRows,
@@ -175,4 +176,11 @@ test("a saved table states an unfair comparison, and the level of a user's inter
   expect(await save(table(unfair), 'unfair.tex')).toContain('Not like for like');
   const runs = [4, 5, 9].map((time) => ({ nodes: 3, time }));
   expect(getText(table(curve(runs, { x: 'nodes', y: 'time' }).rows))).toContain('95% confidence intervals');
+});
+
+test("the table of a figure's rows states the level that they were sampled with", () => {
+  const sampled = compare(paxosRound, { nodes: [3, 5], loss: [0.1, 0.3] }, { trials: 20, confidence: 0.99 });
+  const costs = sampled.map(({ nodes, loss, messages }) => ({ nodes, loss, messages }));
+  for (const figure of [heatMap(sampled), curve(costs, { x: 'loss', y: 'messages' })])
+    expect(getText(table(figure.rows))).toContain('99% confidence intervals');
 });

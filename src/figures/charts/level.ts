@@ -304,7 +304,10 @@ const formatX = (x: string, value: number): string =>
 /** Names the parameter once: '2' and '3 rounds', or 'timeout 3' and '8'. */
 function formatEnds(x: string, from: number, to: number): [string, string] {
   const isNameLast = formatX(x, to).startsWith(formatBareX(x, to));
-  return isNameLast ? [formatBareX(x, from), formatX(x, to)] : [formatX(x, from), formatBareX(x, to)];
+  if (isNameLast) return [formatBareX(x, from), formatX(x, to)];
+  // A unit may follow the number.
+  const [, unit = ''] = /\d([^\d]*)$/.exec(formatX(x, to)) ?? [];
+  return [formatX(x, from), formatBareX(x, to) + unit];
 }
 
 function describeMethod(findings: readonly Finding[], lines: readonly PlottedLine[]): string {

@@ -307,6 +307,19 @@ describe('runs', () => {
     expect(listLines(curve(deep, { x: 'nodes', y: ['quorum', 'time'] }))).toHaveLength(6);
   });
 
+  test('are not assumed where lines are close only beside much larger values', () => {
+    const rows = [0, 1, 2].flatMap((crashed) =>
+      [1, 10, 100, 1000].map((nodes) => ({ crashed, nodes, time: 5 + 5 * crashed + nodes })),
+    );
+    expect(listLines(curve(rows, BY_NODES))).toHaveLength(3);
+  });
+
+  test('of a rate that mostly have no value get an open marker too', () => {
+    const figure = lossCurve([true, null, null, null, false].map((success) => ({ loss: 0.1, success })));
+    expect(tracesOf(figure, 'caveat')).toHaveLength(1);
+    expect(figure.caption).toContain('runs that have a value: 2 runs');
+  });
+
   test('are split by a parameter of an inner loop on which they depend', () => {
     const runs = createRuns(6).map((run, i) => ({
       ...run,

@@ -1,5 +1,6 @@
 import type { Sweep } from '../../../engines/simulate/sweep.js';
 import { isMeasured } from '../../../stats/histogram.js';
+import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
@@ -142,5 +143,6 @@ export function tabulateCell<R>(
     [y]: ys[line] as Category,
     [isMean ? `${label} mean` : label]: value,
     ...(estimate === null ? {} : { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
+    ...(estimate && estimate.confidence !== DEFAULT_CONFIDENCE && { [CONFIDENCE]: estimate.confidence }),
   };
 }

@@ -154,9 +154,10 @@ function describeIntervals({ table, lines, chart }: Description): string {
 /** A run may have no value, such as the time of a decision that it never made. */
 function describeMeans(lines: readonly Line[]): string {
   const means = lines.flatMap(({ entries }) =>
-    entries.flatMap(({ value, source }) =>
-      isMeasured(value) ? { runs: value.trials, of: countTrials(value, source) } : [],
-    ),
+    entries.flatMap(({ value, source, runs }) => {
+      if (isEstimate(value)) return runs ? { runs: value.trials, of: runs } : [];
+      return isMeasured(value) ? { runs: value.trials, of: countTrials(value, source) } : [];
+    }),
   );
   if (!means.some(({ runs, of }) => runs < of && of < Infinity)) return '';
   return ` Each mean is over the runs that have a value: ${formatSpan(

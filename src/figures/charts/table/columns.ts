@@ -9,7 +9,11 @@ export const MAX_PARAMETER_VALUES = 24;
 const SAMPLE_RESULTS = ['violations', 'unfinished', 'warning', 'point'];
 
 export const readSetting = (row: PointRow, column: string): number | string =>
-  typeof row[column] === 'number' ? row[column] : String(row[column] ?? '');
+  typeof row[column] === 'number'
+    ? row[column]
+    : typeof row[column] === 'object'
+      ? ''
+      : String(row[column] ?? '');
 
 /** Numbers the different combinations of values in these columns from 0, and gives each row its number. */
 export function numberRows(rows: readonly PointRow[], columns: readonly string[]): number[] {

@@ -282,7 +282,9 @@ function tabulateRow(row: object, derived: readonly (readonly [string, Value])[]
         Number.isFinite(value.low) && { [`${label} low`]: value.low, [`${label} high`]: value.high }),
     });
   }
-  const level = Object.values(row).find(isEstimate)?.confidence ?? DEFAULT_CONFIDENCE;
+  const level =
+    Object.values(row).find((value) => isEstimate(value) || isMeasured(value))?.confidence ??
+    DEFAULT_CONFIDENCE;
   if (level !== DEFAULT_CONFIDENCE) add({ [CONFIDENCE]: level });
   for (const [name, value] of Object.entries(row))
     if (typeof value === 'boolean') add({ [name]: String(value) });

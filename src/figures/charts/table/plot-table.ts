@@ -194,19 +194,20 @@ function readLine(
 
 function readPoint({ x, value: given, source, runs, isOwn }: Entry, failure: boolean): DataPoint {
   const value = failure ? complementValue(given) : given;
+  if (!isEstimate(value) && !isMeasured(value)) return { x, y: value as number, interval: null };
+  // The interval of a user's runs allows for their number. It cannot allow for those that are missing.
+  const missing = runs !== undefined &&
+    2 * value.trials < runs && { caveat: `most ${isOwn ? 'own ' : ''}runs have no value` };
   if (isEstimate(value)) {
     const basis = `${formatNumeral(value.count)} of ${formatQuantity(value.trials, 'trial')}`;
-    return { x, y: value.rate, interval: value, basis };
+    return { x, y: value.rate, interval: value, basis, ...missing };
   }
-  if (!isMeasured(value)) return { x, y: value as number, interval: null };
-  // The interval of a user's runs allows for their number. It cannot allow for those that are missing.
-  const isDoubtful = runs ? 2 * value.trials < runs : hasFewRuns(value, source);
   return {
     x,
     y: value.mean,
     interval: hasInterval(value) ? value : null,
     basis: `mean of ${formatQuantity(value.trials, runs ? 'run' : 'trial')}`,
-    ...(isDoubtful && { caveat: runs ? `most ${isOwn ? 'own ' : ''}runs have no value` : FEW_RUNS_KEY }),
+    ...(runs ? missing : hasFewRuns(value, source) && { caveat: FEW_RUNS_KEY }),
   };
 }
 

@@ -70,7 +70,12 @@ export function classifyColumn(
   );
   if (!isSteady && measureVariation(mean) < 0.8) return 'runs';
   const [least, most] = findExtent(points.flat().map(readHeight));
-  const coincide = span / profiles.length / (longest - 1) < 0.02 * (most - least);
+  // The lines must be close on a linear axis and on a log axis.
+  const coincide = profiles
+    .map(findExtent)
+    .every(
+      ([low, high]) => (high - low) / (longest - 1) < Math.min(0.02 * (most - least), 0.05 * Math.abs(high)),
+    );
   return coincide || longest > (isSteady ? MAX_PARAMETER_VALUES : 7) ? 'doubtful' : 'parameter';
 }
 
