@@ -4,7 +4,7 @@
  * Each layer becomes one file in its `shared/` folder. Every module keeps its path and re-exports from that file, so it is
  * instantiated once however it is imported. `modules/` keeps the separate modules for bundlers to tree-shake.
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { rolldown } from 'rolldown';
 import { parseAst } from 'rolldown/parseAst';
@@ -20,6 +20,9 @@ const BUNDLES = Object.keys(LAYERS).flatMap((layer) => {
   if (layer === 'notebook') return [layer, 'index', 'serializer', 'batch-worker'];
   return layer === 'cli' ? [] : [layer];
 });
+
+/** One string of over a megabyte, which has a file of its own so that the package needs only one copy. */
+const GUEST_BUNDLE = 'sandbox/guest-bundle.js';
 
 /** A placeholder for the relative path to `dist`, which is known only once a module is assigned to a file. */
 const DIST = '@dist/';
@@ -73,6 +76,7 @@ export async function bundleLayers(dist) {
       })),
     },
   });
+  writeFileSync(join(modules, GUEST_BUNDLE), `export * from '../../${GUEST_BUNDLE}';\n`);
   return output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
 }
 
@@ -89,6 +93,7 @@ function chooseBundle(file, module) {
   if (module === 'parallel/batch-worker.node.js') return 'batch-worker';
   // It imports sucrase, which the first run of a protocol would otherwise load with the rest of `syntax`.
   if (module === 'syntax/typescript-statements.js') return undefined;
+  if (module === GUEST_BUNDLE) return undefined;
   // The grader imports the root entry, and would otherwise pull it into its own bundle.
   if (module === 'index.js') return 'index';
   if (module.endsWith('.node.js') || !/^export /m.test(readFileSync(file, 'utf8'))) return undefined;
