@@ -65,9 +65,7 @@ const T_QUANTILES = [12.706205, 4.302653, 3.182446, 2.776445, 2.570582];
 
 /** Summarizes some values. The 95% interval is Student's, because they may be few, and NaN for a single one. */
 export function summarizeValues(values: readonly number[]): Measured {
-  const histogram: { [value: string]: number } = {};
-  for (const value of values) addToHistogram(histogram, value, 1);
-  const summary = summarizeHistogram(histogram, 0.95);
+  const summary = summarizeHistogram(createHistogram(values), 0.95);
   const z = normalQuantile(0.95);
   const degrees = values.length - 1;
   // Abramowitz and Stegun, Handbook of Mathematical Functions, 26.7.5.
@@ -96,6 +94,12 @@ function findRanked(values: Distributed['distribution'], rank: number): number {
     if (seen >= rank) return value;
   }
   return Number.NaN;
+}
+
+export function createHistogram(values: readonly number[]): Histogram {
+  const histogram = {};
+  for (const value of values) addToHistogram(histogram, value, 1);
+  return histogram;
 }
 
 export function addToHistogram(histogram: { [value: string]: number }, value: number, times: number): void {

@@ -15,3 +15,5 @@ export const distinct = <Item>(items: readonly Item[]): Item[] => [...new Set(it
 
 /** Lists the ids of `count` nodes, from 0. */
 export const listNodes = (count: number): number[] => Array.from({ length: count }, (_, node) => node);
+
+export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);

@@ -1,7 +1,7 @@
 import { listRowDetails } from '../../engines/compare/rows.js';
-import { addToHistogram, type Distributed, describeHistogram, isMeasured } from '../../stats/histogram.js';
+import { createHistogram, type Distributed, describeHistogram, isMeasured } from '../../stats/histogram.js';
 import { checkString, formatValue, isRecord } from '../../util/argument-checks.js';
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct, groupBy, sum } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSweep } from '../core/check-arguments.js';
@@ -21,12 +21,11 @@ import { addEvidence } from './comparison/comparison-sweep.js';
 import type { PointRow } from './heat-map/cells.js';
 import { findExtent } from './line-chart/axes.js';
 import { checkColumns } from './row-formula.js';
-import { sum } from './table/columns.js';
 import { describeRows } from './table/describe-rows.js';
 import { findKeys } from './table/find-keys.js';
 import { checkRows } from './table/from-rows.js';
 import { plotTable } from './table/plot-table.js';
-import { countTrials, type Entry, isParameter, QUANTITY, splitLines } from './table/table.js';
+import { countTrials, type Entry, QUANTITY, splitLines, tabulateKey } from './table/table.js';
 
 export interface DistributionOptions extends ChartOptions {
   /** The columns that name the lines of your own rows; `[]` for one line. Default: the columns that look like parameters. */
@@ -126,11 +125,9 @@ export function distribution(
         : ''),
     name: slugify(`${column} distribution`),
     rows: lines.flatMap(({ key, values, total }) => {
-      const settings = Object.entries(key).flatMap(([name, value]) =>
-        name === QUANTITY ? [] : [[isParameter(name) ? name : 'origin', value]],
-      );
+      const settings = tabulateKey(key);
       return accumulate({ values, total }).map(({ x, y }, i) => ({
-        ...Object.fromEntries(settings),
+        ...settings,
         [column]: x,
         runs: values[i]?.count ?? 0,
         fraction: y,
@@ -169,11 +166,8 @@ function checkColumn(rows: readonly PointRow[], column: string): void {
   throw new ArgumentError(`distribution() needs a measure or numbers, but '${column}' ${problem}.`);
 }
 
-function summarize(numbers: Numbers): Distributed {
-  const histogram = {};
-  for (const value of numbers) if (Number.isFinite(value)) addToHistogram(histogram, value as number, 1);
-  return describeHistogram(histogram, 0.95);
-}
+const summarize = (numbers: Numbers): Distributed =>
+  describeHistogram(createHistogram(numbers.filter(Number.isFinite) as number[]), 0.95);
 
 /** @throws ArgumentError if several simulated rows would share a line */
 function countRuns(rows: readonly PointRow[], column: string): Runs {

@@ -1,4 +1,5 @@
 /* Arranges plots in a grid below one title and one legend. */
+import { sum } from '../../util/collections.js';
 import type { PlotlyPart, Size } from '../core/figure-types.js';
 import { escapeMarkup } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
@@ -19,7 +20,6 @@ export const formatPanelLabel = (index: number): string => `(${String.fromCharCo
 
 const readFrame = ({ layout }: Plot): Frame => layout as unknown as Frame;
 const readPlotFontSize = ({ layout }: Plot): number => readPart(layout, 'font').size as number;
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 function choosePanelFontSize(
   { fontSize, height = Infinity }: Style,

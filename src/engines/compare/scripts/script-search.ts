@@ -16,7 +16,7 @@
  * The caller measures the chosen script on fresh trials. A script cannot sign, follow coins or choose delays, so it asks for plans
  * to compete as well where that could matter.
  */
-import { distinct, groupBy } from '../../../util/collections.js';
+import { distinct, groupBy, sum } from '../../../util/collections.js';
 import { type Competition, selectLowest } from '../../attacks/successive-halving.js';
 import { Pacer } from '../../fuzz/pacer.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
@@ -486,5 +486,3 @@ class ScriptSearch {
     return script;
   }
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);

@@ -13,8 +13,7 @@ export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entr
   );
   const named = nameSeries(charts);
   const all = named.flat().filter((one) => one !== undefined);
-  const [first] = charts.filter((chart) => chart !== undefined);
-  if (first === undefined || all.length === 0) return { recipes: [...given], entries: { items: [] } };
+  if (all.length === 0) return { recipes: [...given], entries: { items: [] } };
 
   // The entry of a name that is drawn in several ways shows the one with the most detail.
   const byLabel = [...groupBy(all, ({ label }) => label).values()].map(
@@ -40,9 +39,7 @@ export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entr
     if (chart === undefined) return recipe;
     const own = named[i] ?? [];
     const shared: SharedStyles = {
-      styles: chart.series.map((_, at) =>
-        lines.length > 0 || own[at] ? findStyle(own[at]?.label) : NEUTRAL_STYLE,
-      ),
+      styles: chart.series.map((_, at) => findStyle(own[at]?.label)),
       ...(isUnnamed(chart) &&
         own[0] === undefined &&
         chart.x.categories && { words: chart.x.categories.map(findStyle) }),

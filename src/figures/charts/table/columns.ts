@@ -1,5 +1,5 @@
 /* Queries on the columns of a user's rows. */
-import { distinct } from '../../../util/collections.js';
+import { distinct, sum } from '../../../util/collections.js';
 import type { PointRow } from '../heat-map/cells.js';
 
 /** A column with more values than this is taken for a result or a running number, and not for a parameter. */
@@ -90,8 +90,6 @@ export function isMonotonic(values: readonly number[]): boolean {
   const steps = listSteps(values);
   return steps.every((step) => step >= 0) || steps.every((step) => step <= 0);
 }
-
-export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /** Adds up how far a line rises and falls. */
 export const measureVariation = (values: readonly number[]): number => sum(listSteps(values).map(Math.abs));

@@ -3,7 +3,7 @@
 import { isComparison } from '../../../engines/compare/rows.js';
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Parameters } from '../../../model/system.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, sum } from '../../../util/collections.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
 import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
@@ -21,7 +21,6 @@ import {
   numberRows,
   readSetting,
   splitRows,
-  sum,
 } from './columns.js';
 import { classifyColumn, findParametersOfRuns, warnOfMixing } from './runs.js';
 import { ORIGIN } from './table.js';

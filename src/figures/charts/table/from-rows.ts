@@ -28,7 +28,7 @@ import { isMonotonic, listSteps, numberRows, readSetting } from './columns.js';
 import { describeRows } from './describe-rows.js';
 import { findKeys } from './find-keys.js';
 import { averageRuns } from './runs.js';
-import { type Entry, isParameter, QUANTITY, type Table } from './table.js';
+import { type Entry, QUANTITY, type Table, tabulateKey } from './table.js';
 import { classifyX, type RowSelection } from './x-column.js';
 
 /** The rows that one marker or bar stands for. */
@@ -177,10 +177,10 @@ function tabulatePoints(
   const hasRuns = points.some(({ indices }) => indices.length > 1);
   const rows = points.map(({ key, indices, row }): PointRow => {
     if (!hasRuns) return row;
-    const settings = Object.entries(key).map(([name, value]) => [isParameter(name) ? name : 'origin', value]);
     const trials = indices.length > 1 ? undefined : Object.values(row).find(isEstimate)?.trials;
     return {
-      ...Object.fromEntries([...settings, ...axes.map((axis) => [axis, readSetting(row, axis)])]),
+      ...tabulateKey(key),
+      ...Object.fromEntries(axes.map((axis) => [axis, readSetting(row, axis)])),
       runs: trials ?? indices.length,
     };
   });

@@ -5,7 +5,7 @@
 
 import { wilson } from '../../../stats/confidence-interval.js';
 import { summarizeValues } from '../../../stats/histogram.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, sum } from '../../../util/collections.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { findExtent } from '../line-chart/axes.js';
@@ -19,7 +19,6 @@ import {
   measureVariation,
   numberRows,
   splitRows,
-  sum,
 } from './columns.js';
 
 /**

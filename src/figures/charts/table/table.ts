@@ -20,6 +20,10 @@ export const ORIGIN = '(origin)';
 
 export const isParameter = (column: string): boolean => ![SWEEP, QUANTITY, ORIGIN].includes(column);
 
+/** The columns that name a line in a figure's CSV file. */
+export const tabulateKey = ({ [QUANTITY]: _, ...key }: Parameters): Parameters =>
+  Object.fromEntries(Object.entries(key).map(([name, value]) => [name === ORIGIN ? 'origin' : name, value]));
+
 export interface Entry {
   /** The entries with equal keys form a line. A column that does not apply to an entry is ''. */
   readonly key: Parameters;
