@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { PATIENCE } from './test/patience.ts';
+import { resolveToBuild } from './test/support/built-library.ts';
 import {
   INSTALL_TAG,
   PROGRAM_TAGS,
@@ -93,9 +94,9 @@ const long = [
   'test/engines/compare/{built-ins,endless,fairness,own-results,replay,scripts,traitors,worst-case}.test.ts',
   'test/engines/batches/{closure-serializer,single-thread-fallback,spare-cores}.test.ts',
   'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',
-  'test/engines/explore/{resume-from-moves,sparse-states}.test.ts',
+  'test/engines/explore/resume-from-moves.test.ts',
   'test/engines/explore/{diagnostics,oracles,workers}/*.test.ts',
-  'test/engines/explore/*/{layout-growth,*reductions,symmetry}.test.ts',
+  'test/engines/explore/*/{*reductions,symmetry}.test.ts',
   'test/engines/{machine-equivalence,refuse-generators}.test.ts',
   'test/engines/fuzz/{against-explore,planted-bugs,suitable-models,tolerance,what-was-searched,workers}.test.ts',
   'test/engines/fuzz/timed/{malformed-lies,planted-bugs,reciting,timing,traitors,unusual-keys}.test.ts',
@@ -116,33 +117,18 @@ const long = [
 /**
  * Long tests that need their own worker. In a shared one, `vi.mock` misses the modules that are already loaded, and stays in
  * the others for later files. And the library's pool still has the threads of earlier files.
+ * A bundle's modules cannot be mocked, so these tests run the sources, apart from the modules that the build generates.
  */
-const isolated = ['test/grading/class/workbook-editions.test.ts', 'test/parallel/idle-threads.test.ts'];
+const isolated = [
+  'test/engines/explore/{sparse-states,packed-states/layout-growth}.test.ts',
+  'test/grading/class/workbook-editions.test.ts',
+  'test/parallel/idle-threads.test.ts',
+];
 
 /** `skip: false` is left out because it would override another tag of the same test. */
 const defineTag = (name: string, skip: boolean) => ({ name, ...(skip && { skip }) });
 
 export default defineConfig({
-  // Modules that the build generates.
-  resolve: {
-    alias: {
-      './game-bundle.js': resolve(import.meta.dirname, 'dist/modules/widgets/game/game-bundle.js'),
-      './saved-game-bundle.js': resolve(
-        import.meta.dirname,
-        'dist/modules/widgets/game/saved-game-bundle.js',
-      ),
-      './generals-bundle.js': resolve(
-        import.meta.dirname,
-        'dist/modules/widgets/generals/generals-bundle.js',
-      ),
-      './sliders-bundle.js': resolve(import.meta.dirname, 'dist/modules/widgets/sliders/sliders-bundle.js'),
-      '../marking/marking-bundle.js': resolve(
-        import.meta.dirname,
-        'dist/modules/grading/marking/marking-bundle.js',
-      ),
-      './guest-bundle.js': resolve(import.meta.dirname, 'dist/modules/sandbox/guest-bundle.js'),
-    },
-  },
   test: {
     // Two per processor, because many tests wait for a kernel, a server or a browser.
     maxWorkers: 2 * availableParallelism(),
@@ -155,6 +141,7 @@ export default defineConfig({
     expect: { poll: { timeout: PATIENCE } },
     // For the programs that tests start.
     env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
+    globalSetup: [resolve(import.meta.dirname, 'test/support/built-library.ts')],
     setupFiles: [resolve(import.meta.dirname, 'test/support/vitest-setup.ts')],
     tags: [
       ...PROGRAM_TAGS.map((name) => defineTag(name, shouldSkip(name))),
@@ -166,11 +153,20 @@ export default defineConfig({
     // Let Node load the built files directly, as it does for users.
     server: { deps: { external: [/\/dist\//] } },
     projects: [
-      { extends: true, test: { name: 'isolated', include: isolated, isolate: true } },
-      { extends: true, test: { name: 'long', include: long, exclude: [...isolated, ...main] } },
-      { extends: true, test: { name: 'main', include: main } },
       {
         extends: true,
+        plugins: [resolveToBuild(/-bundle\.js$/)],
+        test: { name: 'isolated', include: isolated, isolate: true },
+      },
+      {
+        extends: true,
+        plugins: [resolveToBuild()],
+        test: { name: 'long', include: long, exclude: [...isolated, ...main] },
+      },
+      { extends: true, plugins: [resolveToBuild()], test: { name: 'main', include: main } },
+      {
+        extends: true,
+        plugins: [resolveToBuild()],
         test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [...isolated, ...long, ...main] },
       },
     ],

@@ -2,16 +2,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { AuditedSimulation } from '../../dist/engines/simulate/audited-simulation.js';
-import * as built from '../../dist/index.js';
 import { findSystemMistake } from '../../src/engines/simulate/check-setup.js';
 import { trialStreams } from '../../src/engines/simulate/random-streams.js';
-import * as source from '../../src/index.js';
 import {
   type AnyRole,
   compare,
   consistency,
   type End,
   fuzz,
+  machine,
+  messagesSent,
   run,
   type System,
   sample,
@@ -141,14 +141,9 @@ test('generated protocols have the same runs and samples in every unit', () => {
 const inTime = (end: End): boolean => end.nodes[0]?.decided === 'in time';
 
 /** Node 0 decides whether a message has made `hops` hops before its timer fires. With `retries`, it starts again instead. */
-function createRelay(
-  hops: number,
-  timeout: number,
-  unit: number,
-  { retries = false, library = source } = {},
-): System {
+function createRelay(hops: number, timeout: number, unit: number, { retries = false } = {}): System {
   const wait = timeout * unit;
-  const role = library.machine<{ done: boolean }, { type: 'Hop'; count: number }>({
+  const role = machine<{ done: boolean }, { type: 'Hop'; count: number }>({
     state: () => ({ done: false }),
     start(_, node) {
       if (node.id !== 0) return;
@@ -177,7 +172,7 @@ function createRelay(
       },
     },
   });
-  return library.system({ nodes: 2, role, network: { delay: unit }, outcomes: { success: inTime } });
+  return system({ nodes: 2, role, network: { delay: unit }, outcomes: { success: inTime } });
 }
 
 describe.each([1, ...UNITS])('with a delay of %d ms', (unit) => {
@@ -192,7 +187,7 @@ describe.each([1, ...UNITS])('with a delay of %d ms', (unit) => {
   });
 
   test('machines that run in place break the tie in the same way', () => {
-    const tied = createRelay(8, 8, unit, { library: built as never });
+    const tied = createRelay(8, 8, unit);
     const audited = new AuditedSimulation(tied as never, {
       maxEvents: 100,
       until: Infinity,
@@ -211,7 +206,7 @@ describe.each([1, ...UNITS])('with a delay of %d ms', (unit) => {
   test('solve finds the cycle of a protocol that retries', () => {
     const countMessages = (scale: number) => {
       const { expected, states } = solve(createRelay(4, 4, scale, { retries: true }), {
-        counts: { messages: source.messagesSent },
+        counts: { messages: messagesSent },
       });
       return [expected.messages.at(0.25).value, states];
     };
@@ -221,7 +216,7 @@ describe.each([1, ...UNITS])('with a delay of %d ms', (unit) => {
   /** Each node decides whether eight short timers end before a long one that it has set first. */
   const racing = system({
     nodes: 3,
-    role: source.machine<{ beats: number }, never>({
+    role: machine<{ beats: number }, never>({
       state: () => ({ beats: 0 }),
       start(_, node) {
         node.setTimer('deadline', 8 * unit);
@@ -253,7 +248,7 @@ test('a run reports times without rounding error', () => {
 });
 
 test('a time that includes a random delay is not rounded, even if it looks like a sum of constants', () => {
-  const waiting = source.machine<Record<string, never>, never>({
+  const waiting = machine<Record<string, never>, never>({
     state: () => ({}),
     start: (_, node) => node.setTimer('first', uniform(0, 1)),
     timer: { first: (_, node) => node.setTimer('second', 0.2), second: () => {} },

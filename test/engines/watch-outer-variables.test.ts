@@ -1,11 +1,10 @@
-/** A parameter must not reach the handlers through an outer variable. This tests the built library, since only that can read closures. */
+/** A parameter must not reach the handlers through an outer variable. */
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { watchOuterVariables } from '../../dist/engines/purity/watch-outer-variables.js';
 import * as library from '../../dist/index.js';
 import { sweepInParallel } from '../../dist/parallel/sample-in-parallel.node.js';
 import { Client } from '../../kernel/test/support/kernel-client.js';
-import * as sources from '../../src/index.js';
 import { folderWith } from '../support/temp-folder.js';
 
 const { ArgumentError, always, consistency, machine, paxosRound, stopping, system, tolerance } = library;
@@ -204,37 +203,36 @@ test('in a notebook, the variables of earlier cells are watched, and a counter i
 });
 
 describe.each([
-  ['by name', library, /outer variable `limit`/],
-  [
-    'by its behaviour, where closures cannot be read',
-    sources as unknown as typeof library,
-    /reads an outer variable/,
-  ],
-] as const)(
-  'a parameter in an outer variable is refused %s',
-  (_, { compare, machine, sweep, system }, message) => {
-    let limit = 0;
-    const role = machine({ state: () => ({}), start: (_me, node) => node.decide(limit) });
-    const buildFrom = (name: string) => (parameters: Record<string, number>) => {
-      limit = parameters[name]!;
-      return system({ nodes: 4, role }) as never;
-    };
+  ['by name', true, /outer variable `limit`/],
+  ['by its behaviour, where closures cannot be read', false, /reads an outer variable/],
+] as const)('a parameter in an outer variable is refused %s', (_, isInNode, message) => {
+  beforeEach(() => {
+    if (isInNode) return;
+    const modules = vi.spyOn(process, 'getBuiltinModule').mockReturnValue(undefined);
+    return () => modules.mockRestore();
+  });
+  const { compare, sweep } = library;
+  let limit = 0;
+  const role = machine({ state: () => ({}), start: (_me, node) => node.decide(limit) });
+  const buildFrom = (name: string) => (parameters: Record<string, number>) => {
+    limit = parameters[name]!;
+    return system({ nodes: 4, role }) as never;
+  };
 
-    test('in sweep', () => {
-      expect(() => sweep(buildFrom('rounds'), { rounds: [1, 2, 4] })).toThrow(message);
-    });
+  test('in sweep', () => {
+    expect(() => sweep(buildFrom('rounds'), { rounds: [1, 2, 4] })).toThrow(message);
+  });
 
-    test.each([
-      ['rounds', { rounds: [1, 2, 4] }],
-      ['crashed', { crashed: [1, 2] }],
-      ['loss', { loss: [0.1, 0.2] }],
-      ['depth', { traitors: [0, 1], depth: 'traitors' }],
-    ])('in compare, as %s', (name, grid) => {
-      expect(() => compare(buildFrom(name), grid)).toThrow(message);
-    });
+  test.each([
+    ['rounds', { rounds: [1, 2, 4] }],
+    ['crashed', { crashed: [1, 2] }],
+    ['loss', { loss: [0.1, 0.2] }],
+    ['depth', { traitors: [0, 1], depth: 'traitors' }],
+  ])('in compare, as %s', (name, grid) => {
+    expect(() => compare(buildFrom(name), grid)).toThrow(message);
+  });
 
-    test('but not if all rows have the same value', () => {
-      expect(compare(buildFrom('rounds'), { rounds: 2, loss: [0, 0.5] })).toHaveLength(2);
-    });
-  },
-);
+  test('but not if all rows have the same value', () => {
+    expect(compare(buildFrom('rounds'), { rounds: 2, loss: [0, 0.5] })).toHaveLength(2);
+  });
+});

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { buildSample, countOutcomes, sample } from '../../../src/engines/simulate/sample.js';
 import { gridPoints, range, sweep, sweepSteps } from '../../../src/engines/simulate/sweep.js';
@@ -161,6 +161,9 @@ describe('a sweep', () => {
   });
 
   test('can be run one point at a time', () => {
+    // A point that takes long also reports its progress midway.
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    onTestFinished(() => clock.mockRestore());
     const steps = sweepSteps(twoGenerals, grid, options);
     const progress = Array.from({ length: 6 }, () => steps.next().value);
     expect(progress).toEqual([1, 2, 3, 4, 5, 6].map((done) => ({ done, of: 6 })));
