@@ -58,8 +58,8 @@ function* measureRows(
   const settings = resolveSettings(options);
   const byLabel = new Map<string, ComparedProtocol>();
   const cores = new SpareCores(() => createRateRunner(byLabel, settings), options.workers);
-  const progress = new ComparisonProgress(protocols, grid, settings);
-  const lines = yield* progress.prepare(planLines(protocols, grid, settings, warn));
+  const progress = new ComparisonProgress();
+  const lines = yield* progress.prepare(planLines(protocols, grid, settings, warn), points.length);
   for (const { label, protocol } of lines) byLabel.set(label, protocol);
   const cases = yield* measureLines(lines, cores, progress);
 
@@ -109,15 +109,18 @@ function* measureLines(
   progress: ComparisonProgress,
 ): Steps<Map<string, WorstCase[]>> {
   const lines = [...new Map(all.map((line) => [identify(line), line])).values()];
-  yield* progress.estimate(lines);
   const cases = new Map<string, WorstCase[]>();
   const attacks = new Map<string, Attack[]>();
-  for (const [i, line] of lines.entries()) {
+  for (const line of lines) {
     const axis = identify(line, 'traitors');
     const known = attacks.get(axis) ?? [];
     attacks.set(axis, known);
+    const planned = line.setups.size * line.lossless.settings.trials;
     try {
-      cases.set(identify(line), yield* progress.measure(i, findWorstCases(line, known, cores)));
+      cases.set(
+        identify(line),
+        yield* progress.measure(findWorstCases(line, known, cores), planned, lines.length),
+      );
     } catch (error) {
       throw nameProtocol(error, line.label);
     }

@@ -8,12 +8,11 @@ import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
 import { isUserError } from '../shrink/goals.js';
 import { Random } from '../state-space/random.js';
-import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING } from './competition.js';
+import { FIRST_COMPETITION_TRIAL } from './competition.js';
 import { listLiveNodes } from './faulty-nodes.js';
 import { countHarmless } from './harm.js';
-import { DEFAULT_PLANS, type Strategy } from './options.js';
+import type { Strategy } from './options.js';
 import { type RateResult, type RateTask, runRateTask } from './rate-tasks.js';
-import { callsSigning } from './scripts/record-runs.js';
 import { searchScripts } from './scripts/script-search.js';
 import type { Recipe, Setup } from './set-up.js';
 import type { Totals } from './totals.js';
@@ -297,72 +296,5 @@ export function listCasts({ system, values, settings }: Setup, traitors: number)
   return [...new Map(casts.map((cast) => [JSON.stringify(cast), cast])).values()];
 }
 
-/** The size of a line's work. It only informs the user, and never affects a result. */
-export interface Effort {
-  readonly trials: number;
-  readonly ms: number;
-}
-
-/** Estimates the work of {@link findWorstCases} by timing a few trials. */
-export function estimateEffort(line: Line, budgetMs: number): Effort {
-  const { traitors, strategy, setups } = line;
-  const rates = [...setups.keys()].sort((a, b) => a - b);
-  const setup = setups.get(rates[rates.length >> 1] as number) as Setup;
-  const { trials, plans } = setup.settings;
-  const casts = listCasts(setup, traitors);
-  const cast = casts[0] as Cast;
-  const runner = new TrialRunner(setup, 0, () => {});
-
-  const estimate = (scenario: Scenario, entrants: number): Effort => {
-    const rules = 'plan' in scenario ? 'plan' : 'cast';
-    const durations: number[] = [];
-    const start = performance.now();
-    let last = start;
-    for (const _ of runner.measure(scenario, 500)) {
-      const now = performance.now();
-      durations.push(now - last);
-      last = now;
-      if (now - start > budgetMs && durations.length >= (now - start > 1000 ? 2 : 6)) break;
-    }
-    // The first trials fill the caches, and are slower than the rest. The slowest may have waited for a busy machine.
-    const typical = durations.slice((durations.length - 1) >> 1).sort((a, b) => a - b);
-    if (typical.length > 1) typical.pop();
-    const trialMs = typical.reduce((a, b) => a + b, 0) / typical.length;
-    const screenings = Math.max(1, listScreenings(line).length - 1);
-    const finalists = Math.min(entrants, SCREENING[rules].winners * (screenings + 1));
-    // The later stages of a competition together cost about as much again as the first.
-    const competing =
-      entrants === 1
-        ? 0
-        : 2 *
-          (screenings * entrants * SCREENING[rules].firstTrials +
-            setups.size * finalists * FINAL[rules].firstTrials);
-    const isRandom = durations.length > 1;
-    const count = isRandom ? competing + setups.size * trials : 2 * entrants;
-    return { trials: count, ms: count * trialMs };
-  };
-  const silence = estimate(
-    { kind: strategy === 'random' && traitors > 0 ? 'random' : 'silent', cast },
-    casts.length,
-  );
-  const parts = [silence];
-  if (traitors > 0 && strategy !== 'random') {
-    const isSigned = strategy === 'strongest' && callsSigning(setup);
-    const searches = Number(strategy === 'strongest' && !isSigned) + Number(hasManyValues(setup));
-    const climbs = (searches * (listScreenings(line).length - 1) * plans) / DEFAULT_PLANS;
-    parts.push({ trials: climbs * TYPICAL_CLIMB.runs, ms: climbs * TYPICAL_CLIMB.ms });
-    if (isSigned || (strategy === 'strongest' && setup.timing !== 'synchronous'))
-      parts.push(estimate({ kind: 'plan', traitors, plan: { number: 0, beginning: [], cast } }, plans));
-  }
-  if (line.isSearched) {
-    const steps = countSearchSteps(setup, traitors);
-    parts.push({ trials: steps / STEPS_WORTH_ONE_TRIAL, ms: steps / TYPICAL_STEPS_PER_MS });
-  }
-  return parts.reduce((a, b) => ({ trials: a.trials + b.trials, ms: a.ms + b.ms }));
-}
-
-/** The search for scripts adapts its runs to their cost, so its time varies little. */
-const TYPICAL_CLIMB = { runs: 40_000, ms: 1_500 };
 /** Progress is counted in trials, and this many steps of the search of `tolerance` take about as long as a trial of a script. */
 const STEPS_WORTH_ONE_TRIAL = 4;
-const TYPICAL_STEPS_PER_MS = 100;

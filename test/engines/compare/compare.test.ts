@@ -6,7 +6,6 @@ import {
   candidates,
   commit,
   compare,
-  compareSteps,
   decisionsIn,
   type End,
   eventually,
@@ -20,7 +19,6 @@ import {
   paxosRound,
   phaseKing,
   phaseKingNode,
-  range,
   referencePaxos,
   silent,
   snapshot,
@@ -306,25 +304,6 @@ describe('cost', () => {
     ).toBeNaN();
     expect(read()).toMatch(/time was up[\s\S]*did not end/);
   });
-});
-
-test('a comparison that would take hours says so before it has made any progress', () => {
-  const read = captureWarnings();
-  for (const { done } of compareSteps(paxos, { loss: 0.3 }, { trials: 1e11 })) if (done > 0) break;
-  expect(read()).toMatch(/will take about [\d,]+ (hours|days|years)/);
-});
-
-test('a huge grid states its cost long before all of its points are built', () => {
-  const read = captureWarnings();
-  let builds = 0;
-  const build = ({ nodes }: { nodes: number }) => {
-    builds++;
-    return paxos({ nodes });
-  };
-  const grid = { nodes: range(3, 102, 1), loss: range(0, 0.999, 0.001) };
-  for (const { secondsLeft } of compareSteps(build, grid, { trials: 1e6 })) if (secondsLeft) break;
-  expect(builds).toBeLessThan(50_000);
-  expect(read()).toMatch(/will take about [\d,]+ (hours|days|years)/);
 });
 
 test('a system whose first messages exceed the limit of events is refused', () => {

@@ -1,0 +1,59 @@
+/** The forecast of a comparison's time, on a simulated clock. `compare` reads the clock about once per trial. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { compare, compareSteps, paxosRound, phaseKing, range } from '../../../src/index.js';
+
+let now = 0;
+let warnings: string[] = [];
+
+beforeEach(() => {
+  [now, warnings] = [0, []];
+  vi.spyOn(console, 'warn').mockImplementation((text) => warnings.push(text));
+});
+afterEach(() => vi.restoreAllMocks());
+
+const useClock = (getTickMs: () => number) =>
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += getTickMs()));
+
+/** Runs a comparison until it warns, for at most a simulated minute. */
+function readForecast(steps: Iterable<unknown>): string | undefined {
+  for (const _ of steps) if (warnings.length > 0 || now > 60_000) break;
+  return warnings[0];
+}
+
+test('a short job whose first seconds are slow is not announced as long', () => {
+  useClock(() => (now < 5_000 ? 40 : 1));
+  compare(
+    phaseKing,
+    { nodes: 5, traitors: 1, strategy: 'silent', loss: [0, 0.1, 0.2] },
+    { trials: 2_000, workers: 1 },
+  );
+  expect(now).toBeGreaterThan(10_000);
+  expect(warnings).toEqual([]);
+});
+
+test('a long job is announced with the time that its pace implies', () => {
+  useClock(() => 1);
+  // Three rows of an hour each.
+  const steps = compareSteps(paxosRound, { loss: [0.1, 0.2, 0.3] }, { trials: 3_600_000, workers: 1 });
+  expect(readForecast(steps)).toMatch(/will take about 3 hours/);
+});
+
+test('many short lines report their progress, which never falls', () => {
+  useClock(() => 1);
+  const steps = compareSteps(paxosRound, { nodes: range(3, 22, 1), loss: 0.1 }, { trials: 20, workers: 1 });
+  const shares = [...steps].map(({ done }) => done);
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b));
+  expect(shares.filter((done) => done > 0 && done < 100).length).toBeGreaterThan(3);
+});
+
+test('a huge grid is announced long before all of its points are built', () => {
+  useClock(() => 20);
+  let builds = 0;
+  const build = ({ nodes }: { nodes: number }) => {
+    builds++;
+    return paxosRound({ nodes });
+  };
+  const steps = compareSteps(build, { nodes: range(3, 22, 1), loss: range(0, 0.999, 0.001) }, { workers: 1 });
+  expect(readForecast(steps)).toMatch(/will take about \d+ minutes, or longer/);
+  expect(builds).toBeLessThan(5_000);
+});
