@@ -14,7 +14,11 @@ import { listLiveNodes, listStoppingNodes } from './faulty-nodes.js';
 import type { ComparedProtocol } from './options.js';
 
 /** @param depth the number of traitors to tolerate. Without it, a built-in protocol takes its most, and any other 0. */
-export function buildSystem(protocol: ComparedProtocol, point: Parameters, depth?: number): BuiltSystem {
+export function buildSystem(
+  protocol: ComparedProtocol,
+  point: Parameters,
+  depth?: number,
+): BuiltSystem & { readonly hasAddedLoss: boolean } {
   const built = callProtocol(protocol, point, depth);
   const rebuild = (changes: Parameters): System => {
     const { system } = callProtocol(protocol, { ...point, ...changes }, depth);
@@ -24,11 +28,12 @@ export function buildSystem(protocol: ComparedProtocol, point: Parameters, depth
   };
   const { loss, crashed = 0 } = point as { readonly loss?: number; readonly crashed?: number };
   let system = omitImpossibleCrashes(built.system);
-  if (loss !== undefined && system.network.loss !== loss && !appliesItself(built, 'loss', loss, rebuild))
-    system = applyLoss(system, loss);
+  const hasAddedLoss =
+    loss !== undefined && system.network.loss !== loss && !appliesItself(built, 'loss', loss, rebuild);
+  if (hasAddedLoss) system = applyLoss(system, loss);
   if (crashed > 0 && !appliesItself(built, 'crashed', crashed, rebuild))
     system = applyCrashes(system, crashed);
-  return { ...built, system };
+  return { ...built, system, hasAddedLoss };
 }
 
 /** The parts of a system in which each fault of the grid can show. */

@@ -1,11 +1,11 @@
 /* Finds a criterion that does not suit a user's protocol, and would give plausible rates instead of an error. */
 
 import type { End, System } from '../../model/system.js';
-import type { Value } from '../../model/values/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
-import { fillInputs } from '../fuzz/timed/inputs.js';
+import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { decisionsIn, evaluatePredicate, type Property } from '../state-space/properties.js';
 import { readProbeLimits, type Setup } from './set-up.js';
@@ -57,7 +57,7 @@ export function checkCriterion(
           'Skip them, as in (node) => node.crashed || node.byzantine || …, or remove it to judge the protocol as consensus.',
       );
   }
-  if (failed === undefined || succeedsInLaterTrial(setup, run)) return null;
+  if (failed === undefined || mayFailByDesign(setup, run) || succeedsInLaterTrial(setup, run)) return null;
   const decisions = groupBy(nodes, ({ decided }) =>
     decided === undefined ? 'nothing' : JSON.stringify(decided),
   );
@@ -69,7 +69,15 @@ export function checkCriterion(
     criterion.source === 'consensus'
       ? ' It is judged as consensus. If it solves another problem, give its system an outcome `success`.'
       : '';
-  return `run violates '${failed.name}' even without the grid's faults: ${formatList(counts.slice(0, 4))}.${advice}`;
+  const isAboutDecisions = criterion.source === 'consensus' || decisionsIn(run.end).length > 0;
+  const evidence = isAboutDecisions ? `: ${formatList(counts.slice(0, 4))}` : '';
+  return `run violates '${failed.name}' even without the grid's faults${evidence}.${advice}`;
+}
+
+/** A system's own faults or chances may be the subject of the experiment. Chance does not excuse consensus, which the user has not chosen. */
+function mayFailByDesign({ system: { faults, network }, criterion }: Setup, { isRandom }: Survey): boolean {
+  const ownFaults = [...faults.crash, ...network.partitions, ...Object.keys(faults.byzantine)];
+  return ownFaults.length > 0 || (isRandom && criterion.source !== 'consensus');
 }
 
 function findViolated({ system, criterion }: Setup, { end, ending }: Survey): Property | undefined {
@@ -94,6 +102,22 @@ export function describeUnusedOutcomes({ system, criterion }: Setup): string | n
   const names = Object.keys(system.outcomes).map((name) => `\`${name}\``);
   if (names.length === 0 || criterion.source !== 'consensus') return null;
   return `It has ${formatList(names)}, but no outcome \`success\`, so it is judged as consensus. To define success yourself, add an outcome of that name.`;
+}
+
+/** Warns if traitors meet only unanimous nodes. A sender whose input the grid varies has been tried with each. */
+export function describeEqualInputs(variants: readonly FaultFree[]): string | null {
+  const setups = variants.map(({ setup }) => setup);
+  const keepsEqualInputs = ({ system, values, settings, criterion }: Setup): boolean =>
+    values === null &&
+    settings.values === undefined &&
+    criterion.source !== 'built-in' &&
+    listInputValues(system).length === 1;
+  if (!setups.every(keepsEqualInputs)) return null;
+  const inputs = setups.map(({ system }) => system.inputs.filter((input) => input !== null));
+  const variesSender =
+    inputs.every(({ length }) => length === 1) && !inputs.every((own) => deepEqual(own, inputs[0]));
+  if (variesSender) return null;
+  return "Its inputs are kept, and are all equal, so attacks that need other inputs are missed. List the possible inputs, as with the option { values: [0, 1] }, or confirm these with { values: 'fixed' }.";
 }
 
 const DISAGREEMENT_TRIALS = 5;

@@ -1,8 +1,10 @@
 import type { End, Parameters } from '../../model/system.js';
+import { groupBy } from '../../util/collections.js';
 import { attachDisplay, attachEvidence } from '../../util/result-display.js';
 import { printWarning } from '../../util/warn-in-cell.js';
 import { SpareCores } from '../batches/spare-cores.js';
 import { silenceSteps } from '../silence-search.js';
+import { findOuterWrite } from '../simulate/check-setup.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { specifications } from '../specification.js';
 import { judgesOutcomes } from '../state-space/properties.js';
@@ -87,6 +89,9 @@ function* measureRows(
       rows.set(locate(label, point), row);
     }
   }
+  // By now, a handler that gives two answers to the same event has been refused.
+  for (const [last] of groupBy(lines.toReversed(), ({ label }) => label).values())
+    last?.warn(findOuterWrite(last.lossless.system));
   const labels = [...new Set(lines.map(({ label }) => label))];
   const ordered = labels.flatMap((label) => points.flatMap((point) => rows.get(locate(label, point)) ?? []));
   const differences = findDifferences(listRowDetails(ordered));
@@ -129,12 +134,14 @@ function* measureLines(
   return cases;
 }
 
-function describeCutOff({ endings, cutShort }: Totals): string | null {
+function describeCutOff({ endings, cutShort, missesFault }: Totals): string | null {
   if (endings.error > 0) return 'Some runs ended when a handler failed, so their rows have no mean cost.';
   if (endings['event limit'] > 0)
     return 'Some runs did not end, and were judged where they were cut off, so their rows have no mean of `messages`. Look at one with explain(row). Give the runs a deadline in ms, as with the option { until: 100 }, or raise `limits.events`.';
   if (cutShort > 0)
-    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, move the deadline: `within` of raft, or the `until` that you have given.';
+    return 'Some runs were still undecided when their time was up, so their rows have no mean of `messages` or `time`. To measure those, raise the parameter `within`.';
+  if (missesFault)
+    return 'It never falls silent, so it is measured at its first success, which in some runs comes before a crash, a recovery or a partition. To measure it afterwards, choose a time in ms, as with the option { until: 500 }.';
   return null;
 }
 

@@ -13,10 +13,12 @@ import { decisionsIn } from '../state-space/properties.js';
 import { judgeEnd } from './criterion.js';
 import {
   countCrashedNodes,
+  describeMoment,
   FACTS,
   type Fact,
   type FactName,
   findInputHolders,
+  findMoment,
   formatChance,
   formatInput,
   listFacts,
@@ -24,7 +26,7 @@ import {
 } from './facts.js';
 import { FAULTS } from './options.js';
 import { repeatTrial } from './replay-trial.js';
-import type { RowDetails } from './rows.js';
+import { countUnfinished, type RowDetails } from './rows.js';
 import { readProbeLimits, type Setup } from './set-up.js';
 
 export interface Difference {
@@ -42,6 +44,7 @@ const REMEDIES: Record<FactName, string> = {
   network: 'leave the loss to the grid',
   'faulty nodes': 'leave `crashed` and `traitors` to the grid',
   success: 'give them the same deadline, and the same outcome `success` or the option `properties`',
+  messages: 'give the option `until` before you compare the messages',
 };
 
 /** Returns a sentence for a caption. Empty if the comparison is fair. */
@@ -55,8 +58,10 @@ export const formatDifferenceWarning = (differences: readonly Difference[]): str
 export function findDifferences(rows: readonly RowDetails[]): Difference[] {
   const byLabel = groupBy(rows, ({ label }) => label);
   const mislabelled = [...byLabel.values()].flatMap(findMislabelled);
-  const unequal =
-    byLabel.size > 1 ? [...findUnequalFacts(rows), ...findUnequalCriteria([...byLabel.values()])] : [];
+  const unequal = [
+    ...(byLabel.size > 1 ? [...findUnequalFacts(rows), ...findUnequalCriteria([...byLabel.values()])] : []),
+    ...findUnequalCounting(rows),
+  ];
   return FACTS.flatMap((fact) => {
     const own = mislabelled.filter((one) => one.fact === fact);
     if (own.length === 0) return unequal.find((one) => one.fact === fact) ?? [];
@@ -145,7 +150,7 @@ function findUnequalFacts(rows: readonly RowDetails[]): Difference[] {
   const points = [
     ...groupBy(described, ({ row }) => JSON.stringify(names.map((name) => row.point[name] ?? 0))).values(),
   ];
-  return FACTS.flatMap((fact) => {
+  return FACTS.filter((fact) => fact !== 'messages').flatMap((fact) => {
     const isUnequal = ({ group, readKey }: Contrast): boolean => {
       const keys = Array.from(groupBy(group, ({ row }) => row.label).values(), (own) =>
         distinct(own.map(({ facts }) => readKey(facts[fact])))
@@ -165,6 +170,31 @@ function findUnequalFacts(rows: readonly RowDetails[]): Difference[] {
     );
     return { fact, labels: listLabels(group), text: `${PHRASES[fact]} (${parts.join('; ')})` };
   });
+}
+
+/** Unlike the other facts, this may also differ between the rows of one protocol, as when only a crash keeps it talking. */
+function findUnequalCounting(all: readonly RowDetails[]): Difference[] {
+  const rows = all.filter(({ totals }) => countUnfinished(totals) === 0);
+  // An `until` that no run reaches changes no count.
+  if (rows.every(({ totals }) => totals.horizon === null && totals.endings['time limit'] === 0)) return [];
+  const protocols = Array.from(
+    groupBy(rows, ({ label }) => label),
+    ([label, own]) => ({
+      label,
+      moments: distinct(own.map(describeMoment)).sort().join(' or '),
+    }),
+  );
+  // The grid may vary `until`, as long as it does so for every protocol.
+  const rules = distinct(rows.map(findMoment));
+  const groups = groupBy(protocols, ({ moments }) => moments);
+  if (rules.length === 1 && groups.size === 1) return [];
+  const parts = Array.from(groups, ([moments, own]) =>
+    groups.size === 1 ? moments : `${formatList(own.map(({ label }) => label))}: ${moments}`,
+  );
+  const labels = protocols.map(({ label }) => label);
+  return [
+    { fact: 'messages', labels, text: `the messages are counted in different ways (${parts.join('; ')})` },
+  ];
 }
 
 /** The inputs of a broadcast cannot be those of consensus. But a user's protocol of either kind can be given its worst ones. */

@@ -9,7 +9,7 @@ import { specifications } from '../specification.js';
 import { isDownThroughout, listStoppingNodes } from './faulty-nodes.js';
 import type { RowDetails } from './rows.js';
 
-export const FACTS = ['nodes', 'inputs', 'delays', 'network', 'faulty nodes', 'success'] as const;
+export const FACTS = ['nodes', 'inputs', 'delays', 'network', 'faulty nodes', 'success', 'messages'] as const;
 export type FactName = (typeof FACTS)[number];
 
 export interface Fact {
@@ -23,13 +23,28 @@ export interface Fact {
 /** The key of inputs that `compare` has chosen. */
 export const WORST_INPUTS = 'worst';
 
-export const ENDED_EARLY = 'judged soon after the last decision';
+export const ENDED_EARLY = 'measured at the first success';
+
+/** Finds when a row's messages, outcomes and measures were taken. */
+export function findMoment({ setup, totals }: RowDetails): 'until' | 'first success' | 'end' {
+  if (totals.horizon !== null) return 'first success';
+  return setup.system.until === undefined ? 'end' : 'until';
+}
+
+/** Returns 'at 200 ms', 'at the first success' or 'at the end'. */
+export function describeMoment(row: RowDetails): string {
+  const moment = findMoment(row);
+  return moment === 'until' ? `at ${row.setup.system.until} ms` : `at the ${moment}`;
+}
 
 export function listFacts(row: RowDetails): Record<FactName, Fact> {
   const { system, criterion } = row.setup;
   const plain = (text: string): Fact => ({ text, key: text });
-  const early = row.totals.endings.settled > 0 ? `, ${ENDED_EARLY}` : '';
-  const ending = system.until === undefined ? early : `, judged at ${system.until} ms`;
+  const moment = describeMoment(row);
+  const isAtEnd = findMoment(row) === 'end';
+  const deadline =
+    row.totals.horizon !== null && system.until !== undefined ? ` within ${system.until} ms` : '';
+  const ending = isAtEnd ? '' : `, judged ${moment}${deadline}`;
   return {
     nodes: plain(String(system.nodes)),
     inputs: describeInputs(row),
@@ -37,6 +52,7 @@ export function listFacts(row: RowDetails): Record<FactName, Fact> {
     network: plain(describeNetwork(row)),
     'faulty nodes': describeFaultyNodes(row),
     success: { text: criterion.description + ending, key: String(system.until) },
+    messages: { text: isAtEnd ? '' : `counted ${moment}`, key: moment },
   };
 }
 

@@ -55,7 +55,7 @@ export interface CompareOptions {
   readonly plans?: number;
   /**
    * The time in ms at which each run is stopped and judged, and up to which its messages are counted. Default: the system's `until`.
-   * Without either, a run ends by itself, or soon after every node has decided.
+   * Without either, a run is measured at its end, or at its first success if the protocol never falls silent.
    */
   readonly until?: number;
   /** The number of threads, which does not affect the result. Default: one per core, up to four, once the call has taken a second. */

@@ -16,6 +16,7 @@ import { buildSystem } from './build-system.js';
 import type { BuiltSystem } from './call-protocol.js';
 import {
   checkCriterion,
+  describeEqualInputs,
   describeUnusedOutcomes,
   expectsDisagreement,
   findUnusedInputs,
@@ -39,7 +40,7 @@ import {
   type Setup,
   setUp,
 } from './set-up.js';
-import { createFaultFree, type FaultFree, findHorizon, surveyRun } from './survey.js';
+import { createFaultFree, type FaultFree, findHorizon } from './survey.js';
 import { silenceNodes, type Warn, type Work } from './trials.js';
 import type { Line } from './worst-case.js';
 
@@ -94,6 +95,8 @@ export function* planLines(
         faultFree.push(createFaultFree(setUp(built.system, settings, ofGrid)));
         yield 0;
       }
+      if (readCounts(grid, 'traitors').some((count) => count > 0))
+        warnOfProtocol(describeEqualInputs(faultFree));
       const conditions = { ...ofGrid, allowsDisagreement: expectsDisagreement(faultFree, warnOfProtocol) };
       for (const [i, variant] of own.entries())
         lines.push(
@@ -280,25 +283,8 @@ function checkCrashesShow(system: System, faultFree: Setup): void {
     );
 }
 
-/** A built-in protocol stops by itself, unless it has a time limit. */
-const mayBeEndless = ({ outcomes, until }: System): boolean =>
-  !specifications.has(outcomes) || until !== undefined;
-
-/**
- * A protocol that stops without faults may wait for ever for a faulty node, as one does that repeats a message until it is answered. One
- * that never stops may need longer, as when it elects a new leader.
- */
-function findHorizonWithFaults(
-  setup: Setup,
-  traitors: number,
-  { survey }: FaultFree,
-  usual: number | null,
-): number | null {
-  const silent = traitors > 0 ? listLiveNodes(setup.system).slice(-traitors) : [];
-  const faulty = { ...setup, system: silenceNodes(setup.system, silent) };
-  const run = surveyRun(faulty, { forcesCrashes: true });
-  return usual === null ? findHorizon(faulty, run, survey()?.work) : Math.max(usual, run?.work ?? 0);
-}
+const LOSS_TWICE_WARNING =
+  'The function reads `loss`, and compare() also makes the network lose that share of the messages. If your handlers model the loss, give the parameter another name. If not, pass it on as network: { loss }.';
 
 function* planVariant(
   variant: Variant,
@@ -312,7 +298,6 @@ function* planVariant(
   const mostTraitors = readCounts(grid, 'traitors').at(-1) as number;
   const { settings, criterion, timing } = faultFree.setup;
   checkVariant(variant, faultFree, grid, warn);
-  const usualHorizon = mayBeEndless(built.system) ? findHorizon(faultFree.setup, faultFree.survey()) : null;
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
   const tolerated = needsDepth
     ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn)
@@ -334,24 +319,16 @@ function* planVariant(
       depth: givenDepth === 'traitors' ? traitors : (givenDepth as number | undefined),
       strategy,
       conditions,
-      horizon: usualHorizon,
     };
     const build = (changes: Parameters) => buildSystem(protocol, { ...point, ...changes }, plain.depth);
     const { system, depth } = build(plain.point);
     if (faulty > 0 && traitors >= listLiveNodes(system).length) continue;
     if (crashed > 0) checkCrashesShow(system, faultFree.setup);
-    const recipe =
-      (faulty > 0 || system.faults.crash.length > 0) && mayBeEndless(system)
-        ? {
-            ...plain,
-            horizon: findHorizonWithFaults(
-              setUp(system, settings, conditions),
-              traitors,
-              faultFree,
-              usualHorizon,
-            ),
-          }
-        : plain;
+    const lossless = setUp(system, settings, conditions);
+    const silenced =
+      traitors > 0 ? silenceNodes(lossless.system, listLiveNodes(system).slice(-traitors)) : lossless.system;
+    const horizon = findHorizon({ ...lossless, system: silenced }, faultFree);
+    const recipe = { ...plain, horizon };
     const setUpAt = (loss: number) => {
       const setup = buildSetup(protocol, recipe, loss, settings);
       guard.check(setup.system);
@@ -363,6 +340,9 @@ function* planVariant(
       setups.set(loss, setUpAt(loss));
       yield 0;
     }
+
+    if (built.read.has('loss') && 'loss' in grid && build({ loss: Math.max(...setups.keys()) }).hasAddedLoss)
+      warn(LOSS_TWICE_WARNING);
 
     const specification = specifications.get(system.outcomes);
     const isProven =

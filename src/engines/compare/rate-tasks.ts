@@ -1,5 +1,4 @@
 /* The work of a comparison at one loss rate. Tasks and their results are plain data, so that any thread can run them. */
-import { deepEqual } from '../../model/values/value.js';
 import { drain } from '../../util/drain-generator.js';
 import { silenceHandlers } from '../../util/mute-console.js';
 import type { TaskRunner } from '../batches/spare-cores.js';
@@ -51,8 +50,7 @@ export function* runRateTask(task: RateTask, setup: Setup): Work<RateResult> {
   if (task.stage === 'screening') return report(yield* screen(task, runner, setup.settings), null);
 
   const { scenario, totals } = yield* runFinal(runner, task.casts, task.attacks, setup.settings.trials);
-  if (changesLater(scenario, totals, task.point, setup))
-    warnings.set(LATE_CHANGE_WARNING, LATE_CHANGE_WARNING);
+  if (isHarmedLater(scenario, totals, task.point, setup)) warnings.set(LATE_HARM_WARNING, LATE_HARM_WARNING);
   return report([scenario], totals);
 }
 
@@ -68,14 +66,14 @@ function* screen(
   return [...silences, ...(yield* compete(runner, field, SCREENING.plan))];
 }
 
-const LATE_CHANGE_WARNING =
-  'It never falls silent, and its verdicts still change after a run would be ended, so its rates depend on how long it runs. Choose that time in ms, as with the option { until: 500 }.';
+const LATE_HARM_WARNING =
+  'It never falls silent, and more runs become unsafe after they would be ended, so its rates depend on how long it runs. Choose that time in ms, as with the option { until: 500 }.';
 
 /** This many trials are followed for this many horizons, within these numbers of events. Longer runs may have huge states. */
 const FOLLOW_UP = { trials: 20, horizons: 10, leastEvents: 250, mostEvents: 1_000 };
 
-/** Whether some of the runs that were ended early would have had another verdict later. */
-function changesLater(
+/** Whether some of the runs that were ended early would have become unsafe later. */
+function isHarmedLater(
   scenario: Scenario,
   { endings, horizon }: Totals,
   point: number,
@@ -88,9 +86,9 @@ function changesLater(
   if (further <= horizon) return false;
   const [usual, later] = [horizon, further].map((one) => {
     const runner = new TrialRunner({ ...setup, horizon: one }, point, () => {}, true);
-    return drain(runner.measure(scenario, Math.min(trials, setup.settings.trials))).verdicts;
+    return drain(runner.measure(scenario, Math.min(trials, setup.settings.trials))).verdicts.unsafe;
   });
-  return !deepEqual(usual, later);
+  return usual !== later;
 }
 
 const PROBE_TRIALS = 4;

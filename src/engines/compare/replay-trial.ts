@@ -38,6 +38,9 @@ export function repeatTrial({ setup, totals, stream, scenario }: RowDetails, num
   return runMuted(() => runner.runTrial(scenario, number));
 }
 
+/** A time limit is rounded, which must not move it before an event at a random time. */
+const JUST_AFTER = 1 + 1e-12;
+
 /**
  * @param maxEvents records only the beginning of a longer run
  * @throws ArgumentError if the row has no such trial, or the protocol no longer does what it did
@@ -59,12 +62,14 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
       `Trial ${number} no longer ends as it did in compare(), so a variable that the protocol reads has changed since. Call compare() again.`,
     );
 
-  const { until = Infinity } = setup.system;
+  // What follows the measurement matters only if the run fails or does harm.
+  const stopsEarly = ending === 'settled' && verdict.success && !verdict.unsafe;
+  const until = stopsEarly ? (trial.measuredAt as number) * JUST_AFTER : (setup.system.until ?? Infinity);
   const system: System = silenceNodes({ ...setup.system, inputs: cast.inputs, outcomes: {} }, cast.traitors);
   const isWhole = events <= maxEvents;
   const recorded = echoHandlers(() =>
     attack
-      ? recordAttack(attack, system, maxEvents)
+      ? recordAttack(attack, system, maxEvents, stopsEarly ? until : Infinity)
       : createRunner(system, Math.min(events, maxEvents), {
           until,
           isSingleRun: true,
@@ -97,11 +102,12 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
 }
 
 /** Makes the adversary's moves again at their simulated times, so that the run reads like one without traitors. */
-function recordAttack({ execution, times }: TimedRun, system: System, maxEvents: number): Run {
+function recordAttack({ execution, times }: TimedRun, system: System, maxEvents: number, until: number): Run {
   const replay = new Replay(system, initialLocals(system));
   let events = 0;
   for (const [i, move] of toMoves(execution.trace, system.network.fifo).entries()) {
     if (move.move !== 'lie' && move.move !== 'lose' && ++events > maxEvents) break;
+    if ((times[i] as number) > until) break;
     replay.make(move, times[i] as number);
   }
   const run = replay.describePartialRun();

@@ -23,11 +23,11 @@ export interface ComparisonResult {
   /** The runs that stayed safe, but lacked a decision that success needs. */
   readonly undecided: Estimate;
   /**
-   * The messages that loyal nodes sent to other nodes, lost or not, in all runs. For a protocol that never falls silent, they are
-   * counted until success. The mean is NaN if runs were cut off.
+   * The messages that loyal nodes sent to other nodes, lost or not, in all runs. They are counted up to `until`, or without one
+   * up to the first success if the protocol never falls silent. The mean is NaN if runs were cut off.
    */
   readonly messages: Distributed;
-  /** The ms until the last decision that success needs, in the successful runs. The mean is NaN without any, or if runs were cut off. */
+  /** The ms until success, in the successful runs. The mean is NaN without any, or if runs were cut off. */
   readonly time: Distributed;
 }
 

@@ -1,16 +1,20 @@
 /*
- * Follows one run, to find its verdict, its cost and the time that success took.
+ * Follows one run, and measures it at one moment:
  *
- * It also ends the runs of a protocol that never falls silent. Such a protocol has a *horizon*: the number of events after which
- * nothing of importance happened in a run without loss (see `survey.ts`). Other protocols run until they stop.
+ * 1. With an `until` that the user wrote, at that time.
+ * 2. Otherwise, if the protocol never falls silent, at its first success. A run that never succeeds is measured once every node has
+ *    decided. The run then goes on for a while, but only to look for harm.
+ * 3. Otherwise, at its end.
+ *
+ * `survey.ts` finds out whether the second rule applies, and then gives the setup a `horizon`.
  */
 import type { End, NodeEnd, System } from '../../model/system.js';
-import { evaluatePredicate, judgesOutcomes, type Property, termination } from '../state-space/properties.js';
+import { evaluatePredicate, judgesOutcomes } from '../state-space/properties.js';
 import { type Criterion, judgeEnd, type Verdict } from './criterion.js';
-import type { Settings } from './options.js';
+import { RunProgress } from './run-progress.js';
 import type { Setup } from './set-up.js';
 
-/** 'settled' means that the judge has ended a run whose work was done, and 'error' that a handler failed on a traitor's message. */
+/** 'settled' means that the judge has ended a run after measuring it, and 'error' that a handler failed on a traitor's message. */
 export type Ending = 'rest' | 'settled' | 'time limit' | 'event limit' | 'error';
 
 export interface Judgement {
@@ -18,196 +22,167 @@ export interface Judgement {
   /** Null unless the run succeeded. */
   readonly time: number | null;
   readonly messages: number;
-  /** Whether it has all the decisions that it needs, right or wrong. */
-  readonly isComplete: boolean;
-  readonly ending: Ending;
+  /** The nodes when the run was measured. */
   readonly end: End;
-  /** What the system's measures see. In a run that the judge ends, it is the moment at which the work was done. */
-  readonly measuredEnd: End;
+  /** The time at which it was measured, if that was before it ended. */
+  readonly measuredAt: number | null;
+  /** Whether a crash, a recovery or a partition came only after that. */
+  readonly missesFault: boolean;
+  /** Whether it was stopped while it still waited for success, other than by the user's `until`. */
+  readonly isCutShort: boolean;
+  readonly ending: Ending;
 }
 
-/** A run whose work is done goes on until it is this many times as long, in case a node changes its decision, or decides late. */
-const GRACE_FACTOR = { usual: 2, whileUndecided: 20 };
+/** The look for harm makes a run this many times as long. It lasts longer while some nodes may yet decide otherwise than the rest. */
+const STRETCH = { usual: 2, whileUndecided: 20 };
 
-/** A run whose work is not done is by default cut off at this many horizons, but not before this many events. */
-const PATIENCE = { horizons: 50, events: 10_000 };
-
-/**
- * Whether a run that was cut off shows that its protocol never falls silent. It must be far longer than its work, or it may only be
- * large. A limit that the user has lowered allows less.
- */
-export const outlastsWork = (events: number, work: number, { limits }: Settings): boolean =>
-  events >= work * (limits.events === undefined ? 20 : 8);
+/** A run that waits for success is by default cut off at this many horizons, but not before this many events. */
+const LONGEST_WAIT = { horizons: 50, events: 10_000 };
 
 export class RunJudge {
   /** Whether the judge must see every step, and not only those in which a node decides, crashes or recovers. */
   readonly readsStates: boolean;
   /** Whether the ends that it is shown must have true states, which later steps do not change. */
   readonly needsStates: boolean;
-  /** The number of events at the last decision, crash or recovery, or the last change of a liveness property. */
-  lastNews = 0;
-  /** Whether the run has succeeded, or all correct nodes have decided. */
-  isDone = false;
-  private readonly criterion: Criterion;
+  private readonly setup: Setup;
   private readonly system: System;
-  private readonly horizon: number | null;
-  private readonly patience: number;
-  private readonly settled = new Map<Property, boolean>();
-  private decisions = 0;
-  private deciders = 0;
-  private crashed = 0;
-  private lastDecision: number | null = null;
-  /** Whether a liveness property has been false. Null before the first state. */
-  private hasWaited: boolean | null = null;
-  /** Since when all liveness properties have held. Null if one does not. */
-  private liveSince: number | null = null;
-  private messages = 0;
-  /** With a horizon: the times at which messages were sent, each with the number of earlier ones. */
-  private readonly sendings: { readonly time: number; readonly earlier: number }[] = [];
-  /** The run ends at this number of events. */
-  private lastEvent = Infinity;
-  /** The time of the last fault that its system plans, and the events until then. */
-  private lastFault = 0;
-  private eventsAtFault = 0;
-  private endAtNews: End | null = null;
+  private readonly progress: RunProgress;
+  /** Whether the judge ends the run. Raft's `within` does that itself. */
+  private readonly endsRun: boolean;
+  private readonly lastFault: number;
+  private eventsAtLastFault = 0;
+  private eventLimit = Infinity;
 
   /** @param system that of the setup, with the inputs and the traitors of this run */
-  constructor({ criterion, horizon, settings }: Setup, system: System) {
-    this.criterion = criterion;
+  constructor(setup: Setup, system: System) {
+    const { criterion, horizon } = setup;
+    this.setup = setup;
     this.system = system;
-    this.horizon = horizon;
-    this.patience = settings.limits.events ?? Math.max(PATIENCE.events, PATIENCE.horizons * (horizon ?? 0));
+    this.progress = new RunProgress(criterion, system);
     this.readsStates = !criterion.properties.every(judgesOutcomes);
-    this.needsStates = this.readsStates || (this.endsRuns && Object.keys(system.measures).length > 0);
-    if (!this.endsRuns) return;
-    this.lastFault = findLastFault(system);
-    this.lastEvent = this.patience;
+    this.needsStates =
+      this.readsStates ||
+      (horizon !== null && Object.keys({ ...system.outcomes, ...system.measures }).length > 0);
+    this.endsRun = horizon !== null && system.until === undefined;
+    this.lastFault = horizon === null ? 0 : findLastFault(system);
+    if (this.endsRun) this.eventLimit = this.chooseEventLimit();
   }
 
   /** The number of events that it took to succeed and to decide. Null if the run has done neither. */
-  get work(): number | null {
-    return this.isDone ? this.lastNews : null;
+  get eventsNeeded(): number | null {
+    return this.progress.result && this.progress.eventsAtMilestone;
   }
 
   get isWaiting(): boolean {
-    return this.liveSince === null;
-  }
-
-  /** A system that has a time limit is judged at that time. */
-  private get endsRuns(): boolean {
-    return this.horizon !== null && this.system.until === undefined;
-  }
-
-  shouldEnd(time: number, events: number): boolean {
-    if (time <= this.lastFault) this.eventsAtFault = events;
-    // The nodes need time to notice a fault.
-    return events >= this.lastEvent && events > GRACE_FACTOR.usual * this.eventsAtFault;
+    return this.progress.liveSince === null;
   }
 
   countMessages(time: number, count: number): void {
-    if (this.horizon !== null && this.sendings.at(-1)?.time !== time)
-      this.sendings.push({ time, earlier: this.messages });
-    this.messages += count;
+    const { progress } = this;
+    progress.messages += count;
+    if (progress.result?.time === time) progress.result.messages = progress.messages;
   }
 
   /** Call it for the last state at each time, and for every state if the criterion has transient properties. */
   observe(end: End, time: number, events: number): void {
-    const { criterion, system, settled } = this;
-    for (const property of criterion.transient) {
-      const decisive = property.kind === 'eventually';
-      if (!settled.has(property) && evaluatePredicate(property, end, system) === decisive)
-        settled.set(property, decisive);
-    }
-    let decisions = 0;
-    let deciders = 0;
-    let crashed = 0;
-    for (const node of end.nodes) {
-      decisions += node.byzantine ? 0 : node.decisions.length;
-      deciders += Number(hasDecided(node));
-      crashed += Number(node.crashed);
-    }
-    if (deciders > this.deciders) this.lastDecision = time;
-    const isLiveAt = (at: End): boolean =>
-      criterion.properties.every(
-        (one) =>
-          one.kind === 'always' || evaluatePredicate(one, at, system) || (at === end && settled.has(one)),
-      );
-    const isLive = isLiveAt(end);
-    // A node may have decided at its start, before any state could be seen.
-    this.hasWaited ??=
-      !isLive ||
-      !isLiveAt({ nodes: end.nodes.map((node) => ({ ...node, decided: undefined, decisions: [] })) });
-    this.hasWaited ||= !isLive;
-    const haveAllDecided = deciders > 0 && termination.holds(end, system);
-    const isDone = haveAllDecided || (isLive && this.hasWaited);
-    const wasDone = this.isDone;
-    const isNews =
-      decisions > this.decisions ||
-      crashed !== this.crashed ||
-      isLive === this.isWaiting ||
-      isDone !== this.isDone;
-    this.liveSince = isLive ? (this.liveSince ?? time) : null;
-    this.decisions = decisions;
-    this.deciders = deciders;
-    this.crashed = crashed;
-    this.isDone = isDone;
-    if (!isNews) return;
-    this.lastNews = events;
-    if (!this.endsRuns) return;
-    if (!wasDone || time === this.lastDecision) this.endAtNews = end;
-    const length = Math.max(events, this.horizon ?? 0);
-    if (!isDone || (!isLive && this.dependsOnStates(end)))
-      this.lastEvent = Math.max(this.patience, GRACE_FACTOR.usual * length);
-    else
-      this.lastEvent = length * GRACE_FACTOR[haveAllDecided || deciders === 0 ? 'usual' : 'whileUndecided'];
+    const isMilestone = this.progress.advance(end, time, events);
+    if (isMilestone && this.endsRun) this.eventLimit = this.chooseEventLimit();
   }
 
-  /** Whether success may still come although every node has decided, as when it also needs acknowledgements. */
-  private dependsOnStates({ nodes }: End): boolean {
-    let hasRead = false;
-    const watch = (node: NodeEnd): NodeEnd => ({
-      ...node,
-      get state() {
-        hasRead = true;
-        return node.state;
-      },
-    });
-    const watched = { nodes: nodes.map(watch) };
-    for (const property of this.criterion.properties)
-      if (property.kind !== 'always') evaluatePredicate(property, watched, this.system);
-    return hasRead;
+  shouldEnd(time: number, events: number): boolean {
+    if (time <= this.lastFault) this.eventsAtLastFault = events;
+    // The nodes need time to notice a fault.
+    return events >= this.eventLimit && events > STRETCH.usual * this.eventsAtLastFault;
   }
 
-  /** @param given 'event limit' also for a run that `shouldEnd` has ended */
-  finish(end: End, given: Ending): Judgement {
-    const verdict = judgeEnd(this.criterion, this.system, end, this.settled);
-    const ending = given === 'event limit' && this.endsRuns && this.isDone ? 'settled' : given;
-    // A condition that holds from the start, such as agreement, says nothing about when the work was done.
-    const time = verdict.success && this.readsStates && this.hasWaited ? this.liveSince : this.lastDecision;
-    const isRejected = this.criterion.source === 'outcome' && !verdict.unsafe && !verdict.undecided;
-    const isComplete =
-      ending === 'settled' ||
-      (this.hasWaited ? !this.isWaiting || isRejected : termination.holds(end, this.system));
-    const firstLater = this.isDone && time !== null && this.sendings.find((one) => one.time > time);
+  /** @param ending 'event limit' also for a run that `shouldEnd` has ended */
+  finish(end: End, ending: Ending): Judgement {
+    const { setup, system, progress } = this;
+    const judge = (nodes: End): Verdict => judgeEnd(setup.criterion, system, nodes, progress.settled);
+    const { result } = progress;
+    if (setup.horizon !== null && result !== null) {
+      const verdict = addLaterHarm(judge(result.end), judge(end), setup.criterion);
+      return {
+        verdict,
+        time: verdict.success ? result.time : null,
+        messages: result.messages,
+        end: result.end,
+        measuredAt: result.time,
+        missesFault: this.lastFault > result.time || progress.lastCrash > result.time,
+        isCutShort: false,
+        ending: ending === 'event limit' ? 'settled' : ending,
+      };
+    }
+    const verdict = judge(end);
+    const isWhole = ending === 'rest' || (ending === 'time limit' && setup.horizon === null);
     return {
       verdict,
-      time: verdict.success ? time : null,
-      messages: firstLater ? firstLater.earlier : this.messages,
-      isComplete,
-      ending,
+      time: verdict.success ? this.findSuccessTime() : null,
+      messages: progress.messages,
       end,
-      measuredEnd: (this.isDone && this.endAtNews) || end,
+      measuredAt: null,
+      missesFault: false,
+      isCutShort: !isWhole && result === null,
+      ending,
     };
+  }
+
+  private findSuccessTime(): number | null {
+    const { firstSuccess, liveSince, lastDecision } = this.progress;
+    if (!this.readsStates || firstSuccess === null) return lastDecision;
+    return this.system.until === undefined ? liveSince : firstSuccess.time;
+  }
+
+  private chooseEventLimit(): number {
+    const { settings, criterion } = this.setup;
+    const horizon = this.setup.horizon as number;
+    const { firstSuccess, allDecided, lastDecision, eventsAtMilestone } = this.progress;
+    const length = Math.max(eventsAtMilestone, horizon);
+    const mayYetSucceed =
+      allDecided === null || (this.isWaiting && dependsOnStates(criterion, this.system, allDecided.end));
+    if (firstSuccess === null && mayYetSucceed) {
+      const longestWait =
+        settings.limits.events ?? Math.max(LONGEST_WAIT.events, LONGEST_WAIT.horizons * horizon);
+      return Math.max(longestWait, STRETCH.usual * length);
+    }
+    const areSomeUndecided = lastDecision !== null && allDecided === null;
+    return length * (areSomeUndecided ? STRETCH.whileUndecided : STRETCH.usual);
   }
 }
 
-const hasDecided = ({ decided, byzantine }: NodeEnd): boolean => decided !== undefined && !byzantine;
+/** A safety property holds for a whole run or not at all, so its violation also undoes a success. An outcome `success` stays. */
+function addLaterHarm(measured: Verdict, later: Verdict, { properties }: Criterion): Verdict {
+  const violated = properties.filter(
+    (one) => measured.violated.includes(one) || (one.kind === 'always' && later.violated.includes(one)),
+  );
+  return {
+    success: measured.success && violated.length === 0,
+    unsafe: measured.unsafe || later.unsafe,
+    undecided: measured.undecided,
+    violated,
+  };
+}
 
+/** Whether success may still come although every node has decided, as when it also needs acknowledgements. */
+function dependsOnStates({ properties }: Criterion, system: System, { nodes }: End): boolean {
+  let hasRead = false;
+  const watch = (node: NodeEnd): NodeEnd => ({
+    ...node,
+    get state() {
+      hasRead = true;
+      return node.state;
+    },
+  });
+  const watched = { nodes: nodes.map(watch) };
+  for (const property of properties)
+    if (property.kind !== 'always') evaluatePredicate(property, watched, system);
+  return hasRead;
+}
+
+/** Returns the time of the last crash, recovery or change of a partition that a system plans, or 0. */
 function findLastFault({ faults, network }: System): number {
   const times = [
-    ...faults.crash.flatMap((crash) =>
-      'at' in crash ? [crash.at, crash.at + (crash.recoverAfter ?? 0)] : [],
-    ),
+    ...faults.crash.flatMap((crash) => ('at' in crash ? crash.at + (crash.recoverAfter ?? 0) : [])),
     ...network.partitions.flatMap(({ from, until }) => [from, until]),
   ];
   return Math.max(0, ...times.filter(Number.isFinite));

@@ -1,4 +1,7 @@
-/* Runs a system once without loss, before its trials, to learn how it ends and whether it ever falls silent. */
+/*
+ * Runs a system once without loss, before its trials, to learn whether it falls silent. It counts as never silent if that run is still
+ * going long after it has succeeded. The events that it needed are then its *horizon*, the unit in which `run-judge.ts` limits a trial.
+ */
 import type { Local } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
@@ -8,15 +11,23 @@ import { AuditedSimulation } from '../simulate/audited-simulation.js';
 import { type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { MAX_EVENTS } from '../simulate/run-limits.js';
 import type { Simulation } from '../simulate/simulation.js';
-import { outlastsWork, RunJudge } from './run-judge.js';
+import { experimentCalls, specifications } from '../specification.js';
+import { type Criterion, judgeEnd } from './criterion.js';
+import type { Ending } from './run-judge.js';
+import { RunProgress } from './run-progress.js';
 import type { Setup } from './set-up.js';
 
-export interface Survey {
-  readonly end: End;
-  readonly ending: 'rest' | 'time limit' | 'event limit';
+export interface RunLength {
+  readonly ending: Ending;
   readonly events: number;
   /** The number of events that it took to succeed and to decide. Null if it did neither. */
-  readonly work: number | null;
+  readonly eventsNeeded: number | null;
+}
+
+export interface Survey extends RunLength {
+  readonly end: End;
+  /** Whether it drew a random number. */
+  readonly isRandom: boolean;
 }
 
 /** A protocol at one size, without the grid's faults. */
@@ -37,94 +48,146 @@ export function createFaultFree(setup: Setup): FaultFree {
   };
 }
 
-/** The states are looked at when a node has decided, and whenever the run has grown by this factor. */
-const LOOK_FACTOR = 1.1;
-
 /**
- * If states grow for ever, so does the cost of a step. A run that is this many times as long as its work therefore ends
- * once its states have grown by that `size` since, and its events times their characters exceed the budget.
+ * Returns the horizon of a protocol that is measured at its first success, and otherwise null.
+ *
+ * @param setup with its crashes, and with its traitors as silent nodes
  */
-const GROWTH = { factor: 20, size: 8, leastEvents: 1_000, budget: 5e8 };
+export function findHorizon(setup: Setup, faultFree: FaultFree): number | null {
+  const { until, outcomes, faults } = setup.system;
+  if (until !== undefined) return hasBuiltInDeadline(setup) ? (faultFree.survey()?.events ?? null) : null;
+  // The other built-in protocols stop by themselves.
+  if (specifications.has(outcomes)) return null;
 
-/** A system with a time limit is followed past that limit for this many times its events, and at least this many events. */
-const BEYOND_LIMIT = { factor: 25, leastEvents: 2_000 };
+  const usual = faultFree.survey();
+  if (usual === null) return null;
+  // A node may wait for a faulty one for ever, or need longer because of it, as when it elects a new leader.
+  const hasFaults = faults.crash.length > 0 || Object.keys(faults.byzantine).length > 0;
+  const faulty = (hasFaults && surveyRun(setup, { forcesCrashes: true })) || usual;
+  const eventsNeeded = faulty.eventsNeeded ?? usual.eventsNeeded;
+  if (isEndless(usual, setup)) return Math.max(usual.eventsNeeded as number, eventsNeeded as number);
+  return isEndless({ ...faulty, eventsNeeded }, setup) ? eventsNeeded : null;
+}
+
+/** Raft's `within` is no `until` of the user's. It only limits the wait for the first success. */
+function hasBuiltInDeadline({ system, settings }: Setup): boolean {
+  const call = experimentCalls.get(system.roles);
+  if (call === undefined || settings.until !== undefined) return false;
+  return specifications.has(call.experiment) && call.system?.until === system.until;
+}
+
+/** An endless run has this many times the events that it needed. A shorter one may have been cut off only because it is large. */
+const ENDLESS_FACTOR = { usual: 20, underUsersLimit: 8 };
+
+export function isEndless({ ending, events, eventsNeeded }: RunLength, { settings }: Setup): boolean {
+  const factor = settings.limits.events === undefined ? ENDLESS_FACTOR.usual : ENDLESS_FACTOR.underUsersLimit;
+  return ending === 'event limit' && eventsNeeded !== null && events >= factor * eventsNeeded;
+}
 
 /** Returns null if the user's code fails. The trials then report that, with the run that leads there. */
-export function surveyRun(
-  setup: Setup,
-  { trial = 0, maxEvents = Infinity, forcesCrashes = false } = {},
-): Survey | null {
-  const { system: given, settings } = setup;
+export function surveyRun(setup: Setup, { trial = 0, forcesCrashes = false } = {}): Survey | null {
+  const { system: given, settings, criterion } = setup;
   const crash = given.faults.crash.map((one) => (forcesCrashes ? { ...one, chance: 1 } : one));
   const system: System = {
     ...given,
     network: { ...given.network, loss: 0 },
     faults: { ...given.faults, crash },
   };
-  const follow = (simulation: Simulation, stream: StreamState): Survey => {
-    const judge = new RunJudge({ ...setup, horizon: null }, system);
-    const countDecisions = (node: number): number =>
-      (simulation.steps.cache.locals[simulation.states[node] as number] as Local).decisions.length;
-    let nextLook = system.nodes;
-    let last = { time: 0, node: 0, decisions: 0 };
-    let hasNews = false;
-    let endAtNews: End | undefined;
-    const isFinished = simulation.trial(stream, {
-      onStep(time, node, _event, before) {
-        const events = simulation.eventCount;
-        hasNews ||= countDecisions(last.node) > last.decisions;
-        if (events >= nextLook || (hasNews && time > last.time)) {
-          const end = buildEnd(system, simulation.locals());
-          judge.observe(end, last.time, events);
-          const isLong = events > Math.max(GROWTH.leastEvents, GROWTH.factor * judge.lastNews);
-          if (judge.lastNews === events) endAtNews = end;
-          const size = isLong ? JSON.stringify(end).length : 0;
-          if (events * size > GROWTH.budget && size > GROWTH.size * JSON.stringify(endAtNews ?? end).length)
-            simulation.cutOff();
-          nextLook = events * LOOK_FACTOR;
-          hasNews = false;
-        }
-        last = { time, node, decisions: before.decisions.length };
-      },
-    });
-    const end = buildEnd(system, simulation.locals());
-    const events = simulation.eventCount;
-    judge.observe(end, last.time, events);
-    const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
-    return { end, ending, events, work: judge.work };
-  };
   const simulation = new AuditedSimulation(system, {
     until: system.until ?? Infinity,
-    maxEvents: Math.min(maxEvents, settings.limits.events ?? MAX_EVENTS),
+    maxEvents: settings.limits.events ?? MAX_EVENTS,
     skipsAudits: true,
   });
   try {
     // The seed is fixed, so that the user's seed cannot change how a protocol is measured.
-    return runMuted(() => simulation.run(trial, trialStreams(1), follow));
+    return runMuted(() =>
+      simulation.run(trial, trialStreams(1), (chosen, stream) =>
+        followRun(chosen, stream, system, criterion),
+      ),
+    );
   } catch (error) {
     if (error instanceof ProtocolError || error instanceof ArgumentError) return null;
     throw error;
   }
 }
 
-/**
- * Returns the horizon of a protocol that never falls silent, and null for one that does. A call's own `until` needs none.
- *
- * @param usualWork the work without faults, in case the faults of this setup keep the nodes from deciding
- */
-export function findHorizon(
-  setup: Setup,
-  survey: Survey | null,
-  usualWork: number | null = null,
-): number | null {
-  if (survey === null || setup.settings.until !== undefined) return null;
-  if (survey.ending === 'time limit') {
-    const unlimited = { ...setup, system: { ...setup.system, until: undefined } };
-    const maxEvents = Math.max(BEYOND_LIMIT.leastEvents, BEYOND_LIMIT.factor * survey.events);
-    return findHorizon(unlimited, surveyRun(unlimited, { maxEvents }), usualWork);
-  }
-  const work = survey.work ?? usualWork;
-  return survey.ending === 'event limit' && work !== null && outlastsWork(survey.events, work, setup.settings)
-    ? work
-    : null;
+/** Reading the states is slow. So they are read only after a decision, and whenever the run has grown by this factor. */
+const LOOK_FACTOR = 1.1;
+
+function followRun(
+  simulation: Simulation,
+  stream: StreamState,
+  system: System,
+  criterion: Criterion,
+): Survey {
+  const progress = new RunProgress(criterion, system);
+  const { s0: firstDraw } = stream;
+  let last = { time: 0, node: 0, decisions: 0 };
+  let milestone: Look | undefined;
+  let isUnsafe = false;
+  const isUnsafeAt = (end: End): boolean => {
+    try {
+      return judgeEnd(criterion, system, end).unsafe;
+    } catch {
+      // An outcome may be written for the end of a run. The trials report what it throws there.
+      return false;
+    }
+  };
+  const look = (): End => {
+    const [end, events] = [buildEnd(system, simulation.locals()), simulation.eventCount];
+    const isMilestone = progress.advance(end, last.time, events);
+    // The trials must last long enough to meet the same harm.
+    const isFirstHarm = !isUnsafe && progress.result !== null && isUnsafeAt(end);
+    isUnsafe ||= isFirstHarm;
+    if (isMilestone || isFirstHarm) milestone = { end, events };
+    return end;
+  };
+
+  let nextLook = system.nodes;
+  let hasDecision = false;
+  const isFinished = simulation.trial(stream, {
+    // A step is announced before it is taken, so this is where the previous one is seen.
+    onStep(time, node, _event, before) {
+      const { eventCount: events, steps, states } = simulation;
+      hasDecision ||=
+        (steps.cache.locals[states[last.node] as number] as Local).decisions.length > last.decisions;
+      if (events >= nextLook || (hasDecision && time > last.time)) {
+        const end = look();
+        if (milestone && hasOutgrown({ end, events }, milestone)) simulation.cutOff();
+        nextLook = events * LOOK_FACTOR;
+        hasDecision = false;
+      }
+      last = { time, node, decisions: before.decisions.length };
+    },
+  });
+  const end = look();
+  return {
+    end,
+    ending: readEnding(simulation, isFinished),
+    events: simulation.eventCount,
+    eventsNeeded: progress.result && (milestone as Look).events,
+    isRandom: stream.s0 !== firstDraw,
+  };
+}
+
+export function readEnding({ stopped }: Simulation, isFinished: boolean): Ending {
+  if (!isFinished) return 'event limit';
+  return stopped ? 'time limit' : 'rest';
+}
+
+interface Look {
+  readonly end: End;
+  readonly events: number;
+}
+
+const GROWTH = { factor: 8, leastEvents: 1_000, eventsTimesCharacters: 5e8 };
+
+/** If states grow for ever, so does the cost of a step. Such a run is given up once it is long enough to count as endless, and costly. */
+function hasOutgrown({ end, events }: Look, milestone: Look): boolean {
+  if (events <= Math.max(GROWTH.leastEvents, ENDLESS_FACTOR.usual * milestone.events)) return false;
+  const size = JSON.stringify(end).length;
+  return (
+    events * size > GROWTH.eventsTimesCharacters &&
+    size > GROWTH.factor * JSON.stringify(milestone.end).length
+  );
 }

@@ -28,18 +28,24 @@ export class Totals {
   readonly measures: { [name: string]: Counts } = {};
   /** The errors of the outcomes and measures that could not be evaluated, and so have no column. */
   readonly errors: { [name: string]: string } = {};
-  /** The trials that were stopped before they were complete. */
+  /** The trials that were stopped while they waited for success, other than by the user's `until`. */
   cutShort = 0;
+  /** Whether any was measured before one of its faults. */
+  missesFault = false;
   /** The first trial that was unsafe, the first without success, and the first that had none of the three verdicts. */
   readonly first: { unsafe?: number; failed?: number; rejected?: number } = {};
   /** The traitors and the inputs of the trials. */
   cast: Cast | null = null;
   /** Whether a traitor has sent anything in any of them. */
   hasLies = false;
-  /** The horizon with which they were run. Null if the protocol stops by itself. */
+  /** The horizon with which they were run. Null unless they were measured at their first success. */
   horizon: number | null = null;
 
-  add({ verdict, time, messages, ending, isComplete }: Judgement, trial: number, times: number): void {
+  add(
+    { verdict, time, messages, ending, isCutShort, missesFault }: Judgement,
+    trial: number,
+    times: number,
+  ): void {
     const { verdicts, first } = this;
     if (verdict.success) verdicts.success += times;
     else first.failed ??= trial;
@@ -50,20 +56,21 @@ export class Totals {
     if (verdict.undecided) verdicts.undecided += times;
     if (!verdict.success && !verdict.unsafe && !verdict.undecided) first.rejected ??= trial;
     this.endings[ending] += times;
-    if (ending !== 'rest' && !isComplete) this.cutShort += times;
+    if (isCutShort) this.cutShort += times;
+    this.missesFault ||= missesFault;
     addToHistogram(this.messages, messages, times);
     if (time !== null) addToHistogram(this.time, time, times);
   }
 
   /** A function may be written for runs without faulty nodes. Its error must not cost the user the other results. */
-  addOwnResults(results: readonly OwnResult[], { end, measuredEnd }: Judgement, times: number): void {
+  addOwnResults(results: readonly OwnResult[], { end }: Judgement, times: number): void {
     const { outcomes, measures } = this;
     for (const { kind, name, subject, evaluate } of results) {
       try {
         if (kind === 'outcome')
           outcomes[name] = (outcomes[name] ?? 0) + (callPredicate(subject, evaluate, end) ? times : 0);
         else {
-          const value = evaluateMeasure(subject, evaluate, measuredEnd);
+          const value = evaluateMeasure(subject, evaluate, end);
           measures[name] ??= {};
           if (value !== null) addToHistogram(measures[name], value, times);
         }

@@ -28,8 +28,9 @@ import type { Lie, Simulation } from '../simulate/simulation.js';
 import { expectsMalformed } from '../specification.js';
 import { applyFaults } from '../state-space/fault-rules.js';
 import { Random } from '../state-space/random.js';
-import { type Ending, type Judgement, outlastsWork, RunJudge } from './run-judge.js';
+import { type Ending, type Judgement, RunJudge } from './run-judge.js';
 import type { Setup } from './set-up.js';
+import { isEndless, type RunLength, readEnding } from './survey.js';
 import { listOwnResults, Totals } from './totals.js';
 
 /** The traitors of a run, what they do, and the inputs. */
@@ -61,11 +62,8 @@ export type Work<Result> = Generator<number, Result, undefined>;
 /** Prints a warning, once for each topic. */
 export type Warn = (warning: string | null, topic?: string) => void;
 
-export interface Trial extends Judgement {
+export interface Trial extends Judgement, RunLength {
   readonly cast: Cast;
-  readonly events: number;
-  /** The number of events that it took to succeed and to decide. Null if it did neither. */
-  readonly work: number | null;
   /** If it drew no random number, all trials are the same. */
   readonly isRandom: boolean;
   /** Present if the adversary has run it. */
@@ -173,11 +171,10 @@ export class TrialRunner {
   }
 
   /** A protocol that stops without loss may go on for ever with it. All trials of a row must then be counted alike. */
-  private adoptHorizon({ ending, work, events }: Trial): boolean {
-    const isEndless =
-      ending === 'event limit' && work !== null && outlastsWork(events, work, this.setup.settings);
-    if (!isEndless || this.setup.horizon !== null || this.setup.system.until !== undefined) return false;
-    this.setup = { ...this.setup, horizon: work };
+  private adoptHorizon(trial: Trial): boolean {
+    const { setup } = this;
+    if (setup.horizon !== null || setup.system.until !== undefined || !isEndless(trial, setup)) return false;
+    this.setup = { ...setup, horizon: trial.eventsNeeded };
     return true;
   }
 
@@ -255,8 +252,16 @@ export class TrialRunner {
 function describeAbandonedTrial(system: System, cast: Cast): Trial {
   const end = buildEnd(system, Array(system.nodes).fill(UNSTARTED));
   const verdict = { success: false, unsafe: false, undecided: true, violated: [] };
-  const judgement = { verdict, time: null, messages: 0, isComplete: false, end, measuredEnd: end };
-  return { ...judgement, ending: 'error', cast, events: 0, work: null, isRandom: true };
+  const judgement = {
+    verdict,
+    time: null,
+    messages: 0,
+    end,
+    measuredAt: null,
+    missesFault: false,
+    isCutShort: true,
+  };
+  return { ...judgement, ending: 'error', cast, events: 0, eventsNeeded: null, isRandom: true };
 }
 
 /** @param system that of the setup, with the inputs and the silent traitors of the cast */
@@ -278,7 +283,7 @@ function simulateTrial(
     );
   const { s0: firstState } = stream;
   let starts = 0;
-  let hasNews = true;
+  let hasChange = true;
   let last = null as { readonly time: number; readonly node: number; readonly before: Local } | null;
 
   const isFinished = simulation.trial(stream, {
@@ -286,11 +291,11 @@ function simulateTrial(
     onStep(time, node, event, before) {
       if (last !== null) {
         const { decisions, up } = readLocal(last.node);
-        hasNews ||=
+        hasChange ||=
           judge.readsStates || decisions.length > last.before.decisions.length || up !== last.before.up;
-        if (hasNews && starts >= system.nodes && (time > last.time || criterion.transient.length > 0)) {
+        if (hasChange && starts >= system.nodes && (time > last.time || criterion.transient.length > 0)) {
           judge.observe(readEnd(), last.time, simulation.eventCount);
-          hasNews = false;
+          hasChange = false;
         }
         if (judge.shouldEnd(time, simulation.eventCount)) simulation.cutOff();
       }
@@ -306,9 +311,14 @@ function simulateTrial(
   const end = simulation.isCaching ? readEnd() : buildEnd(system, simulation.locals());
   const events = simulation.eventCount;
   judge.observe(end, last?.time ?? 0, events);
-  const ending = !isFinished ? 'event limit' : simulation.stopped ? 'time limit' : 'rest';
-  const { work } = judge;
-  return Object.assign(judge.finish(end, ending), { cast, events, work, isRandom: stream.s0 !== firstState });
+  const ending = readEnding(simulation, isFinished);
+  const { eventsNeeded } = judge;
+  return Object.assign(judge.finish(end, ending), {
+    cast,
+    events,
+    eventsNeeded,
+    isRandom: stream.s0 !== firstState,
+  });
 }
 
 function attackTrial(
@@ -354,7 +364,7 @@ function attackTrial(
     ...judge.finish(run.execution.end(), ending),
     cast: run.cast,
     events: run.execution.steps,
-    work: judge.work,
+    eventsNeeded: judge.eventsNeeded,
     attack: run,
     steps,
   };

@@ -73,6 +73,19 @@ export function readCapturedValues(functions: readonly object[]): Map<object, Ca
   });
 }
 
+/** Returns the name of an outer variable that one of the functions, or a helper, changes. */
+export function findWrittenVariable(functions: readonly object[]): string | undefined {
+  return withScopes((getScopes) => {
+    const written: string[] = [];
+    recordValues(functions, (owner) => {
+      const variables = readVariables(owner, getScopes);
+      written.push(...variables.written);
+      return variables;
+    });
+    return written[0];
+  });
+}
+
 function recordValues(root: object, getVariables: (owner: object) => Variables): Map<string, CapturedValue> {
   libraryNames ??= listWorkerNames();
   const values = new Map<string, CapturedValue>();

@@ -1,8 +1,10 @@
 /*
  * Mistakes in a user's system that give plausible rates instead of an error: a swept parameter that is not passed on,
- * forgotten or random inputs, a timer that just beats a message, and an outcome that tests nothing. No check changes a result.
+ * forgotten or random inputs, a timer that just beats a message, a counter outside the state, and an outcome that tests nothing.
+ * No check changes a result.
  */
 import { constant, serializeDelay } from '../../model/network.js';
+import { listUserHandlers } from '../../model/role.js';
 import type { End, Parameters, System } from '../../model/system.js';
 import type { Estimate } from '../../stats/confidence-interval.js';
 import { groupBy } from '../../util/collections.js';
@@ -10,6 +12,8 @@ import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
 import { getSourceKind, restoreSources, watchSources, wrapSources } from '../../util/nondeterminism.js';
 import { printWarning } from '../../util/warn-in-cell.js';
+import { experimentCalls, specifications } from '../specification.js';
+import { tryInNode } from '../try-in-node.js';
 import { createRunner, type Run, type RunEvent } from './run.js';
 
 /** A point of a sweep, with its system. */
@@ -21,11 +25,12 @@ interface SampledSystem {
 
 /** Prints and returns the warning about a sampled system, if there is one. */
 export const warnOfSystem = (system: System, limits: ProbeLimits): string | null =>
-  print(findSystemMistake(system, limits));
+  print(findOuterWrite(system) ?? findSystemMistake(system, limits));
 
 /** Prints and returns the warning about a sweep, if there is one. The last check is the least specific. */
 export function warnOfSweep(points: readonly SampledSystem[], maxEvents?: number): string | null {
   const causes = [
+    findOuterWrite((points.at(-1) as SampledSystem).system),
     ...SETTINGS.map((name) => findUnusedParameter(points, name)),
     ...groupAlong(points, 'loss').map(([{ system, sample }]) =>
       findSystemMistake(system, { until: sample.until, maxEvents }),
@@ -195,6 +200,17 @@ function probeVariant(system: System, changes: Partial<System>, limits: ProbeLim
 export function findSystemMistake(system: System, limits: ProbeLimits): string | null {
   if (isFromExperiment(system)) return null;
   return findMissingInputs(system, limits) ?? findTiedTimer(system, limits);
+}
+
+/** Warns of a handler that changes an outer variable. It is refused only if it is caught giving two answers to the same event. */
+export function findOuterWrite({ roles }: System): string | null {
+  const experiment = experimentCalls.get(roles)?.experiment;
+  if (experiment !== undefined && specifications.has(experiment)) return null;
+  const handlers = [...new Set(roles)].flatMap(listUserHandlers).map(({ handler }) => handler);
+  const bySource = new Map(handlers.map((handler) => [String(handler), handler]));
+  const variable = tryInNode((load) => load('capturedValues').findWrittenVariable([...bySource.values()]));
+  if (variable === undefined) return null;
+  return `A handler changes the outer variable \`${variable}\`. All nodes and trials share it, and steps may be repeated or skipped, so whatever depends on it is wrong. Keep it in the node's state.`;
 }
 
 const PROBE_INPUT = 1;

@@ -19,6 +19,8 @@ import {
   paxosRound,
   phaseKing,
   phaseKingNode,
+  raft,
+  range,
   referencePaxos,
   silent,
   snapshot,
@@ -291,18 +293,12 @@ describe('cost', () => {
         messages.mean,
         time.mean,
       ]);
-    expect(costs({ until: 5 })).toEqual([
-      [3, 1],
-      [Number.NaN, Number.NaN],
-    ]);
     expect(costs({ limits: { events: 10 } })).toEqual([
       [Number.NaN, 1],
       [Number.NaN, Number.NaN],
     ]);
-    expect(
-      compare(paxos, {}, { until: 1, properties: [always('safe', () => true)] })[0]!.messages.mean,
-    ).toBeNaN();
-    expect(read()).toMatch(/time was up[\s\S]*did not end/);
+    expect(compare(raft, { within: 100 }, { trials: 2 })[0]!.messages.mean).toBeNaN();
+    expect(read()).toMatch(/did not end[\s\S]*time was up/);
   });
 });
 

@@ -107,7 +107,7 @@ describe('a protocol that never falls silent', () => {
     // Two attempts on average, and one answer.
     const [lossy] = compare(system({ nodes: 2, role: repeat({ answersOnce: true }) }), { loss: 0.5 });
     expect(lossy!.messages.mean).toBeCloseTo(3, 0);
-    expect(read()).toBe('');
+    expect(read()).toMatch(/^Warning: Not like for like: the messages are counted in different ways[^\n]*$/);
   });
 
   test('waits for a success that comes long after the decisions', () => {
@@ -192,12 +192,10 @@ describe('a protocol that never falls silent', () => {
     expectRate(one!.unsafe, harm);
   });
 
-  test('says that it was judged early, and warns if its verdicts would change later', () => {
+  test('says that it was judged early, and warns if harm would come later', () => {
     const read = captureWarnings();
     const rows = compare(standby(), { loss: [0, 0.3] }, { trials: 50 });
-    expect(curve(rows, { x: 'loss', y: 'success' }).caption).toMatch(
-      /[Jj]udged soon after the last decision/,
-    );
+    expect(curve(rows, { x: 'loss', y: 'success' }).caption).toMatch(/first success/);
     expect(read()).toContain('its rates depend on how long it runs');
   });
 

@@ -1,0 +1,129 @@
+import { describe, expect, test } from 'vitest';
+import { findOuterWrite } from '../../../src/engines/simulate/check-setup.js';
+import {
+  compare,
+  decisionsIn,
+  type End,
+  experiments,
+  exponential,
+  machine,
+  majorityVoter,
+  sample,
+  signingWith,
+  stopping,
+  sweep,
+  system,
+} from '../../../src/index.js';
+import { captureWarnings } from './protocols.js';
+
+const OPTIONS = { trials: 20, workers: 1 };
+const hasOneDecision = (end: End) => decisionsIn(end).length === 1;
+
+/** Node 0 sends one message, and node 1 decides if `accepts` says so. */
+const deliver = (accepts: () => boolean, network = {}) =>
+  system({
+    nodes: 2,
+    role: machine<object, { type: 'Go' }>({
+      state: () => ({}),
+      start(_, node) {
+        if (node.id === 0) node.send(1, { type: 'Go' });
+      },
+      on: {
+        Go(_me, _go, _from, node) {
+          if (accepts()) node.decide(1);
+        },
+      },
+    }),
+    network,
+    outcomes: { success: hasOneDecision },
+  });
+
+describe('a function that reads `loss`', () => {
+  type Point = { loss: number };
+
+  test.each([
+    ['while it builds', ({ loss }: Point) => deliver(() => loss < 0.5)],
+    ['in a handler', (point: Point) => deliver(() => point.loss < 0.5)],
+  ])('%s is warned once that the network loses messages too', (_, build) => {
+    const read = captureWarnings();
+    compare(build, { loss: [0.3, 0.6, 0] }, OPTIONS);
+    expect(read().match(/also makes the network lose/g)).toHaveLength(1);
+  });
+
+  test('is not warned if it passes the loss on, or if there is none', () => {
+    const read = captureWarnings();
+    compare(({ loss }: Point) => deliver(() => true, { loss }), { loss: [0, 0.3] }, OPTIONS);
+    compare(({ loss }: Point) => deliver(() => loss < 0.5), { loss: 0 }, OPTIONS);
+    expect(read()).toBe('');
+  });
+});
+
+describe('a handler that changes an outer variable', () => {
+  let calls = 0;
+  const seen: number[] = [];
+  const totals = { received: 0 };
+
+  test.each([
+    ['calls', () => ++calls < 1e9],
+    ['seen', () => seen.push(1) < 1e9],
+    ['totals.received', () => ++totals.received < 1e9],
+  ])('is named: %s', (name, accepts) => {
+    const read = captureWarnings();
+    const warning = `changes the outer variable \`${name}\``;
+    compare(deliver(accepts), { loss: [0, 0.3] }, OPTIONS);
+    expect(read().split(warning)).toHaveLength(2);
+    expect(sample(deliver(accepts), OPTIONS).warning).toContain(warning);
+    expect(sweep(({ loss }) => deliver(accepts, { loss }), { loss: [0, 0.3] }, OPTIONS).warning).toContain(
+      warning,
+    );
+  });
+
+  test.each(Object.values(experiments).map((one) => [one.experiment, one] as const))(
+    'is not found in the roles of %s',
+    (_, build) => {
+      const { roles, ...rest } = build();
+      const stopped = stopping(roles[0]!, { within: 2 });
+      expect(findOuterWrite({ ...rest, roles: [...roles, stopped] })).toBeNull();
+    },
+  );
+
+  test.each(['symbolic', 'ed25519'] as const)('is not found in %s signatures', (kind) => {
+    const signing = signingWith(kind);
+    expect(findOuterWrite(deliver(() => Object.keys(signing).length > 0))).toBeNull();
+  });
+});
+
+test('traitors against inputs that are kept and all equal get a warning', () => {
+  const read = captureWarnings();
+  const attack = (inputs: number[], traitors: number, options = {}) =>
+    compare(
+      system({ nodes: 3, role: majorityVoter(2), inputs, outcomes: { success: hasOneDecision } }),
+      { traitors, strategy: 'silent' },
+      { ...OPTIONS, ...options },
+    );
+  attack([0, 1, 1], 1);
+  attack([1, 1, 1], 0);
+  attack([1, 1, 1], 1, { values: [0, 1] });
+  attack([1, 1, 1], 1, { values: 'fixed' });
+  expect(read()).toBe('');
+  attack([1, 1, 1], 1);
+  expect(read()).toContain('inputs are kept, and are all equal');
+});
+
+test("failures that come from a system's own chances or crashes get no warning", () => {
+  const read = captureWarnings();
+  compare(
+    deliver(() => true, { delay: exponential(1e6) }),
+    {},
+    { ...OPTIONS, until: 1 },
+  );
+  const plain = deliver(() => true);
+  compare({ ...plain, faults: { ...plain.faults, crash: [{ node: 1, at: 0.5 }] } }, {}, OPTIONS);
+  expect(read()).toBe('');
+  compare(
+    deliver(() => false),
+    {},
+    OPTIONS,
+  );
+  expect(read()).toMatch(/violates 'success' even without the grid's faults\.$/);
+});
