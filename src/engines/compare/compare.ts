@@ -94,7 +94,11 @@ function* measureRows(
     last?.warn(findOuterWrite(last.lossless.system));
   const labels = [...new Set(lines.map(({ label }) => label))];
   const ordered = labels.flatMap((label) => points.flatMap((point) => rows.get(locate(label, point)) ?? []));
-  const differences = findDifferences(listRowDetails(ordered));
+  // How a built-in protocol is counted is no choice of this call, so only a chart or table of its messages points that out.
+  const areBuiltIn = lines.every(({ lossless }) => specifications.has(lossless.system.outcomes));
+  const differences = findDifferences(listRowDetails(ordered)).filter(
+    ({ fact }) => fact !== 'messages' || !areBuiltIn,
+  );
   if (differences.length > 0) warn(formatDifferenceWarning(differences));
   return ordered;
 }

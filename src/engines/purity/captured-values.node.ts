@@ -36,8 +36,8 @@ interface Place {
 
 interface Variables {
   readonly places: readonly Omit<Place, 'route'>[];
-  /** The names of those that the function changes. */
-  readonly written: readonly string[];
+  /** Those that the function changes. */
+  readonly written: readonly Omit<Place, 'route'>[];
 }
 
 let libraryNames: Names | undefined;
@@ -67,7 +67,7 @@ export function readCapturedValues(functions: readonly object[]): Map<object, Ca
     const written = [...known.values()].flatMap((variables) => variables.written);
     for (const values of records.values()) {
       for (const [route, { name }] of values)
-        if (written.some((one) => `${name}.`.startsWith(`${one}.`))) values.delete(route);
+        if (written.some((one) => `${name}.`.startsWith(`${one.name}.`))) values.delete(route);
     }
     return records;
   });
@@ -79,7 +79,10 @@ export function findWrittenVariable(functions: readonly object[]): string | unde
     const written: string[] = [];
     recordValues(functions, (owner) => {
       const variables = readVariables(owner, getScopes);
-      written.push(...variables.written);
+      // Only the library's own functions fill its caches, so what they call is not the user's code either.
+      if (variables.written.some(({ value }) => isObject(value) && isCache(value)))
+        return { places: [], written: [] };
+      written.push(...variables.written.map(({ name }) => name));
       return variables;
     });
     return written[0];
@@ -145,21 +148,23 @@ function readVariables(owner: object, getScopes: (one: object) => Scopes): Varia
   const { variables } = analyseSource(owner);
   const scopes = variables.size === 0 ? [] : getScopes(owner);
   const places: Omit<Place, 'route'>[] = [];
-  const written: string[] = [];
+  const written: Omit<Place, 'route'>[] = [];
   for (const [variable, references] of isNodeModule(scopes.at(-1)) ? [] : variables) {
     const scope = scopes.find(({ object }) => Object.hasOwn(object, variable))?.object;
     const global = variable === 'globalThis' ? globalThis : readOwnGlobal(variable);
     for (const reference of references) {
       const place = followReference(variable, scope === undefined ? global : scope[variable], reference);
-      if (isChange(reference)) written.push(place.name);
+      if (isChange(reference, place.value)) written.push(place);
       else places.push(place);
     }
   }
   return { places, written };
 }
 
-const isChange = ({ access, members }: Reference): boolean =>
-  access === 'write' || (access === 'call' && MUTATING_METHODS.includes(members.at(-1) as string));
+/** A function that is merely named like a method of a collection, as in `timers.set()`, changes nothing by that. */
+const isChange = ({ access, members }: Reference, value: unknown): boolean =>
+  access === 'write' ||
+  (access === 'call' && typeof value !== 'function' && MUTATING_METHODS.includes(members.at(-1) as string));
 
 /** Follows the fixed members of a reference, so that `config.limit` does not stand for the rest of `config`. */
 function followReference(variable: string, captured: unknown, { members }: Reference): Omit<Place, 'route'> {
