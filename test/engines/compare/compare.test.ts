@@ -20,7 +20,6 @@ import {
   phaseKing,
   phaseKingNode,
   raft,
-  range,
   referencePaxos,
   silent,
   snapshot,
