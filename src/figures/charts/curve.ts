@@ -52,7 +52,8 @@ export interface CurveOptions<R> extends ChartOptions {
   readonly y: Drawn<R> | readonly Drawn<R>[];
   /**
    * The columns that name the lines, or the bars of a group; `[]` for none. Your own rows that agree in them and in x are runs,
-   * and are averaged. Default: the columns that look like parameters. Simulated rows are always split by their parameters.
+   * and are averaged. Default: parameters such as `protocol` and `nodes`, and other columns with few recurring values, but not
+   * `run`, `seed` or measurements such as `time`. Simulated rows are always split by their parameters.
    */
   readonly by?: Column<R> | readonly Column<R>[];
   /** If x is a result: the parameter in whose order the points are joined. Default: the one with the most values. */

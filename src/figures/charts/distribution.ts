@@ -28,7 +28,7 @@ import { plotTable } from './table/plot-table.js';
 import { countTrials, type Entry, QUANTITY, splitLines, tabulateKey } from './table/table.js';
 
 export interface DistributionOptions extends ChartOptions {
-  /** The columns that name the lines of your own rows; `[]` for one line. Default: the columns that look like parameters. */
+  /** The columns that name the lines of your own rows; `[]` for one line. Default: as for `curve`. */
   readonly by?: string | readonly string[];
   /** Marks this percentile on each line, such as 0.99, and lists it in the figure's `crossings`. */
   readonly level?: number;
@@ -82,10 +82,8 @@ export function distribution(
   checkRows('distribution()', all, by);
   checkColumn(all, column);
 
-  const heights = all.map((row) =>
-    Array.isArray(row[column]) ? summarize(row[column]) : (row[column] ?? null),
-  );
-  const keys = findKeys(all, { axes: [], drawn: [column], quantities: [heights], by });
+  const areSummaries = all.some((row) => typeof (row[column] ?? 0) === 'object' && !isSimulated(row));
+  const keys = findKeys(all, { axes: [], drawn: [column], areSummaries, by });
   const lines = Array.from(groupBy(all.keys(), (i) => JSON.stringify(keys[i])).values(), (indices) => {
     const own = indices.map((i) => all[i] as PointRow);
     return { key: { ...keys[indices[0] as number], [QUANTITY]: column }, own, ...countRuns(own, column) };

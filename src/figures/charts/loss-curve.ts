@@ -13,6 +13,7 @@ import { addEvidence, chooseComparisonX, nameParameter, toSweep } from './compar
 import { type CurveOptions, curve } from './curve.js';
 import type { PointRow } from './heat-map/cells.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
+import { checkColumns } from './row-formula.js';
 import { evaluatePointGuess, isGuessComplete } from './student-guess.js';
 import {
   checkVaries,
@@ -70,12 +71,15 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
    * of `x`, the x value at which that rate is reached.
    */
   readonly asked?: string;
+  /** The columns that name the lines of your own rows, as for `curve`. */
+  readonly by?: string | readonly string[];
   /** Names the figure's files. Default: the system's name and x, such as 'paxos-round-loss'. */
   readonly name?: string;
 }
 
 const OPTIONS: OptionTable<LossCurveOptions> = {
   x: { check: checkString },
+  by: { check: checkColumns },
   outcomes: {},
   measure: { check: checkString },
   exact: {},

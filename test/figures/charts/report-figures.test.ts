@@ -200,7 +200,7 @@ describe('runs', () => {
     nodes,
     time: 20 * nodes + 10 * program.length + 30 * random(),
     memory: 1400 + 4 * Math.floor(7 * random()),
-    warm: random() < 0.7,
+    ok: random() < 0.7,
   });
   const createRuns = (count: number) =>
     PROGRAMS.flatMap((program) =>
@@ -223,8 +223,7 @@ describe('runs', () => {
         }));
         expect(listLines(curve(runs, BY_NODES))).toMatchObject(expected);
       }
-      // A measured column may tell a few runs apart by chance, which gets a warning.
-      if (count > 3) expect(warn).not.toHaveBeenCalled();
+      expect(warn).toHaveBeenCalledWith(expect.stringContaining("'memory' and 'ok'"));
     },
   );
 
@@ -243,16 +242,13 @@ describe('runs', () => {
     [2, (run: number) => run],
     [5, (run: number) => -run / 2],
     [10, (run: number) => (run * 17) % 41],
-  ])(
-    'of which there are %i, with the same drift at each point, are averaged with a warning',
-    (count, drift) => {
-      const runs = SIZES.flatMap((nodes) =>
-        range(1, count, 1).map((run) => ({ nodes, run, time: 20 * nodes + drift(run) })),
-      );
-      expect(listLines(curve(runs, BY_NODES))).toHaveLength(1);
-      expect(warn).toHaveBeenCalledWith(expect.stringContaining("by: ['run']"));
-    },
-  );
+  ])('of which there are %i, with the same drift at each point, are averaged', (count, drift) => {
+    const runs = SIZES.flatMap((nodes) =>
+      range(1, count, 1).map((run) => ({ nodes, run, time: 20 * nodes + drift(run) })),
+    );
+    expect(listLines(curve(runs, BY_NODES))).toHaveLength(1);
+    expect(warn).not.toHaveBeenCalled();
+  });
 
   test('are split by a numeric parameter, or as `by` says', () => {
     const runs = [10, 50].flatMap((clients) => createRuns(8).map((run) => ({ ...run, clients })));
@@ -263,10 +259,9 @@ describe('runs', () => {
     );
   });
 
-  test('get a warning if their means mix the values of a likely parameter', () => {
+  test('are split by a parameter that makes no difference', () => {
     const runs = createRuns(8).map((run, i) => ({ ...run, clients: i % 2 ? 10 : 50 }));
-    expect(listNames(curve(runs, BY_NODES))).toEqual(PROGRAMS);
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("by: ['program', 'clients']"));
+    expect(listLines(curve(runs, BY_NODES))).toHaveLength(4);
   });
 
   test.each([

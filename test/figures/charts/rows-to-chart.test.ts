@@ -107,31 +107,34 @@ describe('rows that repeat an x', () => {
     fc.assert(property, { numRuns: 10 });
   });
 
-  test('are averaged with a warning if only a long counter tells them apart, and the height follows it', () => {
-    const rows = range(1, 30, 1).flatMap((size) => [0, 0.1].map((loss) => ({ size, loss, cost: size })));
+  test('are averaged with a warning if only an unknown column with many values tells them apart', () => {
+    const rows = range(1, 30, 1).flatMap((gap) => [0, 0.1].map((loss) => ({ gap, loss, cost: gap })));
     expect(listLines(curve(rows, BY_LOSS))).toMatchObject([{ y: [15.5, 15.5] }]);
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("by: ['size']"));
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("by: ['gap']"));
   });
 
-  test.each([[['oral', 'king']], [[1, 64]]])(
-    'and rows of the variants %j that alternate along x get a line each, unless they form no saw',
-    (names) => {
-      const plot = (cost: (i: number) => number) =>
-        listLines(
-          curve(
-            [4, 5, 7, 9].map((nodes, i) => ({ nodes, name: names[i % 2], cost: cost(i) })),
-            { x: 'nodes', y: 'cost' },
-          ),
-        ).map(({ x }) => x);
-      expect(plot((i) => i + 10 * (i % 2))).toEqual([
-        [4, 7],
-        [5, 9],
-      ]);
-      expect(plot((i) => i * i)).toEqual([[4, 5, 7, 9]]);
-    },
-  );
+  test.each([
+    ['name', ['oral', 'king']],
+    ['batch', [1, 64]],
+  ])('and rows whose %s alternates along x get a line each, whatever their heights', (column, names) => {
+    const plot = (cost: (i: number) => number) =>
+      listLines(
+        curve(
+          [4, 5, 7, 9].map((nodes, i) => ({ nodes, [column]: names[i % 2], cost: cost(i) })),
+          { x: 'nodes', y: 'cost' },
+        ),
+      ).map(({ x }) => x);
+    expect(plot((i) => i + 10 * (i % 2))).toEqual([
+      [4, 7],
+      [5, 9],
+    ]);
+    expect(plot((i) => i * i)).toEqual([
+      [4, 7],
+      [5, 9],
+    ]);
+  });
 
-  test('are split by a parameter and not by a result that happens to separate them, with a warning', () => {
+  test('are split by a parameter and not by a result that happens to separate them', () => {
     const rows = [3, 5].flatMap((nodes) =>
       [1, 2, 3].map((k) => ({ k, ok: (nodes === 3) === k < 3, nodes, cost: k * nodes })),
     );
@@ -139,7 +142,6 @@ describe('rows that repeat an x', () => {
       [3, 6, 9],
       [5, 10, 15],
     ]);
-    expect(warn).toHaveBeenCalledWith(expect.stringContaining("by 'nodes', but 'ok'"));
   });
 
   test('form one line if they are a cumulative distribution with ties', () => {

@@ -36,6 +36,7 @@ import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
 import {
   type Column,
+  checkColumns,
   type Drawn,
   isKnownRate,
   nameQuantity,
@@ -44,6 +45,7 @@ import {
 } from '../row-formula.js';
 import { countValues, numberRows } from '../table/columns.js';
 import { findKeys } from '../table/find-keys.js';
+import { checkRows } from '../table/from-rows.js';
 import { averageRuns } from '../table/runs.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
 import { buildCells, chooseScale, listCategories, type PointRow } from './cells.js';
@@ -67,6 +69,8 @@ export interface HeatMapOptions<R> extends Omit<ChartOptions, 'xType' | 'yType'>
   readonly flagLabel?: string;
   /** A column with two or three values; each gets its own map, side by side. */
   readonly beside?: Column<R>;
+  /** As for `curve`: `[]` averages all your own rows of a cell, and one column gives maps side by side. */
+  readonly by?: Column<R> | readonly Column<R>[];
   /** Names the figure's files. Default: the columns, such as 'both-by-nodes-and-traitors'. */
   readonly name?: string;
   /** The values of the darkest and lightest colour, such as [90, 100] for rates. Default: as for `yRange` of a line chart. */
@@ -86,6 +90,7 @@ const OPTIONS: OptionTable<HeatMapOptions<PointRow>> = {
   flag: {},
   flagLabel: {},
   beside: {},
+  by: { check: checkColumns },
   name: {},
   zRange: { check: checkRange },
   ...SHARED_OPTIONS,
@@ -163,7 +168,10 @@ function plotRows(
   omitted = '',
 ): Figure {
   if (all.length === 0) throw new ArgumentError('heatMap needs at least one row, but there are none.');
-  const { x, y, value, beside, boundary, boundaryLabel, flag, flagLabel } = options;
+  const { x, y, value, boundary, boundaryLabel, flag, flagLabel } = options;
+  const by = options.by === undefined ? undefined : [options.by].flat();
+  if (by !== undefined) checkRows('heatMap', all, by);
+  const beside = options.beside ?? by?.find((column) => column !== x && column !== y);
   checkString('x of a heat map', x);
   checkString('y of a heat map', y);
   if (typeof value !== 'function')
@@ -193,7 +201,7 @@ function plotRows(
   );
   if (values.every((found) => found === null))
     throw new ArgumentError(`There is nothing to plot, because '${label}' has no value in any row.`);
-  const items = mergeRuns(rows, values, beside === undefined ? [x, y] : [x, y, beside], options);
+  const items = mergeRuns(rows, values, beside === undefined ? [x, y] : [x, y, beside], by, options);
   const cells = maps.map((map) =>
     buildCells(
       items.filter(({ row }) => map === null || row[beside as string] === map),
@@ -255,20 +263,33 @@ function plotRows(
   );
 }
 
-/** Replaces the runs of each cell with their mean. Rows that differ in a parameter are left for `buildCells` to refuse. */
+/**
+ * Replaces the runs of each cell with their mean.
+ *
+ * @throws ArgumentError if the rows of a cell differ in a parameter
+ */
 function mergeRuns(
   rows: readonly PointRow[],
   values: readonly Value[],
   axes: readonly string[],
+  by: readonly string[] | undefined,
   { value: drawn, percent }: HeatMapOptions<PointRow>,
 ): { row: PointRow; found: Value }[] {
   const items = rows.map((row, i) => ({ row, found: values[i] ?? null }));
   if (countValues(rows, axes) === rows.length || values.some((value) => typeof (value ?? 0) === 'object'))
     return items;
-  const keys = findKeys(rows, { axes, drawn: [drawn], quantities: [values] });
+  if (rows.some(isSimulated)) return items;
+  const [key = {}] = findKeys(rows, { axes, drawn: [drawn], areSummaries: false, by });
+  const parameter = Object.keys(key).find(
+    (column) => countValues(rows, [...axes, column]) > countValues(rows, axes),
+  );
+  if (parameter !== undefined) {
+    throw new ArgumentError(
+      `Two rows of a heat map have the same ${formatList(axes)}, but differ in '${parameter}'. Filter the rows, separate them with \`beside: '${parameter}'\`, or average them with \`by: []\`.`,
+    );
+  }
   const places = numberRows(rows, axes);
   const cells = [...groupBy(items.keys(), (i) => places[i]).values()];
-  if (keys.some((key) => Object.keys(key).length > 0) || rows.some(isSimulated)) return items;
   const means = averageRuns(
     cells.map((runs) => runs.map((i) => values[i] ?? null)),
     percent !== false,

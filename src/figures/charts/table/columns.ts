@@ -1,9 +1,9 @@
 /* Queries on the columns of a user's rows. */
-import { distinct, sum } from '../../../util/collections.js';
+import { distinct } from '../../../util/collections.js';
 import type { PointRow } from '../heat-map/cells.js';
 
-/** A column with more values than this is taken for a result or a running number, and not for a parameter. */
-export const MAX_PARAMETER_VALUES = 24;
+/** The most values that count as few. */
+const FEW_VALUES = 12;
 
 /** Columns of a sample that are results. */
 const SAMPLE_RESULTS = ['violations', 'unfinished', 'warning', 'point'];
@@ -62,26 +62,19 @@ export function listPlainColumns(rows: readonly PointRow[], plotted: readonly un
     .filter((column) => countValues(rows, [column]) > 1);
 }
 
-/** Whether a column counts up in steps of 1, as the number of a run or its seed does. From 2 to 19, that is more often a size. */
-export function isCounter(rows: readonly PointRow[], column: string): boolean {
-  const values = distinct(rows.map((row) => row[column])).sort((a, b) => a - b);
-  const [first] = values;
-  return (
-    Number.isInteger(first) && (first <= 1 || first >= 20) && values.every((value, i) => value === first + i)
-  );
-}
+export const hasFewValues = (rows: readonly PointRow[], column: string): boolean =>
+  countValues(rows, [column]) <= FEW_VALUES;
 
-/** Whether the values have at most two significant digits, as those that people choose mostly do. */
-export const areRound = (values: readonly number[]): boolean =>
-  values.every((value) => Number(Number(value).toPrecision(2)) === value);
+/** Whether at least a third of the rows repeat a value of this column. */
+export const recurs = (rows: readonly PointRow[], column: string): boolean =>
+  1.5 * countValues(rows, [column]) <= rows.length;
 
-/** Whether the values, once sorted, have equal differences or equal ratios. */
-export function isEvenlySpaced(values: readonly number[]): boolean {
-  const sorted = distinct(values).sort((a, b) => a - b);
-  return [sorted, sorted.map(Math.log)]
-    .map(listSteps)
-    .some(([first = 0, ...others]) => others.every((step) => Math.abs(step - first) <= 1e-9 * first));
-}
+/** The share of a column's values that the average point has. In a full grid, it is 1. */
+export const measureCoverage = (
+  rows: readonly PointRow[],
+  point: readonly string[],
+  column: string,
+): number => countValues(rows, [...point, column]) / (countValues(rows, point) * countValues(rows, [column]));
 
 export const listSteps = (values: readonly number[]): number[] =>
   values.slice(1).map((value, i) => value - (values[i] as number));
@@ -89,22 +82,4 @@ export const listSteps = (values: readonly number[]): number[] =>
 export function isMonotonic(values: readonly number[]): boolean {
   const steps = listSteps(values);
   return steps.every((step) => step >= 0) || steps.every((step) => step <= 0);
-}
-
-/** Adds up how far a line rises and falls. */
-export const measureVariation = (values: readonly number[]): number => sum(listSteps(values).map(Math.abs));
-
-/** Adds up the squared deviations of a number from its mean among the rows that agree in these columns. */
-export function measureScatter(
-  rows: readonly PointRow[],
-  columns: readonly string[],
-  read: (row: PointRow) => number,
-): number {
-  return sum(
-    splitRows(rows, columns).map((runs) => {
-      const values = runs.map(read).filter(Number.isFinite);
-      const mean = sum(values) / values.length;
-      return sum(values.map((value) => (value - mean) ** 2));
-    }),
-  );
 }

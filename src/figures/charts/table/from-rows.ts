@@ -54,7 +54,7 @@ export function tabulateRows(
   const keys = findKeys(rows, {
     axes: column.kind === 'cloud' ? [] : axes,
     drawn: [...drawn, x],
-    quantities: given.slice(0, drawn.length),
+    areSummaries: rows.some((row, i) => typeof (heights[i] ?? 0) === 'object' && !isSimulated(row)),
     by,
   });
   const areRuns = column.kind !== 'cloud' && axes.length > 0 && !isStaircase(rows, x, heights);

@@ -2,20 +2,18 @@
 import { listRowDetails, nameColumn } from '../../../engines/compare/rows.js';
 import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
-import { isShare } from '../../core/format-text.js';
 import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
-import { type Drawn, rejectValue } from '../row-formula.js';
+import { type Drawn, rejectValue, STATISTIC } from '../row-formula.js';
+import { findRole } from './column-roles.js';
 import {
-  areRound,
   countValues,
+  hasFewValues,
   hasType,
-  isCounter,
-  isEvenlySpaced,
-  isMonotonic,
   listPlainColumns,
-  measureScatter,
-  splitRows,
+  listSteps,
+  measureCoverage,
+  recurs,
 } from './columns.js';
 
 export type XColumn =
@@ -34,7 +32,7 @@ export interface RowSelection {
   readonly isFunction?: boolean;
 }
 
-/** With more points than this in no order, a line through them would be a scribble. */
+/** With more measured points than this, a line through them would be a scribble. */
 const CLOUD_POINTS = 24;
 
 /** @throws ArgumentError if a row lacks a value for x or for `along` */
@@ -58,83 +56,55 @@ export function classifyX(rows: readonly PointRow[], selection: RowSelection): X
     check(along, Number.isFinite);
     return { kind: 'result', along };
   }
-  const plain = listPlainColumns(rows, [x, ...drawn, ...by]);
-  const numeric = plain.filter((column) => rows.every((row) => Number.isFinite(row[column])));
-  const swept = listRowDetails(rows).flatMap(({ point }) => Object.keys(point).map(nameColumn));
-  const chooseSwept = (): XColumn => ({
-    kind: 'result',
-    along: numeric
-      .filter((column) => swept.length === 0 || swept.includes(column))
-      .sort((a, b) => countValues(rows, [b]) - countValues(rows, [a]))[0],
-  });
-  const words = [
-    ...by,
-    ...plain.filter(
-      (column) => hasType(rows, column, 'string') && 2 * countValues(rows, [column]) <= rows.length,
-    ),
+  const details = listRowDetails(rows);
+  const swept = distinct(details.flatMap(({ point }) => Object.keys(point)));
+  const numeric = listPlainColumns(rows, [x, ...drawn, ...by])
+    .filter((column) => rows.every((row) => Number.isFinite(row[column])))
+    .filter((column) => swept.length === 0 || swept.map(nameColumn).includes(column))
+    .sort((a, b) => countValues(rows, [b]) - countValues(rows, [a]));
+  const parameters = [
+    ...numeric.filter((column) => swept.length > 0 || findRole(column) === 'parameter'),
+    ...numeric.filter((column) => findRole(column) === 'unknown' && hasFewValues(rows, column)),
   ];
   if (typeof x !== 'string') {
-    if (rows.some(isSimulated)) return chooseSwept();
-    const values = rows.map((row) => ({ ...row, '': x(row) }));
-    return { kind: 'result', along: findParameter(values, '', numeric, words) };
+    if (rows.some(isSimulated)) return { kind: 'result', along: numeric[0] };
+    return {
+      kind: 'result',
+      along: findCause(
+        rows.map((row) => ({ ...row, '': x(row) })),
+        '',
+        parameters,
+      ),
+    };
   }
-  if (rows.some((row) => typeof (row[x] ?? 0) === 'object')) return chooseSwept();
+  if (rows.some((row) => typeof (row[x] ?? 0) === 'object')) return { kind: 'result', along: numeric[0] };
+  if (STATISTIC.test(x) && !rows.some((row) => x in row)) return { kind: 'result', along: parameters[0] };
 
-  const measured = rows.filter((row) => Number.isFinite(row[x]));
-  const counts = splitRows(measured, [x]).map(({ length }) => length);
-  const isSet = isFunction || isShare(x) || swept.includes(x) || counts.every((count) => count > 1);
-  const isVaried = counts.length >= 0.75 * measured.length;
-  if (!isSet && isVaried && swept.length > 0) return chooseSwept();
-  const lines = splitRows(measured, words).map((line) => line.map((row) => row[x]));
-  const isInOrder = (line: readonly number[]): boolean =>
-    distinct(line).length === line.length && (isMonotonic(line) || isEvenlySpaced(line));
-  const isNumber = isSet || swept.length > 0 || lines.every(isInOrder);
-  const parameter = isNumber ? undefined : findParameter(measured, x, numeric, words);
-  if (parameter !== undefined) return { kind: 'result', along: parameter };
+  const isSwept = swept.some((name) => details.every(({ point }, i) => point[name] === rows[i]?.[x]));
+  const isSet = isFunction || isSwept || swept.includes(x) || findRole(x) === 'parameter';
+  // A user's own time on x is that of a time series.
+  const isResult =
+    !isSet &&
+    (swept.length > 0
+      ? !recurs(rows, x)
+      : [x, ...drawn].every(isMeasurement) && !/^(time|elapsed|ts$)/i.test(x));
+  const cause = isResult ? findCause(rows, x, parameters) : undefined;
+  if (cause !== undefined || (isResult && swept.length > 0 && isMeasurement(x)))
+    return { kind: 'result', along: cause };
   check(x, Number.isFinite);
-  const isCloud =
-    !isNumber && isVaried && lines.some((line) => line.length > CLOUD_POINTS && !isMonotonic(line));
+  const steps = listSteps(distinct(rows.map((row) => row[x])).sort((a, b) => a - b));
+  const areRuns = listPlainColumns(rows, [x]).some(
+    (column) => findRole(column) === 'run' && !recurs(rows, column),
+  );
+  const isIrregular =
+    !recurs(rows, x) && steps.length >= CLOUD_POINTS && new Set(steps.map(Math.fround)).size > 1;
+  const isCloud = !isSet && swept.length === 0 && (isResult || areRuns) && isIrregular;
   return { kind: isCloud ? 'cloud' : 'number', name: x };
 }
 
-/** Finds the column that was set while x was measured: one whose runs have similar values of x, or one that the rows follow. */
-function findParameter(
-  rows: readonly PointRow[],
-  x: string,
-  numeric: readonly string[],
-  words: readonly string[],
-): string | undefined {
-  const measure = (...columns: string[]): number =>
-    measureScatter(rows, [...words, ...columns], (row) => row[x]);
-  const lines = splitRows(rows, words);
-  const looksChosen = areRound(rows.map((row) => row[x]));
-  const isSteady = lines.every((line) => isMonotonic(line.map((row) => row[x])));
-  const isMeasured = !looksChosen && !isSteady && 4 * countValues(rows, [x]) >= 3 * rows.length;
-  const recurring = numeric.filter(
-    (column) => isMeasured && 2 * countValues(rows, [...words, column]) <= rows.length,
-  );
-  // In a grid, each value has as many rows as any other, and only the parameters together explain x.
-  const grid = recurring.filter(
-    (column) =>
-      !isCounter(rows, column) && new Set(splitRows(rows, [column]).map(({ length }) => length)).size === 1,
-  );
-  const repeated = recurring
-    .filter((column) => 2 * (grid.includes(column) ? measure(...grid) : measure(column)) < measure())
-    .sort(
-      (a, b) =>
-        Number(grid.includes(b)) - Number(grid.includes(a)) ||
-        countValues(rows, [b]) - countValues(rows, [a]),
-    );
-  const ordered = numeric.filter((column) => {
-    // A running number gives the order in which the rows were written, and nothing else.
-    if (isCounter(rows, column) && (looksChosen || isSteady || countValues(rows, [column]) > CLOUD_POINTS))
-      return false;
-    return lines
-      .map((line) => line.map((row) => row[column]))
-      .every((line) => {
-        const isChosen = isEvenlySpaced(line) || (!looksChosen && areRound(line) && isMonotonic(line));
-        return line.length > 3 && distinct(line).length === line.length && isChosen;
-      });
-  });
-  return repeated[0] ?? ordered[0];
-}
+const isMeasurement = (quantity: Drawn<PointRow>): boolean =>
+  typeof quantity !== 'string' || ['measurement', 'ambiguous'].includes(findRole(quantity));
+
+/** Finds the parameter that was set while x was measured. If the two form a grid, x was set too. */
+const findCause = (rows: readonly PointRow[], x: string, parameters: readonly string[]): string | undefined =>
+  parameters.find((column) => measureCoverage(rows, [x], column) <= 0.5);
