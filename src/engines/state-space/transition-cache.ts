@@ -73,8 +73,9 @@ export class TransitionCache {
   maxBytes = MAX_BYTES;
   /** The number of steps that were computed. */
   misses = 0;
-  /** The event of the last step that was computed. */
+  /** The event of the last step that was computed, and the state before it. */
   lastEvent: AddressedEvent | null = null;
+  lastLocal: CachedLocal | null = null;
   private readonly variants: readonly Variant[];
   private readonly policy = new CachePolicy(MAX_MISS_RATE);
   private effects: Effect[] = [];
@@ -221,6 +222,7 @@ export class TransitionCache {
   private compute(before: CachedLocal, addressed: AddressedEvent): Transition {
     const { kind, event } = addressed;
     this.lastEvent = addressed;
+    this.lastLocal = before;
     const { node } = kind;
     const { variant } = before;
     const direct = this.isEnabled ? variant.freezing : variant.copying;

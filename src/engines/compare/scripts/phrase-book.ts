@@ -24,6 +24,8 @@ export interface Recording {
 export interface Phrase {
   readonly id: number;
   readonly lies: Script['lies'];
+  /** For each lie, the nodes whose signatures it bears. */
+  readonly signers: readonly (readonly number[])[];
 }
 
 /** Later rounds of a long protocol count as the last of these. */
@@ -36,15 +38,17 @@ export class PhraseBook {
   readonly rounds: number;
   private readonly recordings: readonly Recording[];
   private readonly delay: number;
+  private readonly listSigners: (message: Value) => number[];
   /** The speeches of each recording, by round. */
   private readonly speeches: readonly Map<number, Speech[]>[];
   private readonly found = new Map<string, Phrase>();
   private readonly byText = new Map<string, Phrase>();
 
   /** @param delay a message's typical delay. A round is a stretch of that length in which some loyal node sends. */
-  constructor(recordings: readonly Recording[], delay: number) {
+  constructor(recordings: readonly Recording[], delay: number, listSigners: (message: Value) => number[]) {
     this.recordings = recordings;
     this.delay = delay;
+    this.listSigners = listSigners;
     const toSlot = ({ sent }: Speech): number => Math.floor(sent / delay + ROUNDING);
     const loyal = recordings.filter(({ traitors }) => traitors.length === 0);
     const slots = distinct([0, ...loyal.flatMap(({ speeches }) => speeches.map(toSlot))])
@@ -57,11 +61,19 @@ export class PhraseBook {
   }
 
   /**
-   * Returns what a traitor tells a node in a round if it follows a recording.
+   * Returns what a traitor tells a node in a round if it follows a recording. Lies with a loyal node's signature are left out.
    *
    * @param seat the traitor's place among the traitors, which says whom of a plan's traitors it imitates
    */
-  find(recording: number, round: number, from: number, seat: number, to: number): Phrase {
+  find(recording: number, round: number, traitors: readonly number[], seat: number, to: number): Phrase {
+    const phrase = this.quote(recording, round, traitors[seat] as number, seat, to);
+    const canSign = (signers: readonly number[] = []): boolean =>
+      signers.every((node) => traitors.includes(node));
+    if (phrase.signers.every(canSign)) return phrase;
+    return this.intern(phrase.lies.filter((_, i) => canSign(phrase.signers[i])));
+  }
+
+  private quote(recording: number, round: number, from: number, seat: number, to: number): Phrase {
     const key = `${recording} ${round} ${from} ${seat} ${to}`;
     const known = this.found.get(key);
     if (known !== undefined) return known;
@@ -81,10 +93,19 @@ export class PhraseBook {
       time: isPlan ? sent : addTime(sent, this.delay / 2),
       round: round + 1,
     }));
-    const text = JSON.stringify(lies);
-    const phrase = this.byText.get(text) ?? { id: this.byText.size, lies };
-    this.byText.set(text, phrase);
+    const phrase = this.intern(lies);
     this.found.set(key, phrase);
+    return phrase;
+  }
+
+  private intern(lies: Script['lies']): Phrase {
+    const text = JSON.stringify(lies);
+    const phrase = this.byText.get(text) ?? {
+      id: this.byText.size,
+      lies,
+      signers: lies.map(({ message }) => this.listSigners(message)),
+    };
+    this.byText.set(text, phrase);
     return phrase;
   }
 }

@@ -13,12 +13,17 @@ import { isUserError } from '../../shrink/goals.js';
 import { probe } from '../../simulate/check-setup.js';
 import { createStream, trialStreams } from '../../simulate/random-streams.js';
 import type { Random } from '../../state-space/random.js';
+import { listLiveNodes } from '../faulty-nodes.js';
 import { readProbeLimits, type Setup } from '../set-up.js';
 import type { CachedTrials } from './cached-trials.js';
 import type { Recording, Speech } from './phrase-book.js';
 
 export interface LoyalRecording extends Recording {
+  /** The nodes that took part. The others were silent. */
+  readonly speakers: readonly number[];
   readonly events: number;
+  /** In ms. */
+  readonly lastDecision: number;
   /** Whether a node tossed a coin or set a random timer. */
   readonly hasCoins: boolean;
 }
@@ -28,6 +33,9 @@ const MAX_VALUES = 8;
 
 /** The loss rates of the runs with mixed inputs, which bring out what nodes say when they are unsure. */
 const TROUBLED_LOSS = [0, 0.1, 0.3];
+
+/** A chain of signatures grows long only if the shorter ones are lost. */
+const REHEARSAL_LOSS = [0, 0.5, 0.6, 0.7];
 
 export const hasSignatures = ({ speeches }: Recording): boolean =>
   findStrings(
@@ -50,49 +58,87 @@ export function callsSigning({ system, values, settings }: Setup): boolean {
   return isCalled;
 }
 
-/** Runs the protocol without traitors: once for each value that all nodes may have, and then `troubled` times with mixed inputs or loss. */
-export function recordLoyalRuns(
-  cached: CachedTrials,
-  setup: Setup,
-  { troubled, maxEvents }: { readonly troubled: number; readonly maxEvents: number },
-  random: Random,
-): { readonly unanimous: LoyalRecording[]; readonly troubled: LoyalRecording[] } {
-  const { system, settings } = setup;
-  const { values } = cached.arena;
-  const streams = trialStreams(settings.seed);
-  const stream = createStream();
-  const record = (inputs: readonly Value[], loss: number, trial: number): LoyalRecording => {
+/** Records runs in which nobody lies. */
+export class LoyalRecorder {
+  private readonly cached: CachedTrials;
+  private readonly setup: Setup;
+  private readonly maxEvents: number;
+  private readonly random: Random;
+
+  constructor(cached: CachedTrials, setup: Setup, maxEvents: number, random: Random) {
+    this.cached = cached;
+    this.setup = setup;
+    this.maxEvents = maxEvents;
+    this.random = random;
+  }
+
+  /** Records a run for each value that all nodes may have. */
+  recordUnanimous(): LoyalRecording[] {
+    const { system } = this.setup;
+    const equalInputs = this.cached.arena.values
+      .slice(0, MAX_VALUES)
+      .map((value) => fillInputs(system, value));
+    return (equalInputs.length > 0 ? equalInputs : [system.inputs]).map((inputs) =>
+      this.record(inputs, 0, 0),
+    );
+  }
+
+  /** Records runs with mixed inputs or loss. */
+  recordTroubled(count: number): LoyalRecording[] {
+    return Array.from({ length: count }, (_, i) =>
+      this.record(this.mixInputs(), TROUBLED_LOSS[i % TROUBLED_LOSS.length] as number, i),
+    );
+  }
+
+  /** Records rehearsals, in which only would-be traitors run the protocol. So they can sign all that is said there. */
+  recordRehearsals(count: number, traitors: number, maxEvents: number): LoyalRecording[] {
+    const { random } = this;
+    const { system } = this.setup;
+    const live = listLiveNodes(system);
+    const rehearsals: LoyalRecording[] = [];
+    for (let i = 0; i < count; i++) {
+      // A group without the sender has nothing to say, so half of the runs go to the first group that has spoken.
+      const placed = new Set(i === 0 ? live.slice(0, traitors) : i % 2 === 1 ? rehearsals[0]?.speakers : []);
+      while (placed.size < traitors) placed.add(random.pick(live));
+      const speakers = live.filter((node) => placed.has(node));
+      const rehearsal = this.record(this.mixInputs(), random.pick(REHEARSAL_LOSS), i, speakers, maxEvents);
+      if (rehearsal.speeches.length > 0) rehearsals.push(rehearsal);
+    }
+    return rehearsals;
+  }
+
+  private mixInputs(): Value[] {
+    const { values } = this.cached.arena;
+    const { system } = this.setup;
+    return system.inputs.map((own, node) =>
+      values.length > 0 && takesInput(system, node) ? this.random.pick(values) : own,
+    );
+  }
+
+  private record(
+    inputs: readonly Value[],
+    loss: number,
+    trial: number,
+    speakers = this.cached.arena.nodes,
+    maxEvents = this.maxEvents,
+  ): LoyalRecording {
+    const { cached, setup } = this;
+    const { system, settings } = setup;
     const speeches: Speech[] = [];
     const lossy = { ...setup, system: { ...system, network: { ...system.network, loss } } };
-    const runTrial = cached.prepare(
-      lossy,
-      { cast: { traitors: [], inputs }, lies: [] },
-      maxEvents,
-      (speech) => speeches.push(speech),
-    );
-    streams(trial, stream);
+    const cast = { traitors: cached.arena.nodes.filter((node) => !speakers.includes(node)), inputs };
+    const runTrial = cached.prepare(lossy, { cast, lies: [] }, maxEvents, (speech) => speeches.push(speech));
+    const stream = createStream();
+    trialStreams(settings.seed)(trial, stream);
+    const recording = { speeches, traitors: [], speakers };
     try {
-      return { speeches, traitors: [], ...silenceHandlers(() => runTrial(stream)) };
+      return { ...recording, ...silenceHandlers(() => runTrial(stream)) };
     } catch (error) {
       // The input may be one that the adversary has invented. The trials report any true mistake.
       if (!isUserError(error)) throw error;
-      return { speeches, traitors: [], events: 0, hasCoins: false };
+      return { ...recording, events: 0, lastDecision: 0, hasCoins: false };
     }
-  };
-  const equalInputs =
-    values.length === 0
-      ? [system.inputs]
-      : values.slice(0, MAX_VALUES).map((value) => fillInputs(system, value));
-  const mixInputs = (): Value[] =>
-    system.inputs.map((own, node) =>
-      values.length > 0 && takesInput(system, node) ? random.pick(values) : own,
-    );
-  return {
-    unanimous: equalInputs.map((inputs) => record(inputs, 0, 0)),
-    troubled: Array.from({ length: troubled }, (_, i) =>
-      record(mixInputs(), TROUBLED_LOSS[i % TROUBLED_LOSS.length] as number, i),
-    ),
-  };
+  }
 }
 
 /** Returns what the traitors of a plan say in a run without loss, and who they are. */

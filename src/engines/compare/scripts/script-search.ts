@@ -4,8 +4,9 @@
  *
  * 1. **Words.** The protocol runs without traitors, with equal inputs, mixed inputs and loss, and under some plans of the adversary. A
  *    traitor may tell any node in any round what was said there in any of these runs, or nothing (`phrase-book.ts`). So the search needs
- *    to know nothing about the messages.
- * 2. **A field.** It has silent traitors at each position, the recorded plans, and random scripts (`script-writer.ts`).
+ *    to know nothing about the messages, except whose signatures they bear (`signed-lies.ts`).
+ * 2. **A field.** It has silent traitors at each position, the recorded plans, single signed lies and random scripts (`script-writer.ts`).
+ *    If none of them breaks the protocol without loss, the classic splits are tried.
  * 3. **Climbing.** At a few loss rates, the best of the field climb: each tries small changes on the same losses as itself, and takes
  *    one that does at least as much harm. Changes that make no difference are taken too, because most lies matter only together. Silent
  *    traitors among equal inputs are an easy local optimum, so most climbers have mixed inputs, and must keep them mixed. After each stage, the
@@ -13,50 +14,37 @@
  * 4. **A final.** At every loss rate, the last climbers and the best silent traitors compete. At the other rates than those of step 3, the best climb a little first.
  * 5. **Pruning.** The winner loses the lies that make no difference.
  *
- * The caller measures the chosen script on fresh trials. A script cannot sign, follow coins or choose delays, so it asks for plans
+ * The caller measures the chosen script on fresh trials. A script cannot pass on a loyal signature, follow coins or choose delays, so it asks for plans
  * to compete as well where that could matter.
  */
 import { distinct, groupBy, sum } from '../../../util/collections.js';
 import { type Competition, selectLowest } from '../../attacks/successive-halving.js';
-import { Pacer } from '../../fuzz/pacer.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
-import { TimedRunner } from '../../fuzz/timed/timed-runner.js';
 import { specifications } from '../../specification.js';
 import { Random } from '../../state-space/random.js';
 import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING } from '../competition.js';
 import { scoreHarm } from '../harm.js';
 import { DEFAULT_PLANS } from '../options.js';
 import type { Setup } from '../set-up.js';
-import { type Attack, createProblem, type Script, type Warn, type Work } from '../trials.js';
-import { PhraseBook, type Recording } from './phrase-book.js';
-import {
-  callsSigning,
-  hasSignatures,
-  type LoyalRecording,
-  recordLoyalRuns,
-  recordPlan,
-} from './record-runs.js';
+import type { Script, Work } from '../trials.js';
+import { collectWords, type Words, type WordsProblem } from './collect-words.js';
+import type { LoyalRecording } from './record-runs.js';
 import { type Score, ScriptScorer } from './script-scorer.js';
-import { type Draft, ScriptWriter } from './script-writer.js';
+import type { Draft, ScriptWriter } from './script-writer.js';
 
-export interface ScriptProblem {
-  readonly lossless: Setup;
+export interface ScriptProblem extends WordsProblem {
   /** The setup at each loss rate of the grid. */
   readonly setups: ReadonlyMap<number, Setup>;
   /** Whether all rates have the same handlers. */
   readonly sharesHandlers: boolean;
   /** The rates at which the whole field competes, from 0 upwards. */
   readonly rates: readonly number[];
-  readonly traitors: number;
-  /** Without lies, only the positions and the inputs are searched. */
-  readonly mayLie: boolean;
   /** The positions and inputs at which silent traitors are tried. The first wins ties. */
   readonly casts: readonly Cast[];
   /** Casts in which silence is known to be harmful. They compete in every final. */
   readonly silences: readonly Cast[];
-  /** Those that the search of `tolerance` has found. */
-  readonly attacks: readonly Attack[];
-  readonly warn: Warn;
+  /** False where a theorem rules out an attack without loss. */
+  readonly isSearched: boolean;
 }
 
 export interface FoundScripts {
@@ -86,8 +74,8 @@ const CLIMB = {
 
 /**
  * The runs for climbing at one rate, with the default number of `plans`. Costlier runs get fewer, which together cost `work` cached
- * steps; a user's protocol gets more, since the search was not tried on it. Long messages make each step slower. Without
- * synchronous timing, many plans compete as well, so scripts get only a share.
+ * steps; a user's protocol gets more, since the search was not tried on it. Long messages make each step slower. With
+ * signatures or without synchronous timing, many plans compete as well, so scripts get only a share.
  */
 const EFFORT = {
   leastRuns: 2_000,
@@ -105,7 +93,6 @@ const POLISH = { climbers: 2, trials: 60, share: 0.1, mostRates: 12 };
 
 /** For each plan, there are this many random scripts. Without loss a script needs only one run, so far more are tried. */
 const RANDOM_SCRIPTS = { lossy: 4, lossless: 16 };
-const TROUBLED_RUNS = 24;
 
 /** No other script can gain much on one that succeeds this seldom. */
 const HOPELESS = { trials: 200, successes: 2 };
@@ -116,69 +103,19 @@ const PRUNING = { allowance: 1, batches: 6, trials: 60, trialsIfPerfect: 240 };
 /** A longer script is pruned only by whole phrases. */
 const MAX_LIES_PRUNED_SINGLY = 60;
 
-/** Keeps the stream of the search's own choices apart from those of the adversary. */
-const WRITER_PURPOSE = 98;
+/** Keep the streams of the search's own choices apart from those of the adversary. */
+const PURPOSES = { splits: 97, writer: 98 };
 
-/** Returns null if traitors may lie and the protocol signs its messages, because a script could then use a signature that its run has not made. */
+/** Returns null if a script could forge a signature. */
 export function* searchScripts(problem: ScriptProblem): Work<FoundScripts | null> {
   const { lossless, traitors, mayLie } = problem;
-  const { plans, seed } = lossless.settings;
-  const hasLiars = traitors > 0 && mayLie;
-  if (hasLiars && callsSigning(lossless)) return null;
-  const random = new Random(seed, WRITER_PURPOSE);
+  const random = new Random(lossless.settings.seed, PURPOSES.writer);
   const scorer = new ScriptScorer(traitors, problem.sharesHandlers ? lossless : null);
-  const runner = new TimedRunner(createProblem(lossless, traitors), new Pacer());
-  const maxEvents = Math.min(
-    lossless.settings.limits.events ?? Infinity,
-    lossless.horizon === null ? runner.profile.runLength : 2 * lossless.horizon,
-  );
-  const loyal = recordLoyalRuns(
-    scorer.getCache(lossless),
-    lossless,
-    { troubled: hasLiars ? TROUBLED_RUNS : 0, maxEvents },
-    random,
-  );
-  const loyalRuns = [...loyal.unanimous, ...loyal.troubled];
-  if (hasLiars && loyalRuns.some(hasSignatures)) return null;
-
-  const keys = [
-    ...problem.attacks
-      .filter(({ kind, traitors: count }) => kind === 'plan' && count > 0)
-      .map(({ plan }) => plan),
-    ...Array.from({ length: hasLiars ? plans : 0 }, (_, number) => ({ number, beginning: [] })),
-  ];
-  const recorded: ReturnType<typeof recordPlan>[] = [];
-  for (const plan of keys) {
-    recorded.push(recordPlan(runner, lossless, plan, maxEvents, random));
-    yield 1;
-  }
-  for (const { text, topic } of runner.notices.values()) problem.warn(text, topic);
-  const planRuns = recorded.filter((one) => one.traitors.length > 0 && !hasSignatures(one));
-
-  const recordings: Recording[] = [...loyalRuns, ...planRuns];
-  const locate = (some: readonly Recording[]): number[] => some.map((one) => recordings.indexOf(one));
-  const sources = hasLiars
-    ? { unanimous: locate(loyal.unanimous), troubled: locate(loyal.troubled), plans: locate(planRuns) }
-    : null;
-  const writer = new ScriptWriter(
-    new PhraseBook(recordings, runner.arena.model.delayBound),
-    sources,
-    lossless,
-    random,
-  );
-  const search = new ScriptSearch(
-    problem,
-    writer,
-    scorer,
-    random,
-    estimateStepCost(loyal.unanimous[0] as LoyalRecording),
-  );
-  const found = yield* search.run(planRuns.map((one) => writer.follow(one.cast, recordings.indexOf(one))));
-  const exceedsScripts =
-    lossless.timing !== 'synchronous' ||
-    loyalRuns.some(({ hasCoins }) => hasCoins) ||
-    recorded.some(hasSignatures);
-  return { ...found, needsPlans: found.needsPlans || (hasLiars && exceedsScripts) };
+  const words = yield* collectWords(problem, scorer.getCache(lossless), random);
+  if (words === null) return null;
+  const found = yield* new ScriptSearch(problem, words, scorer, random).run(words.recited);
+  const exceedsScripts = lossless.timing !== 'synchronous' || words.hasCoins || words.isSigned;
+  return { ...found, needsPlans: found.needsPlans || (traitors > 0 && mayLie && exceedsScripts) };
 }
 
 function estimateStepCost({ events, speeches }: LoyalRecording): number {
@@ -217,21 +154,23 @@ class ScriptSearch {
   private readonly scorer: ScriptScorer;
   private readonly random: Random;
   private readonly stepCost: number;
+  private readonly share: number;
   /** Each comparison gets new trials, so that a winner's luck does not carry over. */
   private nextTrial = 2 * FIRST_COMPETITION_TRIAL;
 
   constructor(
     problem: ScriptProblem,
-    writer: ScriptWriter,
+    { writer, sample, isSigned }: Words,
     scorer: ScriptScorer,
     random: Random,
-    stepCost: number,
   ) {
     this.problem = problem;
     this.writer = writer;
     this.scorer = scorer;
     this.random = random;
-    this.stepCost = stepCost;
+    this.stepCost = estimateStepCost(sample);
+    const facesPlans = isSigned || (problem.mayLie && problem.lossless.timing !== 'synchronous');
+    this.share = facesPlans ? EFFORT.shareBesidePlans : 1;
   }
 
   *run(planned: readonly Draft[]): Work<FoundScripts> {
@@ -252,6 +191,7 @@ class ScriptSearch {
         drawn.push(...(yield* this.drawBreakingScripts()));
         const rules = { firstTrials: FIELD.trials, winners: 1 };
         best = yield* this.compete([...best, ...planned, ...drawn], lossless, rules);
+        best = [yield* this.trySplits(best[0] as Draft)];
       } else if (traitors > 0 && !(yield* this.isHopeless(best[0] as Draft, setup)))
         best = yield* this.climbAll([...best, ...known, ...planned, ...drawn], setup);
       if (loss === 0) needsPlans = !(yield* this.matchesAttacks(best[0] as Draft));
@@ -283,12 +223,11 @@ class ScriptSearch {
   /** The runs for climbing at one rate, by the cost of those so far. */
   private get affordableRuns(): number {
     const { runs, work } = this.scorer;
-    const { system, settings, timing } = this.problem.lossless;
+    const { system, settings } = this.problem.lossless;
     const budget = EFFORT.work[specifications.has(system.outcomes) ? 'builtIn' : 'own'];
     const affordable = work === 0 ? Infinity : (budget * runs) / (work * this.stepCost);
-    const share = timing !== 'synchronous' && this.problem.mayLie ? EFFORT.shareBesidePlans : 1;
     return (
-      (share * Math.min(EFFORT.mostRuns, Math.max(EFFORT.leastRuns, affordable)) * settings.plans) /
+      (this.share * Math.min(EFFORT.mostRuns, Math.max(EFFORT.leastRuns, affordable)) * settings.plans) /
       DEFAULT_PLANS
     );
   }
@@ -327,6 +266,20 @@ class ScriptSearch {
         breaking.push(script);
     }
     return breaking;
+  }
+
+  /** Among many nodes, random lies cancel out. Returns the first split that breaks the protocol without loss, unless `best` does. */
+  private *trySplits(best: Draft): Work<Draft> {
+    const { lossless, traitors, isSearched } = this.problem;
+    const { plans, seed } = lossless.settings;
+    const score = (script: Draft, trials: number): Work<Score> =>
+      this.scorer.score(script, lossless, trials, FIRST_COMPETITION_TRIAL);
+    const trials = SCREENING.cast.firstTrials;
+    if (!isSearched || (yield* score(best, trials)).harmless === 0) return best;
+    for (const split of this.writer.listSplits(traitors, plans, new Random(seed, PURPOSES.splits)))
+      if ((yield* score(split, 1)).harmless === 0 && (yield* score(split, trials)).harmless === 0)
+        return split;
+    return best;
   }
 
   /** An attack of `tolerance` that no script matches needs its own delays, or coins. */

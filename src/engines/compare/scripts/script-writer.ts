@@ -1,4 +1,4 @@
-/* Writes scripts from a phrase book: as a plan has told them, at random, or by changing another. */
+/* Writes scripts from a phrase book: as a plan has told them, as a split, at random, or by changing another. */
 import type { Value } from '../../../model/values/value.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import { takesInput } from '../../fuzz/timed/inputs.js';
@@ -21,7 +21,7 @@ const SILENCE = -1;
 export interface Sources {
   /** Runs without loss in which all nodes have the same input. Their messages argue plainly for one value. */
   readonly unanimous: readonly number[];
-  /** Runs with mixed inputs or with loss. */
+  /** Runs with mixed inputs or with loss, and rehearsals. */
   readonly troubled: readonly number[];
   readonly plans: readonly number[];
 }
@@ -60,7 +60,6 @@ export class ScriptWriter {
   /** Draws traitors that tell two groups of nodes different things, and sometimes regroup them between rounds. */
   draw(count: number): Draft {
     const { random, live } = this;
-    const { system, values } = this.setup;
     const placed = new Set<number>();
     // Leaders take their turns from the first node or from the last.
     const candidates = random.pick([
@@ -71,21 +70,77 @@ export class ScriptWriter {
     ]);
     while (placed.size < count) placed.add(random.pick(candidates));
     const traitors = live.filter((node) => placed.has(node));
-    const [pair, share] = [values && [random.pick(values), random.pick(values)], random.fraction()];
-    const inputs = system.inputs.map((own, node) =>
-      pair && takesInput(system, node) ? (pair[Number(random.chance(share))] as Value) : own,
-    );
-    const cast = { traitors, inputs };
+    const cast = this.drawCast(traitors);
     const voices: number[] = [];
     let ofRound: number[] = [];
     for (let round = 0; round < this.book.rounds; round++) {
       if (round === 0 || random.chance(0.6)) {
         const [group, inside, outside] = [this.drawReceivers(cast), this.drawVoice(), this.drawVoice()];
-        ofRound = inputs.map((_, node) => (group.includes(node) ? inside : outside));
+        ofRound = cast.inputs.map((_, node) => (group.includes(node) ? inside : outside));
       }
       for (const _ of traitors) voices.push(...ofRound);
     }
     return this.write(cast, voices);
+  }
+
+  /** Draws inputs that have one or two values. */
+  drawCast(traitors: readonly number[]): Cast {
+    const { random } = this;
+    const { system, values } = this.setup;
+    const [pair, share] = [values && [random.pick(values), random.pick(values)], random.fraction()];
+    const inputs = system.inputs.map((own, node) =>
+      pair && takesInput(system, node) ? (pair[Number(random.chance(share))] as Value) : own,
+    );
+    return { traitors, inputs };
+  }
+
+  /**
+   * Lists the classic splits: in every round, a traitor argues for one value to the loyal nodes below its threshold, and for
+   * another to the rest. Each threshold is tried for all traitors together, and then `drawn` times each has its own.
+   */
+  *listSplits(count: number, drawn: number, random: Random): Generator<Draft> {
+    const { live } = this;
+    const sides = this.sources?.unanimous.length ?? 0;
+    if (sides < 2) return;
+    const loyal = live.length - count;
+    const ends = [live.slice(0, count), live.slice(-count)];
+    for (const traitors of ends)
+      for (let threshold = 1; threshold < loyal; threshold++)
+        yield this.split(traitors, [1, 0], () => threshold);
+    for (let i = 0; i < drawn; i++) {
+      const placed = new Set(random.pick(ends).filter(() => random.chance(0.7)));
+      while (placed.size < count) placed.add(random.pick(live));
+      const side = random.below(sides);
+      const otherSide = (side + 1 + random.below(sides - 1)) % sides;
+      // Only a close vote can be split, so most thresholds are near the middle.
+      const drawThreshold = (): number =>
+        random.chance(0.7) ? Math.floor(loyal / 2) - 1 + random.below(3) : random.below(loyal + 1);
+      yield this.split(
+        live.filter((node) => placed.has(node)),
+        [side, otherSide],
+        drawThreshold,
+      );
+    }
+  }
+
+  /** @param sides the positions of two values, between which the inputs are split too */
+  private split(
+    traitors: readonly number[],
+    sides: readonly [number, number],
+    chooseThreshold: () => number,
+  ): Draft {
+    const { system, values } = this.setup;
+    const loyal = this.listLoyal({ traitors, inputs: system.inputs });
+    const divide = (threshold: number): number[] =>
+      system.inputs.map((_, node) => sides[loyal.indexOf(node) < threshold ? 0 : 1]);
+    const inputs = divide(chooseThreshold()).map(
+      (side, node) =>
+        (values && takesInput(system, node) ? values[side % values.length] : system.inputs[node]) as Value,
+    );
+    const ofRound = traitors
+      .flatMap(() => divide(chooseThreshold()))
+      .map((side) => this.sources?.unanimous[side] as number);
+    return this.write({ traitors, inputs }, Array(this.book.rounds).fill(ofRound).flat());
   }
 
   /** Changes an input, a traitor's position, or what some nodes are told. */
@@ -187,7 +242,7 @@ export class ScriptWriter {
     const phrases = voices.flatMap((voice, index) => {
       const { round, seat, to } = this.locate(cast, index);
       if (voice === SILENCE || !loyal.includes(to)) return [];
-      const phrase = this.book.find(voice, round, cast.traitors[seat] as number, seat, to);
+      const phrase = this.book.find(voice, round, cast.traitors, seat, to);
       return phrase.lies.length > 0 ? phrase : [];
     });
     // A traitor's own input makes no difference.
