@@ -2,17 +2,16 @@ import { compareSteps } from '../engines/compare/compare.js';
 import type { ComparedProtocols, CompareOptions } from '../engines/compare/options.js';
 import type { ComparisonResult, ComparisonRow } from '../engines/compare/rows.js';
 import type { Grid } from '../engines/simulate/sweep.js';
-import { chooseComparisonX, toSweep } from '../figures/charts/comparison/comparison-sweep.js';
+import { chooseComparisonX } from '../figures/charts/comparison/comparison-sweep.js';
 import { lossCurve } from '../figures/charts/loss-curve.js';
-import { escapeMarkup } from '../figures/core/format-text.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { drainWithProgress } from './progress-bar.js';
 import { table } from './table.js';
 
 /**
  * Measures the success, harm and cost of protocols under the same faults, at every point of a grid. In a cell, it shows its
- * progress, and its result displays as a figure. `lossCurve`, `curve`, `heatMap` and `table` take the rows. Below each, a cell shows
- * what was run, and one failing run. `run`, `explain` and `spaceTime` take one row, and replay a trial of it.
+ * progress, and its result displays as a figure. `lossCurve`, `curve`, `heatMap` and `table` take the rows. Below each, a folded line
+ * opens to what was run, and one failing run. `run`, `explain` and `spaceTime` take one row, and replay a trial of it.
  *
  * It applies these parameters itself. A fault that the grid does not name is absent, unless your own system has it.
  *
@@ -51,10 +50,5 @@ export async function renderComparison(rows: readonly ComparisonResult[]): Promi
   if (rows.length === 0) return { 'text/plain': '[]' };
   if (chooseComparisonX(rows) !== undefined)
     return (lossCurve(rows) as unknown as Displayable)[displaySymbol]();
-  const { 'text/html': html, 'text/plain': text } = await table(rows)[displaySymbol]();
-  const { method } = toSweep(rows);
-  return {
-    'text/html': `${html}<p class="tex2jax_ignore mathjax_ignore">${escapeMarkup(method)}</p>`,
-    'text/plain': `${text}\n\n${method}`,
-  };
+  return table(rows)[displaySymbol]();
 }

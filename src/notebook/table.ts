@@ -1,14 +1,15 @@
-import { describeDifferences, findDifferences } from '../engines/compare/differences.js';
-import { type ComparisonResult, listRowDetails } from '../engines/compare/rows.js';
+import type { ComparisonResult } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
 import { sampleOrigins } from '../engines/simulate/result-provenance.js';
 import { listSystems } from '../figures/charts/axis-titles.js';
 import { formatSpan } from '../figures/charts/captions.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
+import { describeMethod } from '../figures/charts/comparison/describe-method.js';
+import { formatScope, listSubjects } from '../figures/charts/describe-scope.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
 import { escapeMarkup, formatShare } from '../figures/core/format-text.js';
-import { figureRowSources } from '../figures/core/provenance.js';
+import { describeRowSources, figureRowSources } from '../figures/core/provenance.js';
 import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { type Estimate, isEstimate } from '../stats/confidence-interval.js';
@@ -29,6 +30,7 @@ import {
 import { distinct } from '../util/collections.js';
 import { ArgumentError } from '../util/errors.js';
 import { alignColumns, formatPercent } from '../util/format-text.js';
+import { evidenceColumns, evidenceRows } from '../util/result-display.js';
 import { expandPath } from '../util/user-path.js';
 import { findResults, flattenRow, type Result } from './tables/find-results.js';
 import {
@@ -128,7 +130,9 @@ export function table(
     if (typeof label !== 'string') throw invalidArgument('label of table()', 'a string', label);
     return createTable(tabulateSearches(rows, label), Object.values(rows), options);
   }
-  return addEvidence(createTable(checkRecords(rows), rows, options), rows);
+  const created = createTable(checkRecords(rows), rows, options);
+  const { columns = listHeadings(rows as readonly Fields[]) } = options;
+  return addEvidence(created, rows, Array.isArray(columns) ? columns : Object.keys(columns));
 }
 
 function checkRecords(rows: unknown): readonly Fields[] {
@@ -182,7 +186,13 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   const systems = findSystems(rows, sources);
   const text = formatColumns(flat, columns, { results, systems, intervals, ...findOwnColumns(rows, given) });
 
-  const method = shown.length > 0 ? describeSampling(rows, sampled, intervals) : '';
+  const isSampled = results.some(({ statistics }) => columns.some(({ name }) => statistics.has(name)));
+  const sampling = isSampled ? describeSampling(rows, sampled, intervals && shown.length > 0) : '';
+  const method = describeTable(
+    sources,
+    columns.map(({ name }) => name),
+    sampling,
+  );
   const notice = formatNotice(sources.flatMap(findUnproven));
   const notes = [method, notice ?? ''].filter(Boolean);
   const { html, text: plain } = renderText(text, (cell) => escapeMarkup(keepIntervalWhole(cell)));
@@ -192,9 +202,7 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
       'text/plain': [plain, ...notes].join('\n\n'),
     }),
     async save(path, saveOptions: object = {}) {
-      // A cell shows an unfair comparison below the table, and a file must say so itself.
-      const unfair = describeDifferences(findDifferences(listRowDetails(rows)));
-      const printed = [method, unfair, removeAdvice(notice ?? '')].filter(Boolean);
+      const printed = [method, removeAdvice(notice ?? '')].filter(Boolean);
       const formats = {
         '.csv': () => formatCsv(selectCsvColumns(flat, chosen, options.intervals ? shown : [])),
         '.md': () => formatMarkdown(text) + printed.map((note) => `\n${escapeMarkdown(note)}\n`).join(''),
@@ -276,6 +284,26 @@ function selectCsvColumns(
     return result === undefined ? [name] : [name, result.low, result.high];
   });
   return rows.map((row) => Object.fromEntries(names.map((name) => [name, row[name]])));
+}
+
+/** Writes the note below a table: the fixed settings that no column shows, the sampling, and the meaning of the results. */
+function describeTable(given: readonly object[], columns: readonly string[], sampling: string): string {
+  // The rows of a figure are plain numbers, and stand for those that it was drawn from.
+  const rows = [...given, ...distinct(given.map((row) => evidenceRows.get(row))).flatMap((own) => own ?? [])];
+  const shown = columns.flatMap(
+    (name) => (name === 'rate' && evidenceColumns.get(given[0] as object)) || name,
+  );
+  const sources = [
+    ...describeRowSources(given),
+    ...distinct(given.flatMap((row) => figureRowSources.get(row) ?? [])),
+  ];
+  const subjects = listSubjects(rows, sources, columns);
+  const areNamed =
+    columns.includes('protocol') && new Set(subjects.map(({ settings }) => settings.join())).size === 1;
+  const scope = formatScope(areNamed ? subjects.map((subject) => ({ ...subject, name: '' })) : subjects);
+  return [scope && `Simulated results${scope.slice(1)}.`, sampling, describeMethod(rows, shown)]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function describeSampling(

@@ -25,16 +25,24 @@ export function attachDisplay<Result extends object>(
   });
 }
 
-/** The rows behind a value that `attachEvidence` has been called with. */
+/** The rows of `compare` behind a figure or table, and the columns that it shows. Each row of a figure is a key too. */
 export const evidenceRows = markAsCache(new WeakMap<object, readonly object[]>());
+export const evidenceColumns = markAsCache(new WeakMap<object, readonly string[]>());
 
 /** Makes a cell show below `result` what was run for the rows of `compare` that it is made of. */
-export function attachEvidence<Result extends object>(result: Result, rows: readonly object[]): Result {
-  evidenceRows.set(result, rows);
+export function attachEvidence<Result extends object>(
+  result: Result,
+  rows: readonly object[],
+  shown: readonly string[] = ['success'],
+): Result {
+  for (const key of [result, ...((result as { rows?: object[] }).rows ?? [])]) {
+    evidenceRows.set(key, rows);
+    evidenceColumns.set(key, shown);
+  }
   const render = renderers?.evidence;
   if (!render) return result;
   return Object.defineProperty(result, Symbol.for('quorumlab.display.below'), {
-    value: () => render(rows as never, undefined as never),
+    value: () => render(rows as never, shown as never),
     configurable: true,
   });
 }

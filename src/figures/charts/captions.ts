@@ -9,7 +9,15 @@ import {
 import type { Sweep } from '../../engines/simulate/sweep.js';
 import type { Parameters } from '../../model/system.js';
 import { isEstimate } from '../../stats/confidence-interval.js';
-import { formatNumeral, formatQuantity, formatSettings, formatShare } from '../core/format-text.js';
+import { distinct, groupBy } from '../../util/collections.js';
+import { formatList } from '../../util/format-text.js';
+import {
+  capitalize,
+  formatNumeral,
+  formatQuantity,
+  formatSettings,
+  formatShare,
+} from '../core/format-text.js';
 import { describeSweepSource } from '../core/provenance.js';
 import type { ChartAxis } from './line-chart/series.js';
 
@@ -53,7 +61,7 @@ export function formatSpan(counts: readonly number[], noun: string): string {
 
 /** The method of a comparison, or the warning of a sweep that was loaded from a file, to end a caption with. */
 export function formatWarning(sweep: object): string {
-  if ('method' in sweep) return ` ${sweep.method}`;
+  if ('method' in sweep) return sweep.method ? ` ${sweep.method}` : '';
   // The figure has a notice of its own, on the outcomes that it draws.
   const warning = 'provenance' in sweep && 'warning' in sweep ? removeNotice(String(sweep.warning)) : '';
   return warning && ` ${warning}`;
@@ -86,7 +94,9 @@ export function formatCutoffNote(samples: readonly object[]): string {
     typeof unfinished === 'number' && typeof trials === 'number' && unfinished > 0 ? unfinished / trials : [],
   );
   const evaluatedAt =
-    times.size === 0 ? '' : ` Judged at ${[...times].map((time) => formatNumeral(time)).join(', ')} ms.`;
+    times.size === 0
+      ? ''
+      : ` Runs are measured at ${[...times].map((time) => formatNumeral(time)).join(' or ')} ms.`;
   if (shares.length === 0) return evaluatedAt;
   return (
     `${evaluatedAt} At ${formatNumeral(shares.length)} of ${formatNumeral(ends.length)} points, up to ${formatShare(Math.max(...shares))} of the trials were ` +
@@ -96,3 +106,81 @@ export function formatCutoffNote(samples: readonly object[]): string {
 
 export const formatRange = ({ low, high, unit = '', log }: ChartAxis): string =>
   `${formatNumeral(low)} to ${formatNumeral(high)}${unit}${log ? ' on a log scale' : ''}`;
+
+/** What the outcomes of built-in experiments mean, where their names do not say it. */
+const OUTCOMES: readonly (readonly [RegExp, string, string])[] = [
+  [/^two-generals/, 'both', 'both generals attack'],
+  [/^two-generals/, 'alone', 'one general attacks alone'],
+  [/^two-generals/, 'neither', 'neither attacks'],
+  [/^(oral|signed)-messages$/, 'ic1', 'the loyal lieutenants agree (IC1)'],
+  [/^(oral|signed)-messages$/, 'ic2', 'a loyal commander is obeyed (IC2)'],
+  [
+    /^(oral-messages|signed-messages|phase-king|majority-vote|traitor-probability)$/,
+    'both',
+    'both agreement and validity hold',
+  ],
+  [/^gossip$/, 'everyone', 'all nodes are reached'],
+];
+
+/** Names the rates of some outcomes, to start a sentence. */
+export function nameRates(outcomes: readonly string[], systems: readonly string[]): string {
+  if (/^(success|failure)$/.test(outcomes.join())) return `${capitalize(outcomes.join())} rate`;
+  if (outcomes.every((name) => /^(success|unsafe|undecided)$/.test(name)))
+    return `Share of ${formatList(outcomes).replace('success', 'successful')} runs`;
+  const clauses = outcomes.map(
+    (name) => OUTCOMES.find(([system, own]) => own === name && systems.some((one) => system.test(one)))?.[2],
+  );
+  if (!clauses.includes(undefined)) return `Share of runs in which ${formatList(clauses.map((text, i) => (i > 0 ? `in which ${text}` : `${text}`)))},`;
+  return `Share of runs with the outcome${outcomes.length > 1 ? 's' : ''} ${formatList(outcomes.map((name) => `“${name}”`))}`;
+}
+
+/** A sentence starts with a capital or a digit, or with a protocol's name and a colon. An abbreviation does not end one. */
+const SENTENCE_BREAK = /(?<=[.!?])(?<!\b(?:Figs?|Eq|No|al|cf|vs|e\.g|i\.e)\.)\s+(?=[\p{Lu}\d]|[^.:]+:)/u;
+
+/** Separates settings, but not the numbers in '3, 5 or 9 nodes' and 'nodes 1 and 2'. */
+const SETTING_BREAK = /(?<![\d%”])(?:, | and )|(?:, | and )(?![\d“])/;
+
+/** Splits a caption's first sentence into what is plotted, 'for …', and one 'with …' for each setting. */
+function splitClauses(sentence: string): string[] {
+  return sentence
+    .replace(/\.$/, '')
+    .split(/, (?=for |with )/)
+    .flatMap((clause) =>
+      clause.startsWith('with ') && !/delays .* or .*delays/.test(clause) ? clause.slice(5).split(SETTING_BREAK).map((text) => `with ${text}`) : clause,
+    );
+}
+
+function joinClauses(clauses: readonly string[]): string {
+  const settings = formatList(clauses.flatMap((clause) => /^with (.*)/.exec(clause)?.[1] ?? []));
+  return [...clauses.filter((clause) => !clause.startsWith('with ')), settings && `with ${settings}`].filter(Boolean).join(', ');
+}
+
+/** Joins the captions of panels. What their first sentences share opens the caption, and other shared sentences end it. */
+export function joinCaptions(captions: readonly string[], labels: readonly string[]): string {
+  const sentences = captions.map((caption) => caption.split(SENTENCE_BREAK));
+  const clauses = sentences.map(([first = '']) => splitClauses(first));
+  const inAll = (clauses[0] ?? []).filter((clause) => clauses.every((own) => own.includes(clause)));
+  // Each panel keeps some words of its own.
+  const common = clauses.some((own) => own.length === inAll.length) ? inAll.slice(1) : inAll;
+  const opening = common.length === 0 ? [] : `${joinClauses(common).replace(/^(?=for |with )/, 'Results ')}.`;
+  const listPanels = (sentence: string): string[] =>
+    labels.filter((_, i) => sentences[i]?.includes(sentence, 1));
+  const isShared = (sentence: string): boolean => listPanels(sentence).length > 1;
+  const nameSharers = (sentence: string): string => {
+    const sharers = listPanels(sentence);
+    if (sharers.length < captions.length) return `Panels ${formatList(sharers)}:`;
+    return sharers.length === 2 ? 'Both panels:' : 'All panels:';
+  };
+  const shared = distinct(sentences.flatMap((own) => own.slice(1)))
+    .filter(isShared)
+    .sort((a, b) => listPanels(a).length - listPanels(b).length);
+  const parts = sentences.map(([first, ...rest], i) => {
+    const own = joinClauses((clauses[i] ?? []).filter((clause) => !common.includes(clause)));
+    return [
+      labels[i],
+      common.length === 0 ? first : `${capitalize(own)}.`,
+      rest.filter((one) => !isShared(one)),
+    ];
+  });
+  return [opening, ...parts, ...groupBy(shared, nameSharers)].flat(2).join(' ');
+}

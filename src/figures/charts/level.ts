@@ -97,7 +97,7 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
       },
     },
     alt,
-    caption: alt + (spots.length > 0 ? ' Rings mark the crossings.' : '') + describeMethod(findings, lines),
+    caption: (summarizeCrossings(findings, x, label) ?? alt) + describeMethod(findings, lines),
     crossings: crossings.flat(),
   };
 }
@@ -238,6 +238,15 @@ function widenInterval({ y, interval }: DataPoint, reduce: (risk: number) => num
   return { low: y - factor * (y - interval.low), high: y + factor * (interval.high - y) };
 }
 
+/** One sentence for several lines that each cross the level once; otherwise null. */
+function summarizeCrossings(findings: readonly Finding[], x: string, level: string): string | null {
+  if (findings.length < 2 || findings.some(({ passages }) => passages.length !== 1)) return null;
+  const places = findings.map(
+    (one) => `${describePlace(one.passages[0] as Passage, x, one)} for ${one.label}`,
+  );
+  return ` Rings mark where the lines cross ${level}: ${formatList(places)}.`;
+}
+
 /** Such as `falls below 90% at 13.5% loss`. */
 function describeFinding(finding: Finding, x: string, level: number, label: string): string {
   const { passages, points, isExact, farthest } = finding;
@@ -313,7 +322,7 @@ function formatEnds(x: string, from: number, to: number): [string, string] {
 function describeMethod(findings: readonly Finding[], lines: readonly PlottedLine[]): string {
   const crossed = findings.filter(({ passages }) => passages.length > 0);
   const estimated = crossed.filter(({ isExact }) => !isExact);
-  if (estimated.length === 0) return crossed.length > 0 ? ' Crossings are exact.' : '';
+  if (estimated.length === 0) return '';
   const sampled = estimated.filter(({ points }) => points.some(({ low, high }) => low < high));
   const confidence = lines.flatMap(({ values }) =>
     values.flatMap(({ interval }) => interval?.confidence ?? []),

@@ -1,12 +1,15 @@
 /* Says which trial of a row of `compare` a run is, and how it was judged. */
-import { formatInput, formatInputs, formatNodes } from '../../engines/compare/facts.js';
+
+import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
 import type { ReplayRecord } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import type { Run, RunMessage } from '../../engines/results/run-record.js';
 import type { NodeEnd } from '../../model/system.js';
-import { groupBy } from '../../util/collections.js';
+import type { Value } from '../../model/values/value.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { capitalize, formatNumeral, formatSettings } from '../core/format-text.js';
+import { describeNested } from './describe-value.js';
 
 /** Names a trial, such as 'trial 3 of Paxos, 5 nodes, loss 20%'. */
 export const nameTrial = ({ row, number }: ReplayRecord): string => `trial ${number} of ${nameRow(row)}`;
@@ -36,12 +39,25 @@ function tellTraitors(traitors: readonly number[], isSilent: boolean): string {
   return `${capitalize(formatNodes(traitors))} ${are}${isSilent ? `, and ${stay} silent` : ''}.`;
 }
 
+const MAX_DECISION_LENGTH = 40;
+
 function tellDecisions(nodes: readonly NodeEnd[]): string | false {
   if (nodes.every(({ decided, crashed }) => decided === undefined && !crashed)) return 'No node decides.';
+  const all = distinct(nodes.flatMap(({ decisions }) => decisions.map((value) => JSON.stringify(value))));
+  // Long values are numbered, so that the reader still sees which are equal.
+  const format = (value: Value): string => {
+    const text =
+      typeof value === 'object' && value !== null
+        ? describeNested(value)
+        : typeof value === 'string'
+          ? `'${value}'`
+          : String(value);
+    return text.length > MAX_DECISION_LENGTH ? `value #${all.indexOf(JSON.stringify(value)) + 1}` : text;
+  };
   const describe = ({ decisions, crashed }: NodeEnd): readonly [string, string] => {
     if (decisions.length === 0)
       return crashed ? ['is down', 'are down'] : ['does not decide', 'do not decide'];
-    const values = decisions.map(formatInput).join(' and then ');
+    const values = decisions.map(format).join(' and then ');
     return [`decides ${values}`, `decide ${values}`];
   };
   const loyal = [...nodes.entries()].filter(([, { byzantine }]) => !byzantine);

@@ -19,7 +19,7 @@ import { formatList } from '../../../util/format-text.js';
 import { attachEvidence } from '../../../util/result-display.js';
 import { formatSettings } from '../../core/format-text.js';
 import { nameSystem } from '../captions.js';
-import { describeMethod } from './describe-method.js';
+import { describeMethod, listShownColumns } from './describe-method.js';
 
 export interface ComparisonSweep extends Sweep {
   /** What success means, and how the faults were applied. */
@@ -29,8 +29,13 @@ export interface ComparisonSweep extends Sweep {
 }
 
 /** Lets a cell show what was run below a figure, if its rows come from `compare`. */
-export function addEvidence<Shown extends object>(figure: Shown, rows: unknown): Shown {
-  return Array.isArray(rows) && listRowDetails(rows).length > 0 ? attachEvidence(figure, [...rows]) : figure;
+export function addEvidence<Shown extends object>(
+  figure: Shown,
+  rows: unknown,
+  drawn: readonly unknown[] = ['success'],
+): Shown {
+  if (!Array.isArray(rows) || listRowDetails(rows).length === 0) return figure;
+  return attachEvidence(figure, [...rows], listShownColumns(rows, drawn));
 }
 
 /** A sweep keeps its parameters apart from its results, so only `protocol` can still clash. */
@@ -162,7 +167,7 @@ export function toSweep(
     points: kept.map(({ row, parameters }) => toPoint(row, parameters, measures)),
     trials: Math.max(...distinct(rows.map(({ success }) => success.trials))),
     seed: seeds.length === 1 ? (seeds[0] as number | string) : formatList(seeds.map(String)),
-    method: describeMethod(rows, drawn) + omission,
+    method: (describeMethod(rows, drawn) + omission).trim(),
     systemAt: (parameters) => findDetails(parameters)?.solvable as System,
     exactAt(parameters) {
       const details = findDetails(parameters) ?? findDetails(parameters, x);

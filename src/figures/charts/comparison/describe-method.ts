@@ -1,218 +1,142 @@
-/* The sentences of a caption that say how `compare` measured its rows. */
-import { describeDifferences, findDifferences } from '../../../engines/compare/differences.js';
-import { describeDelay, ENDED_EARLY } from '../../../engines/compare/facts.js';
-import { countUnfinished, listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
-import { serializeDelay } from '../../../model/network.js';
+/* The sentences of a caption that define the results of `compare` that are shown, and the caveats that change their reading. */
+import { VERDICTS } from '../../../engines/compare/criterion.js';
+import {
+  type Difference,
+  describeDifferences,
+  findDifferences,
+} from '../../../engines/compare/differences.js';
+import { isDownThroughout } from '../../../engines/compare/faulty-nodes.js';
+import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
-import {
-  capitalize,
-  formatNumeral,
-  formatQuantity,
-  formatSetting,
-  formatSettings,
-} from '../../core/format-text.js';
-import { describeParameter } from '../axis-titles.js';
+import { capitalize, formatNumeral } from '../../core/format-text.js';
+import { nameProtocol } from '../describe-scope.js';
 
-const STRATEGY_TEXTS = {
-  strongest: 'make the strongest attack found',
-  silent: 'stay silent',
-  random: 'lie at random',
-};
+/** Lists the columns behind what is drawn: `time` for 'time p95', and those that a formula reads. */
+export function listShownColumns(rows: readonly object[], drawn: readonly unknown[]): string[] {
+  return drawn.flatMap((quantity) => {
+    if (typeof quantity !== 'function')
+      return String(quantity).replace(/[ .](mean|median|p\d+|count|trials|low|high)$/, '');
+    const read: string[] = [];
+    const get = (row: object, name: string): unknown => {
+      read.push(name);
+      const value = Reflect.get(row, name);
+      return value?.rate ?? value;
+    };
+    try {
+      quantity(new Proxy({ ...rows[0] }, { get }));
+    } catch {
+      // The chart reports the errors of a formula.
+    }
+    return read;
+  });
+}
 
-const RESULT_TEXTS = {
-  unsafe: 'An unsafe run violates a safety property.',
-  undecided: 'An undecided run is safe, but lacks a decision that success needs.',
-  messages: 'Messages are those that loyal nodes send to other nodes, whether or not the run succeeds.',
-  time: 'Time runs until the last decision that success needs, in the successful runs.',
-};
+/** Finds the differences that concern a shown column. One that the user has added may hold any result. */
+export function findShownDifferences(rows: readonly RowDetails[], shown: readonly string[]): Difference[] {
+  const known = new Set(
+    rows.flatMap(({ point, totals }) => Object.keys({ ...point, ...totals.outcomes, ...totals.measures })),
+  );
+  for (const name of ['protocol', ...VERDICTS, ...MEASURES]) known.add(name);
+  const mayShow = (...names: string[]): boolean =>
+    shown.some((name) => names.includes(name) || !known.has(name.replace(/ \(\w+\)$/, '')));
+  const deadlines = distinct(rows.flatMap(({ setup }) => setup.system.until ?? []));
+  return findDifferences(rows).filter(({ fact }) => {
+    if ((fact as string) === 'messages') return mayShow('messages');
+    return fact !== 'success' || deadlines.length > 1 || mayShow('success', 'undecided', 'time');
+  });
+}
 
-/** @param drawn the results that the figure shows */
-export function describeMethod(rows: readonly object[], drawn: readonly unknown[]): string {
+/**
+ * @param drawn the columns and formulas that are shown
+ * @param isCumulative whether the failed runs are drawn too, so that a time is not among the successful ones
+ */
+export function describeMethod(
+  rows: readonly object[],
+  drawn: readonly unknown[],
+  isCumulative = false,
+): string {
   const all = listRowDetails(rows);
-  const protocols = Array.from(
-    groupBy(all, ({ label }) => label),
-    ([label, details]) => ({ label, details }),
-  );
+  if (all.length === 0) return '';
+  const shown = listShownColumns(rows, drawn);
+  const listLabels = (some: readonly RowDetails[]): string =>
+    formatList(distinct(some.map(({ label }) => nameProtocol(label))));
 
-  /** States each fact once, and names its protocols unless it holds for all. */
-  const state = (describe: (details: readonly RowDetails[]) => string): string[] =>
-    [...groupBy(protocols, ({ details }) => describe(details))]
-      .filter(([text]) => text !== '')
-      .map(([text, group]) =>
-        group.length === protocols.length
-          ? `${capitalize(text)}.`
-          : `${formatList(group.map(({ label }) => label))}: ${text}.`,
-      );
+  /** Completes a sentence with each ending once, and names its protocols unless it holds for all. */
+  const state = (opening: string, describe: (row: RowDetails) => string): string => {
+    const endings = [...groupBy(all, describe)].filter(([text]) => text !== '');
+    if (endings.length === 0) return '';
+    if (endings.every(([, own]) => listLabels(own) === listLabels(all)))
+      return `${capitalize(opening)} ${endings.map(([text]) => text).join(' or ')}.`;
+    const parts = endings.map(([text, own], i) => `for ${listLabels(own)}, ${i === 0 ? `${opening} ` : ''}${text}`);
+    return `${capitalize(parts.join('; '))}.`;
+  };
 
-  const strategies = distinct(
-    all.filter(({ point }) => Number(point.traitors) > 0).map(({ strategy }) => STRATEGY_TEXTS[strategy]),
-  );
-  const isLossy = all.some(({ setup }) => setup.system.network.loss !== 0);
+  const isCost = shown.every((name) => name === 'messages' || name === 'time');
+  const hasTraitors = all.some(({ point }) => Number(point.traitors) > 0);
+  const isAveraged = !drawn.some((name) => typeof name === 'string' && /^time.(median|p\d+)$/.test(name));
   return [
-    ...Object.entries(RESULT_TEXTS).flatMap(([name, text]) => (drawn.includes(name) ? text : [])),
-    ...(drawn.every((name) => name === 'messages') ? [] : state(describeSuccess)),
-    ...(drawn.some((name) => typeof name !== 'string' || name === 'messages') ? state(describeCounting) : []),
-    ...(drawn.includes('unsafe') ? state(describeHarm) : []),
-    ...state(describeConfiguration),
-    strategies.length > 0 &&
-      `Traitors, at most as many as stated, ${strategies.join(' or ')}, from the worst positions found${isLossy ? ', and their links lose nothing' : ''}.`,
-    strategies.includes(STRATEGY_TEXTS.strongest) &&
-      drawn.some((name) => !MEASURES.some((measure) => measure === name)) &&
-      `A stronger attack may exist, so the success rate in the true worst case may be lower than its interval${isLossy ? '; these traitors do not adapt to the losses' : ''}.`,
-    strategies.length > 0 &&
-      MEASURES.some((name) => drawn.includes(name)) &&
-      'The traitors aim at failure, so other attacks may cost more.',
-    ...state(describeInputs),
-    ...state(describeCrashes),
-    describeDifferences(findDifferences(all)),
+    shown.includes('success') && state('success means', describeSuccess),
+    shown.includes('unsafe') && all.every(describeHarm) && state('a run is unsafe', describeHarm),
+    shown.includes('time') &&
+      !isCumulative &&
+      `Time is ${isAveraged ? 'averaged' : 'taken'} over the successful runs.`,
+    shown.includes('messages') && hasTraitors && 'Only loyal nodes’ messages count.',
+    state('runs are measured', (row) => describeEnd(row, shown)),
+    hasTraitors ? describeTraitors(all, isCost) : !isCost && state('inputs are', describeInputs),
+    state('crashed nodes are', describeCrashes),
+    describeDifferences(findShownDifferences(all, shown)),
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-const describeSuccess = (details: readonly RowDetails[]): string =>
-  `success means that ${distinct(details.map(({ setup }) => setup.criterion.description)).join(', or ')}`;
-
-export function describeCounting(details: readonly RowDetails[]): string {
-  const counted = details.filter(({ totals }) => countUnfinished(totals) === 0);
-  const stopped = counted.find(
-    ({ setup, totals }) => setup.settings.until !== undefined && totals.endings['time limit'] > 0,
-  );
-  if (stopped)
-    return `messages are counted up to ${stopped.setup.settings.until} ms, also those sent after success`;
-  const endless = counted.filter(({ totals }) => totals.horizon !== null);
-  if (endless.length === 0) return '';
-  const where = endless.length < counted.length ? 'at some points ' : '';
-  return `${where}it keeps running long after success, so messages are counted only until then`;
+/** Only its author can put an outcome `success` into words. */
+function describeSuccess({ setup: { criterion } }: RowDetails): string {
+  if (criterion.source === 'outcome') return '';
+  return `that ${criterion.description.replace(/^consensus is reached \((.*?)\).*/, '$1 hold')}`;
 }
 
-export function describeHarm(details: readonly RowDetails[]): string {
-  const { system, criterion } = (details[0] as RowDetails).setup;
-  if (criterion.source !== 'outcome' && criterion.source !== 'consensus') return '';
-  if ('unsafe' in system.outcomes) return 'a run is unsafe if the system’s own outcomes.unsafe says so';
-  if (criterion.source === 'consensus') return '';
-  return criterion.allowsDisagreement
-    ? 'nodes decide different values even without faults, so a run is unsafe only if a node changes its decision'
-    : 'a run is unsafe if it has two different decisions';
+/** Empty if "unsafe" has its usual meaning, or the one that the user gave it. */
+export function describeHarm({ setup: { system, criterion } }: RowDetails): string {
+  if (criterion.source !== 'outcome' || 'unsafe' in system.outcomes) return '';
+  return criterion.allowsDisagreement ? 'only if a node changes its decision' : 'if two decisions differ';
 }
 
-function describeInputs(details: readonly RowDetails[]): string {
-  const setups = details.map(({ setup }) => setup);
-  if (setups.some(({ values }) => (values?.length ?? 0) > 1)) return 'the inputs are the worst found';
-  const inputs = distinct(
-    setups.flatMap(({ system }) =>
-      system.inputs.flatMap((input) => (input === null ? [] : JSON.stringify(input))),
-    ),
-  );
-  if (inputs.length === 0 || setups.every(({ criterion }) => criterion.source === 'built-in')) return '';
-  return inputs.length === 1 ? `the only input is ${inputs[0]}` : 'the inputs are fixed';
+function describeEnd({ setup: { system }, totals }: RowDetails, shown: readonly string[]): string {
+  if (system.until !== undefined && totals.endings['time limit'] > 0)
+    return `at ${formatNumeral(system.until)} ms`;
+  return totals.horizon !== null && shown.includes('messages') ? 'at the first success' : '';
 }
 
-function describeCrashes(details: readonly RowDetails[]): string {
-  const crashing = details.filter(
-    ({ point, setup }) => Number(point.crashed) > 0 || setup.system.faults.crash.length > 0,
-  );
-  if (crashing.length === 0) return '';
-  if (crashing.some(({ point, setup }) => setup.system.faults.crash.length > Number(point.crashed)))
-    return 'the system has crashes of its own, besides the stated number';
-  const areLast = crashing.every(({ setup: { system } }) => {
-    const { crash } = system.faults;
-    return (
-      crash.length > 0 &&
-      crash.every((one) => 'at' in one && one.at === 0 && one.node >= system.nodes - crash.length)
-    );
-  });
-  return areLast
-    ? 'the crashed nodes are the last ones, and are down from the start'
-    : 'nodes crash as the system specifies';
-}
-
-const DESCRIBED_ELSEWHERE = [
-  'nodes',
-  'participants',
-  'depth',
-  'traitors',
-  'crashed',
-  'loss',
-  'delay',
-  'within',
-];
-
-/** Lists what the grid does not show. */
-function describeConfiguration(details: readonly RowDetails[]): string {
-  const list = (read: (one: RowDetails) => string | false): string =>
-    formatList(distinct(details.map(read)).filter((text) => text !== false));
+function describeTraitors(rows: readonly RowDetails[], isCost: boolean): string {
+  const attacked = rows.filter(({ point }) => Number(point.traitors) > 0);
+  const conduct = {
+    silent: 'stay silent',
+    random: 'lie at random',
+    strongest: 'make the strongest attack found',
+  };
+  const used = Object.entries(conduct).filter(([name]) => attacked.some(({ strategy }) => strategy === name));
   return [
-    list(
-      ({ point, setup: { system } }) => point.nodes !== system.nodes && formatQuantity(system.nodes, 'node'),
-    ),
-    list(describeDefaults),
-    list(
-      ({ point, strategy, setup }) =>
-        Number(point.traitors) > 0 &&
-        strategy === 'strongest' &&
-        `${setup.timing.replace('partial', 'partially synchronous')} timing`,
-    ),
-    list(({ scenario }) => scenario.kind === 'schedule' && 'with an attack that chooses the delays'),
-    describeDepth(details),
-    list(
-      ({
-        point,
-        setup: {
-          system: { network },
-        },
-      }) =>
-        !('loss' in point) &&
-        network.loss !== 0 &&
-        (typeof network.loss === 'number' ? formatSetting('loss', network.loss) : 'loss by link'),
-    ),
-    describeDelays(details),
-    list(({ totals }) => totals.endings.settled > 0 && ENDED_EARLY),
-    list(
-      ({ setup: { system } }) =>
-        Object.keys(system.faults.byzantine).length > 0 && 'with traitors of its own',
-    ),
-    list(
-      ({ setup: { system } }) => system.until !== undefined && `judged at ${formatNumeral(system.until)} ms`,
-    ),
-    list(
-      ({ ignored }) =>
-        ignored.some((name) => name !== 'nodes') && `without the parameter ${formatList(ignored)}`,
-    ),
+    `Traitors ${used.map(([, text]) => text).join(' or ')}`,
+    attacked.some(({ setup }) => setup.system.network.loss !== 0) && ', over lossless links',
+    rows.some(({ scenario }) => scenario.kind === 'schedule') && ', and the attack chooses the delays',
+    used.some(([name]) => name === 'strongest') &&
+      (isCost ? '; other attacks may cost more' : '; a stronger one may exist'),
+    '.',
   ]
     .filter(Boolean)
-    .join(', ');
+    .join('');
 }
 
-/** Lists the settings that the grid left out, except those that switch something off. */
-function describeDefaults({ defaults, setup }: RowDetails): string {
-  const settings = Object.entries(defaults)
-    .filter(([name, value]) => !DESCRIBED_ELSEWHERE.includes(name) && value !== 'none' && value !== 0)
-    .map(([name, value]) => [describeParameter(name, [setup.system.name]), value]);
-  return formatSettings(Object.fromEntries(settings));
-}
+const describeInputs = ({ setup }: RowDetails): string =>
+  (setup.values?.length ?? 0) > 1 ? 'the worst found' : '';
 
-function describeDepth(details: readonly RowDetails[]): string {
-  const chosen = details.filter(({ depth, point }) => depth !== undefined && depth !== point.depth);
-  if (chosen.length === 0) return '';
-  if (chosen.every(({ point }) => point.depth === 'traitors'))
-    return 'built anew for each number of traitors';
-  const groups = [...groupBy(chosen, ({ depth }) => depth as number)];
-  const parts = groups.map(([depth, group]) => {
-    const sizes = distinct(group.map(({ setup }) => setup.system.nodes));
-    return formatQuantity(depth, 'traitor') + (groups.length > 1 ? ` (${sizes.join(', ')} nodes)` : '');
-  });
-  return `built for ${formatList(parts)}`;
-}
-
-/** Lists all delays, unless the grid shows them, or all are the default. */
-function describeDelays(details: readonly RowDetails[]): string {
-  const isLabelled = ({ point, ignored, setup }: RowDetails): boolean =>
-    !ignored.includes('delay') &&
-    (typeof point.delay === 'string' ||
-      serializeDelay(setup.system.network.delay) === `constant:${point.delay}`);
-  const texts = distinct(details.map(({ setup }) => describeDelay(setup.system.network.delay)));
-  if (details.every(isLabelled) || texts.join() === '1 ms') return '';
-  return `delays of ${formatList(texts)}`;
+function describeCrashes({ point, setup }: RowDetails): string {
+  const { crash } = setup.system.faults;
+  if (crash.length > Number(point.crashed)) return 'in addition to the system’s own crashes';
+  if (!(Number(point.crashed) > 0)) return '';
+  return crash.length > 0 && crash.every(isDownThroughout)
+    ? 'down from the start'
+    : 'stopped during the run';
 }

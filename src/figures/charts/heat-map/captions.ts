@@ -1,4 +1,5 @@
 import type { Sweep } from '../../../engines/simulate/sweep.js';
+import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
 import { formatList } from '../../../util/format-text.js';
@@ -14,8 +15,11 @@ import {
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
-import { listSystems, titleMean } from '../axis-titles.js';
-import { describeSystem, formatCutoffNote, formatSpan, UNPROVEN_KEY } from '../captions.js';
+import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
+import { listSystems, titleMean, titleParameter } from '../axis-titles.js';
+import { formatCutoffNote, formatSpan, nameRates, UNPROVEN_KEY } from '../captions.js';
+import { describeMethod } from '../comparison/describe-method.js';
+import { formatScope, listSubjects, nameProtocol, nameTitle } from '../describe-scope.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY } from '../table/table.js';
 import type { Category, Cell, HeatMap } from './cells.js';
@@ -109,28 +113,32 @@ function describeSide<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolea
 
 /** @param sweep the source of the cells, unless they are a user's rows */
 export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): string {
-  const { scale, x, y } = map;
+  const { label, scale, x, y, headings } = map;
   const cells = map.cells.flat();
-  const subject = sweep && describeSystem(sweep);
+  const rows = cells.map(({ row }) => row as object);
+  const systems = listSystems(rows);
+  const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
+  const subjects = listSubjects(rows, sources, [x, y, label]);
+  const maps = headings.filter((heading) => !subjects.some(({ name }) => name === nameProtocol(heading)));
+  const axes = [x, y].map((name) => (name.length < 3 ? name : nameTitle(titleParameter(name, systems))));
+  const isRate = scale.isPercent && cells.some(({ estimate }) => isEstimate(estimate));
+  const shown = isRate ? nameRates([label], systems) : capitalize(nameTitle(nameNumbers(map)));
   const trials = cells.flatMap(({ estimate, row }) =>
     isMeasured(estimate) && countTrials(estimate, row as object) < Infinity
       ? countTrials(estimate, row as object)
-      : (estimate?.trials ?? []),
+      : (estimate?.trials ?? describeRowSources([row as object])[0]?.trials ?? []),
   );
   const isAveraged = cells.some(({ isMean }) => isMean);
-  const sampling = [
-    trials.length > 0 && `${formatSpan(trials, map.isSimulated || !isAveraged ? 'trial' : 'run')} per cell`,
-    sweep && `seed ${sweep.seed}`,
-  ].filter(Boolean);
+  const noun = map.isSimulated || !isAveraged ? 'trial' : 'run';
   return [
-    `${nameNumbers(map)} against ${formatAxisName(x)} and ${formatAxisName(y)}${subject ? `, for ${subject}` : ''}.`,
-    ` Dark is ${scale.low}, white is ${scale.high}.`,
-    sampling.length > 0 ? ` ${capitalize(sampling.join(', '))}.` : '',
+    `${shown} against ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [maps.join(' or ')] : [])}.`,
+    trials.length > 0 ? ` Cells are from ${formatSpan(trials, noun)} each.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
     cells.length < map.cells.length * map.xs.length * map.ys.length
       ? ' A cell that is struck out has no value.'
       : '',
-    formatCutoffNote(cells.map(({ row }) => row as object)),
+    formatCutoffNote(rows),
+    sweep ? '' : ` ${describeMethod(rows, [label])}`.trimEnd(),
   ].join('');
 }
 

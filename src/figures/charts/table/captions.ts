@@ -1,4 +1,6 @@
 /* The caption and the alt text of a line chart. */
+import { titleMeasure } from '../axis-titles.js';
+import { listRowDetails } from '../../../engines/compare/rows.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { distinct } from '../../../util/collections.js';
@@ -16,9 +18,9 @@ import {
 } from '../../core/format-text.js';
 import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
-import { HEIGHT, MARGIN, MARKER } from '../../core/theme.js';
-import { describeParameter } from '../axis-titles.js';
-import { formatRange, formatSpan } from '../captions.js';
+import { describeRowSources } from '../../core/provenance.js';
+import { formatRange, formatSpan, nameRates } from '../captions.js';
+import { describeValues, formatScope, listSubjects, nameTitle } from '../describe-scope.js';
 import {
   type ChartAxis,
   type ChartPoint,
@@ -27,7 +29,7 @@ import {
   type Series,
 } from '../line-chart/series.js';
 import { hasInterval } from '../message-measure.js';
-import { countTrials, isParameter, type Line, QUANTITY, type Table } from './table.js';
+import { countTrials, isParameter, type Line, QUANTITY, SWEEP, type Table } from './table.js';
 
 interface Description {
   readonly table: Table;
@@ -42,51 +44,100 @@ interface Description {
 const nameAxis = (axis: 'x' | 'y', { chart, style }: Description): string =>
   stripTitle(unescapeTitle(style[`${axis}Title`] ?? '') || chart[axis].title);
 
-/** Says what is plotted against what, and then how it was measured and drawn. */
+/** Says what is plotted and for which settings, how it was sampled, and whatever changes its reading. */
 export function formatCaption(description: Description): string {
-  const { table, lines, empty, chart, style } = description;
-  const quantities = distinct(lines.map(({ key }) => key[QUANTITY] as string));
-  const y = nameAxis('y', description);
-  const shown = quantities.length === 1 || style.yTitle ? y : `${y} (${formatList(quantities)})`;
-  // The subject has the sweeps and protocols.
-  const parameters = distinct(lines.flatMap(({ key }) => Object.keys(key))).filter(
-    (name) =>
-      isParameter(name) &&
-      !(name === 'protocol' && table.subject) &&
-      new Set(lines.map(({ key }) => key[name])).size > 1,
-  );
+  const { table, lines, empty, chart } = description;
   const origin = describeOrigin(lines);
   const missing = table.entries.filter(({ value }) => value === null).length;
-  const x = nameAxis('x', description);
-  const groups = [
-    ...(table.categories ? [x] : []),
-    ...parameters.map((name) =>
-      name === 'crashed' ? 'crashed nodes' : formatAxisName(describeParameter(name, table.systems)),
-    ),
-  ];
+  const unit = table.categories ? 'bar' : table.isCumulative ? 'line' : 'point';
   return [
-    table.isCumulative ? `Cumulative distribution of ${x}` : capitalize(shown),
-    table.isCumulative || table.categories ? '' : ` against ${x}`,
-    groups.length > 0 ? `${table.categories ? '' : ','} by ${formatList(groups)}` : '',
-    table.subject ? `${groups.length > 0 ? ',' : ''} for ${table.subject}.` : '.',
-    table.sampling,
-    origin === null ? describeJoins(table) : ` Lines are ${origin}.`,
-    describeIntervals(description),
+    `${describePlot(description)}${describeScope(description)}.`,
+    origin === null ? '' : `Lines are ${origin}.`,
+    describeSampling(description, unit),
     describeMeans(lines),
+    table.remarks,
     missing > 0
-      ? ` Not shown: ${formatQuantity(missing, table.categories ? 'bar' : table.isCumulative ? 'line' : 'point')} without a value${empty.length > 0 ? `, including all of ${listLabels(empty)}` : ''}.`
+      ? `Not shown: ${formatQuantity(missing, unit)} without a value${empty.length > 0 ? `, including all of ${listLabels(empty)}` : ''}.`
       : '',
     describeReference(chart),
-    table.remarks,
-    table.omitted ?? '',
-    ...(chart.notes ?? []).map((note) => ` ${note}.`),
-  ].join('');
+    // The figure itself prints its keys.
+    ...(chart.notes ?? []).filter((note) => !chart.keys?.includes(note)).map((note) => `${note}.`),
+  ]
+    .map((text) => text.trim())
+    .filter(Boolean)
+    .join(' ');
 }
 
-function describeJoins({ result, categories, isScattered, isCumulative, sampling }: Table): string {
+const listValues = (lines: readonly Line[], column: string): (number | string)[] =>
+  distinct(lines.map(({ key }) => key[column] ?? '')).filter((value) => value !== '');
+
+function describePlot(description: Description): string {
+  const { table, lines, chart, style } = description;
+  const title = nameAxis('x', description);
+  const x = title.toLowerCase() === table.x && title.length < 3 ? table.x : nameTitle(title);
+  if (table.isCumulative) return `Cumulative distribution of ${x}`;
+  const quantities = listValues(lines, QUANTITY).map((name) => formatAxisName(String(name)));
+  const y = style.yTitle
+    ? unescapeTitle(style.yTitle).replace(/ \((%|ms)\)$/, '')
+    : /of runs/.test(chart.y.title)
+      ? nameRates(quantities, table.systems)
+      : quantities.length > 1
+        ? nameSeveral(quantities, table.systems)
+        : nameTitle(chart.y.title).replace(/^the /, '');
+  if (table.categories && table.x === 'protocol') return capitalize(y).replace(/,$/, '');
+  return `${capitalize(y)} ${table.categories ? 'by' : 'against'} ${x}`;
+}
+
+/** Names the statistics of one measure together: 'median and 95th percentile of time to success'. */
+function nameSeveral(quantities: readonly string[], systems: readonly string[]): string {
+  const parts = quantities.map((name) => /^(.+?)(?: (mean|median|p\d+))?$/.exec(name) ?? []);
+  const [measure = '', ...others] = distinct(parts.map(([, name]) => name));
+  if (others.length > 0) return formatList(quantities);
+  const statistics = parts.map(([, , name = 'mean']) => name.replace(/^p(\d+)/, '$1th percentile'));
+  return `${formatList(statistics)} of ${nameTitle(titleMeasure(measure, systems))}`;
+}
+
+function describeScope({ table, lines }: Description): string {
+  const { x, entries, systems, sources, result, categories, fixed = {} } = table;
+  const parameters = distinct(lines.flatMap(({ key }) => Object.keys(key))).filter(
+    (name) => isParameter(name) && listValues(lines, name).length > 1,
+  );
+  const rows = distinct(entries.map(({ source }) => source));
+  const sweeps = listValues(lines, SWEEP).map(String);
+  const simulated = listSubjects(
+    rows,
+    entries.some(({ isRecorded }) => isRecorded) ? sources.slice(0, 1) : sources,
+    [x, ...parameters, ...listValues(lines, QUANTITY).map(String)],
+    sweeps,
+  );
+  const isCompared = listRowDetails(rows).length > 0;
+  // These columns name the subjects, and the method describes the traitors.
+  const named = isCompared ? ['protocol', 'strategy'] : sources.length === 0 ? ['protocol', 'name'] : [];
+  const varied = parameters
+    .filter((name) => !named.includes(name))
+    .map((name) => describeValues(name, listValues(lines, name), systems));
   if (result?.along !== undefined)
-    return ` Lines join the points in the order of ${formatAxisName(result.along)}.`;
-  return result || categories || isScattered || isCumulative || !sampling ? '' : ' Lines join the points.';
+    varied.push(
+      `${describeValues(result.along, distinct(entries.map((entry) => entry.result?.along)), systems)} along each line`,
+    );
+  const own = distinct(
+    entries
+      .filter(({ isOwn }) => isOwn || sources.length === 0)
+      .map(({ key, x: at }) =>
+        String((x === 'protocol' && categories?.[at]) || (key.protocol ?? key.name ?? fixed.protocol ?? '')),
+      ),
+  );
+  if (sources.length > 0 && own.length > 0) {
+    const others = simulated.map(({ name, settings }) => ({
+      name,
+      settings: [name ? 'simulated' : 'a simulation', ...settings],
+    }));
+    return formatScope([...others, ...own.map((name) => ({ name, settings: ['own data'] }))], varied);
+  }
+  const settings = ['nodes', 'loss'].flatMap((name) =>
+    fixed[name] && name !== x ? describeValues(name, [fixed[name]], []) : [],
+  );
+  return formatScope([...simulated, ...own.map((name) => ({ name, settings }))], varied);
 }
 
 /** A label may have commas of its own. */
@@ -98,78 +149,63 @@ function listLabels(lines: readonly Line[]): string {
 const describeReference = ({ series }: LineChart): string =>
   series.map(({ label, isReference }) => (isReference ? ` Reference line: ${label}.` : '')).join('');
 
-const ORIGINS = {
-  protocol: 'exact, solved from the protocol',
-  'closed form': 'exact, by the closed form',
-  given: 'drawn by the given formula',
-} as const;
-
-/** Describes the origin of the exact curves; null if there are none. */
+/** Completes "Lines are …"; null if they only join the points. */
 function describeOrigin(lines: readonly Line[]): string | null {
   const exact = lines.filter((line) => line.exact !== undefined);
-  const origin = (exact.find((line) => line.exact?.origin === 'protocol') ?? exact[0])?.exact?.origin;
-  if (origin === undefined) return null;
-  const where = exact.every((line) => line.exact?.isContinuous) ? '' : ' at the points';
-  if (exact.length < lines.length)
-    return `${origin === 'given' ? ORIGINS.given : `exact${where}`} for ${listLabels(exact)}, and otherwise join the points`;
-  // The two methods give the same curves.
-  const isUniform = exact.every((line) => line.exact?.origin === origin);
-  return (isUniform ? ORIGINS[origin] : `${ORIGINS.protocol} or by the closed form`).replace(
-    'exact',
-    `exact${where}`,
-  );
+  if (exact.length === 0) return null;
+  const kind = exact.some((line) => line.exact?.origin === 'given')
+    ? 'calculated from a formula'
+    : `exact${exact.every((line) => line.exact?.isContinuous) ? '' : ' at the points'}`;
+  return exact.length < lines.length ? `${kind} for ${listLabels(exact)}` : kind;
 }
 
-function describeIntervals({ table, lines, chart }: Description): string {
+function describeSampling({ table, lines, chart }: Description, unit: string): string {
   const entries = lines.flatMap((line) => line.entries);
-  const sampled = entries.flatMap(({ value, runs }) =>
-    isEstimate(value) || isMeasured(value) ? { value, runs } : [],
+  const runs = entries.some(({ runs }) => runs)
+    ? entries.flatMap(({ runs = 1, isOwn }) => (isOwn || table.sources.length === 0 ? runs : []))
+    : [];
+  const trials = distinct(entries.flatMap(({ source, runs }) => (runs ? [] : source))).flatMap(
+    (row) =>
+      describeRowSources([row])[0]?.trials ??
+      Object.values(row).find(isEstimate)?.trials ??
+      (table.x === 'trials' ? undefined : Reflect.get(row, 'trials')) ??
+      [],
   );
-  const bounded = sampled.filter(({ value }) => hasInterval(value));
-  const [first] = bounded;
+  const counts = [
+    trials.length > 0 && formatSpan(trials, runs.length > 0 ? 'simulated trial' : 'trial'),
+    runs.length > 0 && formatSpan(runs, trials.length > 0 ? 'own run' : 'run'),
+  ].filter(Boolean);
+  const [interval] = entries.flatMap(({ value }) =>
+    (isEstimate(value) || isMeasured(value)) && hasInterval(value) && value.low < value.high ? value : [],
+  );
+  const intervals = interval && `${formatShare(interval.confidence)} confidence intervals`;
   const isAcross = chart.series.some(({ points }) => points.some(({ across }) => across));
-  const across = isAcross ? ` Horizontal bars show the intervals of ${stripTitle(table.xTitle)}.` : '';
-  if (first === undefined) {
-    if (isAcross) return across;
-    return sampled.length > 0 ? ` ${table.categories ? 'Bars' : 'Points'} are means, without intervals.` : '';
-  }
-  const series = chart.series.filter(({ points }) => points.some(({ low }) => low !== undefined));
-  const shapes = table.categories
-    ? 'error bars'
-    : formatList(distinct(series.map(({ isDense }) => (isDense ? 'bands' : 'bars')))) || 'bars';
-  if (table.categories && bounded.every(({ value }) => value.low === value.high))
-    return ' All runs of a bar have the same value.';
-  const where = sampled.length < entries.length ? ' on sampled values' : '';
-  const means = bounded.filter(({ value }) => !isEstimate(value));
-  const methods = [
-    ...(means.length < bounded.length ? ['(Wilson)'] : []),
-    ...(means.length > 0
-      ? [means.every(({ runs }) => runs) ? 'of the mean (Student’s t)' : 'of the mean']
-      : []),
-  ];
-  const hidden = chart.y.hasBars ? '' : formatHiddenBarsNote(chart);
-  return ` ${capitalize(isAcross ? `vertical ${shapes}` : shapes)}${where} show ${formatShare(first.value.confidence)} intervals ${methods.join(' or ')}${hidden}.${across}`;
+  const bars = intervals ?? (isAcross && 'confidence intervals');
+  if (counts.length === 0) return bars ? `Error bars are ${bars}.` : '';
+  return `${capitalize(unit)}s are from ${counts.join(' or ')} each${bars ? `, with ${bars}` : ''}.`;
 }
 
 /** A run may have no value, such as the time of a decision that it never made. */
 function describeMeans(lines: readonly Line[]): string {
   const means = lines.flatMap(({ entries }) =>
-    entries.flatMap(({ value, source, runs }) => {
+    entries.flatMap(({ key, value, source, runs }) => {
+      // The method says which runs of `compare` have a time.
+      if (/^time\b(?! \()/.test(String(key[QUANTITY])) && listRowDetails([source]).length > 0) return [];
       if (isEstimate(value)) return runs ? { runs: value.trials, of: runs } : [];
       return isMeasured(value) ? { runs: value.trials, of: countTrials(value, source) } : [];
     }),
   );
   if (!means.some(({ runs, of }) => runs < of && of < Infinity)) return '';
-  return ` Each mean is over the runs that have a value: ${formatSpan(
+  return `Only runs that have a value count (${formatSpan(
     means.map(({ runs }) => runs),
     'run',
-  )}.`;
+  )}).`;
 }
 
 export function formatAltText(description: Description): string {
   const { table, lines, chart } = description;
   const { x, y, marks = [] } = chart;
-  if (table.categories || table.result || table.isCumulative) return describeValues(description);
+  if (table.categories || table.result || table.isCumulative) return describeHeights(description);
   const span = Math.abs(y.high - y.low);
   const series = chart.series
     .filter(({ isReference, points }) => !isReference && points.length > 0)
@@ -210,7 +246,7 @@ export function formatAltText(description: Description): string {
 const MAX_DESCRIBED = 6;
 
 /** The alt text of a chart without a trend along x. It gives the heights of bars, and the ends of other series. */
-function describeValues(description: Description): string {
+function describeHeights(description: Description): string {
   const { table, chart } = description;
   const { categories, isCumulative } = table;
   const format = ({ unit }: ChartAxis, value: number): string =>
@@ -235,20 +271,6 @@ function describeValues(description: Description): string {
       : `Chart of ${y} against ${x}`;
   const parts = series.map((one) => (series.length > 1 ? `${one.label}: ${describe(one)}` : describe(one)));
   return `${kind}. ${capitalize(parts.join('; '))}.`;
-}
-
-/** A caption note if some error bars are hidden by their markers. */
-function formatHiddenBarsNote({ series, y: axis }: LineChart): string {
-  const distance = (a: number, b: number): number => Math.abs(axis.log ? Math.log(a / b) : a - b);
-  const hidden = ((MARKER / 2) * distance(axis.high, axis.low)) / (HEIGHT - MARGIN.t - MARGIN.b);
-  const within = series.some(
-    ({ points, isDense }) =>
-      !isDense &&
-      points.some(
-        ({ y, low = y, high = y }) => high > low && Math.max(distance(high, y), distance(y, low)) <= hidden,
-      ),
-  );
-  return within ? '; some are smaller than their markers' : '';
 }
 
 /** How to name and format the axes in a description. */
