@@ -130,7 +130,8 @@ export function nameRates(outcomes: readonly string[], systems: readonly string[
   const clauses = outcomes.map(
     (name) => OUTCOMES.find(([system, own]) => own === name && systems.some((one) => system.test(one)))?.[2],
   );
-  if (!clauses.includes(undefined)) return `Share of runs in which ${formatList(clauses.map((text, i) => (i > 0 ? `in which ${text}` : `${text}`)))},`;
+  if (!clauses.includes(undefined))
+    return `Share of runs in which ${formatList(clauses.map((text, i) => (i > 0 ? `in which ${text}` : `${text}`)))},`;
   return `Share of runs with the outcome${outcomes.length > 1 ? 's' : ''} ${formatList(outcomes.map((name) => `“${name}”`))}`;
 }
 
@@ -146,13 +147,20 @@ function splitClauses(sentence: string): string[] {
     .replace(/\.$/, '')
     .split(/, (?=for |with )/)
     .flatMap((clause) =>
-      clause.startsWith('with ') && !/delays .* or .*delays/.test(clause) ? clause.slice(5).split(SETTING_BREAK).map((text) => `with ${text}`) : clause,
+      clause.startsWith('with ') && !/delays .* or .*delays/.test(clause)
+        ? clause
+            .slice(5)
+            .split(SETTING_BREAK)
+            .map((text) => `with ${text}`)
+        : clause,
     );
 }
 
 function joinClauses(clauses: readonly string[]): string {
   const settings = formatList(clauses.flatMap((clause) => /^with (.*)/.exec(clause)?.[1] ?? []));
-  return [...clauses.filter((clause) => !clause.startsWith('with ')), settings && `with ${settings}`].filter(Boolean).join(', ');
+  return [...clauses.filter((clause) => !clause.startsWith('with ')), settings && `with ${settings}`]
+    .filter(Boolean)
+    .join(', ');
 }
 
 /** Joins the captions of panels. What their first sentences share opens the caption, and other shared sentences end it. */

@@ -1,6 +1,7 @@
 /* Names the protocols of a figure or table, and the settings that a reader needs. Its provenance has the others. */
-import { FAULTS } from '../../engines/compare/options.js';
+
 import { describeDelay, formatChance, listFacts } from '../../engines/compare/facts.js';
+import { FAULTS } from '../../engines/compare/options.js';
 import { listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
 import { parseDelay, serializeDelay } from '../../model/network.js';
 import { distinct, groupBy } from '../../util/collections.js';
@@ -86,12 +87,18 @@ export function describeValues(
     if (areNumbers && texts.length > MAX_VALUES) return `${texts[0]} to ${texts.at(-1)}`;
     return [texts.slice(0, -1).join(', '), texts.at(-1)].filter(Boolean).join(' or ');
   };
-  const name = parameter === 'crashed' ? 'crashed nodes' : formatAxisName(parameter).replace(' (parameter)', '').replace('fifo', 'FIFO');
+  const name =
+    parameter === 'crashed'
+      ? 'crashed nodes'
+      : formatAxisName(parameter).replace(' (parameter)', '').replace('fifo', 'FIFO');
   if (values.every((value) => /^(true|false|yes|no|on|off)$/.test(String(value))))
     return `${name} ${list((value) => (/true|yes|on/.test(value) ? 'on' : 'off'))}`;
   if (parameter === 'delay' && !areNumbers) return list(formatDelay);
   if (/^(commander|king|sender)$/.test(name) && !areNumbers) return `a ${list(String)} ${name}`;
-  if (!areNumbers) return /^(protocol|topology|strategy|exchange)$/.test(name) ? `the ${list(String)} ${name}` : `${name} ${list((value) => `“${value}”`)}`;
+  if (!areNumbers)
+    return /^(protocol|topology|strategy|exchange)$/.test(name)
+      ? `the ${list(String)} ${name}`
+      : `${name} ${list((value) => `“${value}”`)}`;
   if (isShare(parameter) && values.every((value) => Number(value) <= 1))
     return `${list(formatChance)} ${name}`;
   if (COUNTS.test(name))
@@ -105,7 +112,9 @@ export function describeValues(
 /** Reads 'uniform:1:4' and 'uniform(1, 4)'. A user's function may give `delay` words of its own. */
 function formatDelay(value: string): string {
   try {
-    const delay = parseDelay(typeof value === 'string' ? value.replace(/\(|, /g, ':').replace(')', '') : value);
+    const delay = parseDelay(
+      typeof value === 'string' ? value.replace(/\(|, /g, ':').replace(')', '') : value,
+    );
     if (delay.law === 'exponential') return `exponential delays of mean ${delay.mean} ms`;
     return `${delay.law === 'uniform' ? 'uniform ' : ''}delays of ${describeDelay(delay)}`;
   } catch {
@@ -121,7 +130,9 @@ function formatDelay(value: string): string {
  */
 function describeFixed(all: Settings, system: string, shown: readonly string[], chosen: Settings): string[] {
   return Object.entries({ nodes: undefined, ...all }).flatMap(([name, value]: [string, unknown]) => {
-    const isOff = ((value === 0 || value === 'none') && (FAULTS.includes(name) || !(name in chosen))) || (value === 'constant:1' && !shown.some(isTime));
+    const isOff =
+      ((value === 0 || value === 'none') && (FAULTS.includes(name) || !(name in chosen))) ||
+      (value === 'constant:1' && !shown.some(isTime));
     const isMinor = nameProtocol(system) !== '' && MINOR.includes(name) && !(name in chosen);
     if (/undefined|object/.test(typeof value) || isOff || isMinor || [...shown, 'until'].includes(name))
       return [];
@@ -218,6 +229,8 @@ export function formatScope(subjects: readonly Subject[], varied: readonly strin
   });
   const all = [...shared, ...varied];
   const size = all.filter((text) => /\d nodes$/.test(text));
-  const [protocols, settings] = [distinct(names).filter(Boolean), distinct([...size, ...all])].map(formatList);
+  const [protocols, settings] = [distinct(names).filter(Boolean), distinct([...size, ...all])].map(
+    formatList,
+  );
   return `${protocols && `, for ${protocols}`}${settings && `, with ${settings}`}`;
 }

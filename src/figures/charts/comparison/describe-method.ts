@@ -1,15 +1,17 @@
 /* The sentences of a caption that define the results of `compare` that are shown, and the caveats that change their reading. */
+
 import { VERDICTS } from '../../../engines/compare/criterion.js';
 import {
   type Difference,
   describeDifferences,
   findDifferences,
 } from '../../../engines/compare/differences.js';
+import { describeMoment, findMoment } from '../../../engines/compare/facts.js';
 import { isDownThroughout } from '../../../engines/compare/faulty-nodes.js';
 import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
-import { capitalize, formatNumeral } from '../../core/format-text.js';
+import { capitalize } from '../../core/format-text.js';
 import { nameProtocol } from '../describe-scope.js';
 
 /** Lists the columns behind what is drawn: `time` for 'time p95', and those that a formula reads. */
@@ -42,7 +44,7 @@ export function findShownDifferences(rows: readonly RowDetails[], shown: readonl
     shown.some((name) => names.includes(name) || !known.has(name.replace(/ \(\w+\)$/, '')));
   const deadlines = distinct(rows.flatMap(({ setup }) => setup.system.until ?? []));
   return findDifferences(rows).filter(({ fact }) => {
-    if ((fact as string) === 'messages') return mayShow('messages');
+    if (fact === 'messages') return mayShow('messages');
     return fact !== 'success' || deadlines.length > 1 || mayShow('success', 'undecided', 'time');
   });
 }
@@ -68,7 +70,9 @@ export function describeMethod(
     if (endings.length === 0) return '';
     if (endings.every(([, own]) => listLabels(own) === listLabels(all)))
       return `${capitalize(opening)} ${endings.map(([text]) => text).join(' or ')}.`;
-    const parts = endings.map(([text, own], i) => `for ${listLabels(own)}, ${i === 0 ? `${opening} ` : ''}${text}`);
+    const parts = endings.map(
+      ([text, own], i) => `for ${listLabels(own)}, ${i === 0 ? `${opening} ` : ''}${text}`,
+    );
     return `${capitalize(parts.join('; '))}.`;
   };
 
@@ -103,10 +107,13 @@ export function describeHarm({ setup: { system, criterion } }: RowDetails): stri
   return criterion.allowsDisagreement ? 'only if a node changes its decision' : 'if two decisions differ';
 }
 
-function describeEnd({ setup: { system }, totals }: RowDetails, shown: readonly string[]): string {
-  if (system.until !== undefined && totals.endings['time limit'] > 0)
-    return `at ${formatNumeral(system.until)} ms`;
-  return totals.horizon !== null && shown.includes('messages') ? 'at the first success' : '';
+/** Empty if the moment is the end, or makes no difference to what is shown. */
+function describeEnd(row: RowDetails, shown: readonly string[]): string {
+  const moment = findMoment(row);
+  const { outcomes, measures, endings } = row.totals;
+  const dependsOnIt = shown.some((name) => name === 'messages' || name in outcomes || name in measures);
+  const matters = moment === 'until' ? endings['time limit'] > 0 : moment === 'first success' && dependsOnIt;
+  return matters ? describeMoment(row) : '';
 }
 
 function describeTraitors(rows: readonly RowDetails[], isCost: boolean): string {
@@ -136,7 +143,5 @@ function describeCrashes({ point, setup }: RowDetails): string {
   const { crash } = setup.system.faults;
   if (crash.length > Number(point.crashed)) return 'in addition to the system’s own crashes';
   if (!(Number(point.crashed) > 0)) return '';
-  return crash.length > 0 && crash.every(isDownThroughout)
-    ? 'down from the start'
-    : 'stopped during the run';
+  return crash.length > 0 && crash.every(isDownThroughout) ? 'down from the start' : 'stopped during the run';
 }

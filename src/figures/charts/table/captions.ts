@@ -1,5 +1,5 @@
 /* The caption and the alt text of a line chart. */
-import { titleMeasure } from '../axis-titles.js';
+
 import { listRowDetails } from '../../../engines/compare/rows.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
@@ -19,6 +19,7 @@ import {
 import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { describeRowSources } from '../../core/provenance.js';
+import { titleMeasure } from '../axis-titles.js';
 import { formatRange, formatSpan, nameRates } from '../captions.js';
 import { describeValues, formatScope, listSubjects, nameTitle } from '../describe-scope.js';
 import {
