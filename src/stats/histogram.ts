@@ -87,7 +87,7 @@ const listValues = (histogram: Histogram): Distributed['distribution'] =>
     .sort((a, b) => a.value - b.value);
 
 /** Finds the smallest value that at least `rank` runs do not exceed. NaN if there is none. */
-function findRanked(values: Distributed['distribution'], rank: number): number {
+export function findRanked(values: Distributed['distribution'], rank: number): number {
   let seen = 0;
   for (const { value, count } of values) {
     seen += count;

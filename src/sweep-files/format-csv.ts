@@ -25,3 +25,10 @@ export function formatCsv(rows: readonly Row[]): string {
 export const listHeadings = (rows: readonly Row[]): string[] => [
   ...new Set(rows.flatMap((row) => Object.keys(row))),
 ];
+
+/** Names a column that is added to a user's: `runs`, or `runs (2)` if that is taken. */
+export function nameFreeColumn(name: string, taken: readonly string[]): string {
+  let heading = name;
+  for (let copy = 2; taken.includes(heading); copy++) heading = `${name} (${copy})`;
+  return heading;
+}

@@ -9,7 +9,7 @@ import {
   stripTitle,
 } from '../core/format-text.js';
 import { describeRowSources } from '../core/provenance.js';
-import { STATISTIC } from './row-formula.js';
+import { STATISTIC } from './percentiles.js';
 
 /** The parameters, outcomes and measures of built-in experiments whose names do not say enough. */
 const TITLES: { readonly [system: string]: { readonly [column: string]: string } } = {
@@ -77,8 +77,11 @@ export function titleMeasure(column: string, systems: readonly string[]): string
 /** The title of a field of a measure, such as 'time p95'. Undefined for any other name. */
 export function titleStatistic(name: string, systems: readonly string[]): string | undefined {
   const [, column = '', statistic] = STATISTIC.exec(name) ?? [];
-  if (statistic === undefined || systems.length === 0) return undefined;
-  const prefix = statistic === 'p95' ? '95th percentile of' : capitalize(statistic);
+  if (statistic === undefined) return undefined;
+  const suffix = ['th', 'st', 'nd', 'rd'][statistic[1] === '1' ? 0 : Number(statistic[2])] ?? 'th';
+  const prefix = statistic.startsWith('p')
+    ? `${statistic.slice(1)}${suffix} percentile of`
+    : capitalize(statistic);
   return `${prefix} ${stripTitle(titleMeasure(column, systems))}`;
 }
 

@@ -1,5 +1,6 @@
 import { listRowDetails } from '../../engines/compare/rows.js';
 import { createHistogram, type Distributed, describeHistogram, isMeasured } from '../../stats/histogram.js';
+import { nameFreeColumn } from '../../sweep-files/format-csv.js';
 import { checkString, formatValue, isRecord } from '../../util/argument-checks.js';
 import { distinct, groupBy, sum } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -124,11 +125,12 @@ export function distribution(
     name: slugify(`${column} distribution`),
     rows: lines.flatMap(({ key, values, total }) => {
       const settings = tabulateKey(key);
+      const taken = [...Object.keys(settings), column];
       return accumulate({ values, total }).map(({ x, y }, i) => ({
         ...settings,
         [column]: x,
-        runs: values[i]?.count ?? 0,
-        fraction: y,
+        [nameFreeColumn('runs', taken)]: values[i]?.count ?? 0,
+        [nameFreeColumn('fraction', taken)]: y,
       }));
     }),
   };

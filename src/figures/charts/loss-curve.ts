@@ -12,6 +12,7 @@ import { isPlain } from '../core/theme.js';
 import { addEvidence, chooseComparisonX, nameParameter, toSweep } from './comparison/comparison-sweep.js';
 import { type CurveOptions, curve } from './curve.js';
 import type { PointRow } from './heat-map/cells.js';
+import { parseStatistic } from './percentiles.js';
 import { checkReference, type ReferenceLine } from './reference-line.js';
 import { checkColumns } from './row-formula.js';
 import { evaluatePointGuess, isGuessComplete } from './student-guess.js';
@@ -119,7 +120,8 @@ export function lossCurve<Outcome extends string>(
     | { readonly [label: string]: AnySweep },
   options: LossCurveOptions<Outcome> = {},
 ): Figure {
-  if (isComparison(swept)) return addEvidence(plotComparison(swept, options), swept);
+  if (isComparison(swept) && !parseStatistic(swept, options?.measure).statistic)
+    return addEvidence(plotComparison(swept, options), swept);
   if (hasOwnRows(swept, options)) {
     const { x = 'loss', outcomes = 'success', measure, exact, ...others } = options;
     const formula =
@@ -166,7 +168,9 @@ export function lossCurve<Outcome extends string>(
 function hasOwnRows(given: unknown, options: LossCurveOptions | null): given is PointRow[] {
   const [column = ''] = [options?.measure ?? options?.outcomes ?? 'success'].flat();
   return (
-    Array.isArray(given) && given.every(isPlain) && given.some((row) => column in row && !('points' in row))
+    Array.isArray(given) &&
+    given.every(isPlain) &&
+    given.some((row) => (parseStatistic([row], column).column ?? column) in row && !('points' in row))
   );
 }
 

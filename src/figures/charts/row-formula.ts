@@ -1,9 +1,11 @@
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
 import { type Distributed, isMeasured, type Measured } from '../../stats/histogram.js';
+import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../sweep-files/columns.js';
 import { checkString, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { formatAxisName, isShare } from '../core/format-text.js';
+import { parseStatistic, selectStatistic } from './percentiles.js';
 
 /** A row as a formula receives it: each estimate is replaced by its rate. */
 export type Plain<R> = {
@@ -39,9 +41,10 @@ export const readNumber = (value: NonNullable<Value>): number =>
  * @throws ArgumentError for a column that no row has, or a value of another type
  */
 export function readQuantity(rows: readonly object[], quantity: Drawn<never>): Value[] {
+  const { statistic } = parseStatistic(rows, quantity);
   const found: unknown[] = rows.map((row) =>
     typeof quantity === 'string'
-      ? readColumn(row, quantity)
+      ? readColumn(row, quantity, statistic !== undefined)
       : evaluateFormula(row, quantity as (row: object) => number),
   );
   const isAbsent = found.every((value) => value === undefined);
@@ -56,13 +59,27 @@ export function readQuantity(rows: readonly object[], quantity: Drawn<never>): V
   });
 }
 
-/** Matches a field of a measure, as a table or a formula names it: 'time p95' or 'time.p95'. */
-export const STATISTIC = /^(\w+)[ .](mean|median|p95)$/;
+/** @param mayBeRun whether the row's `time` may stand for 'time p95', which is then computed from the runs of its point */
+function readColumn(row: object, name: string, mayBeRun: boolean): unknown {
+  const { column, statistic } = parseStatistic([row], name);
+  if (column === undefined || statistic === undefined) return Reflect.get(row, name);
+  const value: unknown = Reflect.get(row, column);
+  if (isMeasured(value)) return selectStatistic(value, statistic);
+  return mayBeRun && !isEstimate(value) && !(`${column} low` in row) ? value : undefined;
+}
 
-function readColumn(row: object, name: string): unknown {
-  const [, column = '', statistic = ''] = STATISTIC.exec(name) ?? [];
-  const measure: unknown = Reflect.get(row, column);
-  return name in row || !isMeasured(measure) ? Reflect.get(row, name) : Reflect.get(measure, statistic);
+/** Reads the interval of a plain number from the columns that figures and tables save, such as `time low` and `time high`. */
+export function readInterval(
+  row: object,
+  quantity: unknown,
+): Pick<Estimate, 'low' | 'high' | 'confidence'> | undefined {
+  if (typeof quantity !== 'string' || typeof Reflect.get(row, quantity) !== 'number') return undefined;
+  const prefix = quantity === 'rate' && 'low' in row ? '' : `${quantity.replace(/ mean$/, '')} `;
+  const [low, high] = [Reflect.get(row, `${prefix}low`), Reflect.get(row, `${prefix}high`)];
+  const value: number = Reflect.get(row, quantity);
+  // A value that was converted to another unit has left its interval behind.
+  const isValid = Number.isFinite(low) && Number.isFinite(high) && low <= value && value <= high;
+  return isValid ? { low, high, confidence: Reflect.get(row, CONFIDENCE) || DEFAULT_CONFIDENCE } : undefined;
 }
 
 export function rejectValue(row: object, i: number, column: string, value: unknown): never {

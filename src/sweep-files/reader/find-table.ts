@@ -2,7 +2,7 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { unescapeFormula } from '../format-csv.js';
+import { nameFreeColumn, unescapeFormula } from '../format-csv.js';
 import { parseNumber } from './parse-number.js';
 import {
   type CsvRecord,
@@ -38,15 +38,21 @@ const NO_DELIMITER = '\0';
 export function findTable(file: string, content: string): TextTable {
   // Excel's way of naming the delimiter. Its line break stays, so that the lines keep their numbers.
   const [hint = '', named] = /^"?sep=([\t;,|: ])"?[\t;,]*(?=[\r\n])/i.exec(content) ?? [];
-  const text = content.slice(hint.length);
+  // Python's csv module ends lines in this way on Windows, unless the file is opened with newline=''.
+  const text = content.slice(hint.length).replaceAll('\r\r\n', '\n');
   const delimiter = named ?? detectDelimiter(text.slice(0, HEAD_LENGTH));
   const all = readRecords(text, delimiter ?? NO_DELIMITER, (line) => {
     throw new ArgumentError(
       `${file}, line ${line}: a field starts with a quote ("), but does not end with one. Close the quote, and double any quote inside the field.`,
     );
   });
-  const [header, ...records] = all.slice(findHeader(all));
+  const filled = dropBlank(all);
+  const start = findHeader(filled);
+  const header = filled[start];
   if (header === undefined) throw new ArgumentError(`${file} is empty. Save the table again, as CSV.`);
+  checkTitle(file, filled.slice(0, start + 1));
+  // In a single column, an empty line is an empty cell.
+  const records = delimiter === undefined ? all.slice(all.indexOf(header) + 1) : filled.slice(start + 1);
   if (header.fields[0] !== '' && header.fields.every((field) => field === '' || isNumber(field))) {
     throw new ArgumentError(
       `${file}, ${header.location}: expected the names of the columns, but found only numbers. Add a first line such as nodes${delimiter ?? ','}time.`,
@@ -67,15 +73,18 @@ export function findTable(file: string, content: string): TextTable {
   return { columns, delimiter };
 }
 
-/** Returns the records that are not blank, without the spaces around their fields. */
+/** Returns the records without the spaces around their fields. */
 function readRecords(text: string, delimiter: string, onStrayQuote?: (line: number) => void): CsvRecord[] {
-  return splitRecords(trimQuotedFields(text, delimiter, onStrayQuote), delimiter)
-    .filter(({ fields }) => !isBlank(fields))
-    .map(({ location, fields }) => ({
+  return splitRecords(trimQuotedFields(text, delimiter, onStrayQuote), delimiter).map(
+    ({ location, fields }) => ({
       location,
       fields: fields.map((field) => unescapeFormula(field.trim())),
-    }));
+    }),
+  );
 }
+
+const dropBlank = (records: readonly CsvRecord[]): CsvRecord[] =>
+  records.filter(({ fields }) => !isBlank(fields));
 
 const isNumber = (field: string): boolean =>
   (parseNumber(field, '.') ?? parseNumber(field, ',')) !== undefined;
@@ -86,7 +95,7 @@ const measureWidth = ({ fields }: CsvRecord): number => fields.findLastIndex((fi
 /** Chooses the delimiter that splits the header, and gives the most records as many fields. */
 function detectDelimiter(head: string): string | undefined {
   const scores = DELIMITERS.map((delimiter) => {
-    const records = readRecords(head, delimiter);
+    const records = dropBlank(readRecords(head, delimiter));
     const table = records.slice(findHeader(records));
     const width = table[0]?.fields.length ?? 0;
     return width > 1 ? table.filter(({ fields }) => fields.length === width).length : 0;
@@ -116,6 +125,28 @@ function findHeader(records: readonly CsvRecord[]): number {
   return mayBeRow && !isBelowTitle ? index - 1 : index;
 }
 
+/**
+ * A program that has gained a column may go on appending to its file. Its first table must not be skipped as a title.
+ *
+ * @param records those up to the header
+ */
+function checkTitle(file: string, records: readonly CsvRecord[]): void {
+  const header = records.at(-1) as CsvRecord;
+  const above = records.slice(0, -1);
+  const first = above.find((record, i) => {
+    const next = above[i + 1];
+    if (next === undefined || next.fields[0]?.startsWith('#')) return false;
+    const isHeader = !record.fields.some(isNumber) && measureWidth(record) >= measureWidth(next);
+    return (
+      isHeader && (next.fields.some(isNumber) || record.fields.every((name) => header.fields.includes(name)))
+    );
+  });
+  if (first === undefined && !above.some(({ fields }) => fields.length > 1 && fields.every(isNumber))) return;
+  throw new ArgumentError(
+    `${file}, ${header.location}: a second table with other columns starts here. Put each table in a file of its own. If the lines above are only notes, remove them or start each with #.`,
+  );
+}
+
 /** In a file with spaces between its fields, `3 100` would pass for a number with a thousands separator. */
 function checkSingleField(file: string, { location, fields: [text = ''] }: CsvRecord): void {
   if (!/\d +[-.]?\d/.test(text) || !text.split(/ +/).some(isNumber)) return;
@@ -124,17 +155,24 @@ function checkSingleField(file: string, { location, fields: [text = ''] }: CsvRe
   );
 }
 
-/** Leaves out empty padding, and the row numbers of pandas and R. Row labels become the column `index`. */
+/** Leaves out empty padding, and the row numbers of pandas and R. Any other row labels become the column `index`. */
 function listColumns(file: string, header: CsvRecord, records: readonly CsvRecord[]): TextColumn[] {
   const isUnnamed = (heading: string): boolean => /^(Unnamed: \d+(\.\d+)?)?$/.test(heading);
+  const taken = [...header.fields];
   const firstNamed = header.fields.findIndex((heading) => !isUnnamed(heading));
   return header.fields.flatMap((heading, i) => {
     const cells = records.map(({ location, fields }) => ({ location, text: fields[i] ?? '' }));
-    if (!isUnnamed(heading)) return [{ heading, cells }];
+    // NumPy writes its header as a comment. In '# of nodes', the sign is a word.
+    if (!isUnnamed(heading))
+      return [{ heading: i === 0 ? heading.replace(/^# +(?!of )/, '') : heading, cells }];
     const filled = cells.find(({ text }) => text !== '');
     if (filled === undefined) return [];
-    if (i < firstNamed)
-      return cells.every(({ text }) => /^\d+$/.test(text)) ? [] : [{ heading: 'index', cells }];
+    if (i < firstNamed) {
+      const isCounter = [0, 1].some((first) => cells.every(({ text }, row) => text === String(first + row)));
+      if (isCounter) return [];
+      taken.push(nameFreeColumn('index', taken));
+      return [{ heading: taken.at(-1) as string, cells }];
+    }
     throw new ArgumentError(
       `${file}, ${filled.location}: column ${i + 1} holds ${formatValue(filled.text)}, but has no name on ${header.location}. Name the column, or remove the value.`,
     );

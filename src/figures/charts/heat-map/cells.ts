@@ -8,6 +8,7 @@ import { formatNumeral, formatShare, isShare, toAxisUnits, toPercent } from '../
 import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/axes.js';
 import { hasInterval } from '../message-measure.js';
+import { isPercentile } from '../percentiles.js';
 import { readNumber, type Value } from '../row-formula.js';
 import { hasFewRuns } from '../table/table.js';
 
@@ -118,7 +119,7 @@ export function buildCells<R extends PointRow>(
       unproven,
       ...at,
       value: readNumber(found),
-      isMean,
+      isMean: isMean && !isPercentile(found),
       hasFewRuns: isMean && hasFewRuns(found, row),
       estimate: isEstimate(found) || (isMean && hasInterval(found)) ? found : null,
     };

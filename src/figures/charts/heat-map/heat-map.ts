@@ -34,6 +34,7 @@ import { fitRangeToFractions, isLabelledAsRate, warnOfPercentages } from '../che
 import { addEvidence, areResults, listResults, toSweep } from '../comparison/comparison-sweep.js';
 import { addMessageMeasure } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
+import { parseStatistic } from '../percentiles.js';
 import {
   type Column,
   checkColumns,
@@ -293,6 +294,7 @@ function mergeRuns(
   const means = averageRuns(
     cells.map((runs) => runs.map((i) => values[i] ?? null)),
     percent !== false,
+    parseStatistic(rows, drawn).statistic,
   );
   return cells.map((runs, i) => ({
     row: { ...rows[runs[0] as number], trials: runs.filter((at) => values[at] !== null).length },

@@ -1,6 +1,7 @@
 /* Queries on the columns of a user's rows. */
 import { distinct } from '../../../util/collections.js';
 import type { PointRow } from '../heat-map/cells.js';
+import { parseStatistic } from '../percentiles.js';
 
 /** The most values that count as few. */
 const FEW_VALUES = 12;
@@ -51,8 +52,9 @@ export const hasType = (rows: readonly PointRow[], column: string, type: string)
 
 /** Lists the columns that vary and could be parameters, because they hold plain values and are not plotted. */
 export function listPlainColumns(rows: readonly PointRow[], plotted: readonly unknown[]): string[] {
+  const names = plotted.map((quantity) => parseStatistic(rows, quantity).column ?? quantity);
   return distinct(rows.flatMap((row) => Object.keys(row)))
-    .filter((column) => !plotted.includes(column) && !SAMPLE_RESULTS.includes(column))
+    .filter((column) => !names.includes(column) && !SAMPLE_RESULTS.includes(column))
     .filter((column) =>
       rows.every(
         (row) =>

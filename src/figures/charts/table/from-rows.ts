@@ -6,6 +6,7 @@ import type { Parameters } from '../../../model/system.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
+import { nameFreeColumn } from '../../../sweep-files/format-csv.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
@@ -16,10 +17,12 @@ import { isSimulated } from '../../core/provenance.js';
 import { listSystems, titleMean, titleParameter, titleRate, titleStatistic } from '../axis-titles.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { complementValue, nameFailure } from '../line-chart/series.js';
+import { parseStatistic } from '../percentiles.js';
 import {
   type Drawn,
   isKnownRate,
   nameQuantity,
+  readInterval,
   readNumber,
   readQuantity,
   type Value,
@@ -54,7 +57,9 @@ export function tabulateRows(
   const keys = findKeys(rows, {
     axes: column.kind === 'cloud' ? [] : axes,
     drawn: [...drawn, x],
-    areSummaries: rows.some((row, i) => typeof (heights[i] ?? 0) === 'object' && !isSimulated(row)),
+    areSummaries: rows.some(
+      (row, i) => (typeof (heights[i] ?? 0) === 'object' || readInterval(row, drawn[0])) && !isSimulated(row),
+    ),
     by,
   });
   const areRuns = column.kind !== 'cloud' && axes.length > 0 && !isStaircase(rows, x, heights);
@@ -64,10 +69,11 @@ export function tabulateRows(
     const [first = 0] = indices;
     return { key: keys[first] as Parameters, indices, row: rows[first] as PointRow };
   });
-  const means = given.map((own) =>
+  const means = given.map((own, quantity) =>
     averageRuns(
       points.map(({ indices }) => indices.map((i) => own[i] ?? null)),
       percent !== false,
+      parseStatistic(rows, quantities[quantity]).statistic,
     ),
   );
   const areRates = quantities.map(
@@ -80,8 +86,14 @@ export function tabulateRows(
   const categories =
     column.kind === 'word' ? distinct(rows.map((row) => String(row[column.name]))) : undefined;
 
-  const locate = ({ row }: Point, i: number): Pick<Entry, 'x' | 'result'> => {
-    if (result) return locateResult(results[i] ?? null, result, row);
+  const locate = ({ row, indices }: Point, i: number): Pick<Entry, 'x' | 'result'> => {
+    if (result)
+      return locateResult(
+        results[i] ?? null,
+        result,
+        row,
+        indices.length > 1 ? undefined : readInterval(row, x),
+      );
     return { x: categories?.indexOf(String(row[x as string])) ?? row[x as string] };
   };
   const labels = labelQuantities(drawn);
@@ -93,7 +105,9 @@ export function tabulateRows(
         key: { ...point.key, [QUANTITY]: label },
         ...locate(point, i),
         value: results[i] === null ? null : (values[quantity]?.[i] ?? null),
-        ...(length > 1 ? { runs: length, source: { trials: length } } : { source: point.row }),
+        ...(length > 1
+          ? { runs: length, source: { trials: length } }
+          : { source: point.row, interval: readInterval(point.row, drawn[quantity]) }),
         ...(isMixed && !isSimulated(point.row) && { isOwn: true }),
       };
     }),
@@ -155,11 +169,12 @@ function locateResult(
   value: Value,
   { along, isRate }: NonNullable<Table['result']>,
   row: PointRow,
+  given: Entry['interval'],
 ): Pick<Entry, 'x' | 'result'> {
   const scale = isRate ? toPercent : Number;
   const x = scale(readNumber(value ?? Number.NaN));
-  const hasEnds = typeof value === 'object' && value !== null && Number.isFinite(value.low);
-  const [low, high] = hasEnds ? [scale(value.low), scale(value.high)] : [x, x];
+  const ends = typeof value === 'object' ? value : given;
+  const [low, high] = ends && Number.isFinite(ends.low) ? [scale(ends.low), scale(ends.high)] : [x, x];
   return { x, result: { low, high, along: along === undefined ? 0 : row[along] } };
 }
 
@@ -181,7 +196,8 @@ function tabulatePoints(
     return {
       ...tabulateKey(key),
       ...Object.fromEntries(axes.map((axis) => [axis, readSetting(row, axis)])),
-      runs: trials ?? indices.length,
+      [nameFreeColumn('runs', [...Object.keys(key), ...axes, ...plotted.map(([label]) => label)])]:
+        trials ?? indices.length,
     };
   });
   const tabulated = rows.map((row) => tabulateRow(row, []));
@@ -256,12 +272,8 @@ export function checkRows(caller: string, rows: readonly PointRow[], by: readonl
 function tabulateRow(row: object, derived: readonly (readonly [string, Value])[]): Row {
   const columns = new Map<string, Row[string]>();
   const add = (cells: Row): void => {
-    for (const [name, value] of Object.entries(cells)) {
-      // A derived heading such as `both low` may already be taken.
-      let heading = name;
-      for (let copy = 2; columns.has(heading); copy++) heading = `${name} (${copy})`;
-      columns.set(heading, value);
-    }
+    for (const [name, value] of Object.entries(cells))
+      columns.set(nameFreeColumn(name, [...columns.keys()]), value);
   };
   for (const [name, value] of Object.entries(row)) {
     if (name === 'warning' && typeof value === 'string')

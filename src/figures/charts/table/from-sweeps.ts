@@ -296,7 +296,8 @@ export function tabulateMeasure(given: readonly Dataset[], x: string, measure: s
     rows: datasets.flatMap((dataset) =>
       labelRows(
         dataset,
-        dataset.sweep.points.flatMap((point) => tabulatePoint(point)),
+        // The row of each further outcome would repeat the measure.
+        dataset.sweep.points.flatMap((point) => tabulatePoint(point).slice(0, 1)),
       ),
     ),
     sources: datasets.map(({ sweep }) => describeSweepSource(sweep)),

@@ -35,6 +35,7 @@ import {
   spreadValues,
 } from '../line-chart/series.js';
 import { hasInterval } from '../message-measure.js';
+import { isPercentile } from '../percentiles.js';
 import { buildReference, type ReferenceLine } from '../reference-line.js';
 import { readNumber } from '../row-formula.js';
 import type { Feedback } from '../student-guess.js';
@@ -42,6 +43,7 @@ import { formatAltText, formatCaption } from './captions.js';
 import {
   type Entry,
   FEW_RUNS_KEY,
+  FEW_RUNS_PERCENTILE_KEY,
   hasFewRuns,
   type Line,
   labelSetting,
@@ -192,9 +194,13 @@ function readLine(
   return { name, label, values, exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact };
 }
 
-function readPoint({ x, value: given, source, runs, isOwn }: Entry, failure: boolean): DataPoint {
+function readPoint({ x, value: given, interval, source, runs, isOwn }: Entry, failure: boolean): DataPoint {
   const value = failure ? complementValue(given) : given;
-  if (!isEstimate(value) && !isMeasured(value)) return { x, y: value as number, interval: null };
+  if (!isEstimate(value) && !isMeasured(value)) {
+    const ends =
+      interval && failure ? { ...interval, low: 1 - interval.high, high: 1 - interval.low } : interval;
+    return { x, y: value as number, interval: ends ?? null };
+  }
   // The interval of a user's runs allows for their number. It cannot allow for those that are missing.
   const missing = runs !== undefined &&
     2 * value.trials < runs && { caveat: `most ${isOwn ? 'own ' : ''}runs have no value` };
@@ -206,8 +212,12 @@ function readPoint({ x, value: given, source, runs, isOwn }: Entry, failure: boo
     x,
     y: value.mean,
     interval: hasInterval(value) ? value : null,
-    basis: `mean of ${formatQuantity(value.trials, runs ? 'run' : 'trial')}`,
-    ...(runs ? missing : hasFewRuns(value, source) && { caveat: FEW_RUNS_KEY }),
+    basis: `${isPercentile(value) ? value.statistic : 'mean'} of ${formatQuantity(value.trials, runs ? 'run' : 'trial')}`,
+    ...(runs
+      ? missing
+      : hasFewRuns(value, source) && {
+          caveat: isPercentile(value) ? FEW_RUNS_PERCENTILE_KEY : FEW_RUNS_KEY,
+        }),
   };
 }
 

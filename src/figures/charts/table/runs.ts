@@ -1,7 +1,8 @@
 /* Summarizes the runs that share a point. */
 import { wilson } from '../../../stats/confidence-interval.js';
-import { summarizeValues } from '../../../stats/histogram.js';
+import { createHistogram, describeHistogram, summarizeValues } from '../../../stats/histogram.js';
 import { sum } from '../../../util/collections.js';
+import { selectStatistic } from '../percentiles.js';
 import { readNumber, type Value } from '../row-formula.js';
 
 /**
@@ -9,8 +10,13 @@ import { readNumber, type Value } from '../row-formula.js';
  *
  * @param points the values of the runs at each point
  * @param mayBeRates whether runs that are all 0 or 1 are outcomes, whose mean is a rate
+ * @param statistic 'median' or a percentile such as 'p95', to take in place of the mean
  */
-export function averageRuns(points: readonly (readonly Value[])[], mayBeRates: boolean): Value[] {
+export function averageRuns(
+  points: readonly (readonly Value[])[],
+  mayBeRates: boolean,
+  statistic = 'mean',
+): Value[] {
   const numbers = points.flat().filter((value) => typeof value === 'number');
   const areOutcomes =
     mayBeRates &&
@@ -19,6 +25,10 @@ export function averageRuns(points: readonly (readonly Value[])[], mayBeRates: b
   return points.map((runs) => {
     const present = runs.filter((value) => value !== null);
     const [first = null] = present;
+    if (statistic !== 'mean' && typeof first === 'number')
+      return (
+        selectStatistic(describeHistogram(createHistogram(present.map(readNumber)), 0.95), statistic) ?? null
+      );
     if (areOutcomes && typeof first === 'number') return wilson(sum(present.map(readNumber)), present.length);
     return runs.length > 1 && first !== null ? summarizeValues(present.map(readNumber)) : first;
   });

@@ -9,7 +9,7 @@ import { distinct, groupBy } from '../../../util/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatLineLabel, formatSetting } from '../../core/format-text.js';
 import { describeParameter } from '../axis-titles.js';
-import type { Exact } from '../line-chart/series.js';
+import type { Exact, Interval } from '../line-chart/series.js';
 import type { Value } from '../row-formula.js';
 
 /** The columns of a key that are not parameters. */
@@ -29,6 +29,8 @@ export interface Entry {
   readonly key: Parameters;
   readonly x: number;
   readonly value: Value;
+  /** The interval that a user's row gives for a plain number. */
+  readonly interval?: Interval | undefined;
   /** If x is a result: its interval, and the value of the parameter along which the line runs. */
   readonly result?: { readonly low: number; readonly high: number; readonly along: number };
   /** The number of a user's rows that the value is the mean of. */
@@ -161,6 +163,7 @@ export const countTrials = (mean: Measured, source: Entry['source']): number =>
 /** With fewer runs, the interval of a mean is too narrow. */
 const FEW_RUNS = 30;
 export const FEW_RUNS_KEY = `mean of fewer than ${FEW_RUNS} runs`;
+export const FEW_RUNS_PERCENTILE_KEY = `fewer than ${FEW_RUNS} runs`;
 
 /** Whether so many runs had no value that few are left. */
 export const hasFewRuns = (mean: Measured, source: Entry['source']): boolean =>

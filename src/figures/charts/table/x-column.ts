@@ -4,7 +4,8 @@ import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
-import { type Drawn, rejectValue, STATISTIC } from '../row-formula.js';
+import { parseStatistic } from '../percentiles.js';
+import { type Drawn, rejectValue } from '../row-formula.js';
 import { findRole } from './column-roles.js';
 import {
   countValues,
@@ -78,7 +79,7 @@ export function classifyX(rows: readonly PointRow[], selection: RowSelection): X
     };
   }
   if (rows.some((row) => typeof (row[x] ?? 0) === 'object')) return { kind: 'result', along: numeric[0] };
-  if (STATISTIC.test(x) && !rows.some((row) => x in row)) return { kind: 'result', along: parameters[0] };
+  if (parseStatistic(rows, x).statistic !== undefined) return { kind: 'result', along: parameters[0] };
 
   const isSwept = swept.some((name) => details.every(({ point }, i) => point[name] === rows[i]?.[x]));
   const isSet = isFunction || isSwept || swept.includes(x) || findRole(x) === 'parameter';
