@@ -135,7 +135,7 @@ export function createNetwork(options: NetworkOptions, nodes: number): Network {
     loss: checkLoss(loss, nodes),
     delay: Object.freeze(roundDelay(parseDelay(delay))),
     lifetime:
-      options.lifetime === undefined
+      options.lifetime === undefined || options.lifetime === Infinity
         ? Infinity
         : roundTime(checkNumber('lifetime of a message', options.lifetime, 0)),
     fifo,

@@ -8,11 +8,13 @@ import {
   checkString,
   formatValue,
   invalidArgument,
+  isRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { markAsCache } from '../util/memoize.js';
 import { createFaults, type FaultOptions, type Faults } from './faults.js';
 import { isMachine } from './machine/machine.js';
-import { createNetwork, type Network, type NetworkOptions } from './network.js';
+import { createNetwork, type Network, type NetworkOptions, serializeDelay } from './network.js';
 import { checkNetwork } from './network-requirements.js';
 import { type AnyRole, checkRole } from './role.js';
 import { describeAccessor, findAccessor } from './values/copy-data.js';
@@ -55,8 +57,8 @@ export interface SystemOptions<Outcome extends string, State> {
   readonly name?: string;
   /** The number of nodes. Their ids start at 0. */
   readonly nodes: number;
-  /** The role of all nodes, or a function from a node id to its role. */
-  readonly role: AnyRole | ((node: number) => AnyRole);
+  /** The role of all nodes, or a function from a node id to its role. Required, unless you are changing a system. */
+  readonly role?: AnyRole | ((node: number) => AnyRole);
   /** An input for each node. Default: null for each. */
   readonly inputs?: readonly unknown[];
   readonly network?: NetworkOptions;
@@ -67,8 +69,8 @@ export interface SystemOptions<Outcome extends string, State> {
   readonly measures?: Measures<State>;
   /** The exact probability of each outcome that has a closed form. */
   readonly exact?: { readonly [name in Outcome]?: number };
-  /** The parameter values that the system was built from. Default: none. */
-  readonly parameters?: Parameters;
+  /** The parameter values that the system was built from. A boolean is recorded as text. Default: none. */
+  readonly parameters?: { readonly [name: string]: number | string | boolean };
   /**
    * Groups of interchangeable nodes: swapping two nodes of a group everywhere yields the same set of runs. `explore`
    * can use this for symmetry reduction, and verifies the claim. Default: none.
@@ -78,7 +80,7 @@ export interface SystemOptions<Outcome extends string, State> {
    * The time in ms at which runs are stopped and evaluated, for protocols that never terminate, such as those with
    * heartbeats. An engine's own `until` option takes precedence. Default: each run continues until it ends.
    */
-  readonly until?: number;
+  readonly until?: number | undefined;
 }
 
 /** The input of every engine: nodes with their roles and inputs, a network and faults. Create one with {@link system}. */
@@ -140,6 +142,9 @@ const OPTIONS = [
  * Creates a system for `run`, `sample`, `explore` and the other engines: the nodes with their roles and inputs,
  * the network, the faults, and the outcomes to count.
  *
+ * To change one part of a system, spread it: `system({ ...old, network: { ...old.network, fifo: false } })`. The result has none of
+ * the old closed forms.
+ *
  * @throws ArgumentError if an option is unknown or out of range, or the network violates the `needs` of a role
  * @example
  * const greeter = machine<{ heard: boolean }, { type: 'Hello' }>({
@@ -163,6 +168,18 @@ const OPTIONS = [
  */
 // biome-ignore lint/suspicious/noExplicitAny: outcomes written in a cell read their states without a type argument
 export function system<Outcome extends string = never, State = any>(
+  options: SystemOptions<Outcome, State>,
+): System<Outcome, State> {
+  const result =
+    isRecord(options) && 'roles' in options && 'symmetry' in options
+      ? changeSystem(options as unknown as ChangedSystem)
+      : createSystem(options);
+  for (const part of [result.exact, result.roles])
+    if (!systemsByPart.has(part)) systemsByPart.set(part, result as System);
+  return result as System<Outcome, State>;
+}
+
+function createSystem<Outcome extends string, State>(
   options: SystemOptions<Outcome, State>,
 ): System<Outcome, State> {
   checkOptionNames('system()', options, OPTIONS);
@@ -198,6 +215,86 @@ export function system<Outcome extends string = never, State = any>(
   return result;
 }
 
+type Options = SystemOptions<string, unknown>;
+
+/** The fields of a system, some of which have been replaced by options. */
+type ChangedSystem = Options & Pick<System, 'roles'> & { readonly unproven?: unknown };
+
+/** Finds the system that was spread: by its `exact`, which no two systems share, or else by its `roles`. */
+const systemsByPart = markAsCache(new WeakMap<object, System>());
+
+/** Handles `system({ ...old, network })`, and leaves out what no longer holds after the change. */
+function changeSystem(changed: ChangedSystem): System {
+  const { roles, unproven: _, ...options } = changed;
+  checkArray('roles', roles);
+  const old = systemsByPart.get(options.exact as object) ?? systemsByPart.get(roles);
+  const isKept = (part: keyof Options & keyof System): boolean =>
+    old !== undefined && options[part] === old[part];
+
+  const keepRole = (id: number): AnyRole => {
+    // A role may have been built for its system's size, as with a quorum.
+    if (options.nodes !== roles.length)
+      throw new ArgumentError(
+        `The system has roles for ${roles.length} nodes, but \`nodes\` is ${options.nodes}. Give \`role\` too, or call the function that built the system with the new size.`,
+      );
+    if (old && id in old.faults.byzantine)
+      throw new ArgumentError(
+        `Node ${id} was a traitor, so the system has no loyal role for it. Give \`role\` too, or keep the traitor with faults: { ...old.faults, … }.`,
+      );
+    return roles[id] as AnyRole;
+  };
+  const { inputs, ...withoutInputs } = options;
+  const created = createSystem({
+    ...(isKept('inputs') && inputs?.every((input) => input === null) ? withoutInputs : options),
+    role: options.role ?? keepRole,
+    ...(isKept('exact') && { exact: {} }),
+    ...(isKept('symmetry') && options.role && { symmetry: [] }),
+  });
+  if (old === undefined) return created;
+
+  // The engines recognize a built-in protocol, and the changes to it, by the identity of its parts.
+  const hasSameRoles = options.role === undefined && created.roles.every((role, id) => role === roles[id]);
+  return Object.freeze({
+    ...created,
+    ...pickKept(old, options, ['outcomes', 'measures']),
+    ...(hasSameRoles && pickKept(old, changed, ['roles', 'inputs', 'symmetry'])),
+    network: Object.freeze({ ...created.network, ...pickKept(old.network, options.network) }),
+    faults: Object.freeze({ ...created.faults, ...pickKept(old.faults, options.faults) }),
+    ...(isKept('parameters') && { parameters: updateParameters(old, created) }),
+  });
+}
+
+function pickKept(
+  old: object,
+  given: object | undefined,
+  keys: readonly string[] = Object.keys(old),
+): object {
+  return Object.fromEntries(
+    Object.entries(given ?? {}).filter(
+      ([key, value]) => keys.includes(key) && value === Reflect.get(old, key),
+    ),
+  );
+}
+
+/** Returns the parameters of a changed system. Those that stated a part of the old one, such as its loss, now state the new part. */
+export function updateParameters(old: System, changed: System): Parameters {
+  const [before, after] = [listStatedParts(old), listStatedParts(changed)];
+  const entries = Object.entries(changed.parameters).map(([name, value]) => [
+    name,
+    value === before[name] ? after[name] : value,
+  ]);
+  return Object.freeze(Object.fromEntries(entries));
+}
+
+const listStatedParts = ({ nodes, network, faults }: System): Parameters => ({
+  nodes,
+  loss: typeof network.loss === 'number' ? network.loss : 'by link',
+  delay: serializeDelay(network.delay),
+  duplication: network.duplication,
+  fifo: String(network.fifo),
+  crashed: faults.crash.length,
+});
+
 /**
  * Rejects anything but a system. A common error is passing an experiment without calling it. Also rechecks the roles'
  * needs, because a copy such as `{ ...system, network }` bypasses `system`.
@@ -206,12 +303,23 @@ export function system<Outcome extends string = never, State = any>(
  */
 export function checkSystem(what: string, given: unknown): void {
   if (isSystem(given)) {
-    checkNetwork(given as System);
+    checkCopiedParts(given);
+    checkNetwork(given);
     return;
   }
   const hint = typeof given === 'function' ? ' (call it: paxosRound(), not paxosRound)' : '';
   throw new ArgumentError(
     `${what} takes a system, such as paxosRound({ nodes: 5 }), but was given ${formatValue(given)}${hint}.`,
+  );
+}
+
+/** Rejects a plain copy such as `{ ...old, network: { delay: 2 } }`, whose new part lacks the defaults that `system` adds. */
+export function checkCopiedParts({ network, faults }: System): void {
+  const hasNetwork = isRecord(network.delay) && network.loss !== undefined && network.partitions;
+  if (hasNetwork && faults.crash && faults.byzantine) return;
+  const part = hasNetwork ? 'faults' : 'network';
+  throw new ArgumentError(
+    `This copy of a system has options in place of its \`${part}\`. Write system({ ...old, ${part}: { … } }), which completes them.`,
   );
 }
 
@@ -227,7 +335,7 @@ export function isSystem(given: unknown): given is System {
   );
 }
 
-function resolveRole(role: AnyRole | ((node: number) => AnyRole), id: number): AnyRole {
+function resolveRole(role: SystemOptions<string, unknown>['role'], id: number): AnyRole {
   return checkRole(`The role of node ${id}`, typeof role === 'function' ? role(id) : role);
 }
 
@@ -281,13 +389,14 @@ function checkExact(exact: object, outcomes: readonly string[]): object {
   );
 }
 
-function checkParameters(parameters: Parameters): Parameters {
+function checkParameters(parameters: object): Parameters {
   checkRecord('parameters', parameters, 'an object of numbers and strings by name');
-  for (const [name, value] of Object.entries(parameters)) {
-    if (typeof value === 'string' || Number.isFinite(value)) continue;
+  const entries = Object.entries(parameters).map(([name, value]) => {
+    if (typeof value === 'boolean') return [name, String(value)];
+    if (typeof value === 'string' || Number.isFinite(value)) return [name, value];
     throw invalidArgument(`The parameter '${name}'`, 'a finite number or a string', value);
-  }
-  return Object.freeze({ ...parameters });
+  });
+  return Object.freeze(Object.fromEntries(entries));
 }
 
 function checkSymmetry(given: unknown, nodes: number): readonly (readonly number[])[] {

@@ -7,7 +7,13 @@
  *   arguments stay, and the grid fills in the others.
  * - Any other system is taken as it is.
  */
-import { isSystem, type Parameters, type System } from '../../model/system.js';
+import {
+  checkCopiedParts,
+  isSystem,
+  type Parameters,
+  type System,
+  updateParameters,
+} from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { restoreProtocol, sizeExperiment } from '../attacks/restore-protocol.js';
@@ -39,9 +45,11 @@ export function callProtocol(
     isSystem(protocol) || experimentCalls.has(protocol)
       ? protocol
       : callFunction(protocol, point, depth ?? 0, read);
+  if (isSystem(result)) checkCopiedParts(result);
   const call = experimentCalls.get(isSystem(result) ? result.roles : result);
+  const hasOwnDelay = isSystem(result) && result.network.delay !== call?.system?.network.delay;
   const built = call
-    ? repeatCall(call, point, depth, read)
+    ? repeatCall(call, point, depth, read, hasOwnDelay)
     : describeOwnSystem(result as System, depth, read);
   const system = call?.system ? repeatChanges(call.system, result as System, built.system) : built.system;
   if (!specifications.get(built.system.outcomes)?.needsWorstInputs?.(system.parameters))
@@ -125,11 +133,14 @@ function repeatCall(
   point: Parameters,
   depth: number | undefined,
   read: ReadonlySet<string>,
+  hasOwnDelay: boolean,
 ): BuiltSystem {
   const { experiment, given } = call;
   const { parameters } = experiment;
   const { maxTraitors, resize, createRole, defaults } = specifications.get(experiment) ?? {};
-  const open = listOpenParameters(call, point, read);
+  const open = listOpenParameters(call, point, read).filter(
+    (name) => name !== 'delay' || !hasOwnDelay || read.has(name),
+  );
   const values: { [name: string]: unknown } = {
     ...Object.fromEntries(FAULTS.filter((name) => name in parameters).map((name) => [name, 0])),
     ...defaults,
@@ -195,10 +206,15 @@ function repeatChanges(original: System, copy: System, rebuilt: System): System 
     );
     return { ...select(rebuilt), ...Object.fromEntries(changed) };
   };
-  return {
+  // A network that shares nothing with the original is the user's in full, even where it repeats a default.
+  const isNewNetwork =
+    copy.network.delay !== original.network.delay && copy.network.partitions !== original.network.partitions;
+  const changed = {
     ...merge((system) => system),
-    network: merge(({ network }) => network),
+    network: isNewNetwork ? copy.network : merge(({ network }) => network),
     faults: merge(({ faults }) => faults),
+    parameters: merge(({ parameters }) => parameters),
     exact: {},
   };
+  return { ...changed, parameters: updateParameters(rebuilt, changed) };
 }
