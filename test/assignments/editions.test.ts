@@ -82,11 +82,14 @@ test('the id of a built-in assignment shows whether it is a written one', () => 
   for (const { id, rubric } of catalog.entries) expect(isWrittenId(id), id).toBe(rubric !== undefined);
 });
 
-test.each(['d3982ea', '448cc3d1', '5e66c656', '303dc9c1', '66877d8b'])(
+test.each(['d3982ea', '448cc3d1', '5e66c656', '303dc9c1', '66877d8b', '64177268'])(
   'the notebooks of %s are read with the numbers that the table has for them',
   (release) => {
     const commits = Object.keys(RELEASED_EDITIONS);
-    const edition = Object.assign({}, ...EDITIONS.slice(0, commits.indexOf(release) + 1));
+    const edition = Object.assign(
+      {},
+      ...EDITIONS.slice(0, commits.findIndex((commit) => commit.startsWith(release)) + 1),
+    );
     const removePoints = (lines: string[]) => [...new Set(lines)].map((line) => line.replace(/ \(.*/, ''));
     for (const [name, notebook] of Object.entries(readPackedFile(release, 'notebooks.json.gz'))) {
       const cells = parseNotebookCells(Buffer.from(JSON.stringify(notebook)));

@@ -307,4 +307,13 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
       warmUpBroadcast: null,
     },
   },
+  // A key of digits alone would be ordered first, so this hash is longer.
+  '64177268f': {
+    '09a-three-generals': {
+      ringAttack: '9a.1',
+      'broadcast-ring': '9a.2',
+      'tolerance-experiment': '9a.3',
+      'survives-covering': null,
+    },
+  },
 };

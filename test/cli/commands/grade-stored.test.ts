@@ -2,6 +2,9 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
+import { findDeviation } from '../../../dist/assignments/problems/check-answers.js';
+import { compileSource } from '../../../dist/assignments/problems/generate.js';
+import { loadRoles } from '../../../dist/assignments/problems/problem.js';
 import { createKey, createSheet } from '../../../dist/grading/individual/exam/exam-pages.js';
 import { readPackedFile } from '../../support/releases.js';
 import { folderWith } from '../../support/temp-folder.js';
@@ -107,4 +110,28 @@ test('an exam that an earlier release (66877d8b) issued stays the same, and a ne
     expect(createSheet(name, copy.solved.problem)).toEqual(sheet);
     expect(await createKey(name, copy.solved)).toMatchObject(key);
   }
+});
+
+test('homework that an earlier release (64177268) issued stays the same, and still tests a repair with its extra nodes', async () => {
+  const { course: files = {}, copies = {} } = readPackedFile<Record<string, string>>(
+    '64177268',
+    'homework.json.gz',
+  );
+  const [course, out] = [folderWith(files), folderWith({})];
+  expect((await called(['course', 'release', course, '--to', out])).code).toBe(0);
+  const issued = readFileSync(join(course, 'issued/hw/Ada.json'), 'utf8');
+  expect(issued).toBe(files['issued/hw/Ada.json']);
+  const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
+  expect(listSources(readFileSync(join(out, 'Ada/hw.ipynb'), 'utf8'))).toEqual(
+    listSources(copies['Ada/hw.ipynb']),
+  );
+
+  const { problem, key } = JSON.parse(issued).solved;
+  const check = async (source: string) =>
+    findDeviation(problem, loadRoles({ ...problem, program: await compileSource(source) }));
+  expect(await check(key.repair)).toBeUndefined();
+  const adoptsLastReport = key.repair.replace(' && accepted.round > highestRound', '');
+  expect((await check(adoptsLastReport))?.message).toMatch(
+    /leader 3.*must carry '?south.*yours carries '?north/,
+  );
 });
