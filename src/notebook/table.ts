@@ -177,8 +177,11 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
     high,
     `${name} count`,
     `${name} trials`,
-    `${name} p95`,
+    // A percentile that was plotted comes with its number of runs.
+    ...(given.includes(`${name} p95 trials`) ? [] : [`${name} p95`]),
   ]);
+  if (isSpread && options.columns === undefined)
+    folded.push(...given.filter((name) => /[ .](median|p\d\d) trials$/.test(name)));
   const chosen = chooseColumns(flat, given, options);
   const isEmpty = (name: string): boolean => spread.length > 0 && flat.every((row) => row[name] === null);
   const columns = chosen.filter(({ name }) => !folded.includes(name) && !isEmpty(name));

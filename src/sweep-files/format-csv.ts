@@ -18,7 +18,9 @@ export function formatCsv(rows: readonly Row[]): string {
   ];
   const escapeCell = (cell: unknown) =>
     typeof cell === 'string' && looksLikeFormula(cell) ? `'${cell}` : cell;
-  return `${csvFormatRows(table.map((cells) => cells.map(escapeCell)) as string[][])}\n`;
+  // A single empty cell is quoted, or it would pass for an empty line.
+  const blank = headings.length === 1 ? '""' : '';
+  return table.map((cells) => `${csvFormatRows([cells.map(escapeCell) as string[]]) || blank}\n`).join('');
 }
 
 /** The keys of all rows, in order of appearance. */

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test, vi } from 'vitest';
 import { curve, heatMap, type ReadRowsOptions, readRows, recorded, table } from '../../src/index.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
@@ -83,7 +83,7 @@ describe('readRows', () => {
       ],
     ],
     [',Unnamed: 0,time\n4,7,1', [{ index: 4, 'index (2)': 7, time: 1 }]],
-    ['\n# time\n12\n\n""\n15\n\n', [12, NaN, NaN, 15, NaN].map((time) => ({ time }))],
+    ['\n# time\n12\n\n""\n15\n""', [12, NaN, NaN, 15, NaN].map((time) => ({ time }))],
     ['time\r\r\n12\r\r\n15\r\r\n', [{ time: 12 }, { time: 15 }]],
     ['#,time\n1,9', [{ '#': 1, time: 9 }]],
     ['nodes,note\n3,\n4,\n5,slow', [3, 4, 5].map((nodes) => ({ nodes, note: nodes === 5 ? 'slow' : '' }))],
@@ -139,6 +139,17 @@ describe('readRows', () => {
       { name: '-x', rate: 1e-21, time: Number.NaN, limit: -3, safe: false },
     ];
     expect(readRows(await table(rows).save(path))).toEqual(rows);
+  });
+
+  test('keeps the last empty cell of a saved column, and warns of empty lines in its place', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    expect(readRows(await table([{ time: 1 }, { time: null }]).save(path))).toEqual([
+      { time: 1 },
+      { time: NaN },
+    ]);
+    expect(read('time\n1\n\n')).toEqual([{ time: 1 }]);
+    expect(warn).toHaveBeenCalledOnce();
+    warn.mockRestore();
   });
 
   test('gives rows that the charts take, and that compile without casts', () => {

@@ -15,7 +15,7 @@ export interface Result {
   readonly isRate: boolean;
 }
 
-const STATISTICS = ['low', 'high', 'median', 'p95', 'exact'];
+const STATISTICS = ['low', 'high', 'median', 'p90', 'p95', 'p99', 'exact'];
 
 /** Replaces each estimate by its rate and each measure by its mean, and adds columns such as `time low` for their other fields. */
 export function flattenRow(row: Fields): Fields {

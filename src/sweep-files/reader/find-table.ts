@@ -2,6 +2,7 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { nameFreeColumn, unescapeFormula } from '../format-csv.js';
 import { parseNumber } from './parse-number.js';
 import {
@@ -41,11 +42,15 @@ export function findTable(file: string, content: string): TextTable {
   // Python's csv module ends lines in this way on Windows, unless the file is opened with newline=''.
   const text = content.slice(hint.length).replaceAll('\r\r\n', '\n');
   const delimiter = named ?? detectDelimiter(text.slice(0, HEAD_LENGTH));
-  const all = readRecords(text, delimiter ?? NO_DELIMITER, (line) => {
-    throw new ArgumentError(
-      `${file}, line ${line}: a field starts with a quote ("), but does not end with one. Close the quote, and double any quote inside the field.`,
-    );
-  });
+  const all = readRecords(
+    delimiter === undefined ? trimLastLines(file, text) : text,
+    delimiter ?? NO_DELIMITER,
+    (line) => {
+      throw new ArgumentError(
+        `${file}, line ${line}: a field starts with a quote ("), but does not end with one. Close the quote, and double any quote inside the field.`,
+      );
+    },
+  );
   const filled = dropBlank(all);
   const start = findHeader(filled);
   const header = filled[start];
@@ -71,6 +76,16 @@ export function findTable(file: string, content: string): TextTable {
     columns.map(({ heading }) => heading),
   );
   return { columns, delimiter };
+}
+
+/** Empty lines at the end of a single column may be padding or missing values. */
+function trimLastLines(file: string, text: string): string {
+  const trimmed = text.trimEnd();
+  if (/\n\s*\n/.test(text.slice(trimmed.length)))
+    printWarning(
+      `The empty lines at the end of ${file} are left out. If they are runs without a value, write NaN in each.`,
+    );
+  return `${trimmed}\n`;
 }
 
 /** Returns the records without the spaces around their fields. */

@@ -1,5 +1,5 @@
 /** Percentiles of runs, and the rows that a figure saves. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -13,6 +13,7 @@ import {
   paxosRound,
   range,
   readRows,
+  table,
 } from '../../../src/index.js';
 import { tracesOf } from '../inspect-figure.js';
 
@@ -80,3 +81,11 @@ test("a figure's rows keep a user's columns `fraction` and `runs`", () => {
   });
   expect(curve(rows, { x: 'runs', y: 'time' }).rows).toMatchObject([{ runs: 7, 'runs (2)': 2 }]);
 });
+
+test.each(['time', 'time p95'])(
+  "the table of a figure of '%s' has the percentile only if it is plotted",
+  async (y) => {
+    const path = await table(curve(compared, { x: 'loss', y }).rows).save(join(folder, 'table.md'));
+    expect(readFileSync(path, 'utf8').match(/p95|95th/g) ?? []).toHaveLength(y === 'time' ? 0 : 1);
+  },
+);

@@ -21,7 +21,7 @@ import { formatCutoffNote, formatSpan, nameRates, UNPROVEN_KEY } from '../captio
 import { describeMethod } from '../comparison/describe-method.js';
 import { formatScope, listSubjects, nameProtocol, nameTitle } from '../describe-scope.js';
 import { formatInterval } from '../line-chart/series.js';
-import { countTrials, FEW_RUNS_KEY } from '../table/table.js';
+import { countTrials, FEW_RUNS_KEY, FEW_RUNS_PERCENTILE_KEY } from '../table/table.js';
 import type { Category, Cell, HeatMap } from './cells.js';
 
 export const formatCategory = (column: string, value: Category): string =>
@@ -90,7 +90,9 @@ function listLegends<R>({ cells, boundary, boundaryLabel, flag, flagLabel }: Hea
     ...(boundary && boundaryLabel ? [`${describeSide(all, boundary)} the line: ${boundaryLabel}`] : []),
     ...(flag && all.some(({ row }) => flag(row)) ? [`* ${flagLabel}`] : []),
     ...(all.some(({ unproven }) => unproven.length > 0) ? [`† ${UNPROVEN_KEY}`] : []),
-    ...(all.some(({ hasFewRuns }) => hasFewRuns) ? [`‡ ${FEW_RUNS_KEY}`] : []),
+    ...(all.some(({ hasFewRuns }) => hasFewRuns)
+      ? [`‡ ${all.some(({ isMean }) => isMean) ? FEW_RUNS_KEY : FEW_RUNS_PERCENTILE_KEY}`]
+      : []),
   ];
 }
 

@@ -181,7 +181,11 @@ function describeSampling({ table, lines, chart }: Description, unit: string): s
   );
   const intervals = interval && `${formatShare(interval.confidence)} confidence intervals`;
   const isAcross = chart.series.some(({ points }) => points.some(({ across }) => across));
-  const bars = intervals ?? (isAcross && 'confidence intervals');
+  const bars =
+    intervals ??
+    (entries.some((entry) => entry.interval)
+      ? 'the intervals given with the data'
+      : isAcross && 'confidence intervals');
   if (counts.length === 0) return bars ? `Error bars are ${bars}.` : '';
   return `${capitalize(unit)}s are from ${counts.join(' or ')} each${bars ? `, with ${bars}` : ''}.`;
 }

@@ -14,10 +14,17 @@ import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import { capitalize, formatRateTitle, isShare, slugify, toPercent } from '../../core/format-text.js';
 import { isSimulated } from '../../core/provenance.js';
-import { listSystems, titleMean, titleParameter, titleRate, titleStatistic } from '../axis-titles.js';
+import {
+  listSystems,
+  titleMean,
+  titleMeasure,
+  titleParameter,
+  titleRate,
+  titleStatistic,
+} from '../axis-titles.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { complementValue, nameFailure } from '../line-chart/series.js';
-import { parseStatistic } from '../percentiles.js';
+import { isPercentile, parseStatistic, STATISTIC } from '../percentiles.js';
 import {
   type Drawn,
   isKnownRate,
@@ -203,7 +210,9 @@ function tabulatePoints(
   const tabulated = rows.map((row) => tabulateRow(row, []));
   // The quantities that the rows do not already have as a column of that name.
   const derived = plotted.filter(([label, own]) =>
-    own.some((value, i) => value !== null && tabulated[i]?.[label] !== readNumber(value)),
+    own.some(
+      (value, i) => isPercentile(value) || (value !== null && tabulated[i]?.[label] !== readNumber(value)),
+    ),
   );
   return rows.map((row, i) =>
     markRow(
@@ -237,6 +246,8 @@ function formatTitle(
   systems: readonly string[],
 ): string {
   const areEstimates = values.some(isEstimate);
+  const [measure = '', ...others] = distinct(labels.map((label) => STATISTIC.exec(label)?.[1] ?? label));
+  if (labels.length > 1 && others.length === 0 && !isRate) return titleMeasure(measure, systems);
   if (labels.length > 1) return isRate ? (areEstimates ? formatRateTitle(labels) : 'Rate (%)') : 'Value';
   const statistic = titleStatistic(labels[0] as string, systems);
   if (statistic !== undefined) return statistic;
@@ -286,9 +297,12 @@ function tabulateRow(row: object, derived: readonly (readonly [string, Value])[]
     if (isMeasured(value) && !Object.values(row).includes(value)) add(tabulateMeasure(name, value));
   }
   for (const [label, value] of derived) {
+    // A measure has brought its own 95th percentile.
+    if (STATISTIC.test(label) && !(label in row)) columns.delete(label);
     add({
       [label]: value === null ? null : readNumber(value),
-      ...('runs' in row && isMeasured(value) && { [`${label} trials`]: value.trials }),
+      ...(isMeasured(value) &&
+        ('runs' in row || isPercentile(value)) && { [`${label} trials`]: value.trials }),
       ...(typeof value === 'object' &&
         value !== null &&
         Number.isFinite(value.low) && { [`${label} low`]: value.low, [`${label} high`]: value.high }),
