@@ -142,7 +142,7 @@ export const FLOOD_SET: Specification = {
   ],
   crashWarning:
     'In compare(), crashed nodes are down from the start, which FloodSet survives even with one round. ' +
-    'For crashes in the middle of a broadcast, pass it ({ crashed }: { crashed: number }) => floodSet({ crashed }).',
+    "For crashes in the middle of a broadcast, use { traitors: 1, strategy: 'crash' } instead.",
   timing: 'synchronous',
 };
 
@@ -187,7 +187,10 @@ export const BRACHA: Specification = {
     consistency,
     obedience,
     totality,
-    atEnd('delivery', (end) => end.nodes[0]?.byzantine === true || decisionsIn(end).length > 0),
+    atEnd(
+      'delivery',
+      (end) => end.nodes[0]?.byzantine || end.nodes[0]?.crashed || decisionsIn(end).length > 0,
+    ),
   ],
   timing: 'asynchronous',
   maxTraitors: countBelowThird,

@@ -40,8 +40,8 @@ export const stoppingRoles = markAsCache(new WeakSet<AnyRole>());
  *
  * Engines treat a handler's sends as atomic, so a crash falls before or after all of them. A real node sends one
  * message at a time (here in ascending order of id) and can fail in between. After its last message, this node drops
- * all further actions, including decisions. Engines still consider it up: `crashed` is false and `state.left` is 0. An
- * engine's crash and recovery does not change `left`.
+ * all further actions, including decisions. Engines still consider it up: `crashed` is false and `state.left` is 0. Only
+ * `compare` counts it as crashed. An engine's crash and recovery does not change `left`.
  *
  * With `within`, the state is null until the toss resolves, which happens before any message arrives.
  *

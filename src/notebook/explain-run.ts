@@ -9,7 +9,7 @@ import { Wording } from '../figures/narration/attack/wording.js';
 import { describeMessage } from '../figures/narration/describe-value.js';
 import { createLabeller } from '../figures/narration/message-labels.js';
 import { describeInFlight, narrateRun, type Sentence } from '../figures/narration/narrate-run.js';
-import { hasAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
+import { hasAttack, nameAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
 import { isLieOrLoss, nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import type { Value } from '../model/values/value.js';
@@ -36,7 +36,7 @@ export class Explanation implements Displayable {
   readonly printed: readonly (readonly string[])[];
   /** For a trial of a row of `compare`, which one it is and how it was judged. Otherwise empty. */
   readonly opening: string;
-  /** For a row with the strongest attack of traitors, that attack in a few sentences. Otherwise empty. */
+  /** For a row with the strongest attack of traitors or the worst crashes, those in a few sentences. Otherwise empty. */
   readonly attack: string;
   /** For such a trial, the positions in `lines` of its lies and losses. A cell shows them in bold, and `toString()` with a star. */
   readonly highlighted: readonly number[];
@@ -132,6 +132,7 @@ export function explain(run: Run | ReplayableRow, options: ExplainOptions = {}):
   if (record === undefined) return new Explanation(lines, closing, printed);
 
   const isFaulty = ({ event, messages }: Sentence): boolean =>
+    (event?.kind === 'crash' && record.row.scenario.kind === 'crash') ||
     messages.some((message) => isLieOrLoss(run, message)) ||
     (event?.kind === 'message' && run.byzantine.includes(event.from as number) && event.from !== event.node);
   return new Explanation(
@@ -139,7 +140,9 @@ export function explain(run: Run | ReplayableRow, options: ExplainOptions = {}):
     closing,
     printed,
     {
-      attack: hasAttack(record.row) ? ['The attack:', ...tellAttackOfRow(record.row)].join(' ') : '',
+      attack: hasAttack(record.row)
+        ? [`${nameAttack(record.row)}:`, ...tellAttackOfRow(record.row)].join(' ')
+        : '',
       opening: [`${capitalize(nameTrial(record))}.`, ...tellTrial(record)].join(' '),
       highlighted: shown.flatMap((sentence, i) => (isFaulty(sentence) ? i : [])),
     },

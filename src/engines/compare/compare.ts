@@ -10,6 +10,7 @@ import { specifications } from '../specification.js';
 import { judgesOutcomes } from '../state-space/properties.js';
 import { judgeEnd, VERDICTS } from './criterion.js';
 import { findDifferences, formatDifferenceWarning } from './differences.js';
+import { markStoppedNodes } from './faulty-nodes.js';
 import {
   type ComparedProtocol,
   type ComparedProtocols,
@@ -72,7 +73,7 @@ function* measureRows(
     const found = cases.get(identify(line)) as WorstCase[];
     for (const [i, [loss, setup]] of [...line.setups].entries()) {
       const point = Object.fromEntries(Object.keys(grid).map((name) => [name, line.point[name] ?? loss]));
-      const { totals, scenario, silences } = found[i] as WorstCase;
+      const { totals, scenario, silences, coverage } = found[i] as WorstCase;
       const { label, strategy, depth, ignored, defaults, faultFree } = line;
       const exact = findExactSources(line, setup, found, point);
       line.warn(describeCutOff(totals) ?? describeDoubt(line, totals));
@@ -83,7 +84,7 @@ function* measureRows(
         );
       const subject = isUnlabelled(protocols) ? setup.system.name : label;
       const measured = { label, subject, point, setup, scenario, silences, stream: i, totals, faultFree };
-      const details = { ...measured, strategy, depth, ignored, defaults, ...exact };
+      const details = { ...measured, coverage, strategy, depth, ignored, defaults, ...exact };
       const row = createRow(details);
       rowReplays.set(row.success, (trial) => replayTrial(details, trial));
       rows.set(locate(label, point), row);
@@ -150,12 +151,12 @@ function describeCutOff({ endings, cutShort, missesFault }: Totals): string | nu
 }
 
 function describeDoubt(
-  { traitors, lossless: { criterion, system } }: PlannedLine,
+  { traitors, strategy, lossless: { criterion, system } }: PlannedLine,
   { verdicts, time, first }: Totals,
 ): string | null {
   if (criterion.allowsDisagreement && first.rejected !== undefined && !('unsafe' in system.outcomes))
     return 'Some runs fail although every node has decided. They do not count as `unsafe`, because these nodes are meant to decide different values. To say what is harm, such as two leaders, give the system an outcome `unsafe`.';
-  if (traitors > 0 && VERDICTS.every((name) => verdicts[name] === 0))
+  if (traitors > 0 && strategy !== 'crash' && VERDICTS.every((name) => verdicts[name] === 0))
     return 'With traitors, the outcome `success` fails although all loyal nodes agree. If it demands one particular value, note that a traitorous sender may choose another. Without that outcome, the protocol is judged as consensus.';
   if (verdicts.success > 0 && Object.keys(time).length === 0 && criterion.properties.every(judgesOutcomes))
     return 'Some rows succeed only because no node decided. To count such runs as failures, add `termination` to the option `properties`.';
@@ -184,8 +185,11 @@ function findExactSources(
     cases.every((one) => !(`outcome ${name}` in one.totals.errors)),
   );
   const outcomes = Object.fromEntries([
-    ...own.map((name) => [name, system.outcomes[name]]),
-    ...VERDICTS.map((name) => [name, (end: End) => judgeEnd(criterion, judged, end)[name]]),
+    ...own.map((name) => [name, (end: End) => system.outcomes[name]?.(markStoppedNodes(judged, end))]),
+    ...VERDICTS.map((name) => [
+      name,
+      (end: End) => judgeEnd(criterion, judged, markStoppedNodes(judged, end))[name],
+    ]),
   ]);
   // An experiment's closed forms and proven range are about its own outcomes.
   const solvable = { ...judged, outcomes, exact: {}, unproven: undefined };

@@ -9,6 +9,7 @@ import {
   decisionsIn,
   evaluatePredicate,
   judgesOutcomes,
+  obedience,
   type Property,
   termination,
   unanimity,
@@ -24,6 +25,8 @@ export interface Criterion {
   readonly transient: readonly Property[];
   /** Set if the nodes are meant to decide different values, as in an election. */
   readonly allowsDisagreement?: boolean;
+  /** Set if the sender of a broadcast may be made to crash. The others then need not decide its input. */
+  readonly excusesSender?: boolean;
 }
 
 /** What the grid and a protocol's runs without faults say about its problem. */
@@ -93,7 +96,7 @@ export type Verdict = { readonly [name in (typeof VERDICTS)[number]]: boolean } 
 
 /** @param settled the verdicts that earlier states have given to transient properties */
 export function judgeEnd(
-  { source, properties, allowsDisagreement }: Criterion,
+  { source, properties, allowsDisagreement, excusesSender }: Criterion,
   system: System,
   end: End,
   settled?: ReadonlyMap<Property, boolean>,
@@ -114,7 +117,9 @@ export function judgeEnd(
     const undecided = ownUndecided ?? (!success && !unsafe && !holds(termination));
     return { success, unsafe, undecided, violated: [] };
   }
-  const violated = properties.filter((property) => !holds(property));
+  const violated = properties.filter(
+    (property) => !holds(property) && !(excusesSender && isExcused(property, system, end)),
+  );
   const success = violated.length === 0 && !(properties.includes(termination) && isAbandoned(end));
   const violatesSafety = violated.some(({ kind }) => kind === 'always');
   const lacksDecision = !success && !violatesSafety;
@@ -122,6 +127,18 @@ export function judgeEnd(
   return source === 'consensus'
     ? { success, unsafe: ownUnsafe ?? violatesSafety, undecided: ownUndecided ?? lacksDecision, violated }
     : { success, unsafe: violatesSafety || ownUnsafe === true, undecided: lacksDecision, violated };
+}
+
+/** Whether a property is violated only because it demands the input of a sender that has crashed, which nobody may have heard. */
+function isExcused(property: Property, system: System, { nodes }: End): boolean {
+  if (property === unanimity || property === validity)
+    return (
+      system.inputs.some((input) => input !== null) &&
+      nodes.every(({ crashed }, node) => crashed || system.inputs[node] === null)
+    );
+  if (property.name !== obedience.name) return false;
+  const faulty = nodes.map((node) => ({ ...node, byzantine: node.byzantine || node.crashed }));
+  return evaluatePredicate(property, { nodes: faulty }, system);
 }
 
 const hasChangedDecision = ({ byzantine, decisions }: End['nodes'][number]): boolean =>

@@ -167,7 +167,7 @@ export const countCrashedNodes = (system: System): number =>
   system.faults.crash.length + listStoppingNodes(system).length;
 
 /** The positions of the grid's traitors are no part of the key, because each protocol gets its own worst ones. */
-function describeFaultyNodes({ setup: { system }, totals, point, strategy }: RowDetails): Fact {
+function describeFaultyNodes({ setup: { system }, totals, point, strategy, coverage }: RowDetails): Fact {
   const crashes = system.faults.crash.toSorted((a, b) => a.node - b.node);
   const groups = [
     ...Array.from(groupBy(crashes, describeCrash), ([what, own]) => ({
@@ -186,6 +186,12 @@ function describeFaultyNodes({ setup: { system }, totals, point, strategy }: Row
   const down = groups.map(({ what, nodes }) => `${locate(nodes)} ${what}`);
   const traitors = totals.cast?.traitors ?? [];
   const most = Number(point.traitors ?? 0);
+  if (strategy === 'crash') {
+    const search = coverage?.isExhaustive ? ' (exhaustive)' : ' found';
+    const all =
+      [...down, ...(most > 0 ? [`up to ${most} crashing at the worst moment`] : [])].join(', ') || 'none';
+    return { text: most > 0 ? all + search : all, summary: all, key: down.join() };
+  }
   const conduct = `(${{ strongest: 'strongest attack', silent: 'silent', random: 'random lies' }[strategy]})`;
   const text = [
     ...groups.map(({ what, nodes }) => `${formatNodes(nodes)} ${what}`),

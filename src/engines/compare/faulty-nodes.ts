@@ -1,9 +1,11 @@
 /* Finds the nodes of a system that take no part in its runs. */
+
 import type { Crash } from '../../model/faults.js';
-import { listEventHandlers } from '../../model/role.js';
+import { type AnyRole, listEventHandlers } from '../../model/role.js';
 import { localStep, UNSTARTED } from '../../model/step/local-step.js';
-import { stoppingRoles } from '../../model/stop-after-sends.js';
-import type { System } from '../../model/system.js';
+import { type Stopping, stoppingRoles } from '../../model/stop-after-sends.js';
+import type { End, System } from '../../model/system.js';
+import { markAsCache } from '../../util/memoize.js';
 import { runMuted } from '../../util/mute-console.js';
 
 export const isDownThroughout = (crash: Crash): boolean =>
@@ -17,16 +19,33 @@ export const listLiveNodes = ({ roles, faults }: System): number[] =>
       !faults.crash.some((crash) => crash.node === id && isDownThroughout(crash)),
   );
 
-/** Lists the nodes whose role imitates a crash, as `stopping` and `silent` do. The engines consider them correct. */
+/** Lists the nodes whose role imitates a crash, as `stopping` and `silent` do. Other engines consider them correct. */
 export function listStoppingNodes(system: System): number[] {
   const { roles, faults } = system;
   return roles.flatMap((role, id) =>
-    (stoppingRoles.has(role) || (listEventHandlers(role).length === 0 && !actsAtStart(system, id))) &&
+    (stoppingRoles.has(role) ||
+      (listEventHandlers(role).length === 0 &&
+        !roles.some((other, node) => other === role && actsAtStart(system, node)))) &&
     !(id in faults.byzantine) &&
     !faults.crash.some(({ node }) => node === id)
       ? id
       : [],
   );
+}
+
+const stoppingNodes = markAsCache(new WeakMap<System, readonly number[]>());
+
+/** Marks as crashed the nodes that are `silent`, or that `stopping` has stopped. */
+export function markStoppedNodes(system: System, end: End): End {
+  if (!stoppingNodes.has(system)) stoppingNodes.set(system, listStoppingNodes(system));
+  const stopping = stoppingNodes.get(system) as readonly number[];
+  if (stopping.length === 0) return end;
+  const hasStopped = (id: number, state: unknown): boolean =>
+    stopping.includes(id) &&
+    (!stoppingRoles.has(system.roles[id] as AnyRole) || (state as Stopping | null)?.left === 0);
+  return {
+    nodes: end.nodes.map((node, id) => (hasStopped(id, node.state) ? { ...node, crashed: true } : node)),
+  };
 }
 
 /** The sender of a broadcast may need no handler but `start`. */

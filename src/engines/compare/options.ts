@@ -51,7 +51,7 @@ export interface CompareOptions {
   readonly timing?: Timing;
   /** Whether the strongest attack may send malformed messages, as for `tolerance`. Default: true, except for built-in protocols that tolerate no traitor. */
   readonly malformed?: boolean;
-  /** The effort of the search for the strongest attack: the number of plans that it starts from. Its time grows in proportion. Default: 96. */
+  /** The effort of the search for the strongest attack: the number of plans that it starts from. Its time grows in proportion, as does that of the search for the worst crashes. Default: 96. */
   readonly plans?: number;
   /**
    * The time in ms at which each run is stopped and judged, and up to which its messages are counted. Default: the system's `until`.
@@ -93,7 +93,7 @@ export const FAULTS = ['loss', 'crashed', 'traitors'];
 
 export const DEFAULT_PLANS = 96;
 
-export const STRATEGIES = ['strongest', 'silent', 'random'] as const;
+export const STRATEGIES = ['strongest', 'silent', 'random', 'crash'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
 export function resolveSettings(options: CompareOptions): Settings {

@@ -11,7 +11,6 @@ import { findSystemMistake, probe, warnOfRandomSystem } from '../simulate/check-
 import { checkSystemSize } from '../simulate/check-size.js';
 import { type Grid, gridPoints } from '../simulate/sweep.js';
 import { experimentCalls, specifications } from '../specification.js';
-import { termination } from '../state-space/properties.js';
 import { buildSystem } from './build-system.js';
 import type { BuiltSystem } from './call-protocol.js';
 import {
@@ -21,7 +20,7 @@ import {
   expectsDisagreement,
   findUnusedInputs,
 } from './check-criterion.js';
-import { listLiveNodes, listStoppingNodes } from './faulty-nodes.js';
+import { listLiveNodes } from './faulty-nodes.js';
 import { findMostTolerated } from './find-depth.js';
 import {
   adviseOnParameter,
@@ -142,6 +141,10 @@ const listFaultNames = (grid: Axes): string[] =>
 const readCounts = (grid: Axes, name: string): number[] =>
   ((grid[name] ?? [0]) as number[]).toSorted((a, b) => a - b);
 
+/** Whether the grid's `traitors` only crash, so that nothing needs to withstand a lie. */
+const hasOnlyCrashes = (grid: Axes): boolean =>
+  'traitors' in grid && grid.strategy?.every((strategy) => strategy === 'crash') === true;
+
 function* buildVariants(protocols: ComparedProtocols, grid: Axes, settings: Settings): Work<Variant[]> {
   const faultFree = Object.fromEntries(
     listFaultNames(grid).map((name) => [name, name === 'strategy' ? 'strongest' : 0]),
@@ -244,11 +247,11 @@ function checkVariant(
   const [hasCrashes, hasTraitors] = ['crashed', 'traitors'].map((name) =>
     readCounts(grid, name).some((count) => count > 0),
   );
-  if (hasTraitors) checkTraitorsApply(system);
+  if (hasTraitors) checkTraitorsApply(system, hasOnlyCrashes(grid));
   const varied = Object.keys(point).filter((name) => !FAULTS.includes(name) && (grid[name]?.length ?? 0) > 1);
   const doubt = checkCriterion(faultFree, [
-    ...(hasCrashes ? (['crashed'] as const) : []),
-    ...(hasTraitors ? (['byzantine'] as const) : []),
+    ...(hasCrashes || (hasTraitors && grid.strategy?.includes('crash')) ? (['crashed'] as const) : []),
+    ...(hasTraitors && !hasOnlyCrashes(grid) ? (['byzantine'] as const) : []),
   ]);
   const mistake = findSystemMistake(system, readProbeLimits(settings));
   if (mistake === null && doubt !== null) {
@@ -272,17 +275,6 @@ function checkVariant(
     );
 }
 
-/** Termination would demand a decision from a node that crashes only through its role, so every run would fail. */
-function checkCrashesShow(system: System, faultFree: Setup): void {
-  const { source, properties } = faultFree.criterion;
-  if (source === 'built-in' || !properties.includes(termination)) return;
-  if (listStoppingNodes(system).length > listStoppingNodes(faultFree.system).length)
-    throw new ArgumentError(
-      "The function crashes nodes through their roles, as with stopping() or silent, but 'termination' counts such nodes as correct. " +
-        'Crash them with `faults: { crash: … }`, or define success without them, as in outcomes: { success: (end) => decisionsIn(end).length === 1 }.',
-    );
-}
-
 const LOSS_TWICE_WARNING =
   'The function reads `loss`, and compare() also makes the network lose that share of the messages. If your handlers model the loss, give the parameter another name. If not, pass it on as network: { loss }.';
 
@@ -300,7 +292,7 @@ function* planVariant(
   checkVariant(variant, faultFree, grid, warn);
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
   const tolerated = needsDepth
-    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn)
+    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn, hasOnlyCrashes(grid))
     : undefined;
   const givenDepth = tolerated?.depth ?? variant.point.depth;
 
@@ -323,7 +315,6 @@ function* planVariant(
     const build = (changes: Parameters) => buildSystem(protocol, { ...point, ...changes }, plain.depth);
     const { system, depth } = build(plain.point);
     if (faulty > 0 && traitors >= listLiveNodes(system).length) continue;
-    if (crashed > 0) checkCrashesShow(system, faultFree.setup);
     const lossless = setUp(system, settings, conditions);
     const silenced =
       traitors > 0 ? silenceNodes(lossless.system, listLiveNodes(system).slice(-traitors)) : lossless.system;
@@ -332,7 +323,7 @@ function* planVariant(
     const setUpAt = (loss: number) => {
       const setup = buildSetup(protocol, recipe, loss, settings);
       guard.check(setup.system);
-      if (mostTraitors > 0) checkTraitorsApply(setup.system);
+      if (mostTraitors > 0) checkTraitorsApply(setup.system, hasOnlyCrashes(grid));
       return setup;
     };
     const setups = new Map<number, Setup>();

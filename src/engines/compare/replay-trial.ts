@@ -1,4 +1,5 @@
 /* Repeats one trial of a row, and records it as a run. */
+
 import type { System } from '../../model/system.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -14,6 +15,7 @@ import { initialLocals } from '../state-space/initial-local-states.js';
 import { Replay } from '../state-space/replay.js';
 import { SCRIPTING_PARAMETERS } from './call-protocol.js';
 import { VERDICTS } from './criterion.js';
+import { markStoppedNodes } from './faulty-nodes.js';
 import type { RowDetails } from './rows.js';
 import { listOwnResults } from './totals.js';
 import { silenceNodes, type Trial, TrialRunner } from './trials.js';
@@ -74,6 +76,7 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
           until,
           isSingleRun: true,
           lies: scenario.kind === 'script' ? scenario.lies : [],
+          stops: scenario.kind === 'crash' ? scenario.stops : [],
         })({
           seed,
           point: stream,
@@ -91,6 +94,7 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
   );
   return {
     ...recorded,
+    end: markStoppedNodes(system, recorded.end),
     parameters: settings.length > 0 ? { ...Object.fromEntries(settings), ...row.point } : {},
     seed,
     point: stream,

@@ -1,10 +1,12 @@
 /* The rows of `compare`, and what a figure can find out about them. */
+
 import type { Parameters, System } from '../../model/system.js';
 import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
 import { type Distributed, describeHistogram, isMeasured } from '../../stats/histogram.js';
 import { isRecord } from '../../util/argument-checks.js';
 import { markAsCache } from '../../util/memoize.js';
 import { sampleOrigins } from '../simulate/result-provenance.js';
+import type { Coverage } from './crash-search.js';
 import { VERDICTS } from './criterion.js';
 import type { Strategy } from './options.js';
 import type { Setup } from './set-up.js';
@@ -61,6 +63,8 @@ export interface RowDetails {
   readonly scenario: Scenario;
   /** The scenarios in which silent traitors do the most harm. */
   readonly silences: readonly Scenario[];
+  /** How thoroughly its crashes were searched, with the strategy 'crash'. */
+  readonly coverage: Coverage | undefined;
   /** Selects the random streams of its trials. */
   readonly stream: number;
   readonly totals: Totals;

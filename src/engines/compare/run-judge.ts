@@ -8,9 +8,11 @@
  *
  * `survey.ts` finds out whether the second rule applies, and then gives the setup a `horizon`.
  */
+
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { evaluatePredicate, judgesOutcomes } from '../state-space/properties.js';
 import { type Criterion, judgeEnd, type Verdict } from './criterion.js';
+import { markStoppedNodes } from './faulty-nodes.js';
 import { RunProgress } from './run-progress.js';
 import type { Setup } from './set-up.js';
 
@@ -85,7 +87,7 @@ export class RunJudge {
 
   /** Call it for the last state at each time, and for every state if the criterion has transient properties. */
   observe(end: End, time: number, events: number): void {
-    const isMilestone = this.progress.advance(end, time, events);
+    const isMilestone = this.progress.advance(markStoppedNodes(this.system, end), time, events);
     if (isMilestone && this.endsRun) this.eventLimit = this.chooseEventLimit();
   }
 
@@ -96,8 +98,9 @@ export class RunJudge {
   }
 
   /** @param ending 'event limit' also for a run that `shouldEnd` has ended */
-  finish(end: End, ending: Ending): Judgement {
+  finish(last: End, ending: Ending): Judgement {
     const { setup, system, progress } = this;
+    const end = markStoppedNodes(system, last);
     const judge = (nodes: End): Verdict => judgeEnd(setup.criterion, system, nodes, progress.settled);
     const { result } = progress;
     if (setup.horizon !== null && result !== null) {

@@ -53,7 +53,8 @@ export function buildSetup(
 ): Setup {
   const { system } = buildSystem(protocol, 'loss' in point ? { ...point, loss } : point, depth);
   const own = strategy === 'strongest' ? settings : { ...settings, malformed: false };
-  return { ...setUp(system, own, conditions), horizon };
+  const setup = { ...setUp(system, own, conditions), horizon };
+  return strategy === 'crash' ? { ...setup, criterion: { ...setup.criterion, excusesSender: true } } : setup;
 }
 
 export function setUp(built: System, settings: Settings, conditions: Conditions): Setup {
@@ -113,8 +114,8 @@ function readsInputs(system: System, limits: ProbeLimits): boolean {
   return first !== second;
 }
 
-/** Says why the adversary cannot attack a system as it is. Null if it can. */
-export function explainObstacle({ network, faults, outcomes }: System): string | null {
+/** Says why the adversary cannot attack a system as it is. Null if it can. Crashes alone suit any network. */
+export function explainObstacle({ network, faults, outcomes }: System, onlyCrashes = false): string | null {
   const specification = specifications.get(outcomes);
   if (specification && !specification.timing)
     return '`traitors` cannot be applied, because this experiment defines success only for nodes that follow the protocol. Use `crashed` for nodes that say nothing, or a protocol such as oralMessages, phaseKing or paxos.';
@@ -128,12 +129,13 @@ export function explainObstacle({ network, faults, outcomes }: System): string |
     crash: !faults.crash.every(isDownThroughout) && 'crashes other than of nodes that are down throughout',
     byzantine: Object.keys(faults.byzantine).length > 0 && 'traitors of its own',
   };
-  const found = Object.values(obstacles).filter((text) => text !== false);
+  const relevant = onlyCrashes ? [obstacles.crash] : Object.values(obstacles);
+  const found = relevant.filter((text) => text !== false);
   if (found.length === 0) return null;
   return `\`traitors\` cannot be applied to a system with ${formatList(found)}. Remove that from the system, or \`traitors\` from the grid.`;
 }
 
-export function checkTraitorsApply(system: System): void {
-  const obstacle = explainObstacle(system);
+export function checkTraitorsApply(system: System, onlyCrashes = false): void {
+  const obstacle = explainObstacle(system, onlyCrashes);
   if (obstacle !== null) throw new ArgumentError(obstacle);
 }

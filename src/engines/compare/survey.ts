@@ -2,6 +2,7 @@
  * Runs a system once without loss, before its trials, to learn whether it falls silent. It counts as never silent if that run is still
  * going long after it has succeeded. The events that it needed are then its *horizon*, the unit in which `run-judge.ts` limits a trial.
  */
+
 import type { Local } from '../../model/step/local-step.js';
 import type { End, System } from '../../model/system.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
@@ -13,6 +14,7 @@ import { MAX_EVENTS } from '../simulate/run-limits.js';
 import type { Simulation } from '../simulate/simulation.js';
 import { experimentCalls, specifications } from '../specification.js';
 import { type Criterion, judgeEnd } from './criterion.js';
+import { listStoppingNodes, markStoppedNodes } from './faulty-nodes.js';
 import type { Ending } from './run-judge.js';
 import { RunProgress } from './run-progress.js';
 import type { Setup } from './set-up.js';
@@ -62,7 +64,10 @@ export function findHorizon(setup: Setup, faultFree: FaultFree): number | null {
   const usual = faultFree.survey();
   if (usual === null) return null;
   // A node may wait for a faulty one for ever, or need longer because of it, as when it elects a new leader.
-  const hasFaults = faults.crash.length > 0 || Object.keys(faults.byzantine).length > 0;
+  const hasFaults =
+    listStoppingNodes(setup.system).length > 0 ||
+    faults.crash.length > 0 ||
+    Object.keys(faults.byzantine).length > 0;
   const faulty = (hasFaults && surveyRun(setup, { forcesCrashes: true })) || usual;
   const eventsNeeded = faulty.eventsNeeded ?? usual.eventsNeeded;
   if (isEndless(usual, setup)) return Math.max(usual.eventsNeeded as number, eventsNeeded as number);
@@ -134,7 +139,10 @@ function followRun(
     }
   };
   const look = (): End => {
-    const [end, events] = [buildEnd(system, simulation.locals()), simulation.eventCount];
+    const [end, events] = [
+      markStoppedNodes(system, buildEnd(system, simulation.locals())),
+      simulation.eventCount,
+    ];
     const isMilestone = progress.advance(end, last.time, events);
     // The trials must last long enough to meet the same harm.
     const isFirstHarm = !isUnsafe && progress.result !== null && isUnsafeAt(end);

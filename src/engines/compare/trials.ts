@@ -20,8 +20,14 @@ import { HANDLER_FAILURE, TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { buildEnd } from '../results/end-state.js';
 import { AuditedSimulation } from '../simulate/audited-simulation.js';
 import { AuditHistory } from '../simulate/auditor.js';
+import {
+  CrashingSimulation,
+  type CrashPoint,
+  type Interruption,
+  type Stop,
+} from '../simulate/crashing-simulation.js';
 import { listConstants, type SimulateTrial } from '../simulate/in-place-runner.js';
-import { type StreamState, trialStreams } from '../simulate/random-streams.js';
+import { createStream, type StreamState, trialStreams } from '../simulate/random-streams.js';
 import { traceFailedTrial } from '../simulate/run.js';
 import { MAX_EVENTS, resolveRunLimits } from '../simulate/run-limits.js';
 import type { Lie, Simulation } from '../simulate/simulation.js';
@@ -34,7 +40,18 @@ import { isEndless, type RunLength, readEnding } from './survey.js';
 import { listOwnResults, Totals } from './totals.js';
 
 /** The traitors of a run, what they do, and the inputs. */
-export type Scenario = { readonly kind: 'silent' | 'random'; readonly cast: Cast } | Script | Attack;
+export type Scenario =
+  | { readonly kind: 'silent' | 'random'; readonly cast: Cast }
+  | Script
+  | Attack
+  | Crashes;
+
+/** Nodes that follow the protocol until they crash. Its cast has no traitors. */
+export interface Crashes {
+  readonly kind: 'crash';
+  readonly cast: Cast;
+  readonly stops: readonly Stop[];
+}
 
 /** Traitors that say the same in every run. */
 export interface Script {
@@ -68,6 +85,9 @@ export interface Trial extends Judgement, RunLength {
   readonly isRandom: boolean;
   /** Present if the adversary has run it. */
   readonly attack?: TimedRun;
+  /** Present for {@link Crashes}: those that happened, and the points at which a further one could. */
+  readonly interruptions?: readonly Interruption[];
+  readonly laterPoints?: readonly CrashPoint[];
 }
 
 /** Returns the problem that `tolerance` would search. The system's crashed nodes are down in every run. */
@@ -94,6 +114,9 @@ const FIRST_LUCK_PURPOSE = 100;
 /** Each has a step cache, and a search may try thousands of casts. */
 const MAX_SIMULATIONS = 128;
 
+/** A step that calls its handler takes about as long as this many that are cached. */
+const MISS_COST = 40;
+
 interface CastSimulation {
   readonly simulation: AuditedSimulation;
   runTrial(trial: number): Trial;
@@ -106,6 +129,8 @@ export class TrialRunner {
   events = 0;
   /** The steps of its trials with lies, including those that the traitors only tried. */
   attackSteps = 0;
+  /** The work of its trials with crashes, in cached steps. */
+  crashCost = 0;
   private setup: Setup;
   private readonly point: number;
   private readonly warn: Warn;
@@ -119,6 +144,7 @@ export class TrialRunner {
   private readonly adversaries = new Map<number, TimedRunner>();
   /** A cast runs in several stages of a competition, and its first trials, which fill the step cache, are the slowest. */
   private readonly simulations = new Map<string, CastSimulation>();
+  private readonly crashRunners = new Map<string, (stops: readonly Stop[], trial: number) => Trial>();
   /** The simulations take their lies from here. */
   private readonly script = { lies: [] as readonly Lie[] };
   private readonly skipsAudits: boolean;
@@ -162,6 +188,12 @@ export class TrialRunner {
   }
 
   private prepare(scenario: Scenario): Partial<CastSimulation> & Pick<CastSimulation, 'runTrial'> {
+    if (scenario.kind === 'crash') {
+      const key = JSON.stringify(scenario.cast.inputs);
+      const runCrashes = this.crashRunners.get(key) ?? this.prepareCrashes(scenario.cast);
+      this.crashRunners.set(key, runCrashes);
+      return { runTrial: (trial) => runCrashes(scenario.stops, trial) };
+    }
     const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
     if (hasLies) return { runTrial: this.prepareAttack(scenario) };
     // A copy in another thread is no longer frozen.
@@ -221,6 +253,34 @@ export class TrialRunner {
       }
     };
     return { simulation, runTrial };
+  }
+
+  private prepareCrashes(cast: Cast): (stops: readonly Stop[], trial: number) => Trial {
+    const {
+      seed,
+      limits: { events },
+    } = this.setup.settings;
+    const system = { ...this.setup.system, inputs: cast.inputs };
+    const limits = resolveRunLimits(system, { maxEvents: events });
+    const simulation = new CrashingSimulation(system, limits);
+    const { steps } = simulation;
+    const streams = trialStreams(seed, this.point);
+    const stream = createStream();
+    return (stops, trial) => {
+      const { misses } = steps;
+      streams(trial, stream);
+      simulation.trialNumber = trial;
+      simulation.stops = stops;
+      try {
+        const result = simulateTrial(simulation, stream, this.setup, system, cast);
+        this.crashCost += result.events + MISS_COST * (steps.misses - misses);
+        if (steps.keyOrder.size > 0) this.warn(formatKeyOrderWarning([...steps.keyOrder].sort()));
+        const { interruptions, laterPoints } = simulation;
+        return Object.assign(result, { interruptions, laterPoints });
+      } catch (error) {
+        throw traceFailedTrial(error, system, limits, { seed, point: this.point, trial }, stops);
+      }
+    };
   }
 
   private prepareAttack(scenario: Scenario): (trial: number) => Trial {

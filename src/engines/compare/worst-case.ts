@@ -1,4 +1,5 @@
 /* Finds the inputs, positions and lies that leave the fewest successes, for a line of points that differ only in their loss. */
+
 import { deepEqual, type Value } from '../../model/values/value.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../attacks/tolerance.js';
 import type { SpareCores } from '../batches/spare-cores.js';
@@ -9,6 +10,7 @@ import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js
 import { isUserError } from '../shrink/goals.js';
 import { Random } from '../state-space/random.js';
 import { FIRST_COMPETITION_TRIAL } from './competition.js';
+import { type Coverage, CrashSearch, crashAtStart, type WorstCrashes } from './crash-search.js';
 import { listLiveNodes } from './faulty-nodes.js';
 import { countHarmless } from './harm.js';
 import type { Strategy } from './options.js';
@@ -47,6 +49,8 @@ export interface WorstCase {
   readonly totals: Totals;
   /** The scenarios in which silent traitors do the most harm. */
   readonly silences: readonly Scenario[];
+  /** Present for the worst crashes. */
+  readonly coverage?: Coverage;
 }
 
 /** Each screening is at this multiple of the previous one's loss, or more. */
@@ -65,6 +69,7 @@ const CASTS = 99;
  */
 export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores): Work<WorstCase[]> {
   const { traitors, strategy, lossless, setups, recipe, warn } = line;
+  if (strategy === 'crash' && traitors > 0) return yield* findWorstCrashes(line, cores);
   if (line.isSearched) {
     const { attacks: found, warnings } = line.knownSearch ?? (yield* searchAttacks(lossless, traitors));
     for (const [topic, text] of warnings) warn(text, topic);
@@ -115,6 +120,31 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
     scenario: attack ?? (finals[point]?.casts[cast as number] as Scenario),
     totals: totals as Totals,
     silences,
+  }));
+}
+
+/** Searches at a few loss rates. The winners then compete at every rate. */
+function* findWorstCrashes(line: Line, cores: RateCores): Work<WorstCase[]> {
+  const { traitors, lossless, setups, recipe, warn } = line;
+  const plain = listCasts(lossless, traitors).map((cast) => crashAtStart(cast.traitors, cast.inputs));
+  const searches = new Map<number, WorstCrashes>();
+  for (const loss of new Set([...listScreenings(line), Math.max(...setups.keys())]))
+    searches.set(loss, yield* new CrashSearch(setups.get(loss) ?? lossless, traitors, warn).findWorst(plain));
+
+  const casts = [...searches.values()].flatMap(({ finalists }) => finalists);
+  const cases = [...searches.values()].reduce((sum, search) => sum + search.cases, 0);
+  const task = { recipe, stage: 'final', casts, attacks: [], planTraitors: 0, skipsPlans: true } as const;
+  const rates = [...setups.keys()];
+  const results = yield* runTasks(
+    line,
+    cores,
+    rates.map((loss, point) => ({ ...task, loss, point })),
+  );
+  return results.map(({ casts: [winner], totals }, point) => ({
+    scenario: casts[winner as number] as Scenario,
+    totals: totals as Totals,
+    silences: [],
+    coverage: searches.get(rates[point] as number) ?? { cases, isExhaustive: false },
   }));
 }
 

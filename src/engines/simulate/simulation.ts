@@ -110,7 +110,7 @@ export class Simulation {
   private stream: StreamState = createStream();
   private observer: TrialObserver | null = null;
   /** The simulated time in ms. */
-  private clock = 0;
+  protected clock = 0;
   /** Whether the clock is a sum of constant delays only. Such sums are kept free of rounding error. */
   private isClockExact = true;
   private startedNodes = 0;

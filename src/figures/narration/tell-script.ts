@@ -1,4 +1,5 @@
 /* Tells the attack behind a row of `compare` in a few sentences. */
+
 import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import { measureSilence } from '../../engines/compare/silent-rate.js';
@@ -10,6 +11,7 @@ import { groupBy } from '../../util/collections.js';
 import { formatList, formatPercent } from '../../util/format-text.js';
 import { capitalize, formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
 import { describeMessage } from './describe-value.js';
+import { tellCrashesOfRow } from './tell-crashes.js';
 
 /** Further rounds, clauses of a round and messages of a clause are only counted. */
 const MAX_ROUNDS = 8;
@@ -17,13 +19,17 @@ const MAX_CLAUSES = 6;
 const MAX_MESSAGES = 4;
 const MAX_MESSAGE_LENGTH = 160;
 
-/** Whether a row has the strongest attack of at least one traitor. */
-export const hasAttack = ({ strategy, totals }: RowDetails): boolean =>
-  strategy === 'strongest' && (totals.cast?.traitors.length ?? 0) > 0;
+/** Whether a row has the strongest attack of at least one traitor, or the worst crashes. */
+export const hasAttack = ({ strategy, scenario, totals }: RowDetails): boolean =>
+  scenario.kind === 'crash' || (strategy === 'strongest' && (totals.cast?.traitors.length ?? 0) > 0);
+
+export const nameAttack = ({ strategy }: RowDetails): string =>
+  strategy === 'crash' ? 'The worst crash' : 'The attack';
 
 /** Says who the traitors are, with which inputs, what they tell whom, and what that gains them over silence. */
 export function tellAttackOfRow(row: RowDetails): string[] {
   const { scenario, totals, setup } = row;
+  if (scenario.kind === 'crash') return tellCrashesOfRow(row);
   const { traitors } = totals.cast as Cast;
   const [they, are, s] =
     traitors.length > 1 ? ['they', 'are the traitors', ''] : ['it', 'is the traitor', 's'];

@@ -140,8 +140,8 @@ describe('faults', () => {
           },
           outcomes,
         });
-    expect(() => compare(flood(), { crashed: [0, 1] })).toThrow(/crashes nodes through their roles/);
     // Node 0 reaches none, one, two or all three of the others with equal probability.
+    expectRate(compare(flood(), { crashed: 1 })[0]!.success, 2 / 4);
     const agreed = { success: (end: End) => decisionsIn(end).length === 1 };
     expectRate(compare(flood(agreed), { crashed: 1 })[0]!.success, 2 / 4);
 

@@ -1,0 +1,114 @@
+/*
+ * A simulation in which nodes crash in the middle of a step. Unlike `stopping`, it leaves their roles and states as they are, so
+ * runs with different crashes share one step cache.
+ */
+
+import type { Local } from '../../model/step/local-step.js';
+import type { Value } from '../../model/values/value.js';
+import type { StreamState } from './random-streams.js';
+import { Simulation, type TrialObserver } from './simulation.js';
+import { isSend } from './step-cache.js';
+
+/**
+ * A point at which a node can crash: one of its broadcasts, or a step in which it starts or decides without sending. Consecutive
+ * sends of a step to different nodes count as one broadcast.
+ */
+export interface CrashPoint {
+  readonly node: number;
+  /** The position among the node's crash points, from 0. */
+  readonly index: number;
+  readonly recipients: readonly number[];
+  /** The number of events of the run, up to and including this step. */
+  readonly events: number;
+}
+
+/** A node stops for good at one of its crash points. A decision of the interrupted step does not take effect. */
+export interface Stop extends Pick<CrashPoint, 'node' | 'index'> {
+  /** The nodes to which the interrupted broadcast is still sent. */
+  readonly reached: readonly number[];
+}
+
+/** A stop that has happened. */
+export interface Interruption extends Stop, Pick<CrashPoint, 'recipients'> {
+  readonly time: number;
+  /** What it was sending: to a node that it still reached, if there is one. Null without recipients. */
+  readonly message: Value;
+}
+
+export class CrashingSimulation extends Simulation {
+  /** At most one for each node. The caller may replace the list between trials. */
+  stops: readonly Stop[] = [];
+  /** The crash points that the last trial passed after its last crash, in order. */
+  laterPoints: CrashPoint[] = [];
+  interruptions: Interruption[] = [];
+  private readonly passed = new Int32Array(this.system.nodes);
+
+  override trial(stream: StreamState, observer: TrialObserver | null = null, maxEvents?: number): boolean {
+    this.passed.fill(0);
+    this.laterPoints = [];
+    this.interruptions = [];
+    return super.trial(stream, observer, maxEvents);
+  }
+
+  protected override takeStep(node: number, local: number, event: number): void {
+    const { cache } = this.steps;
+    const { started, decisions } = cache.locals[local] as Local;
+    const result = this.steps.execute(node, local, event, this.eventCount);
+    this.states[node] = cache.next[result] as number;
+
+    const first = cache.effectsFrom[result] as number;
+    const end = cache.effectsFrom[result + 1] as number;
+    let recipients: number[] | undefined;
+    let stop: Stop | undefined;
+    let message: Value = null;
+    for (let i = first; i < end; i++) {
+      const effect = cache.effects[i] as number;
+      if (!isSend(effect)) {
+        this.applyLocalEffect(node, cache.localEffect(effect));
+        continue;
+      }
+      const to = cache.to[effect] as number;
+      if (recipients === undefined || recipients.includes(to)) {
+        if (stop) break;
+        recipients = [];
+        stop = this.passPoint(node, recipients);
+      }
+      recipients.push(to);
+      const isSent = stop === undefined || stop.reached.includes(to);
+      if (stop && (isSent || message === null)) ({ message } = cache.events[effect] as { message: Value });
+      if (isSent) this.sendMessage(node, effect, i - first);
+    }
+    const after = cache.locals[this.states[node] as number] as Local;
+    const hasDecided = after.decisions.length > decisions.length;
+    if (recipients === undefined && (hasDecided || after.started !== started))
+      stop = this.passPoint(node, []);
+    if (stop === undefined) return;
+
+    if (hasDecided) this.replaceLocal(node, { ...after, decisions });
+    const { index, reached } = stop;
+    this.interruptions.push({
+      node,
+      index,
+      reached,
+      recipients: recipients ?? [],
+      time: this.clock,
+      message,
+    });
+    this.immediate.unshift(cache.event(node, { event: 'crash' }));
+    this.laterPoints = [];
+  }
+
+  /** Records a crash point, and returns the stop that is planned for it. */
+  private passPoint(node: number, recipients: readonly number[]): Stop | undefined {
+    const index = (this.passed[node] as number)++;
+    this.laterPoints.push({ node, index, recipients, events: this.eventCount });
+    return this.stops.find((stop) => stop.node === node && stop.index === index);
+  }
+
+  private replaceLocal(node: number, local: Local): void {
+    const { cache } = this.steps;
+    // While the cache is paused, each node has one scratch entry.
+    if (this.isCaching) this.states[node] = cache.local(node, local);
+    else cache.locals[this.states[node] as number] = local;
+  }
+}

@@ -1,0 +1,64 @@
+/* Tells the crashes of a row of `compare` with the strategy 'crash', and how thoroughly they were searched. */
+import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import { findFailingTrial, repeatTrial } from '../../engines/compare/replay-trial.js';
+import type { RowDetails } from '../../engines/compare/rows.js';
+import type { Interruption } from '../../engines/simulate/crashing-simulation.js';
+import { formatPercent } from '../../util/format-text.js';
+import { formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
+import { describeMessage } from './describe-value.js';
+
+const MAX_MESSAGE_LENGTH = 80;
+
+/** Says who stops when, and who still hears it, in the trial that the row replays. */
+export function tellCrashesOfRow(row: RowDetails): string[] {
+  const failing = findFailingTrial(row);
+  if (failing === undefined) return ['No crash was found that makes a run fail.', ...tellCoverage(row)];
+  const { cast, interruptions = [], isRandom } = repeatTrial(row, failing);
+  const inputs = formatInputs(cast.inputs);
+  const rate = row.totals.verdicts.success / row.setup.settings.trials;
+  return [
+    ...(inputs === 'none' ? [] : [`Inputs: ${inputs}.`]),
+    ...(interruptions.length > 0 ? interruptions.map(tellInterruption) : ['The run fails without a crash.']),
+    ...(isRandom ? [`That is trial ${failing}; others differ by chance.`] : []),
+    `${formatPercent(rate, 1)} of the runs succeed.`,
+    ...tellCoverage(row),
+  ];
+}
+
+function tellInterruption({ node, index, time, message, recipients, reached }: Interruption): string {
+  const opening = `At ${formatNumeral(time)} ms, node ${node} crashes`;
+  if (recipients.length === 0)
+    return `${opening} ${index === 0 ? 'as it starts' : 'just before it decides'}.`;
+  const text = truncate(describeMessage(message), MAX_MESSAGE_LENGTH);
+  const all = recipients.toSorted((a, b) => a - b);
+  const told = all.filter((to) => reached.includes(to));
+  const missed = all.filter((to) => !reached.includes(to));
+  if (told.length === 0) return `${opening} just before sending ${text} to ${formatNodes(missed)}.`;
+  if (missed.length === 0) return `${opening} just after sending ${text} to ${formatNodes(told)}.`;
+  return `${opening} while sending ${text}, which goes to ${formatNodes(told)}, but not to ${formatNodes(missed)}.`;
+}
+
+function tellCoverage({ coverage, totals, setup }: RowDetails): string[] {
+  if (coverage === undefined || totals.verdicts.unsafe === setup.settings.trials) return [];
+  const cases = `${formatQuantity(coverage.cases, 'case')} of crashes${setup.values ? ' and inputs' : ''}`;
+  return [
+    coverage.isExhaustive
+      ? `The search was exhaustive for these ${setup.values ? '' : 'inputs and '}delays: it ran all ${cases}.`
+      : `The search tried ${cases}, and a worse one may exist.`,
+  ];
+}
+
+/** Says for a caption how the crashes of some rows were chosen. Empty if they have none. */
+export function describeCrashSearch(rows: readonly RowDetails[]): string {
+  const searched = rows.filter(({ coverage }) => coverage !== undefined);
+  if (searched.length === 0) return '';
+  // A search ends at once if it finds a crash that makes every run unsafe.
+  const open = searched.filter(({ totals, setup }) => totals.verdicts.unsafe < setup.settings.trials);
+  const partial = open.filter(({ coverage }) => !coverage?.isExhaustive).length;
+  const opening = 'Crashes come at the worst moment';
+  if (partial === searched.length) return `${opening} found by a search; worse ones may exist.`;
+  if (partial > 0)
+    return `${opening} found; at ${partial} of ${searched.length} points, worse ones may exist.`;
+  if (open.length === 0) return `${opening}.`;
+  return `${opening}, by exhaustive search${open.length < searched.length ? ' wherever the runs stay safe' : ''}.`;
+}
