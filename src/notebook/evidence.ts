@@ -13,7 +13,7 @@ import type { Run } from '../engines/results/run-record.js';
 import { describeHarm, findShownDifferences } from '../figures/charts/comparison/describe-method.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
-import { hasAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
+import { hasAttack, nameAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
 import { nameRow, nameTrial, tellTrial } from '../figures/narration/tell-trial.js';
 import type { MimeBundle } from '../jupyter/display.js';
 import { distinct, groupBy } from '../util/collections.js';
@@ -46,12 +46,18 @@ export async function renderEvidence(
         text && `${formatList(distinct(own.map(({ label }) => label)))}: a run is unsafe ${text}.`,
     ),
   ].filter(Boolean);
-  const attacks = protocols.flatMap(([, own]) => chooseAttackedRow(own) ?? []).map(renderAttack);
-  const failure = await renderFailure(rows, isUnfair);
+  const attacked = protocols
+    .flatMap(([, own]) => [chooseCrashedRow(own), chooseAttackedRow(own)])
+    .filter((row) => row !== undefined);
+  const attacks = attacked.map(renderAttack);
+  const failure = await renderFailure(
+    [...attacked.filter(({ strategy }) => strategy === 'crash'), ...rows],
+    isUnfair,
+  );
   const parts = [...notes.map(renderLine), ...attacks, ...(failure ? [failure] : [])];
   const summary = formatList([
     'What was run',
-    ...(attacks.length > 0 ? ['the attack'] : []),
+    ...distinct(attacked.map((row) => nameAttack(row).toLowerCase())),
     ...(failure ? ['a failing run'] : []),
   ]);
   const body = facts.html + parts.map(({ html }) => html).join('');
@@ -105,12 +111,26 @@ function describeFact(facts: readonly Fact[], separator: string): string {
 
 /** Chooses a protocol's first point at which the attack leaves some successes and some failures, or else the first with a failure. */
 function chooseAttackedRow(rows: readonly RowDetails[]): RowDetails | undefined {
-  const failing = rows.filter((row) => hasAttack(row) && findFailingTrial(row) !== undefined);
+  const failing = rows.filter(
+    (row) => row.strategy !== 'crash' && hasAttack(row) && findFailingTrial(row) !== undefined,
+  );
   return failing.find(({ totals }) => totals.verdicts.success > 0) ?? failing[0];
 }
 
+/** Chooses the first point that takes the most crashes to break, since it shows best how they work together. */
+function chooseCrashedRow(rows: readonly RowDetails[]): RowDetails | undefined {
+  const countCrashes = ({ scenario }: RowDetails): number =>
+    scenario.kind === 'crash' ? scenario.stops.length : 0;
+  return rows
+    .filter((row) => countCrashes(row) > 0 && findFailingTrial(row) !== undefined)
+    .sort((a, b) => countCrashes(b) - countCrashes(a))[0];
+}
+
 const renderAttack = (row: RowDetails): Rendered =>
-  renderSection(`The attack on ${nameRow(row)}:`, tellAttackOfRow(row));
+  renderSection(
+    `${nameAttack(row)} ${row.strategy === 'crash' ? 'for' : 'on'} ${nameRow(row)}:`,
+    tellAttackOfRow(row),
+  );
 
 const renderSection = (heading: string, sentences: readonly string[]): Rendered => ({
   html: `<p style="margin:.5em 0"><b>${escapeMarkup(heading)}</b> ${escapeMarkup(sentences.join(' '))}</p>`,

@@ -26,8 +26,7 @@ import { rowReplays } from './row-replays.js';
 import { type ComparisonResult, type ComparisonRow, createRow, listRowDetails } from './rows.js';
 import type { Setup } from './set-up.js';
 import type { Totals } from './totals.js';
-import type { Attack } from './trials.js';
-import { findWorstCases, type RateCores, type WorstCase } from './worst-case.js';
+import { type Findings, findWorstCases, type RateCores, type WorstCase } from './worst-case.js';
 
 /**
  * Runs `compare` as a generator that yields its progress. With `withProgress`, an interrupted comparison can be resumed.
@@ -120,11 +119,11 @@ function* measureLines(
 ): Steps<Map<string, WorstCase[]>> {
   const lines = [...new Map(all.map((line) => [identify(line), line])).values()];
   const cases = new Map<string, WorstCase[]>();
-  const attacks = new Map<string, Attack[]>();
+  const findings = new Map<string, Findings>();
   for (const line of lines) {
     const axis = identify(line, 'traitors');
-    const known = attacks.get(axis) ?? [];
-    attacks.set(axis, known);
+    const known = findings.get(axis) ?? { attacks: [], crashes: [] };
+    findings.set(axis, known);
     const planned = line.setups.size * line.lossless.settings.trials;
     try {
       cases.set(

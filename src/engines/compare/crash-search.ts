@@ -26,8 +26,11 @@ export interface WorstCrashes extends Coverage {
   readonly finalists: readonly Crashes[];
 }
 
-/** The work of each stage with the default `plans`, in cached steps. A budget of time would make results depend on the machine. */
-const BUDGETS = { enumeration: 50e6, enumerationWithChance: 2e6, sampling: 4e6, competition: 4e6 };
+/**
+ * The work of each stage with the default `plans`, in cached steps. A budget of time would make results depend on the machine. An
+ * enumeration gets the large one only once it is about to be exhaustive.
+ */
+const BUDGETS = { exhaustive: 50e6, enumeration: 3e6, sampling: 5e6, competition: 4e6 };
 
 /** Each combination of inputs has a step cache of its own. So only this many are enumerated, and random cases share theirs. */
 const MAX_COMBINATIONS = 256;
@@ -92,7 +95,10 @@ export class CrashSearch {
   /** @param plain cases that always compete. The first stands for all if none does harm. */
   *findWorst(plain: readonly Crashes[]): Work<WorstCrashes> {
     const hasTriedAll = yield* this.enumerate();
-    if (!hasTriedAll) for (const crashes of plain) this.tryCase(crashes);
+    for (const crashes of hasTriedAll || this.hasFoundWorst ? [] : plain) {
+      this.tryCase(crashes);
+      yield 1;
+    }
     if (!hasTriedAll || this.hasChance) yield* this.sample();
     const { cases, hasChance, hasCutOffRuns, unsafe, failed } = this;
     const finalists = hasChance
@@ -130,9 +136,12 @@ export class CrashSearch {
     const { runner } = this;
     const combinations = listInputs(this.setup);
     if (combinations === null) return false;
-    const isAffordable = (steps: number): boolean =>
-      runner.crashCost + steps <=
-      this.effort * BUDGETS[this.hasChance ? 'enumerationWithChance' : 'enumeration'];
+    const isAffordable = (crashes: number, steps: number): boolean => {
+      if (this.hasChance || this.hasCutOffRuns)
+        return runner.crashCost + steps <= this.effort * BUDGETS.enumeration;
+      const isInReach = crashes >= this.mostCrashes || steps <= this.effort * BUDGETS.enumeration;
+      return isInReach && runner.crashCost + steps <= this.effort * BUDGETS.exhaustive;
+    };
 
     let level: Iterable<Crashes> = combinations.map((inputs) => crashAtStart([], inputs));
     for (let count = 0; count <= this.mostCrashes; count++) {
@@ -141,12 +150,12 @@ export class CrashSearch {
       for (const crashes of level) {
         for (const point of this.tryCase(crashes)) {
           nextSteps += 2 ** point.recipients.length * this.lastRunLength;
-          if (isAffordable(nextSteps)) branches.push({ crashes, point });
+          if (isAffordable(count + 1, nextSteps)) branches.push({ crashes, point });
         }
-        if (this.hasFoundWorst || !isAffordable(0)) return false;
+        if (this.hasFoundWorst || !isAffordable(count, 0)) return false;
         yield 1;
       }
-      if (!isAffordable(nextSteps)) return false;
+      if (!isAffordable(count + 1, nextSteps)) return false;
       level = expandBranches(branches);
     }
     return true;

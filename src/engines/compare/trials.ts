@@ -115,7 +115,7 @@ const FIRST_LUCK_PURPOSE = 100;
 const MAX_SIMULATIONS = 128;
 
 /** A step that calls its handler takes about as long as this many that are cached. */
-const MISS_COST = 40;
+const MISS_COST = 100;
 
 interface CastSimulation {
   readonly simulation: AuditedSimulation;

@@ -18,7 +18,15 @@ import { type RateResult, type RateTask, runRateTask } from './rate-tasks.js';
 import { searchScripts } from './scripts/script-search.js';
 import type { Recipe, Setup } from './set-up.js';
 import type { Totals } from './totals.js';
-import { type Attack, createProblem, type Scenario, TrialRunner, type Warn, type Work } from './trials.js';
+import {
+  type Attack,
+  type Crashes,
+  createProblem,
+  type Scenario,
+  TrialRunner,
+  type Warn,
+  type Work,
+} from './trials.js';
 
 export interface Line {
   readonly traitors: number;
@@ -62,14 +70,20 @@ const LOSSLESS_PLAN_FACTOR = 16;
 const RANDOM_CASTS = 32;
 const CASTS = 99;
 
-/**
- * Returns the worst case at each loss rate.
- *
- * @param attacks those that the search has found for fewer traitors. This line's are added.
- */
-export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores): Work<WorstCase[]> {
+/** What the searches have found for fewer traitors. */
+export interface Findings {
+  readonly attacks: Attack[];
+  readonly crashes: Crashes[];
+}
+
+/** Returns the worst case at each loss rate, and adds to the findings. */
+export function* findWorstCases(
+  line: Line,
+  { attacks, crashes }: Findings,
+  cores: RateCores,
+): Work<WorstCase[]> {
   const { traitors, strategy, lossless, setups, recipe, warn } = line;
-  if (strategy === 'crash' && traitors > 0) return yield* findWorstCrashes(line, cores);
+  if (strategy === 'crash' && traitors > 0) return yield* findWorstCrashes(line, crashes, cores);
   if (line.isSearched) {
     const { attacks: found, warnings } = line.knownSearch ?? (yield* searchAttacks(lossless, traitors));
     for (const [topic, text] of warnings) warn(text, topic);
@@ -124,14 +138,16 @@ export function* findWorstCases(line: Line, attacks: Attack[], cores: RateCores)
 }
 
 /** Searches at a few loss rates. The winners then compete at every rate. */
-function* findWorstCrashes(line: Line, cores: RateCores): Work<WorstCase[]> {
+function* findWorstCrashes(line: Line, known: Crashes[], cores: RateCores): Work<WorstCase[]> {
   const { traitors, lossless, setups, recipe, warn } = line;
   const plain = listCasts(lossless, traitors).map((cast) => crashAtStart(cast.traitors, cast.inputs));
+  plain.splice(1, 0, ...known);
   const searches = new Map<number, WorstCrashes>();
   for (const loss of new Set([...listScreenings(line), Math.max(...setups.keys())]))
     searches.set(loss, yield* new CrashSearch(setups.get(loss) ?? lossless, traitors, warn).findWorst(plain));
 
   const casts = [...searches.values()].flatMap(({ finalists }) => finalists);
+  known.unshift(...casts);
   const cases = [...searches.values()].reduce((sum, search) => sum + search.cases, 0);
   const task = { recipe, stage: 'final', casts, attacks: [], planTraitors: 0, skipsPlans: true } as const;
   const rates = [...setups.keys()];

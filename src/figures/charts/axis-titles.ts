@@ -1,5 +1,6 @@
 /* The default titles of axes, which say what was counted and in which unit. */
-import { listRowDetails } from '../../engines/compare/rows.js';
+import { isDownThroughout } from '../../engines/compare/faulty-nodes.js';
+import { listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
 import { distinct } from '../../util/collections.js';
 import {
   capitalize,
@@ -37,19 +38,40 @@ const COMPARED: { readonly [column: string]: string } = {
 /** Stands for the results of `compare` in a list of systems. */
 const COMPARISON = '(comparison)';
 
+/** Likewise, for results in which some `traitors` only crash, and in which the `crashed` nodes never start. */
+const WORST_CRASHES = '(worst crashes)';
+const EARLY_CRASHES = '(early crashes)';
+const MARKERS = [COMPARISON, WORST_CRASHES, EARLY_CRASHES];
+
+export function listMarkers(rows: readonly RowDetails[]): string[] {
+  const areEarly = rows.every(
+    ({ point, setup }) =>
+      setup.system.faults.crash.filter(isDownThroughout).length >= Number(point.crashed ?? 0),
+  );
+  return [
+    COMPARISON,
+    ...(rows.some(({ strategy }) => strategy === 'crash') ? [WORST_CRASHES] : []),
+    ...(areEarly && rows.some(({ point }) => 'crashed' in point) ? [EARLY_CRASHES] : []),
+  ];
+}
+
 /** Lists the names of the systems that these rows or samples come from. It is empty for a user's own numbers. */
 export function listSystems(rows: readonly object[]): string[] {
   const details = listRowDetails(rows);
   return details.length > 0
-    ? [COMPARISON, ...distinct(details.map(({ setup }) => setup.system.name))]
+    ? [...listMarkers(details), ...distinct(details.map(({ setup }) => setup.system.name))]
     : distinct(describeRowSources(rows).map(({ system }) => system));
 }
 
 /** Finds the title on which all these systems agree. */
 function findTitle(column: string, systems: readonly string[]): string | undefined {
+  if (column === 'traitors' && systems.includes(WORST_CRASHES)) return 'Faulty nodes';
+  if (column === 'crashed' && systems.includes(EARLY_CRASHES)) return 'Nodes down from the start';
   const read = (titles = {}): string | undefined =>
     Object.hasOwn(titles, column) ? Reflect.get(titles, column) : undefined;
-  const titles = distinct(systems.filter((name) => name !== COMPARISON).map((name) => read(TITLES[name])));
+  const titles = distinct(
+    systems.filter((name) => !MARKERS.includes(name)).map((name) => read(TITLES[name])),
+  );
   return titles.length === 1 ? titles[0] : undefined;
 }
 

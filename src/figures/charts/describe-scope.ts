@@ -8,7 +8,7 @@ import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import type { FigureSource } from '../core/figure-types.js';
 import { formatAxisName, formatNumeral, formatQuantity, isShare, stripTitle } from '../core/format-text.js';
-import { titleParameter } from './axis-titles.js';
+import { describeParameter, listMarkers, titleParameter } from './axis-titles.js';
 
 type Settings = { readonly [name: string]: unknown };
 
@@ -62,13 +62,13 @@ const MINOR = [
   'participants',
 ];
 const COUNTS =
-  /^(crashed )?(node|traitor|round|message|trie|retrie|copie|attempt|leader|acceptor|participant|replica|client|update|initiator)s$/;
+  /^(crashed |faulty )?(node|traitor|round|message|trie|retrie|copie|attempt|leader|acceptor|participant|replica|client|update|initiator)s$/;
 
 /** Names what an axis shows, for a sentence: 'Timeout (ms)' gives 'timeout', and 'Nodes' gives 'the number of nodes'. */
 export function nameTitle(title: string): string {
   const name = stripTitle(title)
     .replace(/ \([mµun]?s\)$/, '')
-    .replace(/^crashed$/, 'crashed nodes');
+    .replace(/^(crashed|nodes down from the start)$/, 'crashed nodes');
   return COUNTS.test(name) ? `the number of ${name}` : name;
 }
 
@@ -90,7 +90,9 @@ export function describeValues(
   const name =
     parameter === 'crashed'
       ? 'crashed nodes'
-      : formatAxisName(parameter).replace(' (parameter)', '').replace('fifo', 'FIFO');
+      : formatAxisName(parameter === 'traitors' ? describeParameter(parameter, systems) : parameter)
+          .replace(' (parameter)', '')
+          .replace('fifo', 'FIFO');
   if (values.every((value) => /^(true|false|yes|no|on|off)$/.test(String(value))))
     return `${name} ${list((value) => (/true|yes|on/.test(value) ? 'on' : 'off'))}`;
   if (parameter === 'delay' && !areNumbers) return list(formatDelay);
@@ -128,7 +130,13 @@ function formatDelay(value: string): string {
  * @param shown the columns that the reader sees anyway
  * @param chosen the settings that the user has named
  */
-function describeFixed(all: Settings, system: string, shown: readonly string[], chosen: Settings): string[] {
+function describeFixed(
+  all: Settings,
+  system: string,
+  shown: readonly string[],
+  chosen: Settings,
+  markers: readonly string[] = [],
+): string[] {
   return Object.entries({ nodes: undefined, ...all }).flatMap(([name, value]: [string, unknown]) => {
     const isOff =
       ((value === 0 || value === 'none') && (FAULTS.includes(name) || !(name in chosen))) ||
@@ -139,7 +147,7 @@ function describeFixed(all: Settings, system: string, shown: readonly string[], 
     if (value === 'by link') return 'a loss rate for each link';
     if (/^(crash|byzantine)$/.test(name) && /^\[.*\]$/.test(String(value)))
       return formatQuantity(String(value).split(',').length, name === 'crash' ? 'crashing node' : 'traitor');
-    return describeValues(name, [value], [system]);
+    return describeValues(name, [value], [system, ...markers]);
   });
 }
 
@@ -169,6 +177,7 @@ export function listSubjects(
 
 /** @param isAlone false among several protocols, whose labels stand for the arguments that the user gave them */
 function describeCompared(rows: readonly RowDetails[], shown: readonly string[], isAlone: boolean): Subject {
+  const markers = listMarkers(rows);
   const [first = [], ...others] = rows.map((row) => {
     const { point, defaults, ignored, setup } = row;
     const { name, nodes, network, parameters } = setup.system;
@@ -185,7 +194,7 @@ function describeCompared(rows: readonly RowDetails[], shown: readonly string[],
     };
     const hasOwnFaults = !('crashed' in point || 'traitors' in point) && facts['faulty nodes'].key !== '';
     return [
-      ...describeFixed(settings, name, shown, chosen),
+      ...describeFixed(settings, name, shown, chosen, markers),
       facts.network.text.replace(/^loss (\S+%)/, '$1 message loss'),
       hasOwnFaults ? facts['faulty nodes'].text : '',
     ];
@@ -204,11 +213,12 @@ function describeCompared(rows: readonly RowDetails[], shown: readonly string[],
 
 function describeDepth(rows: readonly RowDetails[]): string {
   const depths = distinct(rows.flatMap(({ depth }) => depth ?? []));
+  const markers = listMarkers(rows);
   if (depths.length < 2)
-    return depths.map((depth) => `a design limit of ${formatQuantity(depth, 'traitor')}`).join();
+    return depths.map((depth) => `a design limit of ${describeValues('traitors', [depth], markers)}`).join();
   if (rows.every(({ point }) => point.depth === 'traitors'))
-    return 'a design limit equal to the number of traitors';
-  return `a design limit of ${describeValues('traitors', depths, [])}${rows.some(({ point }) => 'depth' in point) ? '' : ' depending on size'}`;
+    return `a design limit equal to the number of ${describeParameter('traitors', markers)}`;
+  return `a design limit of ${describeValues('traitors', depths, markers)}${rows.some(({ point }) => 'depth' in point) ? '' : ' depending on size'}`;
 }
 
 /**

@@ -18,14 +18,19 @@ export function tellCrashesOfRow(row: RowDetails): string[] {
   const rate = row.totals.verdicts.success / row.setup.settings.trials;
   return [
     ...(inputs === 'none' ? [] : [`Inputs: ${inputs}.`]),
-    ...(interruptions.length > 0 ? interruptions.map(tellInterruption) : ['The run fails without a crash.']),
+    ...(interruptions.length > 0
+      ? interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i)))
+      : ['The run fails without a crash.']),
     ...(isRandom ? [`That is trial ${failing}; others differ by chance.`] : []),
     `${formatPercent(rate, 1)} of the runs succeed.`,
     ...tellCoverage(row),
   ];
 }
 
-function tellInterruption({ node, index, time, message, recipients, reached }: Interruption): string {
+function tellInterruption(
+  { node, index, time, message, recipients, reached }: Interruption,
+  earlier: readonly Interruption[],
+): string {
   const opening = `At ${formatNumeral(time)} ms, node ${node} crashes`;
   if (recipients.length === 0)
     return `${opening} ${index === 0 ? 'as it starts' : 'just before it decides'}.`;
@@ -33,9 +38,10 @@ function tellInterruption({ node, index, time, message, recipients, reached }: I
   const all = recipients.toSorted((a, b) => a - b);
   const told = all.filter((to) => reached.includes(to));
   const missed = all.filter((to) => !reached.includes(to));
+  const live = missed.filter((to) => !earlier.some((crash) => crash.node === to));
   if (told.length === 0) return `${opening} just before sending ${text} to ${formatNodes(missed)}.`;
-  if (missed.length === 0) return `${opening} just after sending ${text} to ${formatNodes(told)}.`;
-  return `${opening} while sending ${text}, which goes to ${formatNodes(told)}, but not to ${formatNodes(missed)}.`;
+  if (live.length === 0) return `${opening} just after sending ${text} to ${formatNodes(told)}.`;
+  return `${opening} while sending ${text}, which goes to ${formatNodes(told)}, but not to ${formatNodes(live)}.`;
 }
 
 function tellCoverage({ coverage, totals, setup }: RowDetails): string[] {

@@ -14,8 +14,11 @@ import { describeNested } from './describe-value.js';
 /** Names a trial, such as 'trial 3 of Paxos, 5 nodes, loss 20%'. */
 export const nameTrial = ({ row, number }: ReplayRecord): string => `trial ${number} of ${nameRow(row)}`;
 
-export const nameRow = ({ label, point }: RowDetails): string =>
-  [label, formatSettings(point)].filter(Boolean).join(', ');
+export function nameRow({ label, point, strategy }: RowDetails): string {
+  const { traitors = 0, strategy: _, ...others } = point;
+  const settings = strategy === 'crash' ? { ...others, 'faulty nodes': traitors } : point;
+  return [label, formatSettings(settings)].filter(Boolean).join(', ');
+}
 
 /** Returns sentences on a trial's inputs, its traitors, its decisions and its verdict. */
 export function tellTrial(record: ReplayRecord): string[] {
@@ -28,7 +31,7 @@ export function tellTrial(record: ReplayRecord): string[] {
     traitors.length > 0 && tellTraitors(traitors, isSilent),
     attack !== undefined && 'Messages to and from a traitor take almost no time.',
     record.row.scenario.kind === 'script' && 'A traitor’s messages may be faster than the others.',
-    tellDecisions(end.nodes),
+    tellDecisions(end.nodes, record.row.strategy === 'crash'),
     ending === 'event limit' && `The run was cut off after ${formatNumeral(events)} events.`,
     tellVerdict(record),
   ].filter((sentence) => sentence !== false);
@@ -41,7 +44,7 @@ function tellTraitors(traitors: readonly number[], isSilent: boolean): string {
 
 const MAX_DECISION_LENGTH = 40;
 
-function tellDecisions(nodes: readonly NodeEnd[]): string | false {
+function tellDecisions(nodes: readonly NodeEnd[], namesCrashes: boolean): string | false {
   if (nodes.every(({ decided, crashed }) => decided === undefined && !crashed)) return 'No node decides.';
   const all = distinct(nodes.flatMap(({ decisions }) => decisions.map((value) => JSON.stringify(value))));
   // Long values are numbered, so that the reader still sees which are equal.
@@ -58,7 +61,9 @@ function tellDecisions(nodes: readonly NodeEnd[]): string | false {
     if (decisions.length === 0)
       return crashed ? ['is down', 'are down'] : ['does not decide', 'do not decide'];
     const values = decisions.map(format).join(' and then ');
-    return [`decides ${values}`, `decide ${values}`];
+    const [crashes, crash] =
+      crashed && namesCrashes ? [' before it crashes', ' before they crash'] : ['', ''];
+    return [`decides ${values}${crashes}`, `decide ${values}${crash}`];
   };
   const loyal = [...nodes.entries()].filter(([, { byzantine }]) => !byzantine);
   const clauses = Array.from(groupBy(loyal, ([, node]) => describe(node)[0]).values(), (group) => {

@@ -12,6 +12,7 @@ import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/comp
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize } from '../../core/format-text.js';
+import { describeCrashSearch } from '../../narration/tell-crashes.js';
 import { nameProtocol } from '../describe-scope.js';
 
 /** Lists the columns behind what is drawn: `time` for 'time p95', and those that a formula reads. */
@@ -77,7 +78,7 @@ export function describeMethod(
   };
 
   const isCost = shown.every((name) => name === 'messages' || name === 'time');
-  const hasTraitors = all.some(({ point }) => Number(point.traitors) > 0);
+  const hasTraitors = all.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
   const isAveraged = !drawn.some((name) => typeof name === 'string' && /^time.(median|p\d+)$/.test(name));
   return [
     shown.includes('success') && state('success means', describeSuccess),
@@ -88,6 +89,7 @@ export function describeMethod(
     shown.includes('messages') && hasTraitors && 'Only loyal nodes’ messages count.',
     state('runs are measured', (row) => describeEnd(row, shown)),
     hasTraitors ? describeTraitors(all, isCost) : !isCost && state('inputs are', describeInputs),
+    describeCrashSearch(all),
     state('crashed nodes are', describeCrashes),
     describeDifferences(findShownDifferences(all, shown)),
   ]
