@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { curve } from '../../dist/figures/charts/curve.js';
-import { saveFigure } from '../../web/src/stand-ins/library/save-figure.node.js';
+import { saveFigure, saveFile } from '../../web/src/stand-ins/library/save-figure.node.js';
 import { setPage } from '../../web/src/worker/page-proxy.js';
 import type { File } from '../../web/src/worker-messages.js';
 
@@ -13,3 +13,13 @@ test("a figure saved on the site omits the student's prediction unless the `gues
   await saveFigure(figure, 'mine.json', { guess: true });
   expect(saved.map((text) => text.includes('You guessed'))).toEqual([false, true]);
 });
+
+test.each(['out/loss-10%.csv', 'loss%20.csv', '10%/loss.csv'])(
+  'the site refuses the name %s, which it cannot store',
+  async (path) => {
+    const saved: File[] = [];
+    setPage({ save: async (file: File) => void saved.push(file) } as never);
+    await expect(saveFile(path, 'a')).rejects.toThrow("cannot store a name with '%'");
+    expect(saved).toEqual([]);
+  },
+);

@@ -5,9 +5,10 @@ import { plotlySpecification } from '../../../../dist/figures/core/to-plotly.js'
 import { formatFigureCsv } from '../../../../dist/figures/saving/figure-csv.js';
 import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/plan-save.js';
 import { parseEnding, type SaveOptions } from '../../../../dist/figures/saving/save-options.js';
+import { ArgumentError } from '../../../../dist/util/errors.js';
 import { expandPath } from '../../../../dist/util/user-path.js';
 import { page } from '../../worker/page-proxy.js';
-import type { Picture } from '../../worker-messages.js';
+import type { File, Picture } from '../../worker-messages.js';
 
 export { displayBundle } from '../../../../dist/figures/saving/save.page.js';
 
@@ -25,7 +26,7 @@ export async function saveFigure(
     await saveFile(path, `${JSON.stringify(plotlySpecification(figure), null, 1)}\n`);
   else {
     const content = await draw(figure, ending.slice(1) as Picture['format'], output, path);
-    await page.save({ path, format: ending === '.svg' ? 'text' : 'base64', content });
+    await store({ path, format: ending === '.svg' ? 'text' : 'base64', content });
   }
   return path;
 }
@@ -45,7 +46,17 @@ async function draw(
   return content;
 }
 
+async function store(file: File): Promise<void> {
+  // JupyterLite decodes a path as a URL whenever it saves, opens or deletes the file.
+  if (file.path.includes('%')) {
+    throw new ArgumentError(
+      `'${file.path}' was not written: the site cannot store a name with '%'. Choose another, such as '${file.path.replaceAll('%', 'pct')}'.`,
+    );
+  }
+  await page.save(file);
+}
+
 export async function saveFile(path: string, content: string | Uint8Array): Promise<void> {
-  if (typeof content === 'string') await page.save({ path, format: 'text', content });
-  else await page.save({ path, format: 'base64', content: Buffer.from(content).toString('base64') });
+  if (typeof content === 'string') await store({ path, format: 'text', content });
+  else await store({ path, format: 'base64', content: Buffer.from(content).toString('base64') });
 }
