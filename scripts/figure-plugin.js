@@ -11,6 +11,7 @@ import {
   removeSlider,
   STEP_SLIDER_CSS,
   showStep,
+  TOOLBAR_CSS,
 } from '../export/src/live-figure.js';
 import { completeSvg } from './complete-svg.js';
 import { addFont, loadFont } from './figure-font.js';
@@ -21,7 +22,7 @@ import { fitImages, fitPlot } from './fit-figures.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 
-const CSS = `${STEP_SLIDER_CSS}
+const CSS = `${STEP_SLIDER_CSS}${TOOLBAR_CSS}
 .ql-figure .step-slider {
   min-width: min(100%, 30em);
   color: var(--jp-content-font-color1);

@@ -1,4 +1,5 @@
 /** Shows figures in JupyterLab with text of the size of the prose, and small enough for their cell and the window. */
+import { TOOLBAR_HEIGHT } from '../export/src/live-figure.js';
 import { FONT_FAMILY } from './figure-font.js';
 
 /** The size of a figure's text, which src/figures/core/theme.ts chooses for print. */
@@ -35,7 +36,10 @@ function formatWidth(width, height, { fontSize = FIGURE_FONT_SIZE, hasSlider = f
 export function fitPlot(frame, plot, { width, height = 360, font }, hasSlider = false) {
   // Without a width, plotly fills the cell.
   if (!width) return;
+  frame.classList.add('toolbar-above');
   Object.assign(frame.style, {
+    boxSizing: 'content-box',
+    paddingTop: `${TOOLBAR_HEIGHT}px`,
     width: formatWidth(width, height, { fontSize: font?.size ?? 12, hasSlider }),
     aspectRatio: `${width} / ${height}`,
     position: 'relative',
@@ -46,6 +50,7 @@ export function fitPlot(frame, plot, { width, height = 360, font }, hasSlider = 
     width: `${width}px`,
     height: `${height}px`,
     minHeight: '0',
+    overflow: 'visible',
     transformOrigin: '0 0',
   });
   new ResizeObserver(([entry]) => {

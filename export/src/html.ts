@@ -4,7 +4,7 @@ import type { Picture } from './clean-svg.js';
 import type { Drawing, PlotlyPart } from './figure-types.js';
 import { faces, fontFamily } from './fonts.js';
 import { plotlySource } from './headless-plotly.js';
-import { findSlider, removeSlider, STEP_SLIDER_CSS } from './live-figure.js';
+import { findSlider, removeSlider, STEP_SLIDER_CSS, TOOLBAR_CSS, TOOLBAR_HEIGHT } from './live-figure.js';
 import { embedFonts, fontRules } from './render-svg.js';
 
 /** The interactive plot. Unlike the static picture, it may have a slider. */
@@ -49,16 +49,16 @@ export async function renderHtml(
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width">
 <title>${escapeText(drawing.name)}</title>
-<style>${rules}${STEP_SLIDER_CSS}
+<style>${rules}${STEP_SLIDER_CSS}${TOOLBAR_CSS}
 body { margin: 1rem; background: #fff; color: #222; font: 16px/1.4 '${fontFamily}', sans-serif; }
 figure { margin: 0 auto; max-width: ${page?.width ?? width}${page?.unit ?? 'px'}; }
-#frame { overflow: hidden; }
+#frame { overflow: hidden; padding-top: ${(100 * TOOLBAR_HEIGHT) / width}%; }
 #plot { width: ${width}px; transform-origin: 0 0; }
 </style>
 </head>
 <body>
 <figure>
-<div id="frame"><div id="plot"></div></div>
+<div id="frame" class="toolbar-above"><div id="plot"></div></div>
 <noscript>${still}</noscript>
 <figcaption>${escapeText(drawing.caption)}</figcaption>
 </figure>

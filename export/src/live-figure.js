@@ -22,6 +22,11 @@ const NAVIGATION_KEYS = /^(Arrow|Home$|End$)/;
 /** An arrow that points down into a tray. */
 const DOWNLOAD_ICON = { width: 16, height: 16, path: 'M6 1h4v5h3.5L8 11.5 2.5 6H6zM1 11h2v2h10v-2h2v4H1z' };
 
+/** The room that a page leaves above a plot for its toolbar, in pixels. Inside the plot, it would cover labels. */
+export const TOOLBAR_HEIGHT = 26;
+export const TOOLBAR_CSS = `
+.toolbar-above .js-plotly-plot .plotly .modebar { top: auto; bottom: 100%; display: flex; }`;
+
 export const STEP_SLIDER_CSS = `
 .step-slider { box-sizing: border-box; padding: 4px; }
 .step-slider label { display: flex; gap: 12px; align-items: center; white-space: nowrap; }

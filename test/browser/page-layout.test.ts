@@ -168,6 +168,14 @@ describe('in a notebook with figures and captions', () => {
     await expect.poll(readRange).toEqual([expect.closeTo(5, 0), expect.closeTo(10, 0)]);
   });
 
+  test('the toolbar lies above the plot, where it covers nothing and the mouse reaches it', async () => {
+    const cell = await scrollTo(0);
+    await cell.locator('.modebar-btn').last().hover();
+    const toolbar = await measure(cell.locator('.modebar'));
+    expect(toolbar.bottom).toBeLessThan((await measure(pictureOf(0))).top + 0.5);
+    expect(toolbar.top).toBeGreaterThanOrEqual((await measure(cell.locator('.ql-figure'))).top);
+  });
+
   test('the toolbar downloads the same SVG as `save`', async () => {
     expect(await downloadSvg(await scrollTo(0))).toEqual({ name: 'usual.svg', text: await chart.svg() });
   });

@@ -7,8 +7,11 @@ export interface PlotlySpecification {
   readonly layout: PlotlyPart;
 }
 
-/** No logo, and no button that would send the reader's data to plotly's servers. */
-export const plotlyConfig = { displaylogo: false, modeBarButtonsToRemove: ['sendChartToCloud'] };
+/** No logo, no button that would send the reader's data to plotly's servers, and none for selections, which nothing uses. */
+export const plotlyConfig = {
+  displaylogo: false,
+  modeBarButtonsToRemove: ['sendChartToCloud', 'select2d', 'lasso2d'],
+};
 
 /** Serializes a figure. `figureFromPlotly` is the inverse. */
 export function plotlySpecification({
