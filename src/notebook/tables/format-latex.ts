@@ -124,21 +124,55 @@ const LATEX: Readonly<Record<string, string>> = {
   // The \\ that ends the previous row would take these as arguments.
   '[': '{[}',
   '*': '{*}',
-  // Common in results, and unknown to pdfLaTeX.
-  '−': '$-$',
-  '≤': '$\\leq$',
-  '≥': '$\\geq$',
-  '≠': '$\\neq$',
-  '≈': '$\\approx$',
-  '∞': '$\\infty$',
-  μ: '$\\mu$',
-  σ: '$\\sigma$',
-  Δ: '$\\Delta$',
 };
+
+/** Reads pairs of a sign and its formula, which are separated by spaces. */
+const parseSigns = (pairs: string): Map<string, string> =>
+  new Map(
+    pairs
+      .trim()
+      .split(/\s+/)
+      .map((pair) => [pair.charAt(0), pair.slice(1)]),
+  );
+
+/** Signs that pdfLaTeX knows only in a formula. */
+const MATH = parseSigns(String.raw`
+  α\alpha β\beta γ\gamma δ\delta ε\varepsilon ϵ\epsilon ζ\zeta η\eta θ\theta ϑ\vartheta ι\iota κ\kappa λ\lambda μ\mu
+  ν\nu ξ\xi οo π\pi ρ\rho σ\sigma ς\varsigma τ\tau υ\upsilon φ\varphi ϕ\phi χ\chi ψ\psi ω\omega
+  Α\mathrm{A} Β\mathrm{B} Γ\Gamma Δ\Delta Ε\mathrm{E} Ζ\mathrm{Z} Η\mathrm{H} Θ\Theta Ι\mathrm{I} Κ\mathrm{K} Λ\Lambda
+  Μ\mathrm{M} Ν\mathrm{N} Ξ\Xi Ο\mathrm{O} Π\Pi Ρ\mathrm{P} Σ\Sigma Τ\mathrm{T} Υ\Upsilon Φ\Phi Χ\mathrm{X} Ψ\Psi Ω\Omega
+  −- ≤\leq ≥\geq ≠\neq ≈\approx ≡\equiv ∼\sim ≪\ll ≫\gg ∞\infty √\surd ∑\sum ∆\Delta ⋅\cdot ′' ℓ\ell
+  ⌊\lfloor ⌋\rfloor ⌈\lceil ⌉\rceil ∈\in ∅\emptyset ∩\cap ∪\cup ∧\wedge ∨\vee ⊥\bot ⊤\top ⇒\Rightarrow ↔\leftrightarrow
+  ✓\surd ✔\surd ✅\surd ☑\surd ✗\times ✘\times ✕\times ✖\times ❌\times
+`);
+
+const SUPERSCRIPTS = /[⁰¹²³⁴-⁾ⁱⁿᵃᵇᶜᵈᵉᶠᵍʰʲᵏˡᵐᵒᵖʳˢᵗᵘᵛʷˣʸᶻᴺ]+/gu;
+const SUBSCRIPTS = /[₀-₎ₐ-ₓₕ-ₜᵢ-ᵥⱼ]+/gu;
+
+const formatScript = (text: string): string => text.normalize('NFKC').replaceAll('−', '-');
 
 export function escapeLatex(text: string): string {
   return text
+    .normalize()
+    .replace(/\p{Variation_Selector}/gu, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
-    .replace(/./gu, (character) => LATEX[character] ?? character.replace(/[&%$#_{}]/, '\\$&'))
-    .replace(/-(?=-)/g, '-{}');
+    .replace(/./gu, (sign) =>
+      MATH.has(sign) ? `$${MATH.get(sign)}$` : (LATEX[sign] ?? sign.replace(/[&%$#_{}]/, '\\$&')),
+    )
+    .replace(/-(?=-)/g, '-{}')
+    .replace(SUPERSCRIPTS, (script) => `$^{${formatScript(script)}}$`)
+    .replace(SUBSCRIPTS, (script) => `$_{${formatScript(script)}}$`);
+}
+
+/** Without a package, pdfLaTeX has the Latin letters up to U+017E, with these exceptions, and some punctuation. */
+const UNSUPPORTED = /[«»ÐÞðþĄąĐđĘęĦħĮįĸĿŀŉŊŋŦŧŲų]|[^\n -žȘ-ț‐-‖‘’“”†‡•…‰€™←-↓]/gu;
+
+/** Returns a warning if pdfLaTeX would stop at a sign of this source. */
+export function checkLatex(source: string): string[] {
+  const signs = [...new Set(source.match(UNSUPPORTED))].map((sign) => `'${sign}'`);
+  if (signs.length === 0) return [];
+  const named = signs.slice(0, 10).join(', ') + (signs.length > 10 ? ' and others' : '');
+  return [
+    `pdfLaTeX cannot typeset ${named} without a package. Change the text, or use XeLaTeX or LuaLaTeX with a suitable font.`,
+  ];
 }
