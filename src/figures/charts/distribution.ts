@@ -53,9 +53,6 @@ interface Runs {
   readonly total: number;
 }
 
-/** A line with more steps is drawn to this precision, which is below a pixel. `figure.rows` has them all. */
-const MAX_STEPS = 500;
-
 /**
  * Plots the cumulative distribution of a measure: the share of the runs whose value is at most x. Each row of `compare` gets a
  * line. Runs without a value, such as those that never succeed and so have no `time`, keep their line below 100%.
@@ -94,7 +91,7 @@ export function distribution(
     const source = own[0] as PointRow;
     if (runs.values.length === 0 && !neverFinishes(own, column))
       return [{ key, x: ends[0], value: null, source }];
-    return traceSteps(runs, ends, options.level).map(({ x, y }) => ({ key, x, value: y, source }));
+    return traceSteps(runs, ends).map(({ x, y }) => ({ key, x, value: y, source }));
   });
   const systems = listSystems(all);
   const labels = splitLines(entries, systems).map(({ label }) => (lines.length > 1 ? `${label}: ` : ''));
@@ -212,18 +209,12 @@ function accumulate({ values, total }: Runs): Point[] {
   });
 }
 
-/**
- * The corners of a line.
- *
- * @param level the share whose step must be exact
- */
-function traceSteps(runs: Runs, [start, end]: readonly [number, number], level = 1): Point[] {
+/** The corners of a line. None is left out, because the reader may zoom in on any of them. */
+function traceSteps(runs: Runs, [start, end]: readonly [number, number]): Point[] {
   const all = accumulate(runs);
-  const findBand = (i: number): number => Math.floor(MAX_STEPS * ((all[i]?.y ?? -1) - level) + 1e-9);
-  const steps = all.filter((_, i) => findBand(i) !== findBand(i - 1) || i === all.length - 1);
   // A log axis starts above the values at or below zero.
   const base = all.findLast(({ x }) => x < start)?.y ?? 0;
-  const corners = steps
+  const corners = all
     .filter(({ x }) => x >= start)
     .flatMap(({ x, y }, i, shown) => [
       { x, y: shown[i - 1]?.y ?? base },

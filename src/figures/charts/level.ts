@@ -310,7 +310,7 @@ function formatBareX(x: string, value: number): string {
 const formatX = (x: string, value: number): string =>
   isShare(x) ? `${formatBareX(x, value)} ${x}` : formatSetting(x, value);
 
-/** Names the parameter once: '2' and '3 rounds', or 'timeout 3' and '8'. */
+/** Names the parameter once: '2' and '3 rounds', or 'timeout = 3' and '8'. */
 function formatEnds(x: string, from: number, to: number): [string, string] {
   const isNameLast = formatX(x, to).startsWith(formatBareX(x, to));
   if (isNameLast) return [formatBareX(x, from), formatX(x, to)];

@@ -33,7 +33,7 @@ const MAX_PANELS = 26;
 
 /**
  * Combines figures into one, as panels labelled (a), (b), … and headed by their titles. Sliders and guesses are left out.
- * A line or bar of one name looks the same in every panel, and one legend names them all.
+ * A line or bar of one name looks the same in every panel, and the panels that share a name share a legend.
  *
  * @throws ArgumentError for an item that is not a figure with one pair of axes, or an option that cannot be applied
  * @example

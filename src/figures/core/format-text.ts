@@ -92,7 +92,9 @@ export function formatAxisName(parameter: string): string {
 export function formatAxisTitle(parameter: string, isSimulated = true): string {
   if (/^[mun]s$/.test(parameter)) return `Time (${parameter})`;
   const name = parameter === 'delay' ? 'message delay' : formatAxisName(parameter);
-  return `${capitalize(name)}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
+  // A symbol such as q1 or α would become another one.
+  const title = /^([a-z]\d|[α-ω])/.test(name) ? name : capitalize(name);
+  return `${title}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
 }
 
 /** The default title of an axis that shows how often these outcomes occurred. */
@@ -109,14 +111,20 @@ export function stripTitle(title: string): string {
     .replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
 }
 
-/** A parameter with its value, as a line is labelled: `5 nodes`, `1 message`, `loss 20%`, `round 2`. */
+/** Formats a word or a boolean. A sweep stores the latter as 'true' or 'false'. */
+export const formatWord = (value: string | boolean): string =>
+  String(value)
+    .replace(/^true$/, 'yes')
+    .replace(/^false$/, 'no');
+
+/** A parameter with its value, as a line is labelled: `5 nodes`, `1 message`, `loss 20%`, `q1 = 3`. */
 export function formatSetting(parameter: string, value: number | string): string {
   const name = formatSettingName(parameter);
-  if (typeof value === 'string') return value;
+  if (typeof value === 'string') return formatWord(value) === value ? value : `${name}: ${formatWord(value)}`;
   if (isShare(parameter)) return `${name} ${formatNumeral(toPercent(value))}%`;
   const [, quantity, unit] = /^(.+) \((\S+)\)$/.exec(name) ?? [];
-  if (unit !== undefined) return `${quantity} ${formatNumeral(value)}${unit === '%' ? '' : ' '}${unit}`;
-  if (!/[^s]s$/.test(name)) return `${name} ${formatNumeral(value)}`;
+  if (unit !== undefined) return `${quantity} = ${formatNumeral(value)}${unit === '%' ? '' : ' '}${unit}`;
+  if (!/[^s]s$/.test(name)) return `${name} = ${formatNumeral(value)}`;
   return `${formatNumeral(value)} ${value === 1 ? singular(name) : name}`;
 }
 
@@ -127,11 +135,21 @@ export function formatSettings(parameters: { readonly [name: string]: number | s
     .join(', ');
 }
 
-/** Formats the parameters that identify a line. String values appear without their name. */
+/** Formats the parameters that identify a line. Words appear without their name. */
 export function formatLineLabel(parameters: { readonly [name: string]: number | string }): string {
   return Object.entries(parameters)
     .map(([name, value]) => formatSetting(name, value))
     .filter((text) => text !== '')
+    .join(', ');
+}
+
+/** Names a line in a figure's `crossings`, such as `eager, timeout 10`. Users' code looks it up, so it does not follow the label. */
+export function formatLineName(parameters: { readonly [name: string]: number | string }): string {
+  return Object.entries(parameters)
+    .map(([name, value]) =>
+      typeof value === 'string' ? value : formatSetting(name, value).replace(' = ', ' '),
+    )
+    .filter(Boolean)
     .join(', ');
 }
 

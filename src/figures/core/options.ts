@@ -64,6 +64,8 @@ export interface Style extends ChartOptions {
 /** The styles that a whole figure has chosen for the series of one panel. */
 export interface SharedStyles {
   readonly styles: readonly SeriesStyle[];
+  /** What the figure calls each series. A single line has no name of its own. */
+  readonly names?: readonly ({ readonly label: string; readonly factors: readonly string[] } | undefined)[];
   /** For the bars of a single series: the style of each word. */
   readonly words?: readonly SeriesStyle[];
   /** Whether the figure's legend names them. Otherwise the panel does. */

@@ -55,6 +55,8 @@ const STYLES: readonly SeriesStyle[] = [
   { colour: '#222222', text: '#222222', dash: '4px,9px', symbol: 'cross' },
 ];
 
+export const PALETTE_SIZE = STYLES.length;
+
 /**
  * The style of series `i`, from 0. After seven, the colours repeat with a different dash and marker, unless the `count` of
  * the series is known: then they run from dark blue to orange.

@@ -29,8 +29,11 @@ test.each([
   ['messages', 1, '1 message'],
   ['tries', 1, '1 try'],
   ['loss', 0.2, 'loss 20%'],
-  ['round', 2, 'round 2'],
-  ['class', 2, 'class 2'],
+  ['round', 2, 'round = 2'],
+  ['class', 2, 'class = 2'],
+  ['q1', 3, 'q1 = 3'],
+  ['wait_ms', 3, 'wait = 3 ms'],
+  ['fifo', 'false', 'fifo: no'],
   ['mode', 'eager', 'eager'],
 ])('formats the parameter %s with value %s as %s', (name, value, words) => {
   expect(formatSetting(name, value)).toBe(words);

@@ -4,7 +4,14 @@ import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { distinct } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
-import { formatNumeral, formatShare, isShare, toAxisUnits, toPercent } from '../../core/format-text.js';
+import {
+  formatNumeral,
+  formatShare,
+  formatWord,
+  isShare,
+  toAxisUnits,
+  toPercent,
+} from '../../core/format-text.js';
 import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/axes.js';
 import { hasInterval } from '../message-measure.js';
@@ -31,11 +38,16 @@ export interface Cell<R> {
 
 export type Category = number | string;
 
+export const toCategory = (value: Category | boolean): Category =>
+  typeof value === 'boolean' ? String(value) : value;
+
 /** The values of the darkest and the lightest colour, in the units that the cells show. */
 export interface ColourScale {
   readonly low: number;
   readonly high: number;
   readonly isPercent: boolean;
+  /** Whether 0 and 1 stand for false and true. */
+  readonly isBoolean?: boolean;
 }
 
 export interface HeatMap<R> {
@@ -67,12 +79,12 @@ export function listCategories<R extends object>(
 ): Category[] {
   for (const [i, row] of rows.entries()) {
     const at: unknown = typeof row === 'object' && row !== null ? row[column] : undefined;
-    if (typeof at === 'string' || Number.isFinite(at)) continue;
+    if (typeof at === 'string' || typeof at === 'boolean' || Number.isFinite(at)) continue;
     throw new ArgumentError(
       `'${column}' must be a number or a string in every row of a heat map, but is ${formatValue(at)} in row ${i}.`,
     );
   }
-  const values = distinct(rows.map((row) => row[column] as Category));
+  const values = distinct(rows.map((row) => toCategory(row[column] as Category)));
   if (!values.every((value) => typeof value === 'number')) {
     if (range === undefined) return values;
     throw new ArgumentError(
@@ -105,7 +117,7 @@ export function buildCells<R extends PointRow>(
   return items.flatMap(({ row, found }) => {
     if (found === null) return [];
     const isMean = isMeasured(found);
-    const at = { column: xs.indexOf(row[x]), line: ys.indexOf(row[y]) };
+    const at = { column: xs.indexOf(toCategory(row[x])), line: ys.indexOf(toCategory(row[y])) };
     const key = `${at.column} ${at.line}`;
     if (taken.has(key)) {
       throw new ArgumentError(
@@ -167,7 +179,8 @@ export function computeLightness({ low, high, isPercent }: ColourScale, value: n
 }
 
 /** The number in a cell, without its unit. */
-export function formatCell({ low, high, isPercent }: ColourScale, value: number): string {
+export function formatCell({ low, high, isPercent, isBoolean }: ColourScale, value: number): string {
+  if (isBoolean) return formatWord(value === 1);
   if (!isPercent) return formatNumeral(Number(value.toPrecision(3)));
   const span = Math.abs(high - low);
   const precise = Number(toPercent(value).toFixed(span > 2 ? 1 : 2));

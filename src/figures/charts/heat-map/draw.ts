@@ -41,7 +41,7 @@ type Plan = ReturnType<typeof planFrame>;
 export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
   const { cells, xs, scale, boundary } = map;
   const planFor = (bar: boolean): Plan => fitFrame(style, (size) => planFrame(map, style, bar, size));
-  const hasBar = style.showlegend ?? (!isFullScale(scale) || !planFor(false).hasNumbers);
+  const hasBar = style.showlegend ?? (!(isFullScale(scale) || scale.isBoolean) || !planFor(false).hasNumbers);
   const plan = planFor(hasBar);
   const { width, height, margin, fontSize, cell } = plan;
   const startOf = (i: number): number => i * (xs.length + plan.gap / cell.width);
@@ -250,8 +250,8 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
 
 const formatFlag = <R>({ flag }: HeatMap<R>, row: R): string => (flag?.(row) ? '*' : '');
 
-const listBarLabels = ({ low, high }: ColourScale): string[] =>
-  [low, roundValue((low + high) / 2), high].map(String);
+const listBarLabels = ({ low, high, isBoolean }: ColourScale): string[] =>
+  isBoolean ? ['no', '', 'yes'] : [low, roundValue((low + high) / 2), high].map(String);
 
 function drawColourBar(
   scale: ColourScale,
@@ -272,7 +272,7 @@ function drawColourBar(
   const steps = Array.from({ length: BAR_STEPS }, (_, i) => ({
     ...bar,
     y0: i / BAR_STEPS,
-    fillcolor: mixColour(i / (BAR_STEPS - 1)),
+    fillcolor: mixColour(scale.isBoolean ? Number(i >= BAR_STEPS / 2) : i / (BAR_STEPS - 1)),
     line: { width: 0 },
   }));
   return {

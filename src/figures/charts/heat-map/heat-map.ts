@@ -49,11 +49,11 @@ import { findKeys } from '../table/find-keys.js';
 import { checkRows } from '../table/from-rows.js';
 import { averageRuns } from '../table/runs.js';
 import { formatAltText, formatCaption, tabulateCell } from './captions.js';
-import { buildCells, chooseScale, listCategories, type PointRow } from './cells.js';
+import { buildCells, chooseScale, listCategories, type PointRow, toCategory } from './cells.js';
 import { drawHeatMap } from './draw.js';
 
 export interface HeatMapOptions<R> extends Omit<ChartOptions, 'xType' | 'yType'> {
-  /** The columns along the x and y axes. Their values are numbers, or strings for a categorical axis. */
+  /** The columns along the x and y axes. Their values are numbers, or strings or booleans for a categorical axis. */
   readonly x: Column<R>;
   readonly y: Column<R>;
   /** The quantity shown by colour: a column name, or a formula over a row. */
@@ -186,7 +186,7 @@ function plotRows(
     listCategories(all, x, 'xRange', style.xRange),
     listCategories(all, y, 'yRange', style.yRange),
   ];
-  const rows = all.filter((row) => xs.includes(row[x]) && ys.includes(row[y]));
+  const rows = all.filter((row) => xs.includes(toCategory(row[x])) && ys.includes(toCategory(row[y])));
   if (rows.length === 0)
     throw new ArgumentError(
       '`xRange` and `yRange` leave no cell of the heat map. Give them in the units of the axes.',
@@ -224,7 +224,14 @@ function plotRows(
     options.zRange && !isRate && options.percent === undefined
       ? fitRangeToFractions('zRange', options.zRange, numbers)
       : options.zRange;
-  const scale = chooseScale(cells.flat(), zRange, isRate);
+  const isBoolean =
+    !isRate &&
+    !zRange &&
+    typeof value === 'string' &&
+    cells.flat().every(({ row, isMean }) => !isMean && typeof row[value] === 'boolean');
+  const scale = isBoolean
+    ? { low: 0, high: 1, isPercent: false, isBoolean }
+    : chooseScale(cells.flat(), zRange, isRate);
   const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
   const map = {
     x,

@@ -1,7 +1,7 @@
 /* Draws the series of a chart with words along x: as bars, or as markers if the y axis does not start at zero. */
 import { groupBy } from '../../../util/collections.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
-import { escapeLines, escapeMarkup, formatNumeral, formatShare } from '../../core/format-text.js';
+import { escapeLines, escapeMarkup, formatNumeral, formatShare, formatWord } from '../../core/format-text.js';
 import { type Frame, measurePlotArea } from '../../core/margins.js';
 import { LINE_HEIGHT, measureWidest, wrapText } from '../../core/text-layout.js';
 import { HAIRLINE, INK, MARKER, PAPER, type SeriesStyle } from '../../core/theme.js';
@@ -91,6 +91,7 @@ export function drawBarSeries(
   const rings = createTrace(doubtful, {
     mode: 'markers',
     meta: 'caveat',
+    legendgroup: label,
     showlegend: false,
     cliponaxis: false,
     marker,
@@ -102,38 +103,52 @@ export function drawBarSeries(
 export function labelBars(chart: LineChart, width: number, frame: Frame): PlotlyPart[] {
   const { x, y, series } = chart;
   const [bottom, top] = computeRange(y);
-  const points = series
-    .flatMap((one) => one.points)
-    .filter((point) => point.y >= bottom && (point.high ?? point.y) <= top);
+  const isInside = (point: ChartPoint): boolean => point.y >= bottom && (point.high ?? point.y) <= top;
   const format = ({ y: value }: ChartPoint): string =>
     y.unit
       ? formatShare(value / 100).replace('%', '')
       : formatNumeral(Math.abs(value) >= 1000 ? Math.round(value) : Number(value.toPrecision(3)));
   const room = (width * measurePlotArea(frame).width) / (x.high - x.low);
   const size = Math.round(0.9 * frame.fontSize);
-  const fits = measureWidest(points.map(format), size) <= room;
-  return points
-    .filter((point) => fits || point.y === 0)
-    .map((point) => ({
-      text: format(point),
-      showarrow: false,
-      xref: 'x',
-      yref: 'y',
-      x: point.x,
-      y: point.y < 0 ? (point.low ?? point.y) : (point.high ?? point.y),
-      xanchor: 'center',
-      yanchor: point.y < 0 ? 'top' : 'bottom',
-      font: { size, color: INK },
-    }));
+  const fits =
+    measureWidest(
+      series.flatMap(({ points }) => points.filter(isInside).map(format)),
+      size,
+    ) <= room;
+  return series.flatMap<PlotlyPart>(({ label, points }) => {
+    const shown = points.filter((point) => isInside(point) && (fits || point.y === 0));
+    if (shown.length === 0) return [];
+    const ends = shown.map((point) => ({ x: point.x, y: (point.y < 0 ? point.low : point.high) ?? point.y }));
+    // Unlike an annotation, a trace is hidden together with its bars. The invisible marker keeps the text clear of them.
+    return createTrace(ends, {
+      mode: 'markers+text',
+      meta: 'values',
+      legendgroup: label,
+      showlegend: false,
+      cliponaxis: false,
+      marker: { size: 3, opacity: 0, color: INK },
+      text: shown.map((point) => escapeMarkup(format(point))),
+      textposition: shown.map((point) => (point.y < 0 ? 'bottom center' : 'top center')),
+      textfont: { size, color: INK },
+    });
+  });
 }
 
+interface WordTicks extends Ticks {
+  readonly height: number;
+  /** How far the labels reach beyond the left end of the axis, in pixels. */
+  readonly overhang: number;
+  /** Whether they overlap even when they are upright. */
+  readonly isCrowded: boolean;
+}
+
+const toRadians = (degrees: number): number => (degrees * Math.PI) / 180;
+
 /** Wraps the words to their room on an axis of `length` pixels, or else slants them. */
-export function planWordTicks(
-  words: readonly string[],
-  length: number,
-  fontSize: number,
-): Ticks & { readonly height: number } {
-  const room = length / words.length - 0.3 * fontSize;
+export function planWordTicks(categories: readonly string[], length: number, fontSize: number): WordTicks {
+  const words = categories.map(formatWord);
+  const spacing = Math.max(0, length) / words.length;
+  const room = spacing - 0.3 * fontSize;
   // The tabs allow a break after a hyphen or a colon.
   const wrap = (word: string): string[] =>
     wrapText(escapeMarkup(word).replace(/(?<=\w[-:])(?=\w)/g, '\t'), fontSize, room)
@@ -143,12 +158,26 @@ export function planWordTicks(
   const isSlanted = measureWidest(lines.flat(), fontSize) > room || lines.some(({ length }) => length > 3);
   const ticktext = isSlanted ? words.map(escapeMarkup) : lines.map((own) => own.join('<br>'));
   const values = [...words.keys()];
+  const slant = spacing * Math.sin(toRadians(SLANT)) < 0.9 * fontSize ? 90 : SLANT;
+  const overhangs = ticktext.map(
+    (text, i) =>
+      (measureWidest([text], fontSize) + fontSize) * Math.cos(toRadians(slant)) - (i + 0.5) * spacing,
+  );
   return {
     values,
     labels: [],
-    layout: { tickmode: 'array', tickvals: values, ticktext, tickangle: isSlanted ? -SLANT : 0 },
+    layout: {
+      tickmode: 'array',
+      tickvals: values,
+      ticktext,
+      tickangle: isSlanted ? -slant : 0,
+      // By default, plotly hides a label that a wider font pushes past the figure's edge.
+      ticklabeloverflow: 'allow',
+    },
+    overhang: isSlanted ? Math.ceil(Math.max(...overhangs)) : 0,
+    isCrowded: isSlanted && spacing < 0.9 * fontSize,
     height: isSlanted
-      ? Math.ceil(measureWidest(ticktext, fontSize) * Math.sin((SLANT * Math.PI) / 180) + fontSize)
+      ? Math.ceil(measureWidest(ticktext, fontSize) * Math.sin(toRadians(slant)) + fontSize)
       : Math.ceil(Math.max(...lines.map(({ length }) => length)) * LINE_HEIGHT * fontSize),
   };
 }

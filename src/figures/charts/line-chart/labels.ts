@@ -13,7 +13,7 @@ import {
 import { placeGreedily } from '../../core/label-search.js';
 import { type Frame, measurePlotArea } from '../../core/margins.js';
 import { textWidth } from '../../core/text-layout.js';
-import { INK, type SeriesStyle } from '../../core/theme.js';
+import { INK, PAPER, type SeriesStyle } from '../../core/theme.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, toPosition } from './axes.js';
 import {
@@ -36,7 +36,7 @@ const MAX_OBSTACLES = 200;
 const SPACING = 1.2;
 
 /** Converts data to pixels from the top left of the plot area, and pixels to the coordinates of annotations. */
-function createProjection({ x, y }: LineChart, frame: Frame) {
+export function createProjection({ x, y }: LineChart, frame: Frame) {
   const { width, height } = measurePlotArea(frame);
   const [[left, right], [bottom, top]] = [computeRange(x), computeRange(y)];
   return {
@@ -165,9 +165,17 @@ export function labelAlong(
   const isUsable = (place: Placement | null, i: number): boolean =>
     place !== null && (place.leader === null || allowsLeaders || series[i]?.isReference === true);
   if (!places.slice(0, styles.length).every(isUsable)) return null;
-  return requests.flatMap(({ text }, i) => {
+  return requests.flatMap(({ text, path }, i) => {
     const place = places[i];
-    if (!place) return [];
+    if (!place) {
+      if (!marks.includes(spots[i - styles.length] as Mark)) return [];
+      // The user asked for this label, so it may cover a line.
+      const { x, y } = path[0] as Point;
+      const half = Math.min(width, textWidth(text, frame.fontSize)) / 2;
+      const shift = (y < height / 2 ? 1 : -1) * (GAP + frame.fontSize);
+      const centre = fromPixels({ x: clamp(x, half, width - half), y: y + shift });
+      return { ...createLabel(text, INK, frame.fontSize), ...centre, xanchor: 'center', bgcolor: PAPER };
+    }
     const { centre, leader } = place;
     const colour = styles[i]?.text ?? INK;
     return [
@@ -384,7 +392,7 @@ function crosses([a, b]: Segment, [c, d]: Segment): boolean {
   return side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 }
 
-function toSegments(path: readonly Point[]): Segment[] {
+export function toSegments(path: readonly Point[]): Segment[] {
   // Resampling would cut the corners of a line through few points.
   const points = path.length > 2 && path.length <= 60 ? path : resample(path, 60);
   const [first] = points;

@@ -83,6 +83,7 @@ export function planFrame(
     const needed = {
       l: Math.max(
         sides.l,
+        words?.overhang ?? 0,
         scale(26) + yTitle.height + measureWidest(y.ticks.labels, sizeOf('yaxis.tickfont')),
       ),
       r: Math.max(
@@ -93,7 +94,8 @@ export function planFrame(
       ...overrides,
     };
     if (needed.l === sides.l && needed.r === sides.r) {
-      const { overflows } = legend;
+      const canShrink = style.fontSize === undefined && style.layout.margin === undefined;
+      const overflows = legend.overflows || (canShrink && words?.isCrowded === true);
       return { width, height, margin, fontSize, overflows, title, notes, legend, axisHeight, x, y };
     }
     sides = needed;

@@ -24,6 +24,7 @@ import { createTrace } from '../../core/traces.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, hasBreak } from './axes.js';
 import { dodgeSeries, drawBarSeries, labelBars, measureBar } from './bars.js';
+import { widenHiddenLines } from './coinciding-lines.js';
 import { drawLegendEntries, type Encoding, encodeSeries } from './encoding.js';
 import { drawIntervals } from './intervals.js';
 import { areEndsApart, labelAlong, labelEnds, THIN_LINE } from './labels.js';
@@ -48,8 +49,9 @@ const MAX_LABELS = 4;
  */
 export function drawLineChart(given: LineChart, style: Style): Plot {
   const { shared } = style;
-  const hasLabels = !shared?.hasLegend && !isUnnamed(given);
-  const labelled = hasLabels ? labelCrossings(given) : given;
+  const named = { ...given, series: given.series.map((one, i) => ({ ...one, ...shared?.names?.[i] })) };
+  const hasLabels = !shared?.hasLegend && !isUnnamed(named);
+  const labelled = hasLabels ? labelCrossings(named) : named;
   const chart = given.x.categories ? dodgeSeries(labelled) : labelled;
   const encoding = encodeSeries(chart, style, undefined, shared?.styles);
   const { plan, labels, showlegend } = arrange(chart, style, encoding, hasLabels);
@@ -60,16 +62,24 @@ export function drawLineChart(given: LineChart, style: Style): Plot {
   const layers = [...chart.series.entries()].sort(
     ([, a], [, b]) => Number(!a.isBehind) - Number(!b.isBehind),
   );
-  const series = layers.flatMap(([i, one]) => {
+  const widenings = widenHiddenLines(
+    chart,
+    layers.map(([, one]) => one),
+    plan,
+  );
+  const series = layers.flatMap(([i, one], layer) => {
     const own = encoding.styles[i] as SeriesStyle;
-    if (!chart.y.hasBars) return drawSeries(one, own, i, !chart.x.categories);
+    if (!chart.y.hasBars) return drawSeries(one, own, i, !chart.x.categories, widenings[layer] as number);
     return drawBarSeries(one, barWidth, own, shared?.words);
   });
   return {
-    data: scaleTraces(
-      [...drawTraces(chart, encoding.styles, series), ...(showlegend ? drawLegendEntries(encoding) : [])],
-      fontSize,
-    ),
+    data: [
+      ...scaleTraces(
+        [...drawTraces(chart, encoding.styles, series), ...(showlegend ? drawLegendEntries(encoding) : [])],
+        fontSize,
+      ),
+      ...(chart.y.hasBars ? labelBars(chart, barWidth, plan) : []),
+    ],
     layout: applyTheme({
       width,
       height,
@@ -83,7 +93,6 @@ export function drawLineChart(given: LineChart, style: Style): Plot {
       ...(hasBreak(chart.y) && { shapes: [drawAxisBreak(fontSize)] }),
       annotations: [
         ...labels,
-        ...(chart.y.hasBars ? labelBars(chart, barWidth, plan) : []),
         ...(notes.text === '' ? [] : [annotateAbove(notes, 2)]),
         ...(chart.answer === undefined ? [] : [drawAnswer(chart.answer, plan)]),
       ],
@@ -137,6 +146,9 @@ function arrange(
   if (!hasLabels) return use('none');
 
   const plan = planFor('along');
+  // A label beside lines that coincide could belong to any of them.
+  if (style.showlegend === undefined && widenHiddenLines(chart, series, plan).some(Boolean))
+    return use('legend');
   const withEnds = planFrame(chart, style, 'ends', plan.fontSize, encoding);
   const hasRoom = measurePlotArea(withEnds).width >= 0.6 * plan.width && withEnds.margin.r > plan.margin.r;
   if (hasRoom && areEndsApart(chart, withEnds)) return use('ends');
@@ -197,6 +209,8 @@ const STAR_SIZE = 22;
 /** The ring around a highlighted point. */
 const RING_SIZE = MARKER + 5;
 const RECORDED_DOT_SIZE = 5;
+/** A longer line shows plotly's own hover text, which takes no room in the notebook. */
+const MAX_HOVER_TEXTS = 1000;
 
 function drawTraces(
   chart: LineChart,
@@ -226,7 +240,14 @@ export function scaleTraces(traces: PlotlyPart[], fontSize: number): PlotlyPart[
   );
 }
 
-function drawSeries(series: Series, style: SeriesStyle, index: number, isJoined: boolean): PlotlyPart[] {
+/** @param widening in pixels, for a line that others would hide */
+function drawSeries(
+  series: Series,
+  style: SeriesStyle,
+  index: number,
+  isJoined: boolean,
+  widening: number,
+): PlotlyPart[] {
   const { label, exact, isDense, isScattered } = series;
   const points = series.points.filter(({ isBound }) => !isBound);
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
@@ -244,15 +265,20 @@ function drawSeries(series: Series, style: SeriesStyle, index: number, isJoined:
           createTrace(items, {
             ...common,
             mode: 'markers',
-            hover: items.map(({ hover }) => hover),
+            ...(items.length > MAX_HOVER_TEXTS
+              ? { hoverinfo: 'x+y+name' }
+              : { hover: items.map(({ hover }) => hover) }),
             ...attributes,
           }),
         ];
-  const exactLine = { color: colour, dash, width: series.isReference ? HAIRLINE : LINE, simplify: false };
+  // Without markers, the line itself must show beside those that cover it. It is pale, so that they show on it in grey.
+  const width = isDense ? LINE + 0.6 * widening : LINE;
+  const pale = width > LINE && { opacity: 0.45 };
+  const exactLine = { color: colour, dash, width: series.isReference ? HAIRLINE : width, simplify: false };
   const line = { color: colour, dash, width: sampled ? HAIRLINE : LINE };
   const marker = {
     symbol,
-    size: series.isBehind ? MARKER + 6 : MARKER,
+    size: MARKER + Math.max(widening, series.isBehind ? 6 : 0),
     color: colour,
     opacity: 1,
     line: { color: PAPER, width: 1 },
@@ -265,12 +291,13 @@ function drawSeries(series: Series, style: SeriesStyle, index: number, isJoined:
   // Beside an exact curve, the sampled values are a thin line of their own.
   const dense = {
     mode: 'lines',
-    line: exact.length > 0 ? { color: colour, width: 1 } : { ...line, width: LINE },
+    line: exact.length > 0 ? { color: colour, width: 1 } : { ...line, width },
+    ...pale,
   };
   return [
     ...(isDense && sampled ? stretches.map((some) => drawBand(some, colour, common)) : []),
     ...(exact.length > 0
-      ? [createTrace(exact, { ...common, meta: 'exact', mode: 'lines', line: exactLine })]
+      ? [createTrace(exact, { ...common, meta: 'exact', mode: 'lines', line: exactLine, ...pale })]
       : []),
     ...stretches.flatMap((some) =>
       drawPoints(some, {
@@ -282,7 +309,12 @@ function drawSeries(series: Series, style: SeriesStyle, index: number, isJoined:
       points.filter(({ caveat }) => caveat !== undefined),
       {
         meta: 'caveat',
-        marker: { ...marker, size: MARKER + 1, color: PAPER, line: { color: colour, width: HAIRLINE } },
+        marker: {
+          ...marker,
+          size: MARKER + 1 + widening,
+          color: PAPER,
+          line: { color: colour, width: HAIRLINE },
+        },
       },
     ),
     // Small and on top, so that a second set of markers does not bury the curves.

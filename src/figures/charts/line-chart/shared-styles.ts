@@ -1,8 +1,8 @@
-/* Gives each name one style in all panels of a figure, and one entry in its legend. */
+/* Gives each name one style in all panels of a figure, and one legend to the panels that share a name. */
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { SharedStyles } from '../../core/options.js';
 import type { Recipe } from '../../core/redraw.js';
-import type { SeriesStyle } from '../../core/theme.js';
+import { PALETTE_SIZE, type SeriesStyle } from '../../core/theme.js';
 import { encodeSeries, type LegendEntries, NEUTRAL_STYLE } from './encoding.js';
 import { isUnnamed, type LineChart, type Series } from './series.js';
 
@@ -13,7 +13,13 @@ export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entr
   );
   const named = nameSeries(charts);
   const all = named.flat().filter((one) => one !== undefined);
-  if (all.length === 0) return { recipes: [...given], entries: { items: [] } };
+  const labels = named.map((own) => own.flatMap((one) => (one && !one.isReference ? one.label : [])));
+  const sharesSeries = labels.map((own, i) =>
+    labels.some((others, j) => j !== i && others.some((label) => own.includes(label))),
+  );
+  // Unrelated panels reuse the colours if there are too few for all.
+  if (all.length === 0 || (!sharesSeries.includes(true) && labels.flat().length > PALETTE_SIZE))
+    return { recipes: [...given], entries: { items: [] } };
 
   // The entry of a name that is drawn in several ways shows the one with the most detail.
   const byLabel = [...groupBy(all, ({ label }) => label).values()].map(
@@ -31,9 +37,8 @@ export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entr
   const styles = new Map(series.map(({ label }, i) => [label, encoding.styles[i] as SeriesStyle]));
   const findStyle = (label: string | undefined): SeriesStyle => styles.get(label ?? '') ?? NEUTRAL_STYLE;
 
-  // One panel with names can label its own lines. So can one whose options place its labels or legend.
   const keepsLabels = ({ style }: Recipe): boolean => style.showlegend === false || 'legend' in style.layout;
-  const hasLegend = (recipe: Recipe): boolean => labelled.length > 1 && !keepsLabels(recipe);
+  const usesLegend = given.map((recipe, i) => sharesSeries[i] === true && !keepsLabels(recipe));
   const recipes = given.map((recipe, i) => {
     const chart = charts[i];
     if (chart === undefined) return recipe;
@@ -43,18 +48,22 @@ export function shareStyles(given: readonly Recipe[]): { recipes: Recipe[]; entr
       ...(isUnnamed(chart) &&
         own[0] === undefined &&
         chart.x.categories && { words: chart.x.categories.map(findStyle) }),
-      hasLegend: hasLegend(recipe),
-      ...(hasLegend(recipe) && { labelsCrossings: true }),
+      names: own.map((one) => one && { label: one.label, factors: one.factors }),
+      hasLegend: usesLegend[i] as boolean,
+      ...(usesLegend[i] && { labelsCrossings: true }),
     };
     return { ...recipe, style: { ...recipe.style, shared } };
   });
-  const needsLegend = given.some((recipe, i) => hasLegend(recipe) && named[i]?.some(Boolean));
+  const listed = named.flatMap((own, i) => (usesLegend[i] ? own.map((one) => one?.label) : []));
   // A name that is drawn only as bars gets a bar in the legend, too.
   const isBar = (label: string): boolean =>
     all.some((one) => one.label === label && !one.isReference) &&
     named.every((own, i) => charts[i]?.y.hasBars || !own.some((one) => one?.label === label));
-  const items = encoding.items.map((item) => (isBar(item.label) ? { ...item, mode: 'bar' } : item));
-  return { recipes, entries: needsLegend ? { ...encoding, items } : { items: [] } };
+  const items = encoding.items
+    // A legend of two parameters lists their values, and not the lines.
+    .filter(({ label }) => encoding.columns !== undefined || listed.includes(label))
+    .map((item) => (isBar(item.label) ? { ...item, mode: 'bar' } : item));
+  return { recipes, entries: listed.length > 0 ? { ...encoding, items } : { items: [] } };
 }
 
 /**
