@@ -2,6 +2,7 @@ import type { Run, RunEvent, RunMessage } from '../engines/simulate/run.js';
 import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
 import { escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
 import { describeChanges, describeMessage, describeValue } from '../figures/narration/describe-value.js';
+import { mergeLateStarts } from '../figures/narration/late-starts.js';
 import { describeEvent, groupBySendingEvent, groupCopies } from '../figures/narration/narrate-run.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
@@ -43,10 +44,11 @@ export class EventList implements Displayable {
 
   constructor(run: Run, { names, most }: { readonly names: readonly string[]; readonly most: number }) {
     const sent = groupBySendingEvent(run.messages);
-    this.events = run.events
+    const { events } = mergeLateStarts(run);
+    this.events = events
       .slice(0, most)
-      .map((event) => toDescription(event, sent.get(event.index) ?? [], names));
-    this.left = run.events.length - this.events.length;
+      .map((event, index) => toDescription({ ...event, index }, sent.get(event.index) ?? [], names));
+    this.left = events.length - this.events.length;
   }
 
   get text(): string {

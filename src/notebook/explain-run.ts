@@ -7,6 +7,7 @@ import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
 import { capitalize, escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
 import { Wording } from '../figures/narration/attack/wording.js';
 import { describeMessage } from '../figures/narration/describe-value.js';
+import { mergeLateStarts } from '../figures/narration/late-starts.js';
 import { createLabeller } from '../figures/narration/message-labels.js';
 import { describeInFlight, narrateRun, type Sentence } from '../figures/narration/narrate-run.js';
 import { hasAttack, nameAttack, tellAttackOfRow } from '../figures/narration/tell-script.js';
@@ -115,7 +116,7 @@ export function explain(run: Run | ReplayableRow, options: ExplainOptions = {}):
     options.label ?? (words ? (message) => words.message(message) : describeMessage),
   );
   const most = checkInteger('most', options.most ?? 200, 1);
-  const sentences = narrateRun(run, names, label);
+  const sentences = narrateRun(mergeLateStarts(run), names, label);
   const shown = sentences.slice(0, most);
   const left = sentences.length - most;
   const inFlight = describeInFlight(run, names, label);

@@ -10,6 +10,7 @@ import {
   isShare,
 } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
+import { isLateStart } from '../../narration/late-starts.js';
 import { isUnnamed } from '../create-diagram.js';
 import { getTimeAxis, isExplored } from '../time-axis.js';
 import type { ArrangedRow, Subject } from './arrange-row.js';
@@ -49,6 +50,11 @@ export function formatAltText(
       notes
         .filter(({ kind, x }) => kind === 'mark' && x >= window.from && x <= window.to)
         .map(({ text, x }) => `${text} at ${axis.moment(x)}`),
+    ),
+    ...listFew(
+      run.events
+        .filter((event) => isLateStart(run, event))
+        .map(({ node, time }) => `${names[node]} starts at ${axis.moment(time)}`),
     ),
     ...describeEvents('crash', 'crashes'),
     ...describeEvents('recover', 'recovers'),

@@ -7,6 +7,7 @@ import type { Point } from '../../core/geometry.js';
 import { DECISION, FAINT, HAIRLINE, INK, PAPER, TRAITOR } from '../../core/theme.js';
 import { createTrace } from '../../core/traces.js';
 import { describeChanges, describeMessage, describeValue } from '../../narration/describe-value.js';
+import { isLateStart } from '../../narration/late-starts.js';
 import { omitSignatures } from '../../narration/message-labels.js';
 import { getTimeAxis } from '../time-axis.js';
 import { wrapNote } from './event-notes.js';
@@ -58,6 +59,8 @@ export function buildMarks(run: Run, timerNames: boolean): Mark[] {
     if (of('crash') !== undefined) return mark('crash', decision ? `${decision},\ncrashes` : 'crashes');
     if (of('recover') !== undefined)
       return decision ? mark('decision', `recovers,\n${decision}`) : mark('recover', 'recovers');
+    if (events.some((event) => isLateStart(run, event)))
+      return decision ? mark('decision', `starts,\n${decision}`) : mark('dot', 'starts');
     if (decided !== undefined) {
       const cause = timerNames && decided.kind === 'timer' && !isRoutine(decided) ? 'timeout: ' : '';
       return mark('decision', `${cause}${decision}`);

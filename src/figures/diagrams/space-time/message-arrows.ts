@@ -260,7 +260,7 @@ function formatMessageHover(
     ? `lost${message.lostAt === undefined ? '' : ` at ${moment(message.lostAt)}`}`
     : message.arrived === null
       ? 'still in transit'
-      : `${isDropped(message) ? 'reaches a crashed node' : 'arrives'} at ${moment(message.arrived)}`;
+      : `${isDropped(message) ? 'reaches a node that is down' : 'arrives'} at ${moment(message.arrived)}`;
   const caused = message.receivedBy === null ? undefined : events[message.receivedBy];
   return [
     `message ${message.number}: ${truncate(describeMessage(omitSignatures(message.message)), 110)}`,

@@ -12,6 +12,7 @@ import { parseOptions } from '../../core/options.js';
 import { describeRunSource } from '../../core/provenance.js';
 import { createCondenser, isSignerField } from '../../narration/certificates.js';
 import { describeMessage, listFields } from '../../narration/describe-value.js';
+import { mergeLateStarts } from '../../narration/late-starts.js';
 import {
   createLabeller,
   formatArrowLabel,
@@ -111,7 +112,10 @@ export function spaceTime(run: Run | ReplayableRow, options: SpaceTimeOptions = 
       : options,
     times,
   );
-  const visible = { ...whole, messages: whole.messages.filter((message) => !emphasis.hidden.has(message)) };
+  const visible = {
+    ...mergeLateStarts(whole),
+    messages: whole.messages.filter((message) => !emphasis.hidden.has(message)),
+  };
   const arrows = buildArrows(visible, partitions);
   const window = selectWindow(visible, arrows, options.from, options.to);
   checkLength(run, window);
@@ -177,7 +181,7 @@ export function spaceTime(run: Run | ReplayableRow, options: SpaceTimeOptions = 
   });
   const words =
     options.label === undefined ? (message: Value) => describeMessage(omitSignatures(message)) : label;
-  const live = createStepSlider(listSliderSteps(whole, rows, names, words), layout);
+  const live = createStepSlider(listSliderSteps(mergeLateStarts(whole), rows, names, words), layout);
   const cutTexts = cuts.map((cut) => describeCut(cut, names, label));
   return createDiagram(style, {
     sources: [describeRunSource(run)],
@@ -204,9 +208,13 @@ export function spaceTime(run: Run | ReplayableRow, options: SpaceTimeOptions = 
       ...cutTexts,
       ...formatCutKey(cuts),
     ].join(' '),
-    // The table also has the messages that are not drawn.
+    // The table also has the events and messages that are not drawn.
     rows: tabulateRun(
-      { ...window.run, messages: listTabulated(whole, window, emphasis.hidden) },
+      {
+        ...whole,
+        events: whole.events.filter(({ time }) => time >= window.from && time <= window.to),
+        messages: listTabulated(whole, window, emphasis.hidden),
+      },
       whole.events,
       cuts,
     ),
