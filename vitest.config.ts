@@ -75,7 +75,7 @@ const long = [
 
   // These render figures or reports.
   'export/test/**/*.test.ts',
-  'test/figures/charts/{chart-options,comparison,level,message-measure,mixed-units}.test.ts',
+  'test/figures/charts/{chart-options,comparison,level,message-measure,mixed-units,visibility}.test.ts',
   'test/stats/level-crossings.test.ts',
   'test/figures/diagrams/{proofs,state-graph}.test.ts',
   'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
