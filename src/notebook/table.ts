@@ -8,7 +8,7 @@ import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
 import { describeMethod } from '../figures/charts/comparison/describe-method.js';
 import { formatScope, listSubjects } from '../figures/charts/describe-scope.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
-import { escapeMarkup, formatShare } from '../figures/core/format-text.js';
+import { escapeMarkup, formatQuantity, formatShare } from '../figures/core/format-text.js';
 import { describeRowSources, figureRowSources } from '../figures/core/provenance.js';
 import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
@@ -32,6 +32,7 @@ import { ArgumentError } from '../util/errors.js';
 import { alignColumns, formatPercent } from '../util/format-text.js';
 import { evidenceColumns, evidenceRows } from '../util/result-display.js';
 import { expandPath } from '../util/user-path.js';
+import { printWarning } from '../util/warn-in-cell.js';
 import { findResults, flattenRow, type Result } from './tables/find-results.js';
 import {
   type ChosenColumn,
@@ -39,8 +40,11 @@ import {
   type Presentation,
   type TableText,
 } from './tables/format-columns.js';
-import { escapeLatex, formatLatex } from './tables/format-latex.js';
+import { checkLatex, escapeLatex, formatLatex } from './tables/format-latex.js';
 import { hasSearches, type LabelledSearches, tabulateSearches } from './tabulate-searches.js';
+
+/** A cell shows no more, so that its notebook stays small. */
+const MAX_SHOWN_ROWS = 1000;
 
 /** A table row: a number, string or boolean for each column. */
 export type TableRow = { readonly [column: string]: number | string | boolean };
@@ -197,8 +201,12 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
     sampling,
   );
   const notice = formatNotice(sources.flatMap(findUnproven));
-  const notes = [method, notice ?? ''].filter(Boolean);
-  const { html, text: plain } = renderText(text, (cell) => escapeMarkup(keepIntervalWhole(cell)));
+  const omitted = text.cells.length - MAX_SHOWN_ROWS;
+  const rest = omitted > 0 ? `… and ${formatQuantity(omitted, 'more row')}. save() writes them all.` : '';
+  const notes = [rest, method, notice ?? ''].filter(Boolean);
+  const { html, text: plain } = renderText({ ...text, cells: text.cells.slice(0, MAX_SHOWN_ROWS) }, (cell) =>
+    escapeMarkup(keepIntervalWhole(cell)),
+  );
   return {
     [displaySymbol]: () => ({
       'text/html': html + notes.map(formatHtmlNote).join(''),
@@ -215,7 +223,9 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
       checkOptionNames('save of a table', saveOptions, []);
       const { saveFile } = await import('../figures/saving/save.node.js');
       const file = expandPath(path);
-      await saveFile(file, formats[ending]());
+      const content = formats[ending]();
+      await saveFile(file, content);
+      if (ending === '.tex') for (const warning of checkLatex(content)) printWarning(`${file}: ${warning}`);
       return file;
     },
   };

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   compare,
   curve,
@@ -183,4 +183,29 @@ test("the table of a figure's rows states the level that they were sampled with"
   const costs = sampled.map(({ nodes, loss, messages }) => ({ nodes, loss, messages }));
   for (const figure of [heatMap(sampled), curve(costs, { x: 'loss', y: 'messages' })])
     expect(getText(table(figure.rows))).toContain('99% confidence intervals');
+});
+
+test.each([
+  ['λ', '$\\lambda$', false],
+  ['(1 − p)⁴', '(1 $-$ p)$^{4}$', false],
+  ['10⁻¹² q₁', '10$^{-12}$ q$_{1}$', false],
+  ['✔\ufe0f ✗', '$\\surd$ $\\times$', false],
+  ['Gödel ± 5 µs', 'Gödel ± 5 µs', false],
+  ['節', '節', true],
+  ['🙂', '🙂', true],
+])('LaTeX has %s as %s, with a warning only if pdfLaTeX lacks it', async (note, source, warns) => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  expect(await save(table([{ note }]), 'signs.tex')).toContain(source);
+  expect(warn.mock.calls).toEqual(warns ? [[expect.stringContaining(`cannot typeset '${note}'`)]] : []);
+});
+
+test('a very long table is shortened in a cell, and saved whole', async () => {
+  const long = table(Array.from({ length: 1200 }, (_, i) => ({ name: `run${i}` })));
+  for (const shown of Object.values(long[displaySymbol]() as MimeBundle)) {
+    expect(String(shown).match(/run\d/g)).toHaveLength(1000);
+    expect(shown).toContain('200 more rows');
+  }
+  for (const name of ['long.csv', 'long.md', 'long.tex'])
+    expect((await save(long, name)).match(/run\d/g)).toHaveLength(1200);
 });
