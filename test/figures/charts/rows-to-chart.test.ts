@@ -98,10 +98,10 @@ describe('rows that repeat an x', () => {
     const property = fc.property(fc.shuffledSubarray(rows, { minLength: rows.length }), (shuffled) => {
       const lines = listLines(curve(shuffled, BY_LOSS)).map(({ name, y }) => [name, y]);
       expect(Object.fromEntries(lines)).toEqual({
-        '3 nodes, retry: true': [2, 3, 4],
-        '3 nodes, retry: false': [5, 6, 7],
-        '9 nodes, retry: true': [8, 9, 10],
-        '9 nodes, retry: false': [11, 12, 13],
+        '3 nodes, retry: yes': [2, 3, 4],
+        '3 nodes, retry: no': [5, 6, 7],
+        '9 nodes, retry: yes': [8, 9, 10],
+        '9 nodes, retry: no': [11, 12, 13],
       });
     });
     fc.assert(property, { numRuns: 10 });

@@ -86,5 +86,17 @@ describe('booleans', () => {
   test('are words in a heat map, which then needs no colour bar', () => {
     const figure = heatMap(rows, { x: 'q1', y: 'fifo', value: 'safe' });
     expect(labelsOf(figure)).toEqual(['no', 'no', 'no', 'yes', 'Safe']);
+    expect(figure.layout).toMatchObject({
+      xaxis: { title: { text: 'q1' } },
+      yaxis: { ticktext: ['no ', 'yes '] },
+    });
+    expect(figure.alt).toContain('Yes in 1 of 4 cells');
+  });
+
+  test('are words in the label of a line, whose name in `crossings` stays as it was released', () => {
+    const runs = rows.map((row) => ({ ...row, latency: 5 }));
+    const figure = distribution(runs, 'latency', { by: ['fifo', 'q1'], level: 0.5 });
+    expect(tracesOf(figure, 'computed')[0]?.name).toContain('fifo: no, q1 = 1');
+    expect(figure.crossings?.[0]?.line).toBe('false, q1 1');
   });
 });

@@ -12,6 +12,7 @@ import {
   formatRateTitle,
   formatSetting,
   formatShare,
+  formatWord,
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
@@ -22,20 +23,25 @@ import { describeMethod } from '../comparison/describe-method.js';
 import { formatScope, listSubjects, nameProtocol, nameTitle } from '../describe-scope.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY, FEW_RUNS_PERCENTILE_KEY } from '../table/table.js';
-import type { Category, Cell, HeatMap } from './cells.js';
+import type { Category, Cell, ColourScale, HeatMap } from './cells.js';
 
 export const formatCategory = (column: string, value: Category): string =>
   typeof value === 'string'
-    ? value
+    ? formatWord(value)
     : isShare(column)
       ? String(toAxisUnits(column, value))
       : formatNumeral(value);
+
+function chooseFormat({ isBoolean, isPercent }: ColourScale): (value: number) => string {
+  if (isBoolean) return (value) => formatWord(value === 1);
+  return isPercent ? formatShare : formatNumeral;
+}
 
 export function formatHover<R>(
   { column, line, value, estimate }: Cell<R>,
   { x, y, xs, ys, label, scale }: HeatMap<R>,
 ): string {
-  const format = scale.isPercent ? formatShare : formatNumeral;
+  const format = chooseFormat(scale);
   const interval = estimate === null ? '' : `\n${formatInterval(estimate, format)}`;
   return `${formatSetting(x, xs[column] as Category)}, ${formatSetting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
@@ -48,12 +54,15 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
       return `${formatAxisName(column)} (${formatList(labels)})`;
     return `${formatAxisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? '%' : ''}`;
   };
-  const format = scale.isPercent ? formatShare : formatNumeral;
+  const format = chooseFormat(scale);
   const range = (items: readonly Cell<R>[], ifConstant = ''): string => {
     const values = items.map(({ value }) => value);
     const [least, most] = [Math.min(...values), Math.max(...values)];
+    if (scale.isBoolean && least < most)
+      return `yes in ${values.filter(Boolean).length} of ${values.length} cells`;
     return least === most ? `${format(least)}${ifConstant}` : `from ${format(least)} to ${format(most)}`;
   };
+  const extent = scale.isBoolean ? 'yes or no' : `${scale.low} to ${scale.high}${scale.isPercent ? '%' : ''}`;
   const found = cells.map((items, map) => {
     const where = headings.length === 0 ? '' : `${headings[map]}: `;
     if (boundary === undefined) return `${where}${range(items, ' everywhere')}`;
@@ -67,7 +76,7 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
     return `${where}${formatList(parts)}`;
   });
   return (
-    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${formatList(headings)})`} of ${label}, ${scale.low} to ${scale.high}${scale.isPercent ? '%' : ''}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
+    `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${formatList(headings)})`} of ${label}, ${extent}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
     `${capitalize(found.join('; '))}.`
   );
 }

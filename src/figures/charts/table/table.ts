@@ -7,7 +7,7 @@ import type { Parameters } from '../../../model/system.js';
 import type { Measured } from '../../../stats/histogram.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
-import { formatLineLabel, formatSetting } from '../../core/format-text.js';
+import { formatAxisName, formatLineName, formatSetting, formatWord } from '../../core/format-text.js';
 import { describeParameter } from '../axis-titles.js';
 import type { Exact, Interval } from '../line-chart/series.js';
 import type { Value } from '../row-formula.js';
@@ -117,7 +117,7 @@ export function splitLines(entries: readonly Entry[], systems: readonly string[]
     const quantity = String(key[QUANTITY]);
     return {
       key,
-      name: formatLineLabel(varies(QUANTITY) ? key : { ...key, [QUANTITY]: '' }) || quantity,
+      name: formatLineName(varies(QUANTITY) ? key : { ...key, [QUANTITY]: '' }) || quantity,
       factors,
       label: factors.filter(Boolean).join(', ') || quantity,
       gaps: group.flatMap(({ x, value, result }) => (value === null && !result ? x : [])),
@@ -138,7 +138,9 @@ function labelValues(
 ): string[] {
   const needsName = isParameter(column) && values.some((value) => ANSWERS.includes(value));
   return values.map((value) =>
-    needsName && value !== '' ? `${column}: ${value}` : labelSetting(column, value, systems),
+    needsName && value !== ''
+      ? `${formatAxisName(column)}: ${formatWord(String(value))}`
+      : labelSetting(column, value, systems),
   );
 }
 
