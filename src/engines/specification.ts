@@ -1,6 +1,6 @@
 /* What the engines know about a built-in protocol: the problem that it solves, and the call that built a system of it. */
 import type { AnyRole } from '../model/role.js';
-import type { Parameters, System } from '../model/system.js';
+import type { End, Parameters, System } from '../model/system.js';
 import { markAsCache } from '../util/memoize.js';
 import type { Timing } from './fuzz/options.js';
 import type { Property } from './state-space/properties.js';
@@ -21,6 +21,10 @@ export interface Specification {
   readonly needsWorstInputs?: (parameters: Parameters) => boolean;
   /** Set if each node tosses a coin for its input. */
   readonly tossesInputs?: true;
+  /** Set if each node becomes a traitor with the parameter `probability`. `conduct` completes "Traitors …". */
+  readonly randomTraitors?: { readonly conduct: string; readonly mark: (end: End) => End };
+  /** What its cost includes beyond the textbook's. They complete "Time includes …" and "Messages include …". */
+  readonly overhead?: { readonly time: string; readonly messages: string };
   /** Replaces defaults of the experiment, such as a fault that it has unasked. */
   readonly defaults?: Parameters;
   /** Returns the parameters for a number of nodes, if the experiment counts them differently. */

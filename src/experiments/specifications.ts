@@ -208,7 +208,10 @@ function haveLoyalNodesDecided({ nodes }: End): boolean {
 export const TRAITOR_PROBABILITY: Specification = {
   success: 'the loyal nodes agree on a valid value',
   properties: [
-    always('both', (end, system) => !haveLoyalNodesDecided(end) || hasOutcome('both')(end, system)),
+    always(
+      'agreement and validity',
+      (end, system) => !haveLoyalNodesDecided(end) || hasOutcome('both')(end, system),
+    ),
     atEnd('termination', haveLoyalNodesDecided),
   ],
   tossesInputs: true,

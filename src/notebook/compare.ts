@@ -1,7 +1,6 @@
 import { compareSteps } from '../engines/compare/compare.js';
-import type { ComparedProtocols, CompareOptions } from '../engines/compare/options.js';
+import type { ComparedProtocols, CompareOptions, ComparisonGrid } from '../engines/compare/options.js';
 import type { ComparisonResult, ComparisonRow } from '../engines/compare/rows.js';
-import type { Grid } from '../engines/simulate/sweep.js';
 import { chooseComparisonX } from '../figures/charts/comparison/comparison-sweep.js';
 import { lossCurve } from '../figures/charts/loss-curve.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
@@ -25,7 +24,7 @@ import { table } from './table.js';
  * grid gives that number as `depth`. Your own is judged as consensus, unless it has an outcome `success` or you give `properties`.
  *
  * @param protocols a built-in experiment or a function from parameters to a system; for several, an object whose keys are labels
- * @param grid one value or a list of values for each parameter
+ * @param grid one value or a list of values for each parameter: numbers, strings or booleans
  * @returns a row for each protocol and point, with `protocol`, the parameters, the estimates `success`, `unsafe` and
  *   `undecided`, the measures `messages` and `time`, and the system's own outcomes and measures
  * @throws ArgumentError for a parameter that no protocol takes, a fault that cannot be applied, or an invalid option
@@ -38,7 +37,7 @@ import { table } from './table.js';
  * rows.map((row) => row.success.rate)   // [1, 1, 0, 1, 0, 0]
  * show(curve(rows, { x: 'traitors', y: 'success' }));
  */
-export function compare<G extends Grid>(
+export function compare<G extends ComparisonGrid>(
   protocols: ComparedProtocols,
   grid: G,
   options: CompareOptions = {},

@@ -15,6 +15,7 @@ import {
   type ComparedProtocol,
   type ComparedProtocols,
   type CompareOptions,
+  type ComparisonGrid,
   resolveGrid,
   resolveSettings,
 } from './options.js';
@@ -36,7 +37,7 @@ import { type Findings, findWorstCases, type RateCores, type WorstCase } from '.
  * const steps = compareSteps(paxosRound, { nodes: 3, loss: [0, 0.5] }, { trials: 100 });
  * (await withProgress(steps))[0].success.rate   // 1
  */
-export function* compareSteps<G extends Grid>(
+export function* compareSteps<G extends ComparisonGrid>(
   protocols: ComparedProtocols,
   grid: G,
   options: CompareOptions = {},

@@ -5,7 +5,7 @@ import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
-import { specifications } from '../specification.js';
+import { type Specification, specifications } from '../specification.js';
 import { isDownThroughout, listStoppingNodes } from './faulty-nodes.js';
 import type { RowDetails } from './rows.js';
 
@@ -129,7 +129,12 @@ export const formatChance = (chance: number): string => `${Number((100 * chance)
 
 /** Lists the faults of the network, apart from the grid's loss. Empty if there are none. */
 function describeNetwork({ point, setup }: RowDetails): string {
-  const { loss, duplication, lifetime, partitions } = setup.system.network;
+  const { network, parameters } = setup.system;
+  const { duplication, lifetime, partitions } = network;
+  // `snapshot` has lossless links, and loses its markers itself.
+  const hasLosslessLinks =
+    typeof network.loss !== 'number' && network.loss.every((links) => links.every((rate) => rate === 0));
+  const loss = hasLosslessLinks ? (parameters.loss ?? 0) : network.loss;
   return [
     typeof loss !== 'number' && 'loss by link',
     typeof loss === 'number' && loss !== (point.loss ?? 0) && `loss ${formatChance(loss)}`,
@@ -166,6 +171,10 @@ function describeCrash(crash: Crash): string {
 export const countCrashedNodes = (system: System): number =>
   system.faults.crash.length + listStoppingNodes(system).length;
 
+/** Returns how an experiment's own random traitors behave, if it can have any. */
+export const findRandomTraitors = ({ outcomes, parameters }: System): Specification['randomTraitors'] =>
+  Number(parameters.probability) > 0 ? specifications.get(outcomes)?.randomTraitors : undefined;
+
 /** The positions of the grid's traitors are no part of the key, because each protocol gets its own worst ones. */
 function describeFaultyNodes({ setup: { system }, totals, point, strategy, coverage }: RowDetails): Fact {
   const crashes = system.faults.crash.toSorted((a, b) => a.node - b.node);
@@ -176,13 +185,19 @@ function describeFaultyNodes({ setup: { system }, totals, point, strategy, cover
     })),
     { what: 'stopping early', nodes: listStoppingNodes(system) },
     { what: 'with a traitor’s role', nodes: Object.keys(system.faults.byzantine).map(Number) },
+    {
+      what: `as traitors, each with probability ${formatChance(Number(system.parameters.probability))} (one fixed lie)`,
+      nodes: findRandomTraitors(system) ? [...system.roles.keys()] : [],
+    },
   ].filter(({ nodes }) => nodes.length > 0);
   const locate = (nodes: readonly number[]): string =>
-    nodes[0] !== system.nodes - nodes.length
-      ? formatNodes(nodes)
-      : nodes.length > 1
-        ? `the last ${nodes.length} nodes`
-        : 'the last node';
+    nodes.length === system.nodes
+      ? 'all nodes'
+      : nodes[0] !== system.nodes - nodes.length
+        ? formatNodes(nodes)
+        : nodes.length > 1
+          ? `the last ${nodes.length} nodes`
+          : 'the last node';
   const down = groups.map(({ what, nodes }) => `${locate(nodes)} ${what}`);
   const traitors = totals.cast?.traitors ?? [];
   const most = Number(point.traitors ?? 0);

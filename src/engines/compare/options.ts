@@ -29,6 +29,18 @@ export type ComparedProtocols =
   | readonly ComparedProtocol[]
   | { readonly [label: string]: ComparedProtocol };
 
+/** A grid whose standard keys are named, so that an editor can offer them. */
+export type ComparisonGrid = Grid & {
+  readonly [name in
+    | 'nodes'
+    | 'loss'
+    | 'delay'
+    | 'crashed'
+    | 'traitors'
+    | 'strategy'
+    | 'depth']?: Grid[string];
+};
+
 /** Options of `compare`. They apply to every protocol of the call. */
 export interface CompareOptions {
   /** The number of runs that measure each row. Default: 1,000. */
@@ -140,13 +152,19 @@ export function resolveGrid(grid: Grid): { readonly [name: string]: readonly (nu
       else if (FAULTS.includes(name)) checkInteger(what, value, 0);
       else if (name === 'depth' && value !== 'traitors') checkInteger(what, value, 0);
       else if (name === 'strategy' && 'traitors' in grid) checkChoice(what, value, STRATEGIES);
-      else if (typeof value !== 'string' && !Number.isFinite(value))
-        throw invalidArgument(what, 'a number, a string or a list of them', value, adviseOnParameter(name));
+      else if (typeof value !== 'string' && typeof value !== 'boolean' && !Number.isFinite(value))
+        throw invalidArgument(
+          what,
+          'a number, a string, a boolean or a list of them',
+          value,
+          adviseOnParameter(name),
+        );
     }
   }
   if (axes.reduce((points, [, values]) => points * values.length, 1) > MAX_POINTS)
     throw new ArgumentError('The grid of compare() has more than 100,000 points. Give fewer values.');
-  return Object.fromEntries(axes);
+  // A boolean is only passed on, so it can travel as a word does.
+  return Object.fromEntries(axes) as Record<string, (number | string)[]>;
 }
 
 /** Says what to do with a name that the grid cannot have in this form. Empty if there is no such advice. */

@@ -42,7 +42,9 @@ export type ComparisonRow<G> = ComparisonResult & {
     ? number
     : G[name] extends string | readonly string[]
       ? string
-      : number | string;
+      : G[name] extends boolean | readonly boolean[]
+        ? boolean
+        : number | string;
 } & {
   /** An outcome is an estimate, with a `rate`. A measure has a `mean`. */
   readonly [ownResult: string]: Estimate & Distributed;

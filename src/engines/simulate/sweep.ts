@@ -16,7 +16,9 @@ import { buildSample, type Counts, type Sample, type SampleOptions, simulatePoin
 export type Build<Outcome extends string = string> = (parameters: any) => System<Outcome>;
 
 /** A parameter grid: one value or a list of values for each parameter. */
-export type Grid = { readonly [name: string]: number | string | readonly (number | string)[] };
+export type Grid = {
+  readonly [name: string]: number | string | boolean | readonly (number | string | boolean)[];
+};
 
 /** One point of a sweep: its parameters and its sample. */
 export interface SweepPoint<Outcome extends string = string> {

@@ -63,7 +63,10 @@ export const traitorProbability = experiment({
   name: NAME,
   about: 'each node is a traitor with some probability: are there few enough, and do the loyal ones agree?',
   slide: 'Byzantine Failures',
-  specification: TRAITOR_PROBABILITY,
+  specification: {
+    ...TRAITOR_PROBABILITY,
+    randomTraitors: { conduct: 'invert the bits that they send to odd nodes', mark: markTraitors },
+  },
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 30, default: 4, about: 'nodes, the traitors included' },
     probability: { kind: 'probability', default: 0.1, about: 'probability that a node is a traitor' },

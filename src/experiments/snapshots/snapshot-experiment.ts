@@ -87,7 +87,13 @@ export const snapshot = experiment({
   name: 'snapshot',
   about: 'snapshots of a bank, some of whose markers are lost: do they finish, are they right?',
   slide: 'Chandy-Lamport Distributed Snapshots',
-  specification: SNAPSHOT,
+  specification: {
+    ...SNAPSHOT,
+    overhead: {
+      time: `the ${TAKEN} ms before the snapshot starts`,
+      messages: `${PAYMENTS} transfers per node`,
+    },
+  },
   parameters: {
     nodes: { kind: 'whole', least: 2, most: 50, default: 3, about: 'nodes, an account at each' },
     topology: { kind: 'word', choices: topologyShapes, default: 'complete', about: 'the channels' },

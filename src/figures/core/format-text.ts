@@ -118,8 +118,9 @@ export const formatWord = (value: string | boolean): string =>
     .replace(/^false$/, 'no');
 
 /** A parameter with its value, as a line is labelled: `5 nodes`, `1 message`, `loss 20%`, `q1 = 3`. */
-export function formatSetting(parameter: string, value: number | string): string {
+export function formatSetting(parameter: string, value: number | string | boolean): string {
   const name = formatSettingName(parameter);
+  if (typeof value === 'boolean') return formatSetting(parameter, String(value));
   if (typeof value === 'string') return formatWord(value) === value ? value : `${name}: ${formatWord(value)}`;
   if (isShare(parameter)) return `${name} ${formatNumeral(toPercent(value))}%`;
   const [, quantity, unit] = /^(.+) \((\S+)\)$/.exec(name) ?? [];

@@ -4,6 +4,7 @@ import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
 import type { ReplayRecord } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import type { Run, RunMessage } from '../../engines/results/run-record.js';
+import { specifications } from '../../engines/specification.js';
 import type { NodeEnd } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { distinct, groupBy } from '../../util/collections.js';
@@ -22,13 +23,16 @@ export function nameRow({ label, point, strategy }: RowDetails): string {
 
 /** Returns sentences on a trial's inputs, its traitors, its decisions and its verdict. */
 export function tellTrial(record: ReplayRecord): string[] {
-  const { cast, end, ending, events, attack } = record.trial;
+  const { cast, ending, events, attack } = record.trial;
+  const { randomTraitors, tossesInputs } = specifications.get(record.row.setup.system.outcomes) ?? {};
+  const end = randomTraitors?.mark(record.trial.end) ?? record.trial.end;
   const traitors = end.nodes.flatMap(({ byzantine }, node) => (byzantine ? node : []));
   const isSilent = cast.traitors.length > 0 && !attack?.hasLies && record.row.scenario.kind !== 'script';
-  const inputs = formatInputs(cast.inputs, cast.traitors);
+  const inputs = tossesInputs ? 'random bits' : formatInputs(cast.inputs, cast.traitors);
   return [
     inputs !== 'none' && `Inputs: ${inputs}.`,
     traitors.length > 0 && tellTraitors(traitors, isSilent),
+    traitors.length > 0 && randomTraitors !== undefined && `Traitors ${randomTraitors.conduct}.`,
     attack !== undefined && 'Messages to and from a traitor take almost no time.',
     record.row.scenario.kind === 'script' && 'A traitor’s messages may be faster than the others.',
     tellDecisions(end.nodes, record.row.strategy === 'crash'),

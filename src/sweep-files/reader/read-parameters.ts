@@ -31,7 +31,7 @@ export function readParameters(table: Table, warnings: Set<string>): Parameter[]
   const parameters = provenance
     ? Object.entries(provenance.parameters).map(([name, values]) =>
         // A default of Infinity was stored as null by earlier releases.
-        matchParameter(table, name, [values ?? 'Infinity'].flat(), warnings),
+        matchParameter(table, name, [values ?? 'Infinity'].flat() as Cell[], warnings),
       )
     : (leading.length > 0 ? leading : candidates).map((heading) => inferParameter(table, heading));
   for (const candidate of candidates) {

@@ -44,12 +44,13 @@ export const nameParameter = (column: string): string => column.replace(/(?<!^pr
 /** Returns the columns that locate a row. A number that the user has added is a result, and a word is a label. */
 export function readPoint(row: ComparisonResult): Parameters {
   const point = rowDetails.get(row.success)?.point;
-  const columns = Object.entries(row).map(([column, value]) => [nameParameter(column), value]);
   return Object.fromEntries(
-    columns.filter(
-      ([name, value]) =>
-        typeof value === 'string' || (typeof value === 'number' && (!point || name in point)),
-    ),
+    Object.entries(row).flatMap(([column, value]) => {
+      const name = nameParameter(column);
+      const isInGrid = !point || name in point;
+      if (typeof value === 'boolean' && isInGrid) return [[name, String(value)]];
+      return typeof value === 'string' || (typeof value === 'number' && isInGrid) ? [[name, value]] : [];
+    }),
   );
 }
 

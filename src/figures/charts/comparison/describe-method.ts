@@ -6,9 +6,10 @@ import {
   describeDifferences,
   findDifferences,
 } from '../../../engines/compare/differences.js';
-import { describeMoment, findMoment } from '../../../engines/compare/facts.js';
+import { describeMoment, findMoment, findRandomTraitors } from '../../../engines/compare/facts.js';
 import { isDownThroughout } from '../../../engines/compare/faulty-nodes.js';
 import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
+import { specifications } from '../../../engines/specification.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize } from '../../core/format-text.js';
@@ -87,6 +88,9 @@ export function describeMethod(
       !isCumulative &&
       `Time is ${isAveraged ? 'averaged' : 'taken'} over the successful runs.`,
     shown.includes('messages') && hasTraitors && 'Only loyal nodes’ messages count.',
+    shown.includes('time') && state('time includes', (row) => describeOverhead(row, 'time')),
+    shown.includes('messages') && state('messages include', (row) => describeOverhead(row, 'messages')),
+    state('traitors', describeRandomTraitors),
     state('runs are measured', (row) => describeEnd(row, shown)),
     hasTraitors ? describeTraitors(all, isCost) : !isCost && state('inputs are', describeInputs),
     describeCrashSearch(all),
@@ -136,6 +140,14 @@ function describeTraitors(rows: readonly RowDetails[], isCost: boolean): string 
   ]
     .filter(Boolean)
     .join('');
+}
+
+const describeOverhead = ({ setup }: RowDetails, cost: 'time' | 'messages'): string =>
+  specifications.get(setup.system.outcomes)?.overhead?.[cost] ?? '';
+
+function describeRandomTraitors({ setup }: RowDetails): string {
+  const traitors = findRandomTraitors(setup.system);
+  return traitors ? `${traitors.conduct}; a stronger attack may exist` : '';
 }
 
 const describeInputs = ({ setup }: RowDetails): string =>
