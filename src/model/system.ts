@@ -68,7 +68,7 @@ export interface SystemOptions<Outcome extends string, State> {
   /** Quantities that `sample` averages over the runs, such as the number of rounds. Default: none. */
   readonly measures?: Measures<State>;
   /** The exact probability of each outcome that has a closed form. */
-  readonly exact?: { readonly [name in Outcome]?: number };
+  readonly exact?: { readonly [outcome: string]: number | undefined };
   /** The parameter values that the system was built from. A boolean is recorded as text. Default: none. */
   readonly parameters?: { readonly [name: string]: number | string | boolean };
   /**

@@ -55,7 +55,7 @@ test('each value gets a line that names the parameter', () => {
     lossCurve(sweep(build, grid, { trials: 100 })),
   ];
   for (const { data } of figures)
-    for (const word of ['true', 'false']) expect(JSON.stringify(data)).toContain(`fifo: ${word}`);
+    for (const word of ['yes', 'no']) expect(JSON.stringify(data)).toContain(`fifo: ${word}`);
 });
 
 test('a boolean can be an axis', () => {
@@ -63,7 +63,7 @@ test('a boolean can be an axis', () => {
     curve(rows, { x: 'fifo', y: 'success' }),
     heatMap(rows, { x: 'loss', y: 'fifo' }),
   ])
-    expect(JSON.stringify([data, layout])).toMatch(/"(yes|true) ?"/);
+    expect(JSON.stringify([data, layout])).toMatch(/"yes ?"/);
 });
 
 test('a table and a replay name the value', async () => {
