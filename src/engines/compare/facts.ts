@@ -159,6 +159,7 @@ export function formatNodes(nodes: readonly number[]): string {
 function describeCrash(crash: Crash): string {
   if (isDownThroughout(crash)) return 'down from the start';
   const { chance = 1, recoverAfter } = crash;
+  if ('at' in crash && crash.at === 0 && chance === 1) return `starting at ${recoverAfter} ms`;
   return [
     'at' in crash ? `down at ${crash.at} ms` : `down after ${crash.afterEvents} events`,
     recoverAfter !== undefined && `for ${recoverAfter} ms`,
