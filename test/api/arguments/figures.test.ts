@@ -74,7 +74,7 @@ testRefusals('figures', {
           ['a', 'b'].flatMap((site) => rows.map((row) => ({ ...row, site }))),
           map(),
         ),
-      /^Two rows of a heat map have nodes 3 and rate 0\.5\. /,
+      /^Two rows of a heat map have the same/,
     ],
     [
       () => call.heatMap(rows, map({ boundary: 3 })),

@@ -106,6 +106,7 @@ const createLog = (describeRun: (i: number) => object) =>
 test.each<[string, (i: number) => object, number, string?]>([
   ['depths that count up like runs', (depth) => ({ depth }), 6],
   ['chosen seeds', (i) => ({ seed: 42 + 81 * i * i }), 1],
+  ['the index of joined pandas tables', (index) => ({ index }), 1, "by: ['index']"],
   ['a number of messages that was set', (messages) => ({ messages }), 6],
   ['an outcome', (i) => ({ success: i > 0 }), 1, "by: ['success']"],
   ['runs with names', (i) => ({ run: i < 3 ? 'before' : 'after' }), 1, "by: ['run']"],

@@ -15,7 +15,7 @@ const PARAMETER =
   matchAny(`protocol algorithm variant strategy n (num|n)?nodes replicas servers (cluster)?size depth
   traitors faults crashed (packet|message)?loss(rate)? clients threads concurrency (offered)?load batch(size)?`);
 const MEASUREMENT =
-  matchAny(`success succeeded ok note comment unsafe undecided decided agreed agreement status result
+  matchAny(`success succeeded ok note comment index unsafe undecided decided agreed agreement status result
   verdict decision leader winner term elections errors? throughput tps ops served sent received dropped lost cost
   cpu memory mem elapsed runtime timestamp ts date datetime started finished mean avg median std p\\d\\d low high`);
 const AMBIGUOUS = matchAny('time duration latency messages msgs bytes');
