@@ -6,7 +6,8 @@
 
 export { type BrachaMessage, type BrachaNode, brachaNode } from './byzantine/bracha-broadcast.js';
 export { majorityVoter, type Voter } from './byzantine/majority-vote.js';
-export { type OralGeneral, type OrdersMessage, oralGeneral } from './byzantine/oral-messages.js';
+export { type OrdersMessage, oralGeneral } from './byzantine/oral-messages.js';
+export type { OralGeneral } from './byzantine/order-store.js';
 export { type PhaseKingMessage, type PhaseKingNode, phaseKingNode } from './byzantine/phase-king.js';
 export { ordersSent } from './byzantine/relay-paths.js';
 export { type SignatureKind, type Signing, signingWith } from './byzantine/signatures.js';

@@ -1,5 +1,16 @@
-import { cancelTimer, decide, send, setTimer } from '../model/actions.js';
-import { type Role, role, type Self } from '../model/role.js';
+/*
+ * The two generals (slide "Is it Difficult?"; notebook 04) must attack together, but any message may be lost.
+ *
+ * 1. A proposes a time.
+ * 2. A general acknowledges each message, until the plan's number of messages is reached.
+ * 3. A general attacks once every message addressed to him has arrived.
+ *
+ * No number is enough. In a plan of three messages, A attacks on receiving the second, and attacks alone if
+ * the third is lost. The slide's workaround, further below, makes failure unlikely instead: A resends until B
+ * acknowledges.
+ */
+import { type Action, cancelTimer, decide, send, setTimer } from '../model/actions.js';
+import { type Role, role, type Self, type Step } from '../model/role.js';
 import { checkInteger, checkNumber } from '../util/argument-checks.js';
 
 /** A message between the generals. The first proposes a time, and each later one acknowledges the previous one. */
@@ -30,29 +41,34 @@ export const B = 1;
  */
 export function general(messages: number): Role<General, Letter> {
   checkInteger('messages of general()', messages, 1);
-  const addressedTo = (id: number) => (id === A ? Math.floor(messages / 2) : Math.ceil(messages / 2));
-  const attackIfAllCame = (id: number, arrived: number) =>
-    arrived === addressedTo(id) ? [decide('attack')] : [];
 
-  // Each letter answers the previous one, so letters arrive in order and any other number is a duplicate.
-  const isNew = (me: General, letter: Letter, id: number) =>
-    letter.number === 2 * me.arrived + (id === A ? 2 : 1);
+  // 1. A proposes.
+  function start({ id }: Self): Step<General, Letter> {
+    if (id !== A) return { arrived: 0 };
+    return [{ arrived: 0 }, send(B, { type: 'Propose', number: 1 }), ...attackIfAllArrived(A, 0)];
+  }
 
-  const receive = (me: General, letter: Letter, from: number, { id }: Self) => {
-    if (!isNew(me, letter, id)) return me;
+  // 2. A general acknowledges each letter but the last of the plan.
+  function receive(me: General, letter: Letter, from: number, { id }: Self): Step<General, Letter> {
+    // Each letter answers the previous one, so they arrive in order and any other number is a duplicate.
+    if (letter.number !== findNextNumber(id, me.arrived)) return me;
     const arrived = me.arrived + 1;
-    const next = letter.number + 1;
-    const reply = next <= messages ? [send<Letter>(from, { type: 'Acknowledge', number: next })] : [];
-    return [{ arrived }, ...reply, ...attackIfAllCame(id, arrived)] as const;
-  };
-  return role<General, Letter>({
-    start: ({ id }) =>
-      id === A
-        ? [{ arrived: 0 }, send(B, { type: 'Propose', number: 1 }), ...attackIfAllCame(A, 0)]
-        : { arrived: 0 },
-    on: { Propose: receive, Acknowledge: receive },
-  });
+    const number = letter.number + 1;
+    const reply = number <= messages ? [send<Letter>(from, { type: 'Acknowledge', number })] : [];
+    return [{ arrived }, ...reply, ...attackIfAllArrived(id, arrived)];
+  }
+
+  // 3. He attacks once he has all his letters. Of five, A receives two and B three.
+  function attackIfAllArrived(id: number, arrived: number): Action<never>[] {
+    const expected = id === A ? Math.floor(messages / 2) : Math.ceil(messages / 2);
+    return arrived === expected ? [decide('attack')] : [];
+  }
+
+  return role<General, Letter>({ start, on: { Propose: receive, Acknowledge: receive } });
 }
+
+/** A receives the letters 2, 4, 6, …, and B receives 1, 3, 5, … */
+const findNextNumber = (id: number, arrived: number): number => 2 * arrived + (id === A ? 2 : 1);
 
 /** The state of a resending general A: the number of proposals sent, and whether B has acknowledged one. */
 export interface Resender {
@@ -80,12 +96,11 @@ export type ResentLetter = { readonly type: 'Propose' } | { readonly type: 'Ackn
 export function resendingGeneral(tries: number, timeout: number): Role<Resender, ResentLetter> {
   checkInteger('tries of resendingGeneral', tries, 1);
   checkNumber('timeout of resendingGeneral', timeout, 0);
-  const propose = (me: Resender) =>
-    [
-      { ...me, tries: me.tries + 1 },
-      send<ResentLetter>(B, { type: 'Propose' }),
-      setTimer('resend', timeout),
-    ] as const;
+  const propose = (me: Resender): Step<Resender, ResentLetter> => [
+    { ...me, tries: me.tries + 1 },
+    send(B, { type: 'Propose' }),
+    setTimer('resend', timeout),
+  ];
   return role<Resender, ResentLetter>({
     start: () => propose({ tries: 0, acknowledged: false }),
     timer: { resend: (me) => (me.tries < tries ? propose(me) : me) },

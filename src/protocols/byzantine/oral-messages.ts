@@ -1,32 +1,38 @@
-import { decide, send, setTimer } from '../../model/actions.js';
-import { type Role, role, type Self } from '../../model/role.js';
-import { type Voters, withVoter } from '../../model/voter-set.js';
+/*
+ * Oral messages, OM(m) (slide "Byzantine Failures"; notebook 09). If there are more than 3m generals and at
+ * most m traitors, all loyal lieutenants obey the same order, which is the commander's if the commander is
+ * loyal.
+ *
+ * 1. In round 0, the commander sends its order to every lieutenant: 1 to attack, or 0 to retreat.
+ * 2. A lieutenant stores each order under its path. The path [0, 2] means "2 says that the commander said …".
+ *    An order that does not arrive within its round counts as 0.
+ * 3. In each of the rounds 1 to m, it relays the previous round's orders to the lieutenants that are not on
+ *    their paths.
+ * 4. It then works back from the last round, replacing each order by the majority of that order and its
+ *    relayed copies. It obeys the result for the commander's order.
+ *
+ * For example, in OM(1) a traitorous commander sends 1, 1 and 0 to three lieutenants. Each relays its order
+ * to the other two, so each takes the majority of 1, 1 and 0, and all attack.
+ *
+ * The paper states this recursively: each lieutenant relays its order as the commander of an OM(m − 1). It
+ * counts each order as a message, whereas here a round's orders from one node to another share a message.
+ */
+import { type Action, decide, send, setTimer } from '../../model/actions.js';
+import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { checkInteger, checkNumber } from '../../util/argument-checks.js';
 import type { Bit } from '../consensus/naive-protocols.js';
 import {
-  COMMANDER,
-  childIndexes,
-  indexesFrom,
-  indexesWithout,
-  lieutenants,
-  type Path,
-  pathsTo,
-} from './relay-paths.js';
-
-/*
- * Oral messages (L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982)). 1 is
- * attack and 0 is retreat.
- *
- * - OM(0): the commander sends its order to every lieutenant, who obeys it.
- * - OM(m): the commander sends its order to every lieutenant. Each relays it to the others as the commander of an OM(m
- *   − 1), and obeys the majority of the values from the commander and the others.
- *
- * Silence and ties count as 0. To detect silence, rounds have a fixed length that exceeds every message delay.
- *
- * Unrolled, this is m + 1 rounds. In each, a node relays everything it received in the previous round to the nodes not
- * yet on the order's path. All orders from one node to another in a round share one message, with one character per
- * order. The paper's message counts refer to orders.
- */
+  createStore,
+  isLastRound,
+  listExpectedPlaces,
+  type OralGeneral,
+  openNextRound,
+  packOrdersFor,
+  readOrders,
+  readTallies,
+  storeOrders,
+} from './order-store.js';
+import { COMMANDER, childIndexes, lieutenants } from './relay-paths.js';
 
 export interface OrdersMessage {
   readonly type: 'Orders';
@@ -34,21 +40,51 @@ export interface OrdersMessage {
   readonly orders: string;
 }
 
-/** The state of a commander or lieutenant. */
-export interface OralGeneral {
-  /** The orders received, as one string per round. */
-  readonly heard: readonly string[];
-  /**
-   * Empty until the last round, in which nothing is relayed and only majorities matter. It then holds one tally per
-   * order of the previous round: the number of votes for 1, including its own (see `encodeCount`), or + or − once the
-   * majority is certain.
-   */
-  readonly votes: string;
-  /** The senders heard in this round. Later messages from them are ignored. */
-  readonly spoken: Voters;
+const Orders = (orders: string): OrdersMessage => ({ type: 'Orders', orders });
+
+// 1. The commander sends its order to every lieutenant, and obeys it.
+function giveOrder({ nodes, input: order }: Self<Bit>): Step<OralGeneral, OrdersMessage> {
+  const messages = lieutenants(nodes).map((to) => send(to, Orders(`${order}`)));
+  return [createStore(order), ...messages, decide(order)];
 }
 
-const Orders = (orders: string): OrdersMessage => ({ type: 'Orders', orders });
+// 2. A lieutenant stores the orders. A traitor may send anything, so only a sender's first valid message of a
+// round counts.
+function receiveOrders(me: OralGeneral, { orders }: OrdersMessage, from: number, self: Self): OralGeneral {
+  if (me.spoken.includes(from)) return me;
+  if (typeof orders !== 'string' || /[^01]/.test(orders)) return me;
+  // In round 2 of five generals, 1 expects two orders from 2: those with the paths [0, 3, 2] and [0, 4, 2].
+  const places = listExpectedPlaces(me, from, self);
+  if (orders.length !== places.length) return me;
+  return storeOrders(me, orders, places, from, self);
+}
+
+// 3. It relays the round's orders. Among five generals, 1 relays the order with the path [0, 2] to 3 and 4.
+function relayOrders(me: OralGeneral, self: Self): Action<OrdersMessage>[] {
+  const others = lieutenants(self.nodes, self.id);
+  return others.map((to) => send(to, Orders(packOrdersFor(me, to, self))));
+}
+
+// 4. It replaces each order of a round by a majority. If 2 has relayed 0, but 3 and 4 both say that 2 relayed
+// 1 to them, the order with the path [0, 2] becomes 1.
+function resolveOrders(me: OralGeneral, round: number, depth: number, self: Self): Bit[] {
+  if (depth === 0) return readOrders(me, round);
+  // The copies of the last round were tallied as they arrived, so these majorities are already known.
+  if (round === depth - 1) return readTallies(me);
+
+  const nextRound = resolveOrders(me, round + 1, depth, self);
+  const placesOfCopies = childIndexes(self.id, self.nodes, round);
+  return readOrders(me, round).map((order, i) => {
+    const copies = (placesOfCopies[i] as number[]).map((place) => nextRound[place] as Bit);
+    return takeMajority([order, ...copies]);
+  });
+}
+
+/** Returns the more frequent order, or 0 in a tie. */
+function takeMajority(orders: readonly Bit[]): Bit {
+  const ones = orders.filter((order) => order === 1).length;
+  return ones > orders.length / 2 ? 1 : 0;
+}
 
 /**
  * Creates a general of the oral messages algorithm OM(m). Node 0 is the commander, and its input is the order, 1 or 0.
@@ -70,101 +106,19 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
   checkNumber('round of oralGeneral', round, 0);
   return role<OralGeneral, OrdersMessage, Bit>({
     bundles: { Orders: 'orders' },
-    start: ({ id, nodes, input }) =>
-      id === COMMANDER
-        ? [
-            { heard: [`${input}`], votes: '', spoken: [] },
-            ...lieutenants(nodes).map((to) => send(to, Orders(`${input}`))),
-            decide(input),
-          ]
-        : [{ heard: ['0'], votes: '', spoken: [] }, setTimer('round', round)],
-    on: {
-      Orders: (me, { orders }, from, { id, nodes }) => {
-        const isLast = me.votes !== '';
-        const now = isLast ? me.heard.length : me.heard.length - 1;
-        const indexes = isLast ? indexesWithout(id, nodes, now, from) : indexesFrom(id, nodes, now, from);
-        // A traitor may send anything at any time, so ignore messages that do not fit this round.
-        const spoken = withVoter(me.spoken, from);
-        if (spoken === me.spoken || typeof orders !== 'string') return me;
-        if (orders.length !== indexes.length || /[^01]/.test(orders)) return me;
-        if (!isLast) {
-          const last = replaceAt(me.heard[now] as string, indexes, (_, i) => orders[i] as string);
-          return { ...me, spoken, heard: [...me.heard.slice(0, -1), last] };
-        }
-        const paths = pathsTo(id, nodes, now);
-        const votes = replaceAt(me.votes, indexes, (vote, i) => {
-          const path = paths[indexes[i] as number] as Path;
-          // Nodes on an order's path do not vote on it.
-          const heard = spoken.length - path.filter((one) => spoken.includes(one)).length;
-          const left = nodes - 1 - path.length - heard;
-          return addVote(vote, orders[i] as string, left, nodes - 1 - now);
-        });
-        return { ...me, spoken, votes };
-      },
+    start: (self) => {
+      if (self.id === COMMANDER) return giveOrder(self);
+      return [createStore(0), setTimer('round', round)];
     },
+    on: { Orders: receiveOrders },
     timer: {
       round: (me, self) => {
-        const now = me.heard.length - 1;
-        if (now === depth || me.votes !== '') return [me, decide(foldMajorities(me, self))];
-        const last = me.heard[now] as string;
-        const next = { ...me, spoken: [] };
-        return [
-          now + 1 === depth
-            ? { ...next, heard: me.heard.slice(0, -1), votes: last }
-            : { ...next, heard: [...me.heard, '0'.repeat(pathsTo(self.id, self.nodes, now + 1).length)] },
-          setTimer('round', round),
-          ...lieutenants(self.nodes, self.id).map((to) =>
-            send(
-              to,
-              Orders(
-                indexesWithout(self.id, self.nodes, now, to)
-                  .map((index) => last[index])
-                  .join(''),
-              ),
-            ),
-          ),
-        ];
+        if (isLastRound(me, depth)) {
+          const [order] = resolveOrders(me, 0, depth, self);
+          return [me, decide(order as Bit)];
+        }
+        return [openNextRound(me, depth, self), setTimer('round', round), ...relayOrders(me, self)];
       },
     },
   });
-}
-
-/** Folds the order tree from the last round to the first, taking the majority of each order and its relayed copies. */
-function foldMajorities({ heard, votes }: OralGeneral, { id, nodes }: Self): Bit {
-  // Silence counts as 0, so a tally that is not certainly 1 is 0.
-  let values = [...(votes === '' ? (heard[0] as string) : votes)].map(
-    (vote): Bit => (vote === (votes === '' ? '1' : '+') ? 1 : 0),
-  );
-  for (let round = heard.length - 1; round >= 0 && votes !== ''; round--) {
-    const about = childIndexes(id, nodes, round);
-    values = [...(heard[round] as string)].map((own, index) => {
-      const others = (about[index] as number[]).map((other) => values[other] as Bit);
-      const ones = others.reduce<number>((sum, one) => sum + one, Number(own));
-      return ones > (others.length + 1) / 2 ? 1 : 0;
-    });
-  }
-  return values[0] as Bit;
-}
-
-/** Replaces the characters at the given indexes. */
-function replaceAt(
-  text: string,
-  indexes: readonly number[],
-  to: (letter: string, i: number) => string,
-): string {
-  const letters = [...text];
-  for (const [i, index] of indexes.entries()) letters[index] = to(letters[index] as string, i);
-  return letters.join('');
-}
-
-/** Encodes a count as one character, starting at '0', so that a received order is also its own initial tally. */
-const encodeCount = (number: number): string => String.fromCharCode(ZERO + number);
-const ZERO = '0'.charCodeAt(0);
-
-/** Adds one vote to a tally. `left` of the `total` voters have not voted yet. */
-function addVote(vote: string, bit: string, left: number, total: number): string {
-  if (vote === '+' || vote === '−') return vote;
-  const ones = vote.charCodeAt(0) - ZERO + Number(bit);
-  if (ones > total / 2) return '+';
-  return ones + left > total / 2 ? encodeCount(ones) : '−';
 }

@@ -1,3 +1,16 @@
+/*
+ * Signed messages, SM(m) (slide "Byzantine Failures"; notebook 09b). Nobody can alter a loyal general's
+ * signed order undetected, so the algorithm tolerates m traitors however few generals are loyal.
+ *
+ * 1. The commander signs its order and sends it to every lieutenant.
+ * 2. A lieutenant keeps each properly signed order that is new to it. If fewer than m lieutenants have signed
+ *    the order, it adds its signature and sends it to those who have not.
+ * 3. When no more orders can arrive, it obeys its only order. With none, or two different ones, it retreats.
+ *
+ * For example, a traitorous commander signs 1 for one lieutenant and 0 for the other. They relay these to
+ * each other, so both hold two orders and retreat. `unsignedGeneral` has the rules, and `withSignatures`
+ * signs and verifies for it.
+ */
 import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import {
@@ -14,21 +27,6 @@ import type { Bit } from '../consensus/naive-protocols.js';
 import { COMMANDER, lieutenants } from './relay-paths.js';
 import { type SignatureKind, type Signing, signatureKinds, signingWith } from './signatures.js';
 
-/*
- * Signed messages (L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982)). Nobody
- * can alter a loyal general's signed order undetected, so the algorithm works with any number of traitors.
- *
- * SM(m):
- *
- * 1. The commander signs its order and sends it to every lieutenant.
- * 2. A lieutenant keeps each properly signed order that is new to it. If fewer than m lieutenants have signed the
- *    order, it adds its signature and sends it to those who have not.
- * 3. When no more orders can arrive, it obeys its only order. With none, or two different ones, it retreats.
- *
- * An order signed by m lieutenants has taken m + 1 rounds. Late orders are ignored; otherwise a traitor could inform
- * one lieutenant when there is no time left to relay the order.
- */
-
 export interface SignedOrder {
   readonly type: 'Order';
   readonly bit: Bit;
@@ -43,6 +41,49 @@ export interface SignedGeneral {
   readonly round: number;
   /** The distinct orders received, in arrival order. */
   readonly orders: readonly Bit[];
+}
+
+/**
+ * Creates a general without signatures, so that a traitor can alter its orders before {@link withSignatures} signs
+ * them.
+ */
+export function unsignedGeneral(depth: number, round: number): Role<SignedGeneral, SignedOrder, Bit> {
+  checkInteger('depth of signedGeneral', depth, 0);
+  checkNumber('round of signedGeneral', round, 0);
+  return role<SignedGeneral, SignedOrder, Bit>({
+    start: ({ id, nodes, input }) => {
+      if (id !== COMMANDER) return [{ round: 1, orders: [] }, setTimer('round', round)];
+      // 1. The commander sends its order.
+      const order: SignedOrder = { type: 'Order', bit: input, signers: [COMMANDER], signatures: [] };
+      return [
+        { round: 1, orders: [input] },
+        ...lieutenants(nodes).map((to) => send(to, order)),
+        decide(input),
+      ];
+    },
+    on: {
+      // 2. A lieutenant keeps and relays each new order.
+      Order: (me, order, _, { id, nodes }) => {
+        const { bit, signers } = order;
+        // An order needs r signatures in round r. Otherwise, in SM(1), the commander could give one
+        // lieutenant a second order at the end of round 2, when there is no time left to relay it.
+        if (signers.length < me.round) return me;
+        if (me.orders.includes(bit)) return me;
+        const kept = { ...me, orders: [...me.orders, bit] };
+        // Among m + 1 signers, one is loyal and has already sent the order to the others.
+        if (signers.length > depth) return kept;
+        const countersigned = { ...order, signers: [...signers, id] };
+        return [kept, ...lieutenants(nodes, ...signers, id).map((to) => send(to, countersigned))];
+      },
+    },
+    timer: {
+      round: (me) => {
+        if (me.round <= depth) return [{ ...me, round: me.round + 1 }, setTimer('round', round)];
+        // 3. After m + 1 rounds, it obeys its only order, or else retreats.
+        return [me, decide(me.orders.length === 1 ? (me.orders[0] as Bit) : 0)];
+      },
+    },
+  });
 }
 
 /**
@@ -69,43 +110,6 @@ export function signedGeneral(
 ): Role<SignedGeneral, SignedOrder, Bit> {
   checkChoice('signatures of signedGeneral', signatures, signatureKinds);
   return withSignatures(unsignedGeneral(depth, round), signingWith(signatures));
-}
-
-/**
- * Creates a general without signatures, so that a traitor can alter its orders before {@link withSignatures} signs
- * them.
- */
-export function unsignedGeneral(depth: number, round: number): Role<SignedGeneral, SignedOrder, Bit> {
-  checkInteger('depth of signedGeneral', depth, 0);
-  checkNumber('round of signedGeneral', round, 0);
-  return role<SignedGeneral, SignedOrder, Bit>({
-    start: ({ id, nodes, input }) => {
-      if (id !== COMMANDER) return [{ round: 1, orders: [] }, setTimer('round', round)];
-      const order: SignedOrder = { type: 'Order', bit: input, signers: [COMMANDER], signatures: [] };
-      return [
-        { round: 1, orders: [input] },
-        ...lieutenants(nodes).map((to) => send(to, order)),
-        decide(input),
-      ];
-    },
-    on: {
-      Order: (me, order, _, { id, nodes }) => {
-        const { bit, signers } = order;
-        if (signers.length < me.round || me.orders.includes(bit)) return me;
-        const kept = { ...me, orders: [...me.orders, bit] };
-        // The commander's is the first signature.
-        if (signers.length > depth) return kept;
-        const countersigned = { ...order, signers: [...signers, id] };
-        return [kept, ...lieutenants(nodes, ...signers, id).map((to) => send(to, countersigned))];
-      },
-    },
-    timer: {
-      round: (me) => {
-        if (me.round <= depth) return [{ ...me, round: me.round + 1 }, setTimer('round', round)];
-        return [me, decide(me.orders.length === 1 ? (me.orders[0] as Bit) : 0)];
-      },
-    },
-  });
 }
 
 /**

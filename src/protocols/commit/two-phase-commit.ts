@@ -1,14 +1,22 @@
+/*
+ * Two-phase commit (slide "Consensus Problem"; notebook 02). A transaction spans several nodes and must
+ * commit at all of them or at none. Node 0 is the coordinator, and all others are participants.
+ *
+ * 1. The coordinator sends Prepare to every participant.
+ * 2. A participant votes Yes or No. If it votes No, it aborts.
+ * 3. The coordinator commits if all vote Yes, and otherwise aborts. It announces its decision.
+ * 4. A participant follows that decision.
+ *
+ * One crash can block it. If A has voted Yes and the coordinator falls silent, A cannot commit, because B may
+ * have voted No. Nor can it abort, because B may have been told to commit.
+ *
+ * The protocol is from J. Gray, "Notes on data base operating systems" (1978). The steps follow P. Bernstein,
+ * V. Hadzilacos and N. Goodman, "Concurrency control and recovery in database systems" (1987), section 7.4.
+ */
 import { broadcast, cancelTimer, decide, send, setTimer } from '../../model/actions.js';
 import { normalizeStep, type Role, role, type Step } from '../../model/role.js';
 import { checkChoice, checkFunction, checkNumber, checkOptionNames } from '../../util/argument-checks.js';
 import { resolveAliases } from '../../util/option-aliases.js';
-
-/*
- * Two-phase commit: a transaction spans several nodes and must commit at all of them or at none (J. Gray, "Notes on
- * data base operating systems" (1978)). The four steps follow P. Bernstein, V. Hadzilacos and N. Goodman, "Concurrency
- * control and recovery in database systems" (1987), section 7.4. Node 0 is the coordinator, and all others are
- * participants.
- */
 
 export type CommitMessage =
   /** Can you commit? */
@@ -22,21 +30,6 @@ export type CommitMessage =
 
 export type CommitVote = 'yes' | 'no';
 export type Decision = 'commit' | 'abort';
-
-/**
- * What a node is waiting for: `Prepare` (a participant that has not voted), `votes` (the coordinator) or `decision` (a
- * participant that voted yes).
- */
-export type Awaited = 'Prepare' | 'votes' | 'decision';
-
-export interface CommitOptions {
-  /** The time a node waits for the next message, in ms. Default: forever. */
-  readonly timeout?: number | undefined;
-  /** @deprecated the old name of `timeout` */
-  readonly patience?: number | undefined;
-  /** Chooses what a node does on a timeout. Default: abort, unless it has voted yes, in which case it keeps waiting. */
-  readonly onTimeout?: (awaited: Awaited) => Decision | 'wait';
-}
 
 export const COORDINATOR = 0;
 
@@ -76,10 +69,10 @@ export function coordinator(options: CommitOptions = {}): Role<Coordinator, Comm
   ];
   return role<Coordinator, CommitMessage>({
     // 1. It asks all participants whether they can commit.
-    start: (self) =>
-      self.nodes === 1
-        ? conclude('commit')
-        : [{ missing: participants(self), decided: null }, broadcast({ type: 'Prepare' }), ...startTimer],
+    start: (self) => {
+      if (self.nodes === 1) return conclude('commit');
+      return [{ missing: participants(self), decided: null }, broadcast({ type: 'Prepare' }), ...startTimer];
+    },
     on: {
       // 3. It commits if all vote yes, aborts at the first no, and announces the decision.
       Yes: (me, _, from) => {
@@ -140,10 +133,11 @@ export function participant(
     start: () => [{ vote: null, decided: null }, ...startTimer],
     on: {
       // 2. It votes. Voting no also decides, because the transaction can no longer commit.
-      Prepare: (me, _, from, self) =>
-        voteOf(self) === 'no' || me.decided === 'abort'
-          ? voteNo(me)
-          : [{ ...me, vote: 'yes' }, send(from, { type: 'Yes' }), ...startTimer],
+      Prepare: (me, _, from, self) => {
+        // A participant that timed out before Prepare arrived has already aborted.
+        if (voteOf(self) === 'no' || me.decided === 'abort') return voteNo(me);
+        return [{ ...me, vote: 'yes' }, send(from, { type: 'Yes' }), ...startTimer];
+      },
       // 4. It follows the coordinator's decision.
       Commit: (me) => conclude(me, 'commit'),
       Abort: (me) => conclude(me, 'abort'),
@@ -154,7 +148,8 @@ export function participant(
         return choice === 'wait' ? me : conclude(me, choice);
       },
     },
-    // The vote is stored before it is sent. Without a stored vote, the node may have missed Prepare, so it votes no.
+    // The vote is stored before it is sent. Without a stored vote, the node may have missed Prepare, so it
+    // votes no.
     stable: (me) => me,
     recover: (kept: Participant) => {
       if (kept.decided !== null) return kept;
@@ -170,6 +165,21 @@ export const voteOf = ({ id, input }: { readonly id: number; readonly input: unk
 const decisionMessage = (decided: Decision): CommitMessage => ({
   type: decided === 'commit' ? 'Commit' : 'Abort',
 });
+
+/**
+ * What a node is waiting for: `Prepare` (a participant that has not voted), `votes` (the coordinator) or `decision` (a
+ * participant that voted yes).
+ */
+export type Awaited = 'Prepare' | 'votes' | 'decision';
+
+export interface CommitOptions {
+  /** The time a node waits for the next message, in ms. Default: forever. */
+  readonly timeout?: number | undefined;
+  /** @deprecated the old name of `timeout` */
+  readonly patience?: number | undefined;
+  /** Chooses what a node does on a timeout. Default: abort, unless it has voted yes, in which case it keeps waiting. */
+  readonly onTimeout?: (awaited: Awaited) => Decision | 'wait';
+}
 
 /** Validates the timeout options. Returns the actions that start the timer, and the policy for when it fires. */
 function checkTimeoutOptions(what: string, options: CommitOptions) {

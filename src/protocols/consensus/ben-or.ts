@@ -1,3 +1,14 @@
+/*
+ * Ben-Or's randomised consensus (slide "Consensus in Asynchronous Systems"; notebook 08b). No deterministic
+ * protocol tolerates a crash in an asynchronous system. With coins, n nodes tolerate f < n / 2 crashes. In
+ * each round:
+ *
+ * 1. A node reports its bit to everyone.
+ * 2. It waits for n − f reports. If more than n / 2 have the same bit, it proposes that bit to everyone, and
+ *    otherwise null.
+ * 3. It waits for n − f proposals. If more than f have a bit, it decides that bit. If at least one has, it
+ *    adopts the bit for the next round. Otherwise it tosses a coin.
+ */
 import { broadcast, decide, toEveryone, toss } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
@@ -40,33 +51,8 @@ export interface BenOrNode {
   readonly heard: { readonly [half: string]: HalfRound };
 }
 
-export interface BenOrOptions {
-  /**
-   * The number of crashes to tolerate, which must be less than half of the nodes. Each phase waits for all but
-   * `tolerates` nodes.
-   */
-  readonly tolerates: number;
-  /** The maximum number of rounds before a node gives up. Default: no limit. */
-  readonly rounds?: number;
-  /**
-   * What a node does if it sees no proposal: `'toss'` a coin for its next bit, or `'keep'` its current bit. Default
-   * 'toss'.
-   */
-  readonly otherwise?: 'toss' | 'keep';
-  /**
-   * Numbers the rounds 1, 2, 3, 1, 2, 3, …, which makes the state space finite so that `solve` terminates. This is only
-   * sound if no message is duplicated and no node can get two rounds ahead of another, for example when exactly
-   * `tolerates` nodes are down from the start. Default false.
-   */
-  readonly recurring?: boolean;
-}
-
 const report = (round: number, bit: Bit): BenOrMessage => ({ type: 'Report', round, bit });
 const proposal = (round: number, bit: Bit | null): BenOrMessage => ({ type: 'Proposal', round, bit });
-
-const RECURRING_NEEDS = {
-  noDuplicates: 'it reuses round numbers, so a late duplicate would count as a vote in a later round',
-};
 
 const NOTHING: HalfRound = { from: [], count: [0, 0, 0] };
 
@@ -94,45 +80,33 @@ export function benOrNode(options: BenOrOptions): Role<BenOrNode, BenOrMessage> 
 
 /** @param countsRounds whether the state keeps the true round, so that `recurring` applies only to the messages */
 export function createBenOrNode(options: BenOrOptions, countsRounds: boolean): Role<BenOrNode, BenOrMessage> {
-  checkOptionNames('benOrNode', options, ['tolerates', 'rounds', 'otherwise', 'recurring']);
-  const tolerates = checkInteger('tolerates of benOrNode', options.tolerates, 0);
-  const rounds =
-    options.rounds === undefined ? Infinity : checkInteger('rounds of benOrNode', options.rounds, 1);
-  const otherwise = checkChoice('otherwise of benOrNode', options.otherwise ?? 'toss', ['toss', 'keep']);
-
-  const { recurring = false } = options;
-  checkBoolean('recurring of benOrNode', recurring);
-
+  const { tolerates, rounds, otherwise, recurring } = checkOptions(options);
   type Result = Step<BenOrNode, BenOrMessage>;
 
-  /** Returns the number that messages give a round. */
-  const label = (round: number): number => (recurring ? ((round - 1) % 3) + 1 : round);
-  const nextRound = (round: number): number => (countsRounds ? round + 1 : label(round + 1));
-  const isBefore = (one: number, other: number): boolean =>
-    recurring ? label(one + 1) === other : one < other;
+  // 1. Report your bit to everyone.
+  const beginRound = (me: BenOrNode, round: number, bit: Bit, self: Self): Result => {
+    if (round > rounds) return { ...me, awaits: null, bit };
+    return [{ ...me, round, awaits: 'Report', bit }, ...toEveryone(self, report(label(round), bit))];
+  };
 
-  // 1. Tell everyone your bit.
-  const beginRound = (me: BenOrNode, round: number, bit: Bit, self: Self): Result =>
-    round > rounds
-      ? { ...me, awaits: null, bit }
-      : [{ ...me, round, awaits: 'Report', bit }, ...toEveryone(self, report(label(round), bit))];
-
-  // 2. Propose a bit if more than half of all nodes reported it.
-  const propose = (me: BenOrNode, [zeros, ones]: BitCount, self: Self): Result => {
-    const bit = zeros > self.nodes / 2 ? 0 : ones > self.nodes / 2 ? 1 : null;
+  // 2. Propose a bit if more than half of all nodes reported it. Only one bit can qualify, so proposals never
+  // conflict.
+  const propose = (me: BenOrNode, reports: BitCount, self: Self): Result => {
+    const bit = findMajority(reports, self.nodes);
     return [{ ...me, awaits: 'Proposal' }, ...toEveryone(self, proposal(label(me.round), bit))];
   };
 
-  // 3. Decide on enough proposals, adopt the bit of any proposal, or else toss a coin. Proposals cannot conflict.
+  // 3. Toss a coin, adopt the proposed bit, or decide it.
   const conclude = (me: BenOrNode, [zeros, ones]: BitCount, self: Self): Result => {
     const next = nextRound(me.round);
-    if (zeros + ones === 0) {
-      return otherwise === 'keep'
-        ? beginRound(me, next, me.bit as Bit, self)
-        : [{ ...me, awaits: null }, toss('coin', 2)];
-    }
+    const support = zeros + ones;
+    if (support === 0 && otherwise === 'keep') return beginRound(me, next, me.bit as Bit, self);
+    if (support === 0) return [{ ...me, awaits: null }, toss('coin', 2)];
+
     const bit = ones > 0 ? 1 : 0;
-    if (zeros + ones <= tolerates) return beginRound(me, next, bit, self);
+    if (support <= tolerates) return beginRound(me, next, bit, self);
+    // With n = 5 and f = 2, three nodes have proposed the bit. Every node hears from one of them and adopts
+    // it, so all decide it in the next round. This node sends its messages of that round now, and stops.
     return [
       { ...me, awaits: null, bit, heard: {} },
       decide(bit),
@@ -141,28 +115,37 @@ export function createBenOrNode(options: BenOrOptions, countsRounds: boolean): R
     ];
   };
 
-  /** Tests whether a message belongs to a phase that the node has already left. */
-  const isPast = ({ round, awaits }: BenOrNode, message: BenOrMessage): boolean =>
-    awaits === null ||
-    isBefore(message.round, label(round)) ||
-    (message.round === label(round) && message.type === 'Report' && awaits === 'Proposal');
-
   /** Counts the first message from each sender, and advances once all but `tolerates` nodes have been heard. */
   const receive = (me: BenOrNode, message: BenOrMessage, sender: number, self: Self): Result => {
     if (isPast(me, message)) return me;
-    const half = `${message.type} ${message.round}`;
-    const before = me.heard[half] ?? NOTHING;
+    const phase = `${message.type} ${message.round}`;
+    const before = me.heard[phase] ?? NOTHING;
+    if (before.from.includes(sender)) return me;
     const from = withVoter(before.from, sender);
-    if (from === before.from) return me;
-    const count = before.count.map(
-      (total, i) => total + Number(i === (message.bit ?? 2)),
-    ) as unknown as BitCount;
-    const awaited = message.type === me.awaits && message.round === label(me.round);
-    if (!awaited || from.length < self.nodes - tolerates)
-      return { ...me, heard: { ...me.heard, [half]: { from, count } } };
-    const { [half]: _, ...heard } = me.heard;
-    return (message.type === 'Report' ? propose : conclude)({ ...me, heard }, count, self);
+    const count = addBit(before.count, message.bit);
+
+    // A faster node may report for round 3 while this one is in round 2. Its message is kept until then.
+    const isCurrent = message.type === me.awaits && message.round === label(me.round);
+    if (!isCurrent || from.length < self.nodes - tolerates) {
+      const heard = { ...me.heard, [phase]: { from, count } };
+      return { ...me, heard };
+    }
+    const { [phase]: _completed, ...heard } = me.heard;
+    if (message.type === 'Report') return propose({ ...me, heard }, count, self);
+    return conclude({ ...me, heard }, count, self);
   };
+
+  /** Tests whether a message belongs to a phase that the node has already left. */
+  const isPast = ({ round, awaits }: BenOrNode, message: BenOrMessage): boolean => {
+    if (awaits === null || isBefore(message.round, label(round))) return true;
+    return message.round === label(round) && message.type === 'Report' && awaits === 'Proposal';
+  };
+
+  /** Returns the number that messages give a round. With `recurring`, round 4 is called 1 again. */
+  const label = (round: number): number => (recurring ? ((round - 1) % 3) + 1 : round);
+  const nextRound = (round: number): number => (countsRounds ? round + 1 : label(round + 1));
+  const isBefore = (one: number, other: number): boolean =>
+    recurring ? label(one + 1) === other : one < other;
 
   return role<BenOrNode, BenOrMessage>({
     ...(recurring && { needs: RECURRING_NEEDS }),
@@ -174,6 +157,53 @@ export function createBenOrNode(options: BenOrOptions, countsRounds: boolean): R
     on: { Report: receive, Proposal: receive },
     toss: { coin: (me, face, self) => beginRound(me, nextRound(me.round), face as Bit, self) },
   });
+}
+
+function findMajority([zeros, ones]: BitCount, nodes: number): Bit | null {
+  if (zeros > nodes / 2) return 0;
+  if (ones > nodes / 2) return 1;
+  return null;
+}
+
+function addBit([zeros, ones, neither]: BitCount, bit: Bit | null): BitCount {
+  const place = bit ?? 2;
+  return [zeros + Number(place === 0), ones + Number(place === 1), neither + Number(place === 2)];
+}
+
+export interface BenOrOptions {
+  /**
+   * The number of crashes to tolerate, which must be less than half of the nodes. Each phase waits for all but
+   * `tolerates` nodes.
+   */
+  readonly tolerates: number;
+  /** The maximum number of rounds before a node gives up. Default: no limit. */
+  readonly rounds?: number;
+  /**
+   * What a node does if it sees no proposal: `'toss'` a coin for its next bit, or `'keep'` its current bit. Default
+   * 'toss'.
+   */
+  readonly otherwise?: 'toss' | 'keep';
+  /**
+   * Numbers the rounds 1, 2, 3, 1, 2, 3, …, which makes the state space finite so that `solve` terminates. This is only
+   * sound if no message is duplicated and no node can get two rounds ahead of another, for example when exactly
+   * `tolerates` nodes are down from the start. Default false.
+   */
+  readonly recurring?: boolean;
+}
+
+const RECURRING_NEEDS = {
+  noDuplicates: 'it reuses round numbers, so a late duplicate would count as a vote in a later round',
+};
+
+function checkOptions(options: BenOrOptions): Required<BenOrOptions> {
+  checkOptionNames('benOrNode', options, ['tolerates', 'rounds', 'otherwise', 'recurring']);
+  const tolerates = checkInteger('tolerates of benOrNode', options.tolerates, 0);
+  const rounds =
+    options.rounds === undefined ? Infinity : checkInteger('rounds of benOrNode', options.rounds, 1);
+  const otherwise = checkChoice('otherwise of benOrNode', options.otherwise ?? 'toss', ['toss', 'keep']);
+  const { recurring = false } = options;
+  checkBoolean('recurring of benOrNode', recurring);
+  return { tolerates, rounds, otherwise, recurring };
 }
 
 function checkTolerance(tolerates: number, { nodes }: Self): void {

@@ -1,3 +1,13 @@
+/*
+ * FloodSet (slide "Consensus in Asynchronous Systems"; notebook 08) shows what bounded delays make possible.
+ *
+ * 1. In each round, a node broadcasts all values that it knows, starting with its input.
+ * 2. It adds the values that it receives.
+ * 3. After f + 1 rounds, where f is the number of crashes to tolerate, it decides the smallest.
+ *
+ * One round is too few for one crash. If the only node with a 0 crashes after sending it to A but not to B, A
+ * would decide 0 and B would decide 1. In a second round, A passes the 0 on.
+ */
 import { broadcast, decide, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
 import { checkInteger, checkNumber, checkOptionNames, invalidArgument } from '../../util/argument-checks.js';
@@ -43,6 +53,7 @@ export function floodSetNode(options: FloodSetOptions): Role<FloodSetNode, Known
   const rounds = checkInteger('rounds of floodSetNode', options.rounds, 1);
   const step = checkNumber('step of floodSetNode', options.step, 0);
 
+  // 1. Broadcast the known values.
   const beginRound = (me: FloodSetNode): Step<FloodSetNode, KnownMessage> => [
     me,
     broadcast({ type: 'Known', values: me.known }),
@@ -50,10 +61,14 @@ export function floodSetNode(options: FloodSetOptions): Role<FloodSetNode, Known
   ];
   return role<FloodSetNode, KnownMessage>({
     start: (self) => beginRound({ round: 1, known: [readInput(self)] }),
+    // 2. Add the received values.
     on: { Known: (me, { values }) => ({ ...me, known: union(me.known, values) }) },
     timer: {
-      'end of round': (me) =>
-        me.round < rounds ? beginRound({ ...me, round: me.round + 1 }) : [me, decide(Math.min(...me.known))],
+      'end of round': (me) => {
+        if (me.round < rounds) return beginRound({ ...me, round: me.round + 1 });
+        // 3. Decide the smallest.
+        return [me, decide(Math.min(...me.known))];
+      },
     },
   });
 }

@@ -1,32 +1,21 @@
+/*
+ * Five naive protocols for binary consensus (slide "Fault Tolerance"; notebook 03). Each node's input is a
+ * bit. Each protocol gives up one property:
+ *
+ *   protocol             gives up         for example
+ *   alwaysZero           non-triviality   it decides 0 even if all inputs are 1
+ *   ownBit               consistency      nodes with different inputs disagree
+ *   waitForAll           termination      a node that misses one vote waits forever
+ *   majorityByDeadline   consistency      of the votes 1, 0 and 1, a node that misses a 1 decides 0, and the others 1
+ *   leaderDecides        termination      nobody decides if node 0 crashes at the start
+ *
+ * Two of them count votes instead of voters, so they reject networks that duplicate messages.
+ */
 import { type Action, decide, setTimer, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { checkNumber, invalidArgument } from '../../util/argument-checks.js';
 
-/*
- * Five naive protocols for binary consensus (slide "Fault Tolerance"). Each node's input is a bit. Each protocol fits
- * in one sentence and gives up one property. Two of them count votes instead of voters, so they reject networks that
- * duplicate messages.
- */
-
 export type Bit = 0 | 1;
-
-// The standard signatures of `reduce` require a sum of bits to be a bit. These match only arrays of bits.
-declare global {
-  interface Array<T> {
-    reduce<Sum extends number>(
-      this: readonly Bit[],
-      add: (sum: T, bit: T, index: number, bits: T[]) => Sum,
-      initial?: T,
-    ): Sum | T;
-  }
-  interface ReadonlyArray<T> {
-    reduce<Sum extends number>(
-      this: readonly Bit[],
-      add: (sum: T, bit: T, index: number, bits: readonly T[]) => Sum,
-      initial?: T,
-    ): Sum | T;
-  }
-}
 
 /** A message that carries the sender's bit. */
 export interface Vote {
@@ -130,4 +119,22 @@ export function readInputBit({ input }: Self): Bit {
     input,
     'Give the system one input per node, such as inputs: [0, 1, 1].',
   );
+}
+
+// The standard signatures of `reduce` require a sum of bits to be a bit. These match only arrays of bits.
+declare global {
+  interface Array<T> {
+    reduce<Sum extends number>(
+      this: readonly Bit[],
+      add: (sum: T, bit: T, index: number, bits: T[]) => Sum,
+      initial?: T,
+    ): Sum | T;
+  }
+  interface ReadonlyArray<T> {
+    reduce<Sum extends number>(
+      this: readonly Bit[],
+      add: (sum: T, bit: T, index: number, bits: readonly T[]) => Sum,
+      initial?: T,
+    ): Sum | T;
+  }
 }

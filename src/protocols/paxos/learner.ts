@@ -69,6 +69,7 @@ export const learner = role<Learner, PaxosMessage>({
       const accepts = withVoter(round > me.round ? [] : me.accepts, from);
       if (accepts === me.accepts) return me;
       const after = { round, accepts };
+      // Of five acceptors, the third makes it decide. The fourth and fifth must not do so again.
       const isEnough = majority(accepts.length, nodes) && !majority(accepts.length - 1, nodes);
       return isEnough ? [after, decide(value)] : after;
     },

@@ -1,3 +1,20 @@
+/*
+ * Distributed snapshots (slide "Chandy-Lamport Distributed Snapshots"; notebook 01). The nodes record a
+ * consistent global state, including the messages in transit, while their computation runs undisturbed.
+ *
+ * 1. Any node may initiate a snapshot. It records its own state, sends a marker on each outgoing channel, and
+ *    starts recording each incoming channel.
+ * 2. A node that receives a marker does the same, unless it has already recorded its state. In either case,
+ *    it stops recording the marker's channel.
+ * 3. A message that arrives on a channel that is being recorded belongs to the state of that channel.
+ *
+ * A node has finished once a marker has arrived on each of its incoming channels. There are three limits:
+ *
+ * - Channels must be FIFO and lossless.
+ * - The computation may only send on the topology's channels, which carry the markers. Any other send is an
+ *   error.
+ * - A message whose type the receiver does not handle is not recorded.
+ */
 import { send } from '../../model/actions.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
 import { type AnyRole, checkRole, type Role, type Self, type Step } from '../../model/role.js';
@@ -7,30 +24,6 @@ import { ArgumentError } from '../../util/errors.js';
 import { checkInitiators, createInitiatorTimers, type Initiator } from '../initiator-timers.js';
 import { checkTopology, sendersTo, type Topology } from '../topology.js';
 import { type WrapperStep, wrapComputation } from './wrap-computation.js';
-
-/*
- * Distributed snapshots (K. M. Chandy and L. Lamport, "Distributed snapshots: determining global states of distributed
- * systems", ACM TOCS 3 (1985)), following the slide "Chandy-Lamport Distributed Snapshots". The computation runs
- * undisturbed while its nodes record a global state. There are three limits:
- *
- * - Channels must be FIFO and lossless.
- * - The computation may only send on the topology's channels, which carry the markers. Any other send is an error.
- * - A message whose type the receiver does not handle is not recorded.
- */
-
-/** A marker, sent once per channel and snapshot. Messages sent before it belong to the snapshot. */
-export interface MarkerMessage {
-  readonly type: 'Marker';
-  readonly snapshot: number;
-}
-
-/**
- * Creates the marker of a snapshot.
- *
- * @example
- * Marker(2)   // { type: 'Marker', snapshot: 2 }
- */
-export const Marker = (snapshot: number): MarkerMessage => ({ type: 'Marker', snapshot });
 
 /** What a node has recorded for one snapshot. */
 export interface Recording<State = unknown> {
@@ -50,6 +43,81 @@ export interface Snapshotting<State = unknown> {
   readonly snapshots: { readonly [snapshot: number]: Recording<State> };
 }
 
+// 1. A node records its state and sends its markers in one step, so that no message of the computation comes
+// between them.
+function recordState(
+  me: Snapshotting,
+  snapshot: number,
+  topology: Topology,
+  { id }: Self,
+): WrapperStep<Snapshotting> {
+  const incoming = sendersTo(topology, id);
+  const outgoing = topology.out[id] as readonly number[];
+  const recorded: Recording = {
+    state: me.own,
+    channels: Object.fromEntries(incoming.map((from) => [from, []])),
+    recording: incoming,
+    finished: incoming.length === 0,
+  };
+  const markers = outgoing.map((to) => send(to, Marker(snapshot)));
+  return [replaceRecording(me, snapshot, recorded), ...markers];
+}
+
+// 2. The marker rule, which the initiator follows too.
+function receiveMarker(
+  me: Snapshotting,
+  snapshot: number,
+  from: number,
+  topology: Topology,
+  self: Self,
+): Step<Snapshotting, unknown> {
+  const hasRecordedState = snapshot in me.snapshots;
+  if (hasRecordedState) return stopRecording(me, snapshot, from);
+
+  const [after, ...markers] = recordState(me, snapshot, topology, self);
+  // The slide omits that the first marker's channel is recorded as empty. If B's first marker comes from A,
+  // and B went on recording that channel, it would wait forever: A sends only one marker.
+  return [stopRecording(after, snapshot, from), ...markers];
+}
+
+function stopRecording(me: Snapshotting, snapshot: number, from: number): Snapshotting {
+  const recorded = me.snapshots[snapshot] as Recording;
+  const recording = recorded.recording.filter((sender) => sender !== from);
+  return replaceRecording(me, snapshot, { ...recorded, recording, finished: recording.length === 0 });
+}
+
+// 3. A message is added to every snapshot that is recording its channel. Suppose that A and B have $100 each,
+// and A records its state while $10 from B is in transit. B then records $90. The $10 reaches A before B's
+// marker, so the total is $200.
+function recordMessage(me: Snapshotting, message: Value, from: number): Snapshotting {
+  const snapshots = Object.entries(me.snapshots).map(([snapshot, recorded]) => {
+    if (!recorded.recording.includes(from)) return [snapshot, recorded];
+    const inTransit = [...(recorded.channels[from] as readonly Value[]), message];
+    const channels = { ...recorded.channels, [from]: inTransit };
+    return [snapshot, { ...recorded, channels }];
+  });
+  return { ...me, snapshots: Object.fromEntries(snapshots) };
+}
+
+function replaceRecording(me: Snapshotting, snapshot: number, recorded: Recording): Snapshotting {
+  const snapshots = { ...me.snapshots, [snapshot]: recorded };
+  return { ...me, snapshots };
+}
+
+/** A marker, sent once per channel and snapshot. Messages sent before it belong to the snapshot. */
+export interface MarkerMessage {
+  readonly type: 'Marker';
+  readonly snapshot: number;
+}
+
+/**
+ * Creates the marker of a snapshot.
+ *
+ * @example
+ * Marker(2)   // { type: 'Marker', snapshot: 2 }
+ */
+export const Marker = (snapshot: number): MarkerMessage => ({ type: 'Marker', snapshot });
+
 /** The options of `snapshotting`. */
 export interface SnapshotOptions {
   /** The channels. */
@@ -63,17 +131,11 @@ const CHANNELS = {
   inOrder: 'a marker must separate the messages sent before it from those sent after it',
 };
 
-/** Replaces a node's recording of one snapshot. */
-const withRecording = <State>(me: Snapshotting<State>, snapshot: number, mine: Recording<State>) => ({
-  ...me,
-  snapshots: { ...me.snapshots, [snapshot]: mine },
-});
-
 /**
  * Wraps a role so that it takes Chandy–Lamport snapshots (slide "Chandy-Lamport Distributed Snapshots") without
  * changing its behaviour. Wrap the role of every node. The network needs `fifo: true` and no duplication.
  *
- * Source: K. M. Chandy and L. Lamport, "Distributed snapshots" (1985), sections 3.1 and 3.2.
+ * Source: K. M. Chandy and L. Lamport, "Distributed snapshots", ACM TOCS 3 (1985), sections 3.1 and 3.2.
  *
  * @param computation the role to record. It may only send on the topology's channels.
  * @param options `topology`: the channels; `initiators`: who starts a snapshot, in ms after its own start
@@ -102,55 +164,17 @@ export function snapshotting<State, Message extends { readonly type: string }, I
   checkOptionNames('snapshotting()', options, ['topology', 'initiators']);
   const topology = checkTopology('snapshotting()', options.topology);
   const initiators = checkInitiators('snapshotting()', options.initiators, topology.out.length);
-  type Me = Snapshotting<State>;
 
-  // Records its own state, and sends a marker into each outgoing channel. From now on it records what comes in on all
-  // incoming channels.
-  const record = (me: Me, snapshot: number, { id }: Self): WrapperStep<Me> => {
-    const recording = sendersTo(topology, id);
-    const channels = Object.fromEntries(recording.map((from) => [from, []]));
-    const mine = { state: me.own, channels, recording, finished: recording.length === 0 };
-    const outgoing = topology.out[id] as readonly number[];
-    return [withRecording(me, snapshot, mine), ...outgoing.map((to) => send(to, Marker(snapshot)))];
-  };
-
-  // The marker ends the recording of its channel. The messages recorded so far are the channel's state.
-  const stop = (me: Me, snapshot: number, channel: number): Me => {
-    const mine = me.snapshots[snapshot] as Recording<State>;
-    const recording = mine.recording.filter((from) => from !== channel);
-    return withRecording(me, snapshot, { ...mine, recording, finished: recording.length === 0 });
-  };
-
-  // Any node may initiate a snapshot. Here a timer triggers it.
+  // An initiator's timer triggers rule 1, a marker rule 2, and any other message rule 3.
   const timers = createInitiatorTimers(
     'snapshot',
     initiators,
-    (snapshot) => (me: Me, self: Self) => record(me, snapshot, self),
+    (snapshot) => (me: Snapshotting, self: Self) => recordState(me, snapshot, topology, self),
   );
+  const onMarker = (me: Snapshotting, { snapshot }: MarkerMessage, from: number, self: Self) =>
+    receiveMarker(me, snapshot, from, topology, self);
+  const inner = wrapComputation<Snapshotting>(own, topology, { snapshots: {} }, recordMessage);
 
-  // The marker rule, which is the same for all nodes.
-  const onMarker = (me: Me, { snapshot }: MarkerMessage, from: number, self: Self): Step<Me, unknown> => {
-    // Case 1: it is the first, so the node's own state is not recorded yet.
-    if (!(snapshot in me.snapshots)) {
-      const [after, ...markers] = record(me, snapshot, self);
-      // The slide omits this: later messages on this channel were sent after the marker, so its state is empty.
-      return [stop(after, snapshot, from), ...markers];
-    }
-    // Case 2: it is not the first.
-    return stop(me, snapshot, from);
-  };
-
-  /** Adds a message of the computation to every snapshot that is recording its channel. */
-  const recordMessage = (me: Me, message: Value, from: number): Me => {
-    const snapshots = Object.entries(me.snapshots).map(([snapshot, mine]) => {
-      if (!mine.recording.includes(from)) return [snapshot, mine];
-      const channel = [...(mine.channels[from] as readonly Value[]), message];
-      return [snapshot, { ...mine, channels: { ...mine.channels, [from]: channel } }];
-    });
-    return { ...me, snapshots: Object.fromEntries(snapshots) };
-  };
-
-  const inner = wrapComputation<Me>(own, topology, { snapshots: {} }, recordMessage);
   const wrapped = {
     ...inner,
     ...mergeNeeds(own, { needs: CHANNELS }),
