@@ -110,7 +110,7 @@ const long = [
   'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,student-copy}.test.ts',
   'test/play/hint-search.test.ts',
   'test/protocols/{failure-detector,gossip,network-requirements,quorum-sizes}.test.ts',
-  'test/protocols/*/{ben-or,chandy-lamport,leaders,malformed-messages,oral-messages,paxos-node,raft,two-phase-commit}.test.ts',
+  'test/protocols/*/{*-properties,ben-or,leaders,malformed-messages,paxos-node,raft,two-phase-commit}.test.ts',
   'test/sweep-files/round-trip.test.ts',
 ];
 

@@ -15,7 +15,8 @@
  * to the other two, so each takes the majority of 1, 1 and 0, and all attack.
  *
  * The paper states this recursively: each lieutenant relays its order as the commander of an OM(m − 1). It
- * counts each order as a message, whereas here a round's orders from one node to another share a message.
+ * counts each order as a message, whereas here a round's orders from one node to another share a message. Paths
+ * are neither sent nor stored: a round's orders form a string, in which each path has a fixed place.
  */
 import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { type Role, role, type Self, type Step } from '../../model/role.js';
