@@ -167,7 +167,7 @@ export const PHASE_KING: Specification = {
 const countBelowThird = (nodes: number): number => Math.floor((nodes - 1) / 3);
 
 export const ORAL_MESSAGES: Specification = {
-  success: 'all loyal generals obey the same order, which is that of a loyal commander',
+  success: 'all loyal generals agree, and obey a loyal commander',
   properties: [consistency, obedience, termination],
   timing: 'synchronous',
   maxTraitors: countBelowThird,
@@ -232,6 +232,6 @@ export const GOSSIP: Specification = {
 };
 
 export const RAFT: Specification = {
-  success: "a live node commits an entry in time, and Raft's safety properties hold",
+  success: 'a live node safely commits an entry in time',
   properties: [avoids('unsafe'), reaches('committed')],
 };

@@ -23,8 +23,6 @@ export interface Fact {
 /** The key of inputs that `compare` has chosen. */
 export const WORST_INPUTS = 'worst';
 
-export const ENDED_EARLY = 'measured at the first success';
-
 /** Finds when a row's messages, outcomes and measures were taken. */
 export function findMoment({ setup, totals }: RowDetails): 'until' | 'first success' | 'end' {
   if (totals.horizon !== null) return 'first success';
@@ -65,11 +63,16 @@ export function findInputHolders({ inputs, outcomes }: System): 'none' | 'one' |
 
 const MAX_LISTED = 8;
 const MAX_INPUTS = 16;
-const MAX_VALUE_LENGTH = 20;
+const MAX_VALUE_LENGTH = 40;
 
 export function formatInput(value: Value): string {
   const text = typeof value === 'string' ? `'${value}'` : JSON.stringify(value);
-  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
+  if (text.length <= MAX_VALUE_LENGTH) return text;
+  return Array.isArray(value)
+    ? `a list of ${value.length}`
+    : typeof value === 'string'
+      ? 'a long text'
+      : 'an object';
 }
 
 const abridge = (texts: readonly string[]): string =>

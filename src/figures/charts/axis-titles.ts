@@ -27,6 +27,7 @@ const TITLES: { readonly [system: string]: { readonly [column: string]: string }
     spread: 'Timeout spread (ms)',
     within: 'Deadline (ms)',
   },
+  'traitor-probability': { probability: 'Traitor probability' },
 };
 
 /** The titles of what `compare` measures in every system. */
@@ -100,11 +101,14 @@ export function titleMeasure(column: string, systems: readonly string[]): string
 export function titleStatistic(name: string, systems: readonly string[]): string | undefined {
   const [, column = '', statistic] = STATISTIC.exec(name) ?? [];
   if (statistic === undefined) return undefined;
-  const suffix = ['th', 'st', 'nd', 'rd'][statistic[1] === '1' ? 0 : Number(statistic[2])] ?? 'th';
-  const prefix = statistic.startsWith('p')
-    ? `${statistic.slice(1)}${suffix} percentile of`
-    : capitalize(statistic);
+  const prefix = statistic.startsWith('p') ? `${nameStatistic(statistic)} of` : capitalize(statistic);
   return `${prefix} ${stripTitle(titleMeasure(column, systems))}`;
+}
+
+/** Spells out 'p95' as '95th percentile'. */
+export function nameStatistic(statistic: string): string {
+  const suffix = ['th', 'st', 'nd', 'rd'][statistic[1] === '1' ? 0 : Number(statistic[2])] ?? 'th';
+  return statistic.startsWith('p') ? `${statistic.slice(1)}${suffix} percentile` : statistic;
 }
 
 export function titleMean(column: string, systems: readonly string[]): string {

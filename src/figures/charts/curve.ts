@@ -138,7 +138,7 @@ export function curve<R extends object = PointRow>(
     formulas: validateExact(options.exact),
     evaluateGuess: (_, series) => evaluateGuess(options.guess, series, shares),
   });
-  return addEvidence(figure, rows);
+  return addEvidence(figure, rows, [given.x, given.y].flat());
 }
 
 function tabulate(rows: readonly PointRow[] | AnySweep, options: CurveOptions<PointRow>): Table {

@@ -7,7 +7,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
-import { formatNumeral, formatQuantity, slugify } from '../core/format-text.js';
+import { slugify } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
 import {
   CHART_OPTIONS,
@@ -26,7 +26,7 @@ import { describeRows } from './table/describe-rows.js';
 import { findKeys } from './table/find-keys.js';
 import { checkRows } from './table/from-rows.js';
 import { plotTable } from './table/plot-table.js';
-import { countTrials, type Entry, QUANTITY, splitLines, tabulateKey } from './table/table.js';
+import { countTrials, type Entry, QUANTITY, tabulateKey } from './table/table.js';
 
 export interface DistributionOptions extends ChartOptions {
   /** The columns that name the lines of your own rows; `[]` for one line. Default: as for `curve`. */
@@ -86,25 +86,19 @@ export function distribution(
     const own = indices.map((i) => all[i] as PointRow);
     return { key: { ...keys[indices[0] as number], [QUANTITY]: column }, own, ...countRuns(own, column) };
   });
+  const hasSimulated = all.some(isSimulated);
   const ends = findEnds(lines, style);
   const entries = lines.flatMap(({ key, own, ...runs }): Entry[] => {
     const source = own[0] as PointRow;
     if (runs.values.length === 0 && !neverFinishes(own, column))
       return [{ key, x: ends[0], value: null, source }];
-    return traceSteps(runs, ends).map(({ x, y }) => ({ key, x, value: y, source }));
+    const counted = isSimulated(source) ? {} : { runs: runs.total, isOwn: hasSimulated };
+    return traceSteps(runs, ends).map(({ x, y }) => ({ key, x, value: y, source, ...counted }));
   });
   const systems = listSystems(all);
-  const labels = splitLines(entries, systems).map(({ label }) => (lines.length > 1 ? `${label}: ` : ''));
-  const unfinished = lines.flatMap(({ values, total }, i) => {
-    const missing = total - sum(values.map(({ count }) => count));
-    return missing > 0 ? `${labels[i]}${formatNumeral(missing)} of ${formatQuantity(total, 'run')}` : [];
-  });
-  const ownRuns = lines.flatMap(({ own, total }) => (own.some(isSimulated) ? [] : total));
-  const described = describeRows(all, keys, [column], {
-    isSampled: all.some(isSimulated),
-    runs: ownRuns,
-    unit: 'line',
-  });
+  const isShort = lines.some(({ values, total }) => sum(values.map(({ count }) => count)) < total);
+  const described = describeRows(all, [column], true);
+  const missing = hasSimulated && column === 'time' ? 'Failed runs' : 'Runs without a value';
   const table = {
     ...described,
     x: column,
@@ -114,11 +108,7 @@ export function distribution(
     isRate: true,
     xTitle: titleMeasure(column, systems),
     yTitle: 'Cumulative share of runs (%)',
-    sampling:
-      described.sampling +
-      (unfinished.length > 0
-        ? ` Runs that failed or have no value keep a line below 100% (${unfinished.join('; ')}).`
-        : ''),
+    remarks: (isShort ? `${missing} keep a line below 100%. ` : '') + described.remarks,
     name: slugify(`${column} distribution`),
     rows: lines.flatMap(({ key, values, total }) => {
       const settings = tabulateKey(key);
@@ -131,7 +121,7 @@ export function distribution(
       }));
     }),
   };
-  return addEvidence(plotTable(table, style, options), all);
+  return addEvidence(plotTable(table, style, options), all, [column]);
 }
 
 /** Converts each form of the first argument to rows. */

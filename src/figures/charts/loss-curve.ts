@@ -32,7 +32,7 @@ export interface LossCurveOptions<Outcome extends string = string> extends Chart
   readonly x?: string;
   /**
    * The outcomes to plot. Default: all, but only the first with several sweeps or swept parameters, or with `failure`.
-   * The caption then names the others, and a cell warns if their rates differ or there is a `level`. The rows of `compare` have
+   * A cell then warns if the others' rates differ or there is a `level`. The rows of `compare` have
    * 'success', which is their default, 'unsafe', 'undecided' and the system's own.
    */
   readonly outcomes?: Outcome | readonly Outcome[];
@@ -121,7 +121,11 @@ export function lossCurve<Outcome extends string>(
   options: LossCurveOptions<Outcome> = {},
 ): Figure {
   if (isComparison(swept) && !parseStatistic(swept, options?.measure).statistic)
-    return addEvidence(plotComparison(swept, options), swept);
+    return addEvidence(
+      plotComparison(swept, options),
+      swept,
+      [options.measure ?? options.outcomes ?? 'success'].flat(),
+    );
   if (hasOwnRows(swept, options)) {
     const { x = 'loss', outcomes = 'success', measure, exact, ...others } = options;
     const formula =

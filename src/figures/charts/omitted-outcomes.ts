@@ -10,7 +10,7 @@ const VISIBLE_DIFFERENCE = 0.02;
 const formatNames = (names: readonly string[]): string => formatList(names.map((name) => formatValue(name)));
 
 /**
- * Returns a sentence on the outcomes that a default has left out, for the caption and alt text; empty if there are none.
+ * Returns a sentence on the outcomes that a default has left out, for the alt text; empty if there are none.
  * Also warns under the cell if another measure of success would look different, or if a result is read off the chart.
  *
  * @param option the option that selects an outcome

@@ -1,8 +1,6 @@
 import { checkArray, checkInteger, formatValue } from '../../util/argument-checks.js';
-import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
-import { evidenceRows } from '../../util/result-display.js';
+import { evidenceColumns, evidenceRows } from '../../util/result-display.js';
 import { createFigure } from '../core/create-figure.js';
 import type { Figure } from '../core/figure.js';
 import { slugify } from '../core/format-text.js';
@@ -17,6 +15,7 @@ import {
 } from '../core/options.js';
 import { findRecipe, type Recipe } from '../core/redraw.js';
 import { applyTheme, isPlain } from '../core/theme.js';
+import { joinCaptions } from './captions.js';
 import { addEvidence } from './comparison/comparison-sweep.js';
 import { shareStyles } from './line-chart/shared-styles.js';
 import { drawPanels, formatPanelLabel } from './panel-grid.js';
@@ -75,7 +74,10 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     {
       name: options.name ?? slugify(`${figures[0]?.name} panels`),
       alt: parts.map(({ alt }, i) => `${formatPanelLabel(i)} ${alt}`).join(' '),
-      caption: joinCaptions(parts.map(({ caption }) => caption)),
+      caption: joinCaptions(
+        parts.map(({ caption }) => caption),
+        parts.map((_, i) => formatPanelLabel(i)),
+      ),
       rows: figures.flatMap(({ rows }, i) => rows.map((row) => ({ panel: formatPanelLabel(i), ...row }))),
       crossings: figures.flatMap(({ crossings = [] }, i) =>
         crossings.map((crossing) => ({ ...crossing, line: `${formatPanelLabel(i)} ${crossing.line}` })),
@@ -91,32 +93,8 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
   return addEvidence(
     whole,
     figures.flatMap((figure) => evidenceRows.get(figure) ?? []),
+    figures.flatMap((figure) => evidenceColumns.get(figure) ?? []),
   );
-}
-
-/** A sentence starts with a capital or a digit, or with a protocol's name and a colon. An abbreviation does not end one. */
-const SENTENCE_BREAK = /(?<=[.!?])(?<!\b(?:Figs?|Eq|No|al|cf|vs|e\.g|i\.e)\.)\s+(?=[\p{Lu}\d]|[^.:]+:)/u;
-
-/** Gives each panel its first sentence, which says what it shows, and its own remarks. Shared sentences follow, once each. */
-function joinCaptions(captions: readonly string[]): string {
-  const sentences = captions.map((caption) => caption.split(SENTENCE_BREAK));
-  const listPanels = (sentence: string): string[] =>
-    sentences.flatMap((own, i) => (own.includes(sentence, 1) ? formatPanelLabel(i) : []));
-  const isShared = (sentence: string): boolean => listPanels(sentence).length > 1;
-  const nameSharers = (sentence: string): string => {
-    const labels = listPanels(sentence);
-    if (labels.length < captions.length) return `Panels ${formatList(labels)}:`;
-    return labels.length === 2 ? 'Both panels:' : 'All panels:';
-  };
-  const shared = distinct(sentences.flatMap((own) => own.slice(1)))
-    .filter(isShared)
-    .sort((a, b) => listPanels(a).length - listPanels(b).length);
-  return [
-    ...sentences.map((own, i) => [formatPanelLabel(i), own.filter((one, at) => at === 0 || !isShared(one))]),
-    ...groupBy(shared, nameSharers),
-  ]
-    .flat(2)
-    .join(' ');
 }
 
 function preparePanel(figure: Figure, index: number): Recipe {

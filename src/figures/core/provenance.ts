@@ -1,3 +1,5 @@
+import { listFacts } from '../../engines/compare/facts.js';
+import { listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
 import {
   forcedChoices,
   listSettings,
@@ -6,24 +8,27 @@ import {
   sampleOrigins,
 } from '../../engines/simulate/result-provenance.js';
 import type { Run } from '../../engines/simulate/run.js';
+import { serializeDelay } from '../../model/network.js';
 import { formatParameter, type SweepData } from '../../sweep-files/tabulate-sweep.js';
 import { groupBy } from '../../util/collections.js';
 import { markAsCache } from '../../util/memoize.js';
 import { VERSION } from '../../util/version.js';
 import type { FigureProvenance, FigureSource } from './figure-types.js';
 
-export function describeSweepSource(sweep: SweepData & { readonly subject?: string }): FigureSource {
-  const { name, subject, seed, trials, until, points, varied } = sweep;
-  // A comparison has a subject. The label of its only protocol may be the name of a user's function.
-  const isShown = ([parameter]: [string, unknown]): boolean =>
-    parameter !== 'protocol' || subject === undefined || varied.includes(parameter);
+/** A comparison has a source for each protocol. */
+export const describeSweepSources = (sweep: SweepData): FigureSource[] =>
+  'method' in sweep
+    ? describeRowSources(sweep.points.map(({ sample }) => sample))
+    : [describeSweepSource(sweep)];
+
+export function describeSweepSource({ name, seed, trials, until, points }: SweepData): FigureSource {
   return mergeOrigins(
     points.map(({ parameters, sample }) => ({
-      system: subject === undefined ? name : subject || 'system',
+      system: name,
       // The system also knows the defaults that the grid left out.
       parameters: {
         ...findOrigins(sample)[0]?.parameters,
-        ...Object.fromEntries(Object.entries(parameters).filter(isShown)),
+        ...parameters,
         ...(until !== undefined && { until }),
       },
       seed,
@@ -34,10 +39,39 @@ export function describeSweepSource(sweep: SweepData & { readonly subject?: stri
 
 /** One source for each system and seed that the estimates and measures in these rows were sampled with. */
 export function describeRowSources(rows: readonly object[]): FigureSource[] {
-  const origins = new Set(rows.filter(isSimulated).flatMap(findOrigins));
+  const origins = new Set(
+    rows.filter(isSimulated).flatMap((row) => {
+      const compared = listRowDetails([row]);
+      return compared.length > 0 ? compared.map(describeCompared) : findOrigins(row);
+    }),
+  );
   const groups = groupBy(origins, ({ system, seed }) => JSON.stringify([system, seed]));
   return [...groups.values()].map(mergeOrigins);
 }
+
+/** Lists all settings of a row of `compare`, for the appendix of a report. */
+function describeCompared(row: RowDetails): SampleOrigin {
+  const { system, settings, timing } = row.setup;
+  const facts = listFacts(row);
+  const texts = { inputs: facts.inputs.text, network: facts.network.text, faults: facts['faulty nodes'].key };
+  const parameters = {
+    ...Object.fromEntries(
+      Object.entries(system.parameters).filter(([name]) => !CHOSEN_BY_COMPARE.includes(name)),
+    ),
+    delay: serializeDelay(system.network.delay),
+    ...Object.fromEntries(Object.entries(row.point).filter(([name]) => !row.ignored.includes(name))),
+    nodes: system.nodes,
+    ...(row.depth !== undefined && { depth: row.depth }),
+    ...(Number(row.point.traitors) > 0 && { strategy: row.strategy, timing }),
+    ...(system.network.fifo && { fifo: 'true' }),
+    ...(system.until !== undefined && { until: system.until }),
+    ...Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== '' && text !== 'none')),
+  };
+  return { system: row.subject, parameters, seed: settings.seed, trials: settings.trials };
+}
+
+/** An experiment's own values of these do not apply in a comparison. */
+const CHOSEN_BY_COMPARE = ['loss', 'traitors', 'strategy', 'commander', 'king', 'sender'];
 
 export function describeRunSource({
   system,

@@ -7,6 +7,7 @@ import {
   countUnfinished,
   listRowDetails,
   MEASURES,
+  type RowDetails,
   rowDetails,
 } from '../../../engines/compare/rows.js';
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
@@ -32,7 +33,7 @@ export interface ComparisonSweep extends Sweep {
 export function addEvidence<Shown extends object>(
   figure: Shown,
   rows: unknown,
-  drawn: readonly unknown[] = ['success'],
+  drawn: readonly unknown[],
 ): Shown {
   if (!Array.isArray(rows) || listRowDetails(rows).length === 0) return figure;
   return attachEvidence(figure, [...rows], listShownColumns(rows, drawn));
@@ -178,6 +179,12 @@ export function toSweep(
   };
 }
 
+/** A run that reaches its deadline has its verdict, so a caption does not call it cut off. */
+const countCutOff = ({ setup, totals }: RowDetails): number =>
+  setup.system.until === undefined
+    ? countUnfinished(totals)
+    : totals.endings['event limit'] + totals.endings.error;
+
 function toPoint(row: ComparisonResult, parameters: Parameters, measures: readonly string[]): SweepPoint {
   const details = rowDetails.get(row.success);
   const success = details?.closedForm?.({});
@@ -188,7 +195,7 @@ function toPoint(row: ComparisonResult, parameters: Parameters, measures: readon
       string,
       Measured
     >,
-    unfinished: details ? countUnfinished(details.totals) : 0,
+    unfinished: details ? countCutOff(details) : 0,
   };
   return {
     parameters,

@@ -78,6 +78,7 @@ export function describeMethod(
     return `${capitalize(parts.join('; '))}.`;
   };
 
+  const differences = findShownDifferences(all, shown);
   const isCost = shown.every((name) => name === 'messages' || name === 'time');
   const hasTraitors = all.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
   const isAveraged = !drawn.some((name) => typeof name === 'string' && /^time.(median|p\d+)$/.test(name));
@@ -91,11 +92,12 @@ export function describeMethod(
     shown.includes('time') && state('time includes', (row) => describeOverhead(row, 'time')),
     shown.includes('messages') && state('messages include', (row) => describeOverhead(row, 'messages')),
     state('traitors', describeRandomTraitors),
-    state('runs are measured', (row) => describeEnd(row, shown)),
+    differences.every(({ fact }) => fact !== 'messages') &&
+      state('runs are measured', (row) => describeEnd(row, shown)),
     hasTraitors ? describeTraitors(all, isCost) : !isCost && state('inputs are', describeInputs),
     describeCrashSearch(all),
     state('crashed nodes are', describeCrashes),
-    describeDifferences(findShownDifferences(all, shown)),
+    describeDifferences(differences),
   ]
     .filter(Boolean)
     .join(' ');
@@ -117,7 +119,10 @@ export function describeHarm({ setup: { system, criterion } }: RowDetails): stri
 function describeEnd(row: RowDetails, shown: readonly string[]): string {
   const moment = findMoment(row);
   const { outcomes, measures, endings } = row.totals;
-  const dependsOnIt = shown.some((name) => name === 'messages' || name in outcomes || name in measures);
+  // A user's protocol may undo its success later.
+  const dependsOnIt =
+    (row.setup.criterion.source !== 'built-in' && shown.includes('success')) ||
+    shown.some((name) => name === 'messages' || name in outcomes || name in measures);
   const matters = moment === 'until' ? endings['time limit'] > 0 : moment === 'first success' && dependsOnIt;
   return matters ? describeMoment(row) : '';
 }

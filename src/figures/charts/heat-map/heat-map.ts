@@ -27,7 +27,7 @@ import {
   refuseLayout,
   type Style,
 } from '../../core/options.js';
-import { describeRowSources, describeSweepSource, isSimulated } from '../../core/provenance.js';
+import { describeRowSources, describeSweepSources, isSimulated } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { formatFigureNotice, formatWarning } from '../captions.js';
 import { fitRangeToFractions, isLabelledAsRate, warnOfPercentages } from '../check-units.js';
@@ -143,10 +143,10 @@ export function heatMap(
     (typeof value === 'function' || areResults([value], Object.values(listResults(given)).flat()))
   ) {
     const swept = toSweep(given, [value]);
-    return addEvidence(heatMap(swept, { ...options, value }), given);
+    return addEvidence(heatMap(swept, { ...options, value }), given, [value]);
   }
   if (Array.isArray(given))
-    return addEvidence(plotRows(given, options as HeatMapOptions<PointRow>, style), given);
+    return addEvidence(plotRows(given, options as HeatMapOptions<PointRow>, style), given, [value]);
   if (!isPlain(given))
     throw new ArgumentError(
       `heatMap takes a sweep or an array of rows, but was given ${formatValue(given)}.`,
@@ -158,7 +158,7 @@ export function heatMap(
   const table = tabulateSweep(sweep, options);
   const omitted =
     options.value === undefined ? noteOmittedOutcomes([sweep], sweep.outcomes.slice(0, 1), 'value') : '';
-  return plotRows(table.rows, table.options, style, sweep, omitted + note);
+  return plotRows(table.rows, table.options, style, sweep, omitted, note);
 }
 
 function plotRows(
@@ -167,6 +167,7 @@ function plotRows(
   style: Style,
   sweep?: Sweep,
   omitted = '',
+  note = '',
 ): Figure {
   if (all.length === 0) throw new ArgumentError('heatMap needs at least one row, but there are none.');
   const { x, y, value, boundary, boundaryLabel, flag, flagLabel } = options;
@@ -232,7 +233,7 @@ function plotRows(
   const scale = isBoolean
     ? { low: 0, high: 1, isPercent: false, isBoolean }
     : chooseScale(cells.flat(), zRange, isRate);
-  const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
+  const sources = sweep ? describeSweepSources(sweep) : describeRowSources(rows);
   const map = {
     x,
     y,
@@ -252,8 +253,8 @@ function plotRows(
   return createFigure(
     {
       name: options.name ?? slugify(`${typeof value === 'string' ? value : 'formula'} by ${x} and ${y}`),
-      alt: formatAltText(map) + omitted + notice,
-      caption: formatCaption(map, sweep) + omitted + (sweep ? formatWarning(sweep) : '') + notice,
+      alt: formatAltText(map) + omitted + note + notice,
+      caption: formatCaption(map, sweep) + note + (sweep ? formatWarning(sweep) : '') + notice,
       rows: cells.flatMap((group, i) =>
         group.map((cell) =>
           markRow(

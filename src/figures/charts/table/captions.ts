@@ -19,7 +19,7 @@ import {
 import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { describeRowSources } from '../../core/provenance.js';
-import { titleMeasure } from '../axis-titles.js';
+import { nameStatistic, titleMeasure } from '../axis-titles.js';
 import { formatRange, formatSpan, nameRates } from '../captions.js';
 import { describeValues, formatScope, listSubjects, nameTitle } from '../describe-scope.js';
 import {
@@ -54,6 +54,7 @@ export function formatCaption(description: Description): string {
   return [
     `${describePlot(description)}${describeScope(description)}.`,
     origin === null ? '' : `Lines are ${origin}.`,
+    describePath(table),
     describeSampling(description, unit),
     describeMeans(lines),
     table.remarks,
@@ -77,7 +78,7 @@ function describePlot(description: Description): string {
   const title = nameAxis('x', description);
   const x = title.toLowerCase() === table.x && title.length < 3 ? table.x : nameTitle(title);
   if (table.isCumulative) return `Cumulative distribution of ${x}`;
-  const quantities = listValues(lines, QUANTITY).map((name) => formatAxisName(String(name)));
+  const quantities = listValues(lines, QUANTITY).map((name) => String(name).replace(/^\w+$/, formatAxisName));
   const y = style.yTitle
     ? unescapeTitle(style.yTitle).replace(/ \((%|ms)\)$/, '')
     : /of runs/.test(chart.y.title)
@@ -94,12 +95,12 @@ function nameSeveral(quantities: readonly string[], systems: readonly string[]):
   const parts = quantities.map((name) => /^(.+?)(?: (mean|median|p\d+))?$/.exec(name) ?? []);
   const [measure = '', ...others] = distinct(parts.map(([, name]) => name));
   if (others.length > 0) return formatList(quantities);
-  const statistics = parts.map(([, , name = 'mean']) => name.replace(/^p(\d+)/, '$1th percentile'));
+  const statistics = parts.map(([, , name = 'mean']) => nameStatistic(name));
   return `${formatList(statistics)} of ${nameTitle(titleMeasure(measure, systems))}`;
 }
 
 function describeScope({ table, lines }: Description): string {
-  const { x, entries, systems, sources, result, categories, fixed = {} } = table;
+  const { x, entries, systems, sources, categories, fixed = {} } = table;
   const parameters = distinct(lines.flatMap(({ key }) => Object.keys(key))).filter(
     (name) => isParameter(name) && listValues(lines, name).length > 1,
   );
@@ -117,10 +118,6 @@ function describeScope({ table, lines }: Description): string {
   const varied = parameters
     .filter((name) => !named.includes(name))
     .map((name) => describeValues(name, listValues(lines, name), systems));
-  if (result?.along !== undefined)
-    varied.push(
-      `${describeValues(result.along, distinct(entries.map((entry) => entry.result?.along)), systems)} along each line`,
-    );
   const own = distinct(
     entries
       .filter(({ isOwn }) => isOwn || sources.length === 0)
@@ -141,6 +138,13 @@ function describeScope({ table, lines }: Description): string {
   return formatScope([...simulated, ...own.map((name) => ({ name, settings }))], varied);
 }
 
+/** If x is a result, no axis shows the parameter along which the points are joined. */
+function describePath({ result, entries, systems }: Table): string {
+  if (result?.along === undefined) return '';
+  const values = distinct(entries.map((entry) => entry.result?.along));
+  return `Lines join the points for ${describeValues(result.along, values, systems).replace(' or ', ' and ')}.`;
+}
+
 /** A label may have commas of its own. */
 function listLabels(lines: readonly Line[]): string {
   const labels = lines.map(({ label }) => label);
@@ -157,7 +161,15 @@ function describeOrigin(lines: readonly Line[]): string | null {
   const kind = exact.some((line) => line.exact?.origin === 'given')
     ? 'calculated from a formula'
     : `exact${exact.every((line) => line.exact?.isContinuous) ? '' : ' at the points'}`;
-  return exact.length < lines.length ? `${kind} for ${listLabels(exact)}` : kind;
+  if (exact.length === lines.length) return kind;
+  // One part of the labels, such as the protocol, often tells the exact lines from the others.
+  const parts = (exact[0] as Line).factors
+    .map((_, i) => distinct(exact.map(({ factors }) => factors[i] ?? '')))
+    .find(
+      (own, i) =>
+        !own.includes('') && lines.every((line) => line.exact || !own.includes(line.factors[i] ?? '')),
+    );
+  return `${kind} for ${parts ? formatList(parts) : listLabels(exact)}`;
 }
 
 function describeSampling({ table, lines, chart }: Description, unit: string): string {
@@ -207,6 +219,12 @@ function describeMeans(lines: readonly Line[]): string {
   )}).`;
 }
 
+const ORIGINS = {
+  protocol: 'exact, solved from the protocol',
+  'closed form': 'exact, by the closed form',
+  given: 'drawn by the given formula',
+} as const;
+
 export function formatAltText(description: Description): string {
   const { table, lines, chart } = description;
   const { x, y, marks = [] } = chart;
@@ -233,7 +251,9 @@ export function formatAltText(description: Description): string {
     lines.length === 1
       ? 'one line'
       : `${lines.length} lines (${formatList(lines.map(({ label }) => label))})`;
-  const origin = lines.every(({ exact }) => exact !== undefined) ? `, ${describeOrigin(lines)}` : '';
+  const origin = lines.every(({ exact }) => exact !== undefined)
+    ? `, ${distinct(lines.flatMap(({ exact }) => (exact ? ORIGINS[exact.origin] : []))).join(' or ')}`
+    : '';
   const isScattered = series.some((one) => one.isScattered);
   return [
     isScattered ? 'Scatter plot' : 'Line chart',

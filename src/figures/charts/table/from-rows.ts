@@ -141,13 +141,7 @@ export function tabulateRows(
       ? formatTitle([x], [nameQuantity(x)], result.isRate, results, systems)
       : titleParameter(x as string, systems, categories !== undefined),
     yTitle: formatTitle(drawn, labels, isRate, values.flat(), systems),
-    ...describeRows(rows, keys, quantities, {
-      isSampled:
-        quantities.some((y) => typeof y === 'function') ||
-        given.flat().some((value) => typeof (value ?? 0) === 'object'),
-      runs: points.map(({ indices }) => indices.length).filter((count) => count > 1),
-      unit: categories ? 'bar' : 'point',
-    }),
+    ...describeRows(rows, quantities),
     name: slugify(`${drawn.map((y) => nameColumn(y, 'formula')).join(' ')} by ${nameColumn(x, 'formula')}`),
     rows: tabulatePoints(
       points,

@@ -16,7 +16,7 @@ import { formatList } from '../../../util/format-text.js';
 import { checkSweep } from '../../core/check-arguments.js';
 import type { Row } from '../../core/figure-types.js';
 import { formatLineLabel, isShare, slugify } from '../../core/format-text.js';
-import { describeSweepSource } from '../../core/provenance.js';
+import { describeSweepSources } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
 import { listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
@@ -167,8 +167,10 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
     name: slugify(`${nameSystems(datasets)} ${failure ? 'failure' : ''} ${x}`),
     remarks:
       described.remarks +
-      (recorded ? ` White dots: ${formatTrials(recorded)} each, seed ${recorded.seed}, recorded.` : '') +
-      (failure ? ` A failure is a run without the outcome ${outcomes.map(formatValue).join(' or ')}.` : ''),
+      (recorded ? ` White dots are from ${formatTrials(recorded)} each.` : '') +
+      (failure && outcomes.join() !== 'success'
+        ? ` A failure is a run without the outcome “${outcomes.join('” or “')}”.`
+        : ''),
     ...(selection.outcomes === undefined && {
       omitted: noteOmittedOutcomes(sweeps, outcomes, 'outcomes', selection.level !== undefined),
     }),
@@ -178,7 +180,7 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
       ...(recorded && points.length > 0
         ? [{ name: nameSystems(datasets), varied: [], ...recorded, points }]
         : []),
-    ].map(describeSweepSource),
+    ].flatMap(describeSweepSources),
   };
 }
 
@@ -300,7 +302,7 @@ export function tabulateMeasure(given: readonly Dataset[], x: string, measure: s
         dataset.sweep.points.flatMap((point) => tabulatePoint(point).slice(0, 1)),
       ),
     ),
-    sources: datasets.map(({ sweep }) => describeSweepSource(sweep)),
+    sources: datasets.flatMap(({ sweep }) => describeSweepSources(sweep)),
   };
 }
 
@@ -308,13 +310,12 @@ function describeSweeps(
   datasets: readonly Dataset[],
   x: string,
   entries: readonly Entry[],
-): Pick<Table, 'x' | 'xTitle' | 'entries' | 'systems' | 'fixed' | 'subject' | 'sampling' | 'remarks'> {
+): Pick<Table, 'x' | 'xTitle' | 'entries' | 'systems' | 'fixed' | 'subject' | 'remarks'> {
   const subjects = datasets.map(({ sweep, label }) => {
     const system = describeSystem(sweep);
     return system.includes(label) ? system : system ? `${label} (${system})` : label;
   });
   const [first] = datasets;
-  const samplings = groupBy(datasets, ({ sweep }) => `${formatTrials(sweep)} per point, seed ${sweep.seed}`);
   const samples = distinct(
     entries.flatMap(({ value, source, isRecorded }) => (value === null || isRecorded ? [] : source)),
   );
@@ -328,9 +329,6 @@ function describeSweeps(
         ? {}
         : { [SWEEP]: first.label || first.sweep.name, ...listFixed(first.sweep) },
     subject: formatList(subjects),
-    sampling: Array.from(samplings, ([text, group]) =>
-      samplings.size === 1 ? ` ${text}.` : ` ${formatList(group.map(({ label }) => label))}: ${text}.`,
-    ).join(''),
     remarks: formatCutoffNote(samples) + distinct(datasets.map(({ sweep }) => formatWarning(sweep))).join(''),
   };
 }

@@ -64,12 +64,11 @@ export interface Table {
   readonly isRate: boolean;
   readonly xTitle: string;
   readonly yTitle: string;
-  /** The systems and their fixed parameters; empty if they have no names. */
+  /** The systems and their fixed parameters, for the alt text; empty if they have no names. */
   readonly subject: string;
-  /** Sentences for the caption on the trials and seeds, and on whatever else the reader needs. Each starts with a space. */
-  readonly sampling: string;
+  /** Sentences for the caption that define the results, or change their reading. */
   readonly remarks: string;
-  /** A sentence on the outcomes that a default left out, for the caption and the alt text. */
+  /** A sentence on the outcomes that a default left out, for the alt text. */
   readonly omitted?: string;
   /** The default name of the figure. */
   readonly name: string;

@@ -1,0 +1,141 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import {
+  compare,
+  curve,
+  distribution,
+  heatMap,
+  lossCurve,
+  machine,
+  panels,
+  paxos,
+  paxosRound,
+  raft,
+  sweep,
+  system,
+  table,
+} from '../../../src/index.js';
+import { captureWarnings } from '../../engines/compare/protocols.js';
+
+const OPTIONS = { trials: 40, workers: 1 };
+const loss = [0, 0.3];
+
+/** Node 0 announces a value. A run succeeds if at least `needed` nodes decide it. */
+function announce(needed: number, value: string | number[] = 'commit') {
+  const role = machine<object, { type: 'Commit' }>({
+    state: () => ({}),
+    start(_, node) {
+      if (node.id === 0) node.toEveryone({ type: 'Commit' });
+    },
+    on: {
+      Commit(_, node) {
+        node.decide(value);
+      },
+    },
+  });
+  return system({
+    nodes: 4,
+    role,
+    outcomes: { success: (end) => end.nodes.filter(({ decided }) => decided !== undefined).length >= needed },
+  });
+}
+
+const readBelow = async (value: object): Promise<string> =>
+  (await Reflect.get(value, Symbol.for('quorumlab.display.below'))())['text/html'];
+const readTable = (value: object): string =>
+  Reflect.get(value, Symbol.for('Jupyter.display'))()['text/plain'];
+const timed = compare(paxos, { nodes: 5, delay: 'uniform:1:4', loss: [0, 0.3, 0.5] }, OPTIONS);
+
+test('a caption says what is plotted, for which settings, and how it was sampled', () => {
+  const { caption } = lossCurve(sweep(paxosRound, { nodes: [3, 5], loss: [0, 0.9] }, OPTIONS));
+  expect(caption).toMatch(/^Success rate against message loss, for one Paxos round, with 3 or 5 nodes\./);
+  expect(caption).toMatch(/exact.*40 trials.*95% confidence intervals\.$/);
+});
+
+test('no chart of a user’s protocol has an identifier or a placeholder in its caption', () => {
+  const rows = compare(({ q1 }: { q1: number }) => announce(q1), { q1: [2, 4], loss }, OPTIONS);
+  expect(lossCurve(rows).caption).toContain('with 4 nodes and q1 = 2 or 4');
+  for (const { caption } of [
+    lossCurve(rows),
+    lossCurve(rows, { failure: true }),
+    heatMap(rows),
+    distribution(rows),
+  ]) {
+    expect(caption).not.toMatch(/outcome|system|seed|undefined|Success means|'/);
+    expect(caption.split(' ').length).toBeLessThan(50);
+  }
+});
+
+test('different meanings of success are mentioned only where success is shown', async () => {
+  captureWarnings();
+  const rows = compare({ All: announce(4), Most: announce(3) }, { loss }, OPTIONS);
+  for (const y of ['success', 'unsafe', 'messages']) {
+    const figure = curve(rows, { x: 'loss', y });
+    const mentions = [
+      figure.caption.includes('like for like'),
+      readTable(table(rows, { columns: ['protocol', 'loss', y] })).includes('like for like'),
+      (await readBelow(panels([figure]))).includes('<details open>'),
+    ];
+    expect(mentions, y).toEqual(Array(3).fill(y === 'success'));
+  }
+});
+
+test('different ways of counting are mentioned only where messages are shown, also in a formula', () => {
+  captureWarnings();
+  const rows = compare({ paxos, raft }, { delay: 5, loss: [0, 0.1] }, { ...OPTIONS, trials: 3 });
+  expect(lossCurve(rows, { exact: false }).caption).not.toContain('first success');
+  expect(curve(rows, { x: 'loss', y: (row) => row.messages.mean / 5 }).caption).toMatch(
+    /like for like.*first success/,
+  );
+});
+
+test.each(['time', 'time median', 'time p95'])('%s has its trials, and is among the successful runs', (y) => {
+  const { caption, layout } = curve(timed, { x: 'loss', y });
+  expect(caption).toMatch(/40 trials.*over the successful runs/);
+  expect(JSON.stringify(layout)).toContain('Open markers');
+});
+
+test('panels state once what they share', () => {
+  const { caption } = panels(['success', 'time', 'messages'].map((y) => curve(timed, { x: 'loss', y })));
+  for (const text of ['Paxos', '5 nodes', '1 to 4 ms', '40 trials'])
+    expect(caption.split(text), text).toHaveLength(2);
+  const sizes = [3, 5].map((nodes) =>
+    lossCurve(sweep(paxos, { nodes, rounds: [1, 2, 3], loss }, OPTIONS), { exact: false }),
+  );
+  expect(panels(sizes).caption).toMatch(
+    /for Paxos, with 1, 2 or 3 rounds\. \(a\) With 3 nodes\..*\(b\) With 5 nodes\./,
+  );
+});
+
+test('the provenance has each protocol’s settings that the caption leaves out', () => {
+  captureWarnings();
+  const { caption, provenance } = lossCurve(
+    compare({ Raft: raft, Mine: announce(4) }, { loss }, { trials: 3, seed: 77 }),
+  );
+  expect(caption).not.toMatch(/150|77/);
+  expect(provenance!.sources).toMatchObject([
+    { system: 'Raft', seed: 77, parameters: { least: 150, loss } },
+    { system: 'Mine', parameters: { nodes: 4, delay: 'constant:1' } },
+  ]);
+});
+
+test.each(['md', 'tex'])(
+  'a table saved as .%s states its fixed settings, and what time averages',
+  async (ending) => {
+    const folder = await mkdtemp(join(tmpdir(), 'captions-'));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    const path = await table(timed, { columns: ['loss', 'time'] }).save(join(folder, `time.${ending}`));
+    expect(await readFile(path, 'utf8')).toMatch(
+      /Paxos, with 5 nodes, 3 rounds and uniform delays of 1 to 4 ms.*averaged over the successful runs/,
+    );
+  },
+);
+
+test('a failing run has neither its steps nor a truncated value', async () => {
+  const long = Array.from({ length: 30 }, (_, i) => i);
+  const html = await readBelow(lossCurve(compare(announce(4, long), { loss }, OPTIONS)));
+  expect(html).toContain('value #1');
+  expect(html.replace(/<img [^>]*>/, '')).not.toMatch(/…|<ol/);
+});
