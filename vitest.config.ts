@@ -91,7 +91,7 @@ const long = [
   'test/assignments/retired/repair-acceptor.test.ts',
   'test/assignments/signatures-and-synchrony/repair-phase-king.test.ts',
   'test/data/*.test.ts',
-  'test/engines/compare/{built-ins,endless,fairness,own-results,replay,scripts,traitors,worst-case}.test.ts',
+  'test/engines/compare/{built-ins,crashes,endless,fairness,own-results,replay,scripts,traitors,worst-case}.test.ts',
   'test/engines/batches/{closure-serializer,single-thread-fallback,spare-cores}.test.ts',
   'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',
   'test/engines/explore/resume-from-moves.test.ts',

@@ -136,29 +136,39 @@ export class CrashSearch {
     const { runner } = this;
     const combinations = listInputs(this.setup);
     if (combinations === null) return false;
-    const isAffordable = (crashes: number, steps: number): boolean => {
-      if (this.hasChance || this.hasCutOffRuns)
-        return runner.crashCost + steps <= this.effort * BUDGETS.enumeration;
-      const isInReach = crashes >= this.mostCrashes || steps <= this.effort * BUDGETS.enumeration;
-      return isInReach && runner.crashCost + steps <= this.effort * BUDGETS.exhaustive;
-    };
 
     let level: Iterable<Crashes> = combinations.map((inputs) => crashAtStart([], inputs));
+    let size = combinations.length;
     for (let count = 0; count <= this.mostCrashes; count++) {
-      const branches: Branch[] = [];
-      let nextSteps = 0;
+      const next = { branches: [] as Branch[], size: 0, steps: 0 };
+      const start = runner.crashCost;
+      let done = 0;
       for (const crashes of level) {
         for (const point of this.tryCase(crashes)) {
-          nextSteps += 2 ** point.recipients.length * this.lastRunLength;
-          if (isAffordable(count + 1, nextSteps)) branches.push({ crashes, point });
+          next.size += 2 ** point.recipients.length;
+          next.steps += 2 ** point.recipients.length * this.lastRunLength;
+          if (this.canAfford(count + 1, next.steps)) next.branches.push({ crashes, point });
         }
-        if (this.hasFoundWorst || !isAffordable(count, 0)) return false;
+        done++;
+        // The estimate assumed cached steps. Once the true pace is known, a level that cannot finish is given up.
+        const spent = runner.crashCost - start;
+        const rest = spent > this.effort * BUDGETS.enumeration ? (spent / done) * (size - done) : 0;
+        if (this.hasFoundWorst || !this.canAfford(this.mostCrashes, rest)) return false;
         yield 1;
       }
-      if (!isAffordable(count + 1, nextSteps)) return false;
-      level = expandBranches(branches);
+      if (!this.canAfford(count + 1, next.steps)) return false;
+      level = expandBranches(next.branches);
+      size = next.size;
     }
     return true;
+  }
+
+  /** Whether the enumeration may spend further steps on the cases with this many crashes. */
+  private canAfford(crashes: number, steps: number): boolean {
+    const [small, large] = [this.effort * BUDGETS.enumeration, this.effort * BUDGETS.exhaustive];
+    const mayBeExhaustive =
+      !this.hasChance && !this.hasCutOffRuns && (crashes >= this.mostCrashes || steps <= small);
+    return this.runner.crashCost + steps <= (mayBeExhaustive ? large : small);
   }
 
   private *sample(): Work<void> {

@@ -116,6 +116,11 @@ const MAX_SIMULATIONS = 128;
 
 /** A step that calls its handler takes about as long as this many that are cached. */
 const MISS_COST = 100;
+/** The caches for crashes are dropped once they may hold this many steps. */
+const MAX_CRASH_MISSES = 100_000;
+
+/** Runs a trial with any crashes, for one combination of inputs. */
+type CrashRunner = (stops: readonly Stop[], trial: number) => Trial;
 
 interface CastSimulation {
   readonly simulation: AuditedSimulation;
@@ -144,7 +149,8 @@ export class TrialRunner {
   private readonly adversaries = new Map<number, TimedRunner>();
   /** A cast runs in several stages of a competition, and its first trials, which fill the step cache, are the slowest. */
   private readonly simulations = new Map<string, CastSimulation>();
-  private readonly crashRunners = new Map<string, (stops: readonly Stop[], trial: number) => Trial>();
+  private crashMisses = 0;
+  private readonly crashRunners = new Map<string, CrashRunner>();
   /** The simulations take their lies from here. */
   private readonly script = { lies: [] as readonly Lie[] };
   private readonly skipsAudits: boolean;
@@ -189,9 +195,7 @@ export class TrialRunner {
 
   private prepare(scenario: Scenario): Partial<CastSimulation> & Pick<CastSimulation, 'runTrial'> {
     if (scenario.kind === 'crash') {
-      const key = JSON.stringify(scenario.cast.inputs);
-      const runCrashes = this.crashRunners.get(key) ?? this.prepareCrashes(scenario.cast);
-      this.crashRunners.set(key, runCrashes);
+      const runCrashes = this.getCrashRunner(scenario.cast);
       return { runTrial: (trial) => runCrashes(scenario.stops, trial) };
     }
     const hasLies = 'plan' in scenario || (scenario.kind === 'random' && scenario.cast.traitors.length > 0);
@@ -255,7 +259,18 @@ export class TrialRunner {
     return { simulation, runTrial };
   }
 
-  private prepareCrashes(cast: Cast): (stops: readonly Stop[], trial: number) => Trial {
+  private getCrashRunner(cast: Cast): CrashRunner {
+    if (this.crashMisses > MAX_CRASH_MISSES) {
+      this.crashRunners.clear();
+      this.crashMisses = 0;
+    }
+    const key = JSON.stringify(cast.inputs);
+    const runner = this.crashRunners.get(key) ?? this.prepareCrashes(cast);
+    this.crashRunners.set(key, runner);
+    return runner;
+  }
+
+  private prepareCrashes(cast: Cast): CrashRunner {
     const {
       seed,
       limits: { events },
@@ -273,6 +288,7 @@ export class TrialRunner {
       simulation.stops = stops;
       try {
         const result = simulateTrial(simulation, stream, this.setup, system, cast);
+        this.crashMisses += steps.misses - misses;
         this.crashCost += result.events + MISS_COST * (steps.misses - misses);
         if (steps.keyOrder.size > 0) this.warn(formatKeyOrderWarning([...steps.keyOrder].sort()));
         const { interruptions, laterPoints } = simulation;

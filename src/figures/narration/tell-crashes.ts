@@ -17,7 +17,11 @@ export function tellCrashesOfRow(row: RowDetails): string[] {
   const inputs = formatInputs(cast.inputs);
   const rate = row.totals.verdicts.success / row.setup.settings.trials;
   return [
-    ...(inputs === 'none' ? [] : [`Inputs: ${inputs}.`]),
+    ...(inputs === 'none'
+      ? []
+      : [
+          `The ${cast.inputs.filter((input) => input !== null).length > 1 ? 'inputs are' : 'only input is'} ${inputs}.`,
+        ]),
     ...(interruptions.length > 0
       ? interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i)))
       : ['The run fails without a crash.']),
@@ -66,5 +70,5 @@ export function describeCrashSearch(rows: readonly RowDetails[]): string {
   if (partial > 0)
     return `${opening} found; at ${partial} of ${searched.length} points, worse ones may exist.`;
   if (open.length === 0) return `${opening}.`;
-  return `${opening}, by exhaustive search${open.length < searched.length ? ' wherever the runs stay safe' : ''}.`;
+  return `${opening}, by a search that is exhaustive for these delays${open.length < searched.length ? ', unless it ends at an unsafe run' : ''}.`;
 }

@@ -1,7 +1,7 @@
 /* Says which trial of a row of `compare` a run is, and how it was judged. */
 
 import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
-import type { ReplayRecord } from '../../engines/compare/replay-trial.js';
+import { type ReplayRecord, replayRecords } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import type { Run, RunMessage } from '../../engines/results/run-record.js';
 import { specifications } from '../../engines/specification.js';
@@ -94,6 +94,10 @@ function tellVerdict({ row, trial: { verdict } }: ReplayRecord): string {
   return `${counted}: ${reasons.join(', and ')}.`;
 }
 
-/** Whether a message is highlighted in a trial. The loss of one that is sent to a traitor makes no difference. */
-export const isLieOrLoss = ({ byzantine }: Run, { lost, from, to }: RunMessage): boolean =>
-  byzantine.includes(from) || (lost && !byzantine.includes(to));
+/** Whether a message is highlighted in a trial, as is the last broadcast before a worst crash. The loss of one that is sent to a traitor makes no difference. */
+export const isLieOrLoss = ({ byzantine, events }: Run, { lost, from, to, sent }: RunMessage): boolean =>
+  byzantine.includes(from) ||
+  (lost && !byzantine.includes(to)) ||
+  (replayRecords.get(events)?.trial.interruptions ?? []).some(
+    ({ node, time }) => node === from && time === sent,
+  );

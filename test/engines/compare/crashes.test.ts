@@ -1,0 +1,310 @@
+import seedrandom from 'seedrandom';
+import { describe, expect, test } from 'vitest';
+import {
+  bracha,
+  type Context,
+  commit,
+  compare,
+  curve,
+  type End,
+  explain,
+  floodSet,
+  heatMap,
+  machine,
+  majorityVote,
+  oralMessages,
+  paxos,
+  phaseKing,
+  run,
+  type SystemOptions,
+  signedMessages,
+  silent,
+  stopping,
+  system,
+  uniform,
+} from '../../../src/index.js';
+import { requireCases } from '../../support/require-cases.js';
+import {
+  announce,
+  beacon,
+  captureWarnings,
+  expectRate,
+  listener,
+  textbookBenOr,
+  twoPhaseCommit,
+} from './protocols.js';
+
+const strategy = 'crash';
+const ONE = { traitors: 1, strategy };
+const QUICK = { trials: 100, workers: 1 };
+
+/** A protocol of synchronous rounds. Each node that speaks sends its bit to all, and each node then takes a new bit. */
+interface Rules {
+  readonly rounds: number;
+  speaks(node: number, round: number, bit: number): boolean;
+  update(bit: number, heard: readonly number[], round: number): number;
+}
+
+const flooding = (rounds: number): Rules => ({
+  rounds,
+  speaks: () => true,
+  update: (bit, heard) => Math.min(bit, ...heard),
+});
+
+function build(
+  { rounds, speaks, update }: Rules,
+  nodes: number,
+  options: Partial<SystemOptions<string, unknown>> = {},
+) {
+  type State = { bit: number; round: number; heard: number[] };
+  type Message = { type: 'Bit'; bit: number };
+  const beginRound = (me: State, node: Context<Message, number>) => {
+    for (let to = 0; to < nodes; to++)
+      if (to !== node.id && speaks(node.id, me.round, me.bit)) node.send(to, { type: 'Bit', bit: me.bit });
+    node.setTimer('round', 2);
+  };
+  const role = machine<State, Message, number>({
+    state: ({ input }) => ({ bit: input, round: 0, heard: [] }),
+    start: beginRound,
+    on: {
+      Bit(me, { bit }) {
+        me.heard = [...me.heard, bit].sort();
+      },
+    },
+    timer: {
+      round(me, node) {
+        me.bit = update(me.bit, me.heard, me.round++);
+        me.heard = [];
+        if (me.round === rounds) node.decide(me.bit);
+        else beginRound(me, node);
+      },
+    },
+  });
+  return system({ nodes, role, ...options });
+}
+
+/** The textbook's model, without the library: each faulty node has a last round, in which any subset hears it. */
+function survivesCrashes({ rounds, speaks, update }: Rules, nodes: number, crashes: number): boolean {
+  const ids = [...Array(nodes).keys()];
+  const fates = Array.from({ length: rounds << nodes }, (_, i) => ({
+    last: i >> nodes,
+    hearers: i % 2 ** nodes,
+  }));
+  const holds = (inputs: number[], plan: typeof fates): boolean => {
+    if (plan.length < nodes) {
+      const mayCrash = plan.filter(({ last }) => last < rounds).length < crashes;
+      return [{ last: rounds, hearers: 0 }, ...(mayCrash ? fates : [])].every((fate) =>
+        holds(inputs, [...plan, fate]),
+      );
+    }
+    let bits = inputs;
+    for (let round = 0; round < rounds; round++) {
+      const reaches = (from: number, to: number) =>
+        from !== to &&
+        (round < plan[from]!.last || (round === plan[from]!.last && plan[from]!.hearers & (1 << to)));
+      bits = bits.map((own, to, all) =>
+        update(
+          own,
+          all.filter((bit, from) => speaks(from, round, bit) && reaches(from, to)),
+          round,
+        ),
+      );
+    }
+    const decisions = bits.filter((_, id) => plan[id]!.last === rounds);
+    return decisions.every((bit) => bit === decisions[0] && inputs.includes(bit));
+  };
+  return [...Array(2 ** nodes).keys()].every((bits) =>
+    holds(
+      ids.map((id) => (bits >> id) & 1),
+      [],
+    ),
+  );
+}
+
+describe('the worst crashes agree with theory', () => {
+  test.each([4, 5])(
+    'FloodSet among %i nodes needs f + 1 rounds, which an exhaustive search shows',
+    (nodes) => {
+      for (const row of compare(floodSet, { nodes, traitors: [1, 2], rounds: [1, 2, 3], strategy }, QUICK)) {
+        const holds = row.rounds > row.traitors;
+        expect([row.success.rate, row.unsafe.rate]).toEqual(holds ? [1, 0] : [0, 1]);
+        expect(explain(row).attack.includes('exhaustive')).toBe(holds);
+      }
+    },
+  );
+
+  test('among too many cases, the search finds the chain of crashes, and claims no proof', () => {
+    const [short, enough] = compare(floodSet, { nodes: 9, traitors: 4, rounds: [4, 5], strategy }, QUICK);
+    expect([short!.success.rate, enough!.success.rate]).toEqual([0, 1]);
+    expect(explain(enough!).attack).toContain('a worse one may exist');
+  });
+
+  test('one crash splits the majority vote, and blocks two-phase commit', () => {
+    expect(compare(majorityVote, { nodes: 5, ...ONE }, QUICK)[0]!.unsafe.rate).toBe(1);
+    expect(compare(commit, { nodes: 4, ...ONE }, QUICK)[0]!.undecided.rate).toBe(1);
+    // Participants that give up no longer block, but may contradict one that has committed.
+    expect(compare(twoPhaseCommit({}, 10), ONE, QUICK)[0]!.unsafe.rate).toBe(1);
+  });
+
+  test('no crash makes Paxos unsafe', () => {
+    const [row] = compare(paxos, { nodes: 3, traitors: 2, strategy }, QUICK);
+    expect(row!.unsafe.rate).toBe(0);
+    expect(explain(row!).attack).toContain('exhaustive');
+  });
+
+  test.each(Object.entries({ oralMessages, signedMessages, bracha, phaseKing }))(
+    '%s tolerates a crash as it does a traitor, even of node 0',
+    (_, protocol) => {
+      expect(compare(protocol, { nodes: 5, ...ONE }, QUICK)[0]!.success.rate).toBe(1);
+    },
+  );
+
+  test('a protocol that tolerates a crash may fall to a lie', () => {
+    captureWarnings();
+    const rows = compare(build(flooding(2), 3), { traitors: 1, strategy: ['crash', 'strongest'] }, QUICK);
+    expect(rows.map(({ success }) => success.rate)).toEqual([1, 0]);
+  });
+
+  test('under loss, the only 0 is best told to one node, which has one round to tell all', () => {
+    const [row] = compare(build(flooding(2), 4), { ...ONE, loss: 0.2 }, { workers: 1 });
+    expectRate(row!.success, 0.2 + 0.8 ** 3);
+    expect(explain(row!).attack).not.toContain('exhaustive');
+  });
+});
+
+test('random protocols get the verdicts of an independent enumeration', () => {
+  const meet = requireCases('holds', 'one crash breaks it', 'only two crashes break it');
+  const random = seedrandom.alea('crashes');
+  const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
+  captureWarnings();
+  for (let i = 0; i < 25; i++) {
+    const phases = Array.from({ length: pick([1, 2, 2, 3]) }, () => ({
+      kind: pick(['least', 'zeros', 'king', 'majority']),
+      king: pick([0, 1, 2, 3]),
+    }));
+    const rules: Rules = {
+      rounds: phases.length,
+      speaks: (node, round, bit) =>
+        phases[round]!.kind === 'king'
+          ? node === phases[round]!.king
+          : phases[round]!.kind !== 'zeros' || bit === 0,
+      update(bit, heard, round) {
+        const { kind } = phases[round]!;
+        if (kind === 'majority') return Number(2 * heard.reduce((a, b) => a + b, bit) > heard.length + 1);
+        return kind === 'king' ? (heard[0] ?? bit) : Math.min(bit, ...heard);
+      },
+    };
+    const [one, two] = [1, 2].map((crashes) => survivesCrashes(rules, 4, crashes));
+    const rows = compare(build(rules, 4), { traitors: [1, 2], strategy }, QUICK);
+    expect(
+      rows.map(({ success }) => success.rate === 1),
+      JSON.stringify(phases),
+    ).toEqual([one, two]);
+    meet(two ? 'holds' : one ? 'only two crashes break it' : 'one crash breaks it');
+  }
+});
+
+describe('a protocol of one’s own', () => {
+  test('has a case for each input, node, round and subset', () => {
+    const [row] = compare(build(flooding(2), 3), ONE, QUICK);
+    // Without a crash, or with one in either broadcast or before the decision.
+    expect(explain(row!).attack).toContain(`all ${2 ** 3 * (1 + 3 * (2 * 2 ** 2 + 1))} cases`);
+  });
+
+  test('with random delays and FIFO channels is searched, and never exhaustively', () => {
+    const network = { delay: uniform(0.5, 1.5), fifo: true };
+    const rows = compare(
+      ({ rounds }: { rounds: number }) => build(flooding(rounds), 4, { network }),
+      { traitors: 2, rounds: [2, 3], strategy },
+      QUICK,
+    );
+    expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
+    expect(explain(rows[1]!).attack).not.toContain('exhaustive');
+  });
+
+  test('may toss coins, and never fall silent', () => {
+    captureWarnings();
+    const [tossing] = compare(textbookBenOr(), ONE, { ...QUICK, plans: 12 });
+    expect(tossing!.unsafe.rate).toBe(0);
+    const [repeating] = compare(system({ nodes: 3, role: beacon }), ONE, QUICK);
+    expect(repeating!.undecided.rate).toBe(1);
+    for (const row of [tossing, repeating]) expect(explain(row!).attack).not.toContain('exhaustive');
+  });
+
+  test('is built for the most crashes of the grid if it reads `traitors`', () => {
+    const rows = compare(
+      ({ traitors }: { traitors: number }) => build(flooding(traitors + 1), 4),
+      { traitors: [0, 2], strategy },
+      QUICK,
+    );
+    expect(rows.map(({ success, time }) => [success.rate, time.mean])).toEqual([
+      [1, 6],
+      [1, 6],
+    ]);
+  });
+
+  test('may have an outcome that knows only of crashes', () => {
+    const success = ({ nodes }: End) => nodes.every(({ crashed, decided }) => crashed || decided === 0);
+    const [row] = compare(build(flooding(2), 3, { inputs: [0, 0, 1], outcomes: { success } }), ONE, QUICK);
+    expect(row!.success.rate).toBe(1);
+  });
+
+  test('gives the same rows with any number of workers', () => {
+    const [alone, shared] = [1, 2].map((workers) =>
+      compare(build(flooding(2), 3), { ...ONE, loss: [0.1, 0.2] }, { workers, plans: 24 }),
+    );
+    expect(shared).toEqual(alone);
+  });
+});
+
+describe('the row shows its crashes', () => {
+  test('in sentences that match the replay', () => {
+    const [row] = compare(build(flooding(2), 4), { traitors: 2, strategy }, QUICK);
+    const { events, messages, byzantine } = run(row!);
+    const crashes = events.filter(({ kind }) => kind === 'crash');
+    expect([crashes.map(({ time }) => time), byzantine]).toEqual([[0, 2], []]);
+    for (const { node, time } of crashes) {
+      const last = messages.filter(({ from, sent }) => from === node && sent >= time);
+      expect(last).toHaveLength(1);
+      expect(explain(row!).attack).toContain(
+        `At ${time} ms, node ${node} crashes while sending Bit(bit 0), which goes to node ${last[0]!.to}, but not`,
+      );
+    }
+    expect(String(explain(row!))).not.toMatch(/traitor/);
+  });
+
+  test('without the decision of an interrupted step', () => {
+    const { events, end } = run(compare(twoPhaseCommit({}, 10), ONE, QUICK)[0]!);
+    expect(end.nodes[0]).toMatchObject({ crashed: true, decisions: [] });
+    expect(events.filter(({ node, decided }) => node === 0 && decided !== undefined)).toEqual([]);
+  });
+
+  test('as faulty nodes in a figure', () => {
+    const rows = compare(floodSet, { nodes: 3, traitors: [0, 1], rounds: [1, 2], strategy }, QUICK);
+    for (const figure of [
+      curve(rows, { x: 'rounds', y: 'success' }),
+      heatMap(rows, { x: 'rounds', y: 'traitors' }),
+    ]) {
+      expect(figure.caption).toMatch(/faulty nodes.*exhaustive/);
+      expect(figure.caption + JSON.stringify(figure.layout)).not.toMatch(/traitor/i);
+    }
+  });
+});
+
+describe('other crashes', () => {
+  test('the axis of `crashed` says that the nodes never start', () => {
+    const rows = compare(announce(), { nodes: 3, crashed: [0, 1] }, QUICK);
+    expect(JSON.stringify(curve(rows, { x: 'crashed', y: 'success' }).layout)).toContain(
+      'down from the start',
+    );
+  });
+
+  test('a silent or stopped node need not decide, but one that has yet to stop must', () => {
+    captureWarnings();
+    const rate = (last: typeof silent) =>
+      compare(announce({ role: (id) => (id === 2 ? last : listener) }), { nodes: 3 }, QUICK)[0]!.success.rate;
+    expect([silent, stopping(listener, { after: 0 }), stopping(silent, { after: 1 })].map(rate)).toEqual([
+      1, 1, 0,
+    ]);
+  });
+});
