@@ -34,10 +34,14 @@ interface Place {
   readonly isTable?: boolean;
 }
 
+interface Change extends Omit<Place, 'route'> {
+  /** False for a method that is only named like one of a collection, as in `clock.add(1)`. */
+  readonly isCertain: boolean;
+}
+
 interface Variables {
   readonly places: readonly Omit<Place, 'route'>[];
-  /** Those that the function changes. */
-  readonly written: readonly Omit<Place, 'route'>[];
+  readonly written: readonly Change[];
 }
 
 let libraryNames: Names | undefined;
@@ -82,7 +86,7 @@ export function findWrittenVariable(functions: readonly object[]): string | unde
       // Only the library's own functions fill its caches, so what they call is not the user's code either.
       if (variables.written.some(({ value }) => isObject(value) && isCache(value)))
         return { places: [], written: [] };
-      written.push(...variables.written.map(({ name }) => name));
+      written.push(...variables.written.filter(({ isCertain }) => isCertain).map(({ name }) => name));
       return variables;
     });
     return written[0];
@@ -148,23 +152,25 @@ function readVariables(owner: object, getScopes: (one: object) => Scopes): Varia
   const { variables } = analyseSource(owner);
   const scopes = variables.size === 0 ? [] : getScopes(owner);
   const places: Omit<Place, 'route'>[] = [];
-  const written: Omit<Place, 'route'>[] = [];
+  const written: Change[] = [];
   for (const [variable, references] of isNodeModule(scopes.at(-1)) ? [] : variables) {
     const scope = scopes.find(({ object }) => Object.hasOwn(object, variable))?.object;
     const global = variable === 'globalThis' ? globalThis : readOwnGlobal(variable);
     for (const reference of references) {
       const place = followReference(variable, scope === undefined ? global : scope[variable], reference);
-      if (isChange(reference, place.value)) written.push(place);
+      const isCertain = reference.access === 'write' || place.isTable === true || isCollection(place.value);
+      if (isChange(reference)) written.push({ ...place, isCertain });
       else places.push(place);
     }
   }
   return { places, written };
 }
 
-/** A function that is merely named like a method of a collection, as in `timers.set()`, changes nothing by that. */
-const isChange = ({ access, members }: Reference, value: unknown): boolean =>
-  access === 'write' ||
-  (access === 'call' && typeof value !== 'function' && MUTATING_METHODS.includes(members.at(-1) as string));
+const isChange = ({ access, members }: Reference): boolean =>
+  access === 'write' || (access === 'call' && MUTATING_METHODS.includes(members.at(-1) as string));
+
+const isCollection = (value: unknown): boolean =>
+  Array.isArray(value) || types.isMap(value) || types.isSet(value) || types.isTypedArray(value);
 
 /** Follows the fixed members of a reference, so that `config.limit` does not stand for the rest of `config`. */
 function followReference(variable: string, captured: unknown, { members }: Reference): Omit<Place, 'route'> {
