@@ -77,8 +77,8 @@ describe.each(lossy.map((one): [string, Experiment] => [one.experiment, one]))(
       test('is plotted by lossCurve() with exact lines computed by solve()', () => {
         const swept = sweep(build, { ...largest(grid), [rate]: [0, 0.5, 1] }, { trials: 10 });
         for (const outcome of swept.outcomes) {
-          const { caption, rows } = lossCurve(swept, { outcomes: outcome });
-          expect(caption).toContain('Lines are exact, solved from the protocol. Bars');
+          const { alt, rows } = lossCurve(swept, { outcomes: outcome });
+          expect(alt).toContain('exact, solved from the protocol: ');
           expect(rows.every(({ exact }) => typeof exact === 'number')).toBe(true);
         }
       });

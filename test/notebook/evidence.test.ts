@@ -30,11 +30,12 @@ test('the table has a line for each protocol, and marks what makes the compariso
     'delays',
     'faulty nodes',
     'success means that',
+    'messages',
   ]);
   expect(first!.slice(0, 2)).toEqual(['Paxos', '3, 5']);
   expect([first![3], second![3]]).toEqual(['≠ 1 ms', '≠ 5 to 15 ms']);
   expect(first![4]).toBe('the last node down from the start');
-  expect(notes.join()).toMatch(/the delays differ.*Raft: it keeps running.*No run failed/);
+  expect(notes.join()).toMatch(/the delays differ/);
 });
 
 test('every figure and table of rows has it, for the rows that it shows', async () => {
@@ -48,11 +49,9 @@ test('every figure and table of rows has it, for the rows that it shows', async 
     curve(rebuilt, { x: 'loss', y: 'success' }),
   ])
     expect((await below(shown))!['text/html']).toMatch(
-      /<table>.*<details><summary>A failing run: trial \d+ .*loss 30%.*<img .*is lost/s,
+      /^<div[^>]*><details><summary>.*<table>.*A failing run: trial \d+ .*30%.*<img .*<\/details><\/div>$/s,
     );
-  expect((await below(table(rows.filter(({ loss }) => loss === 0))))!['text/plain']).toContain(
-    'No run failed',
-  );
+  expect((await below(table(rows.filter(({ loss }) => loss === 0))))!['text/plain']).not.toContain('fail');
   expect(await below(lossCurve(sweep(paxosRound, { loss: [0, 0.1] }, { trials: 5 })))).toBeUndefined();
 });
 

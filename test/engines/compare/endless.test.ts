@@ -87,9 +87,7 @@ describe('a protocol that never falls silent', () => {
     const { mean } = measure(raft({ loss: 0 }), { untilCommit }, options).untilCommit;
     const rows = compare(raft, { within: [700, 2_000] }, options);
     expect(rows.map(({ messages }) => messages.mean)).toEqual([mean, mean]);
-    expect(curve(rows, { x: 'within', y: 'messages' }).caption).toContain(
-      'messages are counted only until then',
-    );
+    expect(curve(rows, { x: 'within', y: 'messages' }).caption).toContain('measured at the first success');
   });
 
   test("keeps the meaning of a call's own `until`", () => {

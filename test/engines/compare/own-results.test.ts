@@ -110,7 +110,7 @@ describe("a system's own outcomes and measures", () => {
       [1, 0],
     ]);
     expect(read()).toMatch(/has `committed`, but no outcome `success`, so it is judged as consensus/);
-    expect(lossCurve(rows).caption).toContain('because no outcome is named “success”');
+    expect(lossCurve(rows).caption).toContain('agreement and termination hold');
   });
 
   test('the criterion is doubted if every run without faults fails, but not if only some do', () => {
@@ -260,12 +260,16 @@ describe('built-in protocols and the grid', () => {
     expect(JSON.stringify(curve(ofPaxos, { x: 'delay', y: 'time' }).layout)).toMatch(/[Dd]elay \(ms\)/);
   });
 
-  test('a caption lists all delays that a function has chosen', () => {
+  test('the provenance lists all delays that a function has chosen', () => {
     const rows = compare(
       ({ latency }: { latency: number }) => paxos({ delay: latency }),
       { latency: [1, 5, 20] },
       { trials: 5 },
     );
-    expect(curve(rows, { x: 'latency', y: 'time' }).caption).toContain('delays of 1 ms, 5 ms and 20 ms');
+    expect(curve(rows, { x: 'latency', y: 'time' }).provenance!.sources[0]!.parameters!.delay).toEqual([
+      'constant:1',
+      'constant:5',
+      'constant:20',
+    ]);
   });
 });

@@ -220,6 +220,6 @@ test('the caption says what the curve leaves open', () => {
   const { caption } = lossCurve(
     compare(oralMessages, { nodes: 4, traitors: 1, loss: [0, 0.2] }, { trials: 50 }),
   );
-  expect(caption).toMatch(/true worst case may be lower/);
-  expect(caption).toMatch(/do not adapt/);
+  expect(caption).toMatch(/a stronger one may exist/);
+  expect(caption).toMatch(/over lossless links/);
 });

@@ -91,9 +91,9 @@ describe('a sweep whose trials were cut off at the event limit', () => {
   test('has no `unfinished` column or cut-off note if all trials finish, and states an `until` time in the caption', () => {
     const whole = sweep(heart, { loss: [0, 0.5, 1] }, { trials: 40, until: 1500 });
     expect(Object.keys(sweepRows(whole)[0] as object).at(-1)).toBe('exact');
-    expect(lossCurve(whole).caption).toMatch(/ Judged at 1,?500 ms\.$/);
+    expect(lossCurve(whole).caption).toMatch(/ measured at 1,?500 ms\.$/);
     const rounds = sweep(paxosRound, { loss: range(0, 1, 0.5) }, { trials: 10 });
-    expect(lossCurve(rounds).caption).not.toMatch(/cut off|Judged/);
+    expect(lossCurve(rounds).caption).not.toMatch(/cut off|measured/);
   });
 });
 

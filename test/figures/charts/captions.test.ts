@@ -30,7 +30,7 @@ function announce(needed: number, value: string | number[] = 'commit') {
       if (node.id === 0) node.toEveryone({ type: 'Commit' });
     },
     on: {
-      Commit(_, node) {
+      Commit(_, _message, node) {
         node.decide(value);
       },
     },

@@ -141,7 +141,6 @@ test('the y axis zooms in on the confidence intervals and is marked as zoomed, u
   expect(low).toBeGreaterThan(85);
   for (const row of figure.rows) expect(100 * Number(row.low)).toBeGreaterThan(low);
   expect(labelsOf(figure)).toEqual([]);
-  expect(figure.caption).toContain('zoomed');
   expect(figure.layout.shapes).toMatchObject([{ name: 'axis break' }]);
   const full = lossCurve(rare, { outcomes: 'both', yRange: [0, 100] });
   expect([axisOf(full, 'y').range, labelsOf(full)]).toEqual([[0, 100], []]);

@@ -44,7 +44,7 @@ describe('a curve of sampled rates', () => {
     expect(figure.alt).toMatch(
       /^Line chart of two-generals, 2 lines \(both and alone\): fraction of runs, 0 to 100%, against messages, 1 to 8\. Both falls from/,
     );
-    expect(figure.caption).toMatch(/2,000 trials per point, seed 4.*95% intervals/);
+    expect(figure.caption).toMatch(/2,000 trials each, with 95% confidence intervals/);
   });
 
   test('exports the rate, count and interval in each data row', () => {
@@ -235,7 +235,7 @@ describe('a curve of measured values', () => {
     expect(points?.error_y?.array).toEqual([0.5, 0.5, 0.5]);
     const [line] = tracesOf(figure, 'exact');
     expect([line?.x[0], line?.y[0], line?.x.at(-1), line?.y.at(-1)]).toEqual([0, 1, 20, 3]);
-    expect(figure.caption).toMatch(/Lines are drawn by the given formula\. Bars show 95% intervals/);
+    expect(figure.caption).toMatch(/Lines are calculated from a formula\. Error bars are 95%/);
   });
 
   test('exports the mean, interval and percentile in each data row', () => {

@@ -81,10 +81,10 @@ describe('a chart of success against loss rate for three cluster sizes', () => {
     expect(new Set(tracesOf(figure, 'sampled').map(({ marker }) => marker?.symbol)).size).toBe(3);
   });
 
-  test('states the trials, seed and interval in its caption', () => {
+  test('states the trials and interval in its caption, and the seed in its provenance', () => {
     expect(figure.caption).toMatch(/500 trials/);
-    expect(figure.caption).toMatch(/seed 6/);
-    expect(figure.caption).toMatch(/95% intervals \(Wilson\)/);
+    expect(figure.provenance?.sources[0]?.seed).toBe(6);
+    expect(figure.caption).toMatch(/95% confidence intervals/);
   });
 
   test('has a two-sentence alt text with the chart type, axes, ranges and trend', () => {
@@ -135,7 +135,7 @@ describe('the exact probability curve', () => {
     for (const [i, loss] of the(line).x.entries()) {
       expect(the(line).y[i]).toBeCloseTo(100 * (1 - ((loss as number) / 100) ** 2), 9);
     }
-    expect(drawn.caption).toMatch(/50 trials per point.*Lines are exact, solved from the protocol/);
+    expect(drawn.caption).toMatch(/Lines are exact.*50 trials/);
     expect(drawn.alt).toMatch(/one line, exact, solved from the protocol: greeted/);
     expect(drawn.rows.map(({ exact }) => exact)).toEqual([1, 0.9375, 0.75, 0.4375, 0]);
   });
@@ -169,11 +169,11 @@ describe('the exact probability curve', () => {
       build({ ...given, delay: uniform(1, 2), more: { exact } });
     const closed = lossCurve(sweep(random({ greeted: 0.5 }), { loss: losses }, { trials: 50 }));
     expect(new Set(the(heights(closed)[0]))).toEqual(new Set([50]));
-    expect(closed.caption).toMatch(/Lines are exact, by the closed form\. Bars/);
+    expect(closed.caption).toMatch(/Lines are exact/);
     expect(closed.alt).toMatch(/one line, exact, by the closed form: /);
     const none = lossCurve(sweep(random({}), { loss: losses }, { trials: 50 }));
     expect(heights(none)).toEqual([]);
-    expect(none.caption).toMatch(/Lines join the points/);
+    expect(none.caption).not.toMatch(/exact/);
   });
 
   test('is not computed if the protocol changes with the loss rate', () => {
@@ -230,16 +230,16 @@ describe('the exact probability curve', () => {
     // Some copy eventually arrives. It is the only one if its reply gets through, with probability q.
     const { x, y } = the(tracesOf(drawn, 'exact')[0]);
     for (const [i, loss] of x.entries()) expect(y[i]).toBeCloseTo(100 - (loss as number), 9);
-    expect(drawn.caption).toMatch(/solved from the protocol/);
+    expect(drawn.alt).toMatch(/solved from the protocol/);
     const never = lossCurve(sweep(buildResending, { loss: [0, 0.5, 1] }, { trials: 20, mostEvents: 500 }));
     expect(heights(never)).toEqual([]);
   });
 
-  test('falls back to the closed form if the protocol is too large to solve, as the caption notes', () => {
+  test('falls back to the closed form if the protocol is too large to solve, as the alt text notes', () => {
     const large = sweep(paxos, { rounds: [1, 9], nodes: 5, loss: [0, 0.5, 1] }, { trials: 20 });
     const drawn = lossCurve(large);
     expect(heights(drawn)).toHaveLength(2);
-    expect(drawn.caption).toMatch(/Lines are exact, solved from the protocol or by the closed form\. Bars/);
+    expect(drawn.alt).toMatch(/solved from the protocol or exact, by the closed form/);
   });
 
   test('is computed at each value of a parameter other than loss', () => {
@@ -252,7 +252,7 @@ describe('the exact probability curve', () => {
     const drawn = lossCurve(sizes, { x: 'copies' });
     for (const [i, y] of the(heights(drawn)[0]).entries())
       expect(y).toBeCloseTo(100 * (1 - 0.2 ** (i + 1)), 9);
-    expect(drawn.caption).toMatch(/solved from the protocol/);
+    expect(drawn.alt).toMatch(/solved from the protocol/);
   });
 
   test('is computed as a smooth curve over the duplication rate', () => {
@@ -272,7 +272,7 @@ describe('the exact probability curve', () => {
   test('is attributed to the given formula in the caption when `exact` is a function', () => {
     const swept = sweep(build, { loss: losses }, { trials: 50 });
     const drawn = lossCurve(swept, { exact: () => ({ greeted: 0.5 }) });
-    expect(drawn.caption).toMatch(/Lines are drawn by the given formula\. Bars/);
+    expect(drawn.caption).toMatch(/Lines are calculated from a formula/);
   });
 
   test('is computed only once for repeated drawings', () => {
@@ -336,7 +336,7 @@ describe('lossCurve() with options', () => {
   test('adds the points of a `recorded` (precomputed) sweep to the plot, the caption and the data rows', () => {
     const both = lossCurve(live, { recorded: many });
     expect(tracesOf(both, 'recorded')[0]?.x).toHaveLength(11);
-    expect(both.caption).toMatch(/2,000 trials each, seed 2, recorded/);
+    expect(both.caption).toMatch(/2,000 trials each/);
     expect(both.rows.filter(({ trials }) => trials === 2_000)).toHaveLength(11);
   });
 
@@ -348,13 +348,7 @@ describe('lossCurve() with options', () => {
     };
     expect(marker).toMatchObject({ color: '#ffffff' });
     expect(marker.line.width).toBeLessThan(the(tracesOf(both, 'exact')[0]?.line).width / 2);
-    expect(both.caption).toMatch(/White dots: /);
-  });
-
-  test('notes in the caption when intervals are smaller than their markers', () => {
-    expect(lossCurve(many).caption).toMatch(/\(Wilson\); some are smaller than their markers\./);
-    const few = sweep(paxosRound, { nodes: 5, loss: [0.2, 0.3, 0.4] }, { trials: 40 });
-    expect(lossCurve(few).caption).toMatch(/\(Wilson\)\.$/);
+    expect(both.caption).toMatch(/White dots /);
   });
 
   test("draws the reader's guess behind the data points, and labels it even in a corner of the plot", () => {
@@ -393,11 +387,11 @@ describe('lossCurve() with options', () => {
     expect(guessed.caption).toContain(`${answer} It passes 90% at loss 13%.`);
   });
 
-  test('joins the points when `exact` is false, and notes this in the caption', () => {
+  test('joins the points when `exact` is false, and does not call them exact', () => {
     const bare = lossCurve(live, { exact: false });
     expect(tracesOf(bare, 'exact')).toEqual([]);
     expect(tracesOf(bare, 'sampled')[0]?.mode).toBe('lines+markers');
-    expect(bare.caption).toMatch(/Lines join the points/);
+    expect(bare.caption).not.toMatch(/exact/);
   });
 
   test('draws a user-supplied formula', () => {

@@ -96,7 +96,7 @@ describe('a result on x', () => {
     expect(listLines(figure)).toMatchObject([
       { x: costs, y: ordered.map(({ success }) => success.count), error_x: {} },
     ]);
-    expect(figure.caption).toContain('in the order of message loss');
+    expect(figure.caption).toContain('join the points for 0%, 30%, 60% and 90% message loss');
     expect(labelsOf(figure)).toContain('loss 90%');
   });
 
@@ -312,7 +312,7 @@ describe('runs', () => {
   test('of a rate that mostly have no value get an open marker too', () => {
     const figure = lossCurve([true, null, null, null, false].map((success) => ({ loss: 0.1, success })));
     expect(tracesOf(figure, 'caveat')).toHaveLength(1);
-    expect(figure.caption).toContain('runs that have a value: 2 runs');
+    expect(figure.caption).toContain('runs that have a value count (2 runs)');
   });
 
   test('are split by a parameter of an inner loop on which they depend', () => {
@@ -328,7 +328,7 @@ describe('runs', () => {
     const runs = [5, null, null, null, 1, 2, 3, 4].map((time, i) => ({ nodes: i < 4 ? 3 : 5, time }));
     const figure = curve(runs, BY_NODES);
     expect(tracesOf(figure, 'caveat')).toMatchObject([{ x: [3] }]);
-    expect(figure.caption).toContain('runs that have a value: 1 to 4 runs');
+    expect(figure.caption).toContain('runs that have a value count (1 to 4 runs)');
   });
 
   test('of true and false give a rate with its Wilson interval', () => {
@@ -352,7 +352,9 @@ describe("a user's rows beside simulated ones", () => {
     const figure = lossCurve([...simulated, ...measured.map((row) => ({ protocol: 'My cluster', ...row }))]);
     expect(listLines(figure)).toMatchObject([{ name: 'My cluster', y: [80, 60] }, { name: 'Once' }]);
     expect(axisOf(figure, 'y').title.text).toBe('Success rate (%)');
-    expect(figure.caption).toContain('My cluster: own data, not simulated. Once: simulated with 100 trials');
+    expect(figure.caption).toMatch(
+      /Once \(simulated.*My cluster \(own data\)\. Simulated points are from 100 trials/,
+    );
   });
 
   test.each([{}, { protocol: 'Once' }])('get a line of their own with the label %j', (label) => {
@@ -495,7 +497,7 @@ test("a caption and its provenance do not name a user's function", () => {
     curve(rows, { x: 'loss', y: (row) => myCost(row) }),
   ];
   for (const { caption, alt, provenance } of figures) {
-    expect(caption).toContain('paxos-round');
+    expect(caption).toContain('one Paxos round');
     expect(JSON.stringify([caption, alt, provenance])).not.toMatch(/my ?Builder|my ?Cost/i);
   }
 });

@@ -238,7 +238,7 @@ test('labels omit what all lines share, and crossings keep the whole name', () =
     expect.stringMatching(/^2 rounds \(/),
   ]);
   expect(figure.crossings[0]?.line).toBe('3 nodes, 1 round');
-  expect(figure.caption).toContain('for paxos, 3 nodes');
+  expect(figure.caption).toContain('for Paxos, with 3 nodes');
 });
 
 test('a point without a value is left out, and a mean of few runs is marked', () => {
@@ -253,7 +253,7 @@ test('a point without a value is left out, and a mean of few runs is marked', ()
   expect(listLines(figure)[0]?.x).toEqual([0, 50]);
   expect(tracesOf(figure, 'caveat')).toMatchObject([{ x: [50] }]);
   expect(labelsOf(figure)).toEqual(['Open markers: mean of fewer than 30 runs']);
-  expect(figure.caption).toContain(`${few} to 100 runs. Not shown: 1 point without a value.`);
+  expect(figure.caption).toContain(`${few} to 100 runs). Not shown: 1 point without a value.`);
   expect(() => curve(rows.slice(2), { x: 'loss', y: 'time' })).toThrow("'time' has no value at any point");
 });
 
@@ -298,12 +298,12 @@ test('a heat map keeps the row in which no run has a value, and marks a mean of 
   const figure = heatMap(rows, { x: 'loss', y: 'crashed', value: 'time' });
   expect(JSON.stringify(figure.layout.shapes).match(/no value/g)).toHaveLength(2);
   expect(labelsOf(figure).filter((text) => text.includes('<sup>‡'))).toHaveLength(1);
-  expect(figure.caption).toMatch(/100 trials per cell.*struck out has no value/);
+  expect(figure.caption).toMatch(/100 trials each.*struck out has no value/);
 });
 
 test('a caption gives the loss that an experiment has unasked', () => {
   expect(lossCurve(sweep(paxosRound, { nodes: [3, 5] }, { trials: 10 }), { x: 'nodes' }).caption).toContain(
-    'loss 20%',
+    '20% message loss',
   );
 });
 

@@ -24,8 +24,8 @@ afterEach(() => {
 });
 
 test('a chart names the outcomes that its default leaves out', () => {
-  for (const { caption, alt } of [lossCurve(oral, { exact: false }), heatMap(oral)])
-    for (const text of [caption, alt]) expect(text).toContain("shows only 'ic1', not 'ic2' and 'both'.");
+  for (const { alt } of [lossCurve(oral, { exact: false }), heatMap(oral)])
+    expect(alt).toContain("shows only 'ic1', not 'ic2' and 'both'.");
   expect(vi.mocked(console.warn).mock.calls).toEqual([
     [expect.stringContaining("{ outcomes: 'both' }")],
     [expect.stringContaining("{ value: 'both' }")],
@@ -37,7 +37,7 @@ test('omitted outcomes with the same rates get a warning only with a level, and 
   // The sweep has a notice of its own.
   vi.mocked(console.warn).mockClear();
   lossCurve(same, { exact: false });
-  expect(lossCurve(oral, { exact: false, outcomes: 'ic1', level: 0.9 }).caption).not.toContain('only');
+  expect(lossCurve(oral, { exact: false, outcomes: 'ic1', level: 0.9 }).alt).not.toContain('only');
   expect(console.warn).not.toHaveBeenCalled();
   lossCurve(same, { exact: false, level: 0.9 });
   expect(console.warn).toHaveBeenCalledOnce();
@@ -54,9 +54,9 @@ test('a caption says what is plotted against what, and names the system only if 
   const build = ({ nodes }: { nodes: number }) =>
     system({ nodes, role: stubborn, inputs: Array(nodes).fill(0), outcomes: { done: () => true } });
   const own = sweep(build, { nodes: [2, 3] }, trials);
-  expect(lossCurve(own, { x: 'nodes' }).caption).toMatch(/^Done against nodes\. 50 trials/);
+  expect(lossCurve(own, { x: 'nodes' }).caption).toMatch(/“done” against the number of nodes\. /);
   expect(lossCurve(oral, { exact: false, outcomes: 'both', yTitle: 'IC1 & IC2 (%)' }).caption).toMatch(
-    /^IC1 & IC2 against message loss, by nodes, for oral-messages, 1 traitor\./,
+    /^IC1 & IC2 against message loss, for oral messages, with 4 or 5 nodes, 1 traitor/,
   );
 });
 

@@ -74,7 +74,6 @@ export function resolveAxes(given: LineChart, style: Style): LineChart {
     ...distinct(visible.flatMap(({ caveat }) => (caveat ? `Open markers: ${caveat}` : []))),
   ];
   const notes = [
-    ...(y.fitted && y.low > 0 ? [`The y axis starts at ${y.low}${y.unit ?? ''}`] : []),
     ...(omitted > 0 ? [`The log axis omits ${formatQuantity(omitted, 'point')} at or below 0`] : []),
     ...outside,
     ...keys,

@@ -199,7 +199,8 @@ function describeSampling({ table, lines, chart }: Description, unit: string): s
       ? 'the intervals given with the data'
       : isAcross && 'confidence intervals');
   if (counts.length === 0) return bars ? `Error bars are ${bars}.` : '';
-  return `${capitalize(unit)}s are from ${counts.join(' or ')} each${bars ? `, with ${bars}` : ''}.`;
+  const kind = runs.length === 0 && entries.some(({ isOwn }) => isOwn) ? `simulated ${unit}` : unit;
+  return `${capitalize(kind)}s are from ${counts.join(' or ')} each${bars ? `, with ${bars}` : ''}.`;
 }
 
 /** A run may have no value, such as the time of a decision that it never made. */
