@@ -10,7 +10,8 @@ import {
 } from './find-assignments.js';
 import { type CellGrade, flagAnswer, type GradingOptions } from './grade.js';
 import type { Grader } from './grader-pool.node.js';
-import { compareWithHandouts, type Stub } from './handout-cells.node.js';
+import { compareWithHandouts, fingerprintCell, type Stub } from './handout-cells.node.js';
+import { writeRepairCell } from './individual/homework-notebook.js';
 import { isFigureId, PLOTLY } from './marking/student-work.js';
 
 export { type CellGrade, pickBestGrade, pickBestGrades } from './grade.js';
@@ -32,11 +33,15 @@ export async function gradeNotebook(
   { handouts = [], ...options }: NotebookOptions,
 ): Promise<CellGrade[]> {
   const { isHandout, stubs } = compareWithHandouts(cells, handouts);
+  const repairStubs = Object.entries(options.course?.problems ?? {}).flatMap(([name, problem]) =>
+    problem ? fingerprintCell(writeRepairCell(name, problem)) : [],
+  );
   const jobCells = cells.map(({ id, isCode, source, outputs = [] }, i) => ({
     source: isCode ? source : '',
     isHandout: isHandout[i] === true || LOADS_CHECKS.test(source),
     isFigure: isFigureId(id) || outputs.some(({ data }) => PLOTLY in toRecord(data)),
     isRefused: !isHandout[i] && outputs.some(({ ename }) => ename === 'TypeScriptError'),
+    isUntouchedRepair: repairStubs.includes(fingerprintCell(source)),
   }));
   const found = await grader.grade({ cells: jobCells, ...options });
   const grades = found.map((grade) => flagDisagreement(grade, cells[grade.cell]));

@@ -71,6 +71,8 @@ export interface JobCell {
   readonly isFigure?: boolean;
   /** Whether the saved notebook shows that the kernel refused the cell for a type error. */
   readonly isRefused?: boolean;
+  /** Whether the cell is a homework's faulty protocol as it was issued, which is the stub of its own repair. */
+  readonly isUntouchedRepair?: boolean;
 }
 
 /** Creates the grade of an answer that is left to the teacher. */

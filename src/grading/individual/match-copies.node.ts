@@ -6,7 +6,6 @@ import { formatList } from '../../util/format-text.js';
 import { type CourseChecks, findAssignment } from '../find-assignments.js';
 import { type CellGrade, flagAnswer, toSuggestion } from '../grade.js';
 import type { Attempt } from '../gradebook/gradebook.js';
-import { fingerprintCell } from '../handout-cells.node.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import { createHomeworkHandout, type Handout } from '../submissions/handouts.node.js';
@@ -22,7 +21,7 @@ export interface MatchedSubmission {
   readonly file: Submission;
   /** The course, with the student's problems and cases. */
   readonly course: CourseChecks;
-  /** Leaves a grade to the teacher if it may be for somebody else's task, and recognizes an untouched protocol. */
+  /** Leaves a grade to the teacher if it may be for somebody else's task. */
   readonly adjustGrade: (grade: CellGrade) => CellGrade;
   /** Gives the marker what belongs to an individual task, such as its rubric, and keeps the break from the student. */
   readonly addKeys: (attempts: readonly Attempt[]) => Attempt[];
@@ -80,7 +79,6 @@ export function createCopyMatcher(
   return (file, cells) =>
     combineMatches(
       file,
-      cells,
       course,
       file.handouts.map((handout) => match(handout, file, cells)),
     );
@@ -122,7 +120,6 @@ export function allowForTeammates(
 /** A student may have joined several notebooks into one file. */
 function combineMatches(
   file: Submission,
-  cells: readonly FileCell[],
   common: CourseChecks,
   matches: readonly Match[],
 ): MatchedSubmission {
@@ -141,32 +138,13 @@ function combineMatches(
     }
   }
   const handouts = matches.map((match) => getOwnHandout(match, common));
-  const isUntouched = (cell: number): boolean =>
-    handouts.some(({ released }) =>
-      released.some(({ source }) => fingerprintCell(source) === fingerprintCell(cells[cell]?.source ?? '')),
-    );
   return {
     file: { ...file, handouts },
     course,
     adjustGrade(grade) {
-      const { id, assignment, of, verdict, cell } = grade;
-      const match = byAssignment.get(id);
-      if (match?.isForeign) {
-        const reason = 'This copy of the notebook seems to have been issued to somebody else.';
-        return { ...flagAnswer(grade, reason), ...toSuggestion(grade), cell };
-      }
-      // The faulty protocol is the stub of its own repair.
-      if (match?.copy?.solved && verdict === 'wrong' && isUntouched(cell))
-        return {
-          id,
-          assignment,
-          of,
-          cell,
-          points: 0,
-          verdict: 'not started',
-          message: 'The protocol is unchanged.',
-        };
-      return grade;
+      if (!byAssignment.get(grade.id)?.isForeign) return grade;
+      const reason = 'This copy of the notebook seems to have been issued to somebody else.';
+      return { ...flagAnswer(grade, reason), ...toSuggestion(grade), cell: grade.cell };
     },
     addKeys: (attempts) =>
       attempts.map((attempt) => {

@@ -234,6 +234,11 @@ export class Session {
 
   private judge(one: Assignment, name: string, given: readonly unknown[]): Judgement {
     const { plan, sandbox } = this;
+    if (plan.job.cells[this.cell]?.isUntouchedRepair) {
+      const { id, assignment, of } = one;
+      const message = 'The protocol is unchanged.';
+      return { grade: { id, assignment, verdict: 'not started', points: 0, of, message } };
+    }
     this.noteUnavailable();
     const { doubt, lacksVariable, lateVariable, engine, buildsRole } = this.examine();
     if (this.mustRestart) throw new Error('The notebook has to start over.');
