@@ -2,6 +2,14 @@
 
 import { enableResultDisplays } from './notebook/display-results.js';
 
+/**
+ * The core API, which the kernel's completion lists first in an import.
+ * @completeFirst machine system together constant uniform exponential Context End AnyRole
+ * @completeFirst compare range run scriptedRun decisionsIn sample sweep solve
+ * @completeFirst explore fuzz tolerance always sometimes eventually consistency validity termination
+ * @completeFirst show table readRows explain spaceTime lossCurve curve distribution panels toleranceMap boxGrid
+ * @completeFirst check todo guessed challenge myPoints
+ */
 export * from './adversaries/index.js';
 export * from './assignments/index.js';
 export * from './engines/index.js';

@@ -38,6 +38,11 @@ test('a value that five notebooks import is in the core API', () => {
   expect(common.filter((name) => !Object.values(CORE).flat().includes(name))).toEqual([]);
 });
 
+test('the names that completion lists first are the core API', () => {
+  const entry = readFileSync(resolve(import.meta.dirname, '..', '..', 'src', 'index.ts'), 'utf8');
+  expect(entry.match(/(?<=@completeFirst ).+/g)).toEqual(Object.values(CORE).map((names) => names.join(' ')));
+});
+
 test('the table of protocols in the student guide matches their declarations', async () => {
   const text = readFileSync(resolve(import.meta.dirname, '..', '..', TABLE_PAGE), 'utf8');
   expect(await renewProtocolTable(text)).toBe(text);

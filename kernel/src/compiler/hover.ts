@@ -8,8 +8,11 @@ import { listMembersAt, type Member } from './type-members.js';
 
 type Info = Ts.QuickInfo | undefined;
 type Inspect = (code: string, at: number) => Info;
-/** Returns the program of the last inspection, and the cell's file, in which one generated line precedes the code. */
-type GetInspected = () => { readonly program: Ts.Program | undefined; readonly path: string | undefined };
+/** Returns the program of the last request, and the cell's file, in which one generated line precedes the code. */
+export type GetInspected = () => {
+  readonly program: Ts.Program | undefined;
+  readonly path: string | undefined;
+};
 
 /** A line with nothing but a name. The compiler would look for a value there, and not for a type. */
 const LONE_NAME = /(?<=^|\n)[ \t]*[\w$.]+$/;

@@ -5,7 +5,7 @@ import { CellRunner } from '../compiler/cell-runner.js';
 import { isCellFile } from '../compiler/cell-source.js';
 import { checkCompleteness } from '../compiler/cell-syntax.js';
 import { completionAt } from '../compiler/completion.js';
-import { hoverAt } from '../compiler/hover.js';
+import { type GetInspected, hoverAt } from '../compiler/hover.js';
 import { loadTslab, typescriptVersion } from '../compiler/load-tslab.js';
 import { getBundleBelow, getDisplayMethod, getImmediateBundle, type KernelBridge } from '../contract.js';
 import { type CellError, plainError } from '../diagnostics/format-errors.js';
@@ -301,7 +301,7 @@ export class Handler {
       const path = completeImport(code.slice(0, at), this.#environment.cwd);
       const { start, end, candidates } = path
         ? { ...path, end: at }
-        : completionAt(loadTslab(), this.#load().executor.complete, code, at);
+        : completionAt(loadTslab(), this.#load().executor.complete, getInspected, code, at);
       return {
         ...nothing,
         matches: candidates,
@@ -320,12 +320,7 @@ export class Handler {
     try {
       const { executor } = this.#load();
       const inspect = (code: string, at: number) => executor.inspect(code, at) ?? undefined;
-      const tslab = loadTslab();
-      const getInspected = () => {
-        const program = tslab.program.current;
-        return { program, path: program?.getRootFileNames().find(isCellFile) };
-      };
-      const data = hoverAt(tslab, inspect, getInspected, code, toUtf16Offset(code, content.cursor_pos));
+      const data = hoverAt(loadTslab(), inspect, getInspected, code, toUtf16Offset(code, content.cursor_pos));
       return data ? { ...nothing, found: true, data } : nothing;
     } catch {
       return nothing;
@@ -387,3 +382,8 @@ function toUtf16Offset(code: string, position: unknown): number {
 function toCodePointOffset(code: string, units: number): number {
   return [...code.slice(0, units)].length;
 }
+
+const getInspected: GetInspected = () => {
+  const program = loadTslab().program.current;
+  return { program, path: program?.getRootFileNames().find(isCellFile) };
+};

@@ -39,3 +39,29 @@ test.each([
 ])('tab completion replaces the prefix before the cursor (|) in %s', async (text, choice, completed) => {
   expect(await complete(text, choice)).toBe(completed);
 });
+
+async function listMatches(text: string): Promise<string[]> {
+  const request = { code: text.replace('|', ''), cursor_pos: text.indexOf('|') };
+  return (await kernel.ask('complete_request', request)).reply.matches;
+}
+
+test.each([
+  ["import { | } from 'quorumlab';", ['machine', 'system']],
+  ["import {|} from 'quorumlab';", ['machine', 'system']],
+  ["1;\r\nimport {\r\n  machine,\r\n  |\r\n} from 'quorumlab';", ['system', 'together']],
+  ["import { ex|} from 'quorumlab';", ['exponential', 'explore', 'explain']],
+  // `scriptedRun` is preferred, but only contains the prefix.
+  ["import type { Run| } from 'quorumlab';", [expect.stringMatching(/^Run/)]],
+])("an import lists the module's preferred names first in %j", async (text, first) => {
+  expect((await listMatches(text)).slice(0, first.length)).toEqual(first);
+});
+
+test('the other names of an import follow in alphabetical order', async () => {
+  const library = await listMatches("import { | } from 'quorumlab';");
+  const others = library.slice(library.indexOf('myPoints') + 1);
+  expect(others).toContain('acceptor');
+  const path = await listMatches("import { | } from 'node:path';");
+  expect(path).toContain('join');
+  for (const names of [others, path].map((all) => all.filter((name) => name !== 'type')))
+    expect(names).toEqual(names.toSorted((a, b) => a.localeCompare(b)));
+});

@@ -7,7 +7,7 @@ import { parseAndBind } from '../../../kernel/src/compiler/cell-declarations.js'
 import { type CellOutline, outlineCell } from '../../../kernel/src/compiler/cell-outline.js';
 import type { CellDiagnostic } from '../../../kernel/src/compiler/cell-source.js';
 import { completionAt } from '../../../kernel/src/compiler/completion.js';
-import { hoverAt } from '../../../kernel/src/compiler/hover.js';
+import { type GetInspected, hoverAt } from '../../../kernel/src/compiler/hover.js';
 import type { Tslab } from '../../../kernel/src/compiler/load-tslab.js';
 import { isImplicitAny } from '../../../kernel/src/compiler/strictness.js';
 import {
@@ -92,6 +92,7 @@ const isExported = (node: ts.HasModifiers): boolean =>
 export const outline = (code: string): CellOutline => outlineCell(tslab, code);
 
 const DRAFT = fileOf('draft');
+const getDraft: GetInspected = () => ({ program: service.getProgram(), path: DRAFT });
 
 /** Registers the cell that is being edited, and returns the offset of its code in the module. */
 function setDraft(code: string): number {
@@ -107,14 +108,14 @@ export function complete(code: string, at: number): ReturnType<typeof completion
     const entries = [...(found?.entries ?? [])].sort((a, b) => a.sortText.localeCompare(b.sortText));
     return { start: at, end: at, candidates: entries.map(({ name }) => name) };
   };
-  return completionAt(tslab, ask, code, at);
+  return completionAt(tslab, ask, getDraft, code, at);
 }
 
 export function inspect(code: string, at: number): Record<string, string> | undefined {
   return hoverAt(
     tslab,
     (code, at) => service.getQuickInfoAtPosition(DRAFT, setDraft(code) + at),
-    () => ({ program: service.getProgram(), path: DRAFT }),
+    getDraft,
     code,
     at,
   );
