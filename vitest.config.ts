@@ -41,25 +41,17 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** Each user's task from end to end, and the promises of compatibility. `npm test` runs these and the quick tests. */
+/** Each user's task from end to end, and the public API. `npm test` runs these and the quick tests. */
 const main = [
-  // A real kernel, and a notebook in it.
-  'kernel/test/{compiler/cells,output/display,protocol/messages}.test.ts',
+  // A notebook in a real kernel, an exported plot, a report and a graded assignment.
   'test/notebooks/one-notebook.test.ts',
-
-  // A saved figure, a report and a graded submission.
   'test/figures/saving/save.test.ts',
-  'test/cli/commands/{export,report,course}.test.ts',
-  'export/test/report/workbook.test.ts',
+  'test/cli/commands/{report,grade-resumed}.test.ts',
 
-  // Released names, links, results and stored files, and the host's globals.
+  // Released names and links, and the checks of arguments.
   'test/api/**/*.test.ts',
-  'test/cli/commands/grade-stored.test.ts',
-  'test/engines/regression/*.test.ts',
   'test/examples/links.test.ts',
-  'test/experiments/registry.test.ts',
-  'test/package/{host-globals,released-names}.test.ts',
-  'test/setup/layers.test.ts',
+  'test/package/released-names.test.ts',
 ];
 
 /** The tests that only `npm test -- all` runs, unless they are in `main`. Projects start in name order. */
@@ -101,11 +93,12 @@ const long = [
   'test/engines/fuzz/{against-explore,planted-bugs,suitable-models,tolerance,what-was-searched,workers}.test.ts',
   'test/engines/fuzz/timed/{malformed-lies,planted-bugs,reciting,timing,traitors,unusual-keys}.test.ts',
   'test/engines/linearizability/{hard-keys,minimal-conflict,observed,per-key}.test.ts',
+  'test/engines/regression/*.test.ts',
   'test/engines/simulate/{against-reference,flips-and-random-crashes,heap-usage,precision}.test.ts',
   'test/engines/simulate/{in-place,random-streams,rare,uncached-steps}.test.ts',
   'test/engines/solve/{*brute-force,event-counts,markov-chain,solve-steps,symmetry,work-limit}.test.ts',
   'test/engines/state-space/successors.test.ts',
-  'test/experiments/{builder-options,closed-forms,declarations,loss,solved-lines,snapshots/*,unproven-results}.test.ts',
+  'test/experiments/{builder-options,closed-forms,declarations,loss,registry,solved-lines,snapshots/*,unproven-results}.test.ts',
   'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
   'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,student-copy}.test.ts',
   'test/play/hint-search.test.ts',
@@ -128,46 +121,53 @@ const isolated = [
 /** `skip: false` is left out because it would override another tag of the same test. */
 const defineTag = (name: string, skip: boolean) => ({ name, ...(skip && { skip }) });
 
+/** The projects do not extend the root, because its `maxWorkers` would then override that of the command line. */
+const shared = {
+  // Concurrent tests per worker.
+  maxConcurrency: 2,
+  // Longer than any single wait, so that a timeout names what the test was waiting for. `expect.poll` can take twice
+  // its timeout, because its last attempt may wait for an element.
+  testTimeout: 2.5 * PATIENCE,
+  hookTimeout: 2 * PATIENCE,
+  expect: { poll: { timeout: PATIENCE } },
+  // For the programs that tests start.
+  env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
+  setupFiles: [resolve(import.meta.dirname, 'test/support/vitest-setup.ts')],
+  tags: [
+    ...PROGRAM_TAGS.map((name) => defineTag(name, shouldSkip(name))),
+    defineTag(INSTALL_TAG, shouldSkipInstallTests()),
+  ],
+  // Reloading the library would take longer than most test files do.
+  isolate: false,
+  // Let Node load the built files directly, as it does for users.
+  server: { deps: { external: [/\/dist\//] } },
+};
+
 export default defineConfig({
   test: {
     // Two per processor, because many tests wait for a kernel, a server or a browser.
     maxWorkers: 2 * availableParallelism(),
-    // Concurrent tests per worker.
-    maxConcurrency: 2,
-    // Longer than any single wait, so that a timeout names what the test was waiting for. `expect.poll` can take twice
-    // its timeout, because its last attempt may wait for an element.
-    testTimeout: 2.5 * PATIENCE,
-    hookTimeout: 2 * PATIENCE,
-    expect: { poll: { timeout: PATIENCE } },
-    // For the programs that tests start.
-    env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
     globalSetup: [resolve(import.meta.dirname, 'test/support/built-library.ts')],
-    setupFiles: [resolve(import.meta.dirname, 'test/support/vitest-setup.ts')],
-    tags: [
-      ...PROGRAM_TAGS.map((name) => defineTag(name, shouldSkip(name))),
-      defineTag(INSTALL_TAG, shouldSkipInstallTests()),
-    ],
     sequence: { sequencer: LongestFirst },
-    // Reloading the library would take longer than most test files do.
-    isolate: false,
-    // Let Node load the built files directly, as it does for users.
-    server: { deps: { external: [/\/dist\//] } },
+    tags: shared.tags,
     projects: [
       {
-        extends: true,
         plugins: [resolveToBuild(/-bundle\.js$/)],
-        test: { name: 'isolated', include: isolated, isolate: true },
+        test: { ...shared, name: 'isolated', include: isolated, isolate: true },
       },
       {
-        extends: true,
         plugins: [resolveToBuild()],
-        test: { name: 'long', include: long, exclude: [...isolated, ...main] },
+        test: { ...shared, name: 'long', include: long, exclude: [...isolated, ...main] },
       },
-      { extends: true, plugins: [resolveToBuild()], test: { name: 'main', include: main } },
+      { plugins: [resolveToBuild()], test: { ...shared, name: 'main', include: main } },
       {
-        extends: true,
         plugins: [resolveToBuild()],
-        test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: [...isolated, ...long, ...main] },
+        test: {
+          ...shared,
+          name: 'quick',
+          include: ['test/**/*.test.ts'],
+          exclude: [...isolated, ...long, ...main],
+        },
       },
     ],
   },

@@ -20,6 +20,8 @@ import {
 import { listFiles, writeStamp } from './lib/build-stamp.mjs';
 import { copyFile, remove, replaceFolder } from './lib/file-operations.mjs';
 import { writeNotices } from './lib/licence-notices.mjs';
+import { linkCompiler } from './lib/link-compiler.mjs';
+import { isSystemNodeSupported } from './lib/node-runtime.mjs';
 import { places } from './lib/paths.mjs';
 
 const { root } = places;
@@ -33,6 +35,7 @@ if (unknown !== undefined) {
 const names = PACKAGE_NAMES.filter((name) => asked.length === 0 || asked.includes(name));
 
 if (!existsSync(join(root, 'node_modules', 'typescript'))) installTools();
+await linkCompiler(places.nodeModules);
 for (const name of names) {
   try {
     if (!ifChanged || !isBuilt(root, name)) await build(name);
@@ -90,7 +93,6 @@ async function build(name) {
  * @param {string} target
  */
 function compile(folder, target) {
-  // Not the command `tsc`: tslab brings an older compiler whose command has taken that name.
   const compiler = createRequire(join(folder, 'package.json')).resolve('typescript/package.json');
   const args = [
     join(dirname(compiler), 'bin', 'tsc'),
@@ -121,7 +123,8 @@ function copyAssets(source, target) {
 /** The snapshot only speeds up the kernel's start, and Windows has none, so a failure is ignored. */
 function updateSnapshot() {
   const { file, text, isCurrent } = describeSnapshotStamp(root);
-  if (isCurrent) return;
+  // A snapshot belongs to one version of Node. If the kernel will not run on this one, the set-up makes it later.
+  if (isCurrent || !isSystemNodeSupported(root)) return;
   const kernel = join(getOutputFolder(root, 'quorumlab-kernel'), 'main.js');
   spawnSync(process.execPath, [kernel, 'snapshot', '--package', root], { stdio: 'ignore' });
   writeFileSync(file, text);

@@ -44,6 +44,9 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: '3.13'
+      - run: npm run build
+      - run: npm run lint
+      - run: npx tsc --noEmit
       - run: npm run setup
       - run: npm test -- quick
       - run: npm run notebooks -- --check notebooks/04-two-generals.ipynb

@@ -8,6 +8,9 @@ const overview = `Usage: npm start | npm test | npm run COMMAND
   npm start           open the workbook in JupyterLab
   npm test            test that the workbook works (npm test -- all runs every test)
   npm run setup       install and build only
+  npm run build       build the library, the export package and the kernel
+  npm run lint        check the format and the lint rules
+  npm run typecheck   check the types
   npm run bench       run the benchmarks
   npm run notebooks   run the notebooks and save their outputs
   npm run site        build the workbook as a static site
@@ -45,6 +48,19 @@ The token, the kernels' keys and the signatures of trusted notebooks are kept in
 the temporary folder if your home folder cannot keep them private. If Firefox or Chromium is a snap, which
 cannot open hidden folders, they are in ~/quorumlab-runtime. Set JUPYTER_RUNTIME_DIR to put the token and the
 kernels' keys elsewhere.`,
+
+  build: `Usage: npm run build
+
+Builds the library, the export package and the kernel. A package whose inputs are unchanged is skipped.`,
+
+  lint: `Usage: npm run lint
+
+Checks the code's format and lint rules with Biome, and the format of the notebooks' cells. It changes nothing;
+npm run format applies the fixes.`,
+
+  typecheck: `Usage: npm run typecheck
+
+Checks the types of all sources, tests and scripts with tsc, after building the packages that they import.`,
 
   test: `Usage: npm test -- [quick | all] [filters and options for vitest]
 
@@ -100,7 +116,7 @@ const usageError = (message) => new UserError(message, 2);
 
 /**
  * @typedef {{ command: 'help', text: string }
- *   | { command: 'setup' | 'docs' }
+ *   | { command: 'setup' | 'build' | 'lint' | 'typecheck' | 'docs' }
  *   | { command: 'start', browser: boolean, port: number | undefined, originals?: boolean, reset?: string }
  *   | { command: 'test', rest: string[] }
  *   | { command: 'bench' | 'notebooks' | 'site' | 'format', rest: string[] }
@@ -128,6 +144,9 @@ export function parse(args, env = process.env) {
     case 'start':
       return parseStart(rest);
     case 'setup':
+    case 'build':
+    case 'lint':
+    case 'typecheck':
     case 'docs':
       if (rest.length > 0) throw usageError(`${known} takes no arguments, but was given "${rest[0]}".`);
       return { command: known };

@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
+import { IMPORTED_TOOLS } from './code-checks.mjs';
 import { UserError } from './errors.mjs';
 import { remove } from './file-operations.mjs';
 import { pythonOf } from './paths.mjs';
@@ -10,14 +11,8 @@ import { setUp } from './setup.mjs';
 import { capture, foreground } from './subprocess.mjs';
 import { listPartsFor, planRun } from './test-selection.mjs';
 
-/**
- * The type check covers the sources of every workspace.
- * @type {readonly import('./setup.mjs').Part[]}
- */
-const CHECK_PARTS = ['formatter', 'apiReference', 'siteLibraries'];
-
+/** The reporters of every run. They follow those that the plan chooses. */
 export const REPORTER_OPTIONS = [
-  '--reporter=default',
   '--reporter=./test/support/skip-reporter.ts',
   '--reporter=./scripts/lib/test-count-reporter.mjs',
 ];
@@ -31,17 +26,17 @@ export const REPORTER_OPTIONS = [
  * @returns {Promise<number>} 0 if nothing failed
  */
 export async function test(rest) {
-  // Vitest itself says which files the arguments select, so it is installed first.
-  const runner = await setUp(['testRunner', 'quorumlab']);
+  // Vitest itself says which files the arguments select, so it is installed first. The other tools are for `npx tsc`.
+  const runner = await setUp([...IMPORTED_TOOLS, 'quorumlab']);
   const plan = await planRun(rest, (args) => listTestFiles(runner, args));
   const parts = listPartsFor(plan.files);
-  if (plan.checksCode) parts.push(...CHECK_PARTS);
+  if (plan.checksCode) parts.push('formatter');
   if (plan.checksPython) parts.push('pythonTestTools');
   const tools = await setUp(parts);
 
   const checks = plan.checksCode ? await runChecks(tools, plan.checksPython) : [];
   const env = { QUORUMLAB_TEST_INSTALL: plan.installsPackages ? '1' : '0', ...tools.env };
-  const tests = await runVitest({ ...tools, env }, plan.args);
+  const tests = await runVitest({ ...tools, env }, plan);
   if (plan.omissions) console.log(plan.omissions);
   const failed = checks.filter((passed) => !passed).length;
   const counts = {
@@ -79,18 +74,13 @@ const locateVitest = ({ nodeModules }) => join(nodeModules, 'vitest', 'vitest.mj
  * @param {boolean} checksPython
  * @returns {Promise<boolean[]>} whether each check passed
  */
-function runChecks({ node, places, env }, checksPython) {
-  const run = (/** @type {string} */ program, /** @type {string[]} */ ...args) =>
-    capture(node, [join(places.nodeModules, program), ...args], { cwd: places.root, env });
-  const cache = join(places.setup, 'types.tsbuildinfo');
-  const checks = [
-    report('Format, lint, import direction', run('@biomejs/biome/bin/biome', 'check', '--error-on-warnings')),
-    report('Types', run('typescript/bin/tsc', '-p', '.', '--incremental', '--tsBuildInfoFile', cache)),
+function runChecks({ places }, checksPython) {
+  const checks = ['lint', 'typecheck'].map((command) =>
     report(
-      "Format of the notebooks' cells",
-      capture(node, [join('scripts', 'format-notebooks.mjs'), '--check'], { cwd: places.root, env }),
+      `npm run ${command}`,
+      capture(process.execPath, [join('scripts', 'workbook.mjs'), command], { cwd: places.root }),
     ),
-  ];
+  );
   if (checksPython) {
     checks.push(report('Python format, lint, types', checkPython(pythonOf(places.testVenv), places.root)));
   }
@@ -116,14 +106,15 @@ async function report(name, check) {
 
 /**
  * @param {import('./setup.mjs').Tools} tools
- * @param {string[]} rest
+ * @param {import('./test-selection.mjs').Plan} plan
  * @returns {Promise<Counts>}
  */
-async function runVitest({ node, places, env }, rest) {
+async function runVitest({ node, places, env }, plan) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-'));
   const file = join(folder, 'counts.json');
   try {
-    const args = [locateVitest(places), 'run', ...REPORTER_OPTIONS, ...rest];
+    const reporters = plan.reporters.map((name) => `--reporter=${name}`);
+    const args = [locateVitest(places), 'run', ...reporters, ...REPORTER_OPTIONS, ...plan.args];
     const code = await foreground(node, args, { cwd: places.root, env: { ...env, QUORUMLAB_COUNTS: file } });
     return reconcileCounts(code, readCounts(file));
   } finally {

@@ -10,6 +10,7 @@ import { WORKBOOK } from './setup.mjs';
  * @typedef {object} Plan
  * @property {string[]} args for Vitest
  * @property {readonly TestFile[]} files those that Vitest runs with these arguments
+ * @property {string[]} reporters Vitest's reporters, by name or path
  * @property {boolean} checksCode whether format, lint and types are checked
  * @property {boolean} checksPython whether they are also checked in the Python files
  * @property {boolean} installsPackages whether the tests that install packages from scratch run
@@ -18,6 +19,9 @@ import { WORKBOOK } from './setup.mjs';
 
 /** The projects of vitest.config.ts that run when no tests are selected. */
 const DEFAULT_PROJECTS = ['main', 'quick'];
+
+const QUIET_REPORTER = './test/support/quiet-reporter.ts';
+const SLOWEST_FILES_REPORTER = './test/support/slowest-files-reporter.ts';
 
 /** Vitest's options that select tests. Like a filter, they search every project. */
 const SELECTING_OPTION =
@@ -33,22 +37,34 @@ export async function planRun(words, listFiles) {
   const given = words.slice(suite ? 1 : 0);
   const args = suite === 'quick' ? ['--project=quick', ...given] : given;
   const files = await listFiles(args);
-  const plan = { args, files, checksCode: false, checksPython: false, installsPackages: false };
+  const plan = {
+    args,
+    files,
+    reporters: ['default'],
+    checksCode: false,
+    checksPython: false,
+    installsPackages: false,
+  };
   if (isNamedBy(files, given)) {
-    const omissions = 'Format, lint and types were not checked. To check them: npm test -- quick';
+    const omissions =
+      'Format, lint and types were not checked. To check them: npm run lint, npm run typecheck';
     return { ...plan, installsPackages: true, omissions };
   }
-  if (suite === 'all') return { ...plan, checksCode: true, checksPython: true, installsPackages: true };
-  if (suite === 'quick' || given.some((word) => SELECTING_OPTION.test(word)))
-    return { ...plan, checksCode: true };
+  if (suite === 'all') {
+    const reporters = ['default', SLOWEST_FILES_REPORTER];
+    return { ...plan, reporters, checksCode: true, checksPython: true, installsPackages: true };
+  }
+  if (suite === 'quick') return { ...plan, reporters: [QUIET_REPORTER], checksCode: true };
+  if (given.some((word) => SELECTING_OPTION.test(word))) return { ...plan, checksCode: true };
 
   const included = files.filter(({ project }) => DEFAULT_PROJECTS.includes(project));
   return {
     ...plan,
     args: [...DEFAULT_PROJECTS.map((project) => `--project=${project}`), ...given],
     files: included,
+    reporters: [QUIET_REPORTER],
     omissions: `Left out ${files.length - included.length} of ${files.length} test files: JupyterLab and the site in a browser, most notebooks,
-the labs, the queue, the installation, and the slower tests of the library, the kernel and the export.
+the labs, the queue, the installation, earlier releases' courses, and the slower tests of each package.
 Format, lint and types were not checked. To run everything: npm test -- all`,
   };
 }

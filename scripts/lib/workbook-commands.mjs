@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { parse } from './arguments.mjs';
+import { build, lint, typecheck } from './code-checks.mjs';
 import { UserError } from './errors.mjs';
 import { commandsOf, pythonOf } from './paths.mjs';
 import { setUp, WORKBOOK } from './setup.mjs';
@@ -39,6 +40,9 @@ async function run(request) {
     if (!request.originals) await updateCopies(tools, request.reset);
     return start(tools, request);
   }
+  if (request.command === 'build') return build();
+  if (request.command === 'lint') return lint();
+  if (request.command === 'typecheck') return typecheck();
   if (request.command === 'nbgrader') return runNbgrader(request);
   if (request.command === 'test') return (await import('./run-tests.mjs')).test(request.rest);
   const { node, python, places, env } = await setUp(listParts(request));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { notebooks } from '../notebooks/load-notebooks.js';
 import { listStatedPoints, setUpWorkbookCourse } from './workbook-course.js';
 
-const { listReleased, readRelease, expectFullPoints } = setUpWorkbookCourse();
+const { listReleased, readRelease, expectFullPoints } = setUpWorkbookCourse('whole', 'sheets');
 
 const chapters = notebooks
   .map(({ file }) => file)

@@ -44,17 +44,15 @@ export function listStatedPoints(files: readonly string[]): Record<string, numbe
   return Object.fromEntries(headings.map(([, id, points]) => [id, Number(points)]));
 }
 
-/** Releases the workbook before the calling file's tests, as `whole` and as `sheets`. */
-export function setUpWorkbookCourse() {
+/** Releases the workbook before the calling file's tests, in each of the given forms. */
+export function setUpWorkbookCourse(...releases: ('whole' | 'sheets')[]) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumlab-course-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   beforeAll(async () => {
-    for (const args of [
-      ['new', 'course'],
-      ['release', 'course', '--to', 'whole'],
-      ['release', 'course', '--to', 'sheets', '--sheets'],
-    ])
+    const flags = { whole: [], sheets: ['--sheets'] };
+    const commands = releases.map((release) => ['release', 'course', '--to', release, ...flags[release]]);
+    for (const args of [['new', 'course'], ...commands])
       expect(await called(['course', ...args], folder)).toMatchObject({ code: 0 });
   });
 

@@ -3,7 +3,7 @@ import type { CourseGrade } from '../../dist/grading/grade-course.node.js';
 import { PATIENCE } from '../patience.js';
 import { setUpWorkbookCourse } from './workbook-course.js';
 
-const { expectFullPoints } = setUpWorkbookCourse();
+const { expectFullPoints } = setUpWorkbookCourse('whole');
 
 const getFeedback = (grades: readonly CourseGrade[], id: string): string | undefined =>
   grades.find(({ assignment }) => assignment === id)?.html;

@@ -48,7 +48,7 @@ describe('a test that needs Git, with no Git on the PATH,', () => {
     const inherited = Object.entries(process.env).filter(([name]) => !/^(QUORUMLAB_|PATH$)/i.test(name));
     const env = { ...Object.fromEntries(inherited), PATH: folderWith({}), ...settings };
     const vitest = join(places.nodeModules, 'vitest', 'vitest.mjs');
-    const args = [vitest, 'run', ...REPORTER_OPTIONS, 'test/setup/line-endings'];
+    const args = [vitest, 'run', '--reporter=default', ...REPORTER_OPTIONS, 'test/setup/line-endings'];
     return capture(process.execPath, args, { cwd: places.root, env });
   }
 
@@ -67,7 +67,7 @@ describe('a test that needs Git, with no Git on the PATH,', () => {
 
 test('tests that install packages from scratch are skipped unless enabled, and the test report lists them', async () => {
   const vitest = join(places.nodeModules, 'vitest', 'vitest.mjs');
-  const args = [vitest, 'run', ...REPORTER_OPTIONS, 'test/package/wasm-reproducible'];
+  const args = [vitest, 'run', '--reporter=default', ...REPORTER_OPTIONS, 'test/package/wasm-reproducible'];
   const env = { ...process.env, QUORUMLAB_TEST_INSTALL: '0', QUORUMLAB_COUNTS: '' };
   const { code, output } = await capture(process.execPath, args, { cwd: places.root, env });
   expect(output).toMatch(/Skipped 1 test that needs packages installed from scratch.*\n.*wasm-reproducible/);

@@ -12,6 +12,7 @@ test('by default, the quick and main tests run, and the run says what it leaves 
   expect(await planRun([], async () => EVERY_FILE)).toEqual({
     args: ['--project=main', '--project=quick'],
     files: [MODEL, REPORT],
+    reporters: [expect.stringContaining('quiet')],
     checksCode: false,
     checksPython: false,
     installsPackages: false,
@@ -33,6 +34,7 @@ test('`all` runs every test and every check, and is not taken for a part of a pa
   expect(await planRun(['all'], async () => EVERY_FILE)).toEqual({
     args: [],
     files: EVERY_FILE,
+    reporters: ['default', expect.stringContaining('slowest-files')],
     checksCode: true,
     checksPython: true,
     installsPackages: true,

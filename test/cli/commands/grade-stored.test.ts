@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
@@ -8,29 +8,7 @@ import { loadRoles } from '../../../dist/assignments/problems/problem.js';
 import { createKey, createSheet } from '../../../dist/grading/individual/exam/exam-pages.js';
 import { readPackedFile } from '../../support/releases.js';
 import { folderWith } from '../../support/temp-folder.js';
-import { called, root } from '../run-cli.js';
-
-const stored = join(root, 'test', 'stored', 'd3982ea');
-const expected = readFileSync(join(stored, 'grades.expected.csv'), 'utf8');
-
-/** Resumes grading a copy of the stored course, and returns its grades. */
-async function resume(editJournal: (text: string) => string): Promise<string> {
-  const course = folderWith({});
-  cpSync(join(stored, 'course'), course, { recursive: true });
-  const journal = join(course, 'results', 'grades.csv.unfinished');
-  writeFileSync(journal, editJournal(readFileSync(journal, 'utf8')));
-  expect(await called(['grade', course, '--workers', '1'])).toMatchObject({ code: 0, stderr: '' });
-  expect(existsSync(journal)).toBe(false);
-  return readFileSync(join(course, 'results', 'grades.csv'), 'utf8');
-}
-
-test('resuming a grading run that an earlier release (d3982ea) left unfinished recomputes the points that it had recorded', async () => {
-  const reworded = expected.replaceAll(
-    'This is yours to write: put your answer in the place of todo().',
-    'Replace todo() with your answer.',
-  );
-  expect(await resume((text) => text.replace('"points":2', '"points":1'))).toBe(reworded);
-});
+import { called } from '../run-cli.js';
 
 test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
   'a course from an earlier release (%s), with its overrides and cache, is regraded with the same points',
