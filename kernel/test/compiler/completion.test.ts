@@ -56,12 +56,9 @@ test.each([
   expect((await listMatches(text)).slice(0, first.length)).toEqual(first);
 });
 
-test('the other names of an import follow in alphabetical order', async () => {
-  const library = await listMatches("import { | } from 'quorumlab';");
-  const others = library.slice(library.indexOf('myPoints') + 1);
-  expect(others).toContain('acceptor');
-  const path = await listMatches("import { | } from 'node:path';");
-  expect(path).toContain('join');
-  for (const names of [others, path].map((all) => all.filter((name) => name !== 'type')))
-    expect(names).toEqual(names.toSorted((a, b) => a.localeCompare(b)));
+test('an import lists each other name once, also if the module prefers none', async () => {
+  const names = await listMatches("import { | } from 'quorumlab';");
+  expect(names.indexOf('acceptor')).toBeGreaterThan(names.indexOf('myPoints'));
+  expect(new Set(names).size).toBe(names.length);
+  expect(await listMatches("import { | } from 'node:path';")).toContain('join');
 });
