@@ -41,15 +41,14 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** Each user's task from end to end, and the public API. `npm test` runs these and the quick tests. */
+/** Each user's task from end to end, and the released names and links. `npm test` runs these and the quick tests. */
 const main = [
-  // A notebook in a real kernel, an exported plot, a report and a graded assignment.
+  // A notebook in a real kernel, an exported plot and a graded assignment.
   'test/notebooks/one-notebook.test.ts',
   'test/figures/saving/save.test.ts',
-  'test/cli/commands/{report,grade-resumed}.test.ts',
+  'test/cli/commands/grade-resumed.test.ts',
 
-  // Released names and links, and the checks of arguments.
-  'test/api/**/*.test.ts',
+  // Released names and links.
   'test/examples/links.test.ts',
   'test/package/released-names.test.ts',
 ];
@@ -67,44 +66,49 @@ const long = [
 
   // These render figures or reports.
   'export/test/**/*.test.ts',
-  'test/figures/charts/{chart-options,comparison,level,message-measure,mixed-units,visibility}.test.ts',
+  'test/figures/charts/{chart-options,comparison,level,message-measure,mixed-units,report-figures,visibility}.test.ts',
   'test/stats/level-crossings.test.ts',
   'test/figures/diagrams/{proofs,state-graph}.test.ts',
   'test/figures/diagrams/space-time{,-cuts,-geometry,-steps}.test.ts',
   'test/figures/narration/tell-attack.test.ts',
   'test/figures/saving/save-atomic.test.ts',
-  'test/notebook/{display-feedback,display-results,evidence}.test.ts',
+  'test/notebook/{debug-feedback,display-feedback,display-results,evidence}.test.ts',
 
-  // These take a second or more of CPU time each. Every part of the library keeps a quick file, of 3 s at most.
+  // These take a second or more of CPU time each. Every engine and every protocol of the slides keeps a quick file.
   'test/adversaries/{bivalence,last-message}.test.ts',
-  'test/assignments/{authoring,byzantine-lab,mutation,paxos-lab,problems}/*.test.ts',
+  'test/api/arguments.test.ts',
+  'test/assignments/{authoring,byzantine-lab,mutation,paxos-lab,problems,retired}/*.test.ts',
   'test/assignments/*/{*answer-variants,consistency-property,design-a-consensus-protocol}.test.ts',
-  'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule}.test.ts',
-  'test/assignments/retired/repair-acceptor.test.ts',
+  'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule,trace-markers}.test.ts',
+  'test/assignments/shortcuts.test.ts',
   'test/assignments/signatures-and-synchrony/repair-phase-king.test.ts',
   'test/data/*.test.ts',
-  'test/engines/compare/{built-ins,crashes,endless,fairness,own-results,replay,scripts,traitors,worst-case}.test.ts',
+  'test/engines/compare/{built-ins,crashes,endless,fairness,forecast,moments,own-results,replay,scripts,traitors,worst-case}.test.ts',
   'test/engines/batches/{closure-serializer,single-thread-fallback,spare-cores}.test.ts',
   'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',
-  'test/engines/explore/resume-from-moves.test.ts',
+  'test/engines/explore/{liveness,resume-from-moves}.test.ts',
   'test/engines/explore/{diagnostics,oracles,workers}/*.test.ts',
-  'test/engines/explore/*/{*reductions,symmetry}.test.ts',
-  'test/engines/{machine-equivalence,refuse-generators}.test.ts',
+  'test/engines/explore/*/{*reductions,growing-counters,symmetry}.test.ts',
+  'test/engines/{machine-equivalence,refuse-generators,supported-faults,time-units,watch-outer-variables}.test.ts',
   'test/engines/fuzz/{against-explore,planted-bugs,suitable-models,tolerance,what-was-searched,workers}.test.ts',
-  'test/engines/fuzz/timed/{malformed-lies,planted-bugs,reciting,timing,traitors,unusual-keys}.test.ts',
+  'test/engines/fuzz/timed/{fast-paths,malformed-lies,planted-bugs,reciting,timing,traitors,unusual-keys}.test.ts',
   'test/engines/linearizability/{hard-keys,minimal-conflict,observed,per-key}.test.ts',
   'test/engines/regression/*.test.ts',
   'test/engines/simulate/{against-reference,flips-and-random-crashes,heap-usage,precision}.test.ts',
-  'test/engines/simulate/{in-place,random-streams,rare,uncached-steps}.test.ts',
+  'test/engines/simulate/{check-size,in-place,random-streams,rare,uncached-steps,until}.test.ts',
   'test/engines/solve/{*brute-force,event-counts,markov-chain,solve-steps,symmetry,work-limit}.test.ts',
   'test/engines/state-space/successors.test.ts',
-  'test/experiments/{builder-options,closed-forms,declarations,loss,registry,solved-lines,snapshots/*,unproven-results}.test.ts',
+  'test/experiments/{builder-options,closed-forms,declarations,delays,loss,own-outcomes,registry,solved-lines,snapshots/*,unproven-results}.test.ts',
   'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
-  'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,student-copy}.test.ts',
-  'test/play/hint-search.test.ts',
+  'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,own-checks,student-copy}.test.ts',
+  'test/model/{machine-plain-objects,nondeterminism,random-traitor}.test.ts',
+  'test/play/{hint-search,saved-game}.test.ts',
   'test/protocols/{failure-detector,gossip,network-requirements,quorum-sizes}.test.ts',
   'test/protocols/*/{*-properties,ben-or,leaders,malformed-messages,paxos-node,raft,two-phase-commit}.test.ts',
+  'test/sandbox/boundary.test.ts',
   'test/sweep-files/round-trip.test.ts',
+  'test/updates/merge.test.ts',
+  'test/widgets/generals/order-tree.test.ts',
 ];
 
 /**

@@ -64,7 +64,7 @@ export async function planRun(words, listFiles) {
     files: included,
     reporters: [QUIET_REPORTER],
     omissions: `Left out ${files.length - included.length} of ${files.length} test files: JupyterLab and the site in a browser, most notebooks,
-the labs, the queue, the installation, earlier releases' courses, and the slower tests of each package.
+reports, the labs, the queue, the installation, earlier releases' courses, and the slower tests of each package.
 Format, lint and types were not checked. To run everything: npm test -- all`,
   };
 }
@@ -73,7 +73,8 @@ Format, lint and types were not checked. To run everything: npm test -- all`,
 const LIBRARY = ['quorumlab', 'quorumlab-export'];
 
 /** The folders whose tests need only the library, as do all tests of the project `quick`. */
-const LIBRARY_TESTS = /^test\/(assignments|data|engines|experiments|figures|protocols)\//;
+const LIBRARY_TESTS =
+  /^test\/(api|assignments|data|engines|experiments|figures|play|protocols|sandbox|widgets)\//;
 
 /**
  * The tests that need more than the workbook.

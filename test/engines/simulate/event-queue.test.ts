@@ -82,5 +82,5 @@ test('reuses the space of removed events when few are pending at a time', () => 
     Array.from({ length: 3000 }, (_, i) => (i % 2 === 0 || i < 20 ? i : 'take')),
     queue,
   );
-  expect(queue['time'].length).toBeLessThan(4096);
+  expect(Reflect.get(queue, 'time').length).toBeLessThan(4096);
 });
