@@ -5,6 +5,7 @@ import { benchPython } from '../scripts/bench-venv.mjs';
 import { benchGeneralsSampling } from './byzantine/sampling.ts';
 import { benchByzantine } from './byzantine.ts';
 import { benchChecks } from './checks.ts';
+import { benchCrashes } from './crashes.ts';
 import { benchExplore, benchLarge, benchModels, benchUnbounded } from './explore.ts';
 import { benchFootprint } from './footprint.ts';
 import { benchFuzz } from './fuzz.ts';
@@ -26,6 +27,7 @@ import { benchWorstCase } from './worst-case.ts';
 const topics: Record<string, () => Promise<void>> = {
   own: async () => benchOwnCurves(),
   'worst-case': async () => benchWorstCase(),
+  crashes: async () => benchCrashes(),
   explore: async () => benchExplore(),
   'explore-unbounded': async () => benchUnbounded(),
   solve: async () => benchSolve(),

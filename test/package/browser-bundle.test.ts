@@ -1,10 +1,12 @@
 /** The library bundled for a browser. */
+
 import { execFileSync } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { expect, test } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { twoGenerals } from '../../src/experiments/two-generals.js';
+import { compare, floodSet } from '../../src/index.js';
 import { openBrowser } from '../browser/launch-browser.js';
 import { PATIENCE } from '../patience.js';
 import { repository } from './consumer-project.js';
@@ -110,6 +112,25 @@ test("a browser finds the same attack on a user's machine as Node.js does", {
     const page = await browser.newPage();
     await page.addScriptTag({ type: 'module', content: await bundle(source) });
     await expect.poll(() => page.evaluate('globalThis.answer')).toBe(inNode);
+  } finally {
+    await browser.close();
+  }
+});
+
+test('a browser finds the same worst crashes', { tags: ['browser'] }, async () => {
+  const grid = { nodes: 4, rounds: 2, traitors: [1, 2], strategy: 'crash', loss: [0, 0.2] };
+  const options = { trials: 200, plans: 8, workers: 1 };
+  const script = await bundle(
+    `import { compare, floodSet } from 'quorumlab';
+    globalThis.rows = JSON.stringify(compare(floodSet, ${JSON.stringify(grid)}, ${JSON.stringify(options)}));`,
+  );
+  const browser = await openBrowser();
+  try {
+    const page = await browser.newPage();
+    page.setDefaultTimeout(PATIENCE);
+    await page.addScriptTag({ type: 'module', content: script });
+    const rows = await page.waitForFunction('globalThis.rows');
+    expect(await rows.jsonValue()).toBe(JSON.stringify(compare(floodSet, grid, options)));
   } finally {
     await browser.close();
   }

@@ -41,7 +41,10 @@ export function describeSystem(sweep: Sweep): string {
   const loss = describeSweepSource(sweep).parameters?.loss;
   if (typeof loss === 'number' && loss > 0 && !('method' in sweep)) fixed.push(['loss', loss]);
   const subject = 'subject' in sweep ? String(sweep.subject) : nameSystem(name);
-  return [subject, formatSettings(Object.fromEntries(fixed))].filter(Boolean).join(', ');
+  const hasCrashes =
+    'method' in sweep && sweep.points.some(({ parameters }) => parameters.strategy === 'crash');
+  const named = fixed.map(([key, value]) => [hasCrashes && key === 'traitors' ? 'faulty nodes' : key, value]);
+  return [subject, formatSettings(Object.fromEntries(named))].filter(Boolean).join(', ');
 }
 
 /** Formats the trials per point: `1,000 trials`, or `381 to 9,604 trials` if points differ. */
