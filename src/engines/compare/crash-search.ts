@@ -56,6 +56,9 @@ const addStop = (crashes: Crashes, { node, index }: CrashPoint, reached: Stop['r
   stops: [...crashes.stops, { node, index, reached }],
 });
 
+const findSimplest = (cases: readonly Crashes[]): Crashes | undefined =>
+  cases.toSorted((a, b) => a.stops.length - b.stops.length)[0];
+
 /** Lists all combinations of inputs. Null if they are too many. */
 function listInputs({ system, values }: Setup): Value[][] | null {
   let combinations: Value[][] = [[]];
@@ -103,7 +106,7 @@ export class CrashSearch {
     const { cases, hasChance, hasCutOffRuns, unsafe, failed } = this;
     const finalists = hasChance
       ? yield* compete(this.runner, this.chooseEntrants(plain), RULES)
-      : [unsafe[0] ?? failed[0] ?? (plain[0] as Crashes)];
+      : [findSimplest(unsafe) ?? findSimplest(failed) ?? (plain[0] as Crashes)];
     return { finalists, cases, isExhaustive: hasTriedAll && !hasChance && !hasCutOffRuns };
   }
 

@@ -316,9 +316,16 @@ function* planVariant(
     const { system, depth } = build(plain.point);
     if (faulty > 0 && traitors >= listLiveNodes(system).length) continue;
     const lossless = setUp(system, settings, conditions);
-    const silenced =
-      traitors > 0 ? silenceNodes(lossless.system, listLiveNodes(system).slice(-traitors)) : lossless.system;
-    const horizon = findHorizon({ ...lossless, system: silenced }, faultFree);
+    const live = listLiveNodes(system);
+    const findHorizonWithout = (nodes: readonly number[]): number | null =>
+      findHorizon(
+        nodes.length > 0 ? { ...lossless, system: silenceNodes(lossless.system, nodes) } : lossless,
+        faultFree,
+      );
+    // The worst crash is often that of the leader, for whom the others may wait for ever.
+    const horizon =
+      findHorizonWithout(live.slice(live.length - traitors)) ??
+      (strategy === 'crash' ? findHorizonWithout(live.slice(0, traitors)) : null);
     const recipe = { ...plain, horizon };
     const setUpAt = (loss: number) => {
       const setup = buildSetup(protocol, recipe, loss, settings);

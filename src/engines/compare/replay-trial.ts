@@ -1,13 +1,15 @@
 /* Repeats one trial of a row, and records it as a run. */
 
 import type { System } from '../../model/system.js';
+import { deepEqual } from '../../model/values/value.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { markAsCache } from '../../util/memoize.js';
 import { echoHandlers, runMuted } from '../../util/mute-console.js';
 import type { TimedRun } from '../fuzz/timed/timed-run.js';
 import { callPredicate } from '../results/end-state.js';
-import type { Run } from '../results/run-record.js';
+import type { Run, RunEvent, Writable } from '../results/run-record.js';
+import { simulateStops } from '../simulate/crashing-simulation.js';
 import { createRunner } from '../simulate/run.js';
 import { MAX_EVENTS } from '../simulate/run-limits.js';
 import { toMoves } from '../state-space/execution.js';
@@ -76,13 +78,14 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
           until,
           isSingleRun: true,
           lies: scenario.kind === 'script' ? scenario.lies : [],
-          stops: scenario.kind === 'crash' ? scenario.stops : [],
+          createSimulation: scenario.kind === 'crash' ? simulateStops(scenario.stops) : undefined,
         })({
           seed,
           point: stream,
           trial: number,
         }),
   );
+  if (scenario.kind === 'crash') withdrawDecisions(recorded);
   const stoppedAt = { settled: recorded.events.at(-1)?.time, 'time limit': until }[ending as string];
   const own = listOwnResults(setup.system)
     .filter(({ kind, name }) => kind === 'outcome' && !(`outcome ${name}` in totals.errors))
@@ -103,6 +106,13 @@ export function replayTrial(row: RowDetails, wanted: number | undefined, maxEven
     finished: isWhole && ending !== 'event limit',
     ...(isWhole && stoppedAt !== undefined && { stoppedAt }),
   };
+}
+
+/** A step is recorded before it is taken, so it may show a decision that a crash has then prevented. */
+function withdrawDecisions({ events, end }: Run): void {
+  for (const event of events as readonly Writable<RunEvent>[])
+    if (!end.nodes[event.node]?.decisions.some((value) => deepEqual(value, event.decided)))
+      delete event.decided;
 }
 
 /** Makes the adversary's moves again at their simulated times, so that the run reads like one without traitors. */

@@ -25,6 +25,7 @@ import {
   type CrashPoint,
   type Interruption,
   type Stop,
+  simulateStops,
 } from '../simulate/crashing-simulation.js';
 import { listConstants, type SimulateTrial } from '../simulate/in-place-runner.js';
 import { createStream, type StreamState, trialStreams } from '../simulate/random-streams.js';
@@ -294,7 +295,13 @@ export class TrialRunner {
         const { interruptions, laterPoints } = simulation;
         return Object.assign(result, { interruptions, laterPoints });
       } catch (error) {
-        throw traceFailedTrial(error, system, limits, { seed, point: this.point, trial }, stops);
+        throw traceFailedTrial(
+          error,
+          system,
+          limits,
+          { seed, point: this.point, trial },
+          simulateStops(stops),
+        );
       }
     };
   }

@@ -6,6 +6,7 @@
 import type { Local } from '../../model/step/local-step.js';
 import type { Value } from '../../model/values/value.js';
 import type { StreamState } from './random-streams.js';
+import type { SimulationFactory } from './run.js';
 import { Simulation, type TrialObserver } from './simulation.js';
 import { isSend } from './step-cache.js';
 
@@ -112,3 +113,9 @@ export class CrashingSimulation extends Simulation {
     else cache.locals[this.states[node] as number] = local;
   }
 }
+
+/** Lets `createRunner` record a run with these crashes. */
+export const simulateStops =
+  (stops: readonly Stop[]): SimulationFactory =>
+  (...given) =>
+    Object.assign(new CrashingSimulation(...given), { stops });

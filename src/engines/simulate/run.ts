@@ -3,7 +3,7 @@ import { RunFacts } from '../../model/machine/fact-tracker.js';
 import { formatKeyOrderWarning } from '../../model/step/key-order-check.js';
 import { type Local, type LocalStep, localStep } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { deepEqual, type Value } from '../../model/values/value.js';
+import type { Value } from '../../model/values/value.js';
 import { AddressSpaceError, canHeapGrow } from '../../util/address-space.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { reportActivity } from '../../util/drain-generator.js';
@@ -24,7 +24,6 @@ import {
   toRunEvent,
   type Writable,
 } from '../results/run-record.js';
-import { CrashingSimulation, type Stop } from './crashing-simulation.js';
 import { NO_TICKET } from './event-queue.js';
 import { createStream, type Seed, trialStreams } from './random-streams.js';
 import { forcedChoices, runSystems } from './result-provenance.js';
@@ -100,14 +99,16 @@ export function run<Outcome extends string>(
 const isListOrAbsent = (list: unknown, isValid: (item: unknown) => boolean, min: number): boolean =>
   list === undefined || (Array.isArray(list) && list.every((item) => isValid(item) && item >= min));
 
+export type SimulationFactory = (...given: ConstructorParameters<typeof Simulation>) => Simulation;
+
 interface RunnerOptions extends Pick<TrialObserver, 'randomTimer'> {
   readonly until?: number;
   /** Whether the runner is called once. It then bypasses the cache for handlers that print, so that they print for every event. */
   readonly isSingleRun?: boolean;
   /** What traitors say in the run. */
   readonly lies?: readonly Lie[];
-  /** The crashes that interrupt a step. */
-  readonly stops?: readonly Stop[];
+  /** Replaces the plain simulation, as with one in which crashes interrupt steps. */
+  readonly createSimulation?: SimulationFactory | undefined;
   /** Sees each recorded event, and returns true to cut the run off after it. */
   readonly endsWith?: (event: RunEvent) => boolean;
 }
@@ -125,7 +126,7 @@ export function createRunner<Outcome extends string>(
     isSingleRun = false,
     endsWith,
     lies = [],
-    stops = [],
+    createSimulation = (...given) => new Simulation(...given),
   }: RunnerOptions = {},
 ): (options: Omit<RunOptions, keyof RunLimits>) => Run<Outcome> {
   // While it caches, the simulation interns local states and events, so they can be keyed by identity.
@@ -146,13 +147,12 @@ export function createRunner<Outcome extends string>(
     if (mustCall && simulation.isCaching) known.set(before, answers.set(event, step));
     return step;
   };
-  const simulation: Simulation = new (stops.length > 0 ? CrashingSimulation : Simulation)(
+  const simulation = createSimulation(
     system,
     { maxEvents, until, script: { lies } },
     (_, node, before, event) =>
       last?.before === before && last.event === event ? last.step : localStep(system, node, before, event),
   );
-  if (simulation instanceof CrashingSimulation) simulation.stops = stops;
   return ({ seed = 1, point = 0, trial = 0, lose, faces = [], timers = [] }) => {
     reportActivity();
     let timersSet = 0;
@@ -215,11 +215,11 @@ export function traceFailedTrial(
   system: System,
   { maxEvents, until }: ReturnType<typeof resolveRunLimits>,
   options: Omit<RunOptions, keyof RunLimits>,
-  stops: readonly Stop[] = [],
+  createSimulation?: SimulationFactory,
 ): unknown {
   if (!(error instanceof ProtocolError)) return error;
   try {
-    createRunner(system, maxEvents, { until, stops })(options);
+    createRunner(system, maxEvents, { until, createSimulation })(options);
   } catch (again) {
     if (again instanceof ProtocolError && again.node === error.node && again.handler === error.handler)
       return again;
@@ -268,7 +268,6 @@ class Trace implements TrialObserver {
       arrived.arrived = time;
     }
     if (before.up === (event.event === 'recover')) return;
-    if (event.event === 'crash') this.withdrawDecisions(node, before);
     if (++this.taken % HEAP_CHECK_INTERVAL === 0) this.checkMemory(time);
     if (arrived !== undefined) arrived.receivedBy = this.events.length;
     this.sentBy = [];
@@ -287,15 +286,6 @@ class Trace implements TrialObserver {
       const recorded = toRunEvent(call, this.events.length, time, node, number);
       this.events.push(recorded);
       this.onEvent(recorded);
-    }
-  }
-
-  /** A step is recorded before it is taken, so it may show a decision that a crash has then prevented. */
-  private withdrawDecisions(node: number, { decisions }: Local): void {
-    for (let i = this.events.length - 1; this.events[i]?.node === node; i--) {
-      const { decided, ...undecided } = this.events[i] as RunEvent;
-      if (decided !== undefined && !decisions.some((value) => deepEqual(value, decided)))
-        this.events[i] = undecided;
     }
   }
 

@@ -8,6 +8,7 @@ import { formatNumeral, formatQuantity, truncate } from '../core/format-text.js'
 import { describeMessage } from './describe-value.js';
 
 const MAX_MESSAGE_LENGTH = 80;
+const MAX_NAMED = 4;
 
 /** Says who stops when, and who still hears it, in the trial that the row replays. */
 export function tellCrashesOfRow(row: RowDetails): string[] {
@@ -45,7 +46,7 @@ function tellInterruption(
   const live = missed.filter((to) => !earlier.some((crash) => crash.node === to));
   if (told.length === 0) return `${opening} just before sending ${text} to ${formatNodes(missed)}.`;
   if (live.length === 0) return `${opening} just after sending ${text} to ${formatNodes(told)}.`;
-  return `${opening} while sending ${text}, which goes to ${formatNodes(told)}, but not to ${formatNodes(live)}.`;
+  return `${opening} while sending ${text}, which goes to ${formatNodes(told)}, but not to ${live.length > MAX_NAMED ? `the other ${live.length}` : formatNodes(live)}.`;
 }
 
 function tellCoverage({ coverage, totals, setup }: RowDetails): string[] {
