@@ -35,50 +35,46 @@ export interface BuiltSystem {
   readonly isExperiment: boolean;
 }
 
+/** What the grid asks of a protocol, and which of its parameters the user's function has read. */
+interface Context {
+  readonly point: Parameters;
+  readonly depth: number | undefined;
+  readonly read: Set<string>;
+}
+
 export function callProtocol(
   protocol: ComparedProtocol,
   point: Parameters,
   depth: number | undefined,
 ): BuiltSystem {
-  const read = new Set<string>();
-  const result =
-    isSystem(protocol) || experimentCalls.has(protocol)
-      ? protocol
-      : callFunction(protocol, point, depth ?? 0, read);
+  const context: Context = { point, depth, read: new Set() };
+  const isUsersFunction = !isSystem(protocol) && !experimentCalls.has(protocol);
+  const result = isUsersFunction ? callFunction(protocol, context) : protocol;
   if (isSystem(result)) checkCopiedParts(result);
   const call = experimentCalls.get(isSystem(result) ? result.roles : result);
   const hasOwnDelay = isSystem(result) && result.network.delay !== call?.system?.network.delay;
-  const built = call
-    ? repeatCall(call, point, depth, read, hasOwnDelay)
-    : describeOwnSystem(result as System, depth, read);
+  const built = call ? repeatCall(call, context, hasOwnDelay) : describeOwnSystem(result as System, context);
   const system = call?.system ? repeatChanges(call.system, result as System, built.system) : built.system;
-  if (!specifications.get(built.system.outcomes)?.needsWorstInputs?.(system.parameters))
-    return { ...built, system };
+
+  const specification = specifications.get(built.system.outcomes);
+  if (!specification?.needsWorstInputs?.(system.parameters)) return { ...built, system };
   if (system.outcomes !== built.system.outcomes)
     throw new ArgumentError(
       'compare() chooses the inputs of this experiment, which other `outcomes` cannot see. Use the option `properties` instead.',
     );
-  return { ...built, system: removeScripting(system, call, point, read) };
+  return { ...built, system: removeScripting(system, call, context) };
 }
 
-function describeOwnSystem(
-  system: System,
-  depth: number | undefined,
-  read: ReadonlySet<string>,
-): BuiltSystem {
+function describeOwnSystem(system: System, { depth = 0, read }: Context): BuiltSystem {
   const takesDepth = read.has('depth') || read.has('traitors');
-  return { system, taken: read, read, depth: takesDepth ? (depth ?? 0) : undefined, isExperiment: false };
+  return { system, taken: read, read, depth: takesDepth ? depth : undefined, isExperiment: false };
 }
 
 /** A Byzantine experiment tosses its inputs and scripts its traitors. The traitors stay only if the user has asked for them. */
-function removeScripting(
-  system: System,
-  call: ExperimentCall | undefined,
-  point: Parameters,
-  read: ReadonlySet<string>,
-): System {
-  const keepsTraitors =
-    !('traitors' in point) && !read.has('traitors') && (!call || 'traitors' in call.given);
+function removeScripting(system: System, call: ExperimentCall | undefined, { point, read }: Context): System {
+  const gridSetsTraitors = 'traitors' in point || read.has('traitors');
+  const userSetsTraitors = call === undefined || 'traitors' in call.given;
+  const keepsTraitors = userSetsTraitors && !gridSetsTraitors;
   const ignored = SCRIPTING_PARAMETERS.find((name) => call && name in call.given && !read.has(name));
   if (!keepsTraitors && ignored)
     throw new ArgumentError(
@@ -88,22 +84,15 @@ function removeScripting(
 }
 
 /** Calls a user's function, and records in `read` which parameters it looks at. */
-function callFunction(
-  build: (parameters: object) => unknown,
-  point: Parameters,
-  depth: number,
-  read: Set<string>,
-): System {
+function callFunction(build: (parameters: object) => unknown, { point, depth = 0, read }: Context): System {
   if (build.length > 1)
     throw new ArgumentError(
       'compare() passes the parameters as one object. Write ({ nodes }) => system({ … }).',
     );
   const values: Parameters = { loss: 0, crashed: 0, ...point, traitors: depth, depth };
   // `{ ...parameters }` hands on what the grid names, as in a sweep, with both names for the depth.
-  const listed = new Set([
-    ...Object.keys(point),
-    ...('traitors' in point || 'depth' in point ? ['traitors', 'depth'] : []),
-  ]);
+  const listed = new Set(Object.keys(point));
+  if ('traitors' in point || 'depth' in point) listed.add('traitors').add('depth');
   if ('traitors' in point) listed.delete('strategy');
   const parameters = new Proxy(values, {
     ownKeys: () => [...listed],
@@ -128,27 +117,22 @@ function callFunction(
 }
 
 /** Calls an experiment without its default faults, and with those parameters of the grid that the user's call left open. */
-function repeatCall(
-  call: ExperimentCall,
-  point: Parameters,
-  depth: number | undefined,
-  read: ReadonlySet<string>,
-  hasOwnDelay: boolean,
-): BuiltSystem {
+function repeatCall(call: ExperimentCall, context: Context, hasOwnDelay: boolean): BuiltSystem {
+  const { point, depth, read } = context;
   const { experiment, given } = call;
   const { parameters } = experiment;
   const { maxTraitors, resize, createRole, defaults } = specifications.get(experiment) ?? {};
-  const open = listOpenParameters(call, point, read).filter(
-    (name) => name !== 'delay' || !hasOwnDelay || read.has(name),
-  );
-  const values: { [name: string]: unknown } = {
-    ...Object.fromEntries(FAULTS.filter((name) => name in parameters).map((name) => [name, 0])),
-    ...defaults,
-    ...(typeof point.nodes === 'number' && resize?.(point.nodes)),
-    ...Object.fromEntries(Object.entries(point).filter(([name]) => open.includes(name))),
-  };
-  const isResized = resize && Object.keys(resize(0)).every((name) => open.includes(name) && !(name in point));
-  const taken = new Set([...read, ...open, ...(isResized ? ['nodes'] : [])]);
+  const open = listOpenParameters(call, context, hasOwnDelay);
+
+  const noFaults = Object.fromEntries(FAULTS.filter((name) => name in parameters).map((name) => [name, 0]));
+  const size = typeof point.nodes === 'number' ? resize?.(point.nodes) : undefined;
+  const fromGrid = Object.fromEntries(Object.entries(point).filter(([name]) => open.includes(name)));
+  const values: { [name: string]: unknown } = { ...noFaults, ...defaults, ...size, ...fromGrid };
+
+  const taken = new Set([...read, ...open]);
+  // `commit` has `participants` instead of `nodes`. It follows `nodes` unless the user or the grid sets those.
+  const isUnset = (name: string): boolean => open.includes(name) && !(name in point);
+  if (resize && Object.keys(resize(0)).every(isUnset)) taken.add('nodes');
 
   const depthNames = listDepthParameters(call);
   const nodes = Number(given.nodes ?? values.nodes ?? parameters.nodes?.default);
@@ -159,38 +143,32 @@ function repeatCall(
   const plain = experiment({ ...values, ...given });
   const system = createRole ? { ...plain, roles: Array(plain.nodes).fill(createRole(plain.nodes)) } : plain;
   const [depthName] = depthNames;
-  return {
-    system,
-    taken,
-    read,
-    depth: depthName === undefined ? undefined : Number(system.parameters[depthName]),
-    isExperiment: true,
-  };
+  const builtDepth = depthName === undefined ? undefined : Number(system.parameters[depthName]);
+  return { system, taken, read, depth: builtDepth, isExperiment: true };
 }
 
 /** Lists the parameters of an experiment that the grid may set. */
-function listOpenParameters(
-  { experiment, given }: ExperimentCall,
-  point: Parameters,
-  read: ReadonlySet<string>,
-): string[] {
-  const { parameters } = experiment;
-  const isBuiltIn = specifications.has(experiment);
-  const withheld = ['depth', 'traitors', ...(isBuiltIn ? [...SCRIPTING_PARAMETERS, 'crashed'] : [])];
-  // A function that reads a fault may apply it in its own way, and one that reads a word may mean something else by it.
-  const isUsers = (name: string): boolean =>
-    read.has(name) &&
-    (FAULTS.includes(name) || parameters[name]?.choices?.includes(String(point[name])) === false);
-  return [...Object.keys(parameters), 'delay'].filter(
-    (name) => !withheld.includes(name) && !isUsers(name) && !(name in given),
-  );
+function listOpenParameters(call: ExperimentCall, { point, read }: Context, hasOwnDelay: boolean): string[] {
+  const { parameters } = call.experiment;
+  const withheld = ['depth', 'traitors'];
+  if (specifications.has(call.experiment)) withheld.push(...SCRIPTING_PARAMETERS, 'crashed');
+  if (hasOwnDelay && !read.has('delay')) withheld.push('delay');
+
+  return [...Object.keys(parameters), 'delay'].filter((name) => {
+    if (withheld.includes(name) || name in call.given) return false;
+    if (!read.has(name)) return true;
+    // A function that reads a fault may apply it in its own way, such as `loss` to one link only.
+    if (FAULTS.includes(name)) return false;
+    // A word that the experiment does not know is meant for the function alone.
+    const choices = parameters[name]?.choices;
+    return !choices || choices.includes(String(point[name]));
+  });
 }
 
 /** Lists the parameters that say how many traitors an experiment is built to tolerate. */
 function listDepthParameters({ experiment }: ExperimentCall): string[] {
-  return specifications.has(experiment)
-    ? Object.keys(sizeExperiment(experiment, { traitors: 0 }))
-    : ['depth', 'traitors'].filter((name) => name in experiment.parameters);
+  if (specifications.has(experiment)) return Object.keys(sizeExperiment(experiment, { traitors: 0 }));
+  return ['depth', 'traitors'].filter((name) => name in experiment.parameters);
 }
 
 /** Makes the changes to `rebuilt` that a copy such as `{ ...paxos(), until: 50 }` has made to its original. */

@@ -56,62 +56,55 @@ export const formatDifferenceWarning = (differences: readonly Difference[]): str
 
 /** Lists at most one difference for each fact. */
 export function findDifferences(rows: readonly RowDetails[]): Difference[] {
-  const byLabel = groupBy(rows, ({ label }) => label);
-  const mislabelled = [...byLabel.values()].flatMap(findMislabelled);
-  const unequal = [
-    ...(byLabel.size > 1 ? [...findUnequalFacts(rows), ...findUnequalCriteria([...byLabel.values()])] : []),
-    ...findUnequalCounting(rows),
-  ];
+  const protocols = [...groupBy(rows, ({ label }) => label).values()];
+  const mislabelled = protocols.flatMap(findMislabelled);
+  const unequal = protocols.length > 1 ? [...findUnequalFacts(rows), ...findUnequalCriteria(protocols)] : [];
+  unequal.push(...findUnequalCounting(rows));
   return FACTS.flatMap((fact) => {
-    const own = mislabelled.filter((one) => one.fact === fact);
-    if (own.length === 0) return unequal.find((one) => one.fact === fact) ?? [];
-    return {
-      fact,
-      labels: own.flatMap(({ labels }) => labels),
-      text: own.map(({ text }) => text).join(', '),
-    };
+    // A wrong label takes precedence, because it names the protocol to correct.
+    const wrong = mislabelled.filter((one) => one.fact === fact);
+    if (wrong.length === 0) return unequal.find((one) => one.fact === fact) ?? [];
+    const text = wrong.map((one) => one.text).join(', ');
+    return { fact, labels: wrong.flatMap(({ labels }) => labels), text };
   });
 }
 
 const DEFAULT_DELAY = 'constant:1';
+const readDelay = ({ setup }: RowDetails): string => serializeDelay(setup.system.network.delay);
 
-/** @param rows those of one protocol */
+/** Finds the facts in which the systems of one protocol differ from their rows' labels. */
 function findMislabelled(rows: readonly RowDetails[]): Difference[] {
-  const readDelay = ({ setup }: RowDetails): string => serializeDelay(setup.system.network.delay);
   // A function may give its own meaning to `delay`, such as the mean of a distribution.
-  const followsDelay =
-    rows.every(({ ignored }) => !ignored.includes('delay')) &&
-    new Set(rows.map(readDelay)).size >= new Set(rows.map(({ point }) => point.delay)).size;
-  const describe = (row: RowDetails): Partial<Record<FactName, string | false>> => {
-    const { nodes, delay, loss, crashed } = row.point;
-    const { system } = row.setup;
-    const lost = system.network.loss;
-    const down = crashed === undefined ? undefined : countCrashedNodes(system);
-    return {
-      nodes:
-        typeof nodes === 'number' &&
-        nodes !== system.nodes &&
-        `${system.nodes} nodes where its label says ${nodes}`,
-      delays:
-        delay !== undefined &&
-        (!followsDelay || readDelay(row) === DEFAULT_DELAY) &&
-        normalizeDelay(delay) !== readDelay(row) &&
-        `delays of ${listFacts(row).delays.text} where its label says ${delay}`,
-      network:
-        typeof loss === 'number' &&
-        typeof lost === 'number' &&
-        lost !== loss &&
-        `${formatChance(lost)} loss where its label says ${formatChance(loss)}`,
-      'faulty nodes':
-        down !== crashed && `${down} crashing node${down === 1 ? '' : 's'} where its label says ${crashed}`,
-    };
-  };
+  const takesDelay = rows.every(({ ignored }) => !ignored.includes('delay'));
+  const delaysInGrid = new Set(rows.map(({ point }) => point.delay)).size;
+  const followsDelay = takesDelay && new Set(rows.map(readDelay)).size >= delaysInGrid;
   const { label } = rows[0] as RowDetails;
-  const all = rows.map(describe);
+  const mismatches = rows.map((row) => describeMismatches(row, followsDelay));
   return FACTS.flatMap((fact) => {
-    const text = all.find((one) => one[fact])?.[fact];
+    const text = mismatches.find((one) => fact in one)?.[fact];
     return text ? { fact, labels: [label], text: `${label} has ${text}` } : [];
   });
+}
+
+function describeMismatches(row: RowDetails, followsDelay: boolean): Partial<Record<FactName, string>> {
+  const { nodes, delay, loss, crashed } = row.point;
+  const { system } = row.setup;
+  const found: Partial<Record<FactName, string>> = {};
+  if (typeof nodes === 'number' && nodes !== system.nodes)
+    found.nodes = `${system.nodes} nodes where its label says ${nodes}`;
+
+  const interpretsDelay = followsDelay && readDelay(row) !== DEFAULT_DELAY;
+  if (delay !== undefined && !interpretsDelay && normalizeDelay(delay) !== readDelay(row))
+    found.delays = `delays of ${listFacts(row).delays.text} where its label says ${delay}`;
+
+  const actualLoss = system.network.loss;
+  if (typeof loss === 'number' && typeof actualLoss === 'number' && actualLoss !== loss)
+    found.network = `${formatChance(actualLoss)} loss where its label says ${formatChance(loss)}`;
+
+  const down = crashed === undefined ? undefined : countCrashedNodes(system);
+  if (down !== crashed)
+    found['faulty nodes'] = `${down} crashing node${down === 1 ? '' : 's'} where its label says ${crashed}`;
+  return found;
 }
 
 function normalizeDelay(delay: number | string): string | null {
@@ -147,29 +140,27 @@ function findUnequalFacts(rows: readonly RowDetails[]): Difference[] {
   const shared = Object.keys(rows[0]?.point ?? {}).filter((name) => rows.every(({ point }) => name in point));
   const names = distinct([...shared, ...FAULTS]);
   const described = rows.map((row) => ({ row, facts: listFacts(row) }));
-  const points = [
-    ...groupBy(described, ({ row }) => JSON.stringify(names.map((name) => row.point[name] ?? 0))).values(),
-  ];
+  const byPoint = groupBy(described, ({ row }) => JSON.stringify(names.map((name) => row.point[name] ?? 0)));
   return FACTS.filter((fact) => fact !== 'messages').flatMap((fact) => {
-    const isUnequal = ({ group, readKey }: Contrast): boolean => {
-      const keys = Array.from(groupBy(group, ({ row }) => row.label).values(), (own) =>
-        distinct(own.map(({ facts }) => readKey(facts[fact])))
-          .sort()
-          .join(),
-      );
-      return new Set(keys).size > 1;
-    };
-    const group = points.flatMap((point) => listContrasts(fact, point)).find(isUnequal)?.group;
-    if (group === undefined) return [];
-    const listLabels = (own: readonly DescribedRow[]): string[] => distinct(own.map(({ row }) => row.label));
-    const parts = Array.from(
-      groupBy(group, ({ facts }) =>
-        fact === 'success' ? `${facts[fact].key} ms` : facts[fact].text || 'no further faults',
-      ),
-      ([text, own]) => `${formatList(listLabels(own))}: ${text}`,
-    );
-    return { fact, labels: listLabels(group), text: `${PHRASES[fact]} (${parts.join('; ')})` };
+    const contrasts = [...byPoint.values()].flatMap((point) => listContrasts(fact, point));
+    const unequal = contrasts.find((contrast) => isUnequal(fact, contrast));
+    return unequal ? describeUnequalFact(fact, unequal.group) : [];
   });
+}
+
+/** A protocol may have several rows at a point, so this compares the protocols' sets of keys. */
+function isUnequal(fact: FactName, { group, readKey }: Contrast): boolean {
+  const protocols = [...groupBy(group, ({ row }) => row.label).values()];
+  const keySets = protocols.map((rows) => distinct(rows.map(({ facts }) => readKey(facts[fact]))));
+  return new Set(keySets.map((keys) => keys.sort().join())).size > 1;
+}
+
+function describeUnequalFact(fact: keyof typeof PHRASES, group: readonly DescribedRow[]): Difference {
+  const listLabels = (rows: readonly DescribedRow[]): string[] => distinct(rows.map(({ row }) => row.label));
+  const formatFact = ({ key, text }: Fact) => (fact === 'success' ? `${key} ms` : text);
+  const byText = groupBy(group, ({ facts }) => formatFact(facts[fact]) || 'no further faults');
+  const parts = Array.from(byText, ([text, rows]) => `${formatList(listLabels(rows))}: ${text}`);
+  return { fact, labels: listLabels(group), text: `${PHRASES[fact]} (${parts.join('; ')})` };
 }
 
 /** Unlike the other facts, this may also differ between the rows of one protocol, as when only a crash keeps it talking. */
@@ -177,13 +168,10 @@ function findUnequalCounting(all: readonly RowDetails[]): Difference[] {
   const rows = all.filter(({ totals }) => countUnfinished(totals) === 0);
   // An `until` that no run reaches changes no count.
   if (rows.every(({ totals }) => totals.horizon === null && totals.endings['time limit'] === 0)) return [];
-  const protocols = Array.from(
-    groupBy(rows, ({ label }) => label),
-    ([label, own]) => ({
-      label,
-      moments: distinct(own.map(describeMoment)).sort().join(' or '),
-    }),
-  );
+  const byLabel = groupBy(rows, ({ label }) => label);
+  const describeMoments = (own: readonly RowDetails[]) =>
+    distinct(own.map(describeMoment)).sort().join(' or ');
+  const protocols = Array.from(byLabel, ([label, own]) => ({ label, moments: describeMoments(own) }));
   // The grid may vary `until`, as long as it does so for every protocol.
   const rules = distinct(rows.map(findMoment));
   const groups = groupBy(protocols, ({ moments }) => moments);
@@ -191,61 +179,62 @@ function findUnequalCounting(all: readonly RowDetails[]): Difference[] {
   const parts = Array.from(groups, ([moments, own]) =>
     groups.size === 1 ? moments : `${formatList(own.map(({ label }) => label))}: ${moments}`,
   );
-  const labels = protocols.map(({ label }) => label);
-  return [
-    { fact: 'messages', labels, text: `the messages are counted in different ways (${parts.join('; ')})` },
-  ];
+  const text = `the messages are counted in different ways (${parts.join('; ')})`;
+  return [{ fact: 'messages', labels: [...byLabel.keys()], text }];
 }
 
-/** The inputs of a broadcast cannot be those of consensus. But a user's protocol of either kind can be given its worst ones. */
+/** Selects the rows at one point that should agree in a fact. */
 function listContrasts(fact: FactName, point: readonly DescribedRow[]): Contrast[] {
   const readKey = ({ key }: Fact): string => key;
   // A protocol that stops by itself needs no deadline.
   if (fact === 'success')
     return [{ group: point.filter(({ row }) => row.setup.system.until !== undefined), readKey }];
   if (fact !== 'inputs') return [{ group: point, readKey }];
+
   const isUsers = ({ row }: DescribedRow): boolean => !specifications.has(row.setup.system.outcomes);
-  const byProblem = groupBy(point, ({ row }) => findInputHolders(row.setup.system));
-  const couldBeWorst = ({ row: { setup }, facts }: DescribedRow): boolean =>
-    facts.inputs.key === WORST_INPUTS ||
-    (!specifications.has(setup.system.outcomes) && findInputHolders(setup.system) !== 'none');
+  const findHolders = ({ row }: DescribedRow) => findInputHolders(row.setup.system);
+  const problems = [...groupBy(point, findHolders).values()];
+  const couldBeWorst = (one: DescribedRow): boolean =>
+    one.facts.inputs.key === WORST_INPUTS || (isUsers(one) && findHolders(one) !== 'none');
   return [
-    ...Array.from(byProblem.values(), (group) => ({ group, readKey })),
+    // A broadcast has one input and consensus has one per node, so each problem is compared separately.
+    ...problems.map((group) => ({ group, readKey })),
     // The user's own protocols are about the same values, and may have the same default.
-    ...Array.from(byProblem.values(), (group) => ({
-      group: group.filter(isUsers),
-      readKey: ({ text }: Fact) => text,
-    })),
+    ...problems.map((group) => ({ group: group.filter(isUsers), readKey: ({ text }: Fact) => text })),
+    // If one protocol gets its worst inputs, a user's protocol for either problem should too.
     { group: point.filter(couldBeWorst), readKey: ({ key }) => key === WORST_INPUTS },
   ];
 }
 
-/**
- * Two criteria are about the same problem if one accepts the other's run without faults. They then differ if they disagree on that run
- * with fewer decisions, or on a run in which all nodes agree without success.
- */
+/** Finds the first pair of protocols that mean different things by success. */
 function findUnequalCriteria(protocols: readonly (readonly RowDetails[])[]): Difference[] {
   for (const rows of protocols) {
-    const { label, faultFree } = rows[0] as RowDetails;
-    const own = faultFree.setup;
     for (const [other] of protocols) {
-      if (other === undefined || other.label === label || !mayDiffer(own, other.setup)) continue;
-      const end = faultFree.survey()?.end;
-      const isAccepted =
-        end &&
-        decisionsIn(end).length > 0 &&
-        [own, other.setup].every((one) => accepts(one, own.system, end));
-      if (!isAccepted) continue;
-      for (const witness of listWitnesses(rows, end)) {
-        const [byOwn, byOther] = [own, other.setup].map((one) => accepts(one, witness.system, witness.end));
-        if (byOwn === byOther) continue;
-        const [lenient, strict] = byOwn ? [label, other.label] : [other.label, label];
-        const text = `a run in which ${witness.description} is a success for ${lenient}, but not for ${strict}`;
-        return [{ fact: 'success', labels: [label, other.label], text }];
-      }
+      const difference = other && compareCriteria(rows, other);
+      if (difference) return [difference];
     }
   }
   return [];
+}
+
+/** Looks for a run that only one criterion accepts, such as one in which only the leader decides. */
+function compareCriteria(rows: readonly RowDetails[], other: RowDetails): Difference | undefined {
+  const { label, faultFree } = rows[0] as RowDetails;
+  const own = faultFree.setup;
+  if (other.label === label || !mayDiffer(own, other.setup)) return undefined;
+  // The criteria are about the same problem only if both accept the run without faults.
+  const end = faultFree.survey()?.end;
+  if (!end || decisionsIn(end).length === 0) return undefined;
+  if (!accepts(own, own.system, end) || !accepts(other.setup, own.system, end)) return undefined;
+
+  for (const witness of listWitnesses(rows, end)) {
+    const isOwnSuccess = accepts(own, witness.system, witness.end);
+    if (isOwnSuccess === accepts(other.setup, witness.system, witness.end)) continue;
+    const [lenient, strict] = isOwnSuccess ? [label, other.label] : [other.label, label];
+    const text = `a run in which ${witness.description} is a success for ${lenient}, but not for ${strict}`;
+    return { fact: 'success', labels: [label, other.label], text };
+  }
+  return undefined;
 }
 
 /** False for the same criterion, and for built-in protocols whose inputs show that they solve different problems. */
@@ -271,16 +260,12 @@ interface Witness {
   readonly description: string;
 }
 
-/** @param end that of a successful run without faults */
+/** Yields the successful `end` with ever fewer decisions, and then a run in which all agree without success. */
 function* listWitnesses(rows: readonly RowDetails[], end: End): Generator<Witness> {
   const { system, settings } = (rows[0] as RowDetails).faultFree.setup;
   // If every message is lost, a node keeps a state in which it knows nothing.
-  const isolated = probe(
-    { ...system, outcomes: {} },
-    1,
-    { ...readProbeLimits(settings), until: 0 },
-    system.nodes,
-  )?.end;
+  const limits = { ...readProbeLimits(settings), until: 0 };
+  const isolated = probe({ ...system, outcomes: {} }, 1, limits, system.nodes)?.end;
   const forget = (node: NodeEnd, id: number): NodeEnd => ({
     ...node,
     state: isolated?.nodes[id]?.state ?? node.state,
@@ -290,11 +275,8 @@ function* listWitnesses(rows: readonly RowDetails[], end: End): Generator<Witnes
   for (let kept = system.nodes; kept > 0; kept--) {
     const nodes = end.nodes.map((node, id) => (id < kept ? node : forget(node, id)));
     const deciders = nodes.filter(({ decided }) => decided !== undefined).length;
-    yield {
-      system,
-      end: { nodes },
-      description: `${deciders} of ${system.nodes} nodes decide${deciders === 1 ? 's' : ''}`,
-    };
+    const description = `${deciders} of ${system.nodes} nodes decide${deciders === 1 ? 's' : ''}`;
+    yield { system, end: { nodes }, description };
   }
   const row = rows.find(
     ({ totals }) => totals.first.rejected !== undefined && totals.cast?.traitors.length === 0,
