@@ -5,6 +5,10 @@ const MARK = 'quorumlab.cache';
 export const markAsCache = <Cache extends object>(cache: Cache): Cache =>
   Object.defineProperty(cache, Symbol.for(MARK), { value: true });
 
+/** Returns the source of an empty cache for a worker. It keeps the mark, or it would pass for a user's variable. */
+export const formatEmptyCache = (kind: 'Map' | 'WeakMap'): string =>
+  `Object.defineProperty(new ${kind}(), Symbol.for('${MARK}'), { value: true })`;
+
 export const isCache = (value: object): boolean => Object.hasOwn(value, Symbol.for(MARK));
 
 const MAX_CACHE_SIZE = 100_000;

@@ -2,7 +2,7 @@ import { types } from 'node:util';
 import { findCombinedParts } from '../../../model/compose-roles.js';
 import { findMachineOrigin, type MachineOrigin } from '../../../model/machine/machine.js';
 import { LEXICAL_KEYWORDS, type Reference } from '../../../syntax/free-variables.js';
-import { isCache } from '../../../util/memoize.js';
+import { formatEmptyCache, isCache } from '../../../util/memoize.js';
 import { classifyObject, isCellScope, isMutation, isNamespace, listFunctionKeys } from './allowlist.node.js';
 import { analyseFunction, type Code } from './analyse-function.node.js';
 import { inspectBuiltins, isObject, PORTABLE_GLOBALS } from './builtins.node.js';
@@ -169,7 +169,7 @@ class Serializer {
   }
 
   private serializeObject(value: object, at: Location): string {
-    if (isCache(value)) return types.isWeakMap(value) ? 'new WeakMap()' : 'new Map()';
+    if (isCache(value)) return formatEmptyCache(types.isWeakMap(value) ? 'WeakMap' : 'Map');
     if (Array.isArray(value) || types.isTypedArray(value)) this.elements += value.length;
     if (this.elements > MAX_ELEMENTS) refuse(at, 'is too large');
     const kind = classifyObject(value, at);
