@@ -186,6 +186,9 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   ]);
   if (isSpread && options.columns === undefined)
     folded.push(...given.filter((name) => /[ .](median|p\d\d) trials$/.test(name)));
+  // This is the label of a function without a name.
+  if (options.columns === undefined && sampled.length > 0 && rows.every((row) => row.protocol === 'protocol'))
+    folded.push('protocol');
   const chosen = chooseColumns(flat, given, options);
   const isEmpty = (name: string): boolean => spread.length > 0 && flat.every((row) => row[name] === null);
   const columns = chosen.filter(({ name }) => !folded.includes(name) && !isEmpty(name));
@@ -325,7 +328,9 @@ function describeSampling(
   intervals: boolean,
 ): string {
   // A measure counts only the runs that gave it a value.
-  const trials = distinct(sampled.filter(isEstimate).map(({ trials }) => trials));
+  const trials = distinct(
+    sampled.flatMap((one) => (isEstimate(one) ? one.trials : (sampleOrigins.get(one)?.trials ?? []))),
+  );
   const levels = distinct([
     ...sampled.map(({ confidence }) => confidence),
     ...rows

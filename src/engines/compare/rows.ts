@@ -87,6 +87,9 @@ export interface RowDetails {
 /** Keyed by each estimate and measure of a row, because these survive when users filter, copy or rebuild the rows. */
 export const rowDetails = markAsCache(new WeakMap<object, RowDetails>());
 
+/** The column that each result had, whatever a user has renamed it to. */
+export const resultNames = markAsCache(new WeakMap<object, string>());
+
 /** Finds the rows of `compare` that a user's rows are made of, under the labels that they now have. */
 export function listRowDetails(rows: readonly unknown[]): RowDetails[] {
   const found = new Map<RowDetails, RowDetails>();
@@ -154,7 +157,8 @@ export function createRow(details: RowDetails): ComparisonResult {
     ...(details.depth !== undefined && { depth: details.depth }),
   };
   const origin = { system: details.subject, parameters, seed, trials };
-  for (const result of Object.values(results)) {
+  for (const [name, result] of Object.entries(results)) {
+    resultNames.set(result, name);
     sampleOrigins.set(result, origin);
     rowDetails.set(result, details);
   }

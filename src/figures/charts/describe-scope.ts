@@ -1,8 +1,8 @@
 /* Names the protocols of a figure or table, and the settings that a reader needs. Its provenance has the others. */
 
-import { describeDelay, formatChance, listFacts } from '../../engines/compare/facts.js';
+import { describeDelay, formatChance, formatNodes, listFacts } from '../../engines/compare/facts.js';
 import { FAULTS } from '../../engines/compare/options.js';
-import { listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
+import { listRowDetails, type RowDetails, resultNames } from '../../engines/compare/rows.js';
 import { parseDelay, serializeDelay } from '../../model/network.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
@@ -68,7 +68,9 @@ const COUNTS =
 export function nameTitle(title: string): string {
   const name = stripTitle(title)
     .replace(/ \([mµun]?s\)$/, '')
-    .replace(/^(crashed|nodes down from the start)$/, 'crashed nodes');
+    .replace(/^(crashed|nodes down from the start)$/, 'crashed nodes')
+    .replace(/ at$/, ' time')
+    .replace(/^fifo$/, 'FIFO ordering');
   return COUNTS.test(name) ? `the number of ${name}` : name;
 }
 
@@ -168,7 +170,13 @@ export function listSubjects(
 ): Subject[] {
   const protocols = [...groupBy(listRowDetails(rows), ({ label }) => label).values()];
   if (protocols.length > 0)
-    return protocols.map((own) => describeCompared(own, shown, protocols.length === 1));
+    return protocols.map((own) =>
+      describeCompared(
+        own,
+        shown.map((name) => resultNames.get(Reflect.get(rows[0] ?? {}, name)) ?? name),
+        protocols.length === 1,
+      ),
+    );
   return sources.map(({ system, parameters = {} }, i) => ({
     name: labels[i] && labels[i].split(/, | \(/)[0] !== system ? labels[i] : nameProtocol(system),
     settings: describeFixed(parameters, system, shown, NAMES.get(system) ? {} : parameters),
@@ -178,6 +186,7 @@ export function listSubjects(
 /** @param isAlone false among several protocols, whose labels stand for the arguments that the user gave them */
 function describeCompared(rows: readonly RowDetails[], shown: readonly string[], isAlone: boolean): Subject {
   const markers = listMarkers(rows);
+  const areFaultsFixed = new Set(rows.map((row) => listFacts(row)['faulty nodes'].text)).size === 1;
   const [first = [], ...others] = rows.map((row) => {
     const { point, defaults, ignored, setup } = row;
     const { name, nodes, network, parameters } = setup.system;
@@ -192,11 +201,15 @@ function describeCompared(rows: readonly RowDetails[], shown: readonly string[],
       nodes: name.startsWith('two-generals') ? undefined : nodes,
       delay: serializeDelay(network.delay),
     };
+    const crashing = distinct(setup.system.faults.crash.map(({ node }) => node));
     const hasOwnFaults = !('crashed' in point || 'traitors' in point) && facts['faulty nodes'].key !== '';
     return [
       ...describeFixed(settings, name, shown, chosen, markers),
-      facts.network.text.replace(/^loss (\S+%)/, '$1 message loss'),
-      hasOwnFaults ? facts['faulty nodes'].text : '',
+      facts.network.text
+        .replace(/^loss (\S+%)/, '$1 message loss')
+        .replace(/duplication (\S+%)/, '$1 duplication'),
+      hasOwnFaults && areFaultsFixed ? facts['faulty nodes'].text : '',
+      hasOwnFaults && !areFaultsFixed && crashing.length > 0 ? `a crash of ${formatNodes(crashing)}` : '',
     ];
   });
   const sizes = distinct(rows.map(({ setup }) => setup.system.nodes));

@@ -30,7 +30,7 @@ function announce(needed: number, value: string | number[] = 'commit') {
       if (node.id === 0) node.toEveryone({ type: 'Commit' });
     },
     on: {
-      Commit(_, _message, node) {
+      Commit(_, _message, _from, node) {
         node.decide(value);
       },
     },
@@ -138,4 +138,14 @@ test('a failing run has neither its steps nor a truncated value', async () => {
   const html = await readBelow(lossCurve(compare(announce(4, long), { loss }, OPTIONS)));
   expect(html).toContain('value #1');
   expect(html.replace(/<img [^>]*>/, '')).not.toMatch(/…|<ol/);
+});
+
+test('a renamed time is still described as one', () => {
+  const renamed = timed.map((row) => ({ loss: row.loss, wait: row.time }));
+  for (const text of [readTable(table(renamed)), curve(renamed, { x: 'loss', y: 'wait' }).caption])
+    expect(text).toMatch(/1 to 4 ms.*40 trials.*over the successful runs/);
+});
+
+test('a table has no column for the label of a single unnamed protocol', () => {
+  expect(readTable(table(compare(() => announce(4), { loss }, OPTIONS)))).not.toMatch(/protocol/i);
 });

@@ -8,7 +8,13 @@ import {
 } from '../../../engines/compare/differences.js';
 import { describeMoment, findMoment, findRandomTraitors } from '../../../engines/compare/facts.js';
 import { isDownThroughout } from '../../../engines/compare/faulty-nodes.js';
-import { listRowDetails, MEASURES, type RowDetails } from '../../../engines/compare/rows.js';
+import {
+  countUnfinished,
+  listRowDetails,
+  MEASURES,
+  type RowDetails,
+  resultNames,
+} from '../../../engines/compare/rows.js';
 import { specifications } from '../../../engines/specification.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
@@ -18,7 +24,7 @@ import { nameProtocol } from '../describe-scope.js';
 
 /** Lists the columns behind what is drawn: `time` for 'time p95', and those that a formula reads. */
 export function listShownColumns(rows: readonly object[], drawn: readonly unknown[]): string[] {
-  return drawn.flatMap((quantity) => {
+  const names = drawn.flatMap((quantity) => {
     if (typeof quantity !== 'function')
       return String(quantity).replace(/[ .](mean|median|p\d+|count|trials|low|high)$/, '');
     const read: string[] = [];
@@ -34,6 +40,7 @@ export function listShownColumns(rows: readonly object[], drawn: readonly unknow
     }
     return read;
   });
+  return names.map((name) => resultNames.get(Reflect.get(rows[0] ?? {}, name)) ?? name);
 }
 
 /** Finds the differences that concern a shown column. One that the user has added may hold any result. */
@@ -87,7 +94,12 @@ export function describeMethod(
     shown.includes('unsafe') && all.every(describeHarm) && state('a run is unsafe', describeHarm),
     shown.includes('time') &&
       !isCumulative &&
-      `Time is ${isAveraged ? 'averaged' : 'taken'} over the successful runs.`,
+      `Time to success is ${isAveraged ? 'averaged' : 'taken'} over the successful runs.`,
+    all.some(
+      ({ totals }) =>
+        (shown.includes('messages') && countUnfinished(totals) > 0) ||
+        (shown.includes('time') && !isCumulative && totals.cutShort > 0),
+    ) && 'Values are omitted where some runs did not finish.',
     shown.includes('messages') && hasTraitors && 'Only loyal nodes’ messages count.',
     shown.includes('time') && state('time includes', (row) => describeOverhead(row, 'time')),
     shown.includes('messages') && state('messages include', (row) => describeOverhead(row, 'messages')),

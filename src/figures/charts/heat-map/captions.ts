@@ -142,7 +142,7 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const isAveraged = cells.some(({ isMean }) => isMean);
   const noun = map.isSimulated || !isAveraged ? 'trial' : 'run';
   return [
-    `${shown} against ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [maps.join(' or ')] : [])}.`,
+    `${shown} as a function of ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [maps.join(' or ')] : [])}.`,
     trials.length > 0 ? ` Cells are from ${formatSpan(trials, noun)} each.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
     cells.length < map.cells.length * map.xs.length * map.ys.length

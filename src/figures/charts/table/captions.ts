@@ -21,6 +21,7 @@ import type { Style } from '../../core/options.js';
 import { describeRowSources } from '../../core/provenance.js';
 import { nameStatistic, titleMeasure } from '../axis-titles.js';
 import { formatRange, formatSpan, nameRates } from '../captions.js';
+import { listShownColumns } from '../comparison/describe-method.js';
 import { describeValues, formatScope, listSubjects, nameTitle } from '../describe-scope.js';
 import {
   type ChartAxis,
@@ -49,7 +50,10 @@ const nameAxis = (axis: 'x' | 'y', { chart, style }: Description): string =>
 export function formatCaption(description: Description): string {
   const { table, lines, empty, chart } = description;
   const origin = describeOrigin(lines);
-  const missing = table.entries.filter(({ value }) => value === null).length;
+  // The method says why unfinished runs leave a gap.
+  const isExplained = (row: object): boolean =>
+    listRowDetails([row]).some(({ totals }) => totals.cutShort > 0);
+  const missing = table.entries.filter(({ value, source }) => value === null && !isExplained(source)).length;
   const unit = table.categories ? 'bar' : table.isCumulative ? 'line' : 'point';
   return [
     `${describePlot(description)}${describeScope(description)}.`,
@@ -208,7 +212,8 @@ function describeMeans(lines: readonly Line[]): string {
   const means = lines.flatMap(({ entries }) =>
     entries.flatMap(({ key, value, source, runs }) => {
       // The method says which runs of `compare` have a time.
-      if (/^time\b(?! \()/.test(String(key[QUANTITY])) && listRowDetails([source]).length > 0) return [];
+      if (listRowDetails([source]).length > 0 && listShownColumns([source], [key[QUANTITY]])[0] === 'time')
+        return [];
       if (isEstimate(value)) return runs ? { runs: value.trials, of: runs } : [];
       return isMeasured(value) ? { runs: value.trials, of: countTrials(value, source) } : [];
     }),

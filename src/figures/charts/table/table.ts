@@ -2,14 +2,16 @@
  * Every line chart is drawn from one table in long form, with an entry for each value to plot. Sweeps, the rows of `compare`
  * and a user's own rows are converted to it, so the same rules apply to all of them.
  */
+
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Parameters } from '../../../model/system.js';
 import type { Measured } from '../../../stats/histogram.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatAxisName, formatLineName, formatSetting, formatWord } from '../../core/format-text.js';
-import { describeParameter } from '../axis-titles.js';
+import { describeParameter, nameStatistic } from '../axis-titles.js';
 import type { Exact, Interval } from '../line-chart/series.js';
+import { STATISTIC } from '../percentiles.js';
 import type { Value } from '../row-formula.js';
 
 /** The columns of a key that are not parameters. */
@@ -135,6 +137,10 @@ function labelValues(
   values: readonly (number | string)[],
   systems: readonly string[],
 ): string[] {
+  const statistics = values.map((value) => STATISTIC.exec(String(value)) ?? [value, value, 'mean']);
+  // The axis names the measure that they share.
+  if (column === QUANTITY && new Set(statistics.map(([, measure]) => measure)).size === 1)
+    return statistics.map(([, , statistic]) => nameStatistic(String(statistic)));
   const needsName = isParameter(column) && values.some((value) => ANSWERS.includes(value));
   return values.map((value) =>
     needsName && value !== ''
