@@ -141,3 +141,51 @@ test.each(['n', 'acceptors', 'cost'])('x keeps its line when it is renamed to %s
     ]);
   }
 });
+
+describe.each(['timeout', 'rounds', 'k', 'f', 'delay'])('the unknown column %s', (name) => {
+  const countLines = (rows: object[]) => listLines(curve(rows, BY_LOSS)).length;
+
+  test('gives no lines if it was measured, however many runs were repeated once at one point', () => {
+    const rows = createLog((run) => ({ run, [name]: run % 3 }));
+    const repeated = createLog((run) => ({ run, [name]: (run + 1) % 3 }));
+    for (const count of range(0, 6, 1)) expect(countLines([...rows, ...repeated.slice(0, count)])).toBe(1);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(`by: ['${name}']`));
+  });
+
+  test.each([2, 5, 40])(
+    'gives lines if it was set, with %i runs of one value and one of the other',
+    (runs) => {
+      const rows = [0, 0.1].flatMap((loss) => [
+        ...range(1, runs, 1).map((run) => ({ loss, [name]: 1, run, time: 5 + run })),
+        { loss, [name]: 2, run: 1, time: 3 },
+      ]);
+      expect(countLines(rows)).toBe(2);
+      expect(countLines(rows.slice(0, -1))).toBe(2);
+      expect(countLines(rows.slice(1))).toBe(2);
+    },
+  );
+
+  test('is not averaged in silence in a table too short for its values to recur', () => {
+    countLines([10, 20, 15, 30].map((value, i) => ({ loss: LOSSES[i >> 1], [name]: value, time: 5 + i })));
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining(`by: ['${name}']`));
+  });
+});
+
+test('the smallest grid keeps its lines without one of its rows', () => {
+  const rows = [0, 0.1].flatMap((loss) => [2, 4].map((messages) => ({ loss, messages, time: 5 + loss })));
+  expect(listLines(curve(rows.slice(1), BY_LOSS))).toHaveLength(2);
+});
+
+test('an evenly spaced x stays joined if a run is missing', () => {
+  const rows = range(1, 30, 1).map((run) => ({ run, timeout: 10 * run, time: 5 + run }));
+  expect(listLines(curve(rows.toSpliced(7, 1), { x: 'timeout', y: 'time' }))[0]?.mode).toContain('lines');
+});
+
+test('a measured x stays a result if two runs tie', () => {
+  const rows = [80, 90, 100, 100, 110, 120].map((throughput, i) => ({
+    clients: i < 3 ? 1 : 2,
+    throughput,
+    latency: 5 + i,
+  }));
+  expect(listLines(curve(rows, { x: 'throughput', y: 'latency' }))).toMatchObject([{ x: [90, 110] }]);
+});

@@ -67,9 +67,9 @@ export function listPlainColumns(rows: readonly PointRow[], plotted: readonly un
 export const hasFewValues = (rows: readonly PointRow[], column: string): boolean =>
   countValues(rows, [column]) <= FEW_VALUES;
 
-/** Whether at least a third of the rows repeat a value of this column. */
+/** Whether most rows share their value in this column with another row. */
 export const recurs = (rows: readonly PointRow[], column: string): boolean =>
-  1.5 * countValues(rows, [column]) <= rows.length;
+  2 * splitRows(rows, [column]).filter(({ length }) => length === 1).length < rows.length;
 
 /** The share of a column's values that the average point has. In a full grid, it is 1. */
 export const measureCoverage = (

@@ -5,7 +5,7 @@
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Parameters } from '../../../model/system.js';
 import { formatValue } from '../../../util/argument-checks.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, sum } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
 import { isSimulated } from '../../core/provenance.js';
@@ -26,8 +26,8 @@ import { ORIGIN } from './table.js';
 
 export const OWN_DATA = 'own data';
 
-/** The most lines that a column with an unknown name gives, if nearly every point has all its values. */
-const MAX_GRID_VALUES = 24;
+/** A column forms a grid if the average point has this share of its values. With more values, it more likely numbers the runs. */
+const GRID = { coverage: 3 / 4, mostValues: 24 };
 
 interface Question {
   /** The columns that locate a point on its line: x, both axes of a heat map, or none for a distribution or a cloud of points. */
@@ -65,33 +65,21 @@ export function findKeys(rows: readonly PointRow[], question: Question): Paramet
 }
 
 function chooseColumns(rows: readonly PointRow[], { axes, drawn, areSummaries }: Question): string[] {
-  const count = (columns: readonly string[]): number => countValues(rows, [...axes, ...columns]);
   const plain = listPlainColumns(rows, [...axes, ...drawn]);
   const counters = plain.filter((column) => findRole(column) === 'run' && recurs(rows, column));
-  const parameters = plain.filter((column) => findRole(column) === 'parameter');
-  const point = [...axes, ...parameters];
-  const isOnePoint = axes.length > 0 && count([]) === 1;
-  const mayBeParameter = (column: string): boolean => {
-    const role = findRole(column);
-    if (role === 'run' || role === 'parameter') return false;
-    if (areSummaries && counters.length === 0) return true;
-    if (role === 'measurement') return false;
-    const [isFew, isRecurring] = [hasFewValues(rows, column), recurs(rows, column)];
-    const isInGrid =
-      countValues(rows, [column]) <= MAX_GRID_VALUES && measureCoverage(rows, point, column) >= 0.8;
-    if (role === 'ambiguous') return isFew && isRecurring && isInGrid;
-    if (!hasType(rows, column, 'string')) return isFew ? isRecurring || isOnePoint : isRecurring && isInGrid;
-    // Words with digits that do not recur are ids or dates.
-    return isRecurring || (isFew && (isOnePoint || !hasDigits(rows, column)));
-  };
-  const others = sortBy(
-    plain.filter(mayBeParameter),
-    (column) => -measureCoverage(rows, [...point, ...counters], column),
+  const named = plain.filter((column) => findRole(column) === 'parameter');
+  const candidates = plain
+    .filter((column) => !named.includes(column) && findRole(column) !== 'run')
+    .filter((column) => (areSummaries && counters.length === 0) || mayBeParameter(rows, axes, named, column));
+  const parameters = [...named, ...candidates.filter((column) => isSetting(rows, column))];
+  // The fullest grid comes first, or a measured count could take the credit for the run numbers that a parameter repeats.
+  const numbers = sortBy(
+    candidates.filter((column) => !parameters.includes(column)),
+    (column) => -measureCoverage(rows, [...axes, ...parameters, ...counters], column),
   );
-  for (const column of sortBy(others, (one) => Number(!isSetting(rows, one)))) {
-    // Once the runs' numbers tell the rows apart, but for a few that were repeated, the remaining columns were measured.
-    const isComplete = counters.length > 0 && count([...parameters, ...counters]) + 1 >= 0.95 * rows.length;
-    if (!isComplete || isSetting(rows, column)) parameters.push(column);
+  for (const column of numbers) {
+    if (counters.length === 0 || restartsRuns(rows, [...axes, ...parameters], counters, column))
+      parameters.push(column);
   }
   const ranked = sortBy(parameters, (column) =>
     isSetting(rows, column) ? countValues(rows, [column]) : rows.length,
@@ -99,6 +87,47 @@ function chooseColumns(rows: readonly PointRow[], { axes, drawn, areSummaries }:
   const chosen = dropRedundant(rows, axes, ranked);
   warnOfUnevenLines(rows, axes, chosen);
   return plain.filter((column) => chosen.includes(column));
+}
+
+/** @param named the columns that are parameters by their names */
+function mayBeParameter(
+  rows: readonly PointRow[],
+  axes: readonly string[],
+  named: readonly string[],
+  column: string,
+): boolean {
+  const role = findRole(column);
+  if (role === 'measurement') return false;
+  const isFew = hasFewValues(rows, column);
+  if (!recurs(rows, column)) {
+    // At a single x, a parameter has no occasion to recur. Elsewhere, words with digits are ids or dates.
+    const isOnePoint = axes.length > 0 && countValues(rows, axes) === 1;
+    return (
+      role === 'unknown' && isFew && (isOnePoint || (isSetting(rows, column) && !hasDigits(rows, column)))
+    );
+  }
+  const formsGrid =
+    countValues(rows, [column]) <= GRID.mostValues &&
+    measureCoverage(rows, [...axes, ...named], column) >= GRID.coverage;
+  return role === 'ambiguous' ? isFew && formsGrid : isFew || formsGrid || isSetting(rows, column);
+}
+
+/**
+ * Whether the run numbers start again for each value of a column. Leave aside the value with the most runs at each point. Of the other
+ * runs, all reuse a number if the column was set, and none if it was measured. Half suffice, so stray runs seldom matter.
+ */
+function restartsRuns(
+  rows: readonly PointRow[],
+  point: readonly string[],
+  counters: readonly string[],
+  column: string,
+): boolean {
+  const runs = countValues(rows, [...point, ...counters, column]);
+  const reused = runs - countValues(rows, [...point, ...counters]);
+  const longest = splitRows(rows, point).map(
+    (own) => findExtent(splitRows(own, [column]).map((series) => countValues(series, counters)))[1],
+  );
+  return reused > 0 && 2 * reused >= runs - sum(longest);
 }
 
 /** Simulated rows are no runs, so any column may tell them apart. That with the fewest values is preferred. */
@@ -175,15 +204,17 @@ function warnOfPooling(
   chosen: readonly string[],
 ): void {
   const point = [...axes, ...chosen];
-  const mixed = listPlainColumns(rows, [...point, ...drawn]).filter((column) => {
-    const role = findRole(column);
-    // Runs that are called 'before' and 'after' may be two experiments.
-    if (role === 'run' && hasDigits(rows, column)) return false;
-    const isFew = hasFewValues(rows, column);
-    const mayBeParameter = recurs(rows, column)
-      ? isFew || role === 'unknown'
-      : isFew && isSetting(rows, column);
-    return mayBeParameter && countValues(rows, [...point, column]) > countValues(rows, point);
+  const others = listPlainColumns(rows, [...point, ...drawn]);
+  // Runs that are called 'before' and 'after' may be two experiments.
+  const counters = others.filter((column) => findRole(column) === 'run' && hasDigits(rows, column));
+  const variesWithin = (group: readonly string[], column: string): boolean =>
+    countValues(rows, [...group, column]) > countValues(rows, group);
+  const mixed = others.filter((column) => {
+    if (counters.includes(column) || !variesWithin(point, column)) return false;
+    const [isFew, isUnknown] = [hasFewValues(rows, column), findRole(column) === 'unknown'];
+    if (recurs(rows, column)) return isFew || isUnknown;
+    // In a short table, even a parameter need not recur.
+    return isFew && isUnknown && (isSetting(rows, column) || variesWithin([...point, ...counters], column));
   });
   const [first] = mixed;
   if (first === undefined) return;

@@ -1,6 +1,6 @@
 /* Decides what the x column of a user's rows is: a numeric parameter, a word, or a result. */
 import { listRowDetails, nameColumn } from '../../../engines/compare/rows.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
@@ -93,14 +93,20 @@ export function classifyX(rows: readonly PointRow[], selection: RowSelection): X
   if (cause !== undefined || (isResult && swept.length > 0 && isMeasurement(x)))
     return { kind: 'result', along: cause };
   check(x, Number.isFinite);
-  const steps = listSteps(distinct(rows.map((row) => row[x])).sort((a, b) => a - b));
   const areRuns = listPlainColumns(rows, [x]).some(
     (column) => findRole(column) === 'run' && !recurs(rows, column),
   );
-  const isIrregular =
-    !recurs(rows, x) && steps.length >= CLOUD_POINTS && new Set(steps.map(Math.fround)).size > 1;
-  const isCloud = !isSet && swept.length === 0 && (isResult || areRuns) && isIrregular;
+  const isCloud = !isSet && swept.length === 0 && (isResult || areRuns) && isScattered(rows, x);
   return { kind: isCloud ? 'cloud' : 'number', name: x };
+}
+
+/** Whether x has many values, which neither recur nor mostly advance by one fixed step. */
+function isScattered(rows: readonly PointRow[], x: string): boolean {
+  const steps = listSteps(distinct(rows.map((row) => row[x])).sort((a, b) => a - b));
+  const hasFixedStep = [...groupBy(steps, Math.fround).values()].some(
+    ({ length }) => 2 * length > steps.length,
+  );
+  return steps.length >= CLOUD_POINTS && !recurs(rows, x) && !hasFixedStep;
 }
 
 const isMeasurement = (quantity: Drawn<PointRow>): boolean =>
@@ -108,4 +114,4 @@ const isMeasurement = (quantity: Drawn<PointRow>): boolean =>
 
 /** Finds the parameter that was set while x was measured. If the two form a grid, x was set too. */
 const findCause = (rows: readonly PointRow[], x: string, parameters: readonly string[]): string | undefined =>
-  parameters.find((column) => measureCoverage(rows, [x], column) <= 0.5);
+  parameters.find((column) => !recurs(rows, x) || measureCoverage(rows, [x], column) <= 0.5);
