@@ -279,10 +279,11 @@ function pickKept(
 /** Returns the parameters of a changed system. Those that stated a part of the old one, such as its loss, now state the new part. */
 export function updateParameters(old: System, changed: System): Parameters {
   const [before, after] = [listStatedParts(old), listStatedParts(changed)];
-  const entries = Object.entries(changed.parameters).map(([name, value]) => [
-    name,
-    value === before[name] ? after[name] : value,
-  ]);
+  const entries = Object.entries(changed.parameters).map(([name, value]) => {
+    // A constant delay may be stated as a number.
+    const isStated = value === before[name] || `constant:${value}` === before[name];
+    return [name, isStated && after[name] !== before[name] ? after[name] : value];
+  });
   return Object.freeze(Object.fromEntries(entries));
 }
 
@@ -292,6 +293,7 @@ const listStatedParts = ({ nodes, network, faults }: System): Parameters => ({
   delay: serializeDelay(network.delay),
   duplication: network.duplication,
   fifo: String(network.fifo),
+  channels: network.fifo ? 'fifo' : 'unordered',
   crashed: faults.crash.length,
 });
 
