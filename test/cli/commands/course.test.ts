@@ -111,20 +111,20 @@ test('the two-phase commit example of docs/course.md is released, answered and g
     },
   );
   const released = readFileSync(join(folder, 'students', 'commit.ipynb'), 'utf8');
-  expect(released).not.toMatch(/lost messages|self\.input|assignments\/commit/);
+  expect(released).not.toMatch(/lost messages|node\.input|assignments\/commit/);
   expect(released).toContain('**4.1 (5 points).** There are 9 points in all.');
 
-  const vote = (isYes: string) => `me, send(from, { type: ${isYes} ? 'Yes' : 'No' })`;
+  const vote = (isYes: string) => `node.send(from, { type: ${isYes} ? 'Yes' : 'No' })`;
   const answers = {
-    careful: `[${vote("self.input !== 'no'")}]`,
-    eager: `[${vote("self.input === 'yes'")}, decide(self.input === 'yes' ? 'commit' : 'abort')]`,
-    fitted: `[${vote("self.id === 1 || self.input === 'yes'")}]`,
+    careful: vote("node.input !== 'no'"),
+    eager: `${vote("node.input === 'yes'")}; node.decide(node.input === 'yes' ? 'commit' : 'abort')`,
+    fitted: vote("node.id === 1 || node.input === 'yes'"),
   };
   const submission = (student: string) => join(folder, 'course', 'submitted', student, 'renamed.ipynb');
   for (const [student, answer] of Object.entries(answers)) {
     mkdirSync(join(submission(student), '..'), { recursive: true });
     const text = released
-      .replace('return todo()', `return ${answer}`)
+      .replace('return todo()', answer)
       .replace('=> todo()', '=> (1 - loss) ** count');
     writeFileSync(submission(student), text);
   }
