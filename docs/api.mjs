@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Application, Comment, ReflectionKind, TypeScript } from 'typedoc';
 // `npm run docs`: generates docs/api/ from the doc comments of src/, with one page per entry, an index and the core page.
-import { formatProtocolTable, renewProtocolTable, TABLE_PAGE } from './protocol-table.mjs';
+import { formatProtocolTable } from './protocol-table.mjs';
 
 /**
  * @typedef {import('typedoc').DeclarationReflection} Declaration
@@ -292,6 +292,4 @@ function extractSummary(declaration) {
 
 if (process.argv[1] === import.meta.filename) {
   await writeReference(join(root, 'docs', 'api'));
-  const page = join(root, TABLE_PAGE);
-  writeFileSync(page, await renewProtocolTable(readFileSync(page, 'utf8')));
 }

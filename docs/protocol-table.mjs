@@ -1,6 +1,4 @@
-// Generates the table of built-in protocols from their declarations, for the student guide and the core API.
-
-export const TABLE_PAGE = 'docs/students.md';
+// Generates the table of built-in protocols from their declarations, for the core API.
 
 const HEADING = '| protocol | parameters, with their defaults | takes `traitors` | success means that |';
 
@@ -39,15 +37,4 @@ function formatParameter(name, value, choices) {
   const others = choices.filter((choice) => choice !== value).map((choice) => `'${choice}'`);
   const usual = typeof value === 'string' ? `'${value}'` : value;
   return `\`${name}\` ${usual}${others.length > 0 ? ` (or ${others.join(', ')})` : ''}`;
-}
-
-/**
- * Returns a page with its table brought up to date.
- *
- * @param {string} page
- */
-export async function renewProtocolTable(page) {
-  const [before, rest] = page.split(HEADING);
-  if (rest === undefined) throw new Error(`The page has no table of protocols. Add the line: ${HEADING}`);
-  return before + (await formatProtocolTable()) + rest.replace(/^(\r?\n\|.*)*/, '');
 }

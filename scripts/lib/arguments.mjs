@@ -108,7 +108,7 @@ Formats the code with Biome, and applies its safe fixes.`,
 
   docs: `Usage: npm run docs
 
-Regenerates docs/api/ from the doc comments, and the tables of built-in protocols.`,
+Regenerates docs/api/ from the doc comments.`,
 };
 
 /** @param {string} message */

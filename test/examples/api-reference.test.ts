@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { CORE, writeReference } from '../../docs/api.mjs';
-import { renewProtocolTable, TABLE_PAGE } from '../../docs/protocol-table.mjs';
 import * as library from '../../src/index.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
 
@@ -41,9 +40,4 @@ test('a value that five notebooks import is in the core API', () => {
 test('the names that completion lists first are the core API', () => {
   const entry = readFileSync(resolve(import.meta.dirname, '..', '..', 'src', 'index.ts'), 'utf8');
   expect(entry.match(/(?<=@completeFirst ).+/g)).toEqual(Object.values(CORE).map((names) => names.join(' ')));
-});
-
-test('the table of protocols in the student guide matches their declarations', async () => {
-  const text = readFileSync(resolve(import.meta.dirname, '..', '..', TABLE_PAGE), 'utf8');
-  expect(await renewProtocolTable(text)).toBe(text);
 });

@@ -123,9 +123,7 @@ test('the two-phase commit example of docs/course.md is released, answered and g
   const submission = (student: string) => join(folder, 'course', 'submitted', student, 'renamed.ipynb');
   for (const [student, answer] of Object.entries(answers)) {
     mkdirSync(join(submission(student), '..'), { recursive: true });
-    const text = released
-      .replace('return todo()', answer)
-      .replace('=> todo()', '=> (1 - loss) ** count');
+    const text = released.replace('return todo()', answer).replace('=> todo()', '=> (1 - loss) ** count');
     writeFileSync(submission(student), text);
   }
 
