@@ -428,6 +428,12 @@ test("a link to the site's root with a ?path= query redirects to that file in Ju
   if (isLong) await tab.locator('.jp-MarkdownViewer h1', { hasText: 'Glossary' }).waitFor();
 });
 
+test("the page's script repeats neither the kernel's parsers nor the recorded sweeps", () => {
+  const script = readFileSync(join(root, 'site/extensions/quorumlab-lite/static/remoteEntry.js'), 'utf8');
+  const signs = ['ecmaVersion', 'disableESTransforms', 'two-generals.csv'];
+  expect(signs.filter((sign) => script.includes(sign))).toEqual([]);
+});
+
 test('the site makes no requests to other servers', () => {
   expect(externalRequests).toEqual([]);
 });

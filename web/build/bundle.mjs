@@ -169,6 +169,7 @@ export async function bundle(folder) {
       splitting: true,
       entryPoints: {
         worker: 'src/worker/main.ts',
+        merge: 'src/site/merge-bundle.ts',
         plotly: 'src/site/plotly-bundle.ts',
         pdf: 'src/site/svg-to-pdf.ts',
       },

@@ -6,9 +6,9 @@
 import type { Notebook } from '../../../dist/jupyter/notebook.js';
 import { tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
 import { findRelease, readIdentity } from '../../../dist/updates/identify-copies.js';
-import { describeUpdate, planUpdate, type UpdateRequest } from '../../../dist/updates/plan-update.js';
+import type { UpdateRequest } from '../../../dist/updates/plan-update.js';
 import { readStamp, stampRelease } from '../../../dist/updates/release-stamp.js';
-import { type CopyStore, type Moves, updateTogether } from '../../../dist/updates/update-together.js';
+import type { CopyStore, Moves } from '../../../dist/updates/update-together.js';
 import { base, site } from '../page/base-urls.js';
 import type { Contents } from '../page/jupyterlab.js';
 import { createFolders } from './browser-storage.js';
@@ -20,6 +20,8 @@ const SAVED = 'quorumlab:version:';
 
 /** How earlier releases renamed a reader's copy when its notebook changed. */
 const RENAMED = / \(mine, [^)]*\)(?=\.ipynb$)/;
+
+const loadMerge = (): Promise<typeof import('./merge-bundle.js')> => import(new URL('merge.js', base).href);
 
 export function trackSavedNotebooks({ fileChanged }: Contents): void {
   fileChanged.connect((_, { newValue }) => {
@@ -83,7 +85,9 @@ export async function updateSavedNotebooks(contents: Contents): Promise<string[]
       }
     },
   };
-  await updateTogether(saved.map(getName), store).catch((error) => reportFailure('Your work', error));
+  await loadMerge()
+    .then(({ updateTogether }) => updateTogether(saved.map(getName), store))
+    .catch((error) => reportFailure('Your work', error));
   for (const path of saved.filter((one) => !RENAMED.test(one))) {
     try {
       if ((await getOriginal(path).catch(() => null)) !== undefined) continue;
@@ -138,6 +142,7 @@ export async function updateNotebook(
   request: Request,
   renamed: readonly string[] = [],
 ): Promise<string | undefined> {
+  const { describeUpdate, planUpdate } = await loadMerge();
   const complete = await readRequest(contents, path, request, renamed);
   const { copy } = complete;
   const plan = await planUpdate(complete);

@@ -8,6 +8,8 @@ import {
   recordInterrupt,
   setInterruptChannel,
 } from '../stand-ins/kernel/interrupt-polling.js';
+import * as fs from '../stand-ins/node/fs.js';
+import { builtinStandIns } from '../stand-ins/node/globals.js';
 import type { KernelWorker, OutgoingMessage, Request } from '../worker-messages.js';
 import { captureConsole } from './capture-console.js';
 import { cancelTimers, forgetTimers, trackTimers } from './cell-timers.js';
@@ -15,6 +17,8 @@ import { answerHelpRequest } from './help-pager.js';
 import { load } from './importable-modules.js';
 import { page, setPage } from './page-proxy.js';
 import { useCompiler } from './type-check-client.js';
+
+builtinStandIns.set('node:fs', fs);
 
 /** Resolves when the page has received all messages so far. */
 let delivered = Promise.resolve();

@@ -1,10 +1,12 @@
 /** Node globals that the bundler injects into the sources. Cells do not see them. */
-import * as fs from './fs.js';
+
+/** The kernel's worker adds its own, because whatever this file imports ends up in every bundle. */
+export const builtinStandIns = new Map<string, unknown>();
 
 const { warn } = globalThis.console;
 
 export const process = {
-  getBuiltinModule: (name: string): unknown => (name === 'node:fs' ? fs : undefined),
+  getBuiltinModule: (name: string): unknown => builtinStandIns.get(name),
   /** The kernel's own log. */
   stderr: { write: (text: string): void => warn(text) },
   version: '',
