@@ -1,6 +1,7 @@
 /* Byzantine experiments as a student runs them. */
 // A named import of `compare` would fail in a release that lacks it.
 import * as library from 'quorumlab';
+import { buildThreeRoundKing } from './three-round-king.ts';
 
 const {
   compare,
@@ -120,6 +121,8 @@ const readRates = (rows: readonly { readonly success: library.Estimate }[]) =>
 /** Each returns what it has found. */
 export const ATTACKS: { readonly [name: string]: () => unknown } = {
   'compare: own king, one traitor': () => readRates(compare(buildKing, { nodes: 5, traitors: 1, loss })),
+  'compare: own larger king, one thread': () =>
+    readRates(compare(buildThreeRoundKing, { nodes: 7, traitors: 2, loss }, { workers: 1 })),
   'compare: oral messages, one traitor': () =>
     readRates(compare(oralMessages, { nodes: 4, traitors: 1, loss })),
   'compare: two built-in protocols': () =>

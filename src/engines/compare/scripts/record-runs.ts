@@ -1,6 +1,5 @@
 /* Records the runs from which a phrase book is made. */
 import { holdsSignature } from '../../../model/signature-formats.js';
-import { watchSignatures } from '../../../model/signature-log.js';
 import type { Value } from '../../../model/values/value.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
@@ -10,11 +9,10 @@ import type { PlanKey } from '../../fuzz/timed/plan.js';
 import { getMessage } from '../../fuzz/timed/timed-run.js';
 import type { TimedRunner } from '../../fuzz/timed/timed-runner.js';
 import { isUserError } from '../../shrink/goals.js';
-import { probe } from '../../simulate/check-setup.js';
 import { createStream, trialStreams } from '../../simulate/random-streams.js';
 import type { Random } from '../../state-space/random.js';
 import { listLiveNodes } from '../faulty-nodes.js';
-import { readProbeLimits, type Setup } from '../set-up.js';
+import type { Setup } from '../set-up.js';
 import type { CachedTrials } from './cached-trials.js';
 import type { Recording, Speech } from './phrase-book.js';
 
@@ -42,21 +40,6 @@ export const hasSignatures = ({ speeches }: Recording): boolean =>
     speeches.map(({ message }) => message),
     holdsSignature,
   ).length > 0;
-
-/** Watches a few loyal runs for calls to `signingWith`, since a message may carry a signature in a form that {@link hasSignatures} misses. */
-export function callsSigning({ system, values, settings }: Setup): boolean {
-  const equalInputs = (values ?? []).slice(0, MAX_VALUES).map((value) => fillInputs(system, value));
-  let isCalled = false;
-  const notice = (): undefined => {
-    isCalled = true;
-  };
-  watchSignatures({ onSign: notice, onVerify: notice }, () => {
-    const limits = readProbeLimits(settings);
-    for (const loss of TROUBLED_LOSS) probe({ ...system, outcomes: {} }, loss, limits);
-    for (const inputs of equalInputs) probe({ ...system, inputs, outcomes: {} }, 0, limits);
-  });
-  return isCalled;
-}
 
 /** Records runs in which nobody lies. */
 export class LoyalRecorder {

@@ -45,6 +45,8 @@ export interface ScriptProblem extends WordsProblem {
   readonly silences: readonly Cast[];
   /** False where a theorem rules out an attack without loss. */
   readonly isSearched: boolean;
+  /** Whether it only finds starting points for a search with lies, which varies the inputs too. */
+  readonly isPreliminary?: boolean;
 }
 
 export interface FoundScripts {
@@ -80,7 +82,7 @@ const CLIMB = {
 const EFFORT = {
   leastRuns: 2_000,
   mostRuns: 36_000,
-  work: { builtIn: 4e6, own: 12e6 },
+  work: { builtIn: 4e6, own: 12e6, preliminary: 1.5e6 },
   charactersPerStep: 200,
   shareBesidePlans: 0.3,
 };
@@ -192,8 +194,10 @@ class ScriptSearch {
         const rules = { firstTrials: FIELD.trials, winners: 1 };
         best = yield* this.compete([...best, ...planned, ...drawn], lossless, rules);
         best = [yield* this.trySplits(best[0] as Draft)];
-      } else if (traitors > 0 && !(yield* this.isHopeless(best[0] as Draft, setup)))
-        best = yield* this.climbAll([...best, ...known, ...planned, ...drawn], setup);
+      } else if (traitors > 0 && !(yield* this.isHopeless(best[0] as Draft, setup))) {
+        const affordable = this.problem.isPreliminary ? drawn.slice(0, this.scale(drawn.length)) : drawn;
+        best = yield* this.climbAll([...best, ...known, ...planned, ...affordable], setup);
+      }
       if (loss === 0) needsPlans = !(yield* this.matchesAttacks(best[0] as Draft));
       if (traitors > 0) winners.push(...best.map((script) => ({ loss, script })));
     }
@@ -224,7 +228,8 @@ class ScriptSearch {
   private get affordableRuns(): number {
     const { runs, work } = this.scorer;
     const { system, settings } = this.problem.lossless;
-    const budget = EFFORT.work[specifications.has(system.outcomes) ? 'builtIn' : 'own'];
+    const kind = specifications.has(system.outcomes) ? 'builtIn' : 'own';
+    const budget = EFFORT.work[this.problem.isPreliminary ? 'preliminary' : kind];
     const affordable = work === 0 ? Infinity : (budget * runs) / (work * this.stepCost);
     return (
       (this.share * Math.min(EFFORT.mostRuns, Math.max(EFFORT.leastRuns, affordable)) * settings.plans) /
