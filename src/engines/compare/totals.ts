@@ -38,6 +38,8 @@ export class Totals {
   cast: Cast | null = null;
   /** Whether a traitor has sent anything in any of them. */
   hasLies = false;
+  /** Whether all trials succeeded, but the search for attacks was too short to rely on. */
+  hasFewAttacks = false;
   /** The horizon with which they were run. Null unless they were measured at their first success. */
   horizon: number | null = null;
 

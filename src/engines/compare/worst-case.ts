@@ -3,6 +3,7 @@
 import { deepEqual, type Value } from '../../model/values/value.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../attacks/tolerance.js';
 import type { SpareCores } from '../batches/spare-cores.js';
+import { getMinimumRuns } from '../fuzz/diagnostics/caveats.js';
 import { Pacer } from '../fuzz/pacer.js';
 import { FuzzSearch } from '../fuzz/search.js';
 import type { Cast } from '../fuzz/timed/arena.js';
@@ -48,6 +49,8 @@ export interface Line {
 
 export interface SearchResult {
   readonly attacks: readonly Attack[];
+  /** Whether it had too few runs to rely on, by the rule of `tolerance`. */
+  readonly hasFewRuns: boolean;
   /** By their topics. */
   readonly warnings: ReadonlyMap<string, string>;
 }
@@ -84,11 +87,11 @@ export function* findWorstCases(
 ): Work<WorstCase[]> {
   const { traitors, strategy, lossless, setups, recipe, warn } = line;
   if (strategy === 'crash' && traitors > 0) return yield* findWorstCrashes(line, crashes, cores);
-  if (line.isSearched) {
-    const { attacks: found, warnings } = line.knownSearch ?? (yield* searchAttacks(lossless, traitors));
-    for (const [topic, text] of warnings) warn(text, topic);
-    warn(explainAttack(line, found));
-    attacks.unshift(...found);
+  const search = line.isSearched ? (line.knownSearch ?? (yield* searchAttacks(lossless, traitors))) : null;
+  if (search !== null) {
+    for (const [topic, text] of search.warnings) warn(text, topic);
+    warn(explainAttack(line, search.attacks));
+    attacks.unshift(...search.attacks);
   }
 
   const kind = strategy === 'random' && traitors > 0 ? 'random' : 'silent';
@@ -130,6 +133,9 @@ export function* findWorstCases(
     attacks: needsPlans ? [...attacks, ...screened.flatMap((result) => result.attacks)] : [],
   }));
   const results = yield* runTasks(line, cores, finals);
+  if (traitors > 0 && search?.hasFewRuns)
+    for (const { totals } of results)
+      if (totals?.verdicts.success === lossless.settings.trials) totals.hasFewAttacks = true;
   return results.map(({ casts: [cast], attacks: [attack], totals }, point) => ({
     scenario: attack ?? (finals[point]?.casts[cast as number] as Scenario),
     totals: totals as Totals,
@@ -184,9 +190,15 @@ function* findScripts(
   const silence = (cast: Cast): Scenario => byCast.get(cast) ?? { kind: 'silent', cast };
   const problem = { ...line, rates, traitors, casts: [...byCast.keys()], attacks: [], silences: [] };
   try {
-    const quiet = searchesSilence ? yield* searchScripts({ ...problem, mayLie: false }) : null;
+    const quiet = searchesSilence
+      ? yield* searchScripts({ ...problem, mayLie: false, isPreliminary: mayLie })
+      : null;
     const silences = quiet?.scripts.map(({ cast }) => cast) ?? [];
-    const lying = mayLie ? yield* searchScripts({ ...problem, mayLie, attacks, silences }) : null;
+    // The casts have competed already, on the same trials.
+    const finalists = quiet?.silences ?? problem.casts;
+    const lying = mayLie
+      ? yield* searchScripts({ ...problem, mayLie, attacks, silences, casts: finalists })
+      : null;
     const found = lying ?? quiet;
     return (
       found && {
@@ -275,6 +287,7 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
   const warnings = new Map<string, string>();
   let { properties } = problem;
   let steps = countSearchSteps(setup, traitors);
+  let runs = 0;
   while (properties.length > 0 && steps > 0) {
     const search = new FuzzSearch({ ...problem, properties }, steps, true, false, new Pacer());
     let reported = 0;
@@ -284,6 +297,7 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
     }
     for (const { text, topic } of search.notices.values())
       if (!warnings.has(topic)) warnings.set(topic, text);
+    runs += search.runs;
     const found = [...search.found.values()].map(({ witness }) => witness);
     for (const { plan, property } of found) {
       const violates = properties[property]?.name;
@@ -297,7 +311,7 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
     properties = properties.filter(({ kind }) => kind === 'always');
     steps -= search.steps;
   }
-  return { attacks, warnings };
+  return { attacks, warnings, hasFewRuns: runs < getMinimumRuns(problem) };
 }
 
 /** Without traitors, only inputs and delays are searched. */

@@ -1,10 +1,12 @@
 /* Tells the attack behind a row of `compare` in a few sentences. */
 
 import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import { findFailingTrial, repeatTrial } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import { measureSilence } from '../../engines/compare/silent-rate.js';
 import type { Script } from '../../engines/compare/trials.js';
 import type { Cast } from '../../engines/fuzz/timed/arena.js';
+import { getMessage } from '../../engines/fuzz/timed/timed-run.js';
 import type { Value } from '../../model/values/value.js';
 import { wilson } from '../../stats/confidence-interval.js';
 import { groupBy } from '../../util/collections.js';
@@ -12,6 +14,8 @@ import { formatList, formatPercent } from '../../util/format-text.js';
 import { capitalize, formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
 import { describeMessage } from './describe-value.js';
 import { tellCrashesOfRow } from './tell-crashes.js';
+
+type ToldLie = Pick<Script['lies'][number], 'from' | 'to' | 'message'>;
 
 /** Further rounds, clauses of a round and messages of a clause are only counted. */
 const MAX_ROUNDS = 8;
@@ -37,11 +41,15 @@ export function tellAttackOfRow(row: RowDetails): string[] {
   const { trials, confidence } = setup.settings;
   const success = wilson(totals.verdicts.success, trials, confidence);
   const result = `${formatPercent(success.rate, 1)} of the runs succeed`;
+  const caveats = totals.hasFewAttacks
+    ? ['Too few attacks were tried to rely on this, so raise `limits.steps`.']
+    : [];
   if (!totals.hasLies && scenario.kind !== 'schedule')
     return [
       cast,
       `${capitalize(they)} stay${s} silent, because no lie was found that does more harm.`,
       `${result}.`,
+      ...caveats,
     ];
 
   const conduct =
@@ -52,12 +60,24 @@ export function tellAttackOfRow(row: RowDetails): string[] {
             ? `${capitalize(they)} follow${s} a plan whose lies depend on the run.`
             : `${capitalize(they)} stay${s} silent.`,
           ...(scenario.kind === 'schedule' ? ['The attack also chooses the delays.'] : []),
+          ...tellReplayedLies(row),
         ];
   const silence = measureSilence(row);
   const isClose = silence.low <= success.high && success.low <= silence.high;
   const doubt = isClose ? ' The difference is within the sampling error.' : '';
   const contrast = `against ${formatPercent(silence.rate, 1)} with silent traitors, at the worst positions and inputs found for them`;
-  return [cast, ...conduct, `${result}, ${contrast}.${doubt}`];
+  return [cast, ...conduct, `${result}, ${contrast}.${doubt}`, ...caveats];
+}
+
+/** Tells a plan by what it says in the trial that `run(row)` replays. */
+function tellReplayedLies(row: RowDetails): string[] {
+  const trial = findFailingTrial(row) ?? 0;
+  const lies = (repeatTrial(row, trial).attack?.choices ?? []).flatMap((one) =>
+    one.choice === 'lie'
+      ? { from: one.lie.kind.from, to: one.lie.kind.node, message: getMessage(one.lie) }
+      : [],
+  );
+  return lies.length > 0 ? [`In trial ${trial}, ${describeLies(lies)}.`] : [];
 }
 
 function tellInputs({ inputs, traitors }: Cast): string {
@@ -67,7 +87,7 @@ function tellInputs({ inputs, traitors }: Cast): string {
 }
 
 /** A protocol may count a message each time that it arrives, so repetitions are part of the attack. */
-function describePhrase(lies: Script['lies']): string {
+function describePhrase(lies: readonly ToldLie[]): string {
   const texts = Array.from(groupBy(lies, ({ message }) => JSON.stringify(message)).values(), (copies) => {
     const text = truncate(describeMessage(copies[0]?.message as Value), MAX_MESSAGE_LENGTH);
     return copies.length > 1 ? `${text} ${copies.length} times` : text;
@@ -78,30 +98,35 @@ function describePhrase(lies: Script['lies']): string {
   );
 }
 
+/** Says who tells whom what. */
+function describeLies(lies: readonly ToldLie[]): string {
+  const phrases = Array.from(groupBy(lies, ({ from, to }) => `${from} ${to}`).values(), (same) => ({
+    from: same[0]?.from as number,
+    to: same[0]?.to as number,
+    text: describePhrase(same),
+  }));
+  const speeches = Array.from(groupBy(phrases, ({ from, text }) => `${from} ${text}`).values(), (same) => ({
+    from: same[0]?.from as number,
+    told: `${formatNodes(same.map(({ to }) => to).sort((a, b) => a - b))} ${same[0]?.text}`,
+  }));
+  const clauses = Array.from(
+    groupBy(speeches, ({ told }) => told),
+    ([told, same]) => {
+      const senders = same.map(({ from }) => from).sort((a, b) => a - b);
+      return `${formatNodes(senders)} tell${senders.length > 1 ? '' : 's'} ${told}`;
+    },
+  );
+  const more =
+    clauses.length > MAX_CLAUSES ? `; and ${formatQuantity(clauses.length - MAX_CLAUSES, 'more lie')}` : '';
+  return `${clauses.slice(0, MAX_CLAUSES).join('; ')}${more}`;
+}
+
 /** Returns a sentence for each round. */
 function tellLies({ lies }: Script): string[] {
   const rounds = [...groupBy(lies, ({ round }) => round)];
   const sentences = rounds.slice(0, MAX_ROUNDS).map(([round, own]) => {
-    const phrases = Array.from(groupBy(own, ({ from, to }) => `${from} ${to}`).values(), (same) => ({
-      from: same[0]?.from as number,
-      to: same[0]?.to as number,
-      text: describePhrase(same),
-    }));
-    const speeches = Array.from(groupBy(phrases, ({ from, text }) => `${from} ${text}`).values(), (same) => ({
-      from: same[0]?.from as number,
-      told: `${formatNodes(same.map(({ to }) => to).sort((a, b) => a - b))} ${same[0]?.text}`,
-    }));
-    const clauses = Array.from(
-      groupBy(speeches, ({ told }) => told),
-      ([told, same]) => {
-        const senders = same.map(({ from }) => from).sort((a, b) => a - b);
-        return `${formatNodes(senders)} tell${senders.length > 1 ? '' : 's'} ${told}`;
-      },
-    );
-    const more =
-      clauses.length > MAX_CLAUSES ? `; and ${formatQuantity(clauses.length - MAX_CLAUSES, 'more lie')}` : '';
     const start = Math.min(...own.map(({ sent }) => sent));
-    return `In round ${round}, from ${formatNumeral(start)} ms, ${clauses.slice(0, MAX_CLAUSES).join('; ')}${more}.`;
+    return `In round ${round}, from ${formatNumeral(start)} ms, ${describeLies(own)}.`;
   });
   const left = rounds.length - sentences.length;
   return left > 0 ? [...sentences, `There are lies in ${formatQuantity(left, 'more round')}.`] : sentences;

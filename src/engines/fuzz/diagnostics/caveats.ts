@@ -37,7 +37,7 @@ export type Caveat =
 export type Finding = readonly [caveat: Caveat, warning: string];
 
 /** The fewest runs that count as a search. Traitors have many choices, and more still if they also delay messages. */
-function getMinimumRuns({ timed }: Problem): number {
+export function getMinimumRuns({ timed }: Problem): number {
   if (!timed?.traitors) return 10;
   return timed.timing === 'synchronous' ? 100 : 300;
 }

@@ -21,6 +21,7 @@ import { listSystems, titleMean, titleParameter } from '../axis-titles.js';
 import { formatCutoffNote, formatSpan, nameRates, UNPROVEN_KEY } from '../captions.js';
 import { describeMethod } from '../comparison/describe-method.js';
 import { formatScope, listSubjects, nameProtocol, nameTitle } from '../describe-scope.js';
+import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY, FEW_RUNS_PERCENTILE_KEY } from '../table/table.js';
 import type { Category, Cell, ColourScale, HeatMap } from './cells.js';
@@ -99,9 +100,7 @@ function listLegends<R>({ cells, boundary, boundaryLabel, flag, flagLabel }: Hea
     ...(boundary && boundaryLabel ? [`${describeSide(all, boundary)} the line: ${boundaryLabel}`] : []),
     ...(flag && all.some(({ row }) => flag(row)) ? [`* ${flagLabel}`] : []),
     ...(all.some(({ unproven }) => unproven.length > 0) ? [`† ${UNPROVEN_KEY}`] : []),
-    ...(all.some(({ hasFewRuns }) => hasFewRuns)
-      ? [`‡ ${all.some(({ isMean }) => isMean) ? FEW_RUNS_KEY : FEW_RUNS_PERCENTILE_KEY}`]
-      : []),
+    ...(all.some(({ hasFewRuns }) => hasFewRuns) ? [`‡ ${describeFewRuns(all)}`] : []),
   ];
 }
 
@@ -164,4 +163,9 @@ export function tabulateCell<R>(
     ...(estimate === null ? {} : { [`${label} low`]: estimate.low, [`${label} high`]: estimate.high }),
     ...(estimate && estimate.confidence !== DEFAULT_CONFIDENCE && { [CONFIDENCE]: estimate.confidence }),
   };
+}
+
+function describeFewRuns(cells: readonly { readonly isMean: boolean; readonly estimate: unknown }[]): string {
+  if (cells.some(({ estimate }) => hasFewAttacks(estimate))) return FEW_ATTACKS_KEY;
+  return cells.some(({ isMean }) => isMean) ? FEW_RUNS_KEY : FEW_RUNS_PERCENTILE_KEY;
 }

@@ -13,6 +13,7 @@ import {
   toPercent,
 } from '../../core/format-text.js';
 import { checkParameterUnit, checkRangeUnit, type Scale, suggestRange } from '../check-units.js';
+import { hasFewAttacks } from '../few-attacks.js';
 import { FIT_BELOW, roundOutwards } from '../line-chart/axes.js';
 import { hasInterval } from '../message-measure.js';
 import { isPercentile } from '../percentiles.js';
@@ -132,7 +133,7 @@ export function buildCells<R extends PointRow>(
       ...at,
       value: readNumber(found),
       isMean: isMean && !isPercentile(found),
-      hasFewRuns: isMean && hasFewRuns(found, row),
+      hasFewRuns: isMean ? hasFewRuns(found, row) : hasFewAttacks(found),
       estimate: isEstimate(found) || (isMean && hasInterval(found)) ? found : null,
     };
   });

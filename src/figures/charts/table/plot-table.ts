@@ -12,6 +12,7 @@ import type { Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
+import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { drawPlainLevel, evaluateLevel } from '../level.js';
 import { computePlainAxis, findExtent, placeTicksAt, resolveAxes } from '../line-chart/axes.js';
 import { createLineChart } from '../line-chart/facets.js';
@@ -189,6 +190,7 @@ function readLine(
   const values = entries.map((entry) => ({
     ...readPoint(entry, failure),
     ...locatePoint(entry, table),
+    ...(hasFewAttacks(entry.value) && { caveat: FEW_ATTACKS_KEY }),
     ...(unproven.has(entry) && { caveat: UNPROVEN_KEY }),
   }));
   return { name, label, values, exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact };

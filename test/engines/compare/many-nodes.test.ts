@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { compare, curve, explain, heatMap, oralMessages } from '../../../src/index.js';
+import { evaluateCells } from '../../notebooks/evaluate-cells.js';
+import { captureWarnings, wordyKing } from './protocols.js';
+
+test("three traitors split the ten generals of notebook 09's OM(2), even in a short search", async () => {
+  const notebook = await evaluateCells('09', ['om', 'compare', 'consistency']);
+  const [row] = notebook.compare(
+    notebook.om(10, 2),
+    { traitors: 3 },
+    { properties: [notebook.consistency], values: [0, 1], trials: 10, plans: 2, limits: { steps: 5_000 } },
+  );
+  expect(row.unsafe.rate).toBe(1);
+});
+
+test.each([
+  ['a short search', wordyKing, 1_000, true],
+  ['a long search', wordyKing, 30_000, false],
+  ['a theorem', oralMessages, 1_000, false],
+] as const)('a 100% that rests on %s is marked accordingly', (_, protocol, steps, isMarked) => {
+  captureWarnings();
+  const rows = compare(protocol, { nodes: 5, traitors: [0, 1] }, { trials: 20, plans: 4, limits: { steps } });
+  const isOpen = (some: typeof rows) =>
+    JSON.stringify(curve(some, { x: 'traitors', y: 'success' }).layout).includes('few attacks');
+  expect(rows.map(({ success }) => success.rate)).toEqual([1, 1]);
+  expect(isOpen(rows)).toBe(isMarked);
+  expect(isOpen(rows.slice(0, 1))).toBe(false);
+  const map = heatMap(rows, { x: 'traitors', y: 'nodes', value: 'success' });
+  expect(JSON.stringify(map.layout).includes('few attacks')).toBe(isMarked);
+  expect(explain(rows[1]!).attack.includes('limits.steps')).toBe(isMarked);
+});
