@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   type AnyRole,
   anything,
@@ -64,9 +64,72 @@ test.each([3, 4, 5, 6, 7])(
   },
 );
 
-test('a crash in mid-broadcast splits a close vote', async () => {
-  const { interrupted } = await evaluateCells('09', ['interrupted']);
-  expect(listLoyalDecisions(run(interrupted))).toEqual([undefined, 1, 0]);
+test('two runs with the same decision have different loyal majorities', async () => {
+  const { twoVotes } = await evaluateCells('09', ['twoVotes']);
+  expect(twoVotes['run 1'].slice(-2)).toEqual(['1', '0']);
+  expect(twoVotes['run 2'].slice(-2)).toEqual(['0', '0']);
+});
+
+const listRates = (rows: readonly { success: { rate: number } }[]) => rows.map(({ success }) => success.rate);
+
+/** Whether a traitor sends the opposite of a loyal commander's order. */
+function containsLie({ messages, byzantine, end }: Run): boolean {
+  const opposite = 1 - Number(end.nodes[0]!.decided);
+  return (
+    !byzantine.includes(0) &&
+    messages.some(
+      ({ from, message }) => byzantine.includes(from) && (message as { bit?: number }).bit === opposite,
+    )
+  );
+}
+
+describe('beat the traitor', async () => {
+  type Rule = (order: number | null, relayed: number[]) => number;
+  const { attackRule, testRule, myRule, takeMajority } = await evaluateCells('09', [
+    'attackRule',
+    'testRule',
+    'myRule',
+    'takeMajority',
+  ]);
+
+  test.each<[string, Rule, number[], number[]]>([
+    ['plain obedience falls to a crash', myRule, [0, 0], [0, 0]],
+    ['always retreating disobeys the commander', () => 0, [0, 0], [0, 0]],
+    [
+      'trusting a relay survives a crash, but not a lie',
+      (order, relayed) => order ?? relayed[0] ?? 0,
+      [1, 1],
+      [0, 0],
+    ],
+    [
+      'attacking on any report survives a crash, but not a lie',
+      (order, relayed) => Math.max(order ?? 0, ...relayed),
+      [1, 1],
+      [0, 0],
+    ],
+    ['the majority falls only to a traitor among three', takeMajority, [1, 1], [0, 1]],
+  ])('%s', (_, rule, crashes, lies) => {
+    expect(listRates(attackRule(rule, [3, 4], 'crash'))).toEqual(crashes);
+    expect(listRates(attackRule(rule, [3, 4], 'strongest'))).toEqual(lies);
+    expect(testRule(rule).alt).toContain('Space-time');
+  });
+
+  test('the run that beats the majority contains a lie', () => {
+    expect(containsLie(run(attackRule(takeMajority, [3], 'strongest')[0]))).toBe(true);
+  });
+
+  test('a traitor defeats each of the 512 rules for three generals', () => {
+    // Most rules fail even without a fault, of which `compare` warns.
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    for (const truthTable of range(0, 511, 1)) {
+      // The order and the one relay are each 0, 1 or missing, which makes nine cases.
+      const rule: Rule = (order, [relay]) => (truthTable >> (3 * (order ?? 2) + (relay ?? 2))) & 1;
+      const [row] = attackRule(rule, [3], 'strongest');
+      expect(row.success.rate, `rule ${truthTable}`).toBe(0);
+      expect(new Set(listLoyalDecisions(run(row))), `rule ${truthTable}`).toEqual(new Set([0, 1]));
+    }
+  }, 300_000);
 });
 
 test('if k nodes are down from the start, 2k + 1 voters agree on valid bits, but 2k do not', () => {
@@ -164,12 +227,37 @@ describe('the experiment', async () => {
   const { oral, search } = await evaluateCells('09', ['oral', 'search']);
   const options = { ...search, seed: 9 };
 
-  test.each([1, 2])('against %i traitors, 3k generals fail and 3k + 1 hold', async (K) => {
-    const { attacked } = await evaluateCells('09', ['attacked'], { K, search: options });
-    expect(attacked).toHaveLength(2 * (K + 2));
-    for (const { nodes, traitors, success } of attacked)
-      expect(success.rate, `${nodes} nodes, ${traitors} traitors`).toBe(Number(nodes > 3 * traitors));
+  const attack = async (changes: object) =>
+    (await evaluateCells('09', ['attacked'], { search: options, ...changes })).attacked;
+
+  test.each([1, 2])('with %i faulty, only 3k generals fail, and only to a lie', async (K) => {
+    const rows = await attack({ K });
+    expect(listRates(rows)).toEqual([1, 0, 1, 1]);
+    expect(rows[1]).toMatchObject({ nodes: 3 * K, strategy: 'strongest' });
+    expect(containsLie(run(rows[1]))).toBe(true);
   });
+
+  test('traitors that only stay silent do not defeat 3k generals', async () => {
+    expect(listRates(await attack({ FAULTS: ['silent'] }))).toEqual([1, 1]);
+  });
+
+  test.each([1, 2])('if silence counts as retreat, %i crashes defeat 3k generals too', async (K) => {
+    expect(listRates(await attack({ K, PROTOCOL: oral, FAULTS: ['crash'] }))).toEqual([0, 1]);
+  });
+
+  test('four or five generals withstand two crashes, but not two traitors', async () => {
+    expect(listRates(await attack({ GENERALS: [4, 5] }))).toEqual([1, 0, 1, 0]);
+  });
+
+  test.each([4, 5])(
+    'under loss, %i generals decide wrongly, with a crash as with a traitor',
+    async (nodes) => {
+      const UNDER_LOSS = { nodes, depth: 1, loss: 0.15 };
+      const [crash, traitor] = (await evaluateCells('09', ['lossy'], { UNDER_LOSS, search: options })).lossy;
+      expect(crash.unsafe.low).toBeGreaterThan(0);
+      expect(traitor.unsafe.low).toBeGreaterThan(0);
+    },
+  );
 
   test('further generals do not make up for a missing round, and the short search finds that attack', () => {
     const rows = compare(oral, { nodes: [7, 8, 10], depth: 1, traitors: 2 }, { ...options, trials: 10 });

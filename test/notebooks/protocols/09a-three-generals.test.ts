@@ -15,7 +15,8 @@ import {
 import { evaluateCells } from '../evaluate-cells.js';
 import { notebooks } from '../load-notebooks.js';
 
-const { om, commander, lieutenant, adversary } = await evaluateCells('09a', [
+const { om, commander, lieutenant, adversary, assumeSame } = await evaluateCells('09a', [
+  'assumeSame',
   'om',
   'commander',
   'lieutenant',
@@ -31,14 +32,14 @@ const findViolated = (attacked: Parameters<typeof fuzz>[0], byzantine: number, s
     .map(({ name }) => name);
 
 test('the code that the adversary attacks is the code that notebook 09 shows', () => {
-  const shown = ['om-commander', 'om-resolve', 'om-lieutenant', 'om-system']
+  const shown = ['om-commander', 'om-resolve', 'om-lieutenant', 'om-system', 'experiment-setup']
     .map((id) => readCell('09', id))
     .join('\n\n');
   // The first paragraph holds a comment and the imports.
   const copied = readCell('09a', 'om-again').split('\n\n').slice(1).join('\n\n');
   expect(copied).toContain('function om(');
-  expect(shown).toContain(copied.slice(0, copied.indexOf('function om(')));
-  expect(shown).toContain(copied.slice(copied.indexOf('function om(')));
+  expect(shown).toContain(copied.slice(0, copied.indexOf('// In place of')));
+  expect(shown).toContain(copied.slice(copied.indexOf('// In place of')));
 });
 
 test('A receives the same messages whether B lies or the commander equivocates', async () => {
@@ -57,14 +58,15 @@ test('in the ring, the majority vote fails in scenario 2, where C0 decides 0 and
 });
 
 test('an extra round costs a general: against one traitor, OM(2) fails with four generals but not with five', () => {
-  for (const seed of [1, 2, 3]) expect(findViolated(om(4, 2), 1, seed)).toContain('obedience');
-  expect(findViolated(om(5, 2), 1)).toEqual([]);
+  for (const seed of [1, 2, 3])
+    expect(findViolated(om(4, 2, {}, assumeSame), 1, seed)).toContain('obedience');
+  expect(findViolated(om(5, 2, {}, assumeSame), 1)).toEqual([]);
 });
 
 test('with other sizes and another seed, the search breaks OM(k) exactly where n ≤ 3k, and the control everywhere', () => {
   const attack = (shortfall: number) =>
     tolerance(
-      ({ nodes, traitors }) => om(nodes, traitors - shortfall),
+      ({ nodes, traitors }) => om(nodes, traitors - shortfall, {}, assumeSame),
       { nodes: [5, 8], traitors: [1, 2] },
       { ...adversary, seed: 2, limits: { steps: 50_000 } },
     );
@@ -88,7 +90,7 @@ test('the search of OM(2) with seven generals reaches runs in which the commande
       .map(({ state }) => (state as { heard?: Record<string, number> })?.heard?.['0']);
     return orders.includes(0) && orders.includes(1);
   });
-  const { properties } = fuzz(om(7, 2), {
+  const { properties } = fuzz(om(7, 2, {}, assumeSame), {
     ...adversary,
     properties: [divided],
     faults: { byzantine: 2 },
@@ -113,7 +115,7 @@ test("a bug in the notebook's code changes the map: the search breaks a lieutena
   expect(findViolated(four, 1)).not.toEqual([]);
 });
 
-test('at other loss rates too, four generals are close to (1 − p)⁴ against a traitor, and more do worse', () => {
+test('under loss, four generals are close to (1 − p)⁴ against a traitor, and more do worse', () => {
   const rows = compare(
     ({ nodes }: { nodes: number }) => om(nodes, 1),
     { nodes: [4, 5, 6, 7], traitors: 1, loss: [0.15, 0.25] },
@@ -158,4 +160,13 @@ test("with the notebook's effort, the search breaks the phase king exactly where
   const rows = tolerance(phaseKing, { nodes: range(3, 9, 1), traitors: [1, 2] }, { limits: LIMITS });
   for (const { nodes, traitors, verdict } of rows)
     expect(verdict, `${nodes} nodes, ${traitors} traitors`).toBe(nodes > 4 * traitors ? 'open' : 'violated');
+});
+
+test('among three generals, a crash defeats the control but not OM(1)', () => {
+  const rows = compare(
+    ({ depth }: { depth: number }) => om(3, depth, {}, assumeSame),
+    { depth: [0, 1], traitors: 1, strategy: 'crash' },
+    { ...adversary, trials: 10 },
+  );
+  expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
 });
