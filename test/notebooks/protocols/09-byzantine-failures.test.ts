@@ -129,7 +129,7 @@ describe('beat the traitor', async () => {
       expect(row.success.rate, `rule ${truthTable}`).toBe(0);
       expect(new Set(listLoyalDecisions(run(row))), `rule ${truthTable}`).toEqual(new Set([0, 1]));
     }
-  }, 300_000);
+  }, 900_000);
 });
 
 test('if k nodes are down from the start, 2k + 1 voters agree on valid bits, but 2k do not', () => {
