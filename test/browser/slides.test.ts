@@ -95,12 +95,12 @@ async function openExport(file: string): Promise<Page> {
 /** A notebook may have stored its game with an earlier release. */
 const GAME = '.ql-game, .ql-play';
 
-/** Wins `challenge('lone attack')` by playing the hinted moves. */
+/** Wins the notebook's game by playing the hinted moves. */
 async function winLoneAttack(page: Page): Promise<string> {
   const play = page.locator(GAME);
   await play.locator('.asks').click();
-  await play.locator('.said').filter({ hasText: 'Yes, the shortest way takes 4 more moves' }).waitFor();
-  for (let move = 0; move < 4; move++) await page.keyboard.press('ArrowRight');
+  await play.locator('.said').filter({ hasText: 'Yes, the shortest way takes 5 more moves' }).waitFor();
+  for (let move = 0; move < 5; move++) await page.keyboard.press('ArrowRight');
   return (await play.locator('.ended').textContent()) ?? '';
 }
 
@@ -194,7 +194,7 @@ test("S opens the speaker's notes, offline", async () => {
 test('a game on a slide can be played, and its arrow keys do not change the slide', async () => {
   const page = await openSlides(NOTEBOOK);
   await page.evaluate(`Reveal.slide(${(await readSlides(page)).findIndex(({ hasGame }) => hasGame)})`);
-  expect(await winLoneAttack(page)).toMatch(/^You won in 4 moves/);
+  expect(await winLoneAttack(page)).toMatch(/^You won in 5 moves/);
   expect(await page.locator('.slides > .present').locator(GAME).count()).toBe(1);
   await page.screenshot({ path: join(root, 'artifacts', 'slide.png') });
   expect(await page.locator('math').count()).toBeGreaterThan(5);
@@ -234,5 +234,5 @@ test('exported slides have the licence of every package that their template incl
 });
 
 test('the game in an exported HTML page works offline', async () => {
-  expect(await winLoneAttack(await openExport(`${NOTEBOOK}.html`))).toMatch(/^You won in 4 moves/);
+  expect(await winLoneAttack(await openExport(`${NOTEBOOK}.html`))).toMatch(/^You won in 5 moves/);
 });

@@ -19,6 +19,14 @@ test.each([1, 2, 3, 6])(
   },
 );
 
+test.each([10, 20])('with %i messages, joint attacks collapse along with the lone ones', async (MESSAGES) => {
+  const { result } = await evaluateCells('00', ['result'], { MESSAGES });
+  for (const { loss, success, alone } of result) {
+    expect(Math.abs(success.rate - (1 - loss) ** MESSAGES)).toBeLessThan(0.02);
+    expect(alone.rate).toBeLessThan(0.05);
+  }
+});
+
 test('a general attacks alone if the proposal arrives and its acknowledgement is lost, and never without loss', () => {
   const getRisk = (loss: number) => solve(twoGenerals({ messages: 2, loss })).outcomes.alone.at(loss).value;
   for (const loss of [0, 0.2, 0.5, 0.9]) expect(getRisk(loss)).toBeCloseTo((1 - loss) * loss, 12);

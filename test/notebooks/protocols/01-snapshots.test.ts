@@ -44,6 +44,7 @@ const {
   runOpening,
 } = await evaluateCells('01', [
   'bank-code',
+  'bank',
   'rules',
   'literal',
   'helpers-code',

@@ -157,3 +157,11 @@ test.each([0.5, 1, 7])(
     expect(countFailures(acknowledgesOnce as never)).toBeGreaterThan(0);
   },
 );
+
+test('in the game, only the loss of the fourth of six messages leaves a general alone', async () => {
+  const { spareMessages, bothOrNeither } = await evaluateCells('04', ['spareMessages', 'bothOrNeither']);
+  expect(run(spareMessages).messages).toHaveLength(6);
+  const wins = (lost: number) =>
+    !bothOrNeither.holds(run(spareMessages, { lose: [lost] }).end, spareMessages);
+  expect(range(1, 6, 1).filter(wins)).toEqual([4]);
+});

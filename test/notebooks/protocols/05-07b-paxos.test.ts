@@ -246,17 +246,16 @@ describe('notebook 05', async () => {
   ])(
     'with %i leaders and a loss of %f, the majority mostly fails to learn a chosen value',
     async (LEADERS, loss) => {
-      const { attempts, findCause } = await evaluateCells('05', ['attempts', 'findCause'], { LEADERS });
+      const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS });
       const [row] = compare(attempts.majority, { loss }, { trials: 400, seed: 1 });
       const failures = range(0, 399, 1)
         .map((trial) => run(row!, { trial }))
-        .filter(({ end }) => findCause(end) !== null);
+        .filter(({ end }) => decisionsIn(end).length === 0);
       expect(failures).toHaveLength(row!.undecided.count);
       const unlearned = failures.filter(({ messages }) => {
         const leaders = messages.flatMap(({ to, message }) => (Object(message).type === 'Accept' ? to : []));
         return new Set(leaders).size < leaders.length;
       });
-      expect(failures.filter(({ end }) => findCause(end) === 'chosen, but not learned')).toEqual(unlearned);
       expect(unlearned.length).toBeGreaterThan(0.6 * failures.length);
     },
   );
@@ -275,6 +274,26 @@ describe('notebook 05', async () => {
       }
     },
   );
+
+  test.each([2, 4, 5])(
+    'with %i acceptors, the unsafe protocol succeeds most often at high loss',
+    async (ACCEPTORS) => {
+      const { attempts } = await evaluateCells('05', ['attempts'], { ACCEPTORS, LEADERS: 4 });
+      const [small, ...safe] = compare(attempts, { loss: 0.6 }, { trials: 300, seed: 1 });
+      expect(small!.unsafe.count).toBeGreaterThan(0);
+      for (const { success, unsafe } of safe) {
+        expect(success.high).toBeLessThan(small!.success.low);
+        expect(unsafe.count).toBe(0);
+      }
+    },
+  );
+
+  test('with one leader, no protocol is unsafe, and Paxos succeeds least often', async () => {
+    const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS: 1 });
+    const [small, majority, paxos] = compare(attempts, { loss: 0.1 }, { seed: 1 });
+    expect([small, majority, paxos].map((row) => row!.unsafe.count)).toEqual([0, 0, 0]);
+    for (const other of [small, majority]) expect(paxos!.success.high).toBeLessThan(other!.success.low);
+  });
 
   test('promises do not make the first report a safe choice', () => {
     expect(testConsistency(askingCluster(3, pickFirst, careful)).verdict).toBe('violated');
@@ -571,8 +590,10 @@ describe('notebook 07', async () => {
   });
 
   test('only the losses of round 1 cause those conflicts, and only if delays vary', async () => {
-    const { lossAt } = await evaluateCells('07', ['lossAt']);
-    const [none, first, second] = [0, lossAt([0]), lossAt([1])].map(
+    const ids = range(0, 4, 1);
+    const lossAt = (leader: number) =>
+      ids.map((from) => ids.map((to) => (from === leader || to === leader ? 0.1 : 0)));
+    const [none, first, second] = [0, lossAt(0), lossAt(1)].map(
       (loss) => sampleRivals('no promise', 5, { delay: exponential(1), loss }, 3_000).unsafe,
     );
     expect(first!.low).toBeGreaterThan(none!.high);

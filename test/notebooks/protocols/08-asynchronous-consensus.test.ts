@@ -99,6 +99,16 @@ test.each([[[0, 1, 1, 1]], [[1, 0, 1, 1]]])(
   },
 );
 
+test.each([4, 5])(
+  'among %i nodes, the worst f crashes break FloodSet unless it has f + 1 rounds',
+  async (NODES) => {
+    const { attackFloodSet } = await evaluateCells('08', ['attackFloodSet'], { NODES });
+    for (const crashes of [0, 1, 2])
+      for (const rounds of [1, 2, 3])
+        expect(attackFloodSet(crashes, rounds)).toBe(rounds > crashes ? 'no attack found' : 'broken');
+  },
+);
+
 test.each([1, 2, 5])(
   'FloodSet with %i rounds disagrees without a crash if its messages are late',
   (rounds) => {

@@ -5,6 +5,8 @@ import {
   compare,
   decisionsIn,
   type End,
+  exponential,
+  run,
   type System,
   sample,
   solve,
@@ -29,7 +31,7 @@ function expectCurve(curve: (loss: number) => number, formula: (p: number, q: nu
 }
 
 describe('01: snapshots', async () => {
-  const { bank, ring, complete, isFinished, isWrong } = await evaluateCells('01', ['bank-code']);
+  const { bank, ring, complete, isFinished, isWrong } = await evaluateCells('01', ['bank-code', 'bank']);
 
   test.each([
     ['a pair', complete(2), 2],
@@ -40,10 +42,37 @@ describe('01: snapshots', async () => {
     expectCurve(solveFor(bank(graph), isWrong), (_, q) => q ** channels * (1 - q ** graph.length));
   });
 
+  test.each([true, false])('random delays spoil the total only without FIFO order (fifo: %s)', (fifo) => {
+    const delayed = system({ ...bank(complete(3)), network: { fifo, delay: exponential(2) } });
+    const { outcomes } = sample(delayed as System, { trials: 200, seed: 7 });
+    expect(outcomes.finished?.rate).toBe(1);
+    expect(outcomes.wrong?.count === 0).toBe(fifo);
+  });
+
   test('the complete network of four, which is too large to solve, follows the same formulas', () => {
     const { outcomes } = sample(bank(complete(4), { loss: 0.1 }), { trials: 1000, seed: 7 });
     expect(outcomes.finished?.rate).toBeCloseTo(0.9 ** 12, 1);
     expect(outcomes.wrong?.rate).toBeCloseTo(0.9 ** 12 * (1 - 0.9 ** 4), 1);
+  });
+});
+
+describe('02: ordering updates and choosing a leader', () => {
+  test.each([
+    ['Double', [(100 + 50) * 2, 100 * 2 + 50]],
+    ['Deposit', [200, 200]],
+  ])('copies differ only if their updates do not commute (Deposit and %s)', async (type, balances) => {
+    const { database } = await evaluateCells('02', ['database'], {
+      UPDATES: [{ type: 'Deposit' }, { type }],
+    });
+    expect(run(database).end.nodes.map(({ state }) => state)).toEqual(
+      balances.map((balance) => ({ balance })),
+    );
+  });
+
+  test('every node elects itself once the delay exceeds the timeout', async () => {
+    const { electLeaders } = await evaluateCells('02', ['electLeaders']);
+    expect(electLeaders(2.9)).toEqual([0, 0, 0]);
+    expect(electLeaders(3.1)).toEqual([0, 1, 2]);
   });
 });
 
@@ -85,6 +114,11 @@ describe('03: the deputy', async () => {
   test.each([[[1, 0, 1]], [[1, 0, 1, 1]]])('with the inputs %j, it only adds disagreement', (inputs) => {
     expectCurve(solveFor(connect(inputs), isAgreed), (_, q) => q ** (inputs.length - 1));
     expectCurve(solveFor(connect(inputs), disagree), (p) => p);
+  });
+
+  test('the bars can show a loss that the curves leave out', async () => {
+    const { barRows } = await evaluateCells('03', ['barRows'], { LOSS: [0, 0.5], BAR_LOSS: 0.07 });
+    expect(barRows).toMatchObject(Array(3).fill({ loss: 0.07 }));
   });
 
   test('equal inputs hide the harm', () => {
@@ -156,7 +190,8 @@ describe('08: silence under delay and loss', async () => {
     [[0, 1, 1, 1], 4],
     [[0, 0, 1, 1], 2],
     [[0, 0, 0, 1], 2],
-    [[0, 1, 1], 2],
+    [[0, 0, 1, 1, 1], 2],
+    [[0, 0, 0, 1, 1, 1], 1],
   ])(
     'with the inputs %j and %i rounds, delay makes FloodSet disagree, and spares the voters',
     async (...setting) => {
@@ -186,8 +221,8 @@ describe('08: silence under delay and loss', async () => {
     expect(high!.success.high).toBeLessThan(0.7 ** 3);
   });
 
-  test('five voters can disagree', async () => {
-    expect((await compareUnderDelay([0, 0, 1, 1, 1], 2)).voting.unsafe.count).toBeGreaterThan(0);
+  test('three voters can disagree, because two votes can tie', async () => {
+    expect((await compareUnderDelay([0, 1, 1], 2)).voting.unsafe.count).toBeGreaterThan(0);
   });
 
   test('more nodes hurt with one round, and with two they help only at low loss', () => {
