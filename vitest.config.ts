@@ -101,7 +101,7 @@ const long = [
   'test/experiments/{builder-options,closed-forms,declarations,delays,loss,own-outcomes,registry,solved-lines,snapshots/*,unproven-results}.test.ts',
   'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
   'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,own-checks,student-copy}.test.ts',
-  'test/model/{machine-plain-objects,nondeterminism,random-traitor}.test.ts',
+  'test/model/{machine-plain-objects,random-traitor}.test.ts',
   'test/play/{hint-search,saved-game}.test.ts',
   'test/protocols/{failure-detector,gossip,network-requirements,quorum-sizes}.test.ts',
   'test/protocols/*/{*-properties,ben-or,leaders,malformed-messages,paxos-node,raft,two-phase-commit}.test.ts',
@@ -119,6 +119,8 @@ const long = [
 const isolated = [
   'test/engines/explore/{sparse-states,packed-states/layout-growth}.test.ts',
   'test/grading/class/workbook-editions.test.ts',
+  // Its handlers hold the original built-ins, which the build for Node refuses before a run.
+  'test/model/nondeterminism.test.ts',
   'test/parallel/idle-threads.test.ts',
 ];
 

@@ -109,8 +109,8 @@ describe('the maximum message lifetime', () => {
     expect([heard(3), heard(2.9)]).toEqual([0.75, 0]);
   });
 
-  test('must be a finite, non-negative number', () => {
-    for (const lifetime of [-1, Number.NaN, Infinity, '5' as never])
+  test('must be a non-negative number', () => {
+    for (const lifetime of [-1, Number.NaN, -Infinity, '5' as never])
       expect(() => burst(1, { lifetime })).toThrow(/`lifetime` of a message must be/);
   });
 });
