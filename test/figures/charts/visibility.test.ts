@@ -13,7 +13,7 @@ const plotLines = (names: string[], cost: (nodes: number, line: number) => numbe
 
 describe('lines', () => {
   const readSizes = (figure: Figure): number[] =>
-    tracesOf(figure, 'computed').map(({ marker }) => Reflect.get(the(marker), 'size'));
+    tracesOf(figure, 'computed').map(({ marker }) => Number(the(marker).size));
 
   test.each([0, 0.001])('that are %s apart are each larger than the next, and keep their values', (gap) => {
     const figure = plotLines(['A', 'B', 'C'], (nodes, line) => nodes + gap * line);
@@ -30,7 +30,7 @@ describe('lines', () => {
   test('without markers are widened too', () => {
     const figure = distribution({ A: [1, 2, 5], B: [1, 2, 5] }, 'latency');
     const [back, front] = tracesOf(figure, 'computed').map(({ line }) => Reflect.get(the(line), 'width'));
-    expect(back).toBeGreaterThan(2 * front);
+    expect(back).toBeGreaterThan(2 * the(front));
   });
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { eventList, explain, role, run, spaceTime, system } from '../../../src/index.js';
 import { labelsOf, tracesOf } from '../inspect-figure.js';
 
-const idle = role<null, never>({ start: () => ({ state: null }), on: {} });
+const idle = role<{ state: null }, never>({ start: () => ({ state: null }), on: {} });
 
 const runWith = (crash: { at: number; recoverAfter?: number }, until = 10) =>
   run(system({ nodes: 2, role: idle, faults: { crash: [{ node: 1, ...crash }] }, until }));
