@@ -1,14 +1,14 @@
-import type { ComparisonResult } from '../engines/compare/rows.js';
+import { type ComparisonResult, listRowDetails } from '../engines/compare/rows.js';
 import { findUnproven, formatNotice, removeAdvice } from '../engines/results/unproven-results.js';
 import { sampleOrigins } from '../engines/simulate/result-provenance.js';
 import { listSystems } from '../figures/charts/axis-titles.js';
 import { formatSpan } from '../figures/charts/captions.js';
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { addEvidence } from '../figures/charts/comparison/comparison-sweep.js';
-import { describeMethod } from '../figures/charts/comparison/describe-method.js';
+import { describeMethod, listShownColumns } from '../figures/charts/comparison/describe-method.js';
 import { formatScope, listSubjects } from '../figures/charts/describe-scope.js';
 import { type AnySweep, isSweep } from '../figures/core/check-arguments.js';
-import { escapeMarkup, formatQuantity, formatShare } from '../figures/core/format-text.js';
+import { capitalize, escapeMarkup, formatQuantity, formatShare } from '../figures/core/format-text.js';
 import { describeRowSources, figureRowSources } from '../figures/core/provenance.js';
 import { parseEnding } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
@@ -168,7 +168,8 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
   const flat = rows.map(flattenRow);
   const given = listHeadings(rows);
   const results = findResults(rows, flat, listHeadings(flat));
-  const sampled = rows.flatMap(Object.values).filter((cell) => isEstimate(cell) || isMeasured(cell));
+  const compared = findComparedRows(rows);
+  const sampled = [...rows, ...compared].flatMap(Object.values).filter(isResult);
   // The rows of figures and sweeps have a column for each field of a result, which is too many for a page.
   const isSpread = rows.some((row) => figureRowSources.has(row) || isSweepRow(row));
   const spread = isSpread && options.columns === undefined ? results : [];
@@ -191,7 +192,9 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
     folded.push('protocol');
   const chosen = chooseColumns(flat, given, options);
   const isEmpty = (name: string): boolean => spread.length > 0 && flat.every((row) => row[name] === null);
-  const columns = chosen.filter(({ name }) => !folded.includes(name) && !isEmpty(name));
+  const columns = (
+    compared.length > 0 && options.columns === undefined ? selectPlotted(chosen, rows, compared) : chosen
+  ).filter(({ name }) => !folded.includes(name) && !isEmpty(name));
   const shown = results.filter(({ value }) => columns.some(({ name }) => name === value));
   const systems = findSystems(rows, sources);
   const text = formatColumns(flat, columns, { results, systems, intervals, ...findOwnColumns(rows, given) });
@@ -232,6 +235,38 @@ function createTable(rows: readonly Fields[], sources: readonly object[], option
       return file;
     },
   };
+}
+
+const isResult = (cell: unknown): cell is Estimate | Measured => isEstimate(cell) || isMeasured(cell);
+
+/** Finds the rows of `compare` behind the rows of a figure. Empty if any has another origin. */
+function findComparedRows(rows: readonly Fields[]): Fields[] {
+  const behind = distinct(rows.map((row) => evidenceRows.get(row))).flatMap((own) => own ?? {});
+  return behind.every((row) => listRowDetails([row]).length > 0) ? (behind as Fields[]) : [];
+}
+
+/** Keeps the columns that a figure plots or varies. The table's note has the fixed settings and the trials. */
+function selectPlotted(
+  columns: readonly ChosenColumn[],
+  rows: readonly Fields[],
+  compared: readonly Fields[],
+): ChosenColumn[] {
+  const drawn = distinct(rows.flatMap((row) => evidenceColumns.get(row) ?? []));
+  const listCells = (name: string): unknown[] => distinct(compared.map((row) => row[name]));
+  const settings = { protocol: '', ...listRowDetails(compared)[0]?.point };
+  const kept = columns.filter(({ name }) => {
+    const [quantity = name] = listShownColumns(compared, [name]);
+    const cells = listCells(quantity);
+    return drawn.includes(quantity) || !(cells.some(isResult) || (name in settings && cells.length === 1));
+  });
+  if (!rows.every(isSweepRow)) return kept;
+  const omit = (...names: string[]): ChosenColumn[] =>
+    kept.filter(({ name }) => !['count', 'trials', ...names].includes(name));
+  if (!drawn.flatMap(listCells).some(isEstimate)) return omit('outcome', 'rate', 'exact');
+  const [heading, ...others] = distinct(rows.map(({ outcome }) => capitalize(String(outcome))));
+  return others.length > 0
+    ? omit()
+    : omit('outcome').map((one) => (one.name === 'rate' ? { ...one, heading } : one));
 }
 
 const isSweepRow = (row: Fields): boolean =>

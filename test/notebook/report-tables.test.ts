@@ -145,7 +145,7 @@ describe("a table of a figure's rows", () => {
 
   test('has units for the rows of compare', () => {
     const figure = lossCurve(compare(paxosRound, { nodes: 3, loss: [0, 0.2] }, { trials: 300 }));
-    expect(getCells(table(figure.rows))[0]).toEqual(expect.arrayContaining(['Rate (%)', 'Mean time (ms)']));
+    expect(getCells(table(figure.rows))[0]).toEqual(['Message loss (%)', 'Success (%)', 'Exact (%)']);
     expect(getText(table(figure.rows))).not.toMatch(/\.\d{3}/);
   });
 });

@@ -49,6 +49,10 @@ const NAMES = new Map([
 
 export const nameProtocol = (name: string): string => NAMES.get(name) ?? name;
 
+/** A user's own protocol keeps its label, even if a built-in one has that name. */
+export const nameCompared = ({ subject, setup }: RowDetails): string =>
+  subject === 'system' || subject === setup.system.name ? nameProtocol(subject) : subject;
+
 /** The parameters of built-in experiments that a caption states only if the grid names them. */
 const MINOR = [
   'step',
@@ -92,7 +96,9 @@ export function describeValues(
   const name =
     parameter === 'crashed'
       ? 'crashed nodes'
-      : formatAxisName(parameter === 'traitors' ? describeParameter(parameter, systems) : parameter)
+      : formatAxisName(
+          /^(traitors|crash)$/.test(parameter) ? describeParameter(parameter, systems) : parameter,
+        )
           .replace(' (parameter)', '')
           .replace('fifo', 'FIFO');
   if (values.every((value) => /^(true|false|yes|no|on|off)$/.test(String(value))))
@@ -184,7 +190,11 @@ export function listSubjects(
 }
 
 /** @param isAlone false among several protocols, whose labels stand for the arguments that the user gave them */
-function describeCompared(rows: readonly RowDetails[], shown: readonly string[], isAlone: boolean): Subject {
+export function describeCompared(
+  rows: readonly RowDetails[],
+  shown: readonly string[],
+  isAlone: boolean,
+): Subject {
   const markers = listMarkers(rows);
   const areFaultsFixed = new Set(rows.map((row) => listFacts(row)['faulty nodes'].text)).size === 1;
   const [first = [], ...others] = rows.map((row) => {
@@ -202,7 +212,9 @@ function describeCompared(rows: readonly RowDetails[], shown: readonly string[],
       delay: serializeDelay(network.delay),
     };
     const crashing = distinct(setup.system.faults.crash.map(({ node }) => node));
-    const hasOwnFaults = !('crashed' in point || 'traitors' in point) && facts['faulty nodes'].key !== '';
+    const areFaultsStated =
+      'crashed' in point || 'traitors' in point || (name === 'commit' && Reflect.get(settings, 'crash') > 0);
+    const hasOwnFaults = !areFaultsStated && facts['faulty nodes'].key !== '';
     return [
       ...describeFixed(settings, name, shown, chosen, markers),
       facts.network.text
@@ -213,9 +225,9 @@ function describeCompared(rows: readonly RowDetails[], shown: readonly string[],
     ];
   });
   const sizes = distinct(rows.map(({ setup }) => setup.system.nodes));
-  const { subject, point } = rows[0] as RowDetails;
+  const { point } = rows[0] as RowDetails;
   return {
-    name: nameProtocol(subject),
+    name: nameCompared(rows[0] as RowDetails),
     settings: [
       sizes.length > 1 && !('nodes' in point) ? describeValues('nodes', sizes, []) : '',
       ...first.filter((text) => others.every((other) => other.includes(text))),

@@ -129,6 +129,8 @@ export function drawPlainLevel(given: number | undefined, plotted: Plotted, xTit
   });
   const reached = found.flatMap(({ x, ...spot }) => (x === undefined ? [] : { ...spot, x, low: x, high: x }));
   const text = found.map(({ hover }) => ` ${hover}.`).join('');
+  const places = reached.map(({ x, series }) => `${format(x)} for ${lines[series]?.label}`);
+  const others = reached.length < found.length ? '; no other line reaches it' : '';
   const crossings = reached.map(({ line: _, ...spot }) => ({
     ...spot,
     label: `${label} within ${format(spot.x)}`,
@@ -136,7 +138,7 @@ export function drawPlainLevel(given: number | undefined, plotted: Plotted, xTit
   return {
     chart: { level: { y: shares ? toPercent(level) : level, label, unit: '', crossings } },
     alt: text,
-    caption: text,
+    caption: places.length > 1 ? ` Rings mark ${label} at ${formatList(places)}${others}.` : text,
     crossings: reached.map(({ line, x, low, high }) => ({
       line,
       direction: 'rises',

@@ -70,6 +70,5 @@ export function describeCrashSearch(rows: readonly RowDetails[]): string {
   if (partial === searched.length) return `${opening} found by a search; worse ones may exist.`;
   if (partial > 0)
     return `${opening} found; at ${partial} of ${searched.length} points, worse ones may exist.`;
-  if (open.length === 0) return `${opening}.`;
-  return `${opening}, by a search that is exhaustive for these delays${open.length < searched.length ? ', unless it ends at an unsafe run' : ''}.`;
+  return open.length === 0 ? `${opening}.` : `${opening} for these delays, by exhaustive search.`;
 }

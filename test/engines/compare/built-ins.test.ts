@@ -21,7 +21,7 @@ test.each(experiments.map((one) => [one.experiment, one] as const))(
       ...(name === 'gossip' && { nodes: 5 }),
     };
     const [reliable, silent] = compare(experiment, grid, { trials: 10 });
-    expect(lossCurve([reliable!, silent!]).caption).toContain('Success means');
+    expect(lossCurve([reliable!, silent!]).caption).toMatch(/^Success rate against message loss, for /);
     expect(reliable!.success.rate).toBeGreaterThan(0);
     // Two-phase commit aborts, and half of the random orders equal the default.
     if (name !== 'commit')

@@ -3,16 +3,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
+  commit,
   compare,
   curve,
   distribution,
   heatMap,
   lossCurve,
   machine,
+  oralMessages,
   panels,
   paxos,
   paxosRound,
+  phaseKing,
   raft,
+  spaceTime,
   sweep,
   system,
   table,
@@ -138,6 +142,44 @@ test('a failing run has neither its steps nor a truncated value', async () => {
   const html = await readBelow(lossCurve(compare(announce(4, long), { loss }, OPTIONS)));
   expect(html).toContain('value #1');
   expect(html.replace(/<img [^>]*>/, '')).not.toMatch(/…|<ol/);
+});
+
+test('success is defined only where it is not the textbook’s agreement', () => {
+  const { caption } = lossCurve(compare({ oralMessages, phaseKing }, { nodes: 5, loss }, OPTIONS), {
+    exact: false,
+  });
+  expect(caption).not.toMatch(/success means/i);
+  expect(caption.split('. ').length).toBeLessThanOrEqual(3);
+  expect(lossCurve(timed).caption).toContain('Success means that the leader decides');
+});
+
+test('the coordinator’s crash is stated once', () => {
+  const { caption } = lossCurve(compare(commit, { crash: 0.2, loss }, OPTIONS), { exact: false });
+  expect(caption.match(/20%/g)).toHaveLength(1);
+  expect(caption).toContain('coordinator');
+});
+
+test('a user’s protocol is not described as the built-in one of the same name', () => {
+  expect(lossCurve(compare({ snapshot: announce(4) }, { loss }, OPTIONS)).caption).toContain('for snapshot,');
+});
+
+test('the percentiles of several lines take one sentence', () => {
+  expect(distribution(timed, 'time', { level: 0.6 }).caption).toMatch(
+    /Rings mark 60% at [\d.]+ ms for loss 0% and [\d.]+ ms for loss 30%; no other line reaches it\./,
+  );
+});
+
+test('the diagram of a row names its protocol and settings', () => {
+  const [row] = compare({ Mine: announce(4) }, { loss: 0.3 }, OPTIONS);
+  expect(spaceTime(row!).caption).toMatch(/^One run of Mine, with 4 nodes and 30% message loss\./);
+});
+
+test('the table of a time curve has only its axes, and states the rest in its note', () => {
+  const { rows } = curve(timed, { x: 'loss', y: 'time' });
+  expect(readTable(table(rows))).toMatch(
+    /^ *Message loss \(%\) +Mean time \(ms\)\n.*Paxos, with 5 nodes.*1 to 4 ms.*40 trials/s,
+  );
+  expect(readTable(table(rows, { columns: ['nodes', 'messages mean'] }))).toContain('Mean messages');
 });
 
 test('a renamed time is still described as one', () => {

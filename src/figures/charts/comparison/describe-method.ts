@@ -20,7 +20,7 @@ import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize } from '../../core/format-text.js';
 import { describeCrashSearch } from '../../narration/tell-crashes.js';
-import { nameProtocol } from '../describe-scope.js';
+import { nameCompared } from '../describe-scope.js';
 
 /** Lists the columns behind what is drawn: `time` for 'time p95', and those that a formula reads. */
 export function listShownColumns(rows: readonly object[], drawn: readonly unknown[]): string[] {
@@ -71,7 +71,7 @@ export function describeMethod(
   if (all.length === 0) return '';
   const shown = listShownColumns(rows, drawn);
   const listLabels = (some: readonly RowDetails[]): string =>
-    formatList(distinct(some.map(({ label }) => nameProtocol(label))));
+    formatList(distinct(some.map((row) => nameCompared(row) || row.label)));
 
   /** Completes a sentence with each ending once, and names its protocols unless it holds for all. */
   const state = (opening: string, describe: (row: RowDetails) => string): string => {
@@ -115,9 +115,14 @@ export function describeMethod(
     .join(' ');
 }
 
-/** Only its author can put an outcome `success` into words. */
-function describeSuccess({ setup: { criterion } }: RowDetails): string {
-  if (criterion.source === 'outcome') return '';
+/** Consensus and Byzantine agreement, which is what a reader takes success to mean. */
+const TEXTBOOK_SUCCESS = /^(consensus is reached|all loyal generals)/;
+
+/** Only its author can put an outcome `success` into words. Outcomes of other names could be mistaken for it. */
+function describeSuccess({ setup: { criterion, system } }: RowDetails): string {
+  const isAmbiguous = criterion.source === 'consensus' && Object.keys(system.outcomes).length > 0;
+  if (criterion.source === 'outcome' || (TEXTBOOK_SUCCESS.test(criterion.description) && !isAmbiguous))
+    return '';
   return `that ${criterion.description.replace(/^consensus is reached \((.*?)\).*/, '$1 hold')}`;
 }
 

@@ -129,7 +129,9 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const systems = listSystems(rows);
   const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
   const subjects = listSubjects(rows, sources, [x, y, label]);
-  const maps = headings.filter((heading) => !subjects.some(({ name }) => name === nameProtocol(heading)));
+  const maps = headings.filter(
+    (heading) => !subjects.some(({ name }) => [heading, nameProtocol(heading)].includes(name)),
+  );
   const axes = [x, y].map((name) => (name.length < 3 ? name : nameTitle(titleParameter(name, systems))));
   const isRate = scale.isPercent && cells.some(({ estimate }) => isEstimate(estimate));
   const shown = isRate ? nameRates([label], systems) : capitalize(nameTitle(nameNumbers(map)));

@@ -1,7 +1,9 @@
+import type { RowDetails } from '../../../engines/compare/rows.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
 import type { Value } from '../../../model/values/value.js';
 import { formatList } from '../../../util/format-text.js';
+import { describeCompared, formatScope } from '../../charts/describe-scope.js';
 import {
   capitalize,
   formatNumeral,
@@ -125,6 +127,7 @@ export function formatCaption(
   subject: Subject,
   rows: readonly ArrangedRow[],
   colouredBy: string,
+  replayed?: RowDetails,
 ): string {
   const { run, isPart } = window;
   const { names, notes, bars, partitions, highlighted } = subject;
@@ -175,10 +178,10 @@ export function formatCaption(
       : '';
   const part = isPart ? ` Shown: ${describeWindow(window)}${crossed}.` : '';
   const key = keys.join(', ');
-  return (
-    `One run of ${isUnnamed(run) ? formatQuantity(run.nodes, 'node') : run.system}${parameters}; ${origin}.${cut}${part}` +
-    (key === '' ? '' : ` ${capitalize(key)}.`)
-  );
+  const scope = replayed
+    ? formatScope([describeCompared([replayed], [], true)]).replace(/^, for/, ' of')
+    : ` of ${isUnnamed(run) ? formatQuantity(run.nodes, 'node') : run.system}${parameters}; ${origin}`;
+  return `One run${scope}.${cut}${part}` + (key === '' ? '' : ` ${capitalize(key)}.`);
 }
 
 function describeLosses(

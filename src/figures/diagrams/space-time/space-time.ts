@@ -201,7 +201,7 @@ export function spaceTime(run: Run | ReplayableRow, options: SpaceTimeOptions = 
       ' ',
     ),
     caption: [
-      formatCaption(window, subject, rows, colouring.by),
+      formatCaption(window, subject, rows, colouring.by, replayRecords.get(run.events)?.row),
       ...describeRounds(window, rounds),
       ...fields,
       ...footnotes,
