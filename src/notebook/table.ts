@@ -352,7 +352,8 @@ function describeTable(given: readonly object[], columns: readonly string[], sam
   const areNamed =
     columns.includes('protocol') && new Set(subjects.map(({ settings }) => settings.join())).size === 1;
   const scope = formatScope(areNamed ? subjects.map((subject) => ({ ...subject, name: '' })) : subjects);
-  return [scope && `Simulated results${scope.slice(1)}.`, sampling, describeMethod(rows, shown)]
+  const isCumulative = given.every((row) => figureRowSources.has(row) && 'runs' in row && 'fraction' in row);
+  return [scope && `Simulated results${scope.slice(1)}.`, sampling, describeMethod(rows, shown, isCumulative)]
     .filter(Boolean)
     .join(' ');
 }

@@ -96,10 +96,9 @@ export function describeValues(
   const name =
     parameter === 'crashed'
       ? 'crashed nodes'
-      : formatAxisName(
-          /^(traitors|crash)$/.test(parameter) ? describeParameter(parameter, systems) : parameter,
-        )
+      : formatAxisName(parameter === 'traitors' ? describeParameter(parameter, systems) : parameter)
           .replace(' (parameter)', '')
+          .replace(/^(?=crash probability)/, systems.includes('commit') ? 'coordinator ' : '')
           .replace('fifo', 'FIFO');
   if (values.every((value) => /^(true|false|yes|no|on|off)$/.test(String(value))))
     return `${name} ${list((value) => (/true|yes|on/.test(value) ? 'on' : 'off'))}`;

@@ -21,7 +21,8 @@ test.each(experiments.map((one) => [one.experiment, one] as const))(
       ...(name === 'gossip' && { nodes: 5 }),
     };
     const [reliable, silent] = compare(experiment, grid, { trials: 10 });
-    expect(lossCurve([reliable!, silent!]).caption).toMatch(/^Success rate against message loss, for /);
+    const isTextbook = /^(candidates|floodset|ben-or|majority-vote|phase-king|\w+-messages)$/.test(name);
+    expect(lossCurve([reliable!, silent!]).caption.includes('Success means')).toBe(!isTextbook);
     expect(reliable!.success.rate).toBeGreaterThan(0);
     // Two-phase commit aborts, and half of the random orders equal the default.
     if (name !== 'commit')

@@ -182,6 +182,10 @@ test('the table of a time curve has only its axes, and states the rest in its no
   expect(readTable(table(rows, { columns: ['nodes', 'messages mean'] }))).toContain('Mean messages');
 });
 
+test('the table of a distribution does not call its times averages', () => {
+  expect(readTable(table(distribution(timed, 'time').rows))).not.toContain('averaged');
+});
+
 test('a renamed time is still described as one', () => {
   const renamed = timed.map((row) => ({ loss: row.loss, wait: row.time }));
   for (const text of [readTable(table(renamed)), curve(renamed, { x: 'loss', y: 'wait' }).caption])

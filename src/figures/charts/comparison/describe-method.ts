@@ -116,7 +116,7 @@ export function describeMethod(
 }
 
 /** Consensus and Byzantine agreement, which is what a reader takes success to mean. */
-const TEXTBOOK_SUCCESS = /^(consensus is reached|all loyal generals)/;
+const TEXTBOOK_SUCCESS = /^(consensus is reached|all loyal generals|all live nodes decide the same)/;
 
 /** Only its author can put an outcome `success` into words. Outcomes of other names could be mistaken for it. */
 function describeSuccess({ setup: { criterion, system } }: RowDetails): string {

@@ -181,7 +181,7 @@ export function formatCaption(
   const scope = replayed
     ? formatScope([describeCompared([replayed], [], true)]).replace(/^, for/, ' of')
     : ` of ${isUnnamed(run) ? formatQuantity(run.nodes, 'node') : run.system}${parameters}; ${origin}`;
-  return `One run${scope}.${cut}${part}` + (key === '' ? '' : ` ${capitalize(key)}.`);
+  return `One run${scope}.${cut}${part}${key && ` ${capitalize(key)}.`}`;
 }
 
 function describeLosses(
