@@ -22,16 +22,17 @@ const search = {
 
 // The k traitors hand a signed order to one loyal lieutenant so late that its n - k - 1 relays must all arrive.
 test.each([
-  [2, 3],
-  [2, 10],
-  [3, 1],
-])('%i traitors find the late order among seven generals, with seed %i', (traitors, seed) => {
+  [2, 7, 3],
+  [2, 7, 10],
+  [3, 7, 1],
+  [5, 8, 1],
+])('%i traitors find the late order among %i generals, with seed %i', (traitors, nodes, seed) => {
   const [row] = compare(
     signedMessages,
-    { nodes: 7, traitors, depth: traitors, loss: 0.3 },
+    { nodes, traitors, depth: traitors, loss: 0.3 },
     { seed, workers: 1 },
   );
-  expectRate(row!.success, 0.7 ** (7 - traitors - 1));
+  expectRate(row!.success, 0.7 ** (nodes - traitors - 1));
   expect(explain(row!).attack).toMatch(/tells? nodes? .*Order\(bit/);
 });
 

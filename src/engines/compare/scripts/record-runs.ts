@@ -1,4 +1,5 @@
 /* Records the runs from which a phrase book is made. */
+import type { Network } from '../../../model/network.js';
 import { holdsSignature } from '../../../model/signature-formats.js';
 import type { Value } from '../../../model/values/value.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
@@ -32,8 +33,7 @@ const MAX_VALUES = 8;
 /** The loss rates of the runs with mixed inputs, which bring out what nodes say when they are unsure. */
 const TROUBLED_LOSS = [0, 0.1, 0.3];
 
-/** A chain of signatures grows long only if the shorter ones are lost. */
-const REHEARSAL_LOSS = [0, 0.5, 0.6, 0.7];
+const REHEARSAL_LOSS = [0, 0.5, 0.7];
 
 export const hasSignatures = ({ speeches }: Recording): boolean =>
   findStrings(
@@ -76,15 +76,19 @@ export class LoyalRecorder {
   /** Records rehearsals, in which only would-be traitors run the protocol. So they can sign all that is said there. */
   recordRehearsals(count: number, traitors: number, maxEvents: number): LoyalRecording[] {
     const { random } = this;
-    const { system } = this.setup;
-    const live = listLiveNodes(system);
+    const { nodes } = this.cached.arena;
+    const live = listLiveNodes(this.setup.system);
     const rehearsals: LoyalRecording[] = [];
     for (let i = 0; i < count; i++) {
       // A group without the sender has nothing to say, so half of the runs go to the first group that has spoken.
       const placed = new Set(i === 0 ? live.slice(0, traitors) : i % 2 === 1 ? rehearsals[0]?.speakers : []);
       while (placed.size < traitors) placed.add(random.pick(live));
       const speakers = live.filter((node) => placed.has(node));
-      const rehearsal = this.record(this.mixInputs(), random.pick(REHEARSAL_LOSS), i, speakers, maxEvents);
+      // A chain of signatures grows longest in a ring, where each speaker hears only the one before.
+      const findNext = (node: number): number => speakers[(speakers.indexOf(node) + 1) % traitors] as number;
+      const ring = nodes.map((from) => nodes.map((to) => Number(to !== findNext(from))));
+      const loss = random.pick([ring, ...REHEARSAL_LOSS]);
+      const rehearsal = this.record(this.mixInputs(), loss, i, speakers, maxEvents);
       if (rehearsal.speeches.length > 0) rehearsals.push(rehearsal);
     }
     return rehearsals;
@@ -100,7 +104,7 @@ export class LoyalRecorder {
 
   private record(
     inputs: readonly Value[],
-    loss: number,
+    loss: Network['loss'],
     trial: number,
     speakers = this.cached.arena.nodes,
     maxEvents = this.maxEvents,
