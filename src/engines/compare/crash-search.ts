@@ -5,8 +5,17 @@
  * A case grows by one crash at a time, because a crash changes what the other nodes send, and so where they can crash.
  */
 import type { Value } from '../../model/values/value.js';
+import { MIN_SYNCHRONOUS_RUNS } from '../fuzz/diagnostics/caveats.js';
 import { fillInputs, takesInput } from '../fuzz/timed/inputs.js';
 import type { CrashPoint, Stop } from '../simulate/crashing-simulation.js';
+import {
+  consistency,
+  obedience,
+  termination,
+  totality,
+  unanimity,
+  validity,
+} from '../state-space/properties.js';
 import { Random } from '../state-space/random.js';
 import { compete, FIRST_COMPETITION_TRIAL } from './competition.js';
 import { listLiveNodes } from './faulty-nodes.js';
@@ -24,6 +33,8 @@ export interface Coverage {
 export interface WorstCrashes extends Coverage {
   /** Only one, unless the runs depend on chance. */
   readonly finalists: readonly Crashes[];
+  /** Whether it rests on too few random cases to rely on, by the rule of `tolerance`. */
+  readonly hasFewRuns: boolean;
 }
 
 /**
@@ -70,6 +81,15 @@ function listInputs({ system, values }: Setup): Value[][] | null {
   return combinations;
 }
 
+/** Such a criterion gains nothing from a crash just after a decision: one at the node's next point, or none, is as harmful. */
+function hasStandardCriterion({ criterion: { source, properties }, system }: Setup): boolean {
+  const standard = [consistency, obedience, termination, totality, unanimity, validity];
+  return (
+    source === 'built-in' ||
+    (!('unsafe' in system.outcomes) && properties.every((one) => standard.includes(one)))
+  );
+}
+
 /** The search at one loss rate. */
 export class CrashSearch {
   private readonly setup: Setup;
@@ -79,12 +99,16 @@ export class CrashSearch {
   private readonly live: readonly number[];
   private readonly effort: number;
   private cases = 0;
+  /** The random cases that have got all their crashes. */
+  private samples = 0;
   private lastRunLength = 0;
   private hasChance = false;
   private hasCutOffRuns = false;
-  /** The cases whose run was unsafe, and those whose run failed otherwise, in the order of their discovery. */
+  /** The cases whose run failed and was unsafe, and those whose run failed otherwise, in the order of their discovery. */
   private readonly unsafe: Crashes[] = [];
   private readonly failed: Crashes[] = [];
+  /** A user's outcome `success` may hold in an unsafe run. As in any competition, a failure counts as worse. */
+  private readonly unsafeSuccesses: Crashes[] = [];
 
   constructor(setup: Setup, mostCrashes: number, warn: Warn) {
     this.setup = setup;
@@ -103,14 +127,20 @@ export class CrashSearch {
       yield 1;
     }
     if (!hasTriedAll || this.hasChance) yield* this.sample();
-    const { cases, hasChance, hasCutOffRuns, unsafe, failed } = this;
+    const { cases, hasChance, hasCutOffRuns } = this;
     const finalists = hasChance
       ? yield* compete(this.runner, this.chooseEntrants(plain), RULES)
-      : [findSimplest(unsafe) ?? findSimplest(failed) ?? (plain[0] as Crashes)];
-    return { finalists, cases, isExhaustive: hasTriedAll && !hasChance && !hasCutOffRuns };
+      : [findSimplest(this.harmful[0] ?? []) ?? (plain[0] as Crashes)];
+    const hasFewRuns = !hasTriedAll && this.samples < MIN_SYNCHRONOUS_RUNS;
+    return { finalists, cases, hasFewRuns, isExhaustive: hasTriedAll && !hasChance && !hasCutOffRuns };
   }
 
-  /** Nothing is worse than a case that is unsafe in every run. */
+  /** The cases of each kind of harm that has occurred, from the worst kind to the mildest. */
+  private get harmful(): Crashes[][] {
+    return [this.unsafe, this.failed, this.unsafeSuccesses].filter(({ length }) => length > 0);
+  }
+
+  /** Nothing is worse than a case that fails and is unsafe in every run. */
   private get hasFoundWorst(): boolean {
     return this.unsafe.length > 0 && !this.hasChance;
   }
@@ -124,12 +154,15 @@ export class CrashSearch {
     this.hasChance ||= isRandom;
     this.hasCutOffRuns ||= isCutOff;
     if (!verdict.success) (verdict.unsafe ? this.unsafe : this.failed).push(crashes);
+    else if (verdict.unsafe) this.unsafeSuccesses.push(crashes);
     if (crashes.stops.length === this.mostCrashes) return [];
 
     const up = this.live.filter((node) => !crashes.stops.some((stop) => stop.node === node));
     // An endless run has no last crash point, so only those before its success are tried.
     const lastEvent = isCutOff ? (eventsNeeded ?? Infinity) : Infinity;
+    const isStandard = hasStandardCriterion(this.setup);
     return laterPoints
+      .filter(({ isAfterDecision }) => !(isStandard && isAfterDecision))
       .filter(({ node, events }) => up.includes(node) && events <= lastEvent)
       .map((point) => ({ ...point, recipients: point.recipients.filter((node) => up.includes(node)) }));
   }
@@ -189,6 +222,7 @@ export class CrashSearch {
             i % 2 === 0 ? this.extendChain(crashes, points, dissenter) : this.extendAtRandom(crashes, points);
           yield 1;
         }
+        this.samples++;
       }
     }
   }
@@ -233,12 +267,12 @@ export class CrashSearch {
   /** Draws as many of the plain and the harmful cases as the budget allows. */
   private chooseEntrants(plain: readonly Crashes[]): Crashes[] {
     const { random, runner, effort } = this;
-    if (this.unsafe.length + this.failed.length === 0) return plain.slice(0, ENTRANTS.least);
+    if (this.harmful.length === 0) return plain.slice(0, ENTRANTS.least);
     const affordable = BUDGETS.competition / (TRIALS_PER_ENTRANT * (runner.crashCost / this.cases));
     const count = Math.ceil(effort * Math.max(ENTRANTS.least, Math.min(ENTRANTS.most, affordable)));
     const draw = (cases: readonly Crashes[]): Crashes[] =>
       cases.filter((_, i) => i === 0 || random.chance(count / 2 / cases.length));
-    const entrants = [...plain.slice(0, count), ...draw(this.unsafe), ...draw(this.failed)];
+    const entrants = [...plain.slice(0, count), ...this.harmful.flatMap(draw)];
     return [...new Map(entrants.map((one) => [JSON.stringify(one), one])).values()];
   }
 }

@@ -108,11 +108,7 @@ export const countUnfinished = ({ cutShort, endings }: Totals): number =>
   Math.max(cutShort, endings['event limit'] + endings.error);
 
 /** Names the column of one of a system's own results, which yields to the columns that every row has. */
-export function nameOwnColumn(
-  name: string,
-  kind: 'outcome' | 'measure',
-  { point, totals }: RowDetails,
-): string {
+function nameOwnColumn(name: string, kind: 'outcome' | 'measure', { point, totals }: RowDetails): string {
   const isTaken =
     nameColumn(name) !== name || name in point || (kind === 'measure' && name in totals.outcomes);
   return isTaken ? `${name} (${kind})` : name;

@@ -243,8 +243,7 @@ export class TrialRunner {
     const runTrial = (trial: number): Trial => {
       try {
         const result = simulation.run(trial, streams, simulate);
-        const { keyOrder } = simulation.checked.steps;
-        if (keyOrder.size > 0) this.warn(formatKeyOrderWarning([...keyOrder].sort()));
+        this.warnOfKeyOrder(simulation.checked);
         return result;
       } catch (error) {
         if (error instanceof ProtocolError && this.script.lies.length > 0) {
@@ -260,6 +259,10 @@ export class TrialRunner {
     return { simulation, runTrial };
   }
 
+  private warnOfKeyOrder({ steps: { keyOrder } }: Simulation): void {
+    if (keyOrder.size > 0) this.warn(formatKeyOrderWarning([...keyOrder].sort()));
+  }
+
   private getCrashRunner(cast: Cast): CrashRunner {
     if (this.crashMisses > MAX_CRASH_MISSES) {
       this.crashRunners.clear();
@@ -272,12 +275,9 @@ export class TrialRunner {
   }
 
   private prepareCrashes(cast: Cast): CrashRunner {
-    const {
-      seed,
-      limits: { events },
-    } = this.setup.settings;
+    const { seed } = this.setup.settings;
     const system = { ...this.setup.system, inputs: cast.inputs };
-    const limits = resolveRunLimits(system, { maxEvents: events });
+    const limits = resolveRunLimits(system, { maxEvents: this.setup.settings.limits.events });
     const simulation = new CrashingSimulation(system, limits);
     const { steps } = simulation;
     const streams = trialStreams(seed, this.point);
@@ -291,7 +291,7 @@ export class TrialRunner {
         const result = simulateTrial(simulation, stream, this.setup, system, cast);
         this.crashMisses += steps.misses - misses;
         this.crashCost += result.events + MISS_COST * (steps.misses - misses);
-        if (steps.keyOrder.size > 0) this.warn(formatKeyOrderWarning([...steps.keyOrder].sort()));
+        this.warnOfKeyOrder(simulation);
         const { interruptions, laterPoints } = simulation;
         return Object.assign(result, { interruptions, laterPoints });
       } catch (error) {

@@ -133,14 +133,18 @@ export function* findWorstCases(
     attacks: needsPlans ? [...attacks, ...screened.flatMap((result) => result.attacks)] : [],
   }));
   const results = yield* runTasks(line, cores, finals);
-  if (traitors > 0 && search?.hasFewRuns)
-    for (const { totals } of results)
-      if (totals?.verdicts.success === lossless.settings.trials) totals.hasFewAttacks = true;
+  if (traitors > 0 && search?.hasFewRuns) markPerfectRates(results);
   return results.map(({ casts: [cast], attacks: [attack], totals }, point) => ({
     scenario: attack ?? (finals[point]?.casts[cast as number] as Scenario),
     totals: totals as Totals,
     silences,
   }));
+}
+
+/** After a short search, a failure is still a fact, but a rate of 100% is weak evidence. */
+function markPerfectRates(results: readonly RateResult[]): void {
+  for (const { totals } of results)
+    if (totals && totals.first.failed === undefined) totals.hasFewAttacks = true;
 }
 
 /** Searches at a few loss rates. The winners then compete at every rate. */
@@ -162,6 +166,7 @@ function* findWorstCrashes(line: Line, known: Crashes[], cores: RateCores): Work
     cores,
     rates.map((loss, point) => ({ ...task, loss, point })),
   );
+  if ([...searches.values()].every(({ hasFewRuns }) => hasFewRuns)) markPerfectRates(results);
   return results.map(({ casts: [winner], totals }, point) => ({
     scenario: casts[winner as number] as Scenario,
     totals: totals as Totals,
@@ -322,7 +327,7 @@ const countSearchSteps = ({ settings }: Setup, traitors: number): number =>
 const hasManyValues = ({ values }: Setup): boolean => values !== null && values.length > 2;
 
 /** Lists positions of up to this many traitors, with inputs. The first, which wins ties, has them all and a loyal node 0. */
-export function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
+function listCasts({ system, values, settings }: Setup, traitors: number): Cast[] {
   const correct = listLiveNodes(system);
   const random = new Random(settings.seed, CASTS);
   const assign = (choose: (node: number) => Value): Value[] =>

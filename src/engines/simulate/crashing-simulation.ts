@@ -5,20 +5,23 @@
 
 import type { Local } from '../../model/step/local-step.js';
 import type { Value } from '../../model/values/value.js';
+import { typeOf } from '../state-space/handler-activity.js';
 import type { StreamState } from './random-streams.js';
 import type { SimulationFactory } from './run.js';
 import { Simulation, type TrialObserver } from './simulation.js';
 import { isSend } from './step-cache.js';
 
 /**
- * A point at which a node can crash: one of its broadcasts, or a step in which it starts or decides without sending. Consecutive
- * sends of a step to different nodes count as one broadcast.
+ * A point at which a node can crash: one of its broadcasts, a step in which it starts or decides without sending, or the end of a
+ * step in which it decides. A step's consecutive sends of one type to different nodes count as one broadcast.
  */
 export interface CrashPoint {
   readonly node: number;
   /** The position among the node's crash points, from 0. */
   readonly index: number;
   readonly recipients: readonly number[];
+  /** Whether the step is complete, so that its decision stands. */
+  readonly isAfterDecision: boolean;
   /** The number of events of the run, up to and including this step. */
   readonly events: number;
 }
@@ -30,7 +33,7 @@ export interface Stop extends Pick<CrashPoint, 'node' | 'index'> {
 }
 
 /** A stop that has happened. */
-export interface Interruption extends Stop, Pick<CrashPoint, 'recipients'> {
+export interface Interruption extends Stop, Pick<CrashPoint, 'recipients' | 'isAfterDecision'> {
   readonly time: number;
   /** What it was sending: to a node that it still reached, if there is one. Null without recipients. */
   readonly message: Value;
@@ -60,6 +63,7 @@ export class CrashingSimulation extends Simulation {
     const first = cache.effectsFrom[result] as number;
     const end = cache.effectsFrom[result + 1] as number;
     let recipients: number[] | undefined;
+    let type: string | undefined;
     let stop: Stop | undefined;
     let message: Value = null;
     for (let i = first; i < end; i++) {
@@ -69,29 +73,37 @@ export class CrashingSimulation extends Simulation {
         continue;
       }
       const to = cache.to[effect] as number;
-      if (recipients === undefined || recipients.includes(to)) {
+      const { message: next } = cache.events[effect] as { message: Value };
+      if (recipients === undefined || typeOf(next) !== type || recipients.includes(to)) {
         if (stop) break;
+        type = typeOf(next);
         recipients = [];
         stop = this.passPoint(node, recipients);
       }
       recipients.push(to);
       const isSent = stop === undefined || stop.reached.includes(to);
-      if (stop && (isSent || message === null)) ({ message } = cache.events[effect] as { message: Value });
+      if (stop && (isSent || message === null)) message = next;
       if (isSent) this.sendMessage(node, effect, i - first);
     }
     const after = cache.locals[this.states[node] as number] as Local;
     const hasDecided = after.decisions.length > decisions.length;
     if (recipients === undefined && (hasDecided || after.started !== started))
       stop = this.passPoint(node, []);
+    const isAfterDecision = hasDecided && stop === undefined;
+    if (isAfterDecision) {
+      recipients = [];
+      stop = this.passPoint(node, recipients, true);
+    }
     if (stop === undefined) return;
 
-    if (hasDecided) this.replaceLocal(node, { ...after, decisions });
+    if (hasDecided && !isAfterDecision) this.replaceLocal(node, { ...after, decisions });
     const { index, reached } = stop;
     this.interruptions.push({
       node,
       index,
       reached,
       recipients: recipients ?? [],
+      isAfterDecision,
       time: this.clock,
       message,
     });
@@ -100,9 +112,9 @@ export class CrashingSimulation extends Simulation {
   }
 
   /** Records a crash point, and returns the stop that is planned for it. */
-  private passPoint(node: number, recipients: readonly number[]): Stop | undefined {
+  private passPoint(node: number, recipients: readonly number[], isAfterDecision = false): Stop | undefined {
     const index = (this.passed[node] as number)++;
-    this.laterPoints.push({ node, index, recipients, events: this.eventCount });
+    this.laterPoints.push({ node, index, recipients, isAfterDecision, events: this.eventCount });
     return this.stops.find((stop) => stop.node === node && stop.index === index);
   }
 

@@ -80,6 +80,10 @@ function findTitle(column: string, systems: readonly string[]): string | undefin
 export const describeParameter = (column: string, systems: readonly string[]): string =>
   stripTitle(findTitle(column, systems) ?? '') || column;
 
+/** Keeps a column's own short name, unless that would call crashing nodes traitors. */
+export const renameTraitors = (column: string, systems: readonly string[]): string =>
+  column === 'traitors' ? describeParameter(column, systems) : column;
+
 /** @param hasWords whether the axis shows words, which have no unit */
 export function titleParameter(column: string, systems: readonly string[], hasWords = false): string {
   if (hasWords) return capitalize(formatAxisName(column));

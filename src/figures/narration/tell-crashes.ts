@@ -33,10 +33,11 @@ export function tellCrashesOfRow(row: RowDetails): string[] {
 }
 
 function tellInterruption(
-  { node, index, time, message, recipients, reached }: Interruption,
+  { node, index, time, message, recipients, reached, isAfterDecision }: Interruption,
   earlier: readonly Interruption[],
 ): string {
   const opening = `At ${formatNumeral(time)} ms, node ${node} crashes`;
+  if (isAfterDecision) return `${opening} just after it decides.`;
   if (recipients.length === 0)
     return `${opening} ${index === 0 ? 'as it starts' : 'just before it decides'}.`;
   const text = truncate(describeMessage(message), MAX_MESSAGE_LENGTH);

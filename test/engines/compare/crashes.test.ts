@@ -1,5 +1,6 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
+import { hasFewAttacks } from '../../../src/figures/charts/few-attacks.js';
 import {
   bracha,
   type Context,
@@ -93,9 +94,9 @@ function survivesCrashes({ rounds, speaks, update }: Rules, nodes: number, crash
   const holds = (inputs: number[], plan: typeof fates): boolean => {
     if (plan.length < nodes) {
       const mayCrash = plan.filter(({ last }) => last < rounds).length < crashes;
-      return [{ last: rounds, hearers: 0 }, ...(mayCrash ? fates : [])].every((fate) =>
-        holds(inputs, [...plan, fate]),
-      );
+      // A node sends nothing to itself.
+      const own = mayCrash ? fates.filter(({ hearers }) => !(hearers & (1 << plan.length))) : [];
+      return [{ last: rounds, hearers: 0 }, ...own].every((fate) => holds(inputs, [...plan, fate]));
     }
     let bits = inputs;
     for (let round = 0; round < rounds; round++) {
@@ -194,7 +195,8 @@ test('random protocols get the verdicts of an independent enumeration', () => {
         return kind === 'king' ? (heard[0] ?? bit) : Math.min(bit, ...heard);
       },
     };
-    const [one, two] = [1, 2].map((crashes) => survivesCrashes(rules, 4, crashes));
+    const one = survivesCrashes(rules, 4, 1);
+    const two = one && survivesCrashes(rules, 4, 2);
     const rows = compare(build(rules, 4), { traitors: [1, 2], strategy }, QUICK);
     expect(
       rows.map(({ success }) => success.rate === 1),
@@ -249,6 +251,51 @@ describe('a protocol of one’s own', () => {
     expect(row!.success.rate).toBe(1);
   });
 
+  test.each([1, uniform(0.5, 1.5)])(
+    'is unsafe even where its own outcome holds, with the delay %j',
+    (delay) => {
+      const success = ({ nodes }: End) =>
+        nodes.every(({ crashed, decided }) => crashed || decided !== undefined);
+      const hasty = build(flooding(1), 3, { inputs: [0, 1, 1], network: { delay }, outcomes: { success } });
+      const [row] = compare(hasty, ONE, { ...QUICK, plans: 12 });
+      expect([row!.success.rate, row!.unsafe.rate]).toEqual([1, 1]);
+    },
+  );
+
+  test('may lose a decision with the only node that has made it', () => {
+    const success = ({ nodes }: End) =>
+      nodes.every(({ crashed, decided }) => !crashed || decided === undefined);
+    const [row] = compare(build(flooding(1), 2, { inputs: [0, 1], outcomes: { success } }), ONE, QUICK);
+    expect(row!.success.rate).toBe(0);
+    expect(explain(row!).attack).toContain('crashes just after it decides');
+  });
+
+  test('sends one type of message before the next, which may then reach any subset', () => {
+    const role = machine<{ heard: string }, { type: 'Write' } | { type: 'Done' }>({
+      state: () => ({ heard: '' }),
+      start(_, node) {
+        if (node.id !== 0) return;
+        node.send(2, { type: 'Write' });
+        node.broadcast({ type: 'Done' });
+      },
+      on: {
+        Write(me) {
+          me.heard += 'W';
+        },
+        Done(me) {
+          me.heard += 'D';
+        },
+      },
+    });
+    const canHear = (...heard: string[]): boolean => {
+      const success = ({ nodes: [, ...others] }: End<{ heard: string }>) =>
+        others.some(({ crashed, state }, i) => crashed || state.heard !== heard[i]);
+      return compare(system({ nodes: 3, role, outcomes: { success } }), ONE, QUICK)[0]!.success.rate === 0;
+    };
+    captureWarnings();
+    expect([canHear('', 'WD'), canHear('D', '')]).toEqual([true, false]);
+  });
+
   test('gives the same rows with any number of workers', () => {
     const [alone, shared] = [1, 2].map((workers) =>
       compare(build(flooding(2), 3), { ...ONE, loss: [0.1, 0.2] }, { workers, plans: 24 }),
@@ -283,11 +330,19 @@ describe('the row shows its crashes', () => {
     const rows = compare(floodSet, { nodes: 3, traitors: [0, 1], rounds: [1, 2], strategy }, QUICK);
     for (const figure of [
       curve(rows, { x: 'rounds', y: 'success' }),
+      curve(rows, { x: 'traitors', y: 'success' }),
       heatMap(rows, { x: 'rounds', y: 'traitors' }),
     ]) {
       expect(figure.caption).toMatch(/faulty nodes.*exhaustive/);
-      expect(figure.caption + JSON.stringify(figure.layout)).not.toMatch(/traitor/i);
+      expect(JSON.stringify([figure.caption, figure.alt, figure.layout, figure.data])).not.toMatch(
+        /traitor/i,
+      );
     }
+  });
+
+  test('with a mark on a perfect rate from few random cases', () => {
+    const rows = compare(floodSet, { nodes: [3, 9], rounds: [1, 2], ...ONE }, { ...QUICK, plans: 4 });
+    expect(rows.filter(({ success }) => hasFewAttacks(success))).toMatchObject([{ nodes: 9, rounds: 2 }]);
   });
 });
 

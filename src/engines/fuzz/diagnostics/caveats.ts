@@ -36,10 +36,12 @@ export type Caveat =
 /** A caveat with its warning. The warnings name no size or count of a search, so that a map needs each only once. */
 export type Finding = readonly [caveat: Caveat, warning: string];
 
+export const MIN_SYNCHRONOUS_RUNS = 100;
+
 /** The fewest runs that count as a search. Traitors have many choices, and more still if they also delay messages. */
 export function getMinimumRuns({ timed }: Problem): number {
   if (!timed?.traitors) return 10;
-  return timed.timing === 'synchronous' ? 100 : 300;
+  return timed.timing === 'synchronous' ? MIN_SYNCHRONOUS_RUNS : 300;
 }
 
 /** @param open the properties without a counterexample */

@@ -17,7 +17,7 @@ import {
   toAxisUnits,
 } from '../../core/format-text.js';
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
-import { listSystems, titleMean, titleParameter } from '../axis-titles.js';
+import { renameTraitors, titleMean, titleParameter } from '../axis-titles.js';
 import { formatCutoffNote, formatSpan, nameRates, UNPROVEN_KEY } from '../captions.js';
 import { describeMethod } from '../comparison/describe-method.js';
 import { formatScope, listSubjects, nameProtocol, nameTitle } from '../describe-scope.js';
@@ -40,20 +40,20 @@ function chooseFormat({ isBoolean, isPercent }: ColourScale): (value: number) =>
 
 export function formatHover<R>(
   { column, line, value, estimate }: Cell<R>,
-  { x, y, xs, ys, label, scale }: HeatMap<R>,
+  { x, y, xs, ys, label, scale, systems }: HeatMap<R>,
 ): string {
   const format = chooseFormat(scale);
   const interval = estimate === null ? '' : `\n${formatInterval(estimate, format)}`;
-  return `${formatSetting(x, xs[column] as Category)}, ${formatSetting(y, ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
+  return `${formatSetting(renameTraitors(x, systems), xs[column] as Category)}, ${formatSetting(renameTraitors(y, systems), ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
 
 export function formatAltText<R>(heatMap: HeatMap<R>): string {
   const { cells, headings, label, x, y, xs, ys, scale, boundary, boundaryLabel } = heatMap;
   const span = (column: string, values: readonly Category[]): string => {
+    const name = formatAxisName(renameTraitors(column, heatMap.systems));
     const labels = values.map((value) => formatCategory(column, value));
-    if (values.some((value) => typeof value === 'string'))
-      return `${formatAxisName(column)} (${formatList(labels)})`;
-    return `${formatAxisName(column)}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? '%' : ''}`;
+    if (values.some((value) => typeof value === 'string')) return `${name} (${formatList(labels)})`;
+    return `${name}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? '%' : ''}`;
   };
   const format = chooseFormat(scale);
   const range = (items: readonly Cell<R>[], ifConstant = ''): string => {
@@ -85,10 +85,10 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
 /** The lines of the key, which explains the numbers and the boundary. */
 export const formatKey = <R>(map: HeatMap<R>): string[] => [nameNumbers(map), ...listLegends(map)];
 
-function nameNumbers<R>({ label, scale, cells }: HeatMap<R>): string {
+function nameNumbers<R>({ label, scale, cells, systems }: HeatMap<R>): string {
   if (!scale.isPercent)
     return cells.flat().some(({ isMean }) => isMean)
-      ? titleMean(label, listSystems(cells.flat().map(({ row }) => row as object)))
+      ? titleMean(label, systems)
       : formatAxisTitle(label, false);
   return label === 'success' || label === 'failure' ? formatRateTitle([label]) : `${capitalize(label)} (%)`;
 }
@@ -123,10 +123,9 @@ function describeSide<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolea
 
 /** @param sweep the source of the cells, unless they are a user's rows */
 export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): string {
-  const { label, scale, x, y, headings } = map;
+  const { label, scale, x, y, headings, systems } = map;
   const cells = map.cells.flat();
   const rows = cells.map(({ row }) => row as object);
-  const systems = listSystems(rows);
   const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
   const subjects = listSubjects(rows, sources, [x, y, label]);
   const maps = headings.filter(

@@ -57,6 +57,8 @@ export interface HeatMap<R> {
   readonly y: string;
   readonly xs: readonly Category[];
   readonly ys: readonly Category[];
+  /** The systems that the rows come from, which decide what the columns are called. */
+  readonly systems: readonly string[];
   /** Whether the rows come from a simulation, so that their times are in ms. */
   readonly isSimulated: boolean;
   /** The name of what the cells show. */

@@ -15,7 +15,7 @@ import type { Plot } from '../../core/redraw.js';
 import { annotateAbove, LINE_HEIGHT, measureWidest, wrapText } from '../../core/text-layout.js';
 import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, MAX_WIDTH, PAPER, WIDTH } from '../../core/theme.js';
 import { createTrace } from '../../core/traces.js';
-import { listSystems, titleParameter } from '../axis-titles.js';
+import { titleParameter } from '../axis-titles.js';
 import { formatCategory, formatHover, formatKey } from './captions.js';
 import {
   type Cell,
@@ -167,7 +167,7 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   const yLabels = ys.map((value) => `${escapeMarkup(formatCategory(y, value))} `);
   const overrides = readPart(style.layout, 'margin');
   const yRoom = (style.height ?? ys.length * scale(CELL.maxHeight) + scale(130)) - scale(40);
-  const systems = listSystems(map.cells.flat().map(({ row }) => row as object));
+  const { systems } = map;
   const titleAxis = (name: string): string =>
     systems.length > 0 ? titleParameter(name, systems) : formatAxisTitle(name, map.isSimulated);
   const yTitle = wrapText(style.yTitle ?? escapeMarkup(titleAxis(y)), sizeOf('yaxis.title.font'), yRoom);

@@ -29,6 +29,7 @@ import {
 } from '../../core/options.js';
 import { describeRowSources, describeSweepSources, isSimulated } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
+import { listSystems, renameTraitors } from '../axis-titles.js';
 import { formatFigureNotice, formatWarning } from '../captions.js';
 import { fitRangeToFractions, isLabelledAsRate, warnOfPercentages } from '../check-units.js';
 import { addEvidence, areResults, listResults, toSweep } from '../comparison/comparison-sweep.js';
@@ -217,10 +218,13 @@ function plotRows(
       isKnownRate(rows, value, values) ||
       isLabelledAsRate(style.title ?? '', numbers));
   if (isRate) warnOfPercentages(`With \`percent\`, '${label}'`, numbers, 'Or remove that option.');
+  const systems = listSystems(rows);
   const headings =
     beside === undefined
       ? []
-      : maps.map((map) => formatSetting(beside, typeof map === 'number' ? map : String(map)));
+      : maps.map((map) =>
+          formatSetting(renameTraitors(beside, systems), typeof map === 'number' ? map : String(map)),
+        );
   const zRange =
     options.zRange && !isRate && options.percent === undefined
       ? fitRangeToFractions('zRange', options.zRange, numbers)
@@ -239,6 +243,7 @@ function plotRows(
     y,
     xs,
     ys,
+    systems,
     isSimulated: sources.length > 0,
     label,
     cells,

@@ -19,7 +19,7 @@ import {
 import { findCrossing, findHeightAt, type Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { describeRowSources } from '../../core/provenance.js';
-import { nameStatistic, titleMeasure } from '../axis-titles.js';
+import { nameStatistic, renameTraitors, titleMeasure } from '../axis-titles.js';
 import { formatRange, formatSpan, nameRates } from '../captions.js';
 import { listShownColumns } from '../comparison/describe-method.js';
 import { describeValues, formatScope, listSubjects, nameTitle } from '../describe-scope.js';
@@ -248,7 +248,7 @@ export function formatAltText(description: Description): string {
     });
   const found = describeTrends(series, {
     subject: new Set(lines.map(({ key }) => key[QUANTITY])).size === 1 ? nameAxis('y', description) : null,
-    x: table.x,
+    x: renameTraitors(table.x, table.systems),
     y: (value) => (y.unit ? formatShare(value / 100) : formatNumeral(value)),
     tolerance: y.log ? Math.min(y.low, y.high) : span / 50,
     half: isShare(table.x) && y.unit ? 50 : null,
