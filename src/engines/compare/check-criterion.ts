@@ -7,7 +7,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
-import { decisionsIn, evaluatePredicate, type Property } from '../state-space/properties.js';
+import { decisionsIn, evaluatePredicate, type Property, unanimity } from '../state-space/properties.js';
 import { readProbeLimits, type Setup } from './set-up.js';
 import { type FaultFree, type Survey, surveyRun } from './survey.js';
 import { silenceNodes, type Warn } from './trials.js';
@@ -42,6 +42,8 @@ export function checkCriterion(
       [fault]: true,
     };
     const isDemanding = (property: Property): boolean => {
+      // It skips faulty nodes, but may fail once a traitor's input no longer counts.
+      if (property === unanimity) return false;
       const needed = nodes.filter(
         (_, id) => !isTrueOf(property, { nodes: nodes.with(id, faulty) }, system),
       ).length;

@@ -216,6 +216,12 @@ describe('faults', () => {
 });
 
 describe('success', () => {
+  test('a protocol that decides the input of a single node can be given traitors', () => {
+    const minimum = system({ nodes: 4, role: floodSetNode({ rounds: 2, step: 2 }), inputs: [0, 1, 1, 1] });
+    const rows = compare(minimum, { traitors: 1, strategy: 'silent' }, { trials: 5 });
+    expect(rows.map(({ success }) => success.rate)).toEqual([1]);
+  });
+
   test('consensus needs agreement and validity, and a failure without faults is explained', () => {
     const read = captureWarnings();
     const broken = {
