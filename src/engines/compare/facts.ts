@@ -65,9 +65,12 @@ const MAX_LISTED = 8;
 const MAX_INPUTS = 16;
 const MAX_VALUE_LENGTH = 40;
 
+export const isTooLongToShow = (value: Value): boolean => quote(value).length > MAX_VALUE_LENGTH;
+
+const quote = (value: Value): string => (typeof value === 'string' ? `'${value}'` : JSON.stringify(value));
+
 export function formatInput(value: Value): string {
-  const text = typeof value === 'string' ? `'${value}'` : JSON.stringify(value);
-  if (text.length <= MAX_VALUE_LENGTH) return text;
+  if (!isTooLongToShow(value)) return quote(value);
   return Array.isArray(value)
     ? `a list of ${value.length}`
     : typeof value === 'string'
@@ -87,6 +90,8 @@ export function formatInputs(inputs: readonly Value[], traitors: readonly number
   const texts = inputs.map((input, node) => (traitors.includes(node) ? '–' : formatInput(input)));
   if (holders.length === 1) return `${texts[first]} at node ${first}`;
   const isUnanimous = new Set(loyal.map((node) => JSON.stringify(inputs[node]))).size === 1;
+  if (holders.length === loyal.length && holders.every((node) => isTooLongToShow(inputs[node] as Value)))
+    return isUnanimous ? 'the same at each node' : 'not all the same';
   return isUnanimous
     ? `all ${texts[first]}`
     : `[${texts.length > MAX_INPUTS ? abridge(texts) : texts.join(', ')}]`;
@@ -108,7 +113,8 @@ function describeInputs({ setup: { system, values }, totals }: RowDetails): Fact
     kinds.length === texts.length
       ? 'all different'
       : texts.map((text) => (areBits ? Number(text) : 1 - kinds.indexOf(text))).join();
-  const isEachDifferent = kinds.length === inputs.length && kinds.length > 2;
+  const isEachDifferent =
+    kinds.length === inputs.length && kinds.length > (inputs.some(isTooLongToShow) ? 1 : 2);
   return {
     text: isEachDifferent ? 'a different one at each node' : formatInputs(inputs),
     key: kinds.length === 1 && texts.length > 1 ? `all ${key[0]}` : key,

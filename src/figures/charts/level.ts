@@ -331,6 +331,6 @@ function describeMethod(findings: readonly Finding[], lines: readonly PlottedLin
   );
   const subject = estimated.length < crossed.length ? 'Crossings with an interval' : 'Crossings';
   return sampled.length > 0
-    ? ` ${subject} are interpolated; their ${formatShare(Math.min(...confidence))} intervals allow for sampling error and the spacing of the points.`
+    ? ` Interpolated crossings have ${formatShare(Math.min(...confidence))} intervals.`
     : ` ${subject} are interpolated; their intervals allow only for the spacing of the points.`;
 }

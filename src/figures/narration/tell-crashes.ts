@@ -71,5 +71,5 @@ export function describeCrashSearch(rows: readonly RowDetails[]): string {
   if (partial === searched.length) return `${opening} found by a search; worse ones may exist.`;
   if (partial > 0)
     return `${opening} found; at ${partial} of ${searched.length} points, worse ones may exist.`;
-  return open.length === 0 ? `${opening}.` : `${opening} for these delays, by exhaustive search.`;
+  return open.length === 0 ? `${opening}.` : `${opening}, by exhaustive search with fixed delays.`;
 }

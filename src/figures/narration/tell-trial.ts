@@ -1,6 +1,6 @@
 /* Says which trial of a row of `compare` a run is, and how it was judged. */
 
-import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import { formatInputs, formatNodes, isTooLongToShow } from '../../engines/compare/facts.js';
 import { type ReplayRecord, replayRecords } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import type { Run, RunMessage } from '../../engines/results/run-record.js';
@@ -29,13 +29,14 @@ export function tellTrial(record: ReplayRecord): string[] {
   const traitors = end.nodes.flatMap(({ byzantine }, node) => (byzantine ? node : []));
   const isSilent = cast.traitors.length > 0 && !attack?.hasLies && record.row.scenario.kind !== 'script';
   const inputs = tossesInputs ? 'random bits' : formatInputs(cast.inputs, cast.traitors);
+  const showsInputs = tossesInputs || cast.inputs.some((input) => input !== null && !isTooLongToShow(input));
   return [
-    inputs !== 'none' && `Inputs: ${inputs}.`,
+    showsInputs && inputs !== 'none' && `Inputs: ${inputs}.`,
     traitors.length > 0 && tellTraitors(traitors, isSilent),
     traitors.length > 0 && randomTraitors !== undefined && `Traitors ${randomTraitors.conduct}.`,
     attack !== undefined && 'Messages to and from a traitor take almost no time.',
     record.row.scenario.kind === 'script' && 'A traitor’s messages may be faster than the others.',
-    tellDecisions(end.nodes, record.row.strategy === 'crash'),
+    tellDecisions(end.nodes, record.row),
     ending === 'event limit' && `The run was cut off after ${formatNumeral(events)} events.`,
     tellVerdict(record),
   ].filter((sentence) => sentence !== false);
@@ -48,8 +49,15 @@ function tellTraitors(traitors: readonly number[], isSilent: boolean): string {
 
 const MAX_DECISION_LENGTH = 40;
 
-function tellDecisions(nodes: readonly NodeEnd[], namesCrashes: boolean): string | false {
-  if (nodes.every(({ decided, crashed }) => decided === undefined && !crashed)) return 'No node decides.';
+/** False for a protocol such as a snapshot, whose nodes decide nothing even without faults. */
+function expectsDecisions({ setup, faultFree }: RowDetails): boolean {
+  if (setup.criterion.source === 'consensus') return true;
+  return faultFree.survey()?.end.nodes.some(({ decided }) => decided !== undefined) ?? true;
+}
+
+function tellDecisions(nodes: readonly NodeEnd[], row: RowDetails): string | false {
+  if (nodes.every(({ decided, crashed }) => decided === undefined && !crashed))
+    return expectsDecisions(row) && 'No node decides.';
   const all = distinct(nodes.flatMap(({ decisions }) => decisions.map((value) => JSON.stringify(value))));
   // Long values are numbered, so that the reader still sees which are equal.
   const format = (value: Value): string => {
@@ -66,7 +74,7 @@ function tellDecisions(nodes: readonly NodeEnd[], namesCrashes: boolean): string
       return crashed ? ['is down', 'are down'] : ['does not decide', 'do not decide'];
     const values = decisions.map(format).join(' and then ');
     const [crashes, crash] =
-      crashed && namesCrashes ? [' before it crashes', ' before they crash'] : ['', ''];
+      crashed && row.strategy === 'crash' ? [' before it crashes', ' before they crash'] : ['', ''];
     return [`decides ${values}${crashes}`, `decide ${values}${crash}`];
   };
   const loyal = [...nodes.entries()].filter(([, { byzantine }]) => !byzantine);

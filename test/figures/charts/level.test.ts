@@ -138,7 +138,7 @@ describe('a sampled curve', () => {
     const figure = lossCurve(rates, { level: 0.9, exact: false });
     expectCovered(figure, truth);
     expect(figure.alt).toMatch(/falls below 90% at 1\d\.?\d?% loss \(1[\d.]+–1[\d.]+%\)/);
-    expect(figure.caption).toContain('95% intervals allow for sampling error');
+    expect(figure.caption).toContain('Interpolated crossings have 95% intervals');
     expect(tracesOf(figure, 'crossing interval')).toHaveLength(1);
     expectCovered(lossCurve(rates, { level: 0.9, exact: false, failure: true, xType: 'log' }), truth);
   });

@@ -84,7 +84,9 @@ function describePlot(description: Description): string {
   if (table.isCumulative) return `Cumulative distribution of ${x}`;
   const quantities = listValues(lines, QUANTITY).map((name) => String(name).replace(/^\w+$/, formatAxisName));
   const y = style.yTitle
-    ? unescapeTitle(style.yTitle).replace(/ \((%|ms)\)$/, '')
+    ? unescapeTitle(style.yTitle)
+        .replace(/ \((%|ms)\)$/, '')
+        .replace(/ (which|that|where) .*[^,]$/, '$&,')
     : /of runs/.test(chart.y.title)
       ? nameRates(quantities, table.systems)
       : quantities.length > 1

@@ -132,16 +132,15 @@ export function formatCaption(
   const { run, isPart } = window;
   const { names, notes, bars, partitions, highlighted } = subject;
   const kinds = new Set(rows.flatMap(({ marks }) => marks.map(({ kind }) => kind)));
-  const has = (kind: string) => run.events.some((event) => event.kind === kind);
   const shows = (fate: (message: RunMessage) => boolean) =>
     run.messages.some((message, i) => window.arrows[i]?.ends === undefined && fate(message));
   const keys = [
     ...(shows(endsInCross) ? ['cross: message lost'] : []),
     ...(listDecisions(run).length > 0 ? ['star: decision'] : []),
-    ...(has('timer') ? ['hourglass: timer'] : []),
-    ...(has('toss') ? ['hexagon: toss'] : []),
-    ...(has('crash') ? ['octagon: crash'] : []),
-    ...(has('recover') ? ['open octagon: recovery'] : []),
+    ...(kinds.has('timer') ? ['hourglass: timer'] : []),
+    ...(kinds.has('toss') ? ['hexagon: toss'] : []),
+    ...(kinds.has('crash') ? ['octagon: crash'] : []),
+    ...(kinds.has('recover') ? ['open octagon: recovery'] : []),
     ...(kinds.has('still') ? ['open dot: no state change'] : []),
     ...(shows(({ lost, arrived }) => !lost && arrived === null) ? ['open arrowhead: still in transit'] : []),
     ...(colouredBy === 'type' ? [] : [`colour and dash: ${colouredBy}`]),
