@@ -83,6 +83,15 @@ function containsLie({ messages, byzantine, end }: Run): boolean {
   );
 }
 
+/** Whether a lieutenant assumes the opposite of what a lost message said. */
+function containsWrongGuess({ messages, end }: Run): boolean {
+  return messages.some(({ lost, to, message }) => {
+    const { path, bit } = message as { path: number[]; bit: number };
+    const receiver = end.nodes[to]!.state as { heard?: Record<string, number> } | null;
+    return lost && receiver?.heard?.[String(path)] === 1 - bit;
+  });
+}
+
 describe('beat the traitor', async () => {
   type Rule = (order: number | null, relayed: number[]) => number;
   const { attackRule, testRule, myRule, takeMajority } = await evaluateCells('09', [
@@ -104,6 +113,12 @@ describe('beat the traitor', async () => {
     [
       'attacking on any report survives a crash, but not a lie',
       (order, relayed) => Math.max(order ?? 0, ...relayed),
+      [1, 1],
+      [0, 0],
+    ],
+    [
+      'following the last relay without an order falls to a commander that both lies and omits',
+      (order, relayed) => (order === null ? (relayed.at(-1) ?? 0) : takeMajority(order, relayed)),
       [1, 1],
       [0, 0],
     ],
@@ -250,12 +265,19 @@ describe('the experiment', async () => {
   });
 
   test.each([4, 5])(
-    'under loss, %i generals decide wrongly, with a crash as with a traitor',
+    'under loss, %i generals decide wrongly, with a crash as with a traitor, and only after a wrong guess',
     async (nodes) => {
       const UNDER_LOSS = { nodes, depth: 1, loss: 0.15 };
       const [crash, traitor] = (await evaluateCells('09', ['lossy'], { UNDER_LOSS, search: options })).lossy;
       expect(crash.unsafe.low).toBeGreaterThan(0);
       expect(traitor.unsafe.low).toBeGreaterThan(0);
+      for (const row of [crash, traitor]) {
+        const runs = range(0, 99, 1).map((trial) => run(row, { trial }));
+        const failures = runs.filter(({ outcomes }) => outcomes.unsafe);
+        expect(failures.length).toBeGreaterThan(0);
+        expect(failures.every(containsWrongGuess)).toBe(true);
+        expect(runs.every(containsWrongGuess)).toBe(false);
+      }
     },
   );
 
