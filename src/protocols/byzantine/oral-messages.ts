@@ -93,7 +93,7 @@ function takeMajority(orders: readonly Bit[]): Bit {
  *
  * Source: L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982), algorithm OM(m).
  *
- * @param depth m, the number of relay rounds and of traitors to tolerate, from 0 to nodes − 2
+ * @param depth m, the number of relay rounds and of traitors to tolerate. A depth above nodes − 2 acts as nodes − 2.
  * @param round the length of a round, in ms. Must exceed the longest message delay.
  * @throws ArgumentError if `depth` or `round` is out of range
  * @example
@@ -114,11 +114,13 @@ export function oralGeneral(depth: number, round: number): Role<OralGeneral, Ord
     on: { Orders: receiveOrders },
     timer: {
       round: (me, self) => {
-        if (isLastRound(me, depth)) {
-          const [order] = resolveOrders(me, 0, depth, self);
+        // A path repeats no general, so three generals have nothing to relay after round 1.
+        const lastRound = Math.min(depth, self.nodes - 2);
+        if (isLastRound(me, lastRound)) {
+          const [order] = resolveOrders(me, 0, lastRound, self);
           return [me, decide(order as Bit)];
         }
-        return [openNextRound(me, depth, self), setTimer('round', round), ...relayOrders(me, self)];
+        return [openNextRound(me, lastRound, self), setTimer('round', round), ...relayOrders(me, self)];
       },
     },
   });

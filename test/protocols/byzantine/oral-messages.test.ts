@@ -4,6 +4,7 @@ import { run } from '../../../src/engines/simulate/run.js';
 import { generals, oralMessages } from '../../../src/experiments/byzantine/oral-messages.js';
 import { decide } from '../../../src/model/actions.js';
 import { type AnyRole, normalizeStep } from '../../../src/model/role.js';
+import { system } from '../../../src/model/system.js';
 import { type OrdersMessage, oralGeneral } from '../../../src/protocols/byzantine/oral-messages.js';
 import { anything, lying, silent } from '../../../src/protocols/byzantine/traitors.js';
 
@@ -34,6 +35,17 @@ test("OM(m) sends (n − 1) + (n − 1)(n − 2) + … orders, as in Lamport's p
     );
     expect(orderCounts.reduce((sum, one) => sum + one, 0)).toBe(orders);
     expect(oralMessages.means(scenario.parameters as never, {} as never)).toEqual({ messages: orders });
+  }
+});
+
+test.each([2, 3, 4, 5])('%i loyal generals obey the order at any depth, also above nodes − 2', (nodes) => {
+  for (let depth = 0; depth <= nodes + 1; depth++) {
+    for (const order of [0, 1]) {
+      const inputs = [order, ...Array(nodes - 1).fill(null)];
+      const { end } = run(system({ nodes, role: oralGeneral(depth, 2), inputs }));
+      const decisions = end.nodes.map(({ decided }) => decided);
+      expect(decisions, `depth ${depth}`).toEqual(Array(nodes).fill(order));
+    }
   }
 });
 
