@@ -55,6 +55,8 @@ export function withScopes<Answer>(
     const { internalProperties = [], privateProperties = [] } = post('Runtime.getProperties', {
       objectId,
       ownProperties: true,
+      // V8 would otherwise describe each element of a typed array, and fail for a large one.
+      nonIndexedPropertiesOnly: true,
     }) as { readonly [list: string]: readonly Remote[] };
     return [...internalProperties, ...privateProperties].flatMap(({ name, value }) => {
       if (value?.objectId === undefined || !isWanted(name)) return [];
