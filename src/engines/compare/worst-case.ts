@@ -8,6 +8,7 @@ import { Pacer } from '../fuzz/pacer.js';
 import { FuzzSearch } from '../fuzz/search.js';
 import type { Cast } from '../fuzz/timed/arena.js';
 import { fillInputs, listInputValues, takesInput } from '../fuzz/timed/inputs.js';
+import { getTieTopic } from '../fuzz/timed/timed-runner.js';
 import { isUserError } from '../shrink/goals.js';
 import { Random } from '../state-space/random.js';
 import { FIRST_COMPETITION_TRIAL } from './competition.js';
@@ -316,6 +317,8 @@ export function* searchAttacks(setup: Setup, most: number): Work<SearchResult> {
     properties = properties.filter(({ kind }) => kind === 'always');
     steps -= search.steps;
   }
+  // A violation that needs a tie is of no interest beside one that does not.
+  if (attacks.length > 0) for (const { name } of problem.properties) warnings.delete(getTieTopic(name));
   return { attacks, warnings, hasFewRuns: runs < getMinimumRuns(problem) };
 }
 

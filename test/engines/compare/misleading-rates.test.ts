@@ -127,3 +127,29 @@ test("failures that come from a system's own chances or crashes get no warning",
   );
   expect(read()).toMatch(/violates 'success' even without the grid's faults\.$/);
 });
+
+test('a protocol that a traitor breaks outright gets no warning about ties', () => {
+  const role = machine<{ least: number; round: number }, { type: 'Min'; value: number }, number>({
+    state: ({ input }) => ({ least: input, round: 0 }),
+    start(me, node) {
+      node.broadcast({ type: 'Min', value: me.least });
+      node.setTimer('round', 2);
+    },
+    on: {
+      Min(me, { value }) {
+        if (value === 0) me.least = 0;
+      },
+    },
+    timer: {
+      round(me, node) {
+        if (++me.round === 2) return node.decide(me.least);
+        node.broadcast({ type: 'Min', value: me.least });
+        node.setTimer('round', 2);
+      },
+    },
+  });
+  const read = captureWarnings();
+  const rows = compare(() => system({ nodes: 4, role, inputs: [0, 1, 1, 1] }), { traitors: [1, 2] }, OPTIONS);
+  expect(rows.map(({ success }) => success.rate)).toEqual([0, 0]);
+  expect(read()).not.toContain('depends on a tie');
+});
