@@ -141,6 +141,20 @@ describe('readRows', () => {
     expect(readRows(await table(rows).save(path))).toEqual(rows);
   });
 
+  test.each([
+    [
+      'a table of words above the header',
+      'name,kind\nPaxos,crash\n\nnodes,time,sent\n3,1,2\n5,2,3',
+      'above line 4',
+    ],
+    ['empty lines that end in carriage returns', 'time\r1\r\r', 'empty lines'],
+  ])('warns that it leaves out %s', (_, content, text) => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    read(content);
+    expect(warn.mock.calls.join()).toContain(text);
+    warn.mockRestore();
+  });
+
   test('keeps the last empty cell of a saved column, and warns of empty lines in its place', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     expect(readRows(await table([{ time: 1 }, { time: null }]).save(path))).toEqual([

@@ -81,7 +81,7 @@ export function findTable(file: string, content: string): TextTable {
 /** Empty lines at the end of a single column may be padding or missing values. */
 function trimLastLines(file: string, text: string): string {
   const trimmed = text.trimEnd();
-  if (/\n\s*\n/.test(text.slice(trimmed.length)))
+  if (/\n\s*\n|\r\s*\r/.test(text.slice(trimmed.length)))
     printWarning(
       `The empty lines at the end of ${file} are left out. If they are runs without a value, write NaN in each.`,
     );
@@ -156,10 +156,17 @@ function checkTitle(file: string, records: readonly CsvRecord[]): void {
       isHeader && (next.fields.some(isNumber) || record.fields.every((name) => header.fields.includes(name)))
     );
   });
-  if (first === undefined && !above.some(({ fields }) => fields.length > 1 && fields.every(isNumber))) return;
-  throw new ArgumentError(
-    `${file}, ${header.location}: a second table with other columns starts here. Put each table in a file of its own. If the lines above are only notes, remove them or start each with #.`,
-  );
+  if (first !== undefined || above.some(({ fields }) => fields.length > 1 && fields.every(isNumber))) {
+    throw new ArgumentError(
+      `${file}, ${header.location}: a second table with other columns starts here. Put each table in a file of its own. If the lines above are only notes, remove them or start each with #.`,
+    );
+  }
+  // Several lines of words may be a title or a table.
+  if (above.filter(({ fields }) => !fields[0]?.startsWith('#')).length > 1) {
+    printWarning(
+      `The lines above ${header.location} of ${file} are left out. If they are a table, put it in a file of its own. If they are notes, start each with #.`,
+    );
+  }
 }
 
 /** In a file with spaces between its fields, `3 100` would pass for a number with a thousands separator. */
