@@ -392,7 +392,7 @@ function checkExact(exact: object, outcomes: readonly string[]): object {
 }
 
 function checkParameters(parameters: object): Parameters {
-  checkRecord('parameters', parameters, 'an object of numbers and strings by name');
+  checkRecord('parameters', parameters, 'an object of numbers, strings and booleans by name');
   const entries = Object.entries(parameters).map(([name, value]) => {
     if (typeof value === 'boolean') return [name, String(value)];
     if (typeof value === 'string' || Number.isFinite(value)) return [name, value];

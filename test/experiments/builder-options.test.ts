@@ -354,6 +354,7 @@ const VALID = [
   /^.* argument 0\.(network\.)?(delay|election): (number|string)$/,
   // These hold any data of the user's.
   /\.(operation|first|inputs\.\d|parameters\.size)\b/,
+  /^system argument 0\.parameters: unknown field$/,
   // Data may carry labels. Its other fields are all required, so a misspelling is still refused.
   /(\.delay|\.election|^asking .*): unknown field/,
   /^((localCopies|oneServer|replicated) argument 0|observed .*object)(\.name|: unknown field)/,
