@@ -106,7 +106,7 @@ function describeFact(facts: readonly Fact[], separator: string): string {
   const summaries = distinct(facts.map(({ text, summary = text }) => summary || 'no further faults'));
   const texts = summaries.length < all.length ? summaries : all;
   if (texts.length <= 3 || texts.join(separator).length <= MAX_CELL_LENGTH) return texts.join(separator);
-  return [texts[0], texts[1], '…', texts.at(-1)].join(separator);
+  return [texts[0], texts[1], `and so on to ${texts.at(-1)}`].join(separator);
 }
 
 /** Chooses a protocol's first point at which the attack leaves some successes and some failures, or else the first with a failure. */

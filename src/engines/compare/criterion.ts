@@ -65,7 +65,7 @@ export function chooseCriterion(
   if ('success' in system.outcomes)
     return {
       source: 'outcome',
-      description: 'the run meets the system’s own goal, outcomes.success',
+      description: 'the system’s outcome “success” holds',
       properties: [successOutcome],
       transient: [],
       allowsDisagreement,

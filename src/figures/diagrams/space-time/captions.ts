@@ -2,6 +2,7 @@ import type { RowDetails } from '../../../engines/compare/rows.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
 import type { Value } from '../../../model/values/value.js';
+import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { describeCompared, formatScope } from '../../charts/describe-scope.js';
 import {
@@ -144,7 +145,7 @@ export function formatCaption(
     ...(kinds.has('still') ? ['open dot: no state change'] : []),
     ...(shows(({ lost, arrived }) => !lost && arrived === null) ? ['open arrowhead: still in transit'] : []),
     ...(colouredBy === 'type' ? [] : [`colour and dash: ${colouredBy}`]),
-    ...(highlighted.size > 0 ? ['yellow band: highlighted message'] : []),
+    ...(highlighted.size > 0 ? [`yellow band: ${describeHighlighted(subject)}`] : []),
     ...(kinds.has('failure') ? ['red square: error in a handler'] : []),
     ...(notes.some(({ kind }) => kind === 'state') ? ['grey box: new state'] : []),
     ...(notes.some(({ kind }) => kind === 'self') ? ['loop: message to itself'] : []),
@@ -200,4 +201,12 @@ function describeLosses(
     `${label(message)} from ${names[from]} to ${names[to]}`.trim(),
   );
   return `${summary} (${formatList(routes)})`;
+}
+
+function describeHighlighted({ run, highlighted }: Subject): string {
+  const messages = [...highlighted];
+  const isFaulty = (node: number): boolean =>
+    run.byzantine.includes(node) || run.end.nodes[node]?.crashed === true;
+  if (messages.some(({ lost, from }) => !lost && !isFaulty(from))) return 'message of interest';
+  return distinct(messages.map(({ lost }) => (lost ? 'lost' : 'sent by a faulty node'))).join(' or ');
 }
