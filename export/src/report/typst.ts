@@ -51,8 +51,15 @@ export function writeTypst(
   return `#report(${settings.join(',')},${writeBlocks(blocks, context)})`;
 }
 
-const writeBlocks = (blocks: readonly Block[], context: Context): string =>
-  concatenate(blocks.map((block) => writeBlock(block, context)));
+function writeBlocks(blocks: readonly Block[], context: Context): string {
+  const codes = blocks.map((block, i) => {
+    const code = writeBlock(block, context);
+    // A table stays on the page of the note below it.
+    const hasNote = block.type === 'table' && blocks[i + 1]?.type === 'paragraph';
+    return hasNote ? `block(width:100%,sticky:true,${code})` : code;
+  });
+  return concatenate(codes);
+}
 
 function writeBlock(block: Block, context: Context): string {
   const indented = { ...context, width: context.width - INDENT };
