@@ -1,5 +1,6 @@
 import type { System } from '../../model/system.js';
 import type { Run } from '../results/run-record.js';
+import { violatedProperties } from '../simulate/result-provenance.js';
 import { decodeMove, type Move } from '../state-space/moves.js';
 import type { Property } from '../state-space/properties.js';
 import { replay } from '../state-space/replay.js';
@@ -60,6 +61,7 @@ export function buildStateVerdict<Outcome extends string>(
   const moves = reconstructPath(search, found.number);
   const verdict = kind === 'always' ? 'violated' : 'found';
   const run = replay(system, [...before, ...moves]);
+  if (verdict === 'violated') violatedProperties.set(run.events, name);
   return { name, kind, verdict, steps: found.depth, cycle: null, run, moves };
 }
 
@@ -74,6 +76,7 @@ export function buildLivenessVerdict<Outcome extends string>(
   const { moves, cycle } = found;
   const steps = moves.length - cycle;
   const run = replay(system, [...before, ...moves]);
+  violatedProperties.set(run.events, name);
   return { name, kind, ...(isFinal && { isFinal }), verdict: 'violated', steps, cycle, run, moves };
 }
 

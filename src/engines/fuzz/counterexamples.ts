@@ -6,6 +6,7 @@ import { replaceMessage } from '../results/failed-run.js';
 import type { Run } from '../results/run-record.js';
 import { createErrorGoal, createStateGoal, type Goal, memoizeProperty } from '../shrink/goals.js';
 import { Shrinker, TraceFollower, toTrace } from '../shrink/shrink.js';
+import { violatedProperties } from '../simulate/result-provenance.js';
 import { addTrace } from '../state-space/error-trace.js';
 import { type Execution, type TracedMove, toMoves } from '../state-space/execution.js';
 import { initialLocals } from '../state-space/initial-local-states.js';
@@ -164,7 +165,9 @@ export function confirm(system: System, property: Property, moves: readonly Move
     hasHeld ||= mustNeverHold && holds();
   }
   if (hasHeld || holds() !== (property.kind === 'sometimes')) throw createReplayError(property);
-  return replayed.run();
+  const run = replayed.run();
+  if (property.kind !== 'sometimes') violatedProperties.set(run.events, property.name);
+  return run;
 }
 
 const createReplayError = (property: Property, cause?: unknown): ArgumentError =>

@@ -23,6 +23,9 @@ export const forcedChoices = markAsCache(new WeakMap<object, Parameters>());
 /** The system of a run, keyed like `forcedChoices`. */
 export const runSystems = markAsCache(new WeakMap<object, System>());
 
+/** The name of the property to which a run is a counterexample, keyed like `forcedChoices`. */
+export const violatedProperties = markAsCache(new WeakMap<object, string>());
+
 /** The parameters of a system. For one that declares none, its size and the settings of its network and faults. */
 export function listSettings({ parameters, nodes, network, faults }: System): Parameters {
   if (Object.keys(parameters).length > 0) return parameters;

@@ -102,6 +102,10 @@ export function describeValues(
           .replace('fifo', 'FIFO');
   if (values.every((value) => /^(true|false|yes|no|on|off)$/.test(String(value))))
     return `${name} ${list((value) => (/true|yes|on/.test(value) ? 'on' : 'off'))}`;
+  if (parameter === 'mutant') return `the deliberate bug ${list((value) => `“${value}”`)}`;
+  if (systems.includes('gossip') && parameter === 'exchange') return `${list(String)} messages`;
+  if (systems.includes('gossip') && parameter === 'rounds')
+    return `${describeValues(parameter, values, [])} of sending per node`;
   if (parameter === 'delay' && !areNumbers) return list(formatDelay);
   if (/^(commander|king|sender)$/.test(name) && !areNumbers) return `a ${list(String)} ${name}`;
   if (!areNumbers)

@@ -1,4 +1,5 @@
 import { listFacts } from '../../engines/compare/facts.js';
+import { replayRecords } from '../../engines/compare/replay-trial.js';
 import { listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
 import {
   forcedChoices,
@@ -83,6 +84,13 @@ export function describeRunSource({
   events,
   stoppedAt,
 }: Run): FigureSource {
+  const replayed = replayRecords.get(events);
+  if (replayed) {
+    const origin = describeCompared(replayed.row);
+    return mergeOrigins([
+      { ...origin, parameters: { ...origin.parameters, trial: replayed.number }, trials: 1 },
+    ]);
+  }
   // A run that was read from JSON has lost its system.
   const original = runSystems.get(events);
   const settings =

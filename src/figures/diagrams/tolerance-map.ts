@@ -1,9 +1,10 @@
 import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance.js';
 import { checkFunction, checkString, formatValue, isRecord } from '../../util/argument-checks.js';
-import { groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
+import { nameProtocol } from '../charts/describe-scope.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { FigureSource } from '../core/figure-types.js';
@@ -217,13 +218,13 @@ function describeHandlers({ verdict, coverage }: NamedRow): string[] {
 }
 
 function formatCaption(rows: readonly NamedRow[]): string {
-  const seeds = [...new Set(rows.map(({ seed }) => String(seed)))];
+  const names = formatList(distinct(rows.map(({ protocol, system }) => protocol || nameProtocol(system))));
   const count = (values: readonly unknown[]): number => new Set(values).size;
   const places =
     count(rows.map(({ nodes }) => nodes)) * count(rows.map((row) => `${row.protocol} ${row.traitors}`));
   return [
-    `Attacks found by random search (seed ${formatList(seeds)}), by the numbers of nodes and traitors.`,
-    ...describeModels(rows),
+    `Attacks${names && ` on ${names}`} found by random search, by the numbers of nodes and traitors.`,
+    ...describeModels(rows, (checked, model) => `The search checks ${checked}, assuming ${model}.`),
     ...describeEffort(rows),
     ...describeDoubts(rows),
     ...(rows.length < places ? ['Blank cells were not searched.'] : []),

@@ -122,14 +122,17 @@ export function describeSearched(rows: readonly NamedRow[]): string[] {
 }
 
 /** Says which properties were checked, in a sentence for each set of assumptions. */
-export function describeModels(rows: readonly NamedRow[]): string[] {
+export function describeModels(
+  rows: readonly NamedRow[],
+  format = (checked: string, model: string): string => `Checked ${checked}: ${model}.`,
+): string[] {
   const known = rows.filter(({ properties }) => properties !== undefined);
   const models = [...groupBy(known, describeModel)];
   return models.map(([model, own]) => {
     const lists = [...groupBy(own, ({ properties }) => formatList(properties))];
     const isUniform = models.length === 1 && lists.length === 1;
     const checked = lists.map(([names, some]) => (isUniform ? names : `${names} ${locate(some, known)}`));
-    return `Checked ${checked.join('; ')}: ${model}.`;
+    return format(checked.join('; '), model);
   });
 }
 

@@ -64,7 +64,8 @@ export function tellAttackOfRow(row: RowDetails): string[] {
         ];
   const silence = measureSilence(row);
   const isClose = silence.low <= success.high && success.low <= silence.high;
-  const doubt = isClose ? ' The difference is within the sampling error.' : '';
+  const doubt =
+    isClose && silence.rate !== success.rate ? ' The difference is within the sampling error.' : '';
   const contrast = `against ${formatPercent(silence.rate, 1)} with silent traitors, at the worst positions and inputs found for them`;
   return [cast, ...conduct, `${result}, ${contrast}.${doubt}`, ...caveats];
 }

@@ -61,7 +61,9 @@ describe('tolerance', () => {
     expect((await display(toleranceTable(rows)))?.toString().split('\n').slice(2)).toEqual([
       `${line} Every handler ran.`,
     ]);
-    expect(toleranceMap(rows).caption).toContain(line);
+    expect(toleranceMap(rows).caption).toMatch(
+      /^Attacks on phase king .* consistency and unanimity, assuming synchronous timing, inputs 0 and 1/,
+    );
   });
 
   test('names the handlers that never ran, and where', async () => {

@@ -5,17 +5,21 @@ import { expect, onTestFinished, test } from 'vitest';
 import {
   commit,
   compare,
+  consistency,
+  counterexample,
   curve,
   distribution,
   heatMap,
   lossCurve,
   machine,
+  majorityVote,
   oralMessages,
   panels,
   paxos,
   paxosRound,
   phaseKing,
   raft,
+  referencePaxos,
   spaceTime,
   sweep,
   system,
@@ -172,6 +176,22 @@ test('the percentiles of several lines take one sentence', () => {
 test('the diagram of a row names its protocol and settings', () => {
   const [row] = compare({ Mine: announce(4) }, { loss: 0.3 }, OPTIONS);
   expect(spaceTime(row!).caption).toMatch(/^One run of Mine, with 4 nodes and 30% message loss\./);
+});
+
+test('the diagram of a failure says what is violated, and how the run was found', () => {
+  const [row] = compare({ Vote: majorityVote }, { nodes: 3, traitors: 1, strategy: 'crash' }, OPTIONS);
+  const crash = spaceTime(row!);
+  expect(crash.caption).toMatch(/worst crash found\. It violates “consistency”/);
+  expect(crash.provenance?.sources).toMatchObject([{ system: 'Vote', parameters: { strategy: 'crash' } }]);
+
+  const broken = referencePaxos({ acceptors: 2, mutant: 'half-quorum' });
+  expect(spaceTime(counterexample(broken, consistency)).caption).toMatch(
+    /^One run of Paxos.*violates “consistency”/,
+  );
+});
+
+test('a time to success comes with the meaning of success', () => {
+  expect(distribution(timed, 'time').caption).toContain('Success means that the leader decides');
 });
 
 test('the table of a time curve has only its axes, and states the rest in its note', () => {

@@ -55,7 +55,7 @@ describe('every lost message ends in a cross of its own inside the picture', () 
 
 test('the caption and alt text of an unnamed system say what is shown', () => {
   const { caption, alt } = spaceTime(run(createBurst(3, 1)));
-  expect(caption).toMatch(/^One run of 3 nodes;/);
+  expect(caption).toMatch(/^One run with 3 nodes\./);
   expect(`${caption} ${alt}`).not.toContain('system');
 });
 

@@ -78,7 +78,7 @@ describe('the diagram of a replayed Paxos run with two rounds', () => {
   test('draws undelivered messages in grey if there are only a few', () => {
     const early = spaceTime(replay(referencePaxos(), moves.slice(0, 2)));
     expect(tracesOf(early, 'under way')).toMatchObject([{ name: 'undelivered' }]);
-    expect(early.caption).toContain('3 undelivered messages are drawn in grey.');
+    expect(JSON.stringify(early.layout.annotations)).toContain('3 undelivered messages are drawn in grey.');
   });
 
   test('accepts custom colours, states, marks and highlights', () => {

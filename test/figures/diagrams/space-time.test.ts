@@ -77,8 +77,9 @@ describe('a Two Generals diagram in which the last message is lost', () => {
     expect(figure.alt).toMatch(/General A decides attack at 2 ms; outcome: alone\.$/);
   });
 
-  test('states the parameters and seed, and explains the symbols, in its caption', () => {
-    expect(figure.caption).toMatch(/3 messages, loss 0%; seed 1, trial 0/);
+  test('states the parameters, and explains the symbols, in its caption', () => {
+    expect(figure.caption).toMatch(/two generals, with 3 messages/);
+    expect(figure.provenance?.sources).toMatchObject([{ seed: 1 }]);
     expect(figure.caption).toMatch(/Cross: message lost, star: decision/);
   });
 
@@ -264,7 +265,7 @@ test('a message that reaches a crashed node ends in a cross on its line, and is 
   expect(tracesOf(figure, 'arrived').flatMap(arrows)).toEqual([{ x: [0, 1], y: [0, 1] }]);
   expect(tracesOf(figure, 'lost').flatMap(arrows)).toEqual([{ x: [0, 1], y: [0, 2] }]);
   expect(figure.alt).toContain('1 of 2 messages is lost at a crashed node (Hello from node 0 to node 2)');
-  expect(figure.caption).toContain('Cross: message lost');
+  expect(figure.caption).toContain('Cross: message sent to a node that is down');
   expect(spaceTime(run(oneDown, { lose: [1] })).alt).toContain('are lost, 1 of them at a crashed node');
 });
 

@@ -90,7 +90,7 @@ export function describeMethod(
   const hasTraitors = all.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
   const isAveraged = !drawn.some((name) => typeof name === 'string' && /^time.(median|p\d+)$/.test(name));
   return [
-    shown.includes('success') && state('success means', describeSuccess),
+    (shown.includes('success') || shown.includes('time')) && state('success means', describeSuccess),
     shown.includes('unsafe') && all.every(describeHarm) && state('a run is unsafe', describeHarm),
     shown.includes('time') &&
       !isCumulative &&

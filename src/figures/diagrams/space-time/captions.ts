@@ -1,17 +1,12 @@
-import type { RowDetails } from '../../../engines/compare/rows.js';
+import { type ReplayRecord, replayRecords } from '../../../engines/compare/replay-trial.js';
+import { violatedProperties } from '../../../engines/simulate/result-provenance.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
 import type { Value } from '../../../model/values/value.js';
 import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
-import { describeCompared, formatScope } from '../../charts/describe-scope.js';
-import {
-  capitalize,
-  formatNumeral,
-  formatQuantity,
-  formatSettings,
-  isShare,
-} from '../../core/format-text.js';
+import { describeCompared, formatScope, listSubjects } from '../../charts/describe-scope.js';
+import { capitalize, formatNumeral, formatQuantity, isShare } from '../../core/format-text.js';
 import { describeValue } from '../../narration/describe-value.js';
 import { isLateStart } from '../../narration/late-starts.js';
 import { isUnnamed } from '../create-diagram.js';
@@ -93,7 +88,7 @@ function describePartition(partition: Partition, run: Run, names: readonly strin
   return `a partition separates ${formatList(groups)} from ${until === Infinity ? `${axis.moment(from)} on` : axis.span(from, until)}`;
 }
 
-/** What a reader must know to read the picture correctly. It is printed in the figure and in its caption. */
+/** What a reader must know to read the picture correctly. */
 export function listFootnotes(window: TimeWindow, subject: Subject, rows: readonly ArrangedRow[]): string[] {
   const { run, names, hidden, faint, partitions } = subject;
   const count = (messages: ReadonlySet<RunMessage>) =>
@@ -122,21 +117,49 @@ function describeWindow({ from, to, length, run }: TimeWindow): string {
 const countClippedArrows = ({ arrows }: TimeWindow): number =>
   arrows.filter(({ begins, ends }) => begins !== undefined || ends !== undefined).length;
 
-/** The run's origin, and a key to the markers. */
-export function formatCaption(
+/** Says what was run, and what the run shows. The figure's provenance has the seed. */
+export function describeOrigin(run: Run): string {
+  const replayed = replayRecords.get(run.events);
+  if (replayed) return describeTrial(replayed);
+  // A search ignores probabilities.
+  const settings = Object.entries(run.parameters).filter(([name]) => !isExplored(run) || !isShare(name));
+  const parameters = { ...(isUnnamed(run) && { nodes: run.nodes }), ...Object.fromEntries(settings) };
+  const opening = nameRun(formatScope(listSubjects([], [{ system: run.system, parameters }], [])));
+  const violated = violatedProperties.get(run.events);
+  if (violated !== undefined) return `${opening}. It was found by search, and violates “${violated}”.`;
+  return `${opening}${isExplored(run) ? ', found by search' : ''}.`;
+}
+
+const nameRun = (scope: string): string => `One run${scope.replace(/^, for/, ' of').replace(/^,/, '')}`;
+
+function describeTrial({ row, trial: { verdict } }: ReplayRecord): string {
+  const conduct = {
+    crash: 'the worst crash found',
+    strongest: 'the strongest attack found',
+    silent: 'silence',
+    random: 'random lies',
+  };
+  const attack = Number(row.point.traitors) > 0 ? `, under ${conduct[row.strategy]}` : '';
+  const violated = formatList(verdict.violated.map(({ name }) => `“${name}”`));
+  const result = verdict.unsafe ? 'is unsafe' : verdict.success ? 'succeeds' : 'fails';
+  return `${nameRun(formatScope([describeCompared([row], [], true)]))}${attack}. It ${violated ? `violates ${violated}` : result}.`;
+}
+
+/** Says which part of the run is shown, and gives a key to the markers. */
+export function describeDrawing(
   window: TimeWindow,
   subject: Subject,
   rows: readonly ArrangedRow[],
   colouredBy: string,
-  replayed?: RowDetails,
 ): string {
   const { run, isPart } = window;
   const { names, notes, bars, partitions, highlighted } = subject;
   const kinds = new Set(rows.flatMap(({ marks }) => marks.map(({ kind }) => kind)));
   const shows = (fate: (message: RunMessage) => boolean) =>
     run.messages.some((message, i) => window.arrows[i]?.ends === undefined && fate(message));
+  const fates = [shows(({ lost }) => lost) && 'lost', shows(isDropped) && 'sent to a node that is down'];
   const keys = [
-    ...(shows(endsInCross) ? ['cross: message lost'] : []),
+    ...(shows(endsInCross) ? [`cross: message ${fates.filter(Boolean).join(' or ')}`] : []),
     ...(listDecisions(run).length > 0 ? ['star: decision'] : []),
     ...(kinds.has('timer') ? ['hourglass: timer'] : []),
     ...(kinds.has('toss') ? ['hexagon: toss'] : []),
@@ -158,17 +181,11 @@ export function formatCaption(
         ]
       : []),
   ];
-  // A search ignores probabilities.
-  const settings = Object.entries(run.parameters).filter(([name]) => !isExplored(run) || !isShare(name));
-  const parameters = settings.length > 0 ? `, ${formatSettings(Object.fromEntries(settings))}` : '';
-  const point = run.point > 0 ? `, point ${run.point}` : '';
-  const found = isExplored(run);
-  const origin = found ? 'found by search' : `seed ${run.seed}${point}, trial ${run.trial}`;
   // A run from `explore` ends at the state it was looking for, so it is not "cut off".
   const cut =
     run.stoppedAt !== undefined
       ? ` Stopped at ${getTimeAxis(run).moment(run.stoppedAt)}.`
-      : run.finished || found
+      : run.finished || isExplored(run)
         ? ''
         : ' Cut off before its end.';
   const crossing = countClippedArrows(window);
@@ -178,10 +195,7 @@ export function formatCaption(
       : '';
   const part = isPart ? ` Shown: ${describeWindow(window)}${crossed}.` : '';
   const key = keys.join(', ');
-  const scope = replayed
-    ? formatScope([describeCompared([replayed], [], true)]).replace(/^, for/, ' of')
-    : ` of ${isUnnamed(run) ? formatQuantity(run.nodes, 'node') : run.system}${parameters}; ${origin}`;
-  return `One run${scope}.${cut}${part}${key && ` ${capitalize(key)}.`}`;
+  return `${cut}${part}${key && ` ${capitalize(key)}.`}`;
 }
 
 function describeLosses(

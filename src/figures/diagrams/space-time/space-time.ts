@@ -24,7 +24,7 @@ import { isLieOrLoss } from '../../narration/tell-trial.js';
 import { createDiagram } from '../create-diagram.js';
 import { isExplored } from '../time-axis.js';
 import { type ArrangedRow, arrangeRow, type Subject } from './arrange-row.js';
-import { formatAltText, formatCaption, listFootnotes } from './captions.js';
+import { describeDrawing, describeOrigin, formatAltText, listFootnotes } from './captions.js';
 import { type AnalysedCut, analyseCuts, computeCutTimes, describeCut, formatCutKey } from './cuts.js';
 import { drawRowLabels, drawRowTraces } from './draw-row.js';
 import {
@@ -201,10 +201,9 @@ export function spaceTime(run: Run | ReplayableRow, options: SpaceTimeOptions = 
       ' ',
     ),
     caption: [
-      formatCaption(window, subject, rows, colouring.by, replayRecords.get(run.events)?.row),
+      describeOrigin(run) + describeDrawing(window, subject, rows, colouring.by),
       ...describeRounds(window, rounds),
-      ...fields,
-      ...footnotes,
+      ...(isExplored(run) ? [] : [...fields, ...footnotes]),
       ...cutTexts,
       ...formatCutKey(cuts),
     ].join(' '),
