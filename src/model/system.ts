@@ -282,7 +282,9 @@ export function updateParameters(old: System, changed: System): Parameters {
   const entries = Object.entries(changed.parameters).map(([name, value]) => {
     // A constant delay may be stated as a number.
     const isStated = value === before[name] || `constant:${value}` === before[name];
-    return [name, isStated && after[name] !== before[name] ? after[name] : value];
+    if (!isStated || after[name] === before[name]) return [name, value];
+    const constant = /^constant:(.*)/.exec(String(after[name]));
+    return [name, constant && typeof value === 'number' ? Number(constant[1]) : after[name]];
   });
   return Object.freeze(Object.fromEntries(entries));
 }

@@ -100,13 +100,13 @@ function tabulateFacts(
 
 const MAX_CELL_LENGTH = 80;
 
-/** Lists the values that a fact has in a protocol's rows. Of a long list, it keeps the first ones and the last. */
+/** Lists the values that a fact has in a protocol's rows. Of a long list, it keeps the first two. */
 function describeFact(facts: readonly Fact[], separator: string): string {
   const all = distinct(facts.map(({ text }) => text || 'no further faults'));
   const summaries = distinct(facts.map(({ text, summary = text }) => summary || 'no further faults'));
   const texts = summaries.length < all.length ? summaries : all;
   if (texts.length <= 3 || texts.join(separator).length <= MAX_CELL_LENGTH) return texts.join(separator);
-  return [texts[0], texts[1], `and so on to ${texts.at(-1)}`].join(separator);
+  return [texts[0], texts[1], `and ${texts.length - 2} others`].join(separator);
 }
 
 /** Chooses a protocol's first point at which the attack leaves some successes and some failures, or else the first with a failure. */

@@ -256,7 +256,7 @@ function selectPlotted(
   const settings = { protocol: '', ...listRowDetails(compared)[0]?.point };
   const kept = columns.filter(({ name }) => {
     const [quantity = name] = listShownColumns(compared, [name]);
-    const cells = listCells(quantity);
+    const cells = distinct(compared.map((row) => row[name] ?? row[quantity]));
     return drawn.includes(quantity) || !(cells.some(isResult) || (name in settings && cells.length === 1));
   });
   if (!rows.every(isSweepRow)) return kept;

@@ -104,6 +104,6 @@ describe('a changed built-in system', () => {
 test('a changed system states neither its old channels nor its old numeric delay', () => {
   expect(system({ ...mutualExclusion(), network: { fifo: false } }).parameters.channels).toBe('unordered');
   const slow = system({ ...options, network: { delay: 2 }, parameters: { delay: 2 } });
-  expect(system({ ...slow, network: { delay: 5 } }).parameters).toEqual({ delay: 'constant:5' });
+  expect(system({ ...slow, network: { delay: 5 } }).parameters).toEqual({ delay: 5 });
   expect(system({ ...slow, until: 9 }).parameters).toEqual({ delay: 2 });
 });

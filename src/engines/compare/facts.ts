@@ -165,10 +165,13 @@ export function formatNodes(nodes: readonly number[]): string {
   return `node${nodes.length > 1 ? 's' : ''} ${nodes.length > MAX_LISTED ? abridge(ids) : formatList(ids)}`;
 }
 
+export const delaysStart = (crash: Crash): boolean =>
+  'at' in crash && crash.at === 0 && (crash.chance ?? 1) === 1 && !isDownThroughout(crash);
+
 function describeCrash(crash: Crash): string {
   if (isDownThroughout(crash)) return 'down from the start';
   const { chance = 1, recoverAfter } = crash;
-  if ('at' in crash && crash.at === 0 && chance === 1) return `starting at ${recoverAfter} ms`;
+  if (delaysStart(crash)) return `starting at ${recoverAfter} ms`;
   return [
     'at' in crash ? `down at ${crash.at} ms` : `down after ${crash.afterEvents} events`,
     recoverAfter !== undefined && `for ${recoverAfter} ms`,

@@ -88,7 +88,13 @@ export interface RowDetails {
 export const rowDetails = markAsCache(new WeakMap<object, RowDetails>());
 
 /** The column that each result had, whatever a user has renamed it to. */
-export const resultNames = markAsCache(new WeakMap<object, string>());
+const resultNames = markAsCache(new WeakMap<object, string>());
+
+/** Returns the name that `compare` gave to a column, which the user may have renamed. */
+export function findResultName(rows: readonly object[], column: string): string {
+  const row = rows.find((one) => resultNames.has(Reflect.get(one, column)));
+  return (row && resultNames.get(Reflect.get(row, column))) ?? column;
+}
 
 /** Finds the rows of `compare` that a user's rows are made of, under the labels that they now have. */
 export function listRowDetails(rows: readonly unknown[]): RowDetails[] {

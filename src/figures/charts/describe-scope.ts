@@ -1,8 +1,14 @@
 /* Names the protocols of a figure or table, and the settings that a reader needs. Its provenance has the others. */
 
-import { describeDelay, formatChance, formatNodes, listFacts } from '../../engines/compare/facts.js';
+import {
+  delaysStart,
+  describeDelay,
+  formatChance,
+  formatNodes,
+  listFacts,
+} from '../../engines/compare/facts.js';
 import { FAULTS } from '../../engines/compare/options.js';
-import { listRowDetails, type RowDetails, resultNames } from '../../engines/compare/rows.js';
+import { findResultName, listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
 import { parseDelay, serializeDelay } from '../../model/network.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
@@ -182,7 +188,7 @@ export function listSubjects(
     return protocols.map((own) =>
       describeCompared(
         own,
-        shown.map((name) => resultNames.get(Reflect.get(rows[0] ?? {}, name)) ?? name),
+        shown.map((name) => findResultName(rows, name)),
         protocols.length === 1,
       ),
     );
@@ -215,6 +221,7 @@ export function describeCompared(
       delay: serializeDelay(network.delay),
     };
     const crashing = distinct(setup.system.faults.crash.map(({ node }) => node));
+    const fault = setup.system.faults.crash.every(delaysStart) ? 'a late start' : 'a crash';
     const areFaultsStated =
       'crashed' in point || 'traitors' in point || (name === 'commit' && Reflect.get(settings, 'crash') > 0);
     const hasOwnFaults = !areFaultsStated && facts['faulty nodes'].key !== '';
@@ -224,7 +231,7 @@ export function describeCompared(
         .replace(/^loss (\S+%)/, '$1 message loss')
         .replace(/duplication (\S+%)/, '$1 duplication'),
       hasOwnFaults && areFaultsFixed ? facts['faulty nodes'].text : '',
-      hasOwnFaults && !areFaultsFixed && crashing.length > 0 ? `a crash of ${formatNodes(crashing)}` : '',
+      hasOwnFaults && !areFaultsFixed && crashing.length > 0 ? `${fault} of ${formatNodes(crashing)}` : '',
     ];
   });
   const sizes = distinct(rows.map(({ setup }) => setup.system.nodes));

@@ -190,6 +190,20 @@ test('the diagram of a failure says what is violated, and how the run was found'
   );
 });
 
+test('the table of a renamed time keeps its caveat, and has no other result', () => {
+  const renamed = timed.map(({ loss, time, success }) => ({ loss, latency: time, ok: success }));
+  const text = readTable(table(curve(renamed, { x: 'loss', y: 'latency' }).rows));
+  expect(text).toMatch(/latency.*averaged over the successful runs/is);
+  expect(text).not.toMatch(/\bok\b/i);
+});
+
+test('a start that the grid delays is not called a crash', () => {
+  const late = ({ gap }: { gap: number }) =>
+    system({ ...announce(4), faults: { crash: [{ node: 0, at: 0, recoverAfter: gap }] } });
+  const { caption } = curve(compare(late, { gap: [1, 2] }, OPTIONS), { x: 'gap', y: 'success' });
+  expect(caption).toContain('a late start of node 0');
+});
+
 test('a time to success comes with the meaning of success', () => {
   expect(distribution(timed, 'time').caption).toContain('Success means that the leader decides');
 });

@@ -10,10 +10,10 @@ import { describeMoment, findMoment, findRandomTraitors } from '../../../engines
 import { isDownThroughout } from '../../../engines/compare/faulty-nodes.js';
 import {
   countUnfinished,
+  findResultName,
   listRowDetails,
   MEASURES,
   type RowDetails,
-  resultNames,
 } from '../../../engines/compare/rows.js';
 import { specifications } from '../../../engines/specification.js';
 import { distinct, groupBy } from '../../../util/collections.js';
@@ -40,7 +40,7 @@ export function listShownColumns(rows: readonly object[], drawn: readonly unknow
     }
     return read;
   });
-  return names.map((name) => resultNames.get(Reflect.get(rows[0] ?? {}, name)) ?? name);
+  return names.map((name) => findResultName(rows, name));
 }
 
 /** Finds the differences that concern a shown column. One that the user has added may hold any result. */
