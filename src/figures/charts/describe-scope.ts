@@ -81,6 +81,8 @@ export function nameTitle(title: string): string {
     .replace(/^(crashed|nodes down from the start)$/, 'crashed nodes')
     .replace(/ at$/, ' time')
     .replace(/^fifo$/, 'FIFO ordering');
+  if (name.startsWith('mean ') && COUNTS.test(name.slice('mean '.length)))
+    return name.replace('mean', 'mean number of');
   return COUNTS.test(name) ? `the number of ${name}` : name;
 }
 
@@ -256,12 +258,20 @@ function describeDepth(rows: readonly RowDetails[]): string {
   return `a design limit of ${describeValues('traitors', depths, markers)}${rows.some(({ point }) => 'depth' in point) ? '' : ' depending on size'}`;
 }
 
+/** Two-phase and three-phase commit are one experiment, but have names of their own. */
+function nameVariant({ name, settings }: Subject): Subject {
+  const variant = ['two-phase', 'three-phase'].find((one) => settings.includes(`the ${one} protocol`));
+  if (name !== NAMES.get('commit') || variant === undefined) return { name, settings };
+  return { name: `${variant} commit`, settings: settings.filter((text) => !text.includes(variant)) };
+}
+
 /**
  * Ends a caption's first sentence, as in ', for Paxos (3 rounds) and Raft, with 5 nodes'. Empty if nothing is known.
  *
  * @param varied the settings in which the lines differ
  */
-export function formatScope(subjects: readonly Subject[], varied: readonly string[] = []): string {
+export function formatScope(given: readonly Subject[], varied: readonly string[] = []): string {
+  const subjects = given.map(nameVariant);
   const shared = (subjects[0]?.settings ?? []).filter((text) =>
     subjects.every(({ settings }) => settings.includes(text)),
   );

@@ -97,7 +97,7 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
       },
     },
     alt,
-    caption: (summarizeCrossings(findings, x, label) ?? alt) + describeMethod(findings, lines),
+    caption: (summarizeCrossings(findings, x, level, label) ?? alt) + describeMethod(findings, lines),
     crossings: crossings.flat(),
   };
 }
@@ -114,7 +114,8 @@ export function drawPlainLevel(given: number | undefined, plotted: Plotted, xTit
   const { lines, shares, failure } = plotted;
   const level = failure ? Number((1 - given).toFixed(15)) : given;
   const label = shares ? `${toPercent(level)}%` : String(level);
-  const unit = /\(([^()]+)\)$/.exec(xTitle ?? '')?.[1];
+  const unit =
+    /\(([^()]+)\)$/.exec(xTitle ?? '')?.[1] ?? /^(rounds|messages)\b/i.exec(xTitle ?? '')?.[1]?.toLowerCase();
   const format = (x: number): string =>
     formatNumeral(x < 100 ? Number(x.toPrecision(3)) : Math.round(x)) + (unit ? ` ${unit}` : '');
   const found = (xTitle === undefined ? [] : lines).map((line, series) => {
@@ -138,7 +139,8 @@ export function drawPlainLevel(given: number | undefined, plotted: Plotted, xTit
   return {
     chart: { level: { y: shares ? toPercent(level) : level, label, unit: '', crossings } },
     alt: text,
-    caption: places.length > 1 ? ` Rings mark ${label} at ${formatList(places)}${others}.` : text,
+    caption:
+      places.length > 1 ? ` Rings mark the sampled ${label} quantile: ${formatList(places)}${others}.` : text,
     crossings: reached.map(({ line, x, low, high }) => ({
       line,
       direction: 'rises',
@@ -240,13 +242,21 @@ function widenInterval({ y, interval }: DataPoint, reduce: (risk: number) => num
   return { low: y - factor * (y - interval.low), high: y + factor * (interval.high - y) };
 }
 
-/** One sentence for several lines that each cross the level once; otherwise null. */
-function summarizeCrossings(findings: readonly Finding[], x: string, level: string): string | null {
-  if (findings.length < 2 || findings.some(({ passages }) => passages.length !== 1)) return null;
-  const places = findings.map(
-    (one) => `${describePlace(one.passages[0] as Passage, x, one)} for ${one.label}`,
-  );
-  return ` Rings mark where the lines cross ${level}: ${formatList(places)}.`;
+/** Tells the lines that cross the level once in one sentence, and then the others. Null for a single line. */
+function summarizeCrossings(
+  findings: readonly Finding[],
+  x: string,
+  level: number,
+  label: string,
+): string | null {
+  if (findings.length < 2) return null;
+  const simple = findings.filter(({ passages }) => passages.length === 1);
+  const places = simple.map((one) => `${describePlace(one.passages[0] as Passage, x, one)} for ${one.label}`);
+  const rings = places.length > 0 ? ` Rings mark where the lines cross ${label}: ${formatList(places)}.` : '';
+  const others = findings
+    .filter((one) => !simple.includes(one))
+    .map((one) => ` The line for ${one.label} ${describeFinding(one, x, level, label)}.`);
+  return rings + others.join('');
 }
 
 /** Such as `falls below 90% at 13.5% loss`. */

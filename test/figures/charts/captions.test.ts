@@ -169,7 +169,7 @@ test('a user’s protocol is not described as the built-in one of the same name'
 
 test('the percentiles of several lines take one sentence', () => {
   expect(distribution(timed, 'time', { level: 0.6 }).caption).toMatch(
-    /Rings mark 60% at [\d.]+ ms for loss 0% and [\d.]+ ms for loss 30%; no other line reaches it\./,
+    /Rings mark the sampled 60% quantile: [\d.]+ ms for loss 0% and [\d.]+ ms for loss 30%; no other line reaches it\./,
   );
 });
 
@@ -202,6 +202,18 @@ test('a start that the grid delays is not called a crash', () => {
     system({ ...announce(4), faults: { crash: [{ node: 0, at: 0, recoverAfter: gap }] } });
   const { caption } = curve(compare(late, { gap: [1, 2] }, OPTIONS), { x: 'gap', y: 'success' });
   expect(caption).toContain('a late start of node 0');
+});
+
+test('a line that never crosses the level gets a sentence after those that do', () => {
+  const rows = compare(({ q1 }: { q1: number }) => announce(q1), { q1: [0, 4], loss }, OPTIONS);
+  expect(lossCurve(rows, { level: 0.8 }).caption).toMatch(
+    /Rings mark .* for q1 = 4\. The line for q1 = 0 stays above 80%/,
+  );
+});
+
+test('a caption names two-phase commit, and says when a run is undecided', () => {
+  const { caption } = curve(compare(commit, { loss }, OPTIONS), { x: 'loss', y: 'undecided' });
+  expect(caption).toMatch(/for two-phase commit, with 4 nodes\..*undecided run, some correct node/);
 });
 
 test('a time to success comes with the meaning of success', () => {

@@ -80,7 +80,7 @@ describe('a Two Generals diagram in which the last message is lost', () => {
   test('states the parameters, and explains the symbols, in its caption', () => {
     expect(figure.caption).toMatch(/two generals, with 3 messages/);
     expect(figure.provenance?.sources).toMatchObject([{ seed: 1 }]);
-    expect(figure.caption).toMatch(/Cross: message lost, star: decision/);
+    expect(figure.caption).toMatch(/Cross: message lost; star: decision/);
   });
 
   test('shows the message and the states before and after it on hover', () => {
@@ -178,7 +178,7 @@ describe('faults', () => {
       faults: { crash: [{ node: 1, at: 0.2, recoverAfter: 0.3 }] },
     });
     expect(spaceTime(run(back)).caption).toMatch(
-      /Octagon: crash, open octagon: recovery, open dot: no state change\./,
+      /Octagon: crash; open octagon: recovery; open dot: no state change\./,
     );
   });
 

@@ -16,6 +16,7 @@ import {
   type RowDetails,
 } from '../../../engines/compare/rows.js';
 import { specifications } from '../../../engines/specification.js';
+import { termination } from '../../../engines/state-space/properties.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize } from '../../core/format-text.js';
@@ -92,6 +93,9 @@ export function describeMethod(
   return [
     (shown.includes('success') || shown.includes('time')) && state('success means', describeSuccess),
     shown.includes('unsafe') && all.every(describeHarm) && state('a run is unsafe', describeHarm),
+    shown.includes('undecided') &&
+      all.every(needsAllDecisions) &&
+      'In an undecided run, some correct node has not decided.',
     shown.includes('time') &&
       !isCumulative &&
       `Time to success is ${isAveraged ? 'averaged' : 'taken'} over the successful runs.`,
@@ -131,6 +135,11 @@ export function describeHarm({ setup: { system, criterion } }: RowDetails): stri
   if (criterion.source !== 'outcome' || 'unsafe' in system.outcomes) return '';
   return criterion.allowsDisagreement ? 'only if a node changes its decision' : 'if two decisions differ';
 }
+
+const needsAllDecisions = ({ setup: { criterion, system } }: RowDetails): boolean =>
+  criterion.source !== 'properties' &&
+  criterion.properties.includes(termination) &&
+  !('undecided' in system.outcomes);
 
 /** Empty if the moment is the end, or makes no difference to what is shown. */
 function describeEnd(row: RowDetails, shown: readonly string[]): string {
@@ -172,8 +181,10 @@ function describeRandomTraitors({ setup }: RowDetails): string {
   return traitors ? `${traitors.conduct}; a stronger attack may exist` : '';
 }
 
-const describeInputs = ({ setup }: RowDetails): string =>
-  (setup.values?.length ?? 0) > 1 ? 'the worst found' : '';
+function describeInputs({ setup }: RowDetails): string {
+  if (specifications.get(setup.system.outcomes)?.tossesInputs) return 'random bits';
+  return (setup.values?.length ?? 0) > 1 ? 'the worst found' : '';
+}
 
 function describeCrashes({ point, setup }: RowDetails): string {
   const { crash } = setup.system.faults;

@@ -194,7 +194,7 @@ export function describeDrawing(
       ? `; ${formatQuantity(crossing, 'arrow')} ${crossing === 1 ? 'is' : 'are'} cut off at its edges`
       : '';
   const part = isPart ? ` Shown: ${describeWindow(window)}${crossed}.` : '';
-  const key = keys.join(', ');
+  const key = keys.join('; ');
   return `${cut}${part}${key && ` ${capitalize(key)}.`}`;
 }
 
