@@ -222,5 +222,6 @@ function describeHighlighted({ run, highlighted }: Subject): string {
   const isFaulty = (node: number): boolean =>
     run.byzantine.includes(node) || run.end.nodes[node]?.crashed === true;
   if (messages.some(({ lost, from }) => !lost && !isFaulty(from))) return 'message of interest';
-  return distinct(messages.map(({ lost }) => (lost ? 'lost' : 'sent by a faulty node'))).join(' or ');
+  const kinds = distinct(messages.map(({ lost }) => (lost ? 'a lost message' : 'a faulty node’s message')));
+  return `path of ${kinds.join(' or ')}`;
 }
