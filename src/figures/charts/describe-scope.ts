@@ -258,11 +258,11 @@ function describeDepth(rows: readonly RowDetails[]): string {
   return `a design limit of ${describeValues('traitors', depths, markers)}${rows.some(({ point }) => 'depth' in point) ? '' : ' depending on size'}`;
 }
 
-/** Two-phase and three-phase commit are one experiment, but have names of their own. */
+/** This variant of atomic commit has a name of its own. */
 function nameVariant({ name, settings }: Subject): Subject {
-  const variant = ['two-phase', 'three-phase'].find((one) => settings.includes(`the ${one} protocol`));
-  if (name !== NAMES.get('commit') || variant === undefined) return { name, settings };
-  return { name: `${variant} commit`, settings: settings.filter((text) => !text.includes(variant)) };
+  const variant = 'the two-phase protocol';
+  if (name !== NAMES.get('commit') || !settings.includes(variant)) return { name, settings };
+  return { name: 'two-phase commit', settings: settings.filter((text) => text !== variant) };
 }
 
 /**

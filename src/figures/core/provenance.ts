@@ -88,7 +88,11 @@ export function describeRunSource({
   if (replayed) {
     const origin = describeCompared(replayed.row);
     return mergeOrigins([
-      { ...origin, parameters: { ...origin.parameters, trial: replayed.number }, trials: 1 },
+      {
+        ...origin,
+        parameters: { ...origin.parameters, ...(point > 0 && { point }), trial: replayed.number },
+        trials: 1,
+      },
     ]);
   }
   // A run that was read from JSON has lost its system.

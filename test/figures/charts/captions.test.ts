@@ -20,6 +20,7 @@ import {
   phaseKing,
   raft,
   referencePaxos,
+  run,
   spaceTime,
   sweep,
   system,
@@ -214,6 +215,16 @@ test('a line that never crosses the level gets a sentence after those that do', 
 test('a caption names two-phase commit, and says when a run is undecided', () => {
   const { caption } = curve(compare(commit, { loss }, OPTIONS), { x: 'loss', y: 'undecided' });
   expect(caption).toMatch(/for two-phase commit, with 4 nodes\..*undecided run, some correct node/);
+});
+
+test('the provenance of a row’s diagram names its random stream', () => {
+  expect(spaceTime(timed[1]!).provenance?.sources).toMatchObject([{ parameters: { loss: 0.3, point: 1 } }]);
+});
+
+test('a run with chosen losses is not captioned with a loss rate', () => {
+  const lossy = paxosRound({ nodes: 3, loss: 0.2 });
+  expect(spaceTime(run(lossy)).caption).toContain('20% message loss');
+  expect(spaceTime(run(lossy, { lose: [] })).caption).not.toContain('20%');
 });
 
 test('a time to success comes with the meaning of success', () => {

@@ -107,7 +107,7 @@ test('a replayed run has an axis of steps instead of time, and marks a lost mess
   expect((drawn.layout.xaxis as { title: { text: string } }).title.text).toBe('Step');
   // Ticks are numbered like the lines of explain().
   expect(axisOf(drawn, 'x')).toMatchObject({ tickvals: [0, 1, 2], ticktext: ['1', '2', '3'] });
-  expect(drawn.caption).toMatch(/found by search/);
+  expect(drawn.caption).toMatch(/chosen order of events/);
   expect(drawn.alt).toMatch(/from step 1 to step 3/);
   expect(drawn.alt + JSON.stringify(drawn.data)).not.toMatch(/\d ms/);
   expect(tracesOf(drawn, 'hover')[0]?.hovertext.join()).toMatch(/sent at step 2, lost at step 3/);

@@ -1,5 +1,5 @@
 import { type ReplayRecord, replayRecords } from '../../../engines/compare/replay-trial.js';
-import { violatedProperties } from '../../../engines/simulate/result-provenance.js';
+import { forcedChoices, violatedProperties } from '../../../engines/simulate/result-provenance.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
 import type { Value } from '../../../model/values/value.js';
@@ -121,13 +121,15 @@ const countClippedArrows = ({ arrows }: TimeWindow): number =>
 export function describeOrigin(run: Run): string {
   const replayed = replayRecords.get(run.events);
   if (replayed) return describeTrial(replayed);
-  // A search ignores probabilities.
-  const settings = Object.entries(run.parameters).filter(([name]) => !isExplored(run) || !isShare(name));
+  // A search ignores probabilities, and chosen losses replace the random ones.
+  const isIgnored = (name: string): boolean =>
+    isExplored(run) ? isShare(name) : name === 'loss' && forcedChoices.get(run.events)?.lose !== undefined;
+  const settings = Object.entries(run.parameters).filter(([name]) => !isIgnored(name));
   const parameters = { ...(isUnnamed(run) && { nodes: run.nodes }), ...Object.fromEntries(settings) };
   const opening = nameRun(formatScope(listSubjects([], [{ system: run.system, parameters }], [])));
   const violated = violatedProperties.get(run.events);
   if (violated !== undefined) return `${opening}. It was found by search, and violates “${violated}”.`;
-  return `${opening}${isExplored(run) ? ', found by search' : ''}.`;
+  return `${opening}${isExplored(run) ? ', in a chosen order of events' : ''}.`;
 }
 
 const nameRun = (scope: string): string => `One run${scope.replace(/^, for/, ' of').replace(/^,/, '')}`;
