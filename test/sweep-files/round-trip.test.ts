@@ -122,7 +122,8 @@ describe('saving and loading a sweep', () => {
 
   const duels = sweep(
     duel,
-    { backoff: ['none', 'random'], leaders: [1, 2, 3] },
+    // A file records the grid, and not the defaults that a caption would otherwise add.
+    { nodes: 5, rounds: 5, backoff: ['none', 'random'], leaders: [1, 2, 3] },
     { trials: 20, maxEvents: 60 },
   );
 

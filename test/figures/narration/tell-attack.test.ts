@@ -307,7 +307,7 @@ describe('the comparison with a loyal node', () => {
       1,
       ({ chain, signed }) => signed === true && String(chain) === String(note.chain),
     );
-    expect(spaceTime(run).caption).toContain('Note(signed, chain)');
+    expect(JSON.stringify(spaceTime(run).layout.annotations)).toContain('Note(signed, chain)');
   });
 });
 
