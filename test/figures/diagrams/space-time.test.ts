@@ -302,3 +302,8 @@ test.each([
   expect(draw).toThrow(ArgumentError);
   expect(draw).toThrow(message);
 });
+
+test('a run without its final states can have highlighted messages', () => {
+  const { end: _, ...partial } = run(twoGenerals({ messages: 2 }), { lose: [] });
+  expect(spaceTime(partial as never, { highlight: [1] }).caption).toContain('yellow band');
+});

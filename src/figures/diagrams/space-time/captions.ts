@@ -222,7 +222,7 @@ function describeLosses(
 function describeHighlighted({ run, highlighted }: Subject): string {
   const messages = [...highlighted];
   const isFaulty = (node: number): boolean =>
-    run.byzantine.includes(node) || run.end.nodes[node]?.crashed === true;
+    run.byzantine.includes(node) || run.end?.nodes[node]?.crashed === true;
   if (messages.some(({ lost, from }) => !lost && !isFaulty(from))) return 'message of interest';
   const kinds = distinct(messages.map(({ lost }) => (lost ? 'a lost message' : 'a faulty node’s message')));
   return `path of ${kinds.join(' or ')}`;
