@@ -121,7 +121,8 @@ async function start(): Promise<void> {
     bind(stdin, connection, connection.stdin_port),
     bind(iopub, connection, connection.iopub_port),
   ]);
-  publish('status', JSON.stringify({ execution_state: 'starting' }), null);
+  // No 'starting' status is published. It would reach only a client that has subscribed during the binding, and ahead
+  // of its welcome. Jupyter sets that state itself.
   notifyMain({ kind: 'ready' });
   void echoHeartbeats();
   void readControl();
