@@ -117,6 +117,15 @@ test.each<[string, (i: number) => object, number, string?]>([
     "by: ['k', 'retries']",
   ],
   ['a count without them', (i) => ({ retries: Number(i > 4) }), 2, 'by: []'],
+  ['a limit of iterations', (i) => ({ max_iter: 1 + 7 * (i % 2), run: i >> 1 }), 2],
+  ['a number of iterations', (i) => ({ nIter: 1 + 7 * (i % 2) }), 2],
+  [
+    'an iteration that may have been set',
+    (i) => ({ crash_iter: i % 2, run: i >> 1 }),
+    1,
+    "by: ['crash_iter']",
+  ],
+  ['seeds that are each repeated', (i) => ({ random_seed: i % 2, run_id: i >> 1 }), 1],
 ])(
   '%s: the lines and the warning follow the rule, and `by` overrides both',
   (_, describeRun, lines, warning) => {
@@ -169,6 +178,15 @@ describe.each(['timeout', 'rounds', 'k', 'f', 'delay'])('the unknown column %s',
     countLines([10, 20, 15, 30].map((value, i) => ({ loss: LOSSES[i >> 1], [name]: value, time: 5 + i })));
     expect(warn).toHaveBeenCalledWith(expect.stringContaining(`by: ['${name}']`));
   });
+});
+
+test.each(['protocol', 'Algorithm', 'variant'])('%s gives lines even if they share no x', (column) => {
+  const rows = [4, 7, 10, 16].map((nodes) => ({
+    [column]: nodes < 10 ? 'PBFT' : 'HotStuff',
+    nodes,
+    time: 2 * nodes,
+  }));
+  expect(listLines(curve(rows, { x: 'nodes', y: 'time' }))).toMatchObject([{ x: [4, 7] }, { x: [10, 16] }]);
 });
 
 test('the smallest grid keeps its lines without one of its rows', () => {

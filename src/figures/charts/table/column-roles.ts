@@ -20,19 +20,34 @@ const MEASUREMENT =
   cpu memory mem elapsed runtime timestamp ts date datetime started finished mean avg median std p\\d\\d low high`);
 const AMBIGUOUS = matchAny('time duration latency messages msgs bytes');
 
+const LIMIT = matchAny('max min n num total');
+const RUN_QUALIFIER = matchAny('num number no nr id idx index random rng test experiment sim simulation');
+const DESIGN = matchAny('protocol algorithm variant strategy');
+
+const splitWords = (column: string): string[] =>
+  column
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replace(/([([/]|[ _]per[ _]).*/, '')
+    .match(/[\p{L}\d]+/gu) ?? [];
+
 /** Ignores case, units and affixes: `Run`, `run_id` and `trialNo` are runs, and `run time (ms)` is a time. */
 export function findRole(column: string): ColumnRole {
-  const words =
-    column
-      .replace(/([a-z])([A-Z])/g, '$1 $2')
-      .toLowerCase()
-      .replace(/([([/]|[ _]per[ _]).*/, '')
-      .match(/[\p{L}\d]+/gu) ?? [];
+  const words = splitWords(column);
   const stem = words.length > 1 ? words.filter((word) => !AFFIX.test(word)) : words;
   const last = stem.at(-1) ?? '';
   // The whole name must match, because `decided_nodes` is no parameter.
   if (PARAMETER.test(stem.join('')) || words.join('') === 'nodecount') return 'parameter';
-  if (RUN.test(last)) return 'run';
+  // `max_iter` and `n_iter` say how many there are, and not which one this is.
+  if (RUN.test(last)) return LIMIT.test(words[0] ?? '') ? 'unknown' : 'run';
   if (MEASUREMENT.test(last)) return 'measurement';
   return AMBIGUOUS.test(last) ? 'ambiguous' : 'unknown';
 }
+
+/** Whether a column can only number the runs, as `run_id` does. `crash_iteration` may have been set. */
+export const isSurelyRun = (column: string): boolean =>
+  findRole(column) === 'run' &&
+  splitWords(column).every((word) => RUN.test(word) || RUN_QUALIFIER.test(word));
+
+/** Whether a column names the design under test, which no other column determines as `nodes` does a quorum. */
+export const namesDesign = (column: string): boolean => DESIGN.test(splitWords(column).join(''));

@@ -11,7 +11,7 @@ import { printWarning } from '../../../util/warn-in-cell.js';
 import { isSimulated } from '../../core/provenance.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { findExtent } from '../line-chart/axes.js';
-import { findRole } from './column-roles.js';
+import { findRole, isSurelyRun, namesDesign } from './column-roles.js';
 import {
   countValues,
   hasFewValues,
@@ -180,6 +180,7 @@ function dropRedundant(
     const isNeeded =
       column.toLowerCase() === 'protocol' ||
       countValues(rows, [...axes, ...others]) < points ||
+      (isNumeric && namesDesign(column) && countValues(rows, others) < countValues(rows, chosen)) ||
       (isNumeric &&
         isSetting(rows, column) &&
         splitRows(rows, others).some((line) => alternates(line, x, column)));
@@ -206,7 +207,7 @@ function warnOfPooling(
   const point = [...axes, ...chosen];
   const others = listPlainColumns(rows, [...point, ...drawn]);
   // Runs that are called 'before' and 'after' may be two experiments.
-  const counters = others.filter((column) => findRole(column) === 'run' && hasDigits(rows, column));
+  const counters = others.filter((column) => isSurelyRun(column) && hasDigits(rows, column));
   const variesWithin = (group: readonly string[], column: string): boolean =>
     countValues(rows, [...group, column]) > countValues(rows, group);
   const mixed = others.filter((column) => {
