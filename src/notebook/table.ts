@@ -353,7 +353,13 @@ function describeTable(given: readonly object[], columns: readonly string[], sam
     columns.includes('protocol') && new Set(subjects.map(({ settings }) => settings.join())).size === 1;
   const scope = formatScope(areNamed ? subjects.map((subject) => ({ ...subject, name: '' })) : subjects);
   const isCumulative = given.every((row) => figureRowSources.has(row) && 'runs' in row && 'fraction' in row);
-  return [scope && `Simulated results${scope.slice(1)}.`, sampling, describeMethod(rows, shown, isCumulative)]
+  const hasFewAttacks = listRowDetails(rows).some(({ totals }) => totals.hasFewAttacks);
+  return [
+    scope && `Simulated results${scope.slice(1)}.`,
+    sampling,
+    describeMethod(rows, shown, isCumulative),
+    hasFewAttacks && 'For some rows without a failure, few attacks were tried.',
+  ]
     .filter(Boolean)
     .join(' ');
 }

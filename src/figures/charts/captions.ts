@@ -1,5 +1,6 @@
 /* The parts of captions that line charts and heat maps share. */
 
+import { listRowDetails } from '../../engines/compare/rows.js';
 import {
   formatNotice,
   removeAdvice,
@@ -92,7 +93,9 @@ interface TrialEnds {
  */
 export function formatCutoffNote(samples: readonly object[]): string {
   const ends = samples as readonly TrialEnds[];
-  const times = new Set(ends.map(({ until }) => until).filter((until) => typeof until === 'number'));
+  // The method of a comparison states its own moment.
+  const sampled = ends.filter((sample) => listRowDetails([sample]).length === 0);
+  const times = new Set(sampled.map(({ until }) => until).filter((until) => typeof until === 'number'));
   const shares = ends.flatMap(({ unfinished, trials }) =>
     typeof unfinished === 'number' && typeof trials === 'number' && unfinished > 0 ? unfinished / trials : [],
   );

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { compare, curve, explain, heatMap, oralMessages } from '../../../src/index.js';
+import { compare, curve, explain, heatMap, oralMessages, table } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
 import { captureWarnings, wordyKing } from './protocols.js';
 
@@ -27,5 +28,6 @@ test.each([
   expect(isOpen(rows.slice(0, 1))).toBe(false);
   const map = heatMap(rows, { x: 'traitors', y: 'nodes', value: 'success' });
   expect(JSON.stringify(map.layout).includes('few attacks')).toBe(isMarked);
+  expect(JSON.stringify(table(rows)[displaySymbol]()).includes('few attacks were tried')).toBe(isMarked);
   expect(explain(rows[1]!).attack.includes('limits.steps')).toBe(isMarked);
 });

@@ -164,3 +164,9 @@ describe('messages that were counted in different ways', () => {
     expect(read()).toBe('');
   });
 });
+
+test('a caption states the moments once if the grid varies `until`', () => {
+  const rows = compare(({ until }: { until: number }) => announce({}, { until }), { until: [15, 25] });
+  for (const y of ['success', 'messages'] as const)
+    expect(curve(rows, { x: 'until', y }).caption.match(/Runs are measured/g)).toHaveLength(1);
+});
