@@ -109,6 +109,8 @@ export class CrashSearch {
   private readonly failed: Crashes[] = [];
   /** A user's outcome `success` may hold in an unsafe run. As in any competition, a failure counts as worse. */
   private readonly unsafeSuccesses: Crashes[] = [];
+  /** The case whose success came latest. It is the worst if none does harm. */
+  private slowest: { readonly crashes: Crashes; readonly time: number } | undefined;
 
   constructor(setup: Setup, mostCrashes: number, warn: Warn) {
     this.setup = setup;
@@ -119,7 +121,7 @@ export class CrashSearch {
     this.effort = setup.settings.plans / DEFAULT_PLANS;
   }
 
-  /** @param plain cases that always compete. The first stands for all if none does harm. */
+  /** @param plain cases that always compete. The first stands for all if no case is harmful or slower. */
   *findWorst(plain: readonly Crashes[]): Work<WorstCrashes> {
     const hasTriedAll = yield* this.enumerate();
     for (const crashes of hasTriedAll || this.hasFoundWorst ? [] : plain) {
@@ -128,11 +130,17 @@ export class CrashSearch {
     }
     if (!hasTriedAll || this.hasChance) yield* this.sample();
     const { cases, hasChance, hasCutOffRuns } = this;
-    const finalists = hasChance
-      ? yield* compete(this.runner, this.chooseEntrants(plain), RULES)
-      : [findSimplest(this.harmful[0] ?? []) ?? (plain[0] as Crashes)];
+    const finalists = yield* this.chooseFinalists(plain);
     const hasFewRuns = !hasTriedAll && this.samples < MIN_SYNCHRONOUS_RUNS;
     return { finalists, cases, hasFewRuns, isExhaustive: hasTriedAll && !hasChance && !hasCutOffRuns };
+  }
+
+  private *chooseFinalists(plain: readonly Crashes[]): Work<Crashes[]> {
+    const candidates = this.slowest ? plain.toSpliced(1, 0, this.slowest.crashes) : plain;
+    if (this.hasChance) return yield* compete(this.runner, this.chooseEntrants(candidates), RULES);
+    const simplest = findSimplest(this.harmful[0] ?? []);
+    if (simplest) return [simplest];
+    return yield* compete(this.runner, candidates.slice(0, 2), { ...RULES, winners: 1 });
   }
 
   /** The cases of each kind of harm that has occurred, from the worst kind to the mildest. */
@@ -148,13 +156,14 @@ export class CrashSearch {
   /** Runs a case once, and returns the points at which one more node can crash. */
   private tryCase(crashes: Crashes): CrashPoint[] {
     const trial = this.runner.runTrial(crashes, 2 * FIRST_COMPETITION_TRIAL + this.cases++);
-    const { verdict, isRandom, ending, eventsNeeded, laterPoints = [] } = trial;
+    const { verdict, time, isRandom, ending, eventsNeeded, laterPoints = [] } = trial;
     const isCutOff = ending !== 'rest' && ending !== 'time limit';
     this.lastRunLength = trial.events;
     this.hasChance ||= isRandom;
     this.hasCutOffRuns ||= isCutOff;
     if (!verdict.success) (verdict.unsafe ? this.unsafe : this.failed).push(crashes);
     else if (verdict.unsafe) this.unsafeSuccesses.push(crashes);
+    else if (time !== null && time > (this.slowest?.time ?? 0)) this.slowest = { crashes, time };
     if (crashes.stops.length === this.mostCrashes) return [];
 
     const up = this.live.filter((node) => !crashes.stops.some((stop) => stop.node === node));

@@ -19,14 +19,14 @@ export function* findMostTolerated(
   mostTraitors: number,
   settings: Settings,
   warn: Warn,
-  onlyCrashes: boolean,
+  hasWorstCrashes: boolean,
 ): Work<{ readonly depth: number; readonly search?: SearchResult }> {
   const plain = buildSystem(protocol, point).system;
   const { nodes } = plain;
   const declared = specifications.get(plain.outcomes)?.maxTraitors?.(nodes);
   if (declared !== undefined) return { depth: declared };
   // Lies say nothing about the crashes that a protocol tolerates.
-  if (onlyCrashes) return { depth: Math.min(mostTraitors, nodes - 1) };
+  if (hasWorstCrashes) return { depth: Math.min(mostTraitors, nodes - 1) };
   if (mostTraitors === 0 && ('crashed' in point || explainObstacle(plain) !== null))
     throw new ArgumentError(
       'The function reads `depth` or `traitors`, but compare() cannot tell how many faults it should tolerate here. Give `depth` in the grid.',

@@ -10,7 +10,7 @@ export interface Harm {
   readonly harmless: number;
   /** The trials that violated safety. More are worse. */
   readonly unsafe: number;
-  /** For silent traitors, the mean time until the decisions. Longer is worse. */
+  /** For crashes and silent traitors, the mean time until the decisions. Longer is worse. */
   readonly delay?: number | undefined;
   /** For a plan that leaves no success, its steps. Fewer are preferred, because they are quicker to measure. */
   readonly steps?: number | undefined;

@@ -141,6 +141,9 @@ const listFaultNames = (grid: Axes): string[] =>
 const readCounts = (grid: Axes, name: string): number[] =>
   ((grid[name] ?? [0]) as number[]).toSorted((a, b) => a - b);
 
+const hasWorstCrashes = (grid: Axes): boolean =>
+  'traitors' in grid && grid.strategy?.includes('crash') === true;
+
 /** Whether the grid's `traitors` only crash, so that nothing needs to withstand a lie. */
 const hasOnlyCrashes = (grid: Axes): boolean =>
   'traitors' in grid && grid.strategy?.every((strategy) => strategy === 'crash') === true;
@@ -250,7 +253,7 @@ function checkVariant(
   if (hasTraitors) checkTraitorsApply(system, hasOnlyCrashes(grid));
   const varied = Object.keys(point).filter((name) => !FAULTS.includes(name) && (grid[name]?.length ?? 0) > 1);
   const doubt = checkCriterion(faultFree, [
-    ...(hasCrashes || (hasTraitors && grid.strategy?.includes('crash')) ? (['crashed'] as const) : []),
+    ...(hasCrashes || (hasTraitors && hasWorstCrashes(grid)) ? (['crashed'] as const) : []),
     ...(hasTraitors && !hasOnlyCrashes(grid) ? (['byzantine'] as const) : []),
   ]);
   const mistake = findSystemMistake(system, readProbeLimits(settings));
@@ -292,7 +295,7 @@ function* planVariant(
   checkVariant(variant, faultFree, grid, warn);
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
   const tolerated = needsDepth
-    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn, hasOnlyCrashes(grid))
+    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn, hasWorstCrashes(grid))
     : undefined;
   const givenDepth = tolerated?.depth ?? variant.point.depth;
 

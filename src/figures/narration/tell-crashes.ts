@@ -2,6 +2,7 @@
 import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
 import { findFailingTrial, repeatTrial } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
+import { listInputValues } from '../../engines/fuzz/timed/inputs.js';
 import type { Interruption } from '../../engines/simulate/crashing-simulation.js';
 import { formatPercent } from '../../util/format-text.js';
 import { formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
@@ -13,7 +14,11 @@ const MAX_NAMED = 4;
 /** Says who stops when, and who still hears it, in the trial that the row replays. */
 export function tellCrashesOfRow(row: RowDetails): string[] {
   const failing = findFailingTrial(row);
-  if (failing === undefined) return ['No crash was found that makes a run fail.', ...tellCoverage(row)];
+  if (failing === undefined)
+    return [
+      'No crash was found that makes a run fail, so the slowest case is measured.',
+      ...tellCoverage(row),
+    ];
   const { cast, interruptions = [], isRandom } = repeatTrial(row, failing);
   const inputs = formatInputs(cast.inputs);
   const rate = row.totals.verdicts.success / row.setup.settings.trials;
@@ -71,5 +76,7 @@ export function describeCrashSearch(rows: readonly RowDetails[]): string {
   if (partial === searched.length) return `${opening} found by a search; worse ones may exist.`;
   if (partial > 0)
     return `${opening} found; at ${partial} of ${searched.length} points, worse ones may exist.`;
-  return open.length === 0 ? `${opening}.` : `${opening}, by exhaustive search with fixed delays.`;
+  if (open.length === 0) return `${opening}.`;
+  const keepsInputs = open.some(({ setup }) => !setup.values && listInputValues(setup.system).length > 0);
+  return `${opening}, by exhaustive search with fixed ${keepsInputs ? 'inputs and ' : ''}delays.`;
 }

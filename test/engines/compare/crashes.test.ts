@@ -245,6 +245,50 @@ describe('a protocol of one’s own', () => {
     ]);
   });
 
+  test('is built for the crashes also if it meets lies, which no version of it withstands', () => {
+    captureWarnings();
+    const rows = compare(
+      ({ nodes, traitors }: { nodes: number; traitors: number }) => build(flooding(traitors + 1), nodes),
+      { nodes: [3, 4], traitors: 1, strategy: ['crash', 'strongest'] },
+      QUICK,
+    );
+    expect(rows.map(({ success }) => success.rate)).toEqual([1, 0, 1, 0]);
+  });
+
+  test.each([1, uniform(0.5, 1.5)])(
+    'that survives is measured at its slowest crashes, with the delay %j',
+    (delay) => {
+      // Node i proposes after 10 i ms, so each crash can hold up the decision by 10 ms.
+      type Message = { type: 'Bit'; bit: number };
+      const adopt = (me: { isDone: boolean }, node: Context<Message, number>, bit: number) => {
+        if (me.isDone) return;
+        me.isDone = true;
+        node.broadcast({ type: 'Bit', bit });
+        node.decide(bit);
+      };
+      const role = machine<{ isDone: boolean }, Message, number>({
+        state: () => ({ isDone: false }),
+        start: (_, node) => node.setTimer('turn', 10 * node.id),
+        on: { Bit: (me, { bit }, _, node) => adopt(me, node, bit) },
+        timer: { turn: (me, node) => adopt(me, node, node.input) },
+      });
+      const rows = compare(
+        system({ nodes: 4, role, network: { delay } }),
+        { traitors: [0, 1, 2], strategy },
+        QUICK,
+      );
+      expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 1]);
+      expect(rows.map(({ time }) => Math.round(time.mean))).toEqual([1, 11, 21]);
+      expect(curve(rows, { x: 'traitors', y: 'messages' }).caption).toContain('may cost more messages');
+    },
+  );
+
+  test('is not called exhaustively searched without saying that its inputs were kept', () => {
+    const hasty = build(flooding(1), 4, { inputs: [0, 1, 0, 1] });
+    const rows = compare(hasty, { traitors: [0, 1], strategy }, { ...QUICK, values: 'fixed' });
+    expect(curve(rows, { x: 'traitors', y: 'success' }).caption).toMatch(/exhaustive.*fixed inputs/);
+  });
+
   test('may have an outcome that knows only of crashes', () => {
     const success = ({ nodes }: End) => nodes.every(({ crashed, decided }) => crashed || decided === 0);
     const [row] = compare(build(flooding(2), 3, { inputs: [0, 0, 1], outcomes: { success } }), ONE, QUICK);

@@ -104,7 +104,7 @@ export function describeMethod(
         (shown.includes('messages') && countUnfinished(totals) > 0) ||
         (shown.includes('time') && !isCumulative && totals.cutShort > 0),
     ) && 'Values are omitted where some runs did not finish.',
-    shown.includes('messages') && hasTraitors && 'Only loyal nodes’ messages count.',
+    shown.includes('messages') && hasTraitors && 'Traitors’ messages are not counted.',
     shown.includes('time') && state('time includes', (row) => describeOverhead(row, 'time')),
     shown.includes('messages') && state('messages include', (row) => describeOverhead(row, 'messages')),
     state('traitors', describeRandomTraitors),
@@ -112,6 +112,9 @@ export function describeMethod(
       state('runs are measured', (row) => describeEnd(row, shown)),
     hasTraitors ? describeTraitors(all, isCost) : !isCost && state('inputs are', describeInputs),
     describeCrashSearch(all),
+    shown.includes('messages') &&
+      all.some(({ coverage }) => coverage) &&
+      'Other crashes may cost more messages.',
     state('crashed nodes are', describeCrashes),
     describeDifferences(differences),
   ]
