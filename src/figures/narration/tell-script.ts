@@ -87,10 +87,16 @@ function tellInputs({ inputs, traitors }: Cast): string {
   return `, and ${holders === 1 ? 'the only input is' : 'the inputs are'} ${formatInputs(inputs, traitors)}`;
 }
 
+/** The 128 digits of an Ed25519 signature would crowd out the value that it signs. */
+const shortenSignatures = (text: string): string => text.replace(/\b([\da-f]{6})[\da-f]{122}\b/g, '$1…');
+
 /** A protocol may count a message each time that it arrives, so repetitions are part of the attack. */
 function describePhrase(lies: readonly ToldLie[]): string {
   const texts = Array.from(groupBy(lies, ({ message }) => JSON.stringify(message)).values(), (copies) => {
-    const text = truncate(describeMessage(copies[0]?.message as Value), MAX_MESSAGE_LENGTH);
+    const text = truncate(
+      shortenSignatures(describeMessage(copies[0]?.message as Value)),
+      MAX_MESSAGE_LENGTH,
+    );
     return copies.length > 1 ? `${text} ${copies.length} times` : text;
   });
   const left = texts.length - MAX_MESSAGES;

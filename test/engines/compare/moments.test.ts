@@ -165,8 +165,12 @@ describe('messages that were counted in different ways', () => {
   });
 });
 
-test('a caption states the moments once if the grid varies `until`', () => {
-  const rows = compare(({ until }: { until: number }) => announce({}, { until }), { until: [15, 25] });
+test('a caption states each `until` of the grid once, even one that no run reaches', () => {
+  const rows = compare(({ until }: { until: number }) => announce({ times: 3 }, { until }), {
+    until: [15, 25],
+  });
   for (const y of ['success', 'messages'] as const)
-    expect(curve(rows, { x: 'until', y }).caption.match(/Runs are measured/g)).toHaveLength(1);
+    expect(curve(rows, { x: 'until', y }).caption.match(/Runs are measured[^.]*/g)).toEqual([
+      expect.stringMatching(/15.*25/),
+    ]);
 });

@@ -68,6 +68,7 @@ test('an asynchronous protocol is split only if its quorums need not share a loy
   expect([small!.success.rate, large!.success.rate]).toEqual([0, 1]);
   expect(run(small!).byzantine).toEqual([0]);
   expect(explain(small!).attack).toMatch(/node 0 tells nodes? .*Order\(bit/);
+  expect(explain(small!).attack).not.toMatch(/[\da-f]{20}/);
 });
 
 test('a protocol that encodes some of its signatures gets a warning', () => {

@@ -28,7 +28,17 @@ const logs = fc
   .record({
     parameter: fc.constantFrom('nodes', 'num_nodes', 'Depth', 'protocol', 'q1', 'rounds', 'fanOut'),
     values: fc.constantFrom([0, 1, 2], [3, 9], [1, 2, 3]),
-    counter: fc.constantFrom('', 'run', 'Run', 'run_id', 'trialNo', 'Trial #', 'random seed', 'REPEAT'),
+    counter: fc.constantFrom(
+      '',
+      'run',
+      'Run',
+      'run_id',
+      'n_run',
+      'trialNo',
+      'Trial #',
+      'random seed',
+      'REPEAT',
+    ),
     measured: fc.subarray(['timestamp', 'messages', 'cpu_pct', 'jitter']),
     effect: fc.constantFrom(0, 100),
     change: fc.constantFrom(-1, 0, 1),

@@ -89,6 +89,9 @@ export function describeMethod(
   const differences = findShownDifferences(all, shown);
   const isCost = shown.every((name) => name === 'messages' || name === 'time');
   const hasTraitors = all.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
+  const stopped = new Set(
+    all.filter(({ totals }) => totals.endings['time limit'] > 0).map(({ label }) => label),
+  );
   const isAveraged = !drawn.some((name) => typeof name === 'string' && /^time.(median|p\d+)$/.test(name));
   return [
     (shown.includes('success') || shown.includes('time')) && state('success means', describeSuccess),
@@ -109,7 +112,7 @@ export function describeMethod(
     shown.includes('messages') && state('messages include', (row) => describeOverhead(row, 'messages')),
     state('traitors', describeRandomTraitors),
     differences.every(({ fact }) => fact !== 'messages') &&
-      state('runs are measured', (row) => describeEnd(row, shown)),
+      state('runs are measured', (row) => describeEnd(row, shown, stopped.has(row.label))),
     hasTraitors ? describeTraitors(all, isCost) : !isCost && state('inputs are', describeInputs),
     describeCrashSearch(all),
     shown.includes('messages') &&
@@ -144,15 +147,19 @@ const needsAllDecisions = ({ setup: { criterion, system } }: RowDetails): boolea
   criterion.properties.includes(termination) &&
   !('undecided' in system.outcomes);
 
-/** Empty if the moment is the end, or makes no difference to what is shown. */
-function describeEnd(row: RowDetails, shown: readonly string[]): string {
+/**
+ * Empty if the moment is the end, or makes no difference to what is shown.
+ *
+ * @param reachesLimit whether any run of the row's protocol has reached its time limit
+ */
+function describeEnd(row: RowDetails, shown: readonly string[], reachesLimit: boolean): string {
   const moment = findMoment(row);
-  const { outcomes, measures, endings } = row.totals;
+  const { outcomes, measures } = row.totals;
   // A user's protocol may undo its success later.
   const dependsOnIt =
     (row.setup.criterion.source !== 'built-in' && shown.includes('success')) ||
     shown.some((name) => name === 'messages' || name in outcomes || name in measures);
-  const matters = moment === 'until' ? endings['time limit'] > 0 : moment === 'first success' && dependsOnIt;
+  const matters = moment === 'until' ? reachesLimit : moment === 'first success' && dependsOnIt;
   return matters ? describeMoment(row) : '';
 }
 

@@ -20,8 +20,10 @@ const MEASUREMENT =
   cpu memory mem elapsed runtime timestamp ts date datetime started finished mean avg median std p\\d\\d low high`);
 const AMBIGUOUS = matchAny('time duration latency messages msgs bytes');
 
-const LIMIT = matchAny('max min n num total');
-const RUN_QUALIFIER = matchAny('num number no nr id idx index random rng test experiment sim simulation');
+const LIMIT = /^(max|min|total|(n|num) iter(ation)?)\b/;
+const RUN_QUALIFIER = matchAny(
+  'n num number no nr id idx index random rng test exp experiment bench benchmark sim simulation',
+);
 const DESIGN = matchAny('protocol algorithm variant strategy');
 
 const splitWords = (column: string): string[] =>
@@ -39,7 +41,7 @@ export function findRole(column: string): ColumnRole {
   // The whole name must match, because `decided_nodes` is no parameter.
   if (PARAMETER.test(stem.join('')) || words.join('') === 'nodecount') return 'parameter';
   // `max_iter` and `n_iter` say how many there are, and not which one this is.
-  if (RUN.test(last)) return LIMIT.test(words[0] ?? '') ? 'unknown' : 'run';
+  if (RUN.test(last)) return LIMIT.test(words.join(' ')) ? 'unknown' : 'run';
   if (MEASUREMENT.test(last)) return 'measurement';
   return AMBIGUOUS.test(last) ? 'ambiguous' : 'unknown';
 }
