@@ -30,13 +30,13 @@ export function compete<Entrant extends Scenario>(
     const earlierSteps = runner.attackSteps;
     const totals = yield* runner.measure(entrant, trials, FIRST_COMPETITION_TRIAL + trials);
     const harmless = countHarmless(totals);
-    const hasSilentNodes =
-      entrant.kind === 'crash' || (entrant.kind === 'silent' && entrant.cast.traitors.length > 0);
+    const hasSilentTraitors = entrant.kind === 'silent' && entrant.cast.traitors.length > 0;
+    const countsDelay = hasSilentTraitors || runner.setup.prefersSlowest;
     return scoreHarm({
       harmless,
       unsafe: totals.verdicts.unsafe,
       // Without a decision, the mean is NaN.
-      delay: hasSilentNodes ? summarizeHistogram(totals.time, 0.95).mean || 0 : undefined,
+      delay: countsDelay ? summarizeHistogram(totals.time, 0.95).mean || 0 : undefined,
       steps: entrant.kind === 'plan' && harmless === 0 ? runner.attackSteps - earlierSteps : undefined,
     });
   });

@@ -109,8 +109,8 @@ export class CrashSearch {
   private readonly failed: Crashes[] = [];
   /** A user's outcome `success` may hold in an unsafe run. As in any competition, a failure counts as worse. */
   private readonly unsafeSuccesses: Crashes[] = [];
-  /** The case whose success came latest. It is the worst if none does harm. */
-  private slowest: { readonly crashes: Crashes; readonly time: number } | undefined;
+  /** The cases whose success came latest, from the slowest. They are the worst if no case does harm. */
+  private readonly slowest: { readonly crashes: Crashes; readonly time: number }[] = [];
 
   constructor(setup: Setup, mostCrashes: number, warn: Warn) {
     this.setup = setup;
@@ -136,11 +136,12 @@ export class CrashSearch {
   }
 
   private *chooseFinalists(plain: readonly Crashes[]): Work<Crashes[]> {
-    const candidates = this.slowest ? plain.toSpliced(1, 0, this.slowest.crashes) : plain;
-    if (this.hasChance) return yield* compete(this.runner, this.chooseEntrants(candidates), RULES);
+    const { runner, hasChance } = this;
     const simplest = findSimplest(this.harmful[0] ?? []);
-    if (simplest) return [simplest];
-    return yield* compete(this.runner, candidates.slice(0, 2), { ...RULES, winners: 1 });
+    if (simplest) return hasChance ? yield* compete(runner, this.chooseEntrants(plain), RULES) : [simplest];
+    const slowest = this.slowest.map(({ crashes }) => crashes);
+    const entrants = [plain, slowest].flatMap((cases) => cases.slice(0, hasChance ? ENTRANTS.least : 1));
+    return yield* compete(runner, entrants, hasChance ? RULES : { ...RULES, winners: 1 });
   }
 
   /** The cases of each kind of harm that has occurred, from the worst kind to the mildest. */
@@ -163,7 +164,7 @@ export class CrashSearch {
     this.hasCutOffRuns ||= isCutOff;
     if (!verdict.success) (verdict.unsafe ? this.unsafe : this.failed).push(crashes);
     else if (verdict.unsafe) this.unsafeSuccesses.push(crashes);
-    else if (time !== null && time > (this.slowest?.time ?? 0)) this.slowest = { crashes, time };
+    else if (time !== null && crashes.stops.length > 0) this.rankByTime(crashes, time);
     if (crashes.stops.length === this.mostCrashes) return [];
 
     const up = this.live.filter((node) => !crashes.stops.some((stop) => stop.node === node));
@@ -174,6 +175,13 @@ export class CrashSearch {
       .filter(({ isAfterDecision }) => !(isStandard && isAfterDecision))
       .filter(({ node, events }) => up.includes(node) && events <= lastEvent)
       .map((point) => ({ ...point, recipients: point.recipients.filter((node) => up.includes(node)) }));
+  }
+
+  /** Keeps several cases, because one run may have been slow by chance. */
+  private rankByTime(crashes: Crashes, time: number): void {
+    const place = this.slowest.findLastIndex((other) => other.time >= time) + 1;
+    this.slowest.splice(place, 0, { crashes, time });
+    if (this.slowest.length > ENTRANTS.least) this.slowest.pop();
   }
 
   /** Tries all cases without a crash, then all with one, and so on, while the budget allows. Returns whether it has finished. */
@@ -276,7 +284,6 @@ export class CrashSearch {
   /** Draws as many of the plain and the harmful cases as the budget allows. */
   private chooseEntrants(plain: readonly Crashes[]): Crashes[] {
     const { random, runner, effort } = this;
-    if (this.harmful.length === 0) return plain.slice(0, ENTRANTS.least);
     const affordable = BUDGETS.competition / (TRIALS_PER_ENTRANT * (runner.crashCost / this.cases));
     const count = Math.ceil(effort * Math.max(ENTRANTS.least, Math.min(ENTRANTS.most, affordable)));
     const draw = (cases: readonly Crashes[]): Crashes[] =>

@@ -4,7 +4,7 @@ import { probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
 import { decisionsIn } from '../state-space/properties.js';
 import { buildSystem } from './build-system.js';
-import type { ComparedProtocol, Settings } from './options.js';
+import type { ComparedProtocol, Settings, Strategy } from './options.js';
 import { checkTraitorsApply, explainObstacle, readProbeLimits, type Setup, setUp } from './set-up.js';
 import { silenceNodes, type Warn, type Work } from './trials.js';
 import { type SearchResult, searchAttacks } from './worst-case.js';
@@ -19,14 +19,15 @@ export function* findMostTolerated(
   mostTraitors: number,
   settings: Settings,
   warn: Warn,
-  hasWorstCrashes: boolean,
+  strategies: readonly Strategy[],
 ): Work<{ readonly depth: number; readonly search?: SearchResult }> {
   const plain = buildSystem(protocol, point).system;
   const { nodes } = plain;
   const declared = specifications.get(plain.outcomes)?.maxTraitors?.(nodes);
   if (declared !== undefined) return { depth: declared };
   // Lies say nothing about the crashes that a protocol tolerates.
-  if (hasWorstCrashes) return { depth: Math.min(mostTraitors, nodes - 1) };
+  const forCrashes = { depth: Math.min(mostTraitors, nodes - 1) };
+  if (strategies.every((strategy) => strategy === 'crash')) return forCrashes;
   if (mostTraitors === 0 && ('crashed' in point || explainObstacle(plain) !== null))
     throw new ArgumentError(
       'The function reads `depth` or `traitors`, but compare() cannot tell how many faults it should tolerate here. Give `depth` in the grid.',
@@ -60,6 +61,7 @@ export function* findMostTolerated(
     }
     if (depth <= usual) broken ??= { depth, property: attack.violates };
   }
+  if (strategies.includes('crash')) return forCrashes;
   // At depth 0, a protocol with a bug would show failures that the bug does not cause.
   report('and it withstands no smaller number either. It is measured at that depth');
   return { depth: broken?.depth ?? 0 };

@@ -83,7 +83,11 @@ export function* planLines(
     const warnOfProtocol: Warn = (text, topic) => {
       if (text) warn(`${label}: ${text}`, `${label}: ${topic ?? text}`);
     };
-    const ofGrid = { hasTraitors, variesInputs: hasTraitors && !isAxis(own, 'inputs') };
+    const ofGrid = {
+      hasTraitors,
+      hasOnlyCrashes: hasOnlyCrashes(grid),
+      variesInputs: hasTraitors && !isAxis(own, 'inputs'),
+    };
     try {
       if (settings.until !== undefined && isAxis(own, 'until'))
         throw new ArgumentError(
@@ -141,12 +145,12 @@ const listFaultNames = (grid: Axes): string[] =>
 const readCounts = (grid: Axes, name: string): number[] =>
   ((grid[name] ?? [0]) as number[]).toSorted((a, b) => a - b);
 
-const hasWorstCrashes = (grid: Axes): boolean =>
-  'traitors' in grid && grid.strategy?.includes('crash') === true;
+const readStrategies = (grid: Axes): readonly Strategy[] =>
+  (('traitors' in grid && grid.strategy) || ['strongest']) as readonly Strategy[];
 
 /** Whether the grid's `traitors` only crash, so that nothing needs to withstand a lie. */
 const hasOnlyCrashes = (grid: Axes): boolean =>
-  'traitors' in grid && grid.strategy?.every((strategy) => strategy === 'crash') === true;
+  readStrategies(grid).every((strategy) => strategy === 'crash');
 
 function* buildVariants(protocols: ComparedProtocols, grid: Axes, settings: Settings): Work<Variant[]> {
   const faultFree = Object.fromEntries(
@@ -253,7 +257,7 @@ function checkVariant(
   if (hasTraitors) checkTraitorsApply(system, hasOnlyCrashes(grid));
   const varied = Object.keys(point).filter((name) => !FAULTS.includes(name) && (grid[name]?.length ?? 0) > 1);
   const doubt = checkCriterion(faultFree, [
-    ...(hasCrashes || (hasTraitors && hasWorstCrashes(grid)) ? (['crashed'] as const) : []),
+    ...(hasCrashes || (hasTraitors && grid.strategy?.includes('crash')) ? (['crashed'] as const) : []),
     ...(hasTraitors && !hasOnlyCrashes(grid) ? (['byzantine'] as const) : []),
   ]);
   const mistake = findSystemMistake(system, readProbeLimits(settings));
@@ -295,7 +299,7 @@ function* planVariant(
   checkVariant(variant, faultFree, grid, warn);
   const needsDepth = variant.point.depth === undefined && takes(built, 'depth');
   const tolerated = needsDepth
-    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn, hasWorstCrashes(grid))
+    ? yield* findMostTolerated(protocol, variant.point, mostTraitors, settings, warn, readStrategies(grid))
     : undefined;
   const givenDepth = tolerated?.depth ?? variant.point.depth;
 

@@ -27,11 +27,15 @@ export interface Setup {
   readonly settings: Settings;
   /** Null if the protocol stops by itself. See `run-judge.ts`. */
   readonly horizon: number | null;
+  /** Set if the slower of two equally harmful scenarios is the worse, even where no node is faulty. */
+  readonly prefersSlowest?: boolean;
 }
 
 /** What the grid asks of a protocol, so that all its rows are measured alike. */
 export interface Conditions extends ProblemTraits {
   readonly variesInputs: boolean;
+  /** Set if no traitor of the grid lies, so that validity is not weakened. */
+  readonly hasOnlyCrashes?: boolean;
 }
 
 /** How to build the setups of a line, as plain data. */
@@ -54,7 +58,9 @@ export function buildSetup(
   const { system } = buildSystem(protocol, 'loss' in point ? { ...point, loss } : point, depth);
   const own = strategy === 'strongest' ? settings : { ...settings, malformed: false };
   const setup = { ...setUp(system, own, conditions), horizon };
-  return strategy === 'crash' ? { ...setup, criterion: { ...setup.criterion, excusesSender: true } } : setup;
+  return strategy === 'crash'
+    ? { ...setup, prefersSlowest: true, criterion: { ...setup.criterion, excusesSender: true } }
+    : setup;
 }
 
 export function setUp(built: System, settings: Settings, conditions: Conditions): Setup {
@@ -62,7 +68,8 @@ export function setUp(built: System, settings: Settings, conditions: Conditions)
   const hasInputs = listInputValues(built).length > 0;
   const inputs = values === null || hasInputs ? built.inputs : fillInputs(built, values[0] as Value);
   const system = { ...built, inputs, until: settings.until ?? built.until };
-  const hasTraitors = conditions.hasTraitors || Object.keys(system.faults.byzantine).length > 0;
+  const hasTraitors =
+    (conditions.hasTraitors && !conditions.hasOnlyCrashes) || Object.keys(system.faults.byzantine).length > 0;
   const isSynchronous = hasTimers(system) && longestDelay(system.network.delay) < Infinity;
   return {
     system,

@@ -137,7 +137,7 @@ export class TrialRunner {
   attackSteps = 0;
   /** The work of its trials with crashes, in cached steps. */
   crashCost = 0;
-  private setup: Setup;
+  setup: Setup;
   private readonly point: number;
   private readonly warn: Warn;
   /** Asking V8 is slow, and all scenarios have the same handlers. */

@@ -14,12 +14,14 @@ const MAX_NAMED = 4;
 /** Says who stops when, and who still hears it, in the trial that the row replays. */
 export function tellCrashesOfRow(row: RowDetails): string[] {
   const failing = findFailingTrial(row);
+  const { cast, interruptions = [], isRandom } = repeatTrial(row, failing ?? 0);
+  const crashes = interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i)));
   if (failing === undefined)
     return [
-      'No crash was found that makes a run fail, so the slowest case is measured.',
+      'No crash was found that makes a run fail, so the slowest case found is measured.',
+      ...crashes,
       ...tellCoverage(row),
     ];
-  const { cast, interruptions = [], isRandom } = repeatTrial(row, failing);
   const inputs = formatInputs(cast.inputs);
   const rate = row.totals.verdicts.success / row.setup.settings.trials;
   return [
@@ -28,9 +30,7 @@ export function tellCrashesOfRow(row: RowDetails): string[] {
       : [
           `The ${cast.inputs.filter((input) => input !== null).length > 1 ? 'inputs are' : 'only input is'} ${inputs}.`,
         ]),
-    ...(interruptions.length > 0
-      ? interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i)))
-      : ['The run fails without a crash.']),
+    ...(crashes.length > 0 ? crashes : ['The run fails without a crash.']),
     ...(isRandom ? [`That is trial ${failing}; others differ by chance.`] : []),
     `${formatPercent(rate, 1)} of the runs succeed.`,
     ...tellCoverage(row),

@@ -16,12 +16,14 @@ import {
   oralMessages,
   paxos,
   phaseKing,
+  phaseKingNode,
   run,
   type SystemOptions,
   signedMessages,
   silent,
   stopping,
   system,
+  termination,
   uniform,
 } from '../../../src/index.js';
 import { requireCases } from '../../support/require-cases.js';
@@ -279,9 +281,57 @@ describe('a protocol of one’s own', () => {
       );
       expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 1]);
       expect(rows.map(({ time }) => Math.round(time.mean))).toEqual([1, 11, 21]);
+      expect(explain(rows[2]!).attack).toMatch(/node 0 crashes.*node 1 crashes/);
       expect(curve(rows, { x: 'traitors', y: 'messages' }).caption).toContain('may cost more messages');
     },
   );
+
+  test('keeps the version that withstands lies if the grid goes beyond its limit', () => {
+    captureWarnings();
+    const rows = compare(
+      ({ nodes, traitors }: { nodes: number; traitors: number }) =>
+        system({ nodes, role: phaseKingNode(traitors, 2) }),
+      { nodes: 5, traitors: [1, 2], strategy: ['crash', 'silent'] },
+      { ...QUICK, plans: 4, limits: { steps: 30_000 } },
+    );
+    expect(curve(rows, { x: 'traitors', y: 'success' }).caption).toContain('a design limit of 1 ');
+    expect(rows.filter(({ traitors }) => traitors === 1).map(({ success }) => success.rate)).toEqual([1, 1]);
+  });
+
+  test('must decide some node’s input, unless the grid also has traitors', () => {
+    captureWarnings();
+    const undecisive = build(
+      { ...flooding(2), update: (bit, heard) => (heard.every((one) => one === bit) ? bit : 2) },
+      3,
+    );
+    const rate = (strategies: string[]) =>
+      compare(undecisive, { traitors: 1, strategy: strategies }, QUICK)[0]!.success.rate;
+    expect([rate(['crash']), rate(['crash', 'silent'])]).toEqual([0, 1]);
+  });
+
+  test('gets its slowest inputs without a crash too, so that no crash is blamed for them', () => {
+    const role = machine<object, never, number>({
+      state: () => ({}),
+      start: (_, node) => node.setTimer('done', node.input === 1 ? 2 : 6),
+      timer: { done: (_, node) => node.decide(node.input) },
+    });
+    const rows = compare(
+      system({ nodes: 3, role }),
+      { traitors: [0, 1], strategy },
+      { ...QUICK, properties: [termination] },
+    );
+    expect(rows.map(({ time }) => time.mean)).toEqual([6, 6]);
+  });
+
+  test('that never falls silent is warned that a later crash could undo its own outcome', () => {
+    const warnings = captureWarnings();
+    const success = ({ nodes }: End) =>
+      nodes.every(({ crashed, decided }) => crashed || decided !== undefined);
+    compare(system({ nodes: 3, role: beacon }), ONE, { ...QUICK, plans: 4 });
+    expect(warnings()).not.toContain('only crashes before');
+    compare(system({ nodes: 3, role: beacon, outcomes: { success } }), ONE, { ...QUICK, plans: 4 });
+    expect(warnings()).toContain('only crashes before');
+  });
 
   test('is not called exhaustively searched without saying that its inputs were kept', () => {
     const hasty = build(flooding(1), 4, { inputs: [0, 1, 0, 1] });
