@@ -160,7 +160,7 @@ function describeDoubt(
     return 'With traitors, the outcome `success` fails although all loyal nodes agree. If it demands one particular value, note that a traitorous sender may choose another. Without that outcome, the protocol is judged as consensus.';
   // A decision is final, whereas a later crash may undo an outcome such as "there is a leader".
   if (traitors > 0 && strategy === 'crash' && horizon !== null && criterion.source === 'outcome')
-    return 'It never falls silent, so only crashes before its first success are tried. To test its recovery from a later one, give the system that crash in `faults`, and an `until` that leaves time to recover.';
+    return 'It never falls silent, so only crashes before its first success are tried. To test its recovery from a later one, remove `traitors` and `strategy` from the grid. Give the system that crash in `faults`, and an `until` that leaves time to recover.';
   if (verdicts.success > 0 && Object.keys(time).length === 0 && criterion.properties.every(judgesOutcomes))
     return 'Some rows succeed only because no node decided. To count such runs as failures, add `termination` to the option `properties`.';
   return null;

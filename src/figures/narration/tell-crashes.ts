@@ -4,6 +4,7 @@ import { findFailingTrial, repeatTrial } from '../../engines/compare/replay-tria
 import type { RowDetails } from '../../engines/compare/rows.js';
 import { listInputValues } from '../../engines/fuzz/timed/inputs.js';
 import type { Interruption } from '../../engines/simulate/crashing-simulation.js';
+import type { Value } from '../../model/values/value.js';
 import { formatPercent } from '../../util/format-text.js';
 import { formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
 import { describeMessage } from './describe-value.js';
@@ -14,27 +15,30 @@ const MAX_NAMED = 4;
 /** Says who stops when, and who still hears it, in the trial that the row replays. */
 export function tellCrashesOfRow(row: RowDetails): string[] {
   const failing = findFailingTrial(row);
-  const { cast, interruptions = [], isRandom } = repeatTrial(row, failing ?? 0);
-  const crashes = interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i)));
+  const { cast, interruptions = [], isRandom, verdict } = repeatTrial(row, failing ?? 0);
+  const story = [
+    ...tellInputs(cast.inputs),
+    ...interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i))),
+  ];
   if (failing === undefined)
     return [
       'No crash was found that makes a run fail, so the slowest case found is measured.',
-      ...crashes,
+      ...story,
       ...tellCoverage(row),
     ];
-  const inputs = formatInputs(cast.inputs);
+  const [violated] = verdict.violated;
+  if (interruptions.length === 0)
+    story.push(`The run ${violated ? `violates '${violated.name}'` : 'fails'} without a crash.`);
+  if (isRandom) story.push(`That is trial ${failing}; others differ by chance.`);
   const rate = row.totals.verdicts.success / row.setup.settings.trials;
-  return [
-    ...(inputs === 'none'
-      ? []
-      : [
-          `The ${cast.inputs.filter((input) => input !== null).length > 1 ? 'inputs are' : 'only input is'} ${inputs}.`,
-        ]),
-    ...(crashes.length > 0 ? crashes : ['The run fails without a crash.']),
-    ...(isRandom ? [`That is trial ${failing}; others differ by chance.`] : []),
-    `${formatPercent(rate, 1)} of the runs succeed.`,
-    ...tellCoverage(row),
-  ];
+  return [...story, `${formatPercent(rate, 1)} of the runs succeed.`, ...tellCoverage(row)];
+}
+
+function tellInputs(inputs: readonly Value[]): string[] {
+  const holders = inputs.filter((input) => input !== null).length;
+  return holders === 0
+    ? []
+    : [`The ${holders > 1 ? 'inputs are' : 'only input is'} ${formatInputs(inputs)}.`];
 }
 
 function tellInterruption(

@@ -281,7 +281,7 @@ describe('a protocol of one’s own', () => {
       );
       expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 1]);
       expect(rows.map(({ time }) => Math.round(time.mean))).toEqual([1, 11, 21]);
-      expect(explain(rows[2]!).attack).toMatch(/node 0 crashes.*node 1 crashes/);
+      expect(explain(rows[2]!).attack).toMatch(/inputs are.*node 0 crashes.*node 1 crashes/);
       expect(curve(rows, { x: 'traitors', y: 'messages' }).caption).toContain('may cost more messages');
     },
   );
@@ -307,6 +307,7 @@ describe('a protocol of one’s own', () => {
     const rate = (strategies: string[]) =>
       compare(undecisive, { traitors: 1, strategy: strategies }, QUICK)[0]!.success.rate;
     expect([rate(['crash']), rate(['crash', 'silent'])]).toEqual([0, 1]);
+    expect(explain(compare(undecisive, ONE, QUICK)[0]!).attack).toContain("violates 'validity'");
   });
 
   test('gets its slowest inputs without a crash too, so that no crash is blamed for them', () => {
