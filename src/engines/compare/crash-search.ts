@@ -136,12 +136,15 @@ export class CrashSearch {
   }
 
   private *chooseFinalists(plain: readonly Crashes[]): Work<Crashes[]> {
-    const { runner, hasChance } = this;
+    if (this.hasChance) return yield* compete(this.runner, this.chooseEntrants(plain), RULES);
     const simplest = findSimplest(this.harmful[0] ?? []);
-    if (simplest) return hasChance ? yield* compete(runner, this.chooseEntrants(plain), RULES) : [simplest];
-    const slowest = this.slowest.map(({ crashes }) => crashes);
-    const entrants = [plain, slowest].flatMap((cases) => cases.slice(0, hasChance ? ENTRANTS.least : 1));
-    return yield* compete(runner, entrants, hasChance ? RULES : { ...RULES, winners: 1 });
+    if (simplest) return [simplest];
+    return yield* compete(this.runner, this.listHarmlessEntrants(plain, 1), { ...RULES, winners: 1 });
+  }
+
+  /** Takes `count` plain cases, which win a tie, and as many of the slowest. */
+  private listHarmlessEntrants(plain: readonly Crashes[], count: number): Crashes[] {
+    return [...plain.slice(0, count), ...this.slowest.slice(0, count).map(({ crashes }) => crashes)];
   }
 
   /** The cases of each kind of harm that has occurred, from the worst kind to the mildest. */
@@ -284,6 +287,7 @@ export class CrashSearch {
   /** Draws as many of the plain and the harmful cases as the budget allows. */
   private chooseEntrants(plain: readonly Crashes[]): Crashes[] {
     const { random, runner, effort } = this;
+    if (this.harmful.length === 0) return this.listHarmlessEntrants(plain, ENTRANTS.least);
     const affordable = BUDGETS.competition / (TRIALS_PER_ENTRANT * (runner.crashCost / this.cases));
     const count = Math.ceil(effort * Math.max(ENTRANTS.least, Math.min(ENTRANTS.most, affordable)));
     const draw = (cases: readonly Crashes[]): Crashes[] =>

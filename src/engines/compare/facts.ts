@@ -5,8 +5,9 @@ import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
+import type { Cast } from '../fuzz/timed/arena.js';
 import { type Specification, specifications } from '../specification.js';
-import { isDownThroughout, listStoppingNodes } from './faulty-nodes.js';
+import { delaysStart, isDownThroughout, listStoppingNodes } from './faulty-nodes.js';
 import type { RowDetails } from './rows.js';
 
 export const FACTS = ['nodes', 'inputs', 'delays', 'network', 'faulty nodes', 'success', 'messages'] as const;
@@ -165,8 +166,12 @@ export function formatNodes(nodes: readonly number[]): string {
   return `node${nodes.length > 1 ? 's' : ''} ${nodes.length > MAX_LISTED ? abridge(ids) : formatList(ids)}`;
 }
 
-export const delaysStart = (crash: Crash): boolean =>
-  'at' in crash && crash.at === 0 && (crash.chance ?? 1) === 1 && !isDownThroughout(crash);
+/** Returns a clause such as 'the inputs are all 1'. Empty if no loyal node has an input. */
+export function tellInputs({ inputs, traitors }: Cast): string {
+  const holders = inputs.filter((input, node) => input !== null && !traitors.includes(node)).length;
+  if (holders === 0) return '';
+  return `${holders === 1 ? 'the only input is' : 'the inputs are'} ${formatInputs(inputs, traitors)}`;
+}
 
 function describeCrash(crash: Crash): string {
   if (isDownThroughout(crash)) return 'down from the start';

@@ -8,8 +8,13 @@ import type { End, System } from '../../model/system.js';
 import { markAsCache } from '../../util/memoize.js';
 import { runMuted } from '../../util/mute-console.js';
 
+const isDownAtStart = (crash: Crash): boolean => 'at' in crash && crash.at === 0 && (crash.chance ?? 1) === 1;
+
 export const isDownThroughout = (crash: Crash): boolean =>
-  'at' in crash && crash.at === 0 && (crash.chance ?? 1) === 1 && crash.recoverAfter === undefined;
+  isDownAtStart(crash) && crash.recoverAfter === undefined;
+
+export const delaysStart = (crash: Crash): boolean =>
+  isDownAtStart(crash) && crash.recoverAfter !== undefined;
 
 /** Lists the nodes that are neither Byzantine nor down throughout. */
 export const listLiveNodes = ({ roles, faults }: System): number[] =>

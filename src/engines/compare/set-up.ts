@@ -34,7 +34,7 @@ export interface Setup {
 /** What the grid asks of a protocol, so that all its rows are measured alike. */
 export interface Conditions extends ProblemTraits {
   readonly variesInputs: boolean;
-  /** Set if no traitor of the grid lies, so that validity is not weakened. */
+  /** Set if the grid's only strategy is 'crash', so that validity is not weakened. */
   readonly hasOnlyCrashes?: boolean;
 }
 

@@ -296,7 +296,7 @@ export class Simulation {
     const copies = network.drawCopies(stream);
     if (this.hasBundles) this.unbundled += copies * this.countItems(message);
     for (let copy = 0; copy < copies; copy++) {
-      // The loss is drawn even if the observer overrides it, so that later draws stay the same.
+      // The loss is drawn even if the observer overrides it, so that with constant delays later draws stay the same.
       const drawnLoss = network.drawLoss(from, to, stream);
       const isLost = observer?.chooseLoss?.() ?? drawnLoss;
       const arrival = isLost ? LOST : network.drawArrival(from, to, clock, isExact, stream);

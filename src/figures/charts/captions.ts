@@ -94,8 +94,8 @@ interface TrialEnds {
 export function formatCutoffNote(samples: readonly object[]): string {
   const ends = samples as readonly TrialEnds[];
   // The method of a comparison states its own moment.
-  const sampled = ends.filter((sample) => listRowDetails([sample]).length === 0);
-  const times = new Set(sampled.map(({ until }) => until).filter((until) => typeof until === 'number'));
+  const sampled = ends.filter((end) => typeof end.until === 'number' && listRowDetails([end]).length === 0);
+  const times = new Set(sampled.map(({ until }) => until as number));
   const shares = ends.flatMap(({ unfinished, trials }) =>
     typeof unfinished === 'number' && typeof trials === 'number' && unfinished > 0 ? unfinished / trials : [],
   );

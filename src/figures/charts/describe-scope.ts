@@ -1,12 +1,7 @@
 /* Names the protocols of a figure or table, and the settings that a reader needs. Its provenance has the others. */
 
-import {
-  delaysStart,
-  describeDelay,
-  formatChance,
-  formatNodes,
-  listFacts,
-} from '../../engines/compare/facts.js';
+import { describeDelay, formatChance, formatNodes, listFacts } from '../../engines/compare/facts.js';
+import { delaysStart } from '../../engines/compare/faulty-nodes.js';
 import { FAULTS } from '../../engines/compare/options.js';
 import { findResultName, listRowDetails, type RowDetails } from '../../engines/compare/rows.js';
 import { parseDelay, serializeDelay } from '../../model/network.js';

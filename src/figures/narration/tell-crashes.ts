@@ -1,12 +1,11 @@
 /* Tells the crashes of a row of `compare` with the strategy 'crash', and how thoroughly they were searched. */
-import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import { formatNodes, tellInputs } from '../../engines/compare/facts.js';
 import { findFailingTrial, repeatTrial } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import { listInputValues } from '../../engines/fuzz/timed/inputs.js';
 import type { Interruption } from '../../engines/simulate/crashing-simulation.js';
-import type { Value } from '../../model/values/value.js';
 import { formatPercent } from '../../util/format-text.js';
-import { formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
+import { capitalize, formatNumeral, formatQuantity, truncate } from '../core/format-text.js';
 import { describeMessage } from './describe-value.js';
 
 const MAX_MESSAGE_LENGTH = 80;
@@ -16,10 +15,9 @@ const MAX_NAMED = 4;
 export function tellCrashesOfRow(row: RowDetails): string[] {
   const failing = findFailingTrial(row);
   const { cast, interruptions = [], isRandom, verdict } = repeatTrial(row, failing ?? 0);
-  const story = [
-    ...tellInputs(cast.inputs),
-    ...interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i))),
-  ];
+  const inputs = tellInputs(cast);
+  const story = interruptions.map((one, i) => tellInterruption(one, interruptions.slice(0, i)));
+  if (inputs) story.unshift(`${capitalize(inputs)}.`);
   if (failing === undefined)
     return [
       'No crash was found that makes a run fail, so the slowest case found is measured.',
@@ -32,13 +30,6 @@ export function tellCrashesOfRow(row: RowDetails): string[] {
   if (isRandom) story.push(`That is trial ${failing}; others differ by chance.`);
   const rate = row.totals.verdicts.success / row.setup.settings.trials;
   return [...story, `${formatPercent(rate, 1)} of the runs succeed.`, ...tellCoverage(row)];
-}
-
-function tellInputs(inputs: readonly Value[]): string[] {
-  const holders = inputs.filter((input) => input !== null).length;
-  return holders === 0
-    ? []
-    : [`The ${holders > 1 ? 'inputs are' : 'only input is'} ${formatInputs(inputs)}.`];
 }
 
 function tellInterruption(

@@ -1,6 +1,6 @@
 /* Tells the attack behind a row of `compare` in a few sentences. */
 
-import { formatInputs, formatNodes } from '../../engines/compare/facts.js';
+import { formatNodes, tellInputs } from '../../engines/compare/facts.js';
 import { findFailingTrial, repeatTrial } from '../../engines/compare/replay-trial.js';
 import type { RowDetails } from '../../engines/compare/rows.js';
 import { measureSilence } from '../../engines/compare/silent-rate.js';
@@ -37,7 +37,8 @@ export function tellAttackOfRow(row: RowDetails): string[] {
   const { traitors } = totals.cast as Cast;
   const [they, are, s] =
     traitors.length > 1 ? ['they', 'are the traitors', ''] : ['it', 'is the traitor', 's'];
-  const cast = `${capitalize(formatNodes(traitors))} ${are}${tellInputs(totals.cast as Cast)}.`;
+  const inputs = tellInputs(totals.cast as Cast);
+  const cast = `${capitalize(formatNodes(traitors))} ${are}${inputs && `, and ${inputs}`}.`;
   const { trials, confidence } = setup.settings;
   const success = wilson(totals.verdicts.success, trials, confidence);
   const result = `${formatPercent(success.rate, 1)} of the runs succeed`;
@@ -79,12 +80,6 @@ function tellReplayedLies(row: RowDetails): string[] {
       : [],
   );
   return lies.length > 0 ? [`In trial ${trial}, ${describeLies(lies)}.`] : [];
-}
-
-function tellInputs({ inputs, traitors }: Cast): string {
-  const holders = inputs.filter((input, node) => input !== null && !traitors.includes(node)).length;
-  if (holders === 0) return '';
-  return `, and ${holders === 1 ? 'the only input is' : 'the inputs are'} ${formatInputs(inputs, traitors)}`;
 }
 
 /** The 128 digits of an Ed25519 signature would crowd out the value that it signs. */

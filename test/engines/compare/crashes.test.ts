@@ -300,14 +300,14 @@ describe('a protocol of one’s own', () => {
 
   test('must decide some node’s input, unless the grid also has traitors', () => {
     captureWarnings();
-    const undecisive = build(
+    const indecisive = build(
       { ...flooding(2), update: (bit, heard) => (heard.every((one) => one === bit) ? bit : 2) },
       3,
     );
     const rate = (strategies: string[]) =>
-      compare(undecisive, { traitors: 1, strategy: strategies }, QUICK)[0]!.success.rate;
+      compare(indecisive, { traitors: 1, strategy: strategies }, QUICK)[0]!.success.rate;
     expect([rate(['crash']), rate(['crash', 'silent'])]).toEqual([0, 1]);
-    expect(explain(compare(undecisive, ONE, QUICK)[0]!).attack).toContain("violates 'validity'");
+    expect(explain(compare(indecisive, ONE, QUICK)[0]!).attack).toContain("violates 'validity'");
   });
 
   test('gets its slowest inputs without a crash too, so that no crash is blamed for them', () => {

@@ -11,8 +11,9 @@ const AFFIX = matchAny(
 const RUN = matchAny(
   '(run|trial|seed|rep)(id|no|nr|num)? repeat repetition replicate iteration iter sample attempt i',
 );
-const PARAMETER =
-  matchAny(`protocol algorithm variant strategy n (num|n)?nodes replicas servers (cluster)?size depth
+const DESIGN_NAMES = 'protocol algorithm variant strategy';
+const DESIGN = matchAny(DESIGN_NAMES);
+const PARAMETER = matchAny(`${DESIGN_NAMES} n (num|n)?nodes replicas servers (cluster)?size depth
   traitors faults crashed (packet|message)?loss(rate)? clients threads concurrency (offered)?load batch(size)?`);
 const MEASUREMENT =
   matchAny(`success succeeded ok note comment index unsafe undecided decided agreed agreement status result
@@ -24,7 +25,6 @@ const LIMIT = /^(max|min|total|(n|num) iter(ation)?)\b/;
 const RUN_QUALIFIER = matchAny(
   'n num number no nr id idx index random rng test exp experiment bench benchmark sim simulation',
 );
-const DESIGN = matchAny('protocol algorithm variant strategy');
 
 const splitWords = (column: string): string[] =>
   column
