@@ -4,7 +4,7 @@ import { enableResultDisplays } from './notebook/display-results.js';
 
 /**
  * The core API, which the kernel's completion lists first in an import.
- * @completeFirst machine system together constant uniform exponential Context End AnyRole
+ * @completeFirst machine inRounds system together constant uniform exponential Context End AnyRole
  * @completeFirst compare range run scriptedRun decisionsIn sample sweep solve
  * @completeFirst explore fuzz tolerance always sometimes eventually consistency validity termination
  * @completeFirst show table readRows explain spaceTime lossCurve curve distribution panels toleranceMap boxGrid

@@ -20,6 +20,7 @@ export {
 export { together } from './compose-roles.js';
 export type { NodeEvent } from './event.js';
 export type { Crash, FaultOptions } from './faults.js';
+export { inRounds, type RoundContext, type RoundMessage, type Rounds } from './in-rounds.js';
 export { type Context, type Machine, machine } from './machine/machine.js';
 export {
   constant,

@@ -78,6 +78,15 @@ export function longestDelay(given: Delay | number | string): number {
   }
 }
 
+/** The delay of a timer that ends a round. A handler does not know the network, so the engines call {@link fitRound} for it. */
+export const ONE_ROUND = Object.freeze({ law: 'one round' }) as unknown as Delay;
+
+/** Tests by content, because a delay is copied on its way to the engine. */
+export const isOneRound = (delay: unknown): boolean => (delay as Delay | null)?.law === ONE_ROUND.law;
+
+/** Returns the length in ms of a round in which every message arrives, or Infinity if the delay is unbounded. */
+export const fitRound = ({ delay }: Network): number => longestDelay(delay) + 1;
+
 /** Returns the longest delay of a bounded distribution, and a common one of any other. */
 export function getTypicalDelay(delay: number | Delay): number {
   if (typeof delay === 'number') return delay;

@@ -3,7 +3,7 @@ import { runMuted, setInFastPath } from '../../util/mute-console.js';
 import { countSourceUses } from '../../util/nondeterminism.js';
 import type { Action } from '../actions.js';
 import { handlerName, type NodeEvent } from '../event.js';
-import { checkDelay, type Delay, type RandomDelay } from '../network.js';
+import { checkDelay, type Delay, fitRound, isOneRound, type RandomDelay } from '../network.js';
 import type { AnyRole, Self } from '../role.js';
 import { findHandler, getSelf } from '../step/bound-handler.js';
 import { isAction, isChance, isSides } from '../step/handler-result.js';
@@ -196,6 +196,7 @@ export class DirectStepper {
 
   private checkTimerDelay(delay: number | Delay): number | RandomDelay {
     if (typeof delay === 'number' && delay >= 0 && delay < Infinity) return delay;
+    if (isOneRound(delay)) return this.checkTimerDelay(fitRound(this.system.network));
     if (this.delay !== null && isSameDelay(this.delay, delay as Delay)) return this.delay;
     const law = checkDelay(freezeCanonical(delay, 'a delay') as unknown as Delay);
     if (law.law === 'constant') return law.delay;

@@ -2,7 +2,7 @@
 import { findCombinedParts } from '../compose-roles.js';
 import type { FactTracker } from '../machine/fact-tracker.js';
 import { type Definition, findMachineOrigin, type Handler, hasOpenLoop } from '../machine/machine.js';
-import type { AnyRole } from '../role.js';
+import { type AnyRole, unwrapHandler } from '../role.js';
 import type { System } from '../system.js';
 
 /** The user's own handlers behind a role, or behind one part of a role that `together` has made. */
@@ -59,7 +59,8 @@ function listMachines(role: AnyRole, path: readonly string[] = []): PlainMachine
 export const listFunctions = ({
   definition,
   handlers,
-}: Pick<PlainMachine, 'definition' | 'handlers'>): object[] => [
-  ...[definition.state, definition.start, definition.recover].filter((one) => one !== undefined),
-  ...Object.values(handlers).flatMap((table) => [...table.values()]),
-];
+}: Pick<PlainMachine, 'definition' | 'handlers'>): object[] =>
+  [
+    ...[definition.state, definition.start, definition.recover].filter((one) => one !== undefined),
+    ...Object.values(handlers).flatMap((table) => [...table.values()]),
+  ].flatMap(unwrapHandler);

@@ -1,7 +1,15 @@
 import { checkOptionNames, formatValue, invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Needs } from '../network-requirements.js';
-import { type AnyRole, checkRole, findWrappedHandlers, markWrapper, type Role, type Self } from '../role.js';
+import {
+  type AnyRole,
+  checkRole,
+  findWrappedHandlers,
+  markWrapper,
+  type Role,
+  type Self,
+  unwrapHandler,
+} from '../role.js';
 import { copyData, type Fields } from '../values/copy-data.js';
 import { type Context, createState } from './call-handler.js';
 import { FactTracker } from './fact-tracker.js';
@@ -199,7 +207,8 @@ export function machine<State, Message extends { readonly type: string }, Input 
 }
 
 /** Whether a handler has a `while` loop, or a `for` loop without a condition. */
-export const hasOpenLoop = (handler: object): boolean => /\bwhile\s*\(|;\s*;/.test(String(handler));
+export const hasOpenLoop = (handler: object): boolean =>
+  unwrapHandler(handler).some((inner) => /\bwhile\s*\(|;\s*;/.test(String(inner)));
 
 function doNothing(): void {}
 
@@ -260,7 +269,7 @@ function checkStableFields(stable: unknown): void {
 }
 
 /** Rejects `me = …`. It changes only a local variable, so running the handler would not reveal it. */
-function checkKeepsState(name: string, handler: Handler): void {
+export function checkKeepsState(name: string, handler: Handler): void {
   const found = findReplacedParameter(String(handler));
   if (found === undefined) return;
   const { variable, isField } = found;

@@ -3,7 +3,14 @@ import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { isThenable } from '../../util/user-values.js';
 import type { Action } from '../actions.js';
 import type { Effect } from '../event.js';
-import { checkDelay, type Delay, type RandomDelay } from '../network.js';
+import {
+  checkDelay,
+  type Delay,
+  fitRound,
+  isOneRound,
+  type RandomDelay,
+  serializeDelay,
+} from '../network.js';
 import type { System } from '../system.js';
 import { freezeCanonical, NotAValue, rejectHiddenProperties } from '../values/freeze-canonical.js';
 import { deepEqual, type Value } from '../values/value.js';
@@ -167,6 +174,14 @@ function checkTimerDelay(
   number: number,
 ): number | RandomDelay {
   if (typeof delay === 'number' && Number.isFinite(delay) && delay >= 0) return delay;
+  if (isOneRound(delay)) {
+    const { network } = context.system;
+    if (fitRound(network) < Infinity) return fitRound(network);
+    return fail(
+      context,
+      `no round is long enough for every message, because the network's delay (${serializeDelay(network.delay)}) is unbounded. Use a delay such as uniform(1, 4), or give inRounds() a \`roundLength\` in ms, after which a message counts as lost.`,
+    );
+  }
   if (typeof delay !== 'object' || delay === null || !('law' in delay)) {
     return fail(
       context,

@@ -107,6 +107,11 @@ testRefusals('model', {
     ],
     [() => call.stopping(library.ownBit, { within: 0.5 }), /^`within` of stopping\(\) .*, but is 0\.5\.$/],
   ],
+  inRounds: [
+    [() => call.inRounds({ rounds: 0, values: [0], send: start, receive: start }), /rounds.*0/],
+    [() => call.inRounds({ rounds: 1, values: 2, send: start, receive: start }), /values.*2/],
+    [() => call.inRounds({ rounds: 1, values: [0], send: start }), /receive.*undefined/],
+  ],
   together: [
     [() => call.together(), /together.*undefined/],
     [() => call.together({ acceptor: 3 }), /acceptor.*3/],

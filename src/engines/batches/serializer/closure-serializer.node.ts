@@ -1,5 +1,6 @@
 import { types } from 'node:util';
 import { findCombinedParts } from '../../../model/compose-roles.js';
+import { findProtocolOfMachine } from '../../../model/in-rounds.js';
 import { findMachineOrigin, type MachineOrigin } from '../../../model/machine/machine.js';
 import { LEXICAL_KEYWORDS, type Reference } from '../../../syntax/free-variables.js';
 import { formatEmptyCache, isCache } from '../../../util/memoize.js';
@@ -146,7 +147,7 @@ class Serializer {
     return name;
   }
 
-  /** The copy calls the library's `machine` again, because the adapter has state that must not be copied. */
+  /** The copy calls the library's `machine` or `inRounds` again, because the adapter has state that must not be copied. */
   private serializeMachineHandler({ definition, path }: MachineOrigin, at: Location): string {
     let role = this.machines.get(definition);
     if (role === undefined) {
@@ -154,11 +155,12 @@ class Serializer {
       this.isInMachine = true;
       const suffix = `.${path.join('.')}`;
       const inside = at.path.endsWith(suffix) ? { ...at, path: at.path.slice(0, -suffix.length) } : at;
-      const copy = this.serialize(definition, inside);
+      const rounds = findProtocolOfMachine(definition);
+      const copy = this.serialize(rounds?.options ?? definition, inside);
       this.isInMachine = wasInMachine;
       role = `${copy}$role`;
       this.machines.set(definition, role);
-      this.declarations.push(`const ${role} = quorumlab$.machine(${copy});`);
+      this.declarations.push(`const ${role} = quorumlab$.${rounds ? 'inRounds' : 'machine'}(${copy});`);
     }
     return role + path.map((key) => `[${JSON.stringify(key)}]`).join('');
   }

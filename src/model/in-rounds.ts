@@ -1,0 +1,270 @@
+/* Synchronous rounds on top of `machine`. `engines/attacks/rounds/` tries every lie against such a role. */
+
+import {
+  checkArray,
+  checkFunction,
+  checkInteger,
+  checkNumberAbove,
+  checkOptionNames,
+} from '../util/argument-checks.js';
+import { ArgumentError } from '../util/errors.js';
+import { formatPrinted } from '../util/format-printed.js';
+import { type Context, checkKeepsState, findMachineOrigin, machine } from './machine/machine.js';
+import { ONE_ROUND } from './network.js';
+import { type AnyRole, markWrapper, type Role, type Self } from './role.js';
+import { HandlerMistake } from './step/handler-mistakes.js';
+import { copyData, isObject } from './values/copy-data.js';
+import { checkPlainValue, deepEqual, type Value } from './values/value.js';
+
+/** What `send` and `receive` of {@link inRounds} know of their node: `id`, `nodes` and `input`. Its only action is `decide`. */
+export interface RoundContext<Input = unknown> extends Self<Input> {
+  /** Decides a value irrevocably. A second, different decision is reported as a violation. */
+  decide(value: Value): void;
+}
+
+/** The message of a role that {@link inRounds} has made. */
+export interface RoundMessage<Said = Value> {
+  readonly type: 'Say';
+  readonly round: number;
+  readonly value: Said;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: nothing in a definition says what an input, or a field that starts empty, will hold
+type Unchecked = any;
+
+/** Lets a field that starts as `null` or `[]` take other values later, without a type annotation. */
+type Widened<State> = {
+  [Field in keyof State]: [State[Field]] extends [null]
+    ? Unchecked
+    : [State[Field]] extends [never[]]
+      ? Unchecked[]
+      : State[Field];
+};
+
+/**
+ * A protocol in synchronous rounds, for {@link inRounds}. Rounds are numbered from 1.
+ *
+ * @typeParam State an object of plain data, see `Value`
+ * @typeParam Values the type of the list of values
+ */
+export interface Rounds<State, Values extends readonly unknown[], Input = unknown> {
+  /** The number of rounds. */
+  readonly rounds: number;
+  /** Everything that a message can hold, as plain data: a list, or a function from the round to a list. */
+  readonly values: Values | ((round: number) => Values);
+  /** Returns the initial state. Default: an empty object. */
+  state?(self: Self<Input>): State;
+  /** Returns the value that the node tells everyone in this round, itself included, or null to say nothing. */
+  send(
+    me: Widened<NoInfer<State>>,
+    round: number,
+    node: RoundContext<Input>,
+  ): NoInfer<Values[number]> | null | undefined;
+  /** Ends a round. `heard[sender]` is one of `values`, or null if that node was silent, or its message was lost or invalid. */
+  receive(
+    me: Widened<NoInfer<State>>,
+    heard: (NoInfer<Values[number]> | null)[],
+    round: number,
+    node: RoundContext<Input>,
+  ): void;
+  /** The length of a round in ms. Default: the network's longest delay plus 1 ms. An unbounded delay needs it. */
+  readonly roundLength?: number;
+}
+
+/** The fields that {@link inRounds} keeps in the state, beside the user's. */
+export interface RoundState {
+  /** After the last round, it is one more than their number. */
+  currentRound: number;
+  /** By sender. The node's own entry is what it has sent. */
+  heardSoFar: Value[];
+}
+
+/** A role that {@link inRounds} has made, as the engines see it. */
+export interface RoundProtocol {
+  /** `inRounds(options)` makes an equal role. */
+  readonly options: Rounds<object, readonly Value[]>;
+  /** The values of each round, without null. Round 1 is at index 0. */
+  readonly values: readonly (readonly Value[])[];
+  /** The handler of the timer: it calls `receive`, and then `send` for the next round. */
+  readonly endRound: (me: RoundState, node: Context<RoundMessage>) => unknown;
+}
+
+export const ROUND_TIMER = 'endOfRound';
+
+const MAX_ROUNDS = 10_000;
+
+/** Keyed by the definition of the machine. */
+const protocols = new WeakMap<object, RoundProtocol>();
+
+export const findProtocolOfMachine = (definition: object): RoundProtocol | undefined =>
+  protocols.get(definition);
+
+/** Returns the protocol of a role from {@link inRounds}, unless one of its handlers has been added, removed or replaced. */
+export function findRoundProtocol(role: AnyRole): RoundProtocol | undefined {
+  const { start, on = {}, timer = {}, toss = {}, ...others } = role;
+  const definition = findMachineOrigin(start)?.definition;
+  const handlers = { start, 'on.Say': on.Say, [`timer.${ROUND_TIMER}`]: timer[ROUND_TIMER] };
+  const isOriginal = Object.entries(handlers).every(([path, handler]) => {
+    const origin = handler && findMachineOrigin(handler);
+    return origin?.definition === definition && origin?.path.join('.') === path;
+  });
+  const hasMore = [on, timer, toss, others].flatMap(Object.keys).length > 2;
+  return definition && isOriginal && !hasMore ? protocols.get(definition) : undefined;
+}
+
+/**
+ * Defines a role that works in synchronous rounds, as a textbook writes it. In each round, `send` returns the one value that the
+ * node tells everyone. `receive` then gets one entry from each sender, changes the state `me`, and may call `node.decide`.
+ *
+ * A message counts only during its own round, and only the first valid one from each sender. The state gets two more fields,
+ * `currentRound` and `heardSoFar`. The rules for the handlers of a {@link machine} apply.
+ *
+ * Because `values` lists all that a traitor can say, `tolerance` and `compare` can try every lie, and prove a small size correct.
+ *
+ * @throws ArgumentError if a key is unknown or invalid. An engine throws a ProtocolError if `send` returns an undeclared value, or
+ *   if the network's delay is unbounded and there is no `roundLength`.
+ * @example
+ * const voter = inRounds({
+ *   rounds: 1,
+ *   values: [0, 1],
+ *   state: ({ input }) => ({ bit: input }),
+ *   send: (me) => me.bit,
+ *   receive(me, heard, round, node) {
+ *     node.decide(heard.filter((bit) => bit === 1).length > node.nodes / 2 ? 1 : 0);
+ *   },
+ * });
+ * decisionsIn(run(system({ nodes: 3, role: voter, inputs: [1, 0, 1] })).end)   // [1]
+ */
+export function inRounds<
+  State extends object = object,
+  Values extends readonly unknown[] = Value[],
+  Input = Unchecked,
+>(protocol: Rounds<State, Values, Input>): Role<State & RoundState, RoundMessage<Values[number]>, Input> {
+  const { options, values } = checkRounds(protocol);
+  const { rounds, state = createEmptyState, send, receive, roundLength = ONE_ROUND } = options;
+  const tests = new Map([...new Set(values)].map((list) => [list, createMembershipTest(list)]));
+  const isDeclared = (value: unknown, round: number): boolean =>
+    tests.get(values[round - 1] as Value[])?.(value) === true;
+
+  function beginRound(me: RoundState, round: number, node: Context<RoundMessage>): void {
+    me.currentRound = round;
+    me.heardSoFar = [];
+    if (round > rounds) return;
+    for (let sender = 0; sender < node.nodes; sender++) me.heardSoFar.push(null);
+    const said = copyData(send(me, round, new NodeInRounds(node)) ?? null, 'the result of send') as Value;
+    if (said !== null) {
+      if (!isDeclared(said, round)) throw createUndeclaredError(said, round, values[round - 1] as Value[]);
+      me.heardSoFar[node.id] = said;
+      node.broadcast({ type: 'Say', round, value: said });
+    }
+    node.setTimer(ROUND_TIMER, roundLength);
+  }
+
+  function start(me: RoundState, node: Context<RoundMessage>): void {
+    if ('currentRound' in me || 'heardSoFar' in me)
+      throw new HandlerMistake(
+        '`state` has a field `currentRound` or `heardSoFar`, which inRounds() keeps itself. Choose another name.',
+      );
+    beginRound(me, 1, node);
+  }
+
+  function hear(me: RoundState, { round, value }: RoundMessage, from: number): void {
+    if (round === me.currentRound && me.heardSoFar[from] === null && isDeclared(value, round))
+      me.heardSoFar[from] = value;
+  }
+
+  function endRound(me: RoundState, node: Context<RoundMessage>): unknown {
+    const round = me.currentRound;
+    const returned: unknown = receive(me, me.heardSoFar, round, new NodeInRounds(node));
+    if (returned === undefined) beginRound(me, round + 1, node);
+    // `machine` rejects a handler that returns something, such as a new state.
+    return returned;
+  }
+
+  const role = machine<RoundState, RoundMessage>({
+    state: state as () => RoundState,
+    start: markWrapper(start, [send]),
+    on: { Say: markWrapper(hear, [ignoreMessage]) },
+    timer: { [ROUND_TIMER]: markWrapper(endRound, [receive, send]) },
+  });
+  protocols.set(findMachineOrigin(role.start)?.definition as object, { options, values, endRound });
+  return role as AnyRole;
+}
+
+const createEmptyState = (): object => ({});
+
+/** Stands for `hear` in the analyses of users' handlers, because that calls none of them. */
+function ignoreMessage(): void {}
+
+/** Offers no other action than `decide`, so that the exact search knows all that a node can do. */
+class NodeInRounds implements RoundContext {
+  readonly id: number;
+  readonly nodes: number;
+  readonly decide: (value: Value) => void;
+  readonly #node: Context<RoundMessage>;
+
+  constructor(node: Context<RoundMessage>) {
+    this.id = node.id;
+    this.nodes = node.nodes;
+    this.decide = node.decide;
+    this.#node = node;
+  }
+
+  /** A getter, because the exact search merges the runs from different inputs once no handler reads them. */
+  get input(): unknown {
+    return this.#node.input;
+  }
+}
+
+for (const action of ['send', 'broadcast', 'toEveryone', 'setTimer', 'cancelTimer', 'toss', 'flip']) {
+  Reflect.set(NodeInRounds.prototype, action, () => {
+    throw new HandlerMistake(
+      `called node.${action}(…), but a node of inRounds() can only decide, and return a value from \`send\`. For other messages, timers or coins, use machine().`,
+    );
+  });
+}
+
+function createMembershipTest(list: readonly Value[]): (value: unknown) => boolean {
+  const members = new Set<unknown>(list);
+  return (value) => (isObject(value) ? list.some((one) => deepEqual(one, value)) : members.has(value));
+}
+
+const createUndeclaredError = (said: Value, round: number, list: readonly Value[]): HandlerMistake =>
+  new HandlerMistake(
+    `\`send\` returned ${formatPrinted([[said]], 80).slice(1, -1)} in round ${round}, but the \`values\` of that round are ${formatPrinted([list], 80)}. ` +
+      `Add it to \`values\`, or return null to say nothing.${round === 1 ? " If it comes from an input, check the system's `inputs`, or the option `values` of the search." : ''}`,
+  );
+
+const KEYS = ['rounds', 'values', 'state', 'send', 'receive', 'roundLength'];
+
+function checkRounds(given: unknown): Omit<RoundProtocol, 'endRound'> {
+  const parts = { ...checkOptionNames('inRounds()', given, KEYS) };
+  const rounds = checkInteger('rounds of inRounds()', parts.rounds, 1, MAX_ROUNDS);
+  if (parts.state !== undefined)
+    checkFunction('state of inRounds()', parts.state, 'that returns the initial state');
+  checkFunction('send of inRounds()', parts.send, 'from (me, round, node) to a value or null');
+  checkFunction('receive of inRounds()', parts.receive, 'of (me, heard, round, node)');
+  for (const name of ['send', 'receive']) checkKeepsState(name, parts[name] as () => void);
+  if (parts.roundLength !== undefined) checkNumberAbove('roundLength of inRounds()', parts.roundLength, 0);
+
+  const declared = parts.values;
+  const values: (readonly Value[])[] =
+    typeof declared === 'function'
+      ? Array.from({ length: rounds }, (_, i) => checkValues(`values(${i + 1})`, declared(i + 1)))
+      : Array(rounds).fill(checkValues('values', declared));
+  if (values.every((list) => list.length === 0))
+    throw new ArgumentError(
+      '`values` of inRounds() is empty. List all that a message can hold, such as [0, 1].',
+    );
+  const options = { ...parts, values: (round: number) => values[round - 1] };
+  return { options: options as unknown as RoundProtocol['options'], values };
+}
+
+/** Returns the distinct values of a list. Null is always allowed, and means silence. */
+function checkValues(name: string, given: unknown): readonly Value[] {
+  const list = Array.from(checkArray(`The ${name} of inRounds()`, given), (value, i) =>
+    checkPlainValue(`${name}[${i}]`, value),
+  );
+  const distinct = new Map(list.map((value) => [JSON.stringify(value), value]));
+  return Object.freeze([...distinct.values()].filter((value) => value !== null));
+}
