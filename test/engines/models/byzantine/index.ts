@@ -1,14 +1,17 @@
 /* Byzantine protocols with planted bugs, and the sizes at which the correct ones must break. They use the built library. */
 import type { FuzzOptions, Property, System, Timing } from 'quorumlab';
 import * as bracha from './bracha.mjs';
+import * as casperFfg from './casper-ffg.ts';
 import * as chainedHotStuff from './chained-hotstuff.mjs';
 import * as dolevStrong from './dolev-strong.mjs';
 import * as fab from './fab.ts';
+import * as jolteon from './jolteon.ts';
 import * as majorityVote from './majority-vote.mjs';
 import * as oralMessages from './oral-messages.mjs';
 import * as pbft from './pbft.mjs';
 import * as phaseKing from './phase-king.mjs';
 import * as signedEcho from './signed-echo.mjs';
+import * as simplex from './simplex.ts';
 import * as synchronousSynod from './synchronous-synod.mjs';
 import * as tendermint from './tendermint.mjs';
 import * as zyzzyva from './zyzzyva.ts';
@@ -50,13 +53,26 @@ export const MODELS = {
 
 export type ModelName = keyof typeof MODELS;
 
+/**
+ * Adds the models that were written without knowledge of the search, for 4 nodes and one traitor. Scripted attacks prove their
+ * bugs, and no test requires the search to find them.
+ */
+export const BENCHMARK_MODELS = {
+  ...MODELS,
+  Simplex: define(simplex, (k) => 3 * k + 1),
+  Jolteon: define(jolteon, (k) => 3 * k + 1),
+  'Casper FFG': define(casperFfg, (k) => 3 * k + 1),
+};
+
+export type BenchmarkName = keyof typeof BENCHMARK_MODELS;
+
 /** Returns the arguments of `fuzz` for a model, by default at the size at which its bug shows. */
 export function prepare(
-  name: ModelName,
+  name: BenchmarkName,
   given: Partial<Settings>,
   more: FuzzOptions = {},
 ): [System, FuzzOptions] {
-  const { default: build, bugs, properties, timing, countNodes } = MODELS[name];
+  const { default: build, bugs, properties, timing, countNodes } = BENCHMARK_MODELS[name];
   const traitors = given.traitors ?? bugs[given.bug ?? '']?.traitors ?? 1;
   const settings = { nodes: countNodes(traitors), ...bugs[given.bug ?? ''], ...given, traitors };
   return [build(settings), { properties, timing, faults: { byzantine: traitors }, failFast: true, ...more }];
