@@ -16,6 +16,7 @@ import { Server } from './protocol/server.js';
 import { type Connection, Wire } from './protocol/wire-format.js';
 import { scheduleSnapshotBuild } from './snapshot/build-in-background.js';
 import { snapshot } from './snapshot/snapshot-contents.js';
+import { locateNotebookFolder, refreshWorkingDirectory } from './util/notebook-folder.js';
 
 const usage =
   'Usage: run quorumlab-kernel install to register the kernel. Jupyter then starts it with: ' +
@@ -38,7 +39,10 @@ const { version } = JSON.parse(readFileSync(new URL('../package.json', import.me
 // The kernelspec names the folder for state that outlives the kernel.
 const state = process.env.QUORUMLAB_STATE;
 const handler = new Handler({
-  cwd: process.cwd(),
+  locateFolder() {
+    refreshWorkingDirectory();
+    return locateNotebookFolder();
+  },
   version,
   history: state ? join(state, 'history.sqlite') : undefined,
 });

@@ -13,7 +13,7 @@ import {
   stat,
 } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { dirname, join, resolve, win32 } from 'node:path';
+import { dirname, isAbsolute, join, resolve, win32 } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { ArgumentError } from './errors.js';
 
@@ -155,9 +155,22 @@ function isRunning(pid: number): boolean {
   }
 }
 
+/** Node caches `process.cwd()`, which is wrong once the folder has been renamed or moved. */
+async function locateWorkingDirectory(): Promise<string> {
+  try {
+    // A deleted folder may have been replaced by one of the same name.
+    return await realpath('.').catch(() => realpath(process.cwd()));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    throw new Error(
+      'the working directory has been deleted or moved to another drive. In a notebook, shut down the kernel and open the notebook again.',
+    );
+  }
+}
+
 /** Like `realpath`, but also follows a link whose target does not exist yet. */
 async function resolveLinks(path: string): Promise<string> {
-  let target = resolve(path);
+  let target = resolve(isAbsolute(path) ? '' : await locateWorkingDirectory(), path);
   for (;;) {
     try {
       return await realpath(target);

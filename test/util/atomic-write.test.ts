@@ -84,3 +84,20 @@ test('a file name that Windows forbids is rejected on Windows before anything is
   await writeFileAtomically(join(folder, 'console.csv'), '');
   expect(readdirSync(folder).sort()).toEqual(['console.csv', 'grades.csv']);
 });
+
+// Windows does not let a working directory move.
+test.skipIf(process.platform === 'win32')(
+  'a relative path follows a working directory that has been renamed',
+  async () => {
+    const original = process.cwd();
+    onTestFinished(() => process.chdir(original));
+    await promises.mkdir(join(folder, 'untitled'));
+    process.chdir(join(folder, 'untitled'));
+    // Node caches this.
+    expect(process.cwd()).toContain('untitled');
+    await promises.rename(join(folder, 'untitled'), join(folder, 'week1'));
+    await writeFileAtomically('out/loss.csv', 'new');
+    expect(readFileSync(join(folder, 'week1/out/loss.csv'), 'utf8')).toBe('new');
+    expect(readdirSync(folder)).toEqual(['grades.csv', 'week1']);
+  },
+);

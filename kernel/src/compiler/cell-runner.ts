@@ -16,6 +16,7 @@ import { extractNpmMagics, runNpm } from '../magics/npm.js';
 import { extractWhoMagics, formatVariables } from '../magics/who.js';
 import { currentOutput } from '../output/capture-streams.js';
 import type { History } from '../protocol/cell-history.js';
+import { locateNotebookFolder } from '../util/notebook-folder.js';
 import { Compiler } from './cell-compiler.js';
 import { outlineCell } from './cell-outline.js';
 import { findSyntaxErrors } from './cell-syntax.js';
@@ -35,7 +36,6 @@ interface TslabGlobal {
 
 export class CellRunner {
   readonly #tslab: Tslab;
-  readonly #cwd: string;
   readonly compiler: Compiler;
   readonly executor: Executor;
   readonly #scope: Scope = createScope();
@@ -46,7 +46,6 @@ export class CellRunner {
 
   constructor(tslab: Tslab, cwd: string, interruption: Interruption, history: History) {
     this.#tslab = tslab;
-    this.#cwd = cwd;
     this.#interruption = interruption;
     this.compiler = new Compiler(tslab, cwd, (text) => history.search(text));
     installStackFormatter((script, place) => this.compiler.locate(script, place));
@@ -86,7 +85,7 @@ export class CellRunner {
     const { code, requested } = extractNpmMagics(rest);
     for (const one of requested) {
       try {
-        await this.#interruption.task(() => runNpm(this.#cwd, one));
+        await this.#interruption.task(() => runNpm(locateNotebookFolder(), one));
       } catch (error) {
         const isStopped = error instanceof InterruptedError;
         return { ok: false, error: isStopped ? interrupted : plainError('Error', (error as Error).message) };
