@@ -44,6 +44,25 @@ const chart = curve(
   { x: 'nodes', y: 'quorum' },
 );
 
+/** Dollar signs in a line's label, a column's name, a title and a layout's own text. */
+const dollars = curve(
+  ['Paxos ($n=3$)', '$$x$$'].flatMap((protocol, i) =>
+    [1, 2].map((x) => ({ protocol, 'size $s$': x, y: x + i })),
+  ),
+  {
+    x: 'size $s$',
+    y: 'y',
+    by: 'protocol',
+    title: 'From $5 to $9',
+    layout: { annotations: [{ text: 'Own $a$', x: 1.5, y: 2 }] },
+  },
+);
+
+async function expectDollars(figure: Locator): Promise<void> {
+  for (const text of ['Paxos ($n=3$)', '$$x$$', 'Size $s$', 'From $5 to $9', 'Own $a$'])
+    await figure.locator('svg text', { hasText: text }).first().waitFor({ state: 'visible' });
+}
+
 let folder: string;
 beforeAll(() => {
   mkdirSync(join(root, 'artifacts'), { recursive: true });
@@ -197,6 +216,18 @@ describe('in JupyterLab', () => {
     const images = (await treeOf(0)).filter((line) => line.startsWith('image'));
     expect(images).toEqual([`image: ${tree.alt}`]);
   });
+
+  test('text with dollar signs stays visible once MathJax is loaded, also in a downloaded SVG', async () => {
+    const formula = { 'text/latex': '$x^2$' };
+    await lab.open(writeOutputs('dollars.ipynb', [formula, { 'text/plain': '' }]));
+    await page.locator('mjx-container').first().waitFor();
+    await page.evaluate(
+      `jupyterapp.shell.currentWidget.content.widgets[1].model.outputs.get(0).setData(${JSON.stringify({ data: { [PLOT]: livePlot(dollars) } })})`,
+    );
+    const cell = await scrollTo(1);
+    await expectDollars(cell);
+    expect((await downloadSvg(cell)).text).toContain('Paxos ($n=3$)');
+  });
 });
 
 describe('in a page without a kernel', () => {
@@ -226,6 +257,11 @@ describe('in a page without a kernel', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.press('Tab');
     await expectSteps(page, page.locator('figure'));
+  });
+
+  test('a saved HTML figure shows text with dollar signs', async () => {
+    await page.goto(pathToFileURL(await dollars.save(join(folder, 'dollars.html'))).href);
+    await expectDollars(page.locator('#plot'));
   });
 
   test('the toolbar of a saved HTML figure downloads the same SVG as `save`', async () => {

@@ -2,7 +2,7 @@
 
 /**
  * @typedef {import('../../../export/src/live-figure.js').Step} Step
- * @typedef {{ data: object[], layout: Layout }} Plot
+ * @typedef {{ data: object[], layout: Layout, config?: object }} Plot
  * @typedef {{ name?: string, yshift: number }} Annotation
  * @typedef {{ height: number, margin: { t: number } }} Still
  * @typedef {{ font: object, annotations?: Annotation[], meta: { still: Still } }} Layout
@@ -62,7 +62,7 @@ function createSlideSlider(picture, row) {
  * @param {HTMLElement} picture
  * @param {Plot} plot
  */
-async function drawPlot(picture, { data, layout }) {
+async function drawPlot(picture, { data, layout, config }) {
   const font = { ...layout.font, family: await loadFont(picture) };
   const element = Object.assign(document.createElement('div'), {
     className: 'live-plot',
@@ -70,7 +70,7 @@ async function drawPlot(picture, { data, layout }) {
   });
   picture.append(element);
   const still = { ...layout, ...layout.meta.still, font };
-  await Plotly.react(element, { data, layout: still, config: { staticPlot: true } });
+  await Plotly.react(element, { data, layout: still, config: { ...config, staticPlot: true } });
   return element;
 }
 

@@ -15,11 +15,11 @@ export function escapeLines(text: string): string {
 
 /** Converts a title back from plotly's markup to one line of text. */
 export function unescapeTitle(markup: string): string {
-  const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', '#36': '$' };
+  const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"' };
   return markup
     .replace(/<br>/g, ' ')
     .replace(/<[^>]*>/g, '')
-    .replace(/&(#?\w+);/g, (whole, name: string) => entities[name] ?? whole);
+    .replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole);
 }
 
 /** Formats `0.8` as `80%`. Near 0 and 1, it adds up to two decimals to distinguish the value from them. */

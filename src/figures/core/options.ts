@@ -89,8 +89,7 @@ export type OptionTable<Options> = { readonly [Name in keyof Required<Options>]:
 
 const TITLE: Option = {
   check: (name, value) => value === '' || checkString(name, value),
-  // A notebook would typeset $…$ with MathJax, and a file would not.
-  convert: (text: string) => escapeLines(text).replaceAll('$', '&#36;'),
+  convert: escapeLines,
 };
 const AXIS_TYPE: Option = { check: (name, value) => checkChoice(name, value, ['linear', 'log']) };
 const LENGTH: Option = { check: (name, value) => checkNumber(name, value, 50, 10_000) };

@@ -11,6 +11,8 @@ export interface PlotlySpecification {
 export const plotlyConfig = {
   displaylogo: false,
   modeBarButtonsToRemove: ['sendChartToCloud', 'select2d', 'lasso2d'],
+  // On a page with MathJax, plotly would hide any text with $…$ in order to typeset it. A saved file shows it as it is.
+  typesetMath: false,
 };
 
 /** Serializes a figure. `figureFromPlotly` is the inverse. */

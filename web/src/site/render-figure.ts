@@ -1,4 +1,5 @@
 /** Renders figures for the kernel's worker, which has no DOM. */
+import { plotlyConfig } from '../../../dist/figures/core/to-plotly.js';
 import type { Output } from '../../../export/src/figure-types.js';
 import { fitToRaster, measureRaster, resizeSvg, setResolution } from '../../../export/src/print-size.js';
 import { completeSvg } from '../../../scripts/complete-svg.js';
@@ -11,7 +12,10 @@ export async function draw(picture: Picture): Promise<Rendered> {
   const { default: plotly, locateFace } = (await import(
     new URL('plotly.js', base).href
   )) as typeof import('./plotly-bundle.js');
-  const plotted = await plotly.toImage(plot, { format: 'svg', imageDataOnly: true, width, height });
+  const plotted = await plotly.toImage(
+    { ...plot, config: plotlyConfig },
+    { format: 'svg', imageDataOnly: true, width, height },
+  );
   if (format === 'pdf') {
     const { svgToPdf } = (await import(new URL('pdf.js', base).href)) as typeof import('./svg-to-pdf.js');
     return svgToPdf(plotted, picture);
