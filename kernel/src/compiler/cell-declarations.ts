@@ -128,17 +128,19 @@ function renameSuperseded(
 
 /** Appends an export of everything that `code` declares, which makes it visible to later cells. */
 export function exportAllDeclarations(tslab: Tslab, code: string): string {
-  const names = [...parseAndBind(tslab, code).locals.keys()].map((name) =>
-    tslab.ts.unescapeLeadingUnderscores(name as Ts.__String),
-  );
+  const names = [...parseAndBind(tslab, code).locals.keys()];
   return names.length === 0 ? code : `${code}\nexport { ${names.join(', ')} };`;
 }
 
-/** Returns the line of `code` that declares `name` at the top level. */
+/** Returns the line of `code` that declares `name` at the top level. A named import is reduced to that name. */
 export function findDeclarationLine(tslab: Tslab, code: string, name: string): string | undefined {
   const { file, locals } = parseAndBind(tslab, code);
   const [declaration] = locals.get(name)?.declarations ?? [];
   if (!declaration) return undefined;
+  if (tslab.ts.isImportSpecifier(declaration)) {
+    const module = declaration.parent.parent.parent.moduleSpecifier as Ts.StringLiteral;
+    return `import { ${declaration.getText(file)} } from '${module.text}';`;
+  }
   return code.split('\n')[file.getLineAndCharacterOfPosition(declaration.getStart(file)).line]?.trim();
 }
 
@@ -155,7 +157,10 @@ export function parseAndBind({ ts }: Pick<Tslab, 'ts'>, text: string): Bound {
   bindFile(ts, file, {});
   const all = (file as unknown as Partial<Bound>).locals ?? [];
   const locals = new Map(
-    [...all].filter(([, one]) => !one.declarations?.some((node) => isAugmentation(ts, node))),
+    [...all]
+      .filter(([, one]) => !one.declarations?.some((node) => isAugmentation(ts, node)))
+      // The binder adds an underscore to a name that starts with two.
+      .map(([key, one]) => [ts.unescapeLeadingUnderscores(key as Ts.__String), one]),
   );
   return { file, locals };
 }

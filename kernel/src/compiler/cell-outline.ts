@@ -33,7 +33,7 @@ export interface CellOutline {
 
 export function outlineCell({ ts }: Pick<Tslab, 'ts'>, code: string): CellOutline {
   const { file, locals } = parseAndBind({ ts }, code);
-  const declarations = [...locals].flatMap(([key, symbol]): Declaration[] => {
+  const declarations = [...locals].flatMap(([name, symbol]): Declaration[] => {
     const declared = symbol.declarations?.findLast(
       (one) => !ts.isInterfaceDeclaration(one) && !ts.isTypeAliasDeclaration(one),
     );
@@ -49,7 +49,7 @@ export function outlineCell({ ts }: Pick<Tslab, 'ts'>, code: string): CellOutlin
     };
     return [
       {
-        name: ts.unescapeLeadingUnderscores(key as Ts.__String),
+        name,
         tokens: ts.findAncestor(node, ts.isImportDeclaration) ? undefined : listTokens(ts, node).join(' '),
         isConstant: !ts.isVariableDeclaration(node) || (node.parent.flags & ts.NodeFlags.Const) !== 0,
         now: listUses(undefined),

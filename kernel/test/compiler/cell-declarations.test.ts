@@ -20,6 +20,11 @@ const NAMES_AND_FILES: readonly Step[] = [
   ['interface Vote { yes: boolean }\nconst other: Vote = { yes: true };'],
   ['[vote.by, other.yes]', '[ 1, true ]'],
   ['vote.yes', /'yes' does not exist/],
+  // The compiler escapes names that start with two underscores.
+  ['const __s = 1, ___t = 2; class __C {}; const __c = new __C(); for (var __i = 0; __i < 3; __i++);'],
+  ['class __C { x = 1 }'],
+  ['[__s, ___t, __i, new __C().x]', '[ 1, 2, 3, 1 ]'],
+  ['__c.x', /'x' does not exist/],
   // A parameter does not hide a type of the same name.
   ['type ballot = { by: number };\nconst copy = (ballot: ballot): ballot => ballot;'],
   ['type ballot = { yes: boolean };'],

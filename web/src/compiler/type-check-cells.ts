@@ -83,7 +83,7 @@ function listDeclaredNames(code: string): string[] {
     .filter(
       ([, { declarations }]) => !declarations?.some((one) => ts.canHaveModifiers(one) && isExported(one)),
     )
-    .map(([name]) => ts.unescapeLeadingUnderscores(name as ts.__String));
+    .map(([name]) => name);
 }
 
 const isExported = (node: ts.HasModifiers): boolean =>
