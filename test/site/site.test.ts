@@ -311,7 +311,7 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     expect(await explain('len(sizes)')).toContain('Write sizes.length');
     expect(await explain('const drink = “tea”;')).toContain('curly quote');
     expect(await runCode(page, 'const step = (me: Missing1): Missing2 => missing3(me)')).toEqual([
-      expect.stringContaining('Run the cells above this one first'),
+      expect.stringMatching(/run the cells above this one first/i),
     ]);
     const traceback = await page.evaluate(`jupyterapp.shell.currentWidget.sessionContext.session.kernel
       .requestExecute({ code: '[1, null].filter((v) => v !== null).map((v) => v * 2)' }).done
@@ -351,7 +351,7 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     })()`);
     await fresh.locator('.jp-InputPrompt', { hasText: '[*]' }).waitFor({ state: 'attached' });
     release();
-    expect(await outputs).toEqual([expect.stringContaining('Run the cells above this one first')]);
+    expect(await outputs).toEqual([expect.stringMatching(/run the cells above this one first/i)]);
     await fresh.close();
   });
 

@@ -14,6 +14,7 @@ import { suggestImports } from './suggest-imports.js';
 import {
   adviseOnDiagnostic,
   adviseOnReadonly,
+  adviseOnUndefined,
   type EarlierDeclaration,
   type HintContext,
   suggestOtherMeaning,
@@ -81,7 +82,8 @@ function convertDiagnostic(
   const chain = flattenMessages(diagnostic.messageText);
   const [message = '', ...details] = chain.map(restoreNames);
   if (chain.some(mentionsSuperseded)) details.push(REDECLARED);
-  details.push(...suggestOlderForm(diagnostic, chain.join(' ')));
+  const olderForm = suggestOlderForm(diagnostic, chain.join(' '));
+  details.push(...(olderForm.length > 0 ? olderForm : adviseOnUndefined(chain.join(' '))));
   const hints: HintContext = {
     isCell: isCellFile(file.fileName),
     importer: (specifier) => ({

@@ -1,8 +1,13 @@
-/** A cell that is run before the cells above it misses many names. That is one mistake, so it gets one error. */
+/** A cell that lacks its import, or is run before the cells above it, misses many names. That is one mistake, so it gets one error. */
 import type { CellDiagnostic } from '../compiler/cell-source.js';
 
 export const RUN_ABOVE = 'Run the cells above this one first';
 export const HOW_TO_RUN_ABOVE = 'In JupyterLab: Run > Run All Above Selected Cell.';
+export const OR_RUN_ABOVE = [
+  'Or run the cells above this one first, if you have skipped any.',
+  HOW_TO_RUN_ABOVE,
+];
+export const IMPORT_IT = 'Import it:';
 export const FIX_FAILED_CELL = 'Fix the error in that cell, and run it again.';
 
 const MAX_LISTED = 3;
@@ -35,18 +40,32 @@ export function mergeUnknownNames(
   const last = names.length > MAX_LISTED ? `${names.length - MAX_LISTED} more` : listed.pop();
   const message = `Cannot find the names ${listed.join(', ')} and ${last}.`;
   if (failed) return [{ ...failed.diagnostic, message }, ...advice];
-  const imports = names.map((name) => importsOf(name)[0]);
-  return [
-    {
-      ...first.diagnostic,
-      message: `${message} ${RUN_ABOVE}.`,
-      details: [
-        HOW_TO_RUN_ABOVE,
-        imports.includes(undefined)
-          ? 'If they have run, check the spelling, and declare or import what is missing.'
-          : `Or import them: ${imports.join(' ')}`,
-      ],
-    },
-    ...advice,
-  ];
+  const imports = names.flatMap((name) => importsOf(name).slice(0, 1));
+  const statements = joinImports(imports);
+  if (unknown.every(({ diagnostic }) => diagnostic.details[0]?.startsWith(IMPORT_IT))) {
+    const details = [`Import them: ${statements}`, ...OR_RUN_ABOVE];
+    return [{ ...first.diagnostic, message, details }, ...advice];
+  }
+  const details = [HOW_TO_RUN_ABOVE];
+  if (imports.length === names.length) details.push(`Or import them: ${statements}`);
+  else {
+    details.push('If they have run, check the spelling, and declare or import what is missing.');
+    if (imports.length > 0) details.push(`Some can be imported: ${statements}`);
+  }
+  return [{ ...first.diagnostic, message: `${message} ${RUN_ABOVE}.`, details }, ...advice];
+}
+
+/** Joins the named imports of each module into one statement. */
+function joinImports(statements: readonly string[]): string {
+  const namesByModule = new Map<string, string[]>();
+  const others: string[] = [];
+  for (const statement of statements) {
+    const [, name, module] = /^import \{ (.+) \} from (.+);$/.exec(statement) ?? [];
+    if (name && module) namesByModule.set(module, [...(namesByModule.get(module) ?? []), name]);
+    else others.push(statement);
+  }
+  const joined = [...namesByModule].map(
+    ([module, names]) => `import { ${names.join(', ')} } from ${module};`,
+  );
+  return [...joined, ...others].join(' ');
 }

@@ -294,7 +294,38 @@ test('several undefined names in a cell produce a single error, which advises ru
   [{ arrived: me.arrived + 1 }, send(from, { type: 'Acknowledge' }), decide('attack')];`);
   expect(text.match(/TypeScriptError/g)).toHaveLength(1);
   expect(text).toMatch(/'General', 'Proposal', 'Answer' and 2 more\. Run the cells above this one first/);
-  expect((await fail('check.bothAttack(1)')).text).toContain('Run the cells above this one first');
+  expect((await fail('check.bothAttack(1)')).text).toContain('run the cells above this one first');
+  expect(text).toContain("Some can be imported: import { General, send, decide } from 'quorumlab';");
+});
+
+test('the first advice for forgotten imports is one statement that makes the cell run', async () => {
+  const cell = 'const grid = compare(paxosRound, { nodes: 3, loss: range(0, 0.1, 0.1) }, { trials: 5 });';
+  const [, advice = ''] = (await fail(cell)).text.split('\n');
+  expect(advice).toBe("  Import them: import { compare, paxosRound, range } from 'quorumlab';");
+  expect((await kernel.run(`${advice.replace('Import them:', '')}\n${cell}`)).reply.status).toBe('ok');
+  expect((await fail("writeFileSync(basename('a'), readFileSync('b'))")).text).toContain(
+    "import { writeFileSync, readFileSync } from 'node:fs'; import { basename } from 'node:path';",
+  );
+});
+
+test('a value that may be undefined gets a hint about find() and !, however it is used', async () => {
+  await kernel.run(`const points = [{ loss: 0.2, path: [1] }];
+const found = points.find((one) => one.loss > 0), path = found?.path;
+const draw = (point: { loss: number } | string) => point;`);
+  for (const code of [
+    'draw(found)',
+    'draw(points.find((one) => one.loss > 0))',
+    'found.loss',
+    'points.find((one) => one.loss > 0).loss',
+    'const { loss } = found;',
+    'const all: { loss: number }[] = [found];',
+    'const [head] = path;',
+  ]) {
+    expect((await fail(code)).text, code).toContain('rows.find(…)!');
+  }
+  for (const code of ['draw(undefined)', 'draw(3)', 'found?.lost', 'found!.nodes'])
+    expect((await fail(code)).text, code).not.toContain('find(…)');
+  expect((await kernel.run('draw(found!)')).reply.status).toBe('ok');
 });
 
 test('warns when ^ appears to be meant as exponentiation', async () => {
