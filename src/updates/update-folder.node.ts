@@ -10,7 +10,13 @@ import { type Location, locateCopies } from './locate-copies.node.js';
 import { describeUpdate } from './plan-update.js';
 import { readRelease } from './read-release.node.js';
 import { readStamp } from './release-stamp.js';
-import { type CopyRequest, completeRequest, parseLeniently, updateCopy } from './update-copy.node.js';
+import {
+  type CopyRequest,
+  completeRequest,
+  parseLeniently,
+  readIfPresent,
+  updateCopy,
+} from './update-copy.node.js';
 import { OLDER_RELEASE, updateOtherFiles } from './update-other-files.node.js';
 import { updateTogether } from './update-together.js';
 
@@ -63,8 +69,20 @@ export async function updateFolder(
     if (release === undefined)
       throw new ArgumentError(`'${join(from, name)}' is not a valid notebook. Get it again.`);
     const sources = checkout?.listSources(name) ?? [];
-    const base = parseLeniently(bases?.get(name));
+    const base = bases && parseLeniently(findBase(bases, names, name, getFile(name)));
     return { name, release, sources, base, reset: name === reset, allowOlder: options.allowOlder };
+  }
+
+  const withoutBase: string[] = [];
+  /** An update records the release in the copy, after which --base could not be given again. */
+  function checkBase(path: string, { name, base, reset }: CopyRequest): void {
+    const copy = parseLeniently(readIfPresent(path));
+    if (!copy || readStamp(copy) || reset) withoutBase.push(path);
+    else if (!base) {
+      throw new ArgumentError(
+        `--base '${options.base}' has no valid notebook for ${name}. Update that notebook alone, with the notebook that the copy came from as --base, or leave out --base.`,
+      );
+    }
   }
 
   let created = 0;
@@ -75,7 +93,9 @@ export async function updateFolder(
   async function updateFile(name: string, file: string, changes: Partial<CopyRequest>): Promise<boolean> {
     const path = join(folder, file);
     try {
-      const plan = await updateCopy(path, { ...createRequest(name), ...changes });
+      const request = { ...createRequest(name), ...changes };
+      if (bases) checkBase(path, request);
+      const plan = await updateCopy(path, request);
       if (plan.status === 'older') throw new ArgumentError(OLDER_RELEASE);
       if (plan.status === 'foreign') print(`${path} comes from your teacher, so it was left as it is.`);
       if (!('notebook' in plan)) return false;
@@ -124,6 +144,10 @@ export async function updateFolder(
     print(
       `Copied ${created} ${created === 1 ? 'notebook' : 'notebooks'} to '${folder}'. Work on these copies.`,
     );
+  if (withoutBase.length > 0)
+    print(
+      `--base was not used for ${withoutBase.join(', ')}. It applies only to merging a copy that does not record its release.`,
+    );
   if (backupFolders.size > 0) print(`The previous versions are in ${[...backupFolders].join(', ')}.`);
   if (checkout?.changed.length && failed === 0) {
     print(
@@ -160,6 +184,17 @@ function parseReleases(files: Files, checkout: Checkout | undefined): Map<string
     if (release !== undefined) releases.set(name, readStamp(release) ? release : hideGuessResults(release));
   }
   return releases;
+}
+
+/** A base is paired with a release by its name, or by that of the copy. Single notebooks are paired whatever their names. */
+function findBase(
+  bases: Files,
+  names: readonly string[],
+  name: string,
+  copy: string,
+): Uint8Array | undefined {
+  const [only = '', ...others] = [...bases.keys()].filter(isNotebook);
+  return names.length === 1 && others.length === 0 ? bases.get(only) : (bases.get(name) ?? bases.get(copy));
 }
 
 function locateChosenCopy([name = '', ...others]: readonly string[], copy: string): Map<string, Location> {

@@ -464,3 +464,36 @@ test('a second copy of a notebook without release metadata is reported once and 
   expect(read('work/lab-ada.ipynb')).toBe(answered);
   expect(await update('release')).toBe('');
 });
+
+describe('--base', () => {
+  const updateFrom = (release: string, base: string) => update(release, { base: join(folder, base) });
+  beforeEach(() => {
+    write(COPY, format(createLab('Four nodes', '3')));
+    write('old/first.ipynb', format(createLab('Four nodes')));
+    write('new/lab.ipynb', format(createLab('Five nodes')));
+  });
+
+  test.each(['old/first.ipynb', 'old'])(
+    '%s is paired with a single notebook of another name',
+    async (base) => {
+      expect(await updateFrom('new/lab.ipynb', base)).not.toMatch(/--base|note/);
+      expect(readCopy()).toEqual(['Five nodes', 'check.sum(3);']);
+    },
+  );
+
+  test.each([
+    ['has no notebook of that name', 'old/second.ipynb', format(createLab('Other'))],
+    ['is damaged', 'old/lab.ipynb', '{'],
+  ])('leaves the copy as it is, and says why, if the base %s', async (_, file, content) => {
+    write(file, content);
+    const before = read(COPY);
+    expect(await updateFrom('new', 'old')).toMatch(/lab\.ipynb was not updated: --base .* no valid notebook/);
+    expect(read(COPY)).toBe(before);
+  });
+
+  test('is reported as unused for a copy that records its release, or is new', async () => {
+    await updateFrom('new', 'old');
+    write('new/more.ipynb', format(createNotebook(text('more', 'More'))));
+    expect(await updateFrom('new', 'old')).toMatch(/--base was not used for .*lab\.ipynb, .*more\.ipynb/);
+  });
+});
