@@ -20,7 +20,11 @@ export function formatCsv(rows: readonly Row[]): string {
     typeof cell === 'string' && looksLikeFormula(cell) ? `'${cell}` : cell;
   // A single empty cell is quoted, or it would pass for an empty line.
   const blank = headings.length === 1 ? '""' : '';
-  return table.map((cells) => `${csvFormatRows([cells.map(escapeCell) as string[]]) || blank}\n`).join('');
+  const text = table
+    .map((cells) => `${csvFormatRows([cells.map(escapeCell) as string[]]) || blank}\n`)
+    .join('');
+  // Without quotes, a header that starts with # would pass for a comment.
+  return text.replace(/^#[^,\n]*/, '"$&"');
 }
 
 /** The keys of all rows, in order of appearance. */

@@ -55,6 +55,26 @@ describe('readRows gives the same rows for a file with', () => {
 });
 
 describe('readRows', () => {
+  test.each([
+    [[{ '# nodes': 3, '# messages': 10 }]],
+    [[{ '# nodes': 3, time: 10 }]],
+    [[{ '# nodes': 3 }]],
+    [[{ '#': 1, time: 10 }]],
+    [[{ '# nodes, all': 3, time: 10 }]],
+    [
+      [
+        { '# nodes': 'few', verdict: 'safe' },
+        { '# nodes': 'many', verdict: 'unsafe' },
+      ],
+    ],
+  ])('keeps the number sign in the names of the saved table %j', async (rows) => {
+    expect(readRows(await table(rows).save(path))).toEqual(rows);
+  });
+
+  test('keeps an unquoted number sign if another name has one too', () => {
+    expect(read('# nodes,# messages\n3,10')).toEqual([{ '# nodes': 3, '# messages': 10 }]);
+  });
+
   test('reads a missing number as NaN, which no comparison selects, and keeps such words in a column of text', () => {
     const rows = read('region,time\nNA,\nEU,NaN\n,NA\nEU,#N/A\nEU,–\nEU,7\nEU,inf');
     expect(rows.map(({ time }) => time)).toEqual([NaN, NaN, NaN, NaN, NaN, 7, Infinity]);

@@ -90,13 +90,17 @@ function trimLastLines(file: string, text: string): string {
 
 /** Returns the records without the spaces around their fields. */
 function readRecords(text: string, delimiter: string, onStrayQuote?: (line: number) => void): CsvRecord[] {
-  return splitRecords(trimQuotedFields(text, delimiter, onStrayQuote), delimiter).map(
-    ({ location, fields }) => ({
-      location,
-      fields: fields.map((field) => unescapeFormula(field.trim())),
-    }),
-  );
+  const trimmed = trimQuotedFields(text, delimiter, onStrayQuote);
+  return splitRecords(trimmed, delimiter).map(({ location, fields }, i) => ({
+    location,
+    fields: fields.map((field) => unescapeFormula(field.trim())),
+    isQuotedStart: i === 0 && trimmed.startsWith('"'),
+  }));
 }
+
+/** NumPy writes its header as a comment. The sign is part of a name if it is quoted, or if another name starts with it too. */
+const isCommentedOut = ({ fields: [first = '', ...others], isQuotedStart }: CsvRecord): boolean =>
+  /^#( |$)/.test(first) && !isQuotedStart && !others.some((field) => field.startsWith('#'));
 
 const dropBlank = (records: readonly CsvRecord[]): CsvRecord[] =>
   records.filter(({ fields }) => !isBlank(fields));
@@ -125,7 +129,7 @@ function findHeader(records: readonly CsvRecord[]): number {
   const width = usual[0] === undefined ? 0 : measureWidth(usual[0]);
   const hasNumber = (record: CsvRecord | undefined): boolean => record?.fields.some(isNumber) ?? true;
   const isComment = (record: CsvRecord, i: number): boolean =>
-    /^#( |$)/.test(record.fields[0] ?? '') && !hasNumber(records[i + 1]);
+    isCommentedOut(record) && !hasNumber(records[i + 1]);
   const index = records.findIndex((record, i) => measureWidth(record) >= width && !isComment(record, i));
   if (index <= 0) return 0;
   // Rows may be wider than their header by mistake, and must not pass for it.
@@ -184,9 +188,11 @@ function listColumns(file: string, header: CsvRecord, records: readonly CsvRecor
   const firstNamed = header.fields.findIndex((heading) => !isUnnamed(heading));
   return header.fields.flatMap((heading, i) => {
     const cells = records.map(({ location, fields }) => ({ location, text: fields[i] ?? '' }));
-    // NumPy writes its header as a comment. In '# of nodes', the sign is a word.
+    // In '# of nodes', the sign is a word.
     if (!isUnnamed(heading))
-      return [{ heading: i === 0 ? heading.replace(/^# +(?!of )/, '') : heading, cells }];
+      return [
+        { heading: i === 0 && isCommentedOut(header) ? heading.replace(/^# +(?!of )/, '') : heading, cells },
+      ];
     const filled = cells.find(({ text }) => text !== '');
     if (filled === undefined) return [];
     if (i < firstNamed) {

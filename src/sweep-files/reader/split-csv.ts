@@ -13,6 +13,8 @@ export interface CsvRecord {
   /** For errors: 'line 5'. */
   readonly location: string;
   readonly fields: readonly string[];
+  /** Whether it is the file's first record, and begins with a quote. */
+  readonly isQuotedStart?: boolean;
 }
 
 export const isBlank = (fields: readonly string[]): boolean => fields.every((field) => field.trim() === '');
