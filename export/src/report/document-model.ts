@@ -87,6 +87,8 @@ export interface Table {
   readonly hasHeader: boolean;
   /** Of the columns, in points. */
   readonly widths: readonly number[];
+  /** For a table of simulated results, its parameters, seeds and trials as JSON. */
+  readonly sources?: string;
 }
 
 export interface Figure {

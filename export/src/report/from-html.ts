@@ -356,7 +356,9 @@ async function convertTable(table: Element, context: Context): Promise<Block[]> 
     getElements(table).filter(({ tagName }) => tagName === 'caption'),
     context,
   );
-  const blocks = [...caption, ...layOutTable(rows, hasHeader, { split: !context.web })];
+  const sources = getAttribute(table, 'dataQlSources');
+  const parts = layOutTable(rows, hasHeader, { split: !context.web });
+  const blocks = [...caption, ...parts.map((part, i) => (i === 0 && sources ? { ...part, sources } : part))];
   const omitted = all.length - rows.length;
   if (omitted === 0) return blocks;
   context.warn(`the last ${omitted} rows of a long table are left out. Save the table as CSV to keep them.`);

@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { compare, lossCurve, paxosRound, sweep, table } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { createReport } from '../../src/report/index.js';
 import { code, display, markdown, openReport, PNG, plot, SVG, stream } from './notebooks.js';
 
@@ -82,8 +84,8 @@ it('keeps the lines after a "Name:" line in the body of the report', async () =>
 });
 
 it('warns about a caption between a table and a figure', async () => {
-  const table = code('', display({ 'text/html': '<table><tr><td>1</table>' }));
-  const { warnings } = await openReport([table, markdown('Figure 1. Rates.'), code('', plot({}))]);
+  const cell = code('', display({ 'text/html': '<table><tr><td>1</table>' }));
+  const { warnings } = await openReport([cell, markdown('Figure 1. Rates.'), code('', plot({}))]);
   expect(warnings).toEqual([expect.stringMatching(/^cell 2: its caption is given to the next figure/)]);
 });
 
@@ -107,6 +109,31 @@ it("lists each plot's parameters and seed in the appendix, and names the plots t
     'With seed 4.',
   ]);
   expect(text).toMatch(/Quorumlab 3\.4.*version 1\.2.*no full record .* for Figure 2\./s);
+});
+
+it('lists the seed of each table of simulated results in the appendix', async () => {
+  const grid = { nodes: 3, loss: [0, 0.2] };
+  const compareWith = (seed: number) => compare({ '"A" <b> $&': paxosRound }, grid, { trials: 20, seed });
+  const tables = [
+    table(compareWith(71), { columns: { loss: 'Lost', success: 'Decided' } }),
+    table([{ own: 1 }]),
+    table(sweep(paxosRound, grid, { trials: 30, seed: 72 })),
+    table(lossCurve(compareWith(73)).rows),
+  ];
+  const outputs = await Promise.all(tables.map(async (one) => display(await one[displaySymbol]())));
+  const damaged = display({ 'text/html': '<table data-ql-sources="{"><tr><td>1</table>' });
+  const { texts } = await openReport([code('', ...outputs, damaged)]);
+  const cells = texts('td').slice(-15);
+  expect(cells.slice(0, 3)).toEqual([
+    expect.stringMatching(/^Lost.*, Decided/),
+    '"A" <b> $&',
+    expect.stringContaining('loss = 0, 0.2'),
+  ]);
+  expect([3, 8, 13].map((at) => cells.slice(at, at + 2))).toEqual([
+    ['71', '20'],
+    ['72', '30'],
+    ['73', '20'],
+  ]);
 });
 
 it('omits hints and solutions, and expands other collapsed sections', async () => {

@@ -76,7 +76,7 @@ test('a heat map has a map for each protocol, and a table a line for each row', 
 test('the rows display as a figure, or as a table if nothing varies', async () => {
   expect(await display(rows)).toHaveProperty(['image/svg+xml']);
   expect((await display(compare({ '<b>': paxos }, {})))['text/html']).toMatch(
-    /<table>.*&lt;b&gt;.*Success means/,
+    /<table .*&lt;b&gt;.*Success means/,
   );
 });
 
