@@ -145,7 +145,7 @@ async function runStages(stages, places, execute) {
  * @param {typeof capture} execute
  */
 async function runStep({ name, run }, { root, lock, logs }, execute) {
-  const log = join(logs, `${name.toLowerCase().replaceAll(' ', '-')}.log`);
+  const log = join(logs, `${name.replace(/:.*/, '').toLowerCase().replaceAll(' ', '-')}.log`);
   await remove(log);
   const ended = startProgress(name);
   try {

@@ -9,11 +9,16 @@ import { describeSnapshotStamp, isBuilt } from './build-inputs.mjs';
  * @returns {import('./setup.mjs').Step}
  */
 export function buildStep({ root }, node, names) {
+  const listOutdated = () =>
+    names.filter(
+      (name) =>
+        !isBuilt(root, name) || (name === 'quorumlab-kernel' && !describeSnapshotStamp(root).isCurrent),
+    );
   return {
-    name: 'Build',
-    isDone: () =>
-      names.every((name) => isBuilt(root, name)) &&
-      (!names.includes('quorumlab-kernel') || describeSnapshotStamp(root).isCurrent),
+    get name() {
+      return `Build: ${listOutdated().join(', ')}`;
+    },
+    isDone: () => listOutdated().length === 0,
     async run(exec) {
       await exec(node(), [join(root, 'scripts', 'build.mjs'), '--if-changed', ...names]);
     },

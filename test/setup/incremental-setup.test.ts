@@ -24,6 +24,7 @@ import {
 import { hashFiles, writeStamp } from '../../scripts/lib/build-stamp.mjs';
 import { commandsOf, type Places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { setUp, WORKBOOK } from '../../scripts/lib/setup.mjs';
+import { buildStep } from '../../scripts/lib/step-build.mjs';
 import { folderWith } from '../support/temp-folder.js';
 import { refuseLinks } from './file-system-traits.ts';
 
@@ -120,6 +121,13 @@ async function run(parts = WORKBOOK): Promise<string[]> {
 const python = ['pip uv', 'uv', 'venv'];
 const packages = ['ci', 'config'];
 const all = ['build', 'ci', 'config', 'pip uv', 'uv', 'venv'];
+
+test('the build step names the packages that are out of date', async () => {
+  const step = buildStep(places, () => process.execPath, PACKAGE_NAMES);
+  expect(step.name).toBe('Build: quorumlab, quorumlab-export, quorumlab-kernel');
+  await run(['quorumlab']);
+  expect(step.name).toBe('Build: quorumlab-export, quorumlab-kernel');
+});
 
 test('set-up runs every step in a fresh checkout, and no step when it is run again', async () => {
   expect(await run()).toEqual(all);
