@@ -17,12 +17,7 @@ const RUNS = Number(process.env.RUNS ?? 3);
 const CELL_LIMIT_MS = 600_000;
 const root = join(import.meta.dirname, '..');
 
-const FIGURE = `
-import { lossCurve, paxosRound, range, sweep } from 'quorumlab';
-const rates = sweep(paxosRound, { nodes: [3, 5, 9], loss: range(0, 0.6, 0.05) }, { trials: 2000 });
-await lossCurve(rates).save('paxos-loss.svg');`;
-
-/** The same points and trials. NumPy draws the outcomes directly, which is less work than simulating the messages. */
+/** The points and trials of the README's cell. NumPy draws the outcomes directly, which is less work than simulating the messages. */
 const PYTHON_FIGURE = `
 import matplotlib.pyplot as plt
 import numpy as np
@@ -57,8 +52,8 @@ export async function benchFootprint(python: string): Promise<void> {
     const ours = describeOurKernel(scratch);
     const ipykernel = describeIpykernel(python, scratch);
     const tasks = [
-      { name: 'first figure', kernel: ours, cells: [FIGURE] },
-      { name: 'first figure, ipykernel and matplotlib', kernel: ipykernel, cells: [PYTHON_FIGURE] },
+      { name: "the README's figure", kernel: ours, cells: [readReadmeCell()] },
+      { name: 'the same, ipykernel and matplotlib', kernel: ipykernel, cells: [PYTHON_FIGURE] },
       { name: 'notebook 04', kernel: ours, cells: readCells('04-two-generals.ipynb') },
       { name: 'notebook 09a', kernel: ours, cells: readCells('09a-three-generals.ipynb') },
     ].map((task) => ({ ...task, runs: [] as Footprint[] }));
@@ -82,6 +77,14 @@ export async function benchFootprint(python: string): Promise<void> {
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
+}
+
+/** The README's first cell that saves a loss curve. */
+function readReadmeCell(): string {
+  const blocks = readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^```ts\r?\n(.*?)^```/gms);
+  const cell = [...blocks].map(([, code = '']) => code).find((code) => /lossCurve\(.*\.save\(/s.test(code));
+  if (cell === undefined) throw new Error('README.md has no cell that saves a loss curve.');
+  return cell;
 }
 
 function readCells(notebook: string): string[] {
