@@ -121,8 +121,9 @@ async function start(): Promise<void> {
     bind(stdin, connection, connection.stdin_port),
     bind(iopub, connection, connection.iopub_port),
   ]);
-  // No 'starting' status is published. It would reach only a client that has subscribed during the binding, and ahead
-  // of its welcome. Jupyter sets that state itself.
+  // The specification asks for a 'starting' status here, but it would reach only a client that has subscribed during the
+  // binding, and ahead of its welcome. Without it, Jupyter's server lists a kernel that has been restarted after a
+  // crash as busy, until the next cell runs.
   notifyMain({ kind: 'ready' });
   void echoHeartbeats();
   void readControl();
