@@ -34,7 +34,7 @@ command that needs them.`,
   start: `Usage: npm start -- [options]
 
 Copies the notebooks to work/, or merges their new versions into your copies there. Then starts JupyterLab and
-opens work/00-start-here.ipynb. The server listens only on 127.0.0.1 and requires a token, which is included
+opens work/0-one-sitting.ipynb. The server listens only on 127.0.0.1 and requires a token, which is included
 in the URL that it prints. Press Ctrl-C to stop it. Its log is .setup/logs/jupyterlab.log.
 
   --no-browser   print the URL without opening a browser (on a remote machine, combine it with

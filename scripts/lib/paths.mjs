@@ -34,8 +34,8 @@ export function resolvePaths(root) {
     jupyterState: join(state, 'jupyter'),
     jupyterData: join(state, 'jupyter', 'data'),
     /** What `npm start` opens, without and with `--originals`. */
-    startNotebook: 'work/00-start-here.ipynb',
-    startOriginal: 'notebooks/00-start-here.ipynb',
+    startNotebook: 'work/0-one-sitting.ipynb',
+    startOriginal: 'notebooks/0-one-sitting.ipynb',
   };
 }
 

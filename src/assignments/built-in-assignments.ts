@@ -12,6 +12,7 @@ import { splitVote } from './byzantine-lab/split-vote.js';
 import { breakThresholds } from './byzantine-without-clocks/break-thresholds.js';
 import { quorumSize } from './byzantine-without-clocks/mixed-fault-quorums.js';
 import { isJustified } from './byzantine-without-clocks/view-change-rule.js';
+import { clusterPlan } from './cluster-plan.js';
 import { historyWitnesses } from './consensus-problem/judge-histories.js';
 import { EXPERIMENT_QUESTIONS } from './experiment-questions.js';
 import { breakRelayVote } from './fault-tolerance/break-the-relay-vote.js';
@@ -57,6 +58,8 @@ import {
 } from './written-answers.js';
 
 const CURRENT = {
+  /** The sizes of two clusters, and a success rate. */
+  clusterPlan,
   /** A function with a template string. */
   countMessages,
   /** `filter` and `map`. */

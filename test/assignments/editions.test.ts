@@ -62,7 +62,10 @@ describe.each(notebooks)('%s', (name, cells) => {
   });
 
   test('numbers its assignments from 1 without gaps', () => {
-    const prefix = name.replace(/^lab-/, 'L').replace(/^0|-.*/g, '');
+    const prefix = name
+      .replace(/^lab-/, 'L')
+      .replace(/^0-/, 'S-')
+      .replace(/^0|-.*/g, '');
     const numbers = Object.values(numbering).filter((number) => number !== null);
     expect(numbers).toEqual(numbers.map((_, i) => `${prefix}.${i + 1}`));
   });

@@ -222,17 +222,18 @@ describe('in a notebook with figures and captions', () => {
   });
 });
 
-test('running the first cell of notebook 00 shows the whole game on the first screen', async () => {
-  const file = '00-start-here.ipynb';
+test('the first notebook has a cell to run on the first screen, whose game fits the pane', async () => {
+  const file = '0-one-sitting.ipynb';
   copyFileSync(join(committed, file), join(folder, file));
   await lab.open(file, { kernel: 'shared' });
   const cell = page.locator('.jp-CodeCell').first();
+  await cell.locator('.cm-content').waitFor();
+  const { height, bottom } = await measurePane();
+  expect((await measure(cell.locator('.cm-content'))).top).toBeLessThan(bottom);
   await cell.locator('.cm-content').click();
   await execute('notebook:run-cell', {});
   await cell.locator('.go:enabled').first().waitFor();
-  const { top, bottom } = await measurePane();
-  expect((await measure(cell.locator('.board'))).bottom).toBeLessThan(bottom);
-  expect((await measure(page.getByRole('heading', { name: 'Start here' }))).top).toBeGreaterThan(top);
+  expect((await measure(cell)).height).toBeLessThan(height);
 });
 
 test("the file browser shows a notebook's whole name", async () => {

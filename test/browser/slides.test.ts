@@ -152,7 +152,7 @@ test.each(CHAPTERS)(
     }
     const end = chapter.cells.findIndex(({ source }) => source.startsWith('## Assignments'));
     const sources = chapter.cells.slice(0, end === -1 ? undefined : end).map(({ source }) => source);
-    const figures = sources.join('\n').match(/(?<=^\*\*)Figure \w+\.\d+\./gm) ?? [];
+    const figures = sources.join('\n').match(/(?<=^\*\*)Figure (\w+\.)?\d+\./gm) ?? [];
     const notes = slides.flatMap(({ picture, notes }) => (picture ? notes : [])).join(' ');
     for (const figure of figures) expect(notes).toContain(figure);
     expect(await page.locator('.slides').textContent()).not.toMatch(/not started \(assignment/);

@@ -1,5 +1,6 @@
 /** A right answer to each assignment with points, as a student could write it in the cell. */
 export const right: { readonly [check: string]: string } = {
+  clusterPlan: 'check.clusterPlan(() => ({ forCrashes: 9, forTraitors: 13, percent: 24 }));',
   countMessages: "check.countMessages((count: number) => count + (count === 1 ? ' message' : ' messages'));",
   liveIds: 'check.liveIds((servers: any[]) => servers.filter((one) => !one.crashed).map((one) => one.id));',
   addVoter: `check.addVoter((poll: any, voter: number) =>

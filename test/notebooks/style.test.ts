@@ -8,6 +8,9 @@ import { findUnsupportedNumbers } from './unsupported-numbers.js';
 /** The MIME type of a plot. */
 const PLOT = 'application/vnd.plotly.v1+json';
 
+/** The first notebook visits every slide, so it has neither an opening figure nor a single model. */
+const isTour = (file: string): boolean => file.startsWith('0-');
+
 /** The core is 00, one notebook for each slide, and 09a. */
 const isCore = (file: string): boolean => /^(0\d|09a)-/.test(file);
 
@@ -38,12 +41,13 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
 
   test('opens with a title and a question, and has a figure before its first section', () => {
     expect(cells[0]?.source).toMatch(/^# .+\n\n\*\*.+\?\*\*/);
+    if (isTour(file)) return;
     const firstSection = cells.findIndex(({ source }) => source.startsWith('## '));
     const opening = cells.slice(0, firstSection).flatMap((cell) => cell.outputs);
     expect(opening.some((output) => plots.includes(output))).toBe(true);
   });
 
-  test('states its learning objectives and its system model', () => {
+  test.skipIf(isTour(file))('states its learning objectives and its system model', () => {
     const texts = prose.map(({ source }) => source);
     expect(texts.join('\n')).toMatch(/(\*\*|# )(Learning o|O)bjectives\b/);
     // The introduction has no single model.
@@ -85,9 +89,9 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
 
   test('numbers its figures in order, each with a caption', () => {
     // 7, or 7b for a notebook that continues the same slide, or L1 for a lab.
-    const chapter = /^0*(L?\d+[a-z]?)/.exec(file.replace('lab-', 'L'))?.[1];
+    const chapter = isTour(file) ? undefined : /^0*(L?\d+[a-z]?)/.exec(file.replace('lab-', 'L'))?.[1];
     const captions = prose.flatMap((cell) => [
-      ...cell.source.matchAll(/^\*\*Figure (L?\d+[a-z]?)\.(\d+)\.\*\* \S/gm),
+      ...cell.source.matchAll(/^\*\*Figure (?:(L?\d+[a-z]?)\.)?(\d+)\.\*\* \S/gm),
     ]);
     expect(captions.map(([, number]) => number)).toEqual(captions.map(() => chapter));
     expect(captions.map(([, , number]) => Number(number))).toEqual(captions.map((_, i) => i + 1));

@@ -18,8 +18,8 @@ async function runOnTslab(...args: string[]): Promise<string> {
   return stdout || stderr;
 }
 
-test('two notebooks run on unmodified tslab, with all their figures', async () => {
-  const chosen = notebooks.filter(({ file }) => /^0[05]-/.test(file));
+test('three notebooks run on unmodified tslab, with all their figures', async () => {
+  const chosen = notebooks.filter(({ file }) => /^0[05]?-/.test(file));
   const expected = chosen.map(({ file, cells }) => {
     const figures = cells.flatMap(({ outputs }) => outputs.filter(({ data }) => data?.[PLOT]));
     return `${file}: runs on tslab, with ${figures.length} figures`;

@@ -47,7 +47,7 @@ function startServer(fault: string, python = ours.python) {
     folderWith({
       'scripts/lab.py': `${fault}\n${launcher}`,
       'notebooks/.keep': '',
-      'work/00-start-here.ipynb': '{}',
+      'work/0-one-sitting.ipynb': '{}',
     }),
   );
   const program = `
@@ -97,7 +97,7 @@ async function connect(fault: string) {
 test("JupyterLab starts on a file system without POSIX permissions, ignores the user's configuration, and keeps its secrets outside the clone", async () => {
   const { server, places, home, exitCode, readLog, address, request } = await connect(NO_PERMISSIONS);
   expect(address.href).toMatch(
-    /^http:\/\/127\.0\.0\.1:\d+\/lab\/tree\/work\/00-start-here\.ipynb\?token=\w{20}/,
+    /^http:\/\/127\.0\.0\.1:\d+\/lab\/tree\/work\/0-one-sitting\.ipynb\?token=\w{20}/,
   );
   const put = (path: string, body: unknown) => request(path, { method: 'PUT', body: JSON.stringify(body) });
 

@@ -24,8 +24,8 @@ test('Jupyter listens only on loopback and the requested port, with no token on 
 test('JupyterLab opens the notebook copies in work/ by default, and the originals in notebooks/ with --originals', () => {
   const list = (originals: boolean) =>
     jupyterArguments(resolvePaths('/clone'), { browser: true, port: undefined, originals });
-  expect(list(false)).toContain('--LabApp.default_url=/lab/tree/work/00-start-here.ipynb');
-  expect(list(true)).toContain('--LabApp.default_url=/lab/tree/notebooks/00-start-here.ipynb');
+  expect(list(false)).toContain('--LabApp.default_url=/lab/tree/work/0-one-sitting.ipynb');
+  expect(list(true)).toContain('--LabApp.default_url=/lab/tree/notebooks/0-one-sitting.ipynb');
 });
 
 test('redirectTabs() points the saved JupyterLab tabs and file browser from notebooks/ to the copies in work/', async () => {

@@ -2,6 +2,10 @@ import type { Edition } from './released-editions.js';
 
 /** The assignments of today's notebooks, in the order in which they appear. CONTRIBUTING.md says how to change them. */
 export const CURRENT_EDITION: Edition = {
+  '0-one-sitting': {
+    clusterPlan: 'S.1',
+  },
+
   '00-start-here': {
     countMessages: '0.1',
     liveIds: '0.2',

@@ -316,4 +316,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
       'survives-covering': null,
     },
   },
+  b5914b42: {},
 };

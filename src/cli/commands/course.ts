@@ -17,12 +17,16 @@ export function addCourse(program: Command): void {
     .command('new')
     .description('create a course: student notebooks, deadlines, an nbgrader configuration and a README')
     .argument('<folder>', 'a new or empty folder')
-    .option('--from <notebooks>', 'a notebook, or a folder of notebooks', WORKBOOK)
+    .option(
+      '--from <notebooks>',
+      "a notebook, or a folder of notebooks; repeat it for several (default: the workbook's)",
+      (path: string, earlier: string[] = []) => [...earlier, path],
+    )
     .option('--sheets', SHEETS)
     .option('--own-cases', OWN_CASES)
     .addHelpText('after', '\nExample:\n  quorumlab course new ../agreement --sheets')
     .action(async (folder, flags) =>
-      (await import('../course/create-course.js')).createCourse(folder, flags),
+      (await import('../course/create-course.js')).createCourse(folder, { from: [WORKBOOK], ...flags }),
     );
   course
     .command('release')

@@ -12,17 +12,18 @@ import { stampRelease } from '../../updates/release-stamp.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { readNotebook } from '../notebook-runner.js';
-import { listNotebooks, noAssignments } from './list-notebooks.js';
+import { checkDistinctNames, listNotebooks, noAssignments } from './list-notebooks.js';
 
 /** Runs `course new`. */
 export async function createCourse(
   folder: string,
-  { from, sheets, ownCases = false }: ReleaseOptions & { readonly from: string },
+  { from, sheets, ownCases = false }: ReleaseOptions & { readonly from: readonly string[] },
 ): Promise<void> {
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0)) {
     throw new ArgumentError(`'${folder}' already exists. Create the course in a new or empty folder.`);
   }
-  const graded = listNotebooks(from).flatMap((file): [string, Notebook][] => {
+  const files = checkDistinctNames(from.flatMap((path) => listNotebooks(path)));
+  const graded = files.flatMap((file): [string, Notebook][] => {
     const name = getNotebookName(file);
     const notebook = createStudentCopy(readNotebook(file) as Notebook, { name: file, ownCases });
     const sheet = createAssignmentSheet(notebook);
@@ -30,7 +31,7 @@ export async function createCourse(
       ? []
       : [[name, stampRelease(applyPoints(sheets ? sheet : notebook, name), { course: true })]];
   });
-  if (graded.length === 0) throw noAssignments(from);
+  if (graded.length === 0) throw noAssignments(from.join(', '));
   for (const [path, text] of createCourseFiles(folder, new Map(graded), { ownCases }))
     await writeFileAtomically(join(folder, path), text);
   stdout.write(

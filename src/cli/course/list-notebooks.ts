@@ -28,6 +28,11 @@ export function listNotebooks(path: string, { mayBeEmpty = false } = {}): string
     throw new ArgumentError(
       `There is no notebook in '${path}'. Name an .ipynb file, or a folder that contains one.`,
     );
+  return checkDistinctNames(files);
+}
+
+/** @throws ArgumentError if two files have the same name, which a course could not tell apart */
+export function checkDistinctNames(files: string[]): string[] {
   for (const file of files) {
     const first = files.find((other) => basename(other).toLowerCase() === basename(file).toLowerCase());
     if (first !== file)

@@ -1,7 +1,7 @@
 import { always, consistency } from '../../engines/state-space/properties.js';
 import { referencePaxos, referencePaxosFaults } from '../../experiments/paxos/reference-paxos.js';
 import { twoGenerals } from '../../experiments/two-generals.js';
-import { broadcast, decide } from '../../model/actions.js';
+import { broadcast, cancelTimer, decide, setTimer } from '../../model/actions.js';
 import { role } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
 import { type Game, type GameOptions, gameOf } from '../../play/game.js';
@@ -57,8 +57,34 @@ const voter = role<{ readonly votes: readonly (Bit | null)[] }, Vote, Bit>({
   },
 });
 
+type Announcement = { readonly type: 'Decision'; readonly bit: Bit };
+
+/** Decides its input, and announces it. */
+const announcer = role<Record<string, never>, Announcement, Bit>({
+  start: ({ input }) => [{}, decide(input), broadcast({ type: 'Decision', bit: input })],
+});
+
+/** Follows the announcement, or decides its own input if the timeout comes first. */
+const deputy = role<{ readonly waiting: boolean }, Announcement, Bit>({
+  start: () => [{ waiting: true }, setTimer('wait', 3)],
+  on: {
+    Decision: (me, { bit }) => (me.waiting ? [{ waiting: false }, cancelTimer('wait'), decide(bit)] : me),
+  },
+  timer: { wait: (_, { input }) => [{ waiting: false }, decide(input)] },
+});
+
 /** Ordered from easiest to hardest. */
 export const challenges = {
+  'slow or dead': {
+    system: system({ nodes: 2, role: (id) => (id === 0 ? announcer : deputy), inputs: [1, 0] }),
+    options: {
+      goal: 'No message is lost, and no node crashes. Make the leader and its deputy decide different values.',
+      names: ['leader', 'deputy'],
+      faults: {},
+      properties: [consistency],
+    },
+    fewest: 3,
+  },
   'lone attack': {
     system: twoGenerals({ messages: 3 }),
     options: {
@@ -129,6 +155,15 @@ export const challenges = {
     options: {
       goal: 'Half of the votes are enough here. Make the leaders decide different values.',
       names: paxosNames('AB'),
+      properties: [consistency],
+    },
+    fewest: 10,
+  },
+  'an overlap is not enough': {
+    system: referencePaxos({ leaders: 2, acceptors: 1, mutant: 'literal-accept' }),
+    options: {
+      goal: 'Both leaders need the only acceptor, which accepts every Begin. Make them decide different values.',
+      names: paxosNames('A'),
       properties: [consistency],
     },
     fewest: 10,

@@ -73,11 +73,13 @@ export function play<Outcome extends string>(
  *
  * | name | flaw | fewest moves |
  * | --- | --- | --- |
+ * | `'slow or dead'` | a timeout mistakes a slow leader for a crashed one | 3 |
  * | `'lone attack'` | none: two generals cannot agree | 4 |
  * | `'money from nowhere'` | messages can overtake a snapshot's markers | 5 |
  * | `'a traitor counts twice'` | one of three voters lies | 8 |
  * | `'two leaders'` | in this Raft a server may vote for two candidates | 8 |
  * | `'half is enough'` | half of the acceptors count as a majority | 10 |
+ * | `'an overlap is not enough'` | the only acceptor accepts every Begin | 10 |
  * | `'a traitor votes'` | an acceptor lies, and Paxos tolerates only crashes | 18 |
  * | `'the slide to the letter'` | an acceptor accepts every Begin | 18 |
  * | `'a promise forgotten'` | an acceptor forgets its promise in a crash | 20 |

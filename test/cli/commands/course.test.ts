@@ -85,6 +85,19 @@ test('git ignores a whole course created inside this repository, and the roster 
   expect(outside).not.toContain('class.csv');
 });
 
+test('a course is created from several notebooks, unless two have the same name', async () => {
+  const folder = folderWith(
+    Object.fromEntries(['a', 'b', 'c', 'old/a'].map((name) => [`${name}.ipynb`, notebook(attack)])),
+  );
+  const create = (course: string, other: string) =>
+    called(['course', 'new', course, '--from', 'a.ipynb', '--from', other], folder);
+  expect(await create('two', 'b.ipynb')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('2 notebooks'),
+  });
+  expect((await create('clash', 'old')).stderr).toContain('have the same name');
+});
+
 const page = readFileSync(join(root, 'docs', 'course.md'), 'utf8').replaceAll('\r\n', '\n');
 const quote = (pattern: RegExp): string => pattern.exec(page)?.[1] as string;
 const solution = quote(/^```typescript\n(.*?)^```/ms);

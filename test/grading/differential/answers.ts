@@ -26,6 +26,7 @@ const hinted: { readonly [check: string]: string } = {
 
 /** For each check, a replacement that makes its answer in `right` wrong. */
 const mistakes: { readonly [check: string]: readonly [from: string, to: string] } = {
+  clusterPlan: ['13', '12'],
   oralTrace: ['results: [', 'results: [0, '],
   oralVotes: ['[3, 1', '[2, 1'],
   historyWitnesses: ["'ae'", "'ce'"],

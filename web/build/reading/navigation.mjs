@@ -36,12 +36,12 @@ export function createNavigation(pages, chapters) {
 }
 
 /**
- * Splits the chapters into the core, which the notebooks' index lists, and the rest. A page's "Next" link follows this order.
+ * Splits the chapters into those of the routes and the core, which the notebooks' index lists, and the rest. A page's "Next" link follows this order.
  * @param {Page[]} chapters
  */
 export function groupChapters(chapters) {
   const sections = readFileSync(join(root, 'notebooks', 'README.md'), 'utf8').split(/^## /m);
-  const core = sections.find((section) => section.startsWith('The core')) ?? '';
+  const core = sections.filter((section) => /^(Three routes|The core)/.test(section)).join('');
   const isCore = (/** @type {Page} */ { file }) => core.includes(`](${posix.basename(file)})`);
   return [
     { title: 'The core', members: chapters.filter(isCore) },

@@ -1,0 +1,80 @@
+import { describe, expect, test } from 'vitest';
+import {
+  check,
+  consistency,
+  explore,
+  paxosRound,
+  referencePaxos,
+  run,
+  scriptedRun,
+  todo,
+} from '../../../src/index.js';
+import { challenges } from '../../../src/widgets/game/challenges.js';
+
+const exchange = (leader: string, acceptor: string, request: string, reply: string) => [
+  `leader ${leader} -> acceptor ${acceptor}: ${request}`,
+  `acceptor ${acceptor} -> leader ${leader}: ${reply}`,
+];
+const collect = (leader: string, acceptor: string) => exchange(leader, acceptor, 'Collect', 'Last');
+const begin = (leader: string, acceptor: string) => exchange(leader, acceptor, 'Begin', 'Accept');
+
+describe('the games', () => {
+  test.each([
+    ['half is enough', [collect('1', 'A'), begin('1', 'A'), collect('2', 'B'), begin('2', 'B')].flat()],
+    [
+      'an overlap is not enough',
+      [collect('1', 'A'), collect('2', 'A'), begin('1', 'A'), begin('2', 'A')].flat(),
+    ],
+    ['slow or dead', ['leader starts', 'deputy times out']],
+  ] as const)("the notebook's solution of '%s' gives two different decisions", (name, script) => {
+    const { system, options } = challenges[name];
+    const { nodes } = scriptedRun(system, script, { names: options.names }).end;
+    expect(new Set(nodes.flatMap(({ decided }) => decided ?? [])).size).toBe(2);
+  });
+
+  test.each([1, 2])('with majorities and promises, no order of events splits %i acceptors', (acceptors) => {
+    const found = explore(referencePaxos({ leaders: 2, acceptors }), {
+      properties: [consistency],
+      faults: { lose: 'any' },
+    });
+    expect(found.properties[0]?.verdict).toBe('holds');
+  });
+
+  test('the deputy follows its leader if the message takes less time than its wait', () => {
+    expect(run(challenges['slow or dead'].system).end.nodes.map(({ decided }) => decided)).toEqual([1, 1]);
+  });
+});
+
+test('five nodes beat three at low loss and lose at high loss, and four are always the worst', () => {
+  const rate = (nodes: number, loss: number) => paxosRound({ nodes, loss }).exact.success!;
+  expect(rate(5, 0.1)).toBeGreaterThan(rate(3, 0.1));
+  expect(rate(5, 0.3)).toBeLessThan(rate(3, 0.3));
+  for (const loss of [0.01, 0.1, 0.3, 0.6, 0.9])
+    expect(rate(4, loss)).toBeLessThan(Math.min(rate(3, loss), rate(5, loss)));
+});
+
+describe('assignment S.1', () => {
+  // Two of three replies arrive, each with probability 0.7², in both phases.
+  const right = { forCrashes: 9, forTraitors: 13, percent: 100 * (3 * 0.49 ** 2 * 0.51 + 0.49 ** 3) ** 2 };
+
+  test.each([
+    [{}, 'right', 3, 'All three'],
+    [{ percent: 25 }, 'right', 3, 'All three'],
+    [{ percent: 30 }, 'wrong', 2, 'read the new line'],
+    [{ percent: 0.24 }, 'known mistake', 2, 'a percentage'],
+    [{ percent: 55 }, 'known mistake', 2, 'three nodes'],
+    [{ forCrashes: 8 }, 'known mistake', 2, 'half is not a majority'],
+    [{ forCrashes: 5, forTraitors: 9, percent: 45 }, 'known mistake', 0, 'A loyal majority'],
+    [{ forTraitors: '13' }, 'wrong shape', 0, 'must be a number'],
+  ])('the answer with %j is %s', (change, verdict, points, words) => {
+    expect(check.clusterPlan(() => ({ ...right, ...change }) as never)).toMatchObject({
+      verdict,
+      points,
+      message: expect.stringContaining(words),
+    });
+  });
+
+  test('is not started while a todo() is left', () => {
+    expect(check.clusterPlan(() => ({ ...right, percent: todo() })).verdict).toBe('not started');
+  });
+});
