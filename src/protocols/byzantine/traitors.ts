@@ -36,7 +36,7 @@ export type Tale = (bit: Bit, to: number, self: Self) => number | null;
  * Creates a traitor that follows a loyal role but rewrites each bit of each outgoing message, separately for each
  * receiver. It sends a message without such bits unchanged. To attack any other protocol, use `fuzz` with `byzantine: 1`.
  *
- * @param role a loyal role whose messages have a `bit`, or an `orders` string of bits
+ * @param role a loyal role whose messages have a `bit` or an `orders` string of bits, or one of `inRounds` that says 0 or 1
  * @param tale returns the bit to send instead, such as `(bit, to) => (to < 2 ? bit : 1 - bit)`
  * @throws ArgumentError if `role` is invalid or `tale` is not a function
  * @example
@@ -76,7 +76,7 @@ function checkBit(told: unknown): Bit | null {
  * `everyRun` searches every way of changing the bits of the messages that the loyal role would send. It never repeats, omits,
  * delays or invents a message, so a protocol that survives it may still be broken. `fuzz` with `byzantine: 1` does all of these.
  *
- * @param role a loyal role whose messages have a `bit`, or an `orders` string of bits
+ * @param role a loyal role whose messages have a `bit` or an `orders` string of bits, or one of `inRounds` that says 0 or 1
  * @param to the nodes it may lie to. Default: all. A nested array is a group, for which one coin decides whether all
  *   members get the truth or its opposite in a round.
  * @throws ArgumentError if `role` is invalid
@@ -192,14 +192,22 @@ interface TraitorState {
 
 const toSendAction = ({ to, message }: Outgoing): Action => ({ action: 'send', to, message });
 
+/** Whether a role of `inRounds` says 0 or 1 in a message. */
+function saysBit(message: object): message is { readonly value: Bit } {
+  const { type, value } = message as { type?: unknown; value?: unknown };
+  return type === 'Say' && 'round' in message && (value === 0 || value === 1);
+}
+
 /** Extracts the bits from a message of any of the Byzantine protocols. */
 export function bitsOf(message: object): Bit[] {
   const { bit, orders } = message as { bit?: Bit; orders?: string };
+  if (bit === undefined && saysBit(message)) return [message.value];
   return bit === undefined ? [...(orders ?? '')].map((letter) => Number(letter) as Bit) : [bit];
 }
 
 function withBits(message: object, bits: readonly Bit[]): object {
   if ('bit' in message) return { ...message, bit: bits[0] };
+  if (saysBit(message)) return { ...message, value: bits[0] };
   return 'orders' in message ? { ...message, orders: bits.join('') } : message;
 }
 

@@ -31,8 +31,8 @@ const listLoyalDecisions = ({ end }: Run) =>
   end.nodes.filter(({ byzantine }) => !byzantine).map(({ decided }) => decided);
 
 test('a vote that a Byzantine node sends three times is counted once', () => {
-  const votes = [1, 2, 3].map(() => send(0, { type: 'Vote', bit: 1 } as const));
-  const repeater = role<object, { type: 'Vote'; bit: 1 }>({ start: () => [{}, ...votes] });
+  const votes = [1, 2, 3].map(() => send(0, { type: 'Say', round: 1, value: 1 } as const));
+  const repeater = role<object, { type: 'Say'; round: 1; value: 1 }>({ start: () => [{}, ...votes] });
   const election = system({
     nodes: 3,
     role: voter,
@@ -40,6 +40,11 @@ test('a vote that a Byzantine node sends three times is counted once', () => {
     faults: { byzantine: { 2: repeater } },
   });
   expect(listLoyalDecisions(run(election))).toEqual([0, 0]);
+});
+
+test('the traitor of Figure 9.1 splits the vote', async () => {
+  const { deceived } = await evaluateCells('09', ['deceived']);
+  expect(listLoyalDecisions(run(deceived))).toEqual([1, 0]);
 });
 
 /** Whether the loyal nodes decide alike, whichever bits the traitor sends. */
@@ -81,15 +86,6 @@ function containsLie({ messages, byzantine, end }: Run): boolean {
       ({ from, message }) => byzantine.includes(from) && (message as { bit?: number }).bit === opposite,
     )
   );
-}
-
-/** Whether a lieutenant assumes the opposite of what a lost message said. */
-function containsWrongGuess({ messages, end }: Run): boolean {
-  return messages.some(({ lost, to, message }) => {
-    const { path, bit } = message as { path: number[]; bit: number };
-    const receiver = end.nodes[to]!.state as { heard?: Record<string, number> } | null;
-    return lost && receiver?.heard?.[String(path)] === 1 - bit;
-  });
 }
 
 describe('beat the traitor', async () => {
@@ -264,22 +260,13 @@ describe('the experiment', async () => {
     expect(listRates(await attack({ GENERALS: [4, 5] }))).toEqual([1, 0, 1, 0]);
   });
 
-  test.each([4, 5])(
-    'under loss, %i generals decide wrongly, with a crash as with a traitor, and only after a wrong guess',
-    async (nodes) => {
-      const UNDER_LOSS = { nodes, depth: 1, loss: 0.15 };
-      const [crash, traitor] = (await evaluateCells('09', ['lossy'], { UNDER_LOSS, search: options })).lossy;
-      expect(crash.unsafe.low).toBeGreaterThan(0);
-      expect(traitor.unsafe.low).toBeGreaterThan(0);
-      for (const row of [crash, traitor]) {
-        const runs = range(0, 99, 1).map((trial) => run(row, { trial }));
-        const failures = runs.filter(({ outcomes }) => outcomes.unsafe);
-        expect(failures.length).toBeGreaterThan(0);
-        expect(failures.every(containsWrongGuess)).toBe(true);
-        expect(runs.every(containsWrongGuess)).toBe(false);
-      }
-    },
-  );
+  test('under loss, a crash harms the majority rule, and a lie harms it more', async () => {
+    const { lossy } = await evaluateCells('09', ['lossy'], { LOSS: [0.2], search: options });
+    const [faultless, crash, traitor] = lossy.map(({ success }: { success: object }) => success);
+    expect(faultless.high).toBeLessThan(1);
+    expect(crash.high).toBeLessThan(faultless.low);
+    expect(traitor.high).toBeLessThan(crash.low);
+  });
 
   test('further generals do not make up for a missing round, and the short search finds that attack', () => {
     const rows = compare(oral, { nodes: [7, 8, 10], depth: 1, traitors: 2 }, { ...options, trials: 10 });
