@@ -3,9 +3,12 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
 import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
 import { right } from '../grading/correct-answers.js';
+import { readPackedFile } from '../support/releases.js';
+import { folderWith } from '../support/temp-folder.js';
 import { WINDOWS_CODE_PAGE } from '../support/windows-code-page.js';
 import { readOldNotebooks } from '../updates/sample-notebooks.js';
 import { called, root } from './run-cli.js';
@@ -144,4 +147,22 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
   expect(stdout).toContain('review: broken cheating cheating disputing markdown\n');
   const page = readFileSync(path('feedback', 'broken', NAME, `${NAME}.html`), 'utf8');
   expect(page).toContain('Check it for infinite recursion.');
+});
+
+test('the configuration that an earlier release (b5914b42) wrote still finds the plugin, and grades with it', async () => {
+  const files = readPackedFile<string>('b5914b42', 'nbgrader-course.json.gz');
+  const submitted = JSON.parse(files[`source/${NAME}/${NAME}.ipynb`]) as { cells: Cell[] };
+  for (const cell of submitted.cells)
+    if ([cell.source].flat().join('').includes('check.plan(')) cell.source = plan;
+  const course = folderWith({
+    ...files,
+    'nbgrader_config.py': files['nbgrader_config.py'].replaceAll('CLONE', root.replaceAll('\\', '/')),
+    [`submitted/ada/${NAME}/${NAME}.ipynb`]: JSON.stringify(submitted),
+  });
+  // The course's own folder stands where `npm run nbgrader` would put the plugin's.
+  const commands = [course, process.execPath, `generate_assignment ${NAME}`, `autograde ${NAME}`, 'export'];
+  const { code, stdout, stderr } = await jupyter.python('tests', ['-c', RUN, ...commands], course);
+  expect(code, stdout + stderr).toBe(0);
+  const [ada] = csvParse(readFileSync(join(course, 'grades.csv'), 'utf8'));
+  expect(Number(ada.score)).toBe(5);
 });
