@@ -3,7 +3,7 @@ import { formatDuration } from '../util/format-text.js';
 import { printWarning } from '../util/warn-in-cell.js';
 
 /** A job that needs at least this much more time is worth a warning. */
-const LONG_JOB_SECONDS = 300;
+export const LONG_JOB_SECONDS = 300;
 
 /** Takes an estimate of the remaining time. `caveat` follows it in the warning, as in "or longer if …". */
 export type LongJobWarning = (secondsLeft: number, caveat?: string) => void;

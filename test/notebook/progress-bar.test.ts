@@ -137,29 +137,31 @@ describe('the bar of a cell', () => {
     expect(output).toContain('4 of 8, about 1 s left');
   });
 
-  test("shows a computation's own estimate while it is at 0%", () => {
-    function* planning() {
-      now += 1000;
-      yield { done: 0, of: 100, unit: '%' as const, secondsLeft: 3 * 3600 };
+  test('shows the size of a job, and neither a percentage nor a pace, while its work is unknown', () => {
+    function* searching() {
+      for (const [done, secondsLeft] of [[0], [5_000], [6_000, 3 * 3600]]) {
+        now += 2000;
+        const rows = { done, of: 20_000, trials: 1_000 };
+        yield { done: done / 200, of: 100, unit: '%' as const, mayTakeLonger: true, rows, secondsLeft };
+      }
     }
-    drainWithProgress(planning());
-    expect(output.at(-1)).toBe('0%, about 3 hours left');
+    drainWithProgress(searching());
+    expect(output.slice(1)).toEqual([
+      'Running for 2 s: 0 of 20,000 rows finished, 1,000 trials each',
+      'Running for 4 s: 5,000 of 20,000 rows finished, 1,000 trials each',
+      'Running for 6 s: 6,000 of 20,000 rows finished, 1,000 trials each, about 3 hours or more left',
+    ]);
   });
 
   test('shows the time left within seconds, however small the finished share is', () => {
     function* slow() {
       for (let second = 1; second <= 3; second++) {
         now += 1000;
-        // The computation's own estimate is too low, and its pace replaces it.
-        yield { done: second / 108, of: 100, unit: '%' as const, ...(second === 1 && { secondsLeft: 600 }) };
+        yield { done: second / 108, of: 100, unit: '%' as const };
       }
     }
     drainWithProgress(slow());
-    expect(output.slice(1)).toEqual([
-      '0%, about 10 minutes left',
-      '0%, about 10 minutes left',
-      '0%, about 3 hours left',
-    ]);
+    expect(output.slice(1)).toEqual(['0%', '0%', '0%, about 3 hours left']);
   });
 
   test("prefers a computation's own estimate to the pace of a count", () => {

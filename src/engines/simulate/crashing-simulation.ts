@@ -24,6 +24,7 @@ export interface CrashPoint {
   readonly isAfterDecision: boolean;
   /** The number of events of the run, up to and including this step. */
   readonly events: number;
+  readonly time: number;
 }
 
 /** A node stops for good at one of its crash points. A decision of the interrupted step does not take effect. */
@@ -114,7 +115,14 @@ export class CrashingSimulation extends Simulation {
   /** Records a crash point, and returns the stop that is planned for it. */
   private passPoint(node: number, recipients: readonly number[], isAfterDecision = false): Stop | undefined {
     const index = (this.passed[node] as number)++;
-    this.laterPoints.push({ node, index, recipients, isAfterDecision, events: this.eventCount });
+    this.laterPoints.push({
+      node,
+      index,
+      recipients,
+      isAfterDecision,
+      events: this.eventCount,
+      time: this.clock,
+    });
     return this.stops.find((stop) => stop.node === node && stop.index === index);
   }
 

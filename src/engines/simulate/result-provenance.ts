@@ -6,6 +6,8 @@ import type { Seed } from './random-streams.js';
 /** The sample that an estimate or a measure came from. */
 export interface SampleOrigin {
   readonly system: string;
+  /** The built-in experiment that the system is, if any. */
+  readonly experiment?: string | undefined;
   readonly parameters: Parameters;
   readonly seed: Seed;
   readonly trials: number;
@@ -54,11 +56,12 @@ export function recordOrigin(
     readonly trials: number;
     readonly until?: number;
   },
-  { system, parameters, seed }: Omit<SampleOrigin, 'trials'>,
+  { system, experiment, parameters, seed }: Omit<SampleOrigin, 'trials'>,
 ): void {
   const { outcomes, measured, trials, until } = sample;
   const origin = {
     system,
+    experiment,
     parameters: { ...parameters, ...(until !== undefined && { until }) },
     seed,
     trials,

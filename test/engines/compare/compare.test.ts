@@ -233,13 +233,13 @@ describe('success', () => {
     expect(compare(candidates, { candidate: 'always-zero' })[0]!.unsafe.rate).toBe(1);
   });
 
-  test('an outcome replaces consensus, and properties replace the outcome', () => {
+  test('an outcome replaces consensus, and properties add to the outcome', () => {
     const own = announce({ outcomes: { success: ({ nodes }: End) => nodes[1]!.decided === 1 } });
     expectRate(compare(own, { nodes: 4, loss: 0.5 })[0]!.success, 0.5);
     const properties = [
       eventually('two hear', ({ nodes }) => nodes.slice(2).every(({ decided }) => decided === 1)),
     ];
-    expectRate(compare(own, { nodes: 4, loss: 0.5 }, { properties })[0]!.success, 0.25);
+    expectRate(compare(own, { nodes: 4, loss: 0.5 }, { properties })[0]!.success, 0.125);
   });
 
   test('a violation counts even if the run recovers from it at the same instant', () => {

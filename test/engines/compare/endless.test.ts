@@ -257,3 +257,50 @@ test.each([
     expect(most).toBeLessThanOrEqual(20);
   }
 });
+
+describe('a run that fails for ever', () => {
+  /** Node 1 asks until it is answered. Node 0 answers only once, unless it `repeats`. */
+  const asking = ({ repeats }: { repeats: boolean }) =>
+    system({
+      nodes: 2,
+      inputs: [1, null],
+      role: machine({
+        state: () => ({ hasAnswered: false }),
+        start: (_, node) => (node.id === 0 ? node.decide(1) : node.setTimer('ask', 0)),
+        on: {
+          Ask(me, _, from, node) {
+            if (!me.hasAnswered || repeats) node.send(from, { type: 'Answer' });
+            me.hasAnswered = true;
+          },
+          Answer(_me, _answer, _from, node) {
+            node.cancelTimer('ask');
+            node.decide(1);
+          },
+        },
+        timer: {
+          ask(_, node) {
+            node.send(0, { type: 'Ask' });
+            node.setTimer('ask', 3);
+          },
+        },
+      }),
+    });
+
+  test('is given up after 10,000 events, with the right rate and a warning', () => {
+    const warnings = captureWarnings();
+    const [row] = compare(asking, { repeats: false, loss: 0.3 }, { trials: 200, workers: 1 });
+    expectRate(row.success, 0.7);
+    expect(run(row).events.length).toBeLessThan(10_010);
+    expect(warnings()).toContain('Some runs did not end');
+  });
+
+  test('is not confused with one that is merely slow', () => {
+    captureWarnings();
+    // A request succeeds once in 40,000 tries, so a few runs reach the default limit, and most need over 10,000 events.
+    const grid = { repeats: true, loss: 0.995 };
+    const [row] = compare(asking, grid, { trials: 40, workers: 1 });
+    const [full] = compare(asking, grid, { trials: 40, workers: 1, limits: { events: 100_000 } });
+    expect(full.success.rate).toBeLessThan(1);
+    expect(row.success).toEqual(full.success);
+  });
+});

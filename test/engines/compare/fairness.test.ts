@@ -83,7 +83,7 @@ test.each([
   [
     { plain: vote(), twice: vote({ network: { duplication: 0.1 } }) },
     five,
-    'the networks differ (plain: no further faults; twice: duplication 10%)',
+    'the networks differ (plain: no further faults; twice: 10% duplication)',
   ],
   [
     { broadcast, paxos },

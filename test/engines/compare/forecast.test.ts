@@ -57,3 +57,24 @@ test('a huge grid is announced long before all of its points are built', () => {
   expect(readForecast(steps)).toMatch(/will take about \d+ minutes, or longer/);
   expect(builds).toBeLessThan(5_000);
 });
+
+test('a huge grid states its size at once', () => {
+  useClock(() => 20);
+  const steps = compareSteps(
+    paxosRound,
+    { nodes: range(3, 22, 1), loss: range(0, 0.999, 0.001) },
+    { workers: 1 },
+  );
+  expect(steps.next().value).toMatchObject({ rows: { done: 0, of: 20_000, trials: 1_000 } });
+});
+
+test('during a search for attacks, only finished rows count as progress', () => {
+  useClock(() => 5);
+  const grid = { nodes: 5, traitors: [0, 1], loss: [0, 0.2] };
+  const reports = [...compareSteps(phaseKing, grid, { trials: 50, plans: 1, workers: 1 })].slice(0, -1);
+  expect(reports.every(({ mayTakeLonger }) => mayTakeLonger)).toBe(true);
+  expect([...new Set(reports.map(({ done, rows }) => `${done}% ${rows.done}/${rows.of}`))]).toEqual([
+    '0% 0/4',
+    '50% 2/4',
+  ]);
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compare, curve, explain, heatMap, oralMessages, table } from '../../../src/index.js';
+import { compare, curve, explain, floodSet, heatMap, oralMessages, table } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
 import { captureWarnings, wordyKing } from './protocols.js';
@@ -30,4 +30,12 @@ test.each([
   expect(JSON.stringify(map.layout).includes('few attacks')).toBe(isMarked);
   expect(JSON.stringify(table(rows)[displaySymbol]()).includes('few attacks were tried')).toBe(isMarked);
   expect(explain(rows[1]!).attack.includes('limits.steps')).toBe(isMarked);
+});
+
+test.each([
+  [20, 4],
+  [30, 2],
+])('FloodSet among %i nodes fails if %i crashes meet as many rounds', (nodes, rounds) => {
+  const grid = { nodes, rounds, traitors: rounds, strategy: 'crash' };
+  expect(compare(floodSet, grid, { trials: 1, workers: 1, plans: 1 })[0].unsafe.rate).toBe(1);
 });
