@@ -16,6 +16,7 @@ import type { TrialRange } from '../batches/batch-planner.js';
 import { runWithWorkers } from '../batches/sync-driver.js';
 import { resolveLimitOptions } from '../limit-options.js';
 import { silenceSearch } from '../silence-search.js';
+import { findExperiment } from '../specification.js';
 import type { Seed } from './random-streams.js';
 import { listSettings, recordOrigin } from './result-provenance.js';
 import { createRunner, type Run } from './run.js';
@@ -83,7 +84,7 @@ export function measure<Name extends string>(
   const until = given.until ?? system.until;
   recordOrigin(
     { outcomes: {}, measured, trials, ...(until !== undefined && { until }) },
-    { system: system.name, parameters: listSettings(system), seed },
+    { system: system.name, experiment: findExperiment(system), parameters: listSettings(system), seed },
   );
   return measured;
 }

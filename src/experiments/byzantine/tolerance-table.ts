@@ -108,7 +108,13 @@ export function underAttack(
       const row = { ...at, success, strategy: wanted, searched: false };
       if (wanted === 'random') {
         const system = (variants[0] as Builder)(wanted).name;
-        sampleOrigins.set(row, { system, parameters: { ...at, strategy: wanted }, seed, trials });
+        sampleOrigins.set(row, {
+          system,
+          experiment: system,
+          parameters: { ...at, strategy: wanted },
+          seed,
+          trials,
+        });
       }
       return [markUnproven(row, variants, wanted)];
     }),

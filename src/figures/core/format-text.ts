@@ -158,7 +158,7 @@ function formatSettingName(parameter: string): string {
   return isShare(parameter) ? parameter : formatAxisName(parameter);
 }
 
-function singular(name: string): string {
+export function singular(name: string): string {
   return name.endsWith('ies') ? `${name.slice(0, -3)}y` : name.slice(0, -1);
 }
 

@@ -1,5 +1,6 @@
 import { formatNotice, recordUnproven } from '../../engines/results/unproven-results.js';
 import { recordOrigin } from '../../engines/simulate/result-provenance.js';
+import { experiments } from '../../experiments/registry.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatParameterHeading, parseHeading, RESULTS, STATISTIC_NAMES } from '../columns.js';
@@ -58,8 +59,8 @@ export function assembleSweep(source: Table): RecordedSweep {
     warnings.add(problem);
   }
   const { experiment, trials, seed, until } = provenance;
-  for (const point of points)
-    recordOrigin(point.sample, { system: experiment, parameters: point.parameters, seed });
+  const origin = { system: experiment, experiment: identifyExperiment(experiment, outcomes) };
+  for (const point of points) recordOrigin(point.sample, { ...origin, parameters: point.parameters, seed });
   const notice = formatNotice(
     points.flatMap((point) => {
       const { outcomes } = point.sample;
@@ -78,6 +79,12 @@ export function assembleSweep(source: Table): RecordedSweep {
     ...(until !== undefined && { until }),
     provenance,
   };
+}
+
+/** A file has only the system's name, which a user's system may share. So it must have the experiment's outcomes too. */
+function identifyExperiment(name: string, outcomes: readonly string[]): string | undefined {
+  const known = experiments.find(({ experiment }) => experiment === name)?.().outcomes;
+  return known !== undefined && outcomes.every((outcome) => outcome in known) ? name : undefined;
 }
 
 function checkShape({ file, headings, rows, provenance }: Table, measures: readonly string[]): void {

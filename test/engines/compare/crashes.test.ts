@@ -294,7 +294,7 @@ describe('a protocol of one’s own', () => {
       { nodes: 5, traitors: [1, 2], strategy: ['crash', 'silent'] },
       { ...QUICK, plans: 4, limits: { steps: 30_000 } },
     );
-    expect(curve(rows, { x: 'traitors', y: 'success' }).caption).toContain('a design limit of 1 ');
+    expect(curve(rows, { x: 'traitors', y: 'success' }).caption).toContain('built to tolerate 1 ');
     expect(rows.filter(({ traitors }) => traitors === 1).map(({ success }) => success.rate)).toEqual([1, 1]);
   });
 

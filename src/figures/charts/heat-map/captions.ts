@@ -20,7 +20,8 @@ import { describeRowSources, describeSweepSource } from '../../core/provenance.j
 import { renameTraitors, titleMean, titleParameter } from '../axis-titles.js';
 import { formatCutoffNote, formatSpan, nameRates, UNPROVEN_KEY } from '../captions.js';
 import { describeMethod } from '../comparison/describe-method.js';
-import { formatScope, listSubjects, nameProtocol, nameTitle } from '../describe-scope.js';
+import { formatScope, listSubjects, nameProtocol } from '../describe-scope.js';
+import { nameTitle } from '../describe-setting.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY, FEW_RUNS_PERCENTILE_KEY } from '../table/table.js';
@@ -142,7 +143,7 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const isAveraged = cells.some(({ isMean }) => isMean);
   const noun = map.isSimulated || !isAveraged ? 'trial' : 'run';
   return [
-    `${shown} as a function of ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [maps.join(' or ')] : [])}.`,
+    `${shown} as a function of ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : [])}.`,
     trials.length > 0 ? ` Cells are from ${formatSpan(trials, noun)} each.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
     cells.length < map.cells.length * map.xs.length * map.ys.length

@@ -18,7 +18,7 @@ import type { Row } from '../../core/figure-types.js';
 import { formatLineLabel, isShare, slugify } from '../../core/format-text.js';
 import { describeSweepSources } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
-import { listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
+import { identifySource, listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
@@ -335,7 +335,9 @@ function describeSweeps(
 
 const listSweptSystems = (datasets: readonly Dataset[]): string[] =>
   datasets.flatMap(({ sweep }) =>
-    'method' in sweep ? listSystems(sweep.points.map(({ sample }) => sample)) : sweep.name,
+    'method' in sweep
+      ? listSystems(sweep.points.map(({ sample }) => sample))
+      : describeSweepSources(sweep).map(identifySource),
   );
 
 /** Adds a column that names the sweep. */

@@ -1,0 +1,111 @@
+/** The wording of the built-in experiments, which a user's system of the same name must not get. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { experiments } from '../../../src/experiments/index.js';
+import { WORDING } from '../../../src/experiments/wording.js';
+import {
+  commit,
+  compare,
+  curve,
+  gossip,
+  lossCurve,
+  oralMessages,
+  recorded,
+  run,
+  saveSweep,
+  spaceTime,
+  sweep,
+  system,
+  table,
+  twoGenerals,
+} from '../../../src/index.js';
+import { listener } from '../../engines/compare/protocols.js';
+import { folderWith } from '../../support/temp-folder.js';
+
+const quick = { trials: 20, workers: 1 };
+const loss = [0, 0.5];
+const haveAllDecided = ({ nodes }) => nodes.every(({ decided }) => decided !== undefined);
+const readWords = ({ caption, layout }) =>
+  [caption, layout.xaxis.title.text, layout.yaxis.title.text].join('\n');
+
+test('every experiment has a name in prose, and words only for what it has', () => {
+  expect(Object.keys(WORDING).sort()).toEqual(experiments.map(({ experiment }) => experiment).sort());
+  for (const experiment of experiments) {
+    const { titles, outcomes, settings, minor = [] } = WORDING[experiment.experiment];
+    const built = experiment();
+    const known = [
+      'success',
+      ...Object.keys({ ...experiment.parameters, ...built.outcomes, ...built.measures }),
+    ];
+    const worded = [...Object.keys({ ...titles, ...outcomes, ...settings }), ...minor];
+    expect(known, experiment.experiment).toEqual(expect.arrayContaining(worded));
+  }
+});
+
+test.each(Object.keys(WORDING))('a user’s system called %s is described as any other', async (builtIn) => {
+  const outcomes = { success: haveAllDecided, both: haveAllDecided, everyone: haveAllDecided };
+  const describe = (name: string) => {
+    const build = ({ every, loss }) =>
+      system({
+        name,
+        nodes: 2 + every,
+        role: listener,
+        inputs: Array(2 + every).fill(1),
+        network: { loss },
+        outcomes,
+      });
+    const rows = compare({ [name]: build }, { every: [1, 2], loss }, quick);
+    const swept = sweep(build, { every: 1, loss }, quick);
+    return [
+      readWords(lossCurve(rows, { exact: false })),
+      readWords(curve(rows, { x: 'every', y: 'everyone' })),
+      readWords(lossCurve(swept, { outcomes: 'both', exact: false })),
+      table(rows)[Symbol.for('Jupyter.display')]()['text/html'],
+      spaceTime(run(build({ every: 1, loss: 0 }))).caption,
+    ].map((text) => text.replaceAll(name, 'NAME').replace(/[ -]+/g, ' '));
+  };
+  expect(describe(builtIn)).toEqual(describe('zzz'));
+});
+
+test('a copy of an experiment with other outcomes loses its titles', () => {
+  const outcomes = { success: ({ nodes }) => nodes.every(({ decided }) => decided === 'commit') };
+  const plot = (protocol) => readWords(lossCurve(compare(protocol, { loss }, quick), { exact: false }));
+  expect(plot(commit)).toContain('All commit or all abort');
+  expect(plot(() => system({ ...commit({ crash: 0 }), outcomes }))).not.toContain('All commit or all abort');
+});
+
+test('a saved sweep has the wording only if it has the experiment’s outcomes', async () => {
+  const path = join(folderWith({}), 'sweep.csv');
+  const reload = async (build) => {
+    await saveSweep(sweep(build, { loss }, quick), path);
+    return lossCurve(recorded(path)).caption;
+  };
+  expect(await reload(twoGenerals)).toContain('for the two generals');
+  const outcomes = { heard: haveAllDecided };
+  const own = ({ loss }) =>
+    system({
+      name: 'two-generals',
+      nodes: 3,
+      role: listener,
+      inputs: [1, 1, 1],
+      network: { loss },
+      outcomes,
+    });
+  expect(await reload(own)).toContain('for two-generals');
+});
+
+test('an experiment’s phrase replaces the usual one', () => {
+  expect(lossCurve(sweep(gossip, { nodes: 5, rounds: [1, 2], loss }, quick)).caption).toContain(
+    '1 or 2 rounds of sending per node',
+  );
+});
+
+test('a caption says how many traitors a protocol was built for, and that only their messages escape loss', () => {
+  const plot = (grid) => lossCurve(compare(oralMessages, { loss, ...grid }, { ...quick, plans: 1 })).caption;
+  const attacked = plot({ nodes: 4, traitors: 1 });
+  expect(attacked).toContain('oral messages (built to tolerate 1 traitor), with 4 nodes and 1 traitor.');
+  expect(attacked).toContain('their own messages are never lost');
+  expect(plot({ nodes: [4, 7] })).toContain(
+    '(built to tolerate 1 or 2 traitors, the most for its number of nodes)',
+  );
+});
