@@ -151,12 +151,12 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
 
 test('the configuration that an earlier release (b5914b42) wrote still finds the plugin, and grades with it', async () => {
   const files = readPackedFile<string>('b5914b42', 'nbgrader-course.json.gz');
-  const submitted = JSON.parse(files[`source/${NAME}/${NAME}.ipynb`]) as { cells: Cell[] };
+  const submitted = JSON.parse(files[`source/${NAME}/${NAME}.ipynb`]!) as { cells: Cell[] };
   for (const cell of submitted.cells)
-    if ([cell.source].flat().join('').includes('check.plan(')) cell.source = plan;
+    if ([cell.source].flat().join('').includes('check.plan(')) cell.source = plan!;
   const course = folderWith({
     ...files,
-    'nbgrader_config.py': files['nbgrader_config.py'].replaceAll('CLONE', root.replaceAll('\\', '/')),
+    'nbgrader_config.py': files['nbgrader_config.py']!.replaceAll('CLONE', root.replaceAll('\\', '/')),
     [`submitted/ada/${NAME}/${NAME}.ipynb`]: JSON.stringify(submitted),
   });
   // The course's own folder stands where `npm run nbgrader` would put the plugin's.
@@ -164,5 +164,5 @@ test('the configuration that an earlier release (b5914b42) wrote still finds the
   const { code, stdout, stderr } = await jupyter.python('tests', ['-c', RUN, ...commands], course);
   expect(code, stdout + stderr).toBe(0);
   const [ada] = csvParse(readFileSync(join(course, 'grades.csv'), 'utf8'));
-  expect(Number(ada.score)).toBe(5);
+  expect(Number(ada?.score)).toBe(5);
 });

@@ -139,7 +139,7 @@ describe('the bar of a cell', () => {
 
   test('shows the size of a job, and neither a percentage nor a pace, while its work is unknown', () => {
     function* searching() {
-      for (const [done, secondsLeft] of [[0], [5_000], [6_000, 3 * 3600]]) {
+      for (const [done = 0, secondsLeft] of [[0], [5_000], [6_000, 3 * 3600]]) {
         now += 2000;
         const rows = { done, of: 20_000, trials: 1_000 };
         yield { done: done / 200, of: 100, unit: '%' as const, mayTakeLonger: true, rows, secondsLeft };

@@ -289,8 +289,8 @@ describe('a run that fails for ever', () => {
   test('is given up after 10,000 events, with the right rate and a warning', () => {
     const warnings = captureWarnings();
     const [row] = compare(asking, { repeats: false, loss: 0.3 }, { trials: 200, workers: 1 });
-    expectRate(row.success, 0.7);
-    expect(run(row).events.length).toBeLessThan(10_010);
+    expectRate(row!.success, 0.7);
+    expect(run(row!).events.length).toBeLessThan(10_010);
     expect(warnings()).toContain('Some runs did not end');
   });
 
@@ -300,7 +300,7 @@ describe('a run that fails for ever', () => {
     const grid = { repeats: true, loss: 0.995 };
     const [row] = compare(asking, grid, { trials: 40, workers: 1 });
     const [full] = compare(asking, grid, { trials: 40, workers: 1, limits: { events: 100_000 } });
-    expect(full.success.rate).toBeLessThan(1);
-    expect(row.success).toEqual(full.success);
+    expect(full!.success.rate).toBeLessThan(1);
+    expect(row!.success).toEqual(full!.success);
   });
 });

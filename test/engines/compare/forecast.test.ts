@@ -73,7 +73,7 @@ test('during a search for attacks, only finished rows count as progress', () => 
   const grid = { nodes: 5, traitors: [0, 1], loss: [0, 0.2] };
   const reports = [...compareSteps(phaseKing, grid, { trials: 50, plans: 1, workers: 1 })].slice(0, -1);
   expect(reports.every(({ mayTakeLonger }) => mayTakeLonger)).toBe(true);
-  expect([...new Set(reports.map(({ done, rows }) => `${done}% ${rows.done}/${rows.of}`))]).toEqual([
+  expect([...new Set(reports.map(({ done, rows }) => `${done}% ${rows?.done}/${rows?.of}`))]).toEqual([
     '0% 0/4',
     '50% 2/4',
   ]);

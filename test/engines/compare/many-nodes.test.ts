@@ -37,5 +37,5 @@ test.each([
   [30, 2],
 ])('FloodSet among %i nodes fails if %i crashes meet as many rounds', (nodes, rounds) => {
   const grid = { nodes, rounds, traitors: rounds, strategy: 'crash' };
-  expect(compare(floodSet, grid, { trials: 1, workers: 1, plans: 1 })[0].unsafe.rate).toBe(1);
+  expect(compare(floodSet, grid, { trials: 1, workers: 1, plans: 1 })[0]!.unsafe.rate).toBe(1);
 });

@@ -3,12 +3,16 @@ import { describe, expect, test } from 'vitest';
 import {
   always,
   atEnd,
+  type ComparedProtocols,
+  type ComparisonResult,
+  type Context,
   compare,
   consistency,
   decisionsIn,
   type End,
   explain,
   exponential,
+  type Grid,
   machine,
   paxosRound,
   run,
@@ -25,17 +29,26 @@ function listWarnings() {
   const read = captureWarnings();
   return () => read().split('\n').filter(Boolean);
 }
-const readRates = ({ success, unsafe, undecided }) => [success.rate, unsafe.rate, undecided.rate];
+const readRates = ({ success, unsafe, undecided }: ComparisonResult) => [
+  success.rate,
+  unsafe.rate,
+  undecided.rate,
+];
+
+type Node = Context<{ type: string; value?: number }, unknown>;
+type Server = { holder: number | null; queue: number[] };
+type Clients = End<{ inside: boolean; done: boolean }>;
+type Generals = End<{ plan: string }>;
 
 /** Node 0 lends a lock to two clients, and takes it back after `lease` ms. Without loss, they overlap with probability exp(-lease / 10). */
-function leaseLock({ lease }, parts = {}) {
-  function grant(me, node) {
+function leaseLock({ lease }: { lease: number }, parts = {}) {
+  function grant(me: Server, node: Node) {
     me.holder = me.queue.shift() ?? null;
     if (me.holder === null) return;
     node.send(me.holder, { type: 'Grant' });
     node.setTimer('expire', lease);
   }
-  const server = machine({
+  const server = machine<Server, { type: 'Request' | 'Release' | 'Grant' }>({
     state: () => ({ holder: null, queue: [] }),
     on: {
       Request(me, _, from, node) {
@@ -69,30 +82,30 @@ function leaseLock({ lease }, parts = {}) {
   const outcomes = { success: areServed, unsafe: areBothInside };
   return system({ nodes: 3, role: (id) => (id === 0 ? server : client), outcomes, ...parts });
 }
-const areBothInside = ({ nodes }: End) => nodes.filter(({ state }) => state.inside).length > 1;
-const areServed = ({ nodes }: End) => nodes.slice(1).every(({ state }) => state.done);
-const lock = (parts?: object) => ({ Lock: ({ lease }) => leaseLock({ lease }, parts) });
+const areBothInside = ({ nodes }: Clients) => nodes.filter(({ state }) => state.inside).length > 1;
+const areServed = ({ nodes }: Clients) => nodes.slice(1).every(({ state }) => state.done);
+const lock = (parts?: object) => ({ Lock: ({ lease }: { lease: number }) => leaseLock({ lease }, parts) });
 
 describe('properties and outcomes together', () => {
   test.each(['one holder', 'success'])('a run must meet both the property %s and the outcome', (name) => {
     const warnings = listWarnings();
-    const properties = [always(name, (now) => !areBothInside(now))];
+    const properties = [always(name, (now: Clients) => !areBothInside(now))];
     const rows = compare(lock(), { lease: 10, loss: [0, 0.2, 1] }, { ...once, properties });
     for (const { loss, success } of rows) expectRate(success, (1 - loss) ** 4 * (1 - Math.exp(-1)));
-    expectRate(rows[0].unsafe, Math.exp(-1));
-    expect(String(explain(rows[2]))).toContain("violates 'outcomes.success'");
+    expectRate(rows[0]!.unsafe, Math.exp(-1));
+    expect(String(explain(rows[2]!))).toContain("violates 'outcomes.success'");
     expect(warnings()).toEqual([]);
   });
 
   test('the outcome undecided counts beside properties', () => {
-    const outcomes = { undecided: (end) => !areServed(end) };
-    const properties = [always('one holder', (now) => !areBothInside(now))];
+    const outcomes = { undecided: (end: Clients) => !areServed(end) };
+    const properties = [always('one holder', (now: Clients) => !areBothInside(now))];
     const [row] = compare(lock({ outcomes }), { lease: 10, loss: 1 }, { ...once, properties });
-    expect(row.undecided.rate).toBe(1);
+    expect(row!.undecided.rate).toBe(1);
   });
 
   test('an error in the outcome is reported', () => {
-    const outcomes = { success: ({ nodes }) => nodes[9].decided === 1 };
+    const outcomes = { success: ({ nodes }: End) => nodes[9]!.decided === 1 };
     const call = () => compare(announce({ outcomes }), { nodes: 3 }, { ...once, properties: [consistency] });
     expect(call).toThrow(/The outcome 'success'/);
   });
@@ -100,16 +113,17 @@ describe('properties and outcomes together', () => {
   test('properties replace the success of a built-in protocol', () => {
     captureWarnings();
     const [row] = compare(paxosRound, { loss: 1 }, { ...once, properties: [consistency] });
-    expect(row.success.rate).toBe(1);
+    expect(row!.success.rate).toBe(1);
   });
 
   test('inputs are kept if the outcome counts on them, and varied if it does not', () => {
     captureWarnings();
     const alwaysOne = machine({ state: () => ({}), start: (_, node) => node.decide(1) });
     const options = { ...once, properties: [unanimity, termination] };
-    const measure = (build) => compare(build, { nodes: 3, traitors: 0 }, options)[0].success.rate;
-    expect(measure(announce({ outcomes: { success: (end) => decisionsIn(end)[0] === 1 } }))).toBe(1);
-    const outcomes = { success: (end) => decisionsIn(end).length === 1 };
+    const measure = (build: ComparedProtocols) =>
+      compare(build, { nodes: 3, traitors: 0 }, options)[0]!.success.rate;
+    expect(measure(announce({ outcomes: { success: (end: End) => decisionsIn(end)[0] === 1 } }))).toBe(1);
+    const outcomes = { success: (end: End) => decisionsIn(end).length === 1 };
     expect(measure(announce({ role: alwaysOne, outcomes }))).toBe(0);
   });
 });
@@ -121,7 +135,7 @@ describe('harm that passes', () => {
     expect(compare(lock(), grid, once).map(({ unsafe }) => unsafe.rate)).toEqual([0, 0, 0]);
     expect(warnings()).toEqual([expect.stringContaining('holds during some runs but not at their end')]);
 
-    const line = warnings()[0].replace(/.*give this option: /s, '');
+    const line = warnings()[0]!.replace(/.*give this option: /s, '');
     const options = new Function('always', `return ${line}`)(always);
     for (const { lease, unsafe } of compare(lock(), grid, { ...once, ...options }))
       expectRate(unsafe, Math.exp(-lease / 10));
@@ -186,13 +200,13 @@ describe('harm that passes', () => {
     });
 
   test.each([
-    ['decisions', ({ nodes: [a, b] }) => a.decided !== b.decided],
-    ['states', ({ nodes: [a, b] }) => a.state.plan !== b.state.plan],
-    ['one side', ({ nodes: [a, b] }) => b.state.plan === 'attack' && a.state.plan === 'wait'],
+    ['decisions', ({ nodes: [a, b] }: Generals) => a!.decided !== b!.decided],
+    ['states', ({ nodes: [a, b] }: Generals) => a!.state.plan !== b!.state.plan],
+    ['one side', ({ nodes: [a, b] }: Generals) => b!.state.plan === 'attack' && a!.state.plan === 'wait'],
   ])('is not reported of generals who attack a moment apart, judged by %s', (_, unsafe) => {
     const warnings = listWarnings();
-    const success = ({ nodes }) => nodes.every(({ decided }) => decided === 'attack');
-    const build = ({ byClock }) =>
+    const success = ({ nodes }: End) => nodes.every(({ decided }) => decided === 'attack');
+    const build = ({ byClock }: { byClock: boolean }) =>
       system({ nodes: 2, role: general(byClock), outcomes: { success, unsafe } });
     for (const loss of [0, 0.3]) compare(build, { byClock: [false, true], loss }, once);
     expect(warnings()).toEqual([]);
@@ -201,11 +215,11 @@ describe('harm that passes', () => {
 
 describe('undecided', () => {
   /** Node 0 decides the first reply of the others, which all hold `stored`. */
-  const read = (success, parts = {}) => ({
-    Read: ({ stored }) =>
+  const read = (success: (end: End) => boolean) => ({
+    Read: ({ stored }: { stored: number }) =>
       system({
         nodes: 3,
-        role: machine({
+        role: machine<{ done: boolean }, { type: 'Read' } | { type: 'Reply'; value: number }>({
           state: () => ({ done: false }),
           start: (_, node) => void (node.id === 0 && node.broadcast({ type: 'Read' })),
           on: {
@@ -218,10 +232,9 @@ describe('undecided', () => {
           },
         }),
         outcomes: { success },
-        ...parts,
       }),
   });
-  const readsOne = ({ nodes: [client] }) => client.byzantine || client.decided === 1;
+  const readsOne = ({ nodes: [client] }: End) => client!.byzantine || client!.decided === 1;
 
   test.each([{}, { properties: [consistency] }])(
     'a client that is fooled is not undecided, with %o',
@@ -232,8 +245,8 @@ describe('undecided', () => {
         { stored: 1, traitors: 1 },
         { ...once, ...more, plans: 16, limits: { steps: 10_000 } },
       );
-      expect(run(row).end.nodes[0].decided).not.toBe(1);
-      expect(readRates(row)).toEqual([0, 0, 0]);
+      expect(run(row!).end.nodes[0]!.decided).not.toBe(1);
+      expect(readRates(row!)).toEqual([0, 0, 0]);
       expect(warnings()).toEqual([]);
     },
   );
@@ -253,8 +266,8 @@ describe('undecided', () => {
       state: () => ({}),
       start: (_, node) => void (node.id < 2 && node.decide(1)),
     });
-    const outcomes = { success: ({ nodes }) => nodes.every(({ decided }) => decided === 1) };
-    expect(readRates(compare(announce({ role: forgetful, outcomes }), { nodes: 3 }, once)[0])).toEqual([
+    const outcomes = { success: ({ nodes }: End) => nodes.every(({ decided }) => decided === 1) };
+    expect(readRates(compare(announce({ role: forgetful, outcomes }), { nodes: 3 }, once)[0]!)).toEqual([
       0, 0, 1,
     ]);
   });
@@ -265,7 +278,7 @@ describe('undecided', () => {
       state: () => ({}),
       start: (_, node) => void (node.id === node.nodes - 1 && node.decide('leader')),
     });
-    const outcomes = { success: (end) => decisionsIn(end).length === 1 };
+    const outcomes = { success: (end: End) => decisionsIn(end).length === 1 };
     const rows = compare(announce({ role: highest, outcomes }), { nodes: 3, crashed: [0, 1] }, once);
     expect(rows.map(readRates)).toEqual([
       [1, 0, 0],
@@ -274,19 +287,20 @@ describe('undecided', () => {
   });
 
   test('a protocol without decisions has no undecided runs', () => {
-    expect(readRates(compare(lock(), { lease: 1_000, loss: 1 }, once)[0])).toEqual([0, 0, 0]);
+    expect(readRates(compare(lock(), { lease: 1_000, loss: 1 }, once)[0]!)).toEqual([0, 0, 0]);
   });
 });
 
 describe('a crashed sender', () => {
-  function learn(me, node, value) {
+  type Value = { type: 'Value'; value: number };
+  function learn(me: { done: boolean }, node: Context<Value, number | null>, value: number) {
     if (me.done) return;
     me.done = true;
     node.broadcast({ type: 'Value', value });
     node.decide(value);
   }
   /** Terminating reliable broadcast for one crash. */
-  const role = machine({
+  const role = machine<{ done: boolean }, Value, number | null>({
     state: () => ({ done: false }),
     start(me, node) {
       if (node.input !== null) learn(me, node, node.input);
@@ -295,14 +309,14 @@ describe('a crashed sender', () => {
     on: { Value: (me, { value }, _, node) => learn(me, node, value) },
     timer: { end: (me, node) => void (me.done || node.decide('nothing')) },
   });
-  const measure = (parts, grid) =>
-    compare(() => system({ nodes: 4, role, inputs: [1, null, null, null], ...parts }), grid, once)[0];
+  const measure = (parts: object, grid: Grid) =>
+    compare(() => system({ nodes: 4, role, inputs: [1, null, null, null], ...parts }), grid, once)[0]!;
 
   test.each([
     ['the strategy', {}, { traitors: 1, strategy: 'crash' }],
     ['faults', { faults: { crash: [{ node: 0, at: 0, chance: 0.5 }] } }, { loss: 0 }],
-    ['stopping', { role: (id) => (id === 0 ? stopping(role, { within: 3 }) : role) }, { loss: 0 }],
-    ['silent', { role: (id) => (id === 0 ? silent : role) }, { loss: 0 }],
+    ['stopping', { role: (id: number) => (id === 0 ? stopping(role, { within: 3 }) : role) }, { loss: 0 }],
+    ['silent', { role: (id: number) => (id === 0 ? silent : role) }, { loss: 0 }],
     ['crashed', { inputs: [null, null, null, 1] }, { crashed: 1 }],
     ['crashed, under attack', { inputs: [null, null, null, 1] }, { crashed: 1, traitors: 0 }],
   ])('is excused if it crashes by %s', (_, parts, grid) => {
@@ -317,8 +331,11 @@ describe('a crashed sender', () => {
 });
 
 describe('an outcome that needs a majority', () => {
-  const ownInput = machine({ state: () => ({}), start: (_, node) => node.decide(node.input) });
-  const success = ({ nodes }) =>
+  const ownInput = machine<object, never, number>({
+    state: () => ({}),
+    start: (_, node) => node.decide(node.input),
+  });
+  const success = ({ nodes }: End) =>
     nodes.filter((node) => !node.crashed && node.decided !== undefined).length > 2;
   const majority = (parts = {}) => announce({ role: ownInput, outcomes: { success }, ...parts });
 
@@ -332,6 +349,6 @@ describe('an outcome that needs a majority', () => {
   test('is not said to fail in a run that is only unsafe', () => {
     const grid = { nodes: 4, traitors: 1, strategy: 'crash' };
     const [row] = compare(majority(), grid, { ...once, values: [0, 1] });
-    expect(explain(row).attack).toContain('The run is unsafe without a crash.');
+    expect(explain(row!).attack).toContain('The run is unsafe without a crash.');
   });
 });

@@ -1,21 +1,44 @@
 /** A worst case is no better than any particular case. The protocols have slips that show in only a few cases. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { compare, machine, run, silent, stopping, system, uniform } from '../../../src/index.js';
+import {
+  type ComparisonResult,
+  type Context,
+  compare,
+  type Grid,
+  machine,
+  run,
+  type System,
+  silent,
+  stopping,
+  system,
+  uniform,
+} from '../../../src/index.js';
 import { requireCases } from '../../support/require-cases.js';
 import { captureWarnings, expectRate } from './protocols.js';
 
 const RULES = {
-  least: (bits) => Math.min(...bits),
-  greatest: (bits) => Math.max(...bits),
-  majority: (bits) => Number(2 * bits.filter(Boolean).length > bits.length),
+  least: (bits: number[]) => Math.min(...bits),
+  greatest: (bits: number[]) => Math.max(...bits),
+  majority: (bits: number[]) => Number(2 * bits.filter(Boolean).length > bits.length),
 };
+
+type Design = {
+  nodes: number;
+  rounds: number;
+  rule: keyof typeof RULES;
+  slip?: string;
+  victim?: number;
+  pattern?: number;
+};
+type Voter = { bit: number; round: number; heard: (number | null)[] };
+type Vote = { type: 'Vote'; round: number; bit: number };
 
 const designs = fc
   .record({
     nodes: fc.integer({ min: 3, max: 5 }),
     rounds: fc.integer({ min: 1, max: 2 }),
-    rule: fc.constantFrom(...Object.keys(RULES)),
+    rule: fc.constantFrom('least', 'greatest', 'majority'),
     slip: fc.constantFrom('overlooks a sender', 'omits a recipient', 'misreads one pattern', 'none'),
     victim: fc.nat(4),
     pattern: fc.nat(31),
@@ -25,8 +48,8 @@ const designs = fc
 const toBits = (code: number, nodes: number) => Array.from({ length: nodes }, (_, id) => (code >> id) & 1);
 
 /** In each round, every node tells the others its bit, and applies the rule to what it has heard. */
-function createRole({ nodes, rounds, rule, slip, victim, pattern }) {
-  function speak(me, node) {
+function createRole({ nodes, rounds, rule, slip, victim = 0, pattern = 0 }: Design) {
+  function speak(me: Voter, node: Context<Vote, number>) {
     me.heard = Array(nodes).fill(null).with(node.id, me.bit);
     for (let to = 0; to < nodes; to++) {
       const isOmitted = slip === 'omits a recipient' && node.id === victim && to === (victim + 1) % nodes;
@@ -34,7 +57,7 @@ function createRole({ nodes, rounds, rule, slip, victim, pattern }) {
     }
     node.setTimer('end', 2);
   }
-  return machine({
+  return machine<Voter, Vote, number>({
     state: ({ input }) => ({ bit: input, round: 1, heard: [] }),
     start: speak,
     on: {
@@ -44,8 +67,11 @@ function createRole({ nodes, rounds, rule, slip, victim, pattern }) {
     },
     timer: {
       end(me, node) {
-        const isOverlooked = (from) => slip === 'overlooks a sender' && from === victim && from !== node.id;
-        me.bit = RULES[rule](me.heard.filter((bit, from) => bit !== null && !isOverlooked(from)));
+        const isOverlooked = (from: number) =>
+          slip === 'overlooks a sender' && from === victim && from !== node.id;
+        me.bit = RULES[rule](
+          me.heard.flatMap((bit, from) => (bit === null || isOverlooked(from) ? [] : bit)),
+        );
         const isMisread =
           slip === 'misreads one pattern' && me.heard.join() === toBits(pattern, nodes).join();
         if (isMisread && node.id === victim) me.bit = 1 - me.bit;
@@ -58,28 +84,31 @@ function createRole({ nodes, rounds, rule, slip, victim, pattern }) {
 }
 
 const options = { trials: 1, workers: 1, plans: 4, limits: { steps: 2_000 } };
-const findLowest = (rows) => Math.min(...rows.map(({ success }) => success.rate));
+const findLowest = (rows: ComparisonResult[]) => Math.min(...rows.map(({ success }) => success.rate));
 
 /** Whether the correct nodes of a plain run disagree, or decide nobody's input. */
-function fails(built) {
+function fails(built: System) {
   const correct = run(built).end.nodes.filter(
-    ({ crashed, byzantine, state }) => !crashed && !byzantine && state.left !== 0,
+    ({ crashed, byzantine, state }) => !crashed && !byzantine && (state as { left?: number }).left !== 0,
   );
-  return correct.some(({ decided }) => decided !== correct[0].decided || !built.inputs.includes(decided));
+  return correct.some(({ decided }) => decided !== correct[0]!.decided || !built.inputs.includes(decided!));
 }
 
 /** Runs every combination of inputs. Returns how many fail, and the rate that `compare` gives to the first of them, or else to any. */
-function tryAllInputs(design, parts = {}) {
+function tryAllInputs(design: Design, parts = {}) {
   const { nodes } = design;
   const role = createRole(design);
   const all = Array.from({ length: 2 ** nodes }, (_, code) =>
     system({ nodes, role, inputs: toBits(code, nodes), ...parts }),
   );
   const failing = all.filter(fails);
-  return { lowest: findLowest(compare(failing[0] ?? all[0], { loss: 0 }, options)), failing: failing.length };
+  return {
+    lowest: findLowest(compare(failing[0] ?? all[0]!, { loss: 0 }, options)),
+    failing: failing.length,
+  };
 }
 
-function findWorst(design, grid, seed) {
+function findWorst(design: Design, grid: Grid, seed: number) {
   const build = () => system({ nodes: design.nodes, role: createRole(design) });
   return findLowest(compare(build, grid, { ...options, seed, values: [0, 1] }));
 }
@@ -110,7 +139,7 @@ test('the worst crash is no better than a given one', () => {
       const parts =
         after === null
           ? { faults: { crash: [{ node, at }] } }
-          : { role: (id) => (id === node ? stopping(role, { after }) : role) };
+          : { role: (id: number) => (id === node ? stopping(role, { after }) : role) };
       const { lowest } = tryAllInputs(design, parts);
       met(lowest === 0 ? 'harmful' : 'harmless');
       expect(findWorst(design, { traitors: 1, strategy: 'crash' }, seed)).toBeLessThanOrEqual(lowest);
@@ -137,13 +166,13 @@ test('the strongest attack is no better than silence, nor silence than that of a
 
 test('among nine nodes, a slip that needs one dissenting input is found', () => {
   captureWarnings();
-  const design = { nodes: 9, rounds: 1, rule: 'least', slip: 'overlooks a sender', victim: 5 };
+  const design: Design = { nodes: 9, rounds: 1, rule: 'least', slip: 'overlooks a sender', victim: 5 };
   expect(findWorst(design, { loss: 0 }, 1)).toBe(0);
 });
 
 test('inputs that do harm only under loss are found', () => {
   // Every node repeats a 0, except the last. If it alone has one, all three of its messages must arrive.
-  const role = machine({
+  const role = machine<{ bit: number }, { type: 'Zero' }, number>({
     state: ({ input }) => ({ bit: input }),
     start(_, node) {
       for (let copy = 0; node.input === 0 && copy < (node.id === 3 ? 1 : 6); copy++)
@@ -164,11 +193,14 @@ test('inputs that do harm only under loss are found', () => {
 test.each([
   ['least', 1],
   ['greatest', uniform(0.5, 1.5)],
-])('a chain of crashes hides the %s of the given inputs, unless there is a round to spare', (rule, delay) => {
-  const inputs = Array.from({ length: 12 }, (_, id) => Number((id === 7) === (rule === 'greatest')));
-  const build = ({ rounds }) =>
-    system({ nodes: 12, role: createRole({ nodes: 12, rounds, rule }), inputs, network: { delay } });
-  const grid = { rounds: [3, 4], traitors: 3, strategy: 'crash' };
-  const rows = compare(build, grid, { trials: 5, workers: 1, plans: 1, values: 'fixed' });
-  expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
-});
+] as const)(
+  'a chain of crashes hides the %s of the given inputs, unless there is a round to spare',
+  (rule, delay) => {
+    const inputs = Array.from({ length: 12 }, (_, id) => Number((id === 7) === (rule === 'greatest')));
+    const build = ({ rounds }: { rounds: number }) =>
+      system({ nodes: 12, role: createRole({ nodes: 12, rounds, rule }), inputs, network: { delay } });
+    const grid = { rounds: [3, 4], traitors: 3, strategy: 'crash' };
+    const rows = compare(build, grid, { trials: 5, workers: 1, plans: 1, values: 'fixed' });
+    expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
+  },
+);

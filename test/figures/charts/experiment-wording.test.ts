@@ -4,14 +4,19 @@ import { expect, test } from 'vitest';
 import { experiments } from '../../../src/experiments/index.js';
 import { WORDING } from '../../../src/experiments/wording.js';
 import {
+  type ComparedProtocols,
   commit,
   compare,
   curve,
+  type End,
+  type Figure,
+  type Grid,
   gossip,
   lossCurve,
   oralMessages,
   recorded,
   run,
+  type System,
   saveSweep,
   spaceTime,
   sweep,
@@ -19,19 +24,20 @@ import {
   table,
   twoGenerals,
 } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { listener } from '../../engines/compare/protocols.js';
 import { folderWith } from '../../support/temp-folder.js';
 
 const quick = { trials: 20, workers: 1 };
 const loss = [0, 0.5];
-const haveAllDecided = ({ nodes }) => nodes.every(({ decided }) => decided !== undefined);
-const readWords = ({ caption, layout }) =>
-  [caption, layout.xaxis.title.text, layout.yaxis.title.text].join('\n');
+const haveAllDecided = ({ nodes }: End) => nodes.every(({ decided }) => decided !== undefined);
+const readWords = ({ caption, layout }: Figure) =>
+  JSON.stringify([caption, layout.xaxis, layout.yaxis], ['title', 'text']);
 
 test('every experiment has a name in prose, and words only for what it has', () => {
   expect(Object.keys(WORDING).sort()).toEqual(experiments.map(({ experiment }) => experiment).sort());
   for (const experiment of experiments) {
-    const { titles, outcomes, settings, minor = [] } = WORDING[experiment.experiment];
+    const { titles, outcomes, settings, minor = [] } = WORDING[experiment.experiment]!;
     const built = experiment();
     const known = [
       'success',
@@ -45,7 +51,7 @@ test('every experiment has a name in prose, and words only for what it has', () 
 test.each(Object.keys(WORDING))('a user’s system called %s is described as any other', async (builtIn) => {
   const outcomes = { success: haveAllDecided, both: haveAllDecided, everyone: haveAllDecided };
   const describe = (name: string) => {
-    const build = ({ every, loss }) =>
+    const build = ({ every, loss }: { every: number; loss: number }) =>
       system({
         name,
         nodes: 2 + every,
@@ -60,7 +66,7 @@ test.each(Object.keys(WORDING))('a user’s system called %s is described as any
       readWords(lossCurve(rows, { exact: false })),
       readWords(curve(rows, { x: 'every', y: 'everyone' })),
       readWords(lossCurve(swept, { outcomes: 'both', exact: false })),
-      table(rows)[Symbol.for('Jupyter.display')]()['text/html'],
+      JSON.stringify(table(rows)[displaySymbol]()),
       spaceTime(run(build({ every: 1, loss: 0 }))).caption,
     ].map((text) => text.replaceAll(name, 'NAME').replace(/[ -]+/g, ' '));
   };
@@ -68,21 +74,22 @@ test.each(Object.keys(WORDING))('a user’s system called %s is described as any
 });
 
 test('a copy of an experiment with other outcomes loses its titles', () => {
-  const outcomes = { success: ({ nodes }) => nodes.every(({ decided }) => decided === 'commit') };
-  const plot = (protocol) => readWords(lossCurve(compare(protocol, { loss }, quick), { exact: false }));
+  const outcomes = { success: ({ nodes }: End) => nodes.every(({ decided }) => decided === 'commit') };
+  const plot = (protocol: ComparedProtocols) =>
+    readWords(lossCurve(compare(protocol, { loss }, quick), { exact: false }));
   expect(plot(commit)).toContain('All commit or all abort');
   expect(plot(() => system({ ...commit({ crash: 0 }), outcomes }))).not.toContain('All commit or all abort');
 });
 
 test('a saved sweep has the wording only if it has the experiment’s outcomes', async () => {
   const path = join(folderWith({}), 'sweep.csv');
-  const reload = async (build) => {
+  const reload = async (build: (point: { loss: number }) => System) => {
     await saveSweep(sweep(build, { loss }, quick), path);
     return lossCurve(recorded(path)).caption;
   };
   expect(await reload(twoGenerals)).toContain('for the two generals');
   const outcomes = { heard: haveAllDecided };
-  const own = ({ loss }) =>
+  const own = ({ loss }: { loss: number }) =>
     system({
       name: 'two-generals',
       nodes: 3,
@@ -101,7 +108,8 @@ test('an experiment’s phrase replaces the usual one', () => {
 });
 
 test('a caption says how many traitors a protocol was built for, and that only their messages escape loss', () => {
-  const plot = (grid) => lossCurve(compare(oralMessages, { loss, ...grid }, { ...quick, plans: 1 })).caption;
+  const plot = (grid: Grid) =>
+    lossCurve(compare(oralMessages, { loss, ...grid }, { ...quick, plans: 1 })).caption;
   const attacked = plot({ nodes: 4, traitors: 1 });
   expect(attacked).toContain('oral messages (built to tolerate 1 traitor), with 4 nodes and 1 traitor.');
   expect(attacked).toContain('their own messages are never lost');
