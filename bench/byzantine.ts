@@ -11,6 +11,8 @@ import { printRow } from './print-row.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.SEEDS ?? 3) }, (_, i) => i + 1);
 const isSelected = (name: string): boolean => new RegExp(process.env.ONLY ?? '').test(name);
+/** Where it finds nothing, `fuzz` takes minutes for each seed. */
+const RUNS_FUZZ = process.env.FUZZ !== '0';
 const NAMES = Object.keys(BENCHMARK_MODELS) as BenchmarkName[];
 
 /** `fuzz` takes the same steps as `tolerance` and then goes on, so it runs only if that finds nothing. */
@@ -23,7 +25,7 @@ function attack(
   const { properties, timing, bugs } = BENCHMARK_MODELS[name];
   const size = { nodes: [system.nodes], traitors: [bugs[bug]?.traitors ?? 1] };
   const quick = tolerance(() => system, size, { properties, timing, seed })[0]?.attack;
-  const verdict = quick ?? fuzz(system, options).properties.find(({ run }) => run);
+  const verdict = quick ?? (RUNS_FUZZ ? fuzz(system, options).properties.find(({ run }) => run) : undefined);
   return verdict ? [{ verdict, isQuick: verdict === quick }] : [];
 }
 
@@ -40,13 +42,14 @@ export function benchByzantine(): void {
       const moves = found.map(({ verdict }) => verdict.steps ?? 0);
       const figures = found.length === 0 ? [] : [median(steps), Math.max(...steps), median(moves)];
       const quick = found.filter(({ isQuick }) => isQuick).length;
-      printRow(`${name}: ${bug}`, quick, found.length, ...figures);
+      printRow(`${name}: ${bug}`, quick, RUNS_FUZZ ? found.length : 'not run', ...figures);
       totals.cases += SEEDS.length;
       totals.tolerance += quick;
       totals.fuzz += found.length;
     }
   }
-  console.log(`\nOf ${totals.cases} cases, tolerance found ${totals.tolerance} and fuzz ${totals.fuzz}.\n`);
+  const byFuzz = RUNS_FUZZ ? ` and fuzz ${totals.fuzz}` : '';
+  console.log(`\nOf ${totals.cases} cases, tolerance found ${totals.tolerance}${byFuzz}.\n`);
 
   printRow('map of 3 to 9 nodes, 1 and 2 traitors', 'false alarms', 'sizes missed', 'steps', 'CPU seconds');
   for (const name of NAMES.filter((one) => isSelected(`${one}: map`))) {
