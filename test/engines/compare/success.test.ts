@@ -125,6 +125,13 @@ describe('properties and outcomes together', () => {
     expect(measure(announce({ outcomes: { success: (end: End) => decisionsIn(end)[0] === 1 } }))).toBe(1);
     const outcomes = { success: (end: End) => decisionsIn(end).length === 1 };
     expect(measure(announce({ role: alwaysOne, outcomes }))).toBe(0);
+    // A bug that breaks the outcome for other inputs must not keep those from being tried.
+    const shunsZero = machine<object, never, number>({
+      state: () => ({}),
+      start: (_, node) => node.setTimer('end', 1),
+      timer: { end: (_, node) => void (node.input > 0 && node.decide(node.input)) },
+    });
+    expect(measure(announce({ role: shunsZero, outcomes }))).toBe(0);
   });
 });
 
@@ -152,6 +159,19 @@ describe('harm that passes', () => {
       'give this option',
       'add this to',
     ]);
+  });
+
+  test('is noticed although a silent traitor stalls every run', () => {
+    const warnings = listWarnings();
+    const isServed = ({ byzantine, state }: Clients['nodes'][number]) => byzantine || state.done;
+    const outcomes = {
+      success: ({ nodes }: Clients) => nodes.slice(1).every(isServed),
+      unsafe: ({ nodes }: Clients) =>
+        nodes.filter(({ byzantine, state }) => !byzantine && state.inside).length > 1,
+    };
+    const [row] = compare(lock({ outcomes }), { lease: 2, traitors: 1, strategy: 'silent' }, once);
+    expect(readRates(row!)).toEqual([0, 0, 0]);
+    expect(warnings()).toEqual([expect.stringContaining('harm that passes')]);
   });
 
   test('is noticed if it is there from the start', () => {
@@ -286,6 +306,19 @@ describe('undecided', () => {
     ]);
   });
 
+  test('an election that needs one loyal leader is measured with a traitor, and not refused', () => {
+    captureWarnings();
+    const byId = machine({
+      state: () => ({}),
+      start: (_, node) => node.decide(node.id === 0 ? 'leader' : 'follower'),
+    });
+    const success = ({ nodes }: End) =>
+      nodes.filter(({ byzantine, decided }) => !byzantine && decided === 'leader').length === 1;
+    const grid = { nodes: 3, traitors: [0, 1], strategy: 'silent' };
+    const rows = compare(announce({ role: byId, outcomes: { success } }), grid, once);
+    expect(rows.map((row) => row.success.rate)).toEqual([1, 0]);
+  });
+
   test('a protocol without decisions has no undecided runs', () => {
     expect(readRates(compare(lock(), { lease: 1_000, loss: 1 }, once)[0]!)).toEqual([0, 0, 0]);
   });
@@ -323,6 +356,13 @@ describe('a crashed sender', () => {
     const warnings = listWarnings();
     expect(readRates(measure(parts, grid))).toEqual([1, 0, 0]);
     expect(warnings()).toEqual([]);
+  });
+
+  test('does not excuse an invalid decision in consensus, even if every node crashes later', () => {
+    captureWarnings();
+    const invents = machine({ state: () => ({}), start: (_, node) => node.decide(42) });
+    const faults = { crash: [0, 1, 2, 3].map((node) => ({ node, at: 10 })) };
+    expect(measure({ role: invents, inputs: [1, 1, 1, 1], faults }, { loss: 0 }).unsafe.rate).toBe(1);
   });
 
   test('differs from a live one, whose value must be delivered', () => {

@@ -81,6 +81,14 @@ test('a copy of an experiment with other outcomes loses its titles', () => {
   expect(plot(() => system({ ...commit({ crash: 0 }), outcomes }))).not.toContain('All commit or all abort');
 });
 
+test('a copy of an experiment with a further outcome keeps its name', () => {
+  const build = ({ loss }: { loss: number }) => {
+    const built = twoGenerals({ loss });
+    return system({ ...built, outcomes: { ...built.outcomes, decided: haveAllDecided } });
+  };
+  expect(lossCurve(sweep(build, { loss }, quick)).caption).toContain('for the two generals');
+});
+
 test('a saved sweep has the wording only if it has the experiment’s outcomes', async () => {
   const path = join(folderWith({}), 'sweep.csv');
   const reload = async (build: (point: { loss: number }) => System) => {
