@@ -147,11 +147,12 @@ export function inRounds<
     tests.get(values[round - 1] as Value[])?.(value) === true;
 
   function beginRound(me: RoundState, round: number, node: Context<RoundMessage>): void {
+    const returned = round > rounds ? null : send(me, round, new NodeInRounds(node));
+    const said = copyData(returned ?? null, 'the result of send') as Value;
     me.currentRound = round;
     me.heardSoFar = [];
     if (round > rounds) return;
     for (let sender = 0; sender < node.nodes; sender++) me.heardSoFar.push(null);
-    const said = copyData(send(me, round, new NodeInRounds(node)) ?? null, 'the result of send') as Value;
     if (said !== null) {
       if (!isDeclared(said, round)) throw createUndeclaredError(said, round, values[round - 1] as Value[]);
       me.heardSoFar[node.id] = said;

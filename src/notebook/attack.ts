@@ -14,7 +14,12 @@ import {
   tabulateToleranceRows,
   toleranceMap,
 } from '../figures/diagrams/tolerance-map.js';
-import { describeSearched, describeSize } from '../figures/narration/format-tolerance.js';
+import {
+  describeMissingProofs,
+  describeProofs,
+  describeSearched,
+  describeSize,
+} from '../figures/narration/format-tolerance.js';
 import { STORY_INDENT, tellAttack } from '../figures/narration/tell-attack.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import type { System } from '../model/system.js';
@@ -158,7 +163,11 @@ export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<Mi
   if (rows.length === 0) return { 'text/plain': 'The search was interrupted before any size was finished.' };
   const map = toleranceMap(rows);
   const html = [await renderImage(map)];
-  const text = [[map.alt, ...describeSearched(listToleranceRows('tolerance()', rows))].join('\n')];
+  const named = listToleranceRows('tolerance()', rows);
+  const proofs = [...describeProofs(named), ...describeMissingProofs(named)];
+  // The defaults for a protocol in rounds choose the properties and the inputs, so a proof must show them.
+  if (proofs.length > 0) html.push(renderLines(describeSearched(named)));
+  const text = [[map.alt, ...describeSearched(named)].join('\n')];
   for (const row of rows) {
     if (row.attack === null) continue;
     const heading = `The ${row.withoutTraitors ? 'violation' : 'attack'} with ${describeSize(row)}`;

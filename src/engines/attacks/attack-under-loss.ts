@@ -68,6 +68,7 @@ const MAX_LOYAL_PLANS = 32;
  *
  * The plans are random, so the rate can be far above the true worst case. `compare` improves its attacks, and comes much closer.
  *
+ * @deprecated Use `compare` with `traitors` and `loss` in the grid, which finds stronger attacks.
  * @returns a row for each loss rate, for `curve`
  * @throws ArgumentError for an unknown or invalid option
  * @throws ProtocolError if a handler breaks a rule without being provoked by a traitor
@@ -85,6 +86,7 @@ export function attackUnderLoss(system: System, options: AttackUnderLossOptions)
 /**
  * Runs {@link attackUnderLoss} as a generator that yields its progress, for `withProgress`.
  *
+ * @deprecated Use `compareSteps`.
  * @throws the same errors as {@link attackUnderLoss}
  * @example
  * const options = { properties: [consistency], timing: 'synchronous', traitors: 1, trials: 100, plans: 20 } as const;

@@ -16,7 +16,9 @@ type Place = ProtocolSize & { readonly protocol: string };
 export interface CellStyle {
   readonly fill: string;
   readonly ink: string;
-  readonly symbol: string;
+  /** The words in the cell, and those that stand for them if a cell of the map is too small. */
+  readonly text: string;
+  readonly shortText: string;
 }
 
 interface Cell extends Place {
@@ -31,8 +33,9 @@ interface Boundary {
 }
 
 /** Lengths are in pixels. */
-const CELL_WIDTH = { min: 26, max: 120 };
-const ROW_HEIGHT = { min: 24, max: 44 };
+const CELL_WIDTH = { max: 120, padding: 6 };
+const ROW_HEIGHT = { min: 24, max: 44, padding: 4 };
+const MAX_LINES = 2;
 /** The height that the rows share, as far as `ROW_HEIGHT` allows. */
 const GRID_HEIGHT = 280;
 const PANEL_GAP = 20;
@@ -55,6 +58,8 @@ interface Grid {
   readonly sizes: readonly number[];
   readonly cellWidth: number;
   readonly rowHeight: number;
+  /** Whether the cells have their short texts. */
+  readonly isShort: boolean;
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -85,7 +90,10 @@ export function drawToleranceGrid(
   const edges = boundary ? [...drawBoundary(grid, boundary)] : [];
   const entries = [...key, ...(boundary && edges.length > 0 ? [[boundary.label, null] as const] : [])];
   const legend = drawKey(entries, width, bottom + 2 * LINE_HEIGHT + EDGE);
-  const boxes = cells.map((cell) => drawBox(cell.style, locate(cell), cellWidth - 2, rowHeight - 2));
+  const boxes = cells.map(({ style, ...place }) => {
+    const { text } = wrapCell(grid.isShort ? style.shortText : style.text, cellWidth);
+    return drawBox({ ...style, text }, locate(place), cellWidth - 2, rowHeight - 2);
+  });
   const parts: Drawing[] = [...boxes, { shapes: edges, annotations: drawAxes(grid) }, ...legend.parts];
   return {
     data: [
@@ -104,7 +112,23 @@ export function drawToleranceGrid(
   };
 }
 
-/** Fits the panels into the width of a column, unless the cells would be too narrow for their symbols. */
+export const hasRoomForText = (cells: readonly Cell[]): boolean => !layOutGrid(cells).isShort;
+
+const wrapCell = (text: string, cellWidth: number): TextBlock =>
+  wrapText(escapeMarkup(text), FONT_SIZE, cellWidth - CELL_WIDTH.padding);
+
+const countLines = ({ text }: TextBlock): number => text.split('<br>').length;
+
+/** Returns the width of the narrowest cell in which no word is broken. */
+const measureCell = (texts: readonly string[]): number =>
+  Math.ceil(
+    measureWidest(
+      texts.flatMap((text) => escapeMarkup(text).split(' ')),
+      FONT_SIZE,
+    ),
+  ) + CELL_WIDTH.padding;
+
+/** Fits the panels into the width of a column, unless the cells would be too narrow for their words. */
 function layOutGrid(cells: readonly Cell[]): Grid {
   const sortDistinct = (numbers: readonly number[]): number[] => [...new Set(numbers)].sort((a, b) => a - b);
   const sizes = sortDistinct(cells.map(({ nodes }) => nodes));
@@ -121,7 +145,17 @@ function layOutGrid(cells: readonly Cell[]): Grid {
       axisWidth + EDGE - PANEL_GAP,
     );
   let cellWidth = CELL_WIDTH.max;
-  while (cellWidth > CELL_WIDTH.min && measure(cellWidth) > WIDTH) cellWidth--;
+  const [texts, shortTexts] = [
+    cells.map(({ style }) => style.text),
+    cells.map(({ style }) => style.shortText),
+  ];
+  const narrowest = measureCell(shortTexts);
+  while (cellWidth > narrowest && measure(cellWidth) > WIDTH) cellWidth--;
+  const isShort =
+    measureCell(texts) > cellWidth || texts.some((text) => countLines(wrapCell(text, cellWidth)) > MAX_LINES);
+  const textHeight = Math.max(
+    ...(isShort ? shortTexts : texts).map((text) => wrapCell(text, cellWidth).height),
+  );
   const width = Math.max(WIDTH, measure(cellWidth));
   const left = axisWidth + (width - measure(cellWidth)) / 2;
   let right = left - PANEL_GAP;
@@ -134,10 +168,11 @@ function layOutGrid(cells: readonly Cell[]): Grid {
   const top = EDGE + Math.max(...panels.map(({ heading }) => heading.height));
   const rowHeight = Math.max(
     ROW_HEIGHT.min,
+    Math.ceil(textHeight) + ROW_HEIGHT.padding,
     Math.min(ROW_HEIGHT.max, Math.floor(GRID_HEIGHT / sizes.length)),
   );
   const bottom = top + sizes.length * rowHeight;
-  return { panels, sizes, cellWidth, rowHeight, left, right, top, bottom, width };
+  return { panels, sizes, cellWidth, rowHeight, isShort, left, right, top, bottom, width };
 }
 
 const write = (markup: string, x: number, y: number, xanchor = 'center', ink = INK): PlotlyPart =>
@@ -160,11 +195,12 @@ function drawAxes({ panels, sizes, cellWidth, rowHeight, left, right, top, botto
   ];
 }
 
-function drawBox({ fill, ink, symbol }: CellStyle, { x, y }: Point, width: number, height: number): Drawing {
+/** The style's text is Plotly markup. */
+function drawBox({ fill, ink, text }: CellStyle, { x, y }: Point, width: number, height: number): Drawing {
   const corners = { x0: x - width / 2, x1: x + width / 2, y0: y - height / 2, y1: y + height / 2 };
   return {
     shapes: [{ type: 'rect', layer: 'below', ...corners, fillcolor: fill, line: { width: 0 } }],
-    annotations: symbol === '' ? [] : [write(escapeMarkup(symbol), x, y, 'center', ink)],
+    annotations: text === '' ? [] : [write(text, x, y, 'center', ink)],
   };
 }
 

@@ -13,16 +13,20 @@ import { FIGURE_OPTIONS, type FigureOptions, type OptionTable, parseOptions } fr
 import {
   describeDoubts,
   describeEffort,
+  describeMissingProofs,
   describeModels,
+  describeProofs,
   describeSize,
+  describeViolations,
   isDoubtful,
   listWeaknesses,
   type NamedRow,
+  nameResult,
   summarizeDoubts,
 } from '../narration/format-tolerance.js';
 import { summariseAttack } from '../narration/tell-attack.js';
 import { createDiagram } from './create-diagram.js';
-import { type CellStyle, drawToleranceGrid } from './tolerance-grid.js';
+import { type CellStyle, drawToleranceGrid, hasRoomForText } from './tolerance-grid.js';
 
 export interface ToleranceMapOptions extends FigureOptions {
   /**
@@ -56,11 +60,12 @@ const STYLES = {
   violated: { label: 'broken', fill: '#e8925a', ink: '#1f0b00' },
   withoutTraitors: { label: 'broken without traitors', fill: '#6b6b6b', ink: '#ffffff' },
   open: { label: 'no attack found', fill: '#d9e9f5', ink: '#004a75' },
+  proved: { label: 'proved for this size', fill: '#0b4166', ink: '#ffffff' },
 };
 
 /**
- * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors. A dark cell
- * is broken, and has the letter of the property. In a pale one no attack was found, and a question mark says that the evidence
+ * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors. Each cell
+ * says whether its size is broken, is proved, or withstood the search. A question mark says that the evidence
  * is weak. The caption says what was searched, and with what effort. In JupyterLab, hovering over a cell gives its effort
  * or tells its attack; `attackIn` returns the run.
  *
@@ -85,13 +90,12 @@ export function toleranceMap(results: ToleranceResults, options: ToleranceMapOpt
   if (rows.some((row) => row.verdict === 'open' && row.stopped && !row.caveats?.includes('few runs')))
     warnInCell('The time limit ended a search before it had used up its steps. Raise `limits.seconds`.');
 
-  const { styleCell, key } = chooseStyles(rows);
   const cells = rows.map((row) => ({ ...row, style: styleCell(row), hover: formatHover(row) }));
   return createDiagram(style, {
     name: options.name ?? 'tolerance-map',
-    ...drawToleranceGrid(cells, key, boundary && { isSafe: boundary, label: boundaryLabel }),
+    ...drawToleranceGrid(cells, createKey(rows), boundary && { isSafe: boundary, label: boundaryLabel }),
     alt: formatAltText(rows),
-    caption: formatCaption(rows),
+    caption: formatCaption(rows, hasRoomForText(cells)),
     rows: tabulateToleranceRows(rows),
     sources: describeSources(rows),
   });
@@ -156,7 +160,7 @@ export function tabulateToleranceRows(rows: readonly NamedRow[]) {
     ...(row.protocol !== '' && { protocol: row.protocol }),
     nodes: row.nodes,
     traitors: row.traitors,
-    result: row.verdict === 'open' ? 'no attack found' : 'broken',
+    result: nameResult(row),
     property: row.property ?? '',
     steps: row.steps,
     runs: row.runs,
@@ -166,43 +170,46 @@ export function tabulateToleranceRows(rows: readonly NamedRow[]) {
   }));
 }
 
-const classify = ({ verdict, withoutTraitors }: ToleranceRow): keyof typeof STYLES =>
-  withoutTraitors ? 'withoutTraitors' : verdict;
+const classify = ({ verdict, withoutTraitors, proved }: ToleranceRow): keyof typeof STYLES =>
+  withoutTraitors ? 'withoutTraitors' : proved ? 'proved' : verdict;
 
 /** Marks a cell whose verdict may mislead. */
 const getMark = (row: ToleranceRow): string =>
   !isDoubtful(row) || row.withoutTraitors ? '' : row.verdict === 'open' ? '?' : '†';
 
-/** Gives each cell its fill and symbol, and lists those that occur with their meanings. */
-function chooseStyles(rows: readonly NamedRow[]): {
-  styleCell: (row: NamedRow) => CellStyle;
-  key: [meaning: string, style: CellStyle][];
-} {
-  const properties = [...new Set(rows.flatMap(({ property }) => property ?? []))].sort();
-  const initials = properties.map((name) => ([...name][0] ?? '').toUpperCase());
-  const symbols =
-    new Set(initials).size === initials.length ? initials : properties.map((_, i) => `${i + 1}`);
-  const styleCell = (row: NamedRow): CellStyle => ({
+function styleCell(row: NamedRow): CellStyle {
+  const word = `${nameResult(row)}${getMark(row)}`;
+  const isOpen = classify(row) === 'open';
+  return {
     ...STYLES[classify(row)],
-    symbol: `${symbols[properties.indexOf(row.property as string)] ?? ''}${getMark(row)}`,
-  });
+    text: row.property === null ? word : `${row.property} ${word}`,
+    shortText: isOpen ? `none found${getMark(row)}` : word,
+  };
+}
+
+/** Lists the fills and marks that occur, with their meanings. */
+function createKey(rows: readonly NamedRow[]): [meaning: string, style: CellStyle][] {
   const weaknesses = [...new Set(rows.flatMap(listWeaknesses))];
   const explain = (row: NamedRow): string => {
     const { label } = STYLES[classify(row)];
-    if (row.verdict === 'violated')
-      return `${row.property} ${label}${getMark(row) && ', but the model may be unsuitable'}`;
-    return isDoubtful(row)
-      ? `${label} (${weaknesses.length === 1 ? weaknesses[0] : 'weak evidence'})`
-      : label;
+    if (getMark(row) === '') return label;
+    if (row.verdict === 'violated') return `${label}, but the model may be unsuitable`;
+    return `${label} (${weaknesses.length === 1 ? weaknesses[0] : 'weak evidence'})`;
   };
   const rank = (row: NamedRow): string => `${row.verdict} ${explain(row)}`;
   const sorted = rows.toSorted((a, b) => (rank(a) < rank(b) ? -1 : 1));
-  return { styleCell, key: [...new Map(sorted.map((row) => [explain(row), styleCell(row)]))] };
+  return [...new Map(sorted.map((row) => [explain(row), { ...styleCell(row), text: getMark(row) }]))];
 }
 
 function formatHover(row: NamedRow): string {
   const attack = row.attack?.run ? summariseAttack(row.attack) : [];
-  const search = [...describeEffort([row]), ...describeModels([row]), ...describeHandlers(row)];
+  const search = [
+    ...describeProofs([row]),
+    ...describeMissingProofs([row]),
+    ...describeEffort([row]),
+    ...describeModels([row]),
+    ...describeHandlers(row),
+  ];
   const weaknesses = listWeaknesses(row).map((reason) => `${capitalize(reason)}.`);
   return [describeSize(row), ...attack, ...search, ...weaknesses]
     .flatMap((sentence) => sentence.match(/\S.{0,70}(?=\s|$)|\S+/g) ?? [])
@@ -210,21 +217,25 @@ function formatHover(row: NamedRow): string {
     .join('<br>');
 }
 
-function describeHandlers({ verdict, coverage }: NamedRow): string[] {
-  if (verdict !== 'open' || coverage === undefined) return [];
+function describeHandlers({ verdict, coverage, proved }: NamedRow): string[] {
+  if (verdict !== 'open' || proved || coverage === undefined) return [];
   const { ran, neverRan } = coverage;
   const idle = neverRan.length === 0 ? '' : ` Never ran: ${neverRan.join('; ')}.`;
   return [`${ran.length} of ${formatQuantity(ran.length + neverRan.length, 'handler')} ran.${idle}`];
 }
 
-function formatCaption(rows: readonly NamedRow[]): string {
+/** @param namesProperties whether the cells have room to say which property is broken */
+function formatCaption(rows: readonly NamedRow[], namesProperties: boolean): string {
   const names = formatList(distinct(rows.map(({ protocol, system }) => protocol || nameProtocol(system))));
   const count = (values: readonly unknown[]): number => new Set(values).size;
   const places =
     count(rows.map(({ nodes }) => nodes)) * count(rows.map((row) => `${row.protocol} ${row.traitors}`));
+  const methods = distinct(rows.map(({ search }) => (search === 'exact' ? 'exhaustive' : 'random'))).sort();
   return [
-    `Attacks${names && ` on ${names}`} found by random search, by the numbers of nodes and traitors.`,
+    `Attacks${names && ` on ${names}`} found by ${formatList(methods)} search, by the numbers of nodes and traitors.`,
     ...describeModels(rows, (checked, model) => `The search checks ${checked}, assuming ${model}.`),
+    ...(namesProperties ? [] : describeViolations(rows)),
+    ...describeProofs(rows),
     ...describeEffort(rows),
     ...describeDoubts(rows),
     ...(rows.length < places ? ['Blank cells were not searched.'] : []),

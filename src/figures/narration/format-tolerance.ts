@@ -76,7 +76,9 @@ export function describeDoubts(rows: readonly NamedRow[]): string[] {
 
 /** Gives the runs and steps behind the verdicts. Among several sizes, only those without an attack depend on them. */
 export function describeEffort(rows: readonly NamedRow[]): string[] {
-  const counted = rows.length === 1 ? rows : rows.filter(({ verdict }) => verdict === 'open');
+  const counted = rows.filter(
+    ({ verdict, search }) => search !== 'exact' && (rows.length === 1 || verdict === 'open'),
+  );
   if (counted.length === 0) return [];
   const effort = `${formatSpan(
     counted.map(({ runs }) => runs),
@@ -88,6 +90,36 @@ export function describeEffort(rows: readonly NamedRow[]): string[] {
   return counted[0]?.verdict === 'open'
     ? [`"No attack found" rests on ${effort}${counted.length > 1 ? ' per size' : ''}, and is not a proof.`]
     : [`The search took ${effort}.`];
+}
+
+/** Names a row's result in a word or three. */
+export const nameResult = ({ verdict, proved }: ToleranceRow): string =>
+  verdict === 'violated' ? 'broken' : proved ? 'proved' : 'no attack found';
+
+/** Says what a proof covers. Empty if no row has one. */
+export const describeProofs = (rows: readonly NamedRow[]): string[] =>
+  rows.some(({ proved }) => proved)
+    ? [
+        '"Proved" holds for that size only: every position of the traitors, every input and every lie was tried.',
+      ]
+    : [];
+
+/** Says where and why the exact search gave no verdict on a protocol in rounds. */
+export const describeMissingProofs = (rows: readonly NamedRow[]): string[] =>
+  [...groupBy(rows, ({ whyNoProof }) => whyNoProof)].flatMap(([reason, own]) =>
+    reason === undefined
+      ? []
+      : `There is no proof${own.length === rows.length ? '' : ` ${locate(own, rows)}`}, because ${reason}.`,
+  );
+
+/** Says which property the attacks violate at which sizes. */
+export function describeViolations(rows: readonly NamedRow[]): string[] {
+  const broken = rows.filter(({ verdict }) => verdict === 'violated');
+  const groups = [...groupBy(broken, ({ property }) => property)];
+  const clauses = groups.map(([property, own]) =>
+    groups.length === 1 ? property : `${property} ${locate(own, rows)}`,
+  );
+  return clauses.length === 0 ? [] : [`The attacks violate ${clauses.join('; ')}.`];
 }
 
 /** Formats the least and the greatest of some counts: '40 to 1,104 states'. */
@@ -107,8 +139,13 @@ export function describeSearched(rows: readonly NamedRow[]): string[] {
     ([names]) => names !== '',
   );
   const lines = describeModels(open);
+  const proofs = [...describeProofs(rows), ...describeMissingProofs(rows)];
+  if (open.some(({ proved }) => proved) && idle.length === 0) return [...lines, ...proofs];
   if (idle.length === 0)
-    return lines.map((line, i) => (i === lines.length - 1 ? `${line} Every handler ran.` : line));
+    return [
+      ...lines.map((line, i) => (i === lines.length - 1 ? `${line} Every handler ran.` : line)),
+      ...proofs,
+    ];
   const untold = idle.slice(MAX_COVERAGE_LINES).flatMap(([, own]) => own).length;
   return [
     ...lines,
@@ -118,6 +155,7 @@ export function describeSearched(rows: readonly NamedRow[]): string[] {
         ([names, own]) => `Never ran${own.length === open.length ? '' : ` ${locate(own, open)}`}: ${names}.`,
       ),
     ...(untold > 0 ? [`For ${formatQuantity(untold, 'further size')}, see the coverage of each row.`] : []),
+    ...proofs,
   ];
 }
 

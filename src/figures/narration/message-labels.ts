@@ -2,7 +2,7 @@ import { isSignature } from '../../model/signature-formats.js';
 import type { Value } from '../../model/values/value.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatQuantity } from '../core/format-text.js';
+import { formatQuantity, truncate } from '../core/format-text.js';
 import { isPlain } from '../core/theme.js';
 import { formatCompact, listFields, listFieldsRoundFirst } from './describe-value.js';
 
@@ -81,6 +81,12 @@ export function formatArrowLabel(message: Value): string {
     if (format().length > MAX_LENGTH && value.summary.length < value.text.length) value.text = value.summary;
   }
   return format().trimEnd();
+}
+
+/** Labels a message of `inRounds` with its value alone. A traitor may send another traitor a message without one. */
+export function formatSaidValue(message: Value): string {
+  const { value } = message as { readonly value?: Value };
+  return value === undefined ? formatArrowLabel(message) : truncate(formatCompact(value), MAX_LENGTH);
 }
 
 /** Names the values in the labels of each message type that has several: `Last(round, accepted)`. */

@@ -2,6 +2,7 @@
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import type { Run, RunEvent } from '../../engines/results/run-record.js';
 import { ROUND_FIELDS, readField } from './describe-value.js';
+import { readRoundState } from './round-states.js';
 
 export interface Round {
   /** What the protocol calls it, such as 'view'. */
@@ -23,7 +24,9 @@ export const findRoundAt = (rounds: readonly Round[], time: number): Round =>
  */
 export function findRounds(run: Run): Round[] {
   const events = run.events.filter(({ node, kind }) => !run.byzantine.includes(node) && kind !== 'crash');
-  const field = [...ROUND_FIELDS, 'phase'].find((name) => isCounter(events, name));
+  // A node of `inRounds` ends each round with a timeout, whatever else it counts.
+  const isInRounds = events.some(({ after }) => readRoundState(after) !== null);
+  const field = isInRounds ? undefined : [...ROUND_FIELDS, 'phase'].find((name) => isCounter(events, name));
   const noun = field ?? 'round';
   const timeouts = new Map<number, number>();
   const rounds: Round[] = [];

@@ -1,4 +1,5 @@
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
+import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Value } from '../../model/values/value.js';
 import { groupBy, listNodes } from '../../util/collections.js';
@@ -6,6 +7,7 @@ import { capitalize } from '../core/format-text.js';
 import { tellSilence } from './attack/explain-lies.js';
 import { findStandIn } from './attack/loyal-stand-in.js';
 import { listScenes, listSteps, type TimedAttack } from './attack/scenes.js';
+import { tellLockstep } from './attack/tell-lockstep.js';
 import { SceneTeller } from './attack/tell-scene.js';
 import { Wording } from './attack/wording.js';
 import { getMessageType } from './message-labels.js';
@@ -29,7 +31,13 @@ export function tellAttack(verdict: FuzzVerdict, names?: readonly string[]): str
   const { times = [] } = verdict;
   const attack = { run, times, gst: verdict.gst ?? Infinity, steps: listSteps(run), rounds: findRounds(run) };
   const words = new Wording(run, times, names);
-  return [tellCast(verdict, words), ...tellRounds(attack, words), tellEnding(verdict, words)].filter(Boolean);
+  const rounds = attackRecords.get(run.events)?.isLockstep
+    ? tellLockstep(run, words).flatMap((lines, i) => [
+        `Round ${i + 1}:`,
+        ...lines.map((line) => STORY_INDENT + line),
+      ])
+    : tellRounds(attack, words);
+  return [tellCast(verdict, words), ...rounds, tellEnding(verdict, words)].filter(Boolean);
 }
 
 /** Returns the first and the last line of the story, for a place with little room. */

@@ -94,6 +94,14 @@ export function explainViolations<Given extends Verdict>(
   });
 }
 
+/** Returns the likely cause of a violation whose attack has no more traitors than it needs, if it lies in the model. */
+export function findModelMistake(problem: Problem, property: Property, verdict: Verdict): string | null {
+  const attacked = { ...problem, properties: [property] };
+  return verdict.withoutTraitors
+    ? findInputMistake(changeModel(attacked, { traitors: 0 }), verdict)
+    : findUnsuitableProperty(attacked, verdict);
+}
+
 /** Returns the warning for a verdict. Faults and delays that the user has asked for are no sign of a mistake in the model. */
 export function formatCause(
   { name, withoutTraitors, cause }: Verdict,

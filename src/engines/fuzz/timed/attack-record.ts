@@ -13,6 +13,8 @@ export interface AttackRecord {
   readonly loyalSystem: System | null;
   /** The inputs that loyal nodes may have. */
   readonly values: readonly Value[];
+  /** Set if the roles come from `inRounds`, and every message arrives in its own round. */
+  readonly isLockstep?: true;
 }
 
 /** Keyed by the events of the run, which a copy of it shares. */

@@ -1,0 +1,129 @@
+import {
+  always,
+  attackIn,
+  consistency,
+  type End,
+  inRounds,
+  machine,
+  type Property,
+  replay,
+  run,
+  type System,
+  system,
+  termination,
+  together,
+  tolerance,
+  toleranceMap,
+  unanimity,
+} from 'quorumlab';
+import { expect, test } from 'vitest';
+import { Random } from '../../../src/engines/state-space/random.js';
+import { gathering, relay, threeRoundKing, twoRoundKing, vote } from '../../support/round-protocols.ts';
+
+const FEW_STEPS = { limits: { steps: 500 }, workers: 1 };
+
+const judge = (protocol: Parameters<typeof tolerance>[0], nodes: number[], traitors: number) =>
+  toleranceMap(tolerance(protocol, { nodes, traitors: [traitors] })).rows.map(({ result }) => result);
+
+test('the phase kings need n > 4k and n > 3k, and k + 1 phases', () => {
+  expect(judge((size) => twoRoundKing(size), [4, 5], 1)).toEqual(['broken', 'proved']);
+  expect(judge((size) => twoRoundKing(size), [8, 9], 2)).toEqual(['broken', 'proved']);
+  expect(judge((size) => threeRoundKing(size), [3, 4], 1)).toEqual(['broken', 'proved']);
+  expect(judge((size) => threeRoundKing(size), [6, 7], 2)).toEqual(['broken', 'proved']);
+  for (const king of [twoRoundKing, threeRoundKing])
+    expect(judge((size) => king(size, size.traitors), [6], 1)).toEqual(['broken']);
+});
+
+test('relaying and information gathering need four nodes for one traitor', () => {
+  for (const protocol of [relay, gathering]) expect(judge(protocol, [3, 4], 1)).toEqual(['broken', 'proved']);
+});
+
+test('an attack replays, and is told in rounds and values', () => {
+  const { moves, faults, story } = attackIn(tolerance(vote, { nodes: [3], traitors: [1] }));
+  expect(consistency.holds(replay(vote({ nodes: 3 }), moves, { faults }).end, vote({ nodes: 3 }))).toBe(
+    false,
+  );
+  expect(story).toMatch(/Round 1:.*a traitor, says .*1 to node/s);
+});
+
+test('there is no proof outside the model of the search', () => {
+  const plain = relay({ nodes: 4 });
+  const readsState = always('reads a state', ({ nodes }) => nodes.every(({ state }) => state !== undefined));
+  const cases: [System, object][] = [
+    [plain, { timing: 'partial' }],
+    [plain, { properties: [readsState] }],
+    [system({ ...plain, network: { loss: 0.1 } }), {}],
+    [system({ ...plain, until: 3 }), {}],
+    [system({ ...plain, role: together({ part: plain.roles[0] as never }) }), { properties: [consistency] }],
+  ];
+  for (const [built, options] of cases) {
+    const [row] = tolerance(() => built, { nodes: [4], traitors: [1] }, { ...FEW_STEPS, ...options });
+    expect(row?.search).toBeUndefined();
+  }
+});
+
+const combine = <Item>(lists: Item[][]): Item[][] =>
+  lists.reduce<Item[][]>((heads, list) => heads.flatMap((head) => list.map((item) => [...head, item])), [[]]);
+
+/** Three nodes and two rounds. Each node folds what it hears from one or two senders, and perhaps its input, into its bit. */
+function generateProtocol(random: Random) {
+  const table = Array.from({ length: 18 }, () => random.pick([0, 0, 0, 0, 0, 0, 0, 1]));
+  const senders = [random.pick([0, 1, 2]), random.pick([0, 1, 2])];
+  const readsInput = random.pick([true, false]);
+  return inRounds({
+    rounds: 2,
+    values: [0, 1],
+    state: ({ input }) => ({ bit: input }),
+    send: (me) => me.bit,
+    receive(me, heard, round, node) {
+      const [first, second] = senders.map((from) => heard[from] ?? 2) as [number, number];
+      me.bit = table[9 * (readsInput ? node.input : me.bit) + 3 * first + second];
+      if (round === 2) node.decide(me.bit);
+    },
+  });
+}
+
+/** Tries every position, input and lie of one traitor through `run`. */
+function survivesEveryRun(role: ReturnType<typeof generateProtocol>, properties: Property[]): boolean {
+  const lies = combine(Array(4).fill([0, 1, null]) as (number | null)[][]);
+  return [0, 1, 2].every((traitor) =>
+    lies.every((told) => {
+      const speak = (round: number, node: { send(to: number, message: { type: string }): void }) => {
+        for (const i of [0, 1]) {
+          const message = { type: 'Say', round, value: told[2 * (round - 1) + i] };
+          node.send((traitor + 1 + i) % 3, message);
+        }
+      };
+      const liar = machine<object, { type: string }>({
+        state: () => ({}),
+        start(_me, node) {
+          speak(1, node);
+          node.setTimer('second', 2);
+        },
+        timer: { second: (_me, node) => speak(2, node) },
+      });
+      return combine([0, 1, 2].map((id) => (id === traitor ? [0] : [0, 1]))).every((inputs) => {
+        const attacked = system({ nodes: 3, role, inputs, faults: { byzantine: { [traitor]: liar } } });
+        const end: End = run(attacked).end;
+        return properties.every(({ holds }) => holds(end, attacked));
+      });
+    }),
+  );
+}
+
+test('the search agrees with brute force on generated protocols', () => {
+  const random = new Random(1, 0);
+  const verdicts = Array.from({ length: 12 }, (_, i) => {
+    const role = generateProtocol(random);
+    const properties = [consistency, termination, ...(i % 4 === 0 ? [unanimity] : [])];
+    const [row] = tolerance(
+      ({ nodes }) => system({ nodes, role }),
+      { nodes: [3], traitors: [1] },
+      { properties },
+    );
+    expect(row?.search).toBe('exact');
+    expect(row?.proved === true).toBe(survivesEveryRun(role, properties));
+    return row?.verdict;
+  });
+  expect(new Set(verdicts)).toEqual(new Set(['open', 'violated']));
+});
