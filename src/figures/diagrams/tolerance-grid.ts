@@ -16,9 +16,8 @@ type Place = ProtocolSize & { readonly protocol: string };
 export interface CellStyle {
   readonly fill: string;
   readonly ink: string;
-  /** The words in the cell, and those that stand for them if a cell of the map is too small. */
-  readonly text: string;
-  readonly shortText: string;
+  /** Ways to say what the cell means, from the longest to one that always fits. All cells of a map take the same one. */
+  readonly texts: readonly string[];
 }
 
 interface Cell extends Place {
@@ -33,9 +32,10 @@ interface Boundary {
 }
 
 /** Lengths are in pixels. */
-const CELL_WIDTH = { max: 120, padding: 6 };
+const CELL_WIDTH = { min: 26, max: 126, padding: 6 };
 const ROW_HEIGHT = { min: 24, max: 44, padding: 4 };
-const MAX_LINES = 2;
+/** A map with more rows has only one line in each cell. */
+const MAX_ROWS_OF_TWO_LINES = 7;
 /** The height that the rows share, as far as `ROW_HEIGHT` allows. */
 const GRID_HEIGHT = 280;
 const PANEL_GAP = 20;
@@ -58,8 +58,8 @@ interface Grid {
   readonly sizes: readonly number[];
   readonly cellWidth: number;
   readonly rowHeight: number;
-  /** Whether the cells have their short texts. */
-  readonly isShort: boolean;
+  /** Which of their `texts` the cells show. */
+  readonly wording: number;
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -91,8 +91,8 @@ export function drawToleranceGrid(
   const entries = [...key, ...(boundary && edges.length > 0 ? [[boundary.label, null] as const] : [])];
   const legend = drawKey(entries, width, bottom + 2 * LINE_HEIGHT + EDGE);
   const boxes = cells.map(({ style, ...place }) => {
-    const { text } = wrapCell(grid.isShort ? style.shortText : style.text, cellWidth);
-    return drawBox({ ...style, text }, locate(place), cellWidth - 2, rowHeight - 2);
+    const { text } = wrapCell(style.texts[grid.wording] as string, cellWidth);
+    return drawBox(style, text, locate(place), cellWidth - 2, rowHeight - 2);
   });
   const parts: Drawing[] = [...boxes, { shapes: edges, annotations: drawAxes(grid) }, ...legend.parts];
   return {
@@ -112,7 +112,7 @@ export function drawToleranceGrid(
   };
 }
 
-export const hasRoomForText = (cells: readonly Cell[]): boolean => !layOutGrid(cells).isShort;
+export const hasRoomForText = (cells: readonly Cell[]): boolean => layOutGrid(cells).wording === 0;
 
 const wrapCell = (text: string, cellWidth: number): TextBlock =>
   wrapText(escapeMarkup(text), FONT_SIZE, cellWidth - CELL_WIDTH.padding);
@@ -128,7 +128,7 @@ const measureCell = (texts: readonly string[]): number =>
     ),
   ) + CELL_WIDTH.padding;
 
-/** Fits the panels into the width of a column, unless the cells would be too narrow for their words. */
+/** Fits the panels into the width of a column, unless the cells would be too narrow for a mark. */
 function layOutGrid(cells: readonly Cell[]): Grid {
   const sortDistinct = (numbers: readonly number[]): number[] => [...new Set(numbers)].sort((a, b) => a - b);
   const sizes = sortDistinct(cells.map(({ nodes }) => nodes));
@@ -145,17 +145,13 @@ function layOutGrid(cells: readonly Cell[]): Grid {
       axisWidth + EDGE - PANEL_GAP,
     );
   let cellWidth = CELL_WIDTH.max;
-  const [texts, shortTexts] = [
-    cells.map(({ style }) => style.text),
-    cells.map(({ style }) => style.shortText),
-  ];
-  const narrowest = measureCell(shortTexts);
-  while (cellWidth > narrowest && measure(cellWidth) > WIDTH) cellWidth--;
-  const isShort =
-    measureCell(texts) > cellWidth || texts.some((text) => countLines(wrapCell(text, cellWidth)) > MAX_LINES);
-  const textHeight = Math.max(
-    ...(isShort ? shortTexts : texts).map((text) => wrapCell(text, cellWidth).height),
+  while (cellWidth > CELL_WIDTH.min && measure(cellWidth) > WIDTH) cellWidth--;
+  const wordings = (cells[0] as Cell).style.texts.map((_, i) => cells.map(({ style }) => style.texts[i] as string));
+  const maxLines = sizes.length > MAX_ROWS_OF_TWO_LINES ? 1 : 2;
+  const wording = wordings.findIndex(
+    (texts) => measureCell(texts) <= cellWidth && texts.every((text) => countLines(wrapCell(text, cellWidth)) <= maxLines),
   );
+  const textHeight = Math.max(...(wordings[wording] as string[]).map((text) => wrapCell(text, cellWidth).height));
   const width = Math.max(WIDTH, measure(cellWidth));
   const left = axisWidth + (width - measure(cellWidth)) / 2;
   let right = left - PANEL_GAP;
@@ -172,7 +168,7 @@ function layOutGrid(cells: readonly Cell[]): Grid {
     Math.min(ROW_HEIGHT.max, Math.floor(GRID_HEIGHT / sizes.length)),
   );
   const bottom = top + sizes.length * rowHeight;
-  return { panels, sizes, cellWidth, rowHeight, isShort, left, right, top, bottom, width };
+  return { panels, sizes, cellWidth, rowHeight, wording, left, right, top, bottom, width };
 }
 
 const write = (markup: string, x: number, y: number, xanchor = 'center', ink = INK): PlotlyPart =>
@@ -195,8 +191,8 @@ function drawAxes({ panels, sizes, cellWidth, rowHeight, left, right, top, botto
   ];
 }
 
-/** The style's text is Plotly markup. */
-function drawBox({ fill, ink, text }: CellStyle, { x, y }: Point, width: number, height: number): Drawing {
+/** @param text Plotly markup */
+function drawBox({ fill, ink }: CellStyle, text: string, { x, y }: Point, width: number, height: number): Drawing {
   const corners = { x0: x - width / 2, x1: x + width / 2, y0: y - height / 2, y1: y + height / 2 };
   return {
     shapes: [{ type: 'rect', layer: 'below', ...corners, fillcolor: fill, line: { width: 0 } }],
@@ -261,7 +257,7 @@ function drawKey(
     const y = bottom + height / 2;
     let x = (width - measure(row)) / 2;
     for (const { style, block, length } of row) {
-      if (style) parts.push(drawBox(style, { x: x + SWATCH.width / 2, y }, SWATCH.width, SWATCH.height));
+      if (style) parts.push(drawBox(style, style.texts.at(-1) as string, { x: x + SWATCH.width / 2, y }, SWATCH.width, SWATCH.height));
       parts.push({
         shapes: style ? [] : [drawLine(x, y, x + SWATCH.width, y)],
         annotations: [{ ...write(block.text, x + indent, y, 'left'), align: 'left' }],

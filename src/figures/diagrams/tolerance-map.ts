@@ -182,8 +182,7 @@ function styleCell(row: NamedRow): CellStyle {
   const isOpen = classify(row) === 'open';
   return {
     ...STYLES[classify(row)],
-    text: row.property === null ? word : `${row.property} ${word}`,
-    shortText: isOpen ? `none found${getMark(row)}` : word,
+    texts: [row.property === null ? word : `${row.property} ${word}`, word, isOpen ? `none found${getMark(row)}` : word, getMark(row)],
   };
 }
 
@@ -198,7 +197,7 @@ function createKey(rows: readonly NamedRow[]): [meaning: string, style: CellStyl
   };
   const rank = (row: NamedRow): string => `${row.verdict} ${explain(row)}`;
   const sorted = rows.toSorted((a, b) => (rank(a) < rank(b) ? -1 : 1));
-  return [...new Map(sorted.map((row) => [explain(row), { ...styleCell(row), text: getMark(row) }]))];
+  return [...new Map(sorted.map((row) => [explain(row), styleCell(row)]))];
 }
 
 function formatHover(row: NamedRow): string {

@@ -92,22 +92,19 @@ test.each([1, 2, 3])('a small and a large map of %i protocols are legible in a c
   }
 });
 
-test('the picture holds only the axes, a letter in each broken cell, and the key', () => {
-  const labels = labelsOf(toleranceMap(createRows(3, ...SMALL)));
-  expect(labels.sort()).toEqual([
-    '1',
-    '3',
-    '4',
-    'C',
-    'C',
-    'Nodes',
-    'Traitors',
-    'consistency broken',
-    'no attack found',
-  ]);
+test('each cell says its result in words', () => {
+  const rows = [...createRows(3, ...SMALL), ...createRows(3, [5], [1], { proved: true, search: 'exact' })];
+  const map = toleranceMap(rows);
+  const cells = labelsOf(map).slice(0, 3);
+  expect(cells.map((text) => text.replace('<br>', ' '))).toEqual(['consistency broken', 'no attack found', 'proved']);
+  expect(map.caption).toMatch(/"Proved" holds for that size only.*"No attack found" rests on 400 runs/);
 });
 
-test('properties with the same initial get different symbols', () => {
+test('the caption names the property if the cells have no room for it', () => {
+  expect(toleranceMap(createRows(3, ...LARGE)).caption).toContain('The attacks violate consistency.');
+});
+
+test('properties with the same initial get different words', () => {
   const [row] = createRows(3, ...SMALL);
   const map = toleranceMap(
     [3, 4].map((nodes) => ({ ...the(row), nodes, property: nodes === 3 ? 'no fork' : 'no gap' })),
