@@ -63,6 +63,7 @@ const long = [
   'test/grading/{differential/*,grader-pool,workbook-*}.test.ts',
   'test/updates/{update-folder,answered-workbook}.test.ts',
   'test/model/step-limits.test.ts',
+  'test/engines/fuzz/try-every-lie.test.ts',
 
   // These render figures or reports.
   'export/test/**/*.test.ts',

@@ -67,6 +67,26 @@ export function buildKing({
   return system({ nodes, role, inputs: Array.from({ length: nodes }, (_, id) => id % 2) });
 }
 
+/** The same king, for the exact search. */
+const buildKingInRounds = ({ nodes, traitors }: library.ProtocolSize): library.System =>
+  system({
+    nodes,
+    role: library.inRounds({
+      rounds: 2 * (traitors + 1),
+      values: [0, 1],
+      state: ({ input }) => ({ bit: input, isSure: false }),
+      send: (me, round, node) => (round % 2 === 1 || node.id === round / 2 - 1 ? me.bit : null),
+      receive(me, heard, round, node) {
+        const count = (bit: number): number => heard.filter((one) => one === bit).length;
+        if (round % 2 === 1) {
+          me.bit = count(1) > count(0) ? 1 : 0;
+          me.isSure = count(me.bit) > nodes / 2 + traitors;
+        } else if (!me.isSure) me.bit = heard[round / 2 - 1] ?? 0;
+        if (round === 2 * (traitors + 1)) node.decide(me.bit);
+      },
+    }),
+  });
+
 type Relay = {
   sent: string[];
   echoes: { from: number; value: number }[];
@@ -118,6 +138,9 @@ const king = {
 const readRates = (rows: readonly { readonly success: library.Estimate }[]) =>
   rows.map(({ success }) => success.rate);
 
+const mapKing = (build: typeof buildKing, nodes: number[], traitors: number[]): string[] =>
+  tolerance(build, { nodes, traitors }, { ...king, workers: 1 }).map(({ verdict }) => verdict);
+
 /** Each returns what it has found. */
 export const ATTACKS: { readonly [name: string]: () => unknown } = {
   'compare: own king, one traitor': () => readRates(compare(buildKing, { nodes: 5, traitors: 1, loss })),
@@ -133,6 +156,10 @@ export const ATTACKS: { readonly [name: string]: () => unknown } = {
     tolerance(buildKing, { nodes: [4, 5, 8, 9], traitors: [1, 2] }, king).map(
       ({ verdict, steps }) => `${verdict} ${steps}`,
     ),
+  'tolerance: one verdict, machine': () => mapKing(buildKing, [5], [1]),
+  'tolerance: one verdict, inRounds': () => mapKing(buildKingInRounds, [5], [1]),
+  'tolerance: whole map, machine': () => mapKing(buildKing, range(3, 9, 1), [0, 1, 2]),
+  'tolerance: whole map, inRounds': () => mapKing(buildKingInRounds, range(3, 9, 1), [0, 1, 2]),
   'fuzz: own echoes': () =>
     fuzz(buildEchoes({ nodes: 7, traitors: 2 }), {
       properties: [consistency],

@@ -13,6 +13,7 @@ import { TimedRunner } from '../fuzz/timed/timed-runner.js';
 import { silenceSteps } from '../silence-search.js';
 import type { Seed } from '../simulate/random-streams.js';
 import { sampleOrigins } from '../simulate/result-provenance.js';
+import { findExperiment } from '../specification.js';
 import type { Property } from '../state-space/properties.js';
 import { Random } from '../state-space/random.js';
 import { checkSupport, listSupportWarnings } from '../supported-faults.js';
@@ -158,6 +159,7 @@ function* measureRates(
     };
     sampleOrigins.set(row, {
       system: system.name,
+      experiment: findExperiment(system),
       parameters: { nodes: system.nodes, traitors, loss: rate },
       seed,
       trials,

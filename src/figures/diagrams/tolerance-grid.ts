@@ -146,12 +146,18 @@ function layOutGrid(cells: readonly Cell[]): Grid {
     );
   let cellWidth = CELL_WIDTH.max;
   while (cellWidth > CELL_WIDTH.min && measure(cellWidth) > WIDTH) cellWidth--;
-  const wordings = (cells[0] as Cell).style.texts.map((_, i) => cells.map(({ style }) => style.texts[i] as string));
+  const wordings = (cells[0] as Cell).style.texts.map((_, i) =>
+    cells.map(({ style }) => style.texts[i] as string),
+  );
   const maxLines = sizes.length > MAX_ROWS_OF_TWO_LINES ? 1 : 2;
   const wording = wordings.findIndex(
-    (texts) => measureCell(texts) <= cellWidth && texts.every((text) => countLines(wrapCell(text, cellWidth)) <= maxLines),
+    (texts) =>
+      measureCell(texts) <= cellWidth &&
+      texts.every((text) => countLines(wrapCell(text, cellWidth)) <= maxLines),
   );
-  const textHeight = Math.max(...(wordings[wording] as string[]).map((text) => wrapCell(text, cellWidth).height));
+  const textHeight = Math.max(
+    ...(wordings[wording] as string[]).map((text) => wrapCell(text, cellWidth).height),
+  );
   const width = Math.max(WIDTH, measure(cellWidth));
   const left = axisWidth + (width - measure(cellWidth)) / 2;
   let right = left - PANEL_GAP;
@@ -192,7 +198,13 @@ function drawAxes({ panels, sizes, cellWidth, rowHeight, left, right, top, botto
 }
 
 /** @param text Plotly markup */
-function drawBox({ fill, ink }: CellStyle, text: string, { x, y }: Point, width: number, height: number): Drawing {
+function drawBox(
+  { fill, ink }: CellStyle,
+  text: string,
+  { x, y }: Point,
+  width: number,
+  height: number,
+): Drawing {
   const corners = { x0: x - width / 2, x1: x + width / 2, y0: y - height / 2, y1: y + height / 2 };
   return {
     shapes: [{ type: 'rect', layer: 'below', ...corners, fillcolor: fill, line: { width: 0 } }],
@@ -257,7 +269,16 @@ function drawKey(
     const y = bottom + height / 2;
     let x = (width - measure(row)) / 2;
     for (const { style, block, length } of row) {
-      if (style) parts.push(drawBox(style, style.texts.at(-1) as string, { x: x + SWATCH.width / 2, y }, SWATCH.width, SWATCH.height));
+      if (style)
+        parts.push(
+          drawBox(
+            style,
+            style.texts.at(-1) as string,
+            { x: x + SWATCH.width / 2, y },
+            SWATCH.width,
+            SWATCH.height,
+          ),
+        );
       parts.push({
         shapes: style ? [] : [drawLine(x, y, x + SWATCH.width, y)],
         annotations: [{ ...write(block.text, x + indent, y, 'left'), align: 'left' }],

@@ -182,7 +182,12 @@ function styleCell(row: NamedRow): CellStyle {
   const isOpen = classify(row) === 'open';
   return {
     ...STYLES[classify(row)],
-    texts: [row.property === null ? word : `${row.property} ${word}`, word, isOpen ? `none found${getMark(row)}` : word, getMark(row)],
+    texts: [
+      row.property === null ? word : `${row.property} ${word}`,
+      word,
+      isOpen ? `none found${getMark(row)}` : word,
+      getMark(row),
+    ],
   };
 }
 

@@ -1,9 +1,12 @@
 import {
   always,
   attackIn,
+  compare,
   consistency,
   type End,
+  explain,
   inRounds,
+  lossCurve,
   machine,
   type Property,
   replay,
@@ -60,6 +63,17 @@ test('there is no proof outside the model of the search', () => {
     const [row] = tolerance(() => built, { nodes: [4], traitors: [1] }, { ...FEW_STEPS, ...options });
     expect(row?.search).toBeUndefined();
   }
+});
+
+test('compare proves or breaks a size without loss, and attacks it under loss', () => {
+  const options = { trials: 50, workers: 1, plans: 4 };
+  const [broken, proved] = compare(relay, { nodes: [3, 4], traitors: 1 }, options);
+  expect([broken?.unsafe.rate, proved?.success.rate]).toEqual([1, 1]);
+  expect(explain(proved as never).attack).toContain('every lie was tried');
+
+  const lossy = compare(relay, { nodes: [3, 4], traitors: 1, loss: [0, 0.3] }, options);
+  expect(lossy.map(({ success }) => success.rate === 1)).toEqual([false, false, true, false]);
+  expect(lossCurve(lossy).caption).toContain('Without loss, a success rate of 100% is proved');
 });
 
 const combine = <Item>(lists: Item[][]): Item[][] =>

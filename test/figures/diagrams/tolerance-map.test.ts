@@ -96,7 +96,11 @@ test('each cell says its result in words', () => {
   const rows = [...createRows(3, ...SMALL), ...createRows(3, [5], [1], { proved: true, search: 'exact' })];
   const map = toleranceMap(rows);
   const cells = labelsOf(map).slice(0, 3);
-  expect(cells.map((text) => text.replace('<br>', ' '))).toEqual(['consistency broken', 'no attack found', 'proved']);
+  expect(cells.map((text) => text.replace('<br>', ' '))).toEqual([
+    'consistency broken',
+    'no attack found',
+    'proved',
+  ]);
   expect(map.caption).toMatch(/"Proved" holds for that size only.*"No attack found" rests on 400 runs/);
 });
 
