@@ -132,3 +132,21 @@ test('a comparison gives the same rows in the sandbox', async () => {
   const { value } = await evaluate(`compare(oralMessages, ...${JSON.stringify([grid, options])}).slice()`);
   expect(value).toEqual(compare(oralMessages, grid, options));
 });
+
+test('a role in rounds runs from the sandbox, and its rounds fit the delay', async () => {
+  const values: unknown[] = [];
+  const sandbox = await Sandbox.create({ onCheck: (_, given) => values.push(...given) });
+  sandbox.runCell({
+    body: `check.take(inRounds({
+      rounds: 1,
+      values: [0, 1],
+      send: (me, round, node) => node.input,
+      receive: (me, heard, round, node) => node.decide(heard),
+    }));`,
+    imports: [{ specifier: 'quorumlab', imported: 'inRounds', local: 'inRounds' }],
+  });
+  const { end } = run(
+    system({ nodes: 2, role: values[0] as AnyRole, inputs: [0, 1], network: { delay: 5 } }),
+  );
+  expect(end.nodes[0]?.decided).toEqual([0, 1]);
+});
