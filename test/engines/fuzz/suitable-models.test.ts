@@ -219,7 +219,7 @@ describe('a violation that needs no traitor', () => {
     expect(attackIn(results.right).story).not.toContain('No traitor');
     const map = toleranceMap(results);
     expect(JSON.stringify(map.layout.annotations)).toMatch(
-      /"\w+ broken".*"obedience broken without traitors"/,
+      /"obedience<br>broken".*"broken".*"broken without traitors"/,
     );
     expect(map.alt).toContain('wrong with 1 traitor: broken without traitors at 5 nodes.');
     expect(map.rows.map(({ note }) => note)).toEqual(['needs no traitor', '']);

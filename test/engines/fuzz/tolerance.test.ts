@@ -74,7 +74,7 @@ describe('the attack found for a system size that violates a property', () => {
 test('toleranceMap says "broken" or "no attack found", and never gives a percentage', () => {
   const map = toleranceMap({ 'OM(k)': rows }, { boundary: ({ nodes, traitors }) => nodes > 3 * traitors });
   const texts = (map.layout.annotations as { text: string }[]).map(({ text }) => text);
-  expect(texts.filter((text) => /^(consistency|obedience) broken$/.test(text))).toHaveLength(1);
+  expect(texts.filter((text) => /^(consistency|obedience)<br>broken$/.test(text))).toHaveLength(1);
   expect(texts).toContain('no attack found');
   expect(texts.join()).not.toContain('%');
   expect(map.alt).toContain('OM(k) with 1 traitor: broken at 3 nodes; no attack found at 4 nodes.');
