@@ -31,6 +31,8 @@ const paxosNames = (acceptors: string): string[] => [
   'leader 2',
   ...[...acceptors].map((letter) => `acceptor ${letter}`),
 ];
+/** The first notebook plays two games of Paxos before it introduces promises. */
+const WITHOUT_PROMISES = { phase: 'phase', value: 'value', accepted: 'accepted' };
 const forgetful = referencePaxos({ leaders: 2, acceptors: 3, mutant: 'forget-promise' });
 
 /** A snapshot over channels that are not FIFO, so messages can overtake markers. */
@@ -102,7 +104,8 @@ export const challenges = {
       shows: {
         balance: 'own.balance',
         recorded: 'snapshots.1.state.balance',
-        'on its way': 'snapshots.1.channels',
+        'on its way from A': 'snapshots.1.channels.0',
+        'on its way from B': 'snapshots.1.channels.1',
       },
       faults: {},
       properties: [
@@ -155,6 +158,7 @@ export const challenges = {
     options: {
       goal: 'Half of the votes are enough here. Make the leaders decide different values.',
       names: paxosNames('AB'),
+      shows: WITHOUT_PROMISES,
       properties: [consistency],
     },
     fewest: 10,
@@ -164,6 +168,7 @@ export const challenges = {
     options: {
       goal: 'Both leaders need the only acceptor, which accepts every Begin. Make them decide different values.',
       names: paxosNames('A'),
+      shows: WITHOUT_PROMISES,
       properties: [consistency],
     },
     fewest: 10,

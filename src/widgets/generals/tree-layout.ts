@@ -40,6 +40,8 @@ export function judgeDecisions(
   const agree = new Set(bits).size === 1;
   const obey = plan.traitors.includes(0) || bits.every((bit) => bit === plan.order);
   const order = plan.traitors.includes(0) ? 'The commander is a traitor.' : `The order is ${plan.order}.`;
+  if (bits.length === 1 && !plan.traitors.includes(0))
+    return { text: `${order} The loyal lieutenant ${obey ? 'obeys' : 'does not obey'}.`, isBroken: !obey };
   const ends = agree ? 'The loyal lieutenants agree' : 'The loyal lieutenants do not agree';
   return {
     text: `${order} ${ends}${agree && !obey ? ', but do not obey' : ''}.`,
