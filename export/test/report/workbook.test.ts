@@ -31,7 +31,7 @@ describe.each(readdirSync(folder).filter((name) => name.endsWith('.ipynb')))('%s
     const { content, warnings } = await createReport(open(), { format: 'html' });
     expect(warnings).toEqual([]);
     const written = read().cells.flatMap(
-      ({ source }) => asText(source).match(/(?<=^\*\*)Figure \w+\.\d+/gm) ?? [],
+      ({ source }) => asText(source).match(/(?<=^\*\*)Figure \w+(\.\d+)?/gm) ?? [],
     );
     expect(String(content).match(/(?<=<figcaption><strong>)Figure \w+(\.\d+)?/g)).toEqual(written);
   });

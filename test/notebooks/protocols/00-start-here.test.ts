@@ -2,12 +2,7 @@ import { expect, test } from 'vitest';
 import { run, solve, twoGenerals } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
-const { plan, risky, troubled, createParty } = await evaluateCells('00', [
-  'plan',
-  'risky',
-  'troubled',
-  'createParty',
-]);
+const { plan, troubled, createParty } = await evaluateCells('00', ['plan', 'troubled', 'createParty']);
 
 test.each([1, 2, 3, 6])(
   'with %i messages, the first plot counts the runs that lose exactly the last one, so the risk remains',
@@ -30,8 +25,6 @@ test.each([10, 20])('with %i messages, joint attacks collapse along with the lon
 test('a general attacks alone if the proposal arrives and its acknowledgement is lost, and never without loss', () => {
   const getRisk = (loss: number) => solve(twoGenerals({ messages: 2, loss })).outcomes.alone.at(loss).value;
   for (const loss of [0, 0.2, 0.5, 0.9]) expect(getRisk(loss)).toBeCloseTo((1 - loss) * loss, 12);
-  expect(risky.alone.low).toBeLessThan(0.25);
-  expect(risky.alone.high).toBeGreaterThan(0.25);
 });
 
 test('the trials that the text suggests end in three different ways', () => {

@@ -11,6 +11,7 @@ import {
   sometimes,
   system,
   tolerance,
+  toleranceMap,
 } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 import { notebooks } from '../load-notebooks.js';
@@ -160,6 +161,12 @@ test("with the notebook's effort, the search breaks the phase king exactly where
   const rows = tolerance(phaseKing, { nodes: range(3, 9, 1), traitors: [1, 2] }, { limits: LIMITS });
   for (const { nodes, traitors, verdict } of rows)
     expect(verdict, `${nodes} nodes, ${traitors} traitors`).toBe(nodes > 4 * traitors ? 'open' : 'violated');
+});
+
+test("the reader's relay rule is broken among three generals, and proved for four and five", async () => {
+  const { relayRows } = await evaluateCells('09a', ['relayRows']);
+  const { rows } = toleranceMap(relayRows);
+  expect(rows.map(({ result }) => result)).toEqual(['broken', 'proved', 'proved']);
 });
 
 test('among three generals, a crash defeats the control but not OM(1)', () => {

@@ -147,7 +147,7 @@ test('a traitorous last king undoes agreement at every size with n ≤ 4k, also 
   }
 });
 
-test('with another seed, the search breaks the control because all its kings are traitors, and spares the phase king', () => {
+test('at other sizes, the search breaks the control because all its kings are traitors, and proves the phase king', () => {
   const attack = (phases: number) =>
     tolerance(
       ({ nodes }) => system({ nodes, role: kingNode(nodes / 2 + 1, phases) }),
@@ -155,8 +155,7 @@ test('with another seed, the search breaks the control because all its kings are
       { ...adversary, properties: [consistency, unanimity, termination], seed: 2, limits: { steps: 30_000 } },
     );
   expect(attack(1).map(({ run }) => run?.byzantine)).toEqual([[0], [0]]);
-  for (const { verdict, decidedRuns } of attack(2))
-    expect([verdict, decidedRuns > 100]).toEqual(['open', true]);
+  expect(attack(2).map(({ proved }) => proved)).toEqual([true, true]);
 });
 
 test('malformed messages neither break Dolev-Strong and Phase King nor make a handler fail', () => {

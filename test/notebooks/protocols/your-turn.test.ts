@@ -36,6 +36,16 @@ test('03: with equal inputs, the deadline vote looks best and never disagrees', 
   expect(success.rate).toBeGreaterThan(findRow(rows, 'leader decides').success.rate);
 });
 
+test('03: with the inputs 001, the deadline vote looks best too, and disagrees far less than with 101', async () => {
+  const measure = async (INPUTS: number[]) =>
+    (await evaluateCells('03', ['rows'], { INPUTS, LOSS: [0.2] })).rows;
+  const rows = await measure([0, 0, 1]);
+  const { success, unsafe } = findRow(rows, 'deadline vote');
+  expect(unsafe.rate).toBeGreaterThan(0);
+  expect(unsafe.high).toBeLessThan(findRow(await measure([1, 0, 1]), 'deadline vote').unsafe.rate / 3);
+  expect(success.rate).toBeGreaterThan(findRow(rows, 'leader decides').success.rate);
+});
+
 test('04: a second try raises the risk from a loss of 38% on', () => {
   const risk = (loss: number, tries: number) => (1 - (1 - loss) ** 2) ** tries - loss ** tries;
   expect([0.37, 0.39].map((loss) => risk(loss, 2) > risk(loss, 1))).toEqual([false, true]);
