@@ -59,7 +59,7 @@ afterAll(() => {
 
 test.each([
   ['docs/library.md', 'Install from git'],
-  ['README.md', 'In your own project'],
+  ['docs/library.md', 'Install a copy'],
 ])('the commands in %s under "%s" install a working library', async (page, heading) => {
   const project = new Project();
   try {

@@ -21,7 +21,7 @@ afterAll(() => {
   project.remove();
 });
 
-/** The README's first lines, with their results in a list to be printed. */
+/** The first script of docs/library.md, with their results in a list to be printed. */
 const lines = `
 const round = paxosRound({ nodes: 5, loss: 0.2 });
 console.log(JSON.stringify([
@@ -61,7 +61,7 @@ test('the package does not install bullmq and ioredis, and --queue says how to i
   }
 });
 
-test.each(nodes)('the README example runs with both import and require on %s', async (node) => {
+test.each(nodes)('the manual’s first script runs with both import and require on %s', async (node) => {
   const modern = project.write('lines.mjs', `import ${names} from 'quorumlab';${lines}`);
   expect(await project.node([modern], node)).toEqual({ code: 0, stdout: results, stderr: '' });
   const common = project.write('lines.cjs', `const ${names} = require('quorumlab');${lines}`);
