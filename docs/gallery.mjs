@@ -16,7 +16,10 @@ function readExamples(page) {
 function runExample(code, folder) {
   // Imports are resolved from the root, before the script changes its directory.
   const input = `process.chdir('${folder}');\n${code}`;
-  execFileSync(process.execPath, ['--input-type=module'], { cwd: new URL('..', import.meta.url), input });
+  execFileSync(process.execPath, ['--input-type=module-typescript'], {
+    cwd: new URL('..', import.meta.url),
+    input,
+  });
 }
 
 // These examples build on one another.

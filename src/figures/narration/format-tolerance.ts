@@ -97,12 +97,14 @@ export const nameResult = ({ verdict, proved }: ToleranceRow): string =>
   verdict === 'violated' ? 'broken' : proved ? 'proved' : 'no attack found';
 
 /** Says what a proof covers. Empty if no row has one. */
-export const describeProofs = (rows: readonly NamedRow[]): string[] =>
-  rows.some(({ proved }) => proved)
-    ? [
-        '"Proved" holds for that size only: every position of the traitors, every input and every lie was tried.',
-      ]
-    : [];
+export function describeProofs(rows: readonly NamedRow[]): string[] {
+  const proved = rows.filter((row) => row.proved);
+  if (proved.length === 0) return [];
+  const scope = proved.some(({ values }) => values === 'fixed' || values.length < 2)
+    ? 'every position of the traitors and every lie was tried, on fixed inputs'
+    : 'every position of the traitors, every input and every lie was tried';
+  return [`"Proved" holds for that size only: ${scope}.`];
+}
 
 /** Says where and why the exact search gave no verdict on a protocol in rounds. */
 export const describeMissingProofs = (rows: readonly NamedRow[]): string[] =>

@@ -141,3 +141,29 @@ test('the search agrees with brute force on generated protocols', () => {
   });
   expect(new Set(verdicts)).toEqual(new Set(['open', 'violated']));
 });
+
+test('nothing is proved if a round is longer than the delay only by a rounding error', () => {
+  const role = inRounds({
+    rounds: 2,
+    roundLength: 0.1 * 3,
+    values: [0],
+    send: () => 0,
+    receive: (_me, heard, round, node) => void (round === 2 && node.decide(heard.includes(null) ? 1 : 0)),
+  });
+  const build = () => system({ nodes: 3, role, network: { delay: 0.3 } });
+  const [row] = tolerance(build, { nodes: [3], traitors: [0] }, { ...FEW_STEPS, properties: [termination] });
+  expect(row?.proved).toBeUndefined();
+  expect(row?.whyNoProof).toContain('as long as a round');
+});
+
+test('a proof on fixed inputs does not claim every input', () => {
+  const role = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: () => null,
+    receive: (_me, _heard, _round, node) => node.decide(node.input as number),
+  });
+  const build = () => system({ nodes: 3, role, inputs: [1, 1, 1] });
+  const { caption } = toleranceMap(tolerance(build, { nodes: [3], traitors: [1] }, { values: 'fixed' }));
+  expect(caption).toContain('every lie was tried, on fixed inputs');
+});
