@@ -43,7 +43,7 @@ const chapter = notebooks.find(({ file }) => file === '05-paxos-idea.ipynb')!;
 let page: Page;
 
 describe('running a notebook on the site', () => {
-  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^00?-/.test(one.file)));
+  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(00?|09a)-/.test(one.file)));
   test.each(chosen)('reproduces the committed outputs of $file', async ({ file, cells }) => {
     const opened = await site.open(file);
     onTestFinished(() => opened.close());
