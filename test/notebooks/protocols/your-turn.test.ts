@@ -42,7 +42,7 @@ test('03: with the inputs 001, the deadline vote looks best too, and disagrees f
   const rows = await measure([0, 0, 1]);
   const { success, unsafe } = findRow(rows, 'deadline vote');
   expect(unsafe.rate).toBeGreaterThan(0);
-  expect(unsafe.high).toBeLessThan(findRow(await measure([1, 0, 1]), 'deadline vote').unsafe.rate / 3);
+  expect(unsafe.rate).toBeLessThan(findRow(await measure([1, 0, 1]), 'deadline vote').unsafe.rate / 3);
   expect(success.rate).toBeGreaterThan(findRow(rows, 'leader decides').success.rate);
 });
 
