@@ -153,7 +153,7 @@ testRefusals('notebook', {
     ],
   ],
   challenge: [
-    [() => call.challenge('chess'), /^The challenge must be one of lone attack, .* is 'chess'\.$/],
+    [() => call.challenge('chess'), /^The challenge must be one of slow or dead, .* is 'chess'\.$/],
     [() => call.challenge(), /^The challenge must be one of .* is undefined\.$/],
   ],
   widget: [
