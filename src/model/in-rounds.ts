@@ -32,6 +32,9 @@ export interface RoundMessage<Said = Value> {
 // biome-ignore lint/suspicious/noExplicitAny: nothing in a definition says what an input, or a field that starts empty, will hold
 type Unchecked = any;
 
+/** Takes its type from elsewhere, as `NoInfer` does, which the kernel's version of TypeScript lacks. */
+type Inferred<Type> = [Type][Type extends unknown ? 0 : never];
+
 /** Lets a field that starts as `null` or `[]` take other values later, without a type annotation. */
 type Widened<State> = {
   [Field in keyof State]: [State[Field]] extends [null]
@@ -56,14 +59,14 @@ export interface Rounds<State, Values extends readonly unknown[], Input = unknow
   state?(self: Self<Input>): State;
   /** Returns the value that the node tells everyone in this round, itself included, or null to say nothing. */
   send(
-    me: Widened<NoInfer<State>>,
+    me: Widened<Inferred<State>>,
     round: number,
     node: RoundContext<Input>,
-  ): NoInfer<Values[number]> | null | undefined;
+  ): Inferred<Values[number]> | null | undefined;
   /** Ends a round. `heard[sender]` is one of `values`, or null if that node was silent, or its message was lost or invalid. */
   receive(
-    me: Widened<NoInfer<State>>,
-    heard: (NoInfer<Values[number]> | null)[],
+    me: Widened<Inferred<State>>,
+    heard: (Inferred<Values[number]> | null)[],
     round: number,
     node: RoundContext<Input>,
   ): void;
