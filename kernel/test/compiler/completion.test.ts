@@ -46,9 +46,9 @@ async function listMatches(text: string): Promise<string[]> {
 }
 
 test.each([
-  ["import { | } from 'quorumlab';", ['machine', 'system']],
-  ["import {|} from 'quorumlab';", ['machine', 'system']],
-  ["1;\r\nimport {\r\n  machine,\r\n  |\r\n} from 'quorumlab';", ['system', 'together']],
+  ["import { | } from 'quorumlab';", ['machine', 'inRounds']],
+  ["import {|} from 'quorumlab';", ['machine', 'inRounds']],
+  ["1;\r\nimport {\r\n  machine,\r\n  |\r\n} from 'quorumlab';", ['inRounds', 'system']],
   ["import { ex|} from 'quorumlab';", ['exponential', 'explore', 'explain']],
   // `scriptedRun` is preferred, but only contains the prefix.
   ["import type { Run| } from 'quorumlab';", [expect.stringMatching(/^Run/)]],
