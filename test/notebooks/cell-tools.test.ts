@@ -33,8 +33,8 @@ test("evaluateCells() evaluates a notebook's declarations with their dependencie
   const { plan } = await evaluateCells('00', ['generals-code']);
   expect(watched.messages).toEqual(run(plan, { seed: 4, trial: 3 }).messages);
 
-  const { party } = await evaluateCells('00', ['party']);
-  const replaced = await evaluateCells('00', ['watched'], { plan: party });
+  const { createParty } = await evaluateCells('00', ['createParty']);
+  const replaced = await evaluateCells('00', ['watched'], { plan: createParty(4) });
   expect(replaced.watched.end.nodes).toHaveLength(4);
   await expect(evaluateCells('00', ['nothing'])).rejects.toThrow(
     'no variable or declaring cell named nothing',
