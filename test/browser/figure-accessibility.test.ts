@@ -217,6 +217,17 @@ describe('in JupyterLab', () => {
     expect(images).toEqual([`image: ${tree.alt}`]);
   });
 
+  test('a stored plot is its named picture until it is scrolled into view', async () => {
+    const stored = { ...bundles[0], 'image/svg+xml': await chart.svg() };
+    await lab.open(writeOutputs('long.ipynb', [stored, { 'text/plain': 'line\n'.repeat(100) }, stored]));
+    await cellAt(page, 0).locator('.main-svg[role=img]').waitFor();
+    const picture = cellAt(page, 2).locator('.ql-stand-in');
+    expect(await picture.getAttribute('alt')).toBe(chart.alt);
+    expect(await cellAt(page, 2).locator('.main-svg').count()).toBe(0);
+    await (await scrollTo(2)).locator('.main-svg[role=img]').waitFor();
+    expect(await picture.count()).toBe(0);
+  });
+
   test('text with dollar signs stays visible once MathJax is loaded, also in a downloaded SVG', async () => {
     const formula = { 'text/latex': '$x^2$' };
     await lab.open(writeOutputs('dollars.ipynb', [formula, { 'text/plain': '' }]));
