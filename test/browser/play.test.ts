@@ -188,6 +188,15 @@ test('winning a challenge shows whether the fewest possible moves were used, and
   expect(await next.locator('.ways button').count()).toBe(2);
 });
 
+test('a game without a further move says how to go on', async () => {
+  await page.evaluate("challenge('lone attack')");
+  await choice('start').locator('.go').click();
+  await page.locator('.lose:visible').click();
+  await expect.poll(() => page.locator('.would').textContent()).toContain('Click Back');
+  await page.click('.undo');
+  expect(await page.locator('.would').textContent()).toBe('');
+});
+
 test.each([900, 390])(
   'at a width of %i px, the buttons of every challenge keep their positions during a game',
   async (width) => {

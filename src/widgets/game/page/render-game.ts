@@ -5,6 +5,7 @@ import type { RenderContext } from '../../page/model.js';
 import {
   CONFIRM_EARLY_TIMER,
   CONFIRM_TAP,
+  DEAD_END,
   describeEnding,
   describeHint,
   INSTRUCTIONS,
@@ -126,7 +127,7 @@ export function renderGame(
     setText(status, notice || now.said || INSTRUCTIONS);
     setText(printed, now.printed?.join('\n') ?? '');
     printed.hidden = now.printed === undefined;
-    setText(previewLine, '');
+    preview(null);
     undo.disabled = moves.length === 0;
     redo.disabled = future.length === 0;
     const all = buttons();
@@ -155,7 +156,8 @@ export function renderGame(
   /** Previews a choice and highlights its message. */
   function preview(target: EventTarget | null): void {
     const choice = choiceAt(target);
-    setText(previewLine, choice ? previewChoice(choice, buttonAt(target), names) : '');
+    const isStuck = shown.ended === null && shown.choices.length === 0;
+    setText(previewLine, choice ? previewChoice(choice, buttonAt(target), names) : isStuck ? DEAD_END : '');
     for (const arrow of root.querySelectorAll<SVGElement>('.flying')) {
       arrow.classList.toggle('hot', choice?.numbers.includes(Number(arrow.dataset.number)) === true);
     }
