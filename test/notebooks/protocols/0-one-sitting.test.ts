@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   check,
+  compare,
   consistency,
   explore,
   paxosRound,
@@ -8,8 +9,10 @@ import {
   run,
   scriptedRun,
   todo,
+  tolerance,
 } from '../../../src/index.js';
 import { challenges } from '../../../src/widgets/game/challenges.js';
+import { evaluateCells } from '../evaluate-cells.js';
 
 const exchange = (leader: string, acceptor: string, request: string, reply: string) => [
   `leader ${leader} -> acceptor ${acceptor}: ${request}`,
@@ -51,6 +54,29 @@ test('five nodes beat three at low loss and lose at high loss, and four are alwa
   expect(rate(5, 0.3)).toBeLessThan(rate(3, 0.3));
   for (const loss of [0.01, 0.1, 0.3, 0.6, 0.9])
     expect(rate(4, loss)).toBeLessThan(Math.min(rate(3, loss), rate(5, loss)));
+});
+
+describe('the careful generals', async () => {
+  const { careful } = await evaluateCells('0', ['careful']);
+  const sizes = [3, 4, 5, 6, 7].flatMap((nodes) =>
+    [1, 2].filter((traitors) => nodes - traitors >= 2).map((traitors) => ({ nodes, traitors })),
+  );
+
+  test.each(sizes)('$nodes of them withstand $traitors traitors only from 3k + 1', ({ nodes, traitors }) => {
+    const [found] = tolerance(
+      careful,
+      { nodes: [nodes], traitors: [traitors] },
+      { properties: [consistency] },
+    );
+    expect(found).toMatchObject(nodes > 3 * traitors ? { proved: true } : { verdict: 'violated' });
+  });
+
+  test.each(sizes)('$nodes of them obey without traitors, and crashes do not split them', (size) => {
+    const orders = run(careful(size)).end.nodes.map(({ decided }) => decided);
+    expect(orders).toEqual(Array(size.nodes).fill(1));
+    const [row] = compare(careful, { ...size, strategy: 'crash' }, { properties: [consistency], trials: 10 });
+    expect(row?.unsafe.rate).toBe(0);
+  });
 });
 
 describe('assignment S.1', () => {
