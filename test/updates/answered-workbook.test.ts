@@ -47,8 +47,8 @@ const current = readFolder(join(import.meta.dirname, '..', '..', 'notebooks'));
 const release = writeFolder('release', current);
 
 /** Creates the copies of a student who edited each cell with `answer`, and updates them. */
-async function answerAndUpdate(student: string, answer: (cell: Cell) => string) {
-  const before = mapFolder(old, (notebook) => {
+async function answerAndUpdate(student: string, answer: (cell: Cell) => string, edition = old) {
+  const before = mapFolder(edition, (notebook) => {
     const copy = stampRelease(notebook);
     return { ...copy, cells: copy.cells.map((cell) => ({ ...cell, source: answer(cell) })) };
   });
@@ -169,16 +169,34 @@ function toProgram({ cells }: Notebook): string {
   return `import { ${[...new Set(imported)].join(', ')} } from 'quorumlab';\n${blocks.join('\n')}\n${'}'.repeat(blocks.length)}`;
 }
 
+function expectToCompile(folder: Folder): void {
+  const programs = new Map(
+    Object.entries(folder).map(([name, notebook]) => [
+      join(import.meta.dirname, `${name}.ts`),
+      toProgram(notebook),
+    ]),
+  );
+  for (const [path, problems] of collectDiagnostics(programs)) expect.soft(problems, path).toEqual([]);
+}
+
+test.each(['64177268', 'b5914b42'])(
+  'a copy of %s whose experiments and guesses were edited compiles after the update',
+  async (commit) => {
+    const invitesChange = (cell: Cell) =>
+      isCode(cell) && /^const [A-Z_]+ =|\/\/ (Try|yours)/m.test(getSource(cell));
+    const edit = (cell: Cell) => getSource(cell) + (invitesChange(cell) ? '\n// tried' : '');
+    const { after } = await answerAndUpdate(commit, edit, readOldNotebooks(commit));
+    expect(JSON.stringify(after['09-byzantine-failures.ipynb'])).toContain('// tried');
+    expectToCompile(after);
+  },
+);
+
 test('updated notebooks that keep unfinished answers from the old release compile, and import each name before using it', async () => {
   const { after } = await answerAndUpdate(
     'started',
     (cell) => getSource(cell) + (isStub(cell) ? '\n// started' : ''),
   );
-  const getPath = (name: string): string => join(import.meta.dirname, `${name}.ts`);
-  const programs = new Map(
-    Object.entries(after).map(([name, notebook]) => [getPath(name), toProgram(notebook)]),
-  );
-  for (const [path, problems] of collectDiagnostics(programs)) expect.soft(problems, path).toEqual([]);
+  expectToCompile(after);
 
   // The programs have their imports at the top, so the order is checked separately.
   for (const [name, { cells }] of Object.entries(after)) {
