@@ -49,11 +49,14 @@ export interface CompareOptions {
   readonly seed?: Seed;
   /** The confidence level of the intervals. Default: 0.95. */
   readonly confidence?: number;
-  /** What success means. Default: a built-in protocol's own properties, the outcome `success`, or else consensus. */
+  /**
+   * What success means, together with a system's own outcome `success`. Default: a built-in protocol's own properties, that
+   * outcome alone, or else consensus.
+   */
   readonly properties?: readonly Property[];
   /**
-   * The possible inputs, of which the worst combination found is used. 'fixed' keeps each system's own inputs. Default: with
-   * `traitors` in the grid, the system's distinct inputs, or 0 and 1; otherwise 'fixed'.
+   * The possible inputs, of which the worst combination found is used. 'fixed' keeps each system's own inputs. The default
+   * depends on the protocol and the grid: see the manual's reference for `compare`.
    */
   readonly values?: readonly unknown[] | 'fixed';
   /**
