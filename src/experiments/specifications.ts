@@ -81,6 +81,7 @@ export const REPLICAS: Specification = {
 
 const CONSENSUS: Specification = {
   success: 'consensus is reached (agreement, validity and termination)',
+  isTextbook: true,
   // For bits, unanimity is the same as validity, and it also suits traitors.
   properties: [consistency, unanimity, termination],
 };
@@ -148,6 +149,7 @@ export const FLOOD_SET: Specification = {
 
 export const BEN_OR: Specification = {
   success: 'all live nodes decide the same bit',
+  isTextbook: true,
   properties: [consistency, termination],
   tossesInputs: true,
   createRole: (nodes) => benOrNode({ tolerates: Math.ceil(nodes / 2) - 1 }),
@@ -168,6 +170,7 @@ const countBelowThird = (nodes: number): number => Math.floor((nodes - 1) / 3);
 
 export const ORAL_MESSAGES: Specification = {
   success: 'all loyal generals agree, and obey a loyal commander',
+  isTextbook: true,
   properties: [consistency, obedience, termination],
   timing: 'synchronous',
   maxTraitors: countBelowThird,
