@@ -9,6 +9,7 @@ import {
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatPrinted } from '../util/format-printed.js';
+import type { NotInferred } from '../util/not-inferred.js';
 import { type Context, checkKeepsState, findMachineOrigin, machine } from './machine/machine.js';
 import { ONE_ROUND } from './network.js';
 import { type AnyRole, markWrapper, type Role, type Self } from './role.js';
@@ -31,9 +32,6 @@ export interface RoundMessage<Said = Value> {
 
 // biome-ignore lint/suspicious/noExplicitAny: nothing in a definition says what an input, or a field that starts empty, will hold
 type Unchecked = any;
-
-/** Takes its type from elsewhere, as `NoInfer` does, which the kernel's version of TypeScript lacks. */
-type Inferred<Type> = [Type][Type extends unknown ? 0 : never];
 
 /** Lets a field that starts as `null` or `[]` take other values later, without a type annotation. */
 type Widened<State> = {
@@ -59,14 +57,14 @@ export interface Rounds<State, Values extends readonly unknown[], Input = unknow
   state?(self: Self<Input>): State;
   /** Returns the value that the node tells everyone in this round, itself included, or null to say nothing. */
   send(
-    me: Widened<Inferred<State>>,
+    me: Widened<NotInferred<State>>,
     round: number,
     node: RoundContext<Input>,
-  ): Inferred<Values[number]> | null | undefined;
+  ): NotInferred<Values[number]> | null | undefined;
   /** Ends a round. `heard[sender]` is one of `values`, or null if that node was silent, or its message was lost or invalid. */
   receive(
-    me: Widened<Inferred<State>>,
-    heard: (Inferred<Values[number]> | null)[],
+    me: Widened<NotInferred<State>>,
+    heard: (NotInferred<Values[number]> | null)[],
     round: number,
     node: RoundContext<Input>,
   ): void;

@@ -180,6 +180,10 @@ export function applyFaults(
   };
 }
 
+/** Returns the system in which the traitors are silent, so that only a search speaks for them. */
+export const silenceNodes = (system: System, traitors: readonly number[]): System =>
+  applyFaults(system, { byzantine: new Map(traitors.map((node) => [node, []])) });
+
 /** Returns the field of a search's result that names the traitors which are part of the system, if there are any. */
 export function listOwnTraitors({ faults }: System): { ownTraitors?: number[] } {
   const ownTraitors = Object.keys(faults.byzantine).map(Number);

@@ -54,6 +54,12 @@ export function formatQuantity(count: number, noun: string): string {
   return `${formatNumeral(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
+/** Formats the range of some counts: `3 to 500 runs`, or `500 runs` if they are equal. */
+export function formatSpan(counts: readonly number[], noun: string): string {
+  const [least, most] = [counts.reduce((a, b) => Math.min(a, b)), counts.reduce((a, b) => Math.max(a, b))];
+  return `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, noun)}`;
+}
+
 /** The parameters that are probabilities, and are therefore shown in per cent. */
 const PROBABILITY_NAMES: { readonly [name: string]: string } = {
   loss: 'message loss',

@@ -12,12 +12,11 @@ import { formatList } from '../../util/format-text.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
-import { escapeLines, escapeMarkup, formatQuantity } from '../core/format-text.js';
+import { escapeLines, escapeMarkup, formatQuantity, formatSpan } from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';
 import { textWidth } from '../core/text-layout.js';
 import { applyTheme, FONT_SIZE, INK, PAPER, pixelCanvas, WIDTH } from '../core/theme.js';
 import { createTrace } from '../core/traces.js';
-import { formatSpan } from '../narration/format-tolerance.js';
 import { createDiagram, drawText } from './create-diagram.js';
 
 export interface VerdictMatrixOptions extends FigureOptions {

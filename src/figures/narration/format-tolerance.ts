@@ -3,8 +3,8 @@
 import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance.js';
 import type { Caveat } from '../../engines/fuzz/diagnostics/caveats.js';
 import { groupBy } from '../../util/collections.js';
-import { formatCount, formatList } from '../../util/format-text.js';
-import { formatQuantity } from '../core/format-text.js';
+import { formatList } from '../../util/format-text.js';
+import { formatQuantity, formatSpan } from '../core/format-text.js';
 import { describeNested } from './describe-value.js';
 
 /** A row with the name of its protocol, which is empty if there is only one result. */
@@ -122,12 +122,6 @@ export function describeViolations(rows: readonly NamedRow[]): string[] {
     groups.length === 1 ? property : `${property} ${locate(own, rows)}`,
   );
   return clauses.length === 0 ? [] : [`The attacks violate ${clauses.join('; ')}.`];
-}
-
-/** Formats the least and the greatest of some counts: '40 to 1,104 states'. */
-export function formatSpan(counts: readonly number[], noun: string): string {
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  return `${least === most ? '' : `${formatCount(least)} to `}${formatQuantity(most, noun)}`;
 }
 
 /** Sizes with different idle handlers get a line each, up to this many. */

@@ -1,6 +1,5 @@
 /* Turns a violation that the exact search has found into an attack with few lies, and confirms it in the simulator. */
 import { longestDelay } from '../../../model/network.js';
-import type { System } from '../../../model/system.js';
 import { roundTime } from '../../../model/time.js';
 import { freezeCanonical } from '../../../model/values/freeze-canonical.js';
 import type { Value } from '../../../model/values/value.js';
@@ -14,7 +13,7 @@ import type { Run } from '../../results/run-record.js';
 import { createRunner } from '../../simulate/run.js';
 import { MAX_EVENTS } from '../../simulate/run-limits.js';
 import type { Lie } from '../../simulate/simulation.js';
-import { applyFaults } from '../../state-space/fault-rules.js';
+import { silenceNodes } from '../../state-space/fault-rules.js';
 import type { Move } from '../../state-space/moves.js';
 import type { Property } from '../../state-space/properties.js';
 import type { Violation } from './judge-worlds.js';
@@ -82,10 +81,6 @@ function createLie({ system, roundLength }: RoundModel, from: number, to: NodeSt
   };
 }
 
-/** Returns the system in which the traitors are silent, so that only the search speaks for them. */
-export const silenceTraitors = (system: System, traitors: readonly number[]): System =>
-  applyFaults(system, { byzantine: new Map(traitors.map((node) => [node, []])) });
-
 /**
  * Runs an attack in the simulator, and describes it as `fuzz` would.
  *
@@ -98,7 +93,7 @@ export function replayAttack(
 ): FuzzVerdict {
   const { traitors, inputs } = cast;
   const loyalSystem = { ...problem.system, inputs };
-  const system = silenceTraitors(loyalSystem, traitors);
+  const system = silenceNodes(loyalSystem, traitors);
   const simulate = createRunner({ ...system, outcomes: {} }, MAX_EVENTS, { lies, isSingleRun: true });
   const timed = listMoves(simulate({ seed: problem.seed, point: 0, trial: 0 }));
   const moves = timed.map(({ move }) => move);

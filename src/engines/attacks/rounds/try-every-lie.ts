@@ -14,11 +14,12 @@ import type { FuzzVerdict } from '../../fuzz/fuzz.js';
 import type { Problem, TimedModel } from '../../fuzz/options.js';
 import { type Paced, resumeWithin } from '../../fuzz/pacer.js';
 import { takesInput } from '../../fuzz/timed/inputs.js';
+import { silenceNodes } from '../../state-space/fault-rules.js';
 import { consistency, judgesOutcomes, type Property, validity } from '../../state-space/properties.js';
 import { WorldJudge } from './judge-worlds.js';
 import { InputNeeded, NodeStates } from './node-states.js';
 import { WorldSearch } from './reachable-worlds.js';
-import { chooseLies, type RoundAttack, replayAttack, silenceTraitors } from './replay-lies.js';
+import { chooseLies, type RoundAttack, replayAttack } from './replay-lies.js';
 import { createRoundModel, NoProof, type RoundModel } from './round-model.js';
 import { COST, WorkBudget } from './work-budget.js';
 
@@ -99,7 +100,7 @@ function* search(
   for (const traitors of listPositions(system.nodes, (timed as TimedModel).traitors ?? 0)) {
     const inputLists = listInputs(problem, traitors, budget);
     const worlds = yield* worldSearch.findFinalWorlds(traitors, inputLists);
-    const attacked = silenceTraitors(system, traitors);
+    const attacked = silenceNodes(system, traitors);
     const systems = inputLists.map((inputs) => ({ ...attacked, inputs }));
 
     for (const property of properties) {

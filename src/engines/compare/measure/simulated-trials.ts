@@ -16,17 +16,17 @@ import { type StreamState, trialStreams } from '../../simulate/random-streams.js
 import { traceFailedTrial } from '../../simulate/run.js';
 import { resolveRunLimits } from '../../simulate/run-limits.js';
 import type { Lie, Simulation } from '../../simulate/simulation.js';
+import { silenceNodes } from '../../state-space/fault-rules.js';
 import type { Setup } from '../setup/set-up.js';
 import { RunJudge } from './run-judge.js';
-import {
-  type Attack,
-  type Crashes,
-  type PreparedScenario,
-  type Scenario,
-  silenceNodes,
-  type Trial,
-  type TrialContext,
-  type TrialSource,
+import type {
+  Attack,
+  Crashes,
+  PreparedScenario,
+  Scenario,
+  Trial,
+  TrialContext,
+  TrialSource,
 } from './scenario.js';
 import { readEnding } from './survey.js';
 

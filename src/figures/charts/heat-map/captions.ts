@@ -12,13 +12,14 @@ import {
   formatRateTitle,
   formatSetting,
   formatShare,
+  formatSpan,
   formatWord,
   isShare,
   toAxisUnits,
 } from '../../core/format-text.js';
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
 import { renameTraitors, titleMean, titleParameter } from '../axis-titles.js';
-import { formatCutoffNote, formatSpan, nameRates, UNPROVEN_KEY } from '../captions.js';
+import { formatCutoffNote, nameRates, UNPROVEN_KEY } from '../captions.js';
 import { describeMethod } from '../comparison/describe-method.js';
 import { formatScope, listSubjects, nameProtocol } from '../describe-scope.js';
 import { nameTitle } from '../describe-setting.js';
