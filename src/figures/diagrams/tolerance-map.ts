@@ -239,7 +239,7 @@ function formatCaption(rows: readonly NamedRow[], namesProperties: boolean): str
     count(rows.map(({ nodes }) => nodes)) * count(rows.map((row) => `${row.protocol} ${row.traitors}`));
   const methods = distinct(rows.map(({ search }) => (search === 'exact' ? 'exhaustive' : 'random'))).sort();
   return [
-    `Attacks${names && ` on ${names}`} found by ${formatList(methods)} search, by the numbers of nodes and traitors.`,
+    `Results of the ${formatList(methods)} search for attacks${names && ` on ${names}`}, by the numbers of nodes and traitors.`,
     ...describeModels(rows, (checked, model) => `The search checks ${checked}, assuming ${model}.`),
     ...(namesProperties ? [] : describeViolations(rows)),
     ...describeProofs(rows),

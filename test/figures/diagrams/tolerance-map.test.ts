@@ -104,6 +104,12 @@ test('each cell says its result in words', () => {
   expect(map.caption).toMatch(/"Proved" holds for that size only.*"No attack found" rests on 400 runs/);
 });
 
+test('the caption of a map that is proved throughout does not say that attacks were found', () => {
+  const { caption } = toleranceMap(createRows(3, [4, 5], [1], { proved: true, search: 'exact' }));
+  expect(caption).toMatch(/^Results of the exhaustive search for attacks/);
+  expect(caption).not.toContain('found');
+});
+
 test('the caption names the property if the cells have no room for it', () => {
   expect(toleranceMap(createRows(3, ...LARGE)).caption).toContain('The attacks violate consistency.');
 });
