@@ -4,6 +4,7 @@ import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
+import { nameSystem } from '../charts/captions.js';
 import { nameProtocol } from '../charts/describe-scope.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
@@ -233,7 +234,9 @@ function describeHandlers({ verdict, coverage, proved }: NamedRow): string[] {
 
 /** @param namesProperties whether the cells have room to say which property is broken */
 function formatCaption(rows: readonly NamedRow[], namesProperties: boolean): string {
-  const names = formatList(distinct(rows.map(({ protocol, system }) => protocol || nameProtocol(system))));
+  const name = ({ protocol, system, builtIn }: NamedRow): string =>
+    protocol || (builtIn ? nameProtocol(system) : nameSystem(system));
+  const names = formatList(distinct(rows.map(name)));
   const count = (values: readonly unknown[]): number => new Set(values).size;
   const places =
     count(rows.map(({ nodes }) => nodes)) * count(rows.map((row) => `${row.protocol} ${row.traitors}`));

@@ -7,6 +7,7 @@ import {
   type ComparedProtocols,
   commit,
   compare,
+  consistency,
   curve,
   type End,
   type Figure,
@@ -22,6 +23,8 @@ import {
   sweep,
   system,
   table,
+  tolerance,
+  toleranceMap,
   twoGenerals,
 } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
@@ -62,7 +65,13 @@ test.each(Object.keys(WORDING))('a user’s system called %s is described as any
       });
     const rows = compare({ [name]: build }, { every: [1, 2], loss }, quick);
     const swept = sweep(build, { every: 1, loss }, quick);
+    const sizes = tolerance(
+      () => build({ every: 1, loss: 0 }),
+      { nodes: [3], traitors: [1] },
+      { properties: [consistency], limits: { steps: 200 }, workers: 1 },
+    );
     return [
+      toleranceMap(sizes).caption,
       readWords(lossCurve(rows, { exact: false })),
       readWords(curve(rows, { x: 'every', y: 'everyone' })),
       readWords(lossCurve(swept, { outcomes: 'both', exact: false })),
