@@ -8,6 +8,7 @@ import {
   consistency,
   floodSet,
   generals,
+  inRounds,
   machine,
   majorityVote,
   obedience,
@@ -207,6 +208,25 @@ test('PBFT is told which property of consensus it lacks, and its silent leader c
     { properties: [consistency, termination] },
   );
   expect(one!.time.mean).toBeGreaterThan(2 * none!.time.mean);
+});
+
+test.each([
+  ['machine', machine({ state: () => ({}), start: (_me, node) => node.decide(0) })],
+  [
+    'inRounds',
+    inRounds({
+      rounds: 1,
+      values: [0, 1],
+      send: () => 0,
+      receive: (_me, _heard, _round, node) => node.decide(0),
+    }),
+  ],
+])('traitors are not blamed for a violation that needs none, with %s', (_, role) => {
+  const read = captureWarnings();
+  const build = () => system({ nodes: 4, role, inputs: [0, 1, 0, 1] });
+  compare(build, { traitors: 1 }, { limits, plans: 4 });
+  expect(read()).toContain("violates 'unanimity' without any traitor");
+  expect(read()).not.toContain('traitors violate');
 });
 
 test("an experiment's own traitor stays where the user has put it", () => {
