@@ -233,7 +233,7 @@ function toPlainText(markup) {
     .replace(/<\/?[a-z][^<>]*>/gi, '')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
-    .replaceAll('&quot;', '"')
+    .replace(/&(#34|quot);/g, '"')
     .replaceAll('&amp;', '&')
     .trim();
 }

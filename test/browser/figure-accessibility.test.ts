@@ -44,9 +44,9 @@ const chart = curve(
   { x: 'nodes', y: 'quorum' },
 );
 
-/** Dollar signs in a line's label, a column's name, a title and a layout's own text. */
+/** Dollar signs in a line's label, a column's name, a title and a layout's own text, and quotation marks. */
 const dollars = curve(
-  ['Paxos ($n=3$)', '$$x$$'].flatMap((protocol, i) =>
+  ['Paxos ($n=3$)', '$$x$$', 'the "eager" rule'].flatMap((protocol, i) =>
     [1, 2].map((x) => ({ protocol, 'size $s$': x, y: x + i })),
   ),
   {
@@ -59,7 +59,7 @@ const dollars = curve(
 );
 
 async function expectDollars(figure: Locator): Promise<void> {
-  for (const text of ['Paxos ($n=3$)', '$$x$$', 'Size $s$', 'From $5 to $9', 'Own $a$'])
+  for (const text of ['Paxos ($n=3$)', '$$x$$', 'the "eager" rule', 'Size $s$', 'From $5 to $9', 'Own $a$'])
     await figure.locator('svg text', { hasText: text }).first().waitFor({ state: 'visible' });
 }
 
@@ -270,7 +270,7 @@ describe('in a page without a kernel', () => {
     await expectSteps(page, page.locator('figure'));
   });
 
-  test('a saved HTML figure shows text with dollar signs', async () => {
+  test('a saved HTML figure shows text with dollar signs and quotation marks', async () => {
     await page.goto(pathToFileURL(await dollars.save(join(folder, 'dollars.html'))).href);
     await expectDollars(page.locator('#plot'));
   });

@@ -69,7 +69,7 @@ describe('an HTML table', () => {
   test('escapes HTML in cells and headers', () => {
     const shown = html([{ '<b>': '<script>alert("&")</script>' }]);
     expect(shown).not.toMatch(/<script|<b>/);
-    expect(shown).toContain('&lt;script&gt;alert(&quot;&amp;&quot;)&lt;/script&gt;');
+    expect(shown).toContain('&lt;script&gt;alert(&#34;&amp;&#34;)&lt;/script&gt;');
     expect(shown).toContain('&lt;b&gt;');
   });
 });

@@ -3,9 +3,9 @@
 import type { System } from '../../model/system.js';
 import { formatPercent, formatShortPercent, roundSignificant } from '../../util/format-text.js';
 
-/** Plotly interprets some HTML, so user text must be escaped. */
+/** Plotly interprets some HTML, so user text must be escaped. It would show `&quot;` literally. */
 export function escapeMarkup(text: string): string {
-  return text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;').replace(/"/g, '&quot;');
+  return text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;').replace(/"/g, '&#34;');
 }
 
 /** Escapes text and converts its line breaks for plotly. */
@@ -15,11 +15,11 @@ export function escapeLines(text: string): string {
 
 /** Converts a title back from plotly's markup to one line of text. */
 export function unescapeTitle(markup: string): string {
-  const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"' };
+  const entities: Record<string, string> = { amp: '&', lt: '<', gt: '>', '#34': '"' };
   return markup
     .replace(/<br>/g, ' ')
     .replace(/<[^>]*>/g, '')
-    .replace(/&(\w+);/g, (whole, name: string) => entities[name] ?? whole);
+    .replace(/&(#?\w+);/g, (whole, name: string) => entities[name] ?? whole);
 }
 
 /** Formats `0.8` as `80%`. Near 0 and 1, it adds up to two decimals to distinguish the value from them. */

@@ -216,13 +216,10 @@ function formatHover(row: NamedRow): string {
     ...describeHandlers(row),
   ];
   const weaknesses = listWeaknesses(row).map((reason) => `${capitalize(reason)}.`);
-  return (
-    [describeSize(row), ...attack, ...search, ...weaknesses]
-      .flatMap((sentence) => sentence.match(/\S.{0,70}(?=\s|$)|\S+/g) ?? [])
-      // Plotly shows an escaped quotation mark literally in a tooltip.
-      .map((line) => escapeMarkup(line).replaceAll('&quot;', '"'))
-      .join('<br>')
-  );
+  return [describeSize(row), ...attack, ...search, ...weaknesses]
+    .flatMap((sentence) => sentence.match(/\S.{0,70}(?=\s|$)|\S+/g) ?? [])
+    .map(escapeMarkup)
+    .join('<br>');
 }
 
 function describeHandlers({ verdict, coverage, proved }: NamedRow): string[] {

@@ -68,7 +68,7 @@ test('formats numbers, quantities and lists as English prose', () => {
 });
 
 test('escapes HTML, and converts titles to file names', () => {
-  expect(escapeMarkup('<b a="1">&')).toBe('&lt;b a=&quot;1&quot;&gt;&amp;');
+  expect(escapeMarkup('<b a="1">&')).toBe('&lt;b a=&#34;1&#34;&gt;&amp;');
   expect([slugify('Two generals (m = 3)'), slugify('Fünf'), slugify('…')]).toEqual([
     'two-generals-m-3',
     'funf',
