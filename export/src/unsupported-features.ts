@@ -35,7 +35,7 @@ export function listUnsupported({ layout }: Drawing, root: Element): string[] {
   const formula = texts.find((text) => /\$[^$\s]([^$]*[^$\s])?\$/.test(text.textContent ?? ''));
   if (formula) {
     warnings.push(
-      `LaTeX is not typeset, so '${formula.textContent}' appears as source. Use Unicode, <sub> and <sup>.`,
+      `LaTeX is not typeset, so '${formula.textContent}' appears as source. Use Unicode, as in p², or <sub> and <sup> within \`layout\`.`,
     );
   }
   if (listImages(layout).some(isLinked)) {
