@@ -29,15 +29,18 @@ export const toleranceCommandSpec: ProtocolCommand = {
 The file's default export is a function ({ nodes, traitors }) => system, with every node in its loyal role. The file may
 also export its properties and its timing. Sizes that leave fewer than two nodes loyal are skipped.
 
-Each size is 'broken', with the property and the attack, or has 'no attack found', which proves nothing. The exit code is 0
-for either. Ctrl-C prints the sizes that are finished.
+Each size is 'broken', with the property and the attack, or has 'no attack found', which proves nothing. A protocol in rounds
+can also be 'proved' for a size. The exit code is 0 in every case. Ctrl-C prints the sizes that are finished.
 
 The JSON is a list with a row for each size:
   nodes, traitors      the size
   verdict, property    violated, with the property's name, or open
+  proved, whyNoProof   true if every lie was tried in vain, or else why that search did not apply
+  search               exact, present if that search gave the verdict
   attack               null, or the traitors, the inputs, and moves and faults for replay and play
   withoutTraitors      whether the violation needs no traitor
   steps, runs, seed    the effort; decidedRuns counts the runs with a decision
+  system, builtIn      the system's name, and true if it is a built-in experiment
   properties, timing,  what was searched, and which handlers ran
   values, coverage
   caveats              present if 'no attack found' is weak evidence, such as 'few runs'

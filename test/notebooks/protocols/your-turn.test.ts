@@ -1,6 +1,6 @@
 /** The folded solutions of the chapters' "Your turn" questions, with the change that each question asks for. */
 import { expect, test } from 'vitest';
-import { compare, exponential, run, system } from '../../../src/index.js';
+import { compare, exponential, run, system, uniform } from '../../../src/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 type Row = { protocol: string } & Record<'success' | 'unsafe', { rate: number }>;
@@ -68,6 +68,15 @@ test('07: with equal delays, leaders 4 ms apart never conflict', async () => {
 test('08: random delays always break the tie', async () => {
   const { byDelay } = await evaluateCells('08', ['byDelay'], { INPUTS: [0, 0, 1, 1], MEAN_DELAY: [4] });
   expect(findRow(byDelay, 'repeated voting').success.rate).toBe(1);
+});
+
+test('07b: three leaders with fixed timeouts get stuck less often than seven', async () => {
+  const countStuck = async (leaders: number) => {
+    const randomStarts = Array(leaders).fill(uniform(0, 5));
+    const { undecidedAt, fixed } = await evaluateCells('07b', ['undecidedAt', 'fixed'], { randomStarts });
+    return undecidedAt(20, fixed).count;
+  };
+  expect(await countStuck(3)).toBeLessThan((await countStuck(7)) / 2);
 });
 
 test('09a: one crash defeats the control, but not OM(1)', async () => {
