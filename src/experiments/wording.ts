@@ -7,7 +7,7 @@ export interface Wording {
   readonly name: string;
   /** Replaces the name, and the mention of a parameter, if that has this value throughout. */
   readonly variant?: { readonly parameter: string; readonly value: string; readonly name: string };
-  /** The axis titles of parameters, outcomes and measures, with their units. */
+  /** The titles of parameters, outcomes and measures, with their units. Axes and legends use them. */
   readonly titles?: ByName<string>;
   /** For each outcome, a clause that completes "Share of runs in which …". */
   readonly outcomes?: ByName<string>;
@@ -31,13 +31,15 @@ const TWO_GENERALS = {
 
 const AGREEMENT = { outcomes: { both: 'both agreement and validity hold' } };
 
+const DEPTH = { depth: (values: string) => `a depth of ${values}` };
+
 const GENERALS = {
   outcomes: {
     ...AGREEMENT.outcomes,
     ic1: 'the loyal lieutenants agree (IC1)',
     ic2: 'a loyal commander is obeyed (IC2)',
   },
-  settings: { commander: (values: string) => `a ${values} commander` },
+  settings: { ...DEPTH, commander: (values: string) => `a ${values} commander` },
 };
 
 const MUTANTS = { settings: { mutant: (values: string) => `the deliberate bug “${values}”` } };
@@ -68,6 +70,7 @@ export const WORDING: ByName<Wording> = {
     outcomes: { everyone: 'all nodes are reached' },
     settings: {
       exchange: (values) => `${values} messages`,
+      fanout: (values) => `a fanout of ${values}`,
       rounds: (_, usual) => `${usual} of sending per node`,
     },
     minor: ['every'],
@@ -82,7 +85,11 @@ export const WORDING: ByName<Wording> = {
   paxos: { name: 'Paxos' },
   'paxos-crash': { name: 'Paxos' },
   'paxos-round': { name: 'one Paxos round' },
-  'phase-king': { name: 'phase king', ...AGREEMENT, settings: { king: (values) => `a ${values} king` } },
+  'phase-king': {
+    name: 'phase king',
+    ...AGREEMENT,
+    settings: { ...DEPTH, king: (values) => `a ${values} king` },
+  },
   raft: {
     name: 'Raft',
     titles: { least: 'Shortest timeout (ms)', spread: 'Timeout spread (ms)', within: 'Deadline (ms)' },
@@ -96,6 +103,7 @@ export const WORDING: ByName<Wording> = {
   'traitor-probability': {
     name: 'Byzantine agreement',
     titles: { probability: 'Traitor probability' },
+    settings: { probability: (values) => `a traitor probability of ${values}` },
     ...AGREEMENT,
   },
   'two-generals': { name: 'the two generals', ...TWO_GENERALS },
