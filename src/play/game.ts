@@ -30,7 +30,7 @@ export interface GameOptions {
   readonly lasting?: number;
   /** One name per node, such as `['leader', 'acceptor 1', 'acceptor 2']`. Default: `node 0`, `node 1`, … */
   readonly names?: readonly string[];
-  /** The parts of a node's state to show, as paths by label: `{ balance: 'account.balance' }`. Default: all fields. */
+  /** The parts of a node's state to show and narrate, as paths by label: `{ balance: 'account.balance' }`. Default: all fields. */
   readonly shows?: { readonly [name: string]: string };
   /** A sentence that states the player's goal. */
   readonly goal?: string;

@@ -110,7 +110,7 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const run = replayed.run();
   const shorts = shortenNames(names);
   const threads = traceOrigins(run);
-  const sentences = narrateRun(run, names, describeMessage, true);
+  const sentences = narrateRun(run, names, describeMessage, (state) => selectVisible(game, state));
   const { choices, crashes } = listChoices(game, moves, now, run, threads);
   const printed = run.events.flatMap((event) => (event.time === moves.length - 1 && event.printed) || []);
   return {

@@ -155,6 +155,19 @@ test('a game displays only the state fields listed in `shows`, under their label
   expect(stageOf(game, []).nodes[0]?.state).toEqual([{ name: 'money', text: '2' }]);
 });
 
+test('a game narrates only the fields that it shows, and calls no hidden change ignoring', () => {
+  const system = referencePaxos({ leaders: 1, acceptors: 3 });
+  const game = gameOf(system, { shows: { step: 'phase' } });
+  const moves: Move[] = [];
+  const said = ['start', 'Collect 1', 'Last 1'].map((label) => {
+    moves.push(stageOf(game, moves).choices.find((one) => one.label.startsWith(label))?.move as Move);
+    return stageOf(game, moves).said;
+  });
+  // The acceptor's promise, and the leader's list of one reply, are hidden.
+  expect(said.slice(1).join(' ')).not.toMatch(/sets|ignores/);
+  expect(stageOf(gameOf(system, {}), moves).said).toContain('sets lasts');
+});
+
 test('a game colours each message by the node start that began its causal chain', () => {
   const game = gameOf(referencePaxos({ leaders: 2, acceptors: 2 }), {});
   const moves: Move[] = [];
