@@ -103,9 +103,9 @@ export const challenges = {
       names: ['account A', 'account B'],
       shows: {
         balance: 'own.balance',
-        recorded: 'snapshots.1.state.balance',
-        'on its way from A': 'snapshots.1.channels.0',
-        'on its way from B': 'snapshots.1.channels.1',
+        'recorded balance': 'snapshots.1.state.balance',
+        'recorded from A': 'snapshots.1.channels.0',
+        'recorded from B': 'snapshots.1.channels.1',
       },
       faults: {},
       properties: [
