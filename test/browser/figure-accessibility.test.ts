@@ -217,14 +217,15 @@ describe('in JupyterLab', () => {
     expect(images).toEqual([`image: ${tree.alt}`]);
   });
 
-  test('a stored plot is its named picture until it is scrolled into view', async () => {
+  test('a stored plot is its named picture until it comes into view, as it does with the focus', async () => {
     const stored = { ...bundles[0], 'image/svg+xml': await chart.svg() };
     await lab.open(writeOutputs('long.ipynb', [stored, { 'text/plain': 'line\n'.repeat(100) }, stored]));
     await cellAt(page, 0).locator('.main-svg[role=img]').waitFor();
     const picture = cellAt(page, 2).locator('.ql-stand-in');
     expect(await picture.getAttribute('alt')).toBe(chart.alt);
     expect(await cellAt(page, 2).locator('.main-svg').count()).toBe(0);
-    await (await scrollTo(2)).locator('.main-svg[role=img]').waitFor();
+    await picture.focus();
+    await cellAt(page, 2).locator('.modebar-btn:focus').waitFor();
     expect(await picture.count()).toBe(0);
   });
 
