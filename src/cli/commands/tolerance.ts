@@ -35,7 +35,7 @@ can also be 'proved' for a size. The exit code is 0 in every case. Ctrl-C prints
 The JSON is a list with a row for each size:
   nodes, traitors      the size
   verdict, property    violated, with the property's name, or open
-  proved, whyNoProof   true if every lie was tried in vain, or else why that search did not apply
+  proved, whyNoProof   for a protocol in rounds: true if every lie was tried in vain, or why that search gave no verdict
   search               exact, present if that search gave the verdict
   attack               null, or the traitors, the inputs, and moves and faults for replay and play
   withoutTraitors      whether the violation needs no traitor
