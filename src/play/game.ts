@@ -8,6 +8,7 @@ import {
 import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import type { End, System } from '../model/system.js';
+import type { Value } from '../model/values/value.js';
 import {
   checkArray,
   checkBoolean,
@@ -108,6 +109,18 @@ export function gameOf(system: System, options: GameOptions): Game {
 function chooseHintLabel(properties: readonly Property[]): string {
   if (properties.length === 0) return '';
   return properties.some(({ kind }) => kind === 'always') ? 'Can it still go wrong?' : 'Can it still happen?';
+}
+
+/** Selects the parts of a state that `shows` names, skipping missing ones. */
+export function selectVisible({ shows }: Game, state: Value): Value {
+  if (shows === null || state === null || isUnknown(state)) return state;
+  const parts = Object.entries(shows).map(([name, path]) => {
+    const part = path
+      .split('.')
+      .reduce<unknown>((at, key) => (at as Record<string, unknown> | null)?.[key], state);
+    return [name, part] as const;
+  });
+  return Object.fromEntries(parts.filter(([, part]) => part !== undefined)) as Value;
 }
 
 /** Returns the property that ends the game in the given state, or null. */

@@ -10,7 +10,7 @@ import type { NodeEvent } from '../model/event.js';
 import { type Local, localStep } from '../model/step/local-step.js';
 import { canonicalJson, deepEqual, type Value } from '../model/values/value.js';
 import { groupBy } from '../util/collections.js';
-import type { Game } from './game.js';
+import { type Game, selectVisible } from './game.js';
 
 /** An event that the player can choose next: a start, timer, recovery, delivery or lie. */
 export interface Choice {
@@ -169,7 +169,8 @@ const keyOf = ({ from, to, message }: Pick<RunMessage, 'from' | 'to' | 'message'
   canonicalJson([from, to, message], 'a message');
 
 /** Describes what a node would do on an event. */
-function previewEvent({ system, names }: Game, locals: readonly Local[], node: number, event: NodeEvent) {
+function previewEvent(game: Game, locals: readonly Local[], node: number, event: NodeEvent) {
+  const { system, names, shows } = game;
   const before = locals[node] as Local;
   const { calls, after, effects } = localStep(system, node, before, event);
   // Messages to the node itself are delivered within the step.
@@ -184,7 +185,9 @@ function previewEvent({ system, names }: Game, locals: readonly Local[], node: n
     return { ...one, number: i + 1, from: node, sent: 0, lost: false, arrived: null, receivedBy: null };
   });
   const events = calls.map((call, i) => toRunEvent(call, i, 0, node, undefined));
-  const sentences = narrateRun({ events, messages }, names, describeMessage);
+  // Without `shows`, a preview shortens long states.
+  const selectFields = shows === null ? undefined : (state: Value) => selectVisible(game, state);
+  const sentences = narrateRun({ events, messages }, names, describeMessage, selectFields);
   return {
     tells: sentences.map(({ text }) => capitalize(text)).join(' '),
     idle: effects.length === 0 && deepEqual(after, before),

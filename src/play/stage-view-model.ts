@@ -8,9 +8,8 @@ import { narrateRun } from '../figures/narration/narrate-run.js';
 import type { Local } from '../model/step/local-step.js';
 import { deepEqual, type Value } from '../model/values/value.js';
 import { groupBy } from '../util/collections.js';
-import { findEndingProperty, type Game } from './game.js';
+import { findEndingProperty, type Game, selectVisible } from './game.js';
 import { type Choice, listChoices } from './next-choices.js';
-import { isUnknown } from './record-handler-results.js';
 
 /** Everything that the player sees and can do after some moves, as plain data for a front end to draw. */
 export interface Stage {
@@ -166,18 +165,6 @@ function shortenNames(names: readonly string[]): readonly string[] {
 
 const formatDecisions = (decisions: readonly Value[]): string | null =>
   decisions.length === 0 ? null : decisions.map(describeValue).join(', then ');
-
-/** Selects the parts of a state that `shows` names, skipping missing ones. */
-function selectVisible({ shows }: Game, state: Value): Value {
-  if (shows === null || state === null || isUnknown(state)) return state;
-  const parts = Object.entries(shows).map(([name, path]) => {
-    const part = path
-      .split('.')
-      .reduce<unknown>((at, key) => (at as Record<string, unknown> | null)?.[key], state);
-    return [name, part] as const;
-  });
-  return Object.fromEntries(parts.filter(([, part]) => part !== undefined)) as Value;
-}
 
 /** A nested object with a longer text is split, so that a change in it highlights only the field that changed. */
 const MAX_UNSPLIT_LENGTH = 48;

@@ -103,7 +103,7 @@ export const challenges = {
       names: ['account A', 'account B'],
       shows: {
         balance: 'own.balance',
-        'recorded balance': 'snapshots.1.state.balance',
+        recorded: 'snapshots.1.state.balance',
         'recorded from A': 'snapshots.1.channels.0',
         'recorded from B': 'snapshots.1.channels.1',
       },
@@ -143,7 +143,7 @@ export const challenges = {
     options: {
       goal: 'In this Raft a server may vote for two candidates. Make two of them leaders in the same term.',
       names: ['server A', 'server B', 'server C'],
-      shows: { role: 'role', term: 'currentTerm', 'votes of': 'votes', 'voted for': 'votedFor' },
+      shows: { role: 'role', term: 'currentTerm', supporters: 'votes', vote: 'votedFor' },
       properties: [
         always<RaftNode>('one leader in a term', ({ nodes }) => {
           const terms = nodes.flatMap(({ state }) => (state?.role === 'leader' ? state.currentTerm : []));

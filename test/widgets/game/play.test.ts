@@ -160,7 +160,9 @@ test('a game narrates only the fields that it shows, and calls no hidden change 
   const game = gameOf(system, { shows: { step: 'phase' } });
   const moves: Move[] = [];
   const said = ['start', 'Collect 1', 'Last 1'].map((label) => {
-    moves.push(stageOf(game, moves).choices.find((one) => one.label.startsWith(label))?.move as Move);
+    const choice = stageOf(game, moves).choices.find((one) => one.label.startsWith(label));
+    moves.push(choice?.move as Move);
+    expect(choice?.tells).toBe(stageOf(game, moves).said);
     return stageOf(game, moves).said;
   });
   // The acceptor's promise, and the leader's list of one reply, are hidden.
