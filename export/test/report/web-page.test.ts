@@ -55,6 +55,19 @@ test('only widgets may add scripts to the page', async () => {
   expect(html.replace(widget, '')).not.toMatch(/<script|onerror/);
 });
 
+test('widgets of one kind share their script', async () => {
+  const widget = (kind: string) =>
+    display({ 'text/html': `<div data-ql-${kind}='{}'></div><script type="module">${kind}()</script>` });
+  const html = await convert(code('', widget('saved'), widget('sliders')), code('', widget('saved')));
+  expect(html.match(/data-ql-\w+|\w+\(\)/g)).toEqual([
+    'data-ql-saved',
+    'saved()',
+    'data-ql-sliders',
+    'sliders()',
+    'data-ql-saved',
+  ]);
+});
+
 test('headings get GitHub-style ids, and theorems get the CSS class `theorem`', async () => {
   const html = await convert(markdown('## 2 The plan, in `code`\n## Again\n## Again\n> **Theorem 1.** So.'));
   expect(html.match(/(?<= id=")[^"]+/g)).toEqual(['2-the-plan-in-code', 'again', 'again-1']);

@@ -26,6 +26,8 @@ interface Context {
   readonly saveFile: SaveFile;
   /** The ids that are taken. */
   readonly ids: Set<string>;
+  /** The widgets' scripts that the page has. */
+  readonly scripts: Set<string>;
 }
 
 /** A heading's id as on GitHub. JupyterLab's id for the same heading gives the same result. */
@@ -37,7 +39,7 @@ export const slugify = (heading: string): string =>
     .replaceAll(' ', '-');
 
 export const writePageHtml = (blocks: readonly Block[], saveFile: SaveFile): string =>
-  writeBlocks(blocks, { saveFile, ids: new Set() });
+  writeBlocks(blocks, { saveFile, ids: new Set(), scripts: new Set() });
 
 function writeBlocks(blocks: readonly Block[], context: Context): string {
   const parts = blocks.map((block, index) => {
@@ -49,9 +51,18 @@ function writeBlocks(blocks: readonly Block[], context: Context): string {
   return parts.join('\n');
 }
 
+/** A widget's module runs once the page is parsed, and starts every widget of its kind, so one copy is enough. */
+function omitRepeatedScript(html: string, { scripts }: Context): string {
+  return html.replace(/<script type="module">.*?<\/script>/gs, (script) => {
+    if (scripts.has(script)) return '';
+    scripts.add(script);
+    return script;
+  });
+}
+
 /** Whatever can scroll sideways needs a tab stop, or a keyboard could not scroll it. */
 function writeBlock(block: Block, context: Context, anchorId?: string): string {
-  if (isWidget(block)) return `<div class="widget">${block.html}</div>`;
+  if (isWidget(block)) return `<div class="widget">${omitRepeatedScript(block.html, context)}</div>`;
   switch (block.type) {
     case 'paragraph': {
       const isFormula = block.content.some((inline) => inline.type === 'equation' && inline.display);
