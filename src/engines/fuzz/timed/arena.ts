@@ -4,7 +4,7 @@ import { localStep, UNSTARTED } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { ProtocolError } from '../../../util/errors.js';
-import { applyFaults } from '../../state-space/fault-rules.js';
+import { applyFaults, silenceNodes } from '../../state-space/fault-rules.js';
 import { TransitionCache } from '../../state-space/transition-cache.js';
 import type { Problem, TimedModel } from '../options.js';
 import type { Pacer } from '../pacer.js';
@@ -91,7 +91,7 @@ export class Arena implements SignatureWatcher {
     const key = traitors.join();
     let system = this.systems.get(key);
     if (system === undefined) {
-      system = applyFaults(this.problem.system, { byzantine: new Map(traitors.map((node) => [node, []])) });
+      system = silenceNodes(this.problem.system, traitors);
       if (this.systems.size < MAX_SYSTEMS) this.systems.set(key, system);
     }
     return { ...system, inputs };
