@@ -179,7 +179,7 @@ function expectToCompile(folder: Folder): void {
   for (const [path, problems] of collectDiagnostics(programs)) expect.soft(problems, path).toEqual([]);
 }
 
-test.each(['64177268', 'b5914b42'])(
+test.each(['64177268', 'b5914b42', 'd158a301'])(
   'a copy of %s whose experiments and guesses were edited compiles after the update',
   async (commit) => {
     const invitesChange = (cell: Cell) =>

@@ -317,4 +317,9 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
     },
   },
   b5914b42: {},
+  d158a301: {
+    '0-one-sitting': {
+      clusterPlan: 'S.1',
+    },
+  },
 };
