@@ -1,6 +1,6 @@
 /* The results of the Byzantine adversary, as a notebook uses them. */
 
-import type { ToleranceRow } from '../engines/attacks/tolerance.js';
+import type { ToleranceRow } from '../engines/attacks/tolerance-rows.js';
 import type { Fuzzing, FuzzVerdict } from '../engines/fuzz/fuzz.js';
 import type { Run } from '../engines/results/run-record.js';
 import { runSystems } from '../engines/simulate/result-provenance.js';

@@ -3,7 +3,7 @@ import { parseParameters } from '../parameter-flags.js';
 import type { ProtocolCommand } from '../protocol-command.js';
 import { printSearch } from '../search/print-search.js';
 import { chooseFirstSize } from '../search/run-tolerance.js';
-import { MALFORMED_HELP, TIMING_HELP, VALUES_HELP } from './fuzz.js';
+import { MALFORMED_HELP, VALUES_HELP } from './fuzz.js';
 
 export const toleranceCommandSpec: ProtocolCommand = {
   command: 'tolerance',
@@ -13,9 +13,12 @@ export const toleranceCommandSpec: ProtocolCommand = {
     command
       .option('--nodes <numbers>', 'numbers of nodes: a list, or a range first:last:step', '3:9:1')
       .option('--traitors <numbers>', 'numbers of traitors', '1,2')
-      .option('--timing <model>', TIMING_HELP)
+      .option(
+        '--timing <model>',
+        "synchronous, partial or asynchronous (default: the file's export timing, or that of tolerance())",
+      )
       .option('--values <list>', VALUES_HELP)
-      .option('--property <list>', "the properties to violate (default: the file's, otherwise consistency)")
+      .option('--property <list>', "the properties to violate (default: the file's, or those of tolerance())")
       .option('--seed <seed>', 'a number or a word; the same seed gives the same result', '1')
       .option('--max-steps <number>', 'maximum number of steps at each size (default: 250,000)')
       .option('--max-seconds <number>', 'time limit at each size (default: none)')
@@ -28,6 +31,10 @@ export const toleranceCommandSpec: ProtocolCommand = {
   details: `
 The file's default export is a function ({ nodes, traitors }) => system, with every node in its loyal role. The file may
 also export its properties and its timing. Sizes that leave fewer than two nodes loyal are skipped.
+
+The defaults are those of tolerance(). A built-in experiment has its own properties and timing, and a protocol in rounds is
+synchronous consensus. A system's outcomes success and unsafe count too. Any other protocol is asynchronous, and is checked
+for consistency.
 
 Each size is 'broken', with the property and the attack, or has 'no attack found', which proves nothing. A protocol in rounds
 can also be 'proved' for a size. The exit code is 0 in every case. Ctrl-C prints the sizes that are finished.
@@ -43,6 +50,7 @@ The JSON is a list with a row for each size:
   system, builtIn      the system's name, and true if it is a built-in experiment
   properties, timing,  what was searched, and which handlers ran
   values, coverage
+  outcomes, inputs     present if the system's outcomes were judged, and if its own inputs were kept
   caveats              present if 'no attack found' is weak evidence, such as 'few runs'
   stopped              seconds, present if --max-seconds ended the search
   warning              present if the search may have checked less than it seems to`,

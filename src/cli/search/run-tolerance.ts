@@ -1,10 +1,12 @@
 import { extname } from 'node:path';
-import { sizeExperiment } from '../../engines/attacks/restore-protocol.js';
-import { type ProtocolSize, type ToleranceRow, toleranceSteps } from '../../engines/attacks/tolerance.js';
+import { listSizeParameters, toleranceSteps } from '../../engines/attacks/tolerance.js';
+import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
+import { hasDefaultProperties } from '../../engines/question/tolerance-question.js';
 import { tabulateToleranceRows, toleranceMap } from '../../figures/diagrams/tolerance-map.js';
 import { describeSearched, describeSize } from '../../figures/narration/format-tolerance.js';
 import { tellAttack } from '../../figures/narration/tell-attack.js';
 import type { Protocol } from '../../loader/protocol-from-export.js';
+import type { Parameters } from '../../model/system.js';
 import { toleranceTable } from '../../notebook/attack.js';
 import { renderTable } from '../../notebook/table.js';
 import { ensureWritable } from '../../util/atomic-write.node.js';
@@ -23,15 +25,23 @@ const parseSizes = (flags: Flags) => ({
   traitors: [parseNumberList('traitors', flags.traitors as string)].flat(),
 });
 
-/** A protocol that does not depend on the number of traitors need not have that parameter. */
-const selectParameters = ({ parameters }: Protocol, size: ProtocolSize): { [name: string]: number } =>
-  Object.fromEntries(Object.entries(size).filter(([name]) => Object.hasOwn(parameters, name)));
+/** A protocol that does not depend on the number of traitors need not have that parameter. Its flag `--depth` stays as given. */
+function selectParameters(protocol: Protocol, flags: Flags, size: ProtocolSize): Parameters {
+  const isSet = (name: string): boolean =>
+    Object.hasOwn(protocol.parameters, name) && (name in size || flags[name] === undefined);
+  return Object.fromEntries(
+    Object.entries(listSizeParameters(protocol, size)).filter(([name]) => isSet(name)),
+  );
+}
 
 /** Returns the parameters of a size that is surely valid, with which the command checks the others before it searches. */
-export function chooseFirstSize(protocol: Protocol, flags: Flags): { [name: string]: number } {
+export function chooseFirstSize(protocol: Protocol, flags: Flags): Parameters {
   const { nodes, traitors } = parseSizes(flags);
-  return selectParameters(protocol, { nodes: Math.max(...nodes), traitors: Math.min(...traitors) });
+  return selectParameters(protocol, flags, { nodes: Math.max(...nodes), traitors: Math.min(...traitors) });
 }
+
+const CONSISTENCY_ALONE =
+  'Even "always decide 0" satisfies consistency. Name more properties, as with --property consistency,unanimity,termination.';
 
 /**
  * Attacks the protocol at the sizes that the flags give, and formats the result.
@@ -43,20 +53,16 @@ export async function runTolerance(
   onProgress: ReportProgress,
 ): Promise<SearchOutput> {
   const { flags, given } = request;
-  const { protocol, properties, timing } = await loadSearch(request);
+  const { protocol, system, properties, namesProperties, timing } = await loadSearch(request);
+  const usesDefaults = !namesProperties && hasDefaultProperties(system);
   const { workers = 1 } = parseNumberFlags(flags, 'workers');
   const out = flags.out as string | undefined;
   if (out !== undefined) await checkOutput(out);
   const steps = toleranceSteps(
-    (size) =>
-      protocol({
-        ...given,
-        ...selectParameters(protocol, size),
-        ...(flags.depth === undefined && sizeExperiment(protocol, size)),
-      }),
+    (size) => protocol({ ...given, ...selectParameters(protocol, flags, size) }),
     parseSizes(flags),
     {
-      properties,
+      ...(!usesDefaults && { properties }),
       ...parseAdversaryFlags(flags, timing),
       seed: parseSeed(flags.seed as string),
       workers,
@@ -75,7 +81,9 @@ export async function runTolerance(
   if (out !== undefined && !isInterrupted)
     await (TABLE_ENDINGS.includes(getEnding(out)) ? toleranceTable(rows) : toleranceMap(rows)).save(out);
   return {
-    text: flags.json ? `${JSON.stringify(rows.map(toJson))}\n` : formatRows(rows),
+    text: flags.json
+      ? `${JSON.stringify(rows.map(toJson))}\n`
+      : formatRows(rows, !namesProperties && !usesDefaults),
     stopped: isInterrupted
       ? `The search was interrupted${out === undefined ? '' : `, so ${out} was not written`}.`
       : '',
@@ -92,11 +100,13 @@ async function checkOutput(path: string): Promise<void> {
   await ensureWritable(path);
 }
 
-function formatRows(rows: readonly ToleranceRow[]): string {
+/** @param checksConsistencyAlone whether the command has chosen that property, because `tolerance` has none for the protocol */
+function formatRows(rows: readonly ToleranceRow[], checksConsistencyAlone: boolean): string {
   if (rows.length === 0) return '';
   const named = rows.map((row) => ({ ...row, protocol: '' }));
   const { text } = renderTable(tabulateToleranceRows(named));
   const searched = describeSearched(named);
+  if (checksConsistencyAlone && searched.length > 0) searched.push(CONSISTENCY_ALONE);
   const attacks = rows.flatMap((row) =>
     row.attack === null
       ? []

@@ -44,6 +44,11 @@ export type ReportProgress = (progress: SearchProgress) => boolean | Promise<boo
 export async function loadSearch({ source, given, flags, excluded }: SearchRequest) {
   const { protocol, properties: exported, timing } = await loadProtocol(source);
   const system = protocol(given);
+  const properties = resolveProperties(
+    flags.property as string | undefined,
+    system,
+    checkFileProperties(exported, source),
+  );
   return {
     protocol,
     timing,
@@ -51,11 +56,9 @@ export async function loadSearch({ source, given, flags, excluded }: SearchReque
     parameters: Object.fromEntries(
       Object.entries(system.parameters).filter(([name]) => !excluded.includes(name)),
     ),
-    properties: resolveProperties(
-      flags.property as string | undefined,
-      system,
-      checkFileProperties(exported, source),
-    ),
+    /** Those that the flag or the file names, or else `consistency`. */
+    properties: properties ?? [consistency],
+    namesProperties: properties !== undefined,
   };
 }
 
@@ -75,13 +78,13 @@ function checkFileProperties(exported: unknown, source: string): readonly Proper
   );
 }
 
-/** Resolves `--property` against the built-in properties, those of the file, and the system's outcomes. */
+/** Resolves `--property` against the built-in properties, those of the file, and the system's outcomes. Undefined if neither names any. */
 function resolveProperties(
   given: string | undefined,
   { name, outcomes }: System,
   fileProperties: readonly Property[],
-): Property[] {
-  if (given === undefined) return fileProperties.length > 0 ? [...fileProperties] : [consistency];
+): Property[] | undefined {
+  if (given === undefined) return fileProperties.length > 0 ? [...fileProperties] : undefined;
   const known = new Map<string, Property>(
     Object.entries(outcomes).map(([outcome, holds]) => [outcome, sometimes(outcome, holds)]),
   );

@@ -10,6 +10,7 @@ import { Pacer } from '../fuzz/pacer.js';
 import type { Script } from '../fuzz/timed/shrink-script.js';
 import { auditScript } from '../fuzz/timed/timed-counterexample.js';
 import { TimedRunner } from '../fuzz/timed/timed-runner.js';
+import { checkViolableProperties } from '../question/question.js';
 import { silenceSteps } from '../silence-search.js';
 import type { Seed } from '../simulate/random-streams.js';
 import { sampleOrigins } from '../simulate/result-provenance.js';
@@ -18,7 +19,6 @@ import type { Property } from '../state-space/properties.js';
 import { Random } from '../state-space/random.js';
 import { checkSupport, listSupportWarnings } from '../supported-faults.js';
 import { selectLowest } from './successive-halving.js';
-import { checkViolableProperties } from './tolerance.js';
 
 /** Options of {@link attackUnderLoss}. Those that `fuzz` has too mean the same. */
 export interface AttackUnderLossOptions

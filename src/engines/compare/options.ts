@@ -1,8 +1,7 @@
 import type { System } from '../../model/system.js';
-import { checkPlainValue, type Value } from '../../model/values/value.js';
+import type { Value } from '../../model/values/value.js';
 import { checkConfidence } from '../../stats/confidence-interval.js';
 import {
-  checkArray,
   checkBoolean,
   checkChoice,
   checkInteger,
@@ -14,8 +13,8 @@ import {
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { MAX_WORKERS } from '../../util/worker-count.js';
-import { checkViolableProperties } from '../attacks/tolerance.js';
 import { TIMINGS, type Timing } from '../fuzz/options.js';
+import { checkValues, checkViolableProperties } from '../question/question.js';
 import type { Seed } from '../simulate/random-streams.js';
 import type { Build, Grid } from '../simulate/sweep.js';
 import type { Property } from '../state-space/properties.js';
@@ -131,15 +130,8 @@ export function resolveSettings(options: CompareOptions): Settings {
     confidence,
     plans,
     limits,
-    values: checkValues(options.values),
+    values: checkValues('compare()', options.values),
   };
-}
-
-function checkValues(values: CompareOptions['values']): Settings['values'] {
-  if (values === undefined || values === 'fixed') return values;
-  if (checkArray('values of compare()', values).length === 0)
-    throw invalidArgument('values of compare()', "a list of inputs, such as [0, 1], or 'fixed'", values);
-  return values.map((value, i) => checkPlainValue(`values[${i}]`, value));
 }
 
 const MAX_POINTS = 100_000;

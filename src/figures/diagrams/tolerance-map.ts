@@ -1,4 +1,4 @@
-import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance.js';
+import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
 import { checkFunction, checkString, formatValue, isRecord } from '../../util/argument-checks.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';

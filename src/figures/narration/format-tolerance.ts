@@ -1,8 +1,9 @@
 /* What the rows of `tolerance` rest on, for the map, the table, the cell and the command line. */
 
-import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance.js';
+import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
+import { formatInputs } from '../../engines/compare/rows/facts.js';
 import type { Caveat } from '../../engines/fuzz/diagnostics/caveats.js';
-import { groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { formatQuantity, formatSpan } from '../core/format-text.js';
 import { describeNested } from './describe-value.js';
@@ -100,8 +101,11 @@ export const nameResult = ({ verdict, proved }: ToleranceRow): string =>
 export function describeProofs(rows: readonly NamedRow[]): string[] {
   const proved = rows.filter((row) => row.proved);
   if (proved.length === 0) return [];
+  const kept = distinct(
+    proved.flatMap(({ values, inputs }) => (values === 'fixed' && inputs ? formatInputs(inputs) : [])),
+  );
   const scope = proved.some(({ values }) => values === 'fixed' || values.length < 2)
-    ? 'every position of the traitors and every lie was tried, on fixed inputs'
+    ? `every position of the traitors and every lie was tried, on fixed inputs${kept.length === 1 ? ` (${kept[0]})` : ''}`
     : 'every position of the traitors, every input and every lie was tried';
   return [`"Proved" holds for that size only: ${scope}.`];
 }
@@ -170,13 +174,13 @@ export function describeModels(
   });
 }
 
-function describeModel({ timing, values, malformed }: ToleranceRow): string {
+function describeModel({ timing, values, malformed, inputs: own, outcomes = [] }: ToleranceRow): string {
   const inputs =
     values === 'fixed'
       ? 'fixed inputs'
       : values.length === 0
         ? 'no inputs'
-        : `${values.length === 1 ? 'input' : 'inputs'} ${formatList(values.map(describeNested))}`;
+        : `${values.length === 1 ? 'input' : 'inputs'} ${formatList(values.map(describeNested))}${own ? ` (for ${formatList(outcomes)}, the system's own)` : ''}`;
   const clock = timing === 'partial' ? 'partially synchronous' : timing;
   return `${clock} timing, ${inputs}, no losses or crashes${malformed === false ? ', no malformed messages' : ''}`;
 }

@@ -1,5 +1,6 @@
 /* Turns a violation that the exact search has found into an attack with few lies, and confirms it in the simulator. */
 import { longestDelay } from '../../../model/network.js';
+import type { System } from '../../../model/system.js';
 import { roundTime } from '../../../model/time.js';
 import { freezeCanonical } from '../../../model/values/freeze-canonical.js';
 import type { Value } from '../../../model/values/value.js';
@@ -14,12 +15,14 @@ import { createRunner } from '../../simulate/run.js';
 import { MAX_EVENTS } from '../../simulate/run-limits.js';
 import type { Lie } from '../../simulate/simulation.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
+import { initialLocals } from '../../state-space/initial-local-states.js';
 import type { Move } from '../../state-space/moves.js';
-import type { Property } from '../../state-space/properties.js';
+import { evaluatePredicate, judgesOutcomes, type Property } from '../../state-space/properties.js';
+import { Replay } from '../../state-space/replay.js';
 import type { Violation } from './judge-worlds.js';
 import type { NodeState, NodeStates } from './node-states.js';
 import { traceWorlds, type World } from './reachable-worlds.js';
-import type { RoundModel } from './round-model.js';
+import { NoProof, type RoundModel } from './round-model.js';
 
 export interface RoundLie extends Lie {
   readonly round: number;
@@ -84,7 +87,7 @@ function createLie({ system, roundLength }: RoundModel, from: number, to: NodeSt
 /**
  * Runs an attack in the simulator, and describes it as `fuzz` would.
  *
- * @throws ArgumentError if the run does not violate the property
+ * @throws NoProof or ArgumentError if the run does not violate the property
  */
 export function replayAttack(
   problem: Problem,
@@ -98,6 +101,10 @@ export function replayAttack(
   const timed = listMoves(simulate({ seed: problem.seed, point: 0, trial: 0 }));
   const moves = timed.map(({ move }) => move);
   const times = timed.map(({ time }) => time);
+  // The search has seen only the end of the run, whereas it is enough for `eventually` to hold at some moment.
+  const mayHoldEarlier = property.kind === 'eventually' && !property.isFinal && !judgesOutcomes(property);
+  if (mayHoldEarlier && holdsOnce(system, property, moves))
+    throw new NoProof(`the property '${property.name}' holds only in the middle of a run`);
   const run = confirm(system, property, moves);
 
   const delayBound = longestDelay(system.network.delay);
@@ -135,6 +142,14 @@ export function replayAttack(
   };
   const cause = findModelMistake(problem, property, verdict);
   return cause === null ? verdict : { ...verdict, cause };
+}
+
+function holdsOnce(system: System, property: Property, moves: readonly Move[]): boolean {
+  const replay = new Replay(system, initialLocals(system));
+  return moves.some((move, time) => {
+    replay.make(move, time);
+    return evaluatePredicate(property, replay.end(), system);
+  });
 }
 
 /** Lists the moves of a simulated run with their times. A silent traitor needs no move to start. */

@@ -6,14 +6,25 @@
  * - `node-states.ts` takes one node through one round, and `reachable-worlds.ts` all nodes through all rounds.
  * - `judge-worlds.ts` evaluates the properties, and `replay-lies.ts` confirms a violation in the simulator.
  */
+
+import { UNSTARTED } from '../../../model/step/local-step.js';
 import type { Value } from '../../../model/values/value.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
 import { watchSources } from '../../../util/nondeterminism.js';
+import { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
+import {
+  describeNoDecisions,
+  type Finding,
+  INPUTS_IGNORED,
+  ONE_DECIDER,
+} from '../../fuzz/diagnostics/caveats.js';
 import type { FuzzVerdict } from '../../fuzz/fuzz.js';
 import type { Problem, TimedModel } from '../../fuzz/options.js';
 import { type Paced, resumeWithin } from '../../fuzz/pacer.js';
 import { takesInput } from '../../fuzz/timed/inputs.js';
+import { isTrueOf } from '../../question/criterion.js';
+import { buildEnd } from '../../results/end-state.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import { consistency, judgesOutcomes, type Property, validity } from '../../state-space/properties.js';
 import { WorldJudge } from './judge-worlds.js';
@@ -26,6 +37,8 @@ import { COST, WorkBudget } from './work-budget.js';
 export type ExactResult =
   /** `steps` counts the distinct calls of `receive`. */
   | { readonly status: 'proved'; readonly steps: number }
+  /** No attack exists, but that says nothing about the protocol, for the reason that the random search would give. */
+  | { readonly status: 'vacuous'; readonly steps: number; readonly finding: Finding }
   | {
       readonly status: 'broken';
       readonly steps: number;
@@ -96,9 +109,11 @@ function* search(
   const properties = problem.properties.toSorted((a, b) => Number(isSafety(b)) - Number(isSafety(a)));
   const worldSearch = new WorldSearch(model, nodes, budget);
   const judge = new WorldJudge(budget);
+  let variesInputs = false;
 
   for (const traitors of listPositions(system.nodes, (timed as TimedModel).traitors ?? 0)) {
     const inputLists = listInputs(problem, traitors, budget);
+    variesInputs ||= inputLists.length > 1;
     const worlds = yield* worldSearch.findFinalWorlds(traitors, inputLists);
     const attacked = silenceNodes(system, traitors);
     const systems = inputLists.map((inputs) => ({ ...attacked, inputs }));
@@ -124,10 +139,35 @@ function* search(
     }
   }
 
-  const neededDeciders = properties.some(({ holds }) => holds === consistency.holds) ? 2 : 1;
-  if (properties.some(isSafety) && judge.mostDeciders < neededDeciders)
-    throw new NoProof('the properties have no decisions to judge');
-  return { status: 'proved', steps: nodes.calls };
+  checkProvable(problem, judge);
+  const finding = findVacuity(properties, judge, variesInputs);
+  return finding
+    ? { status: 'vacuous', steps: nodes.calls, finding }
+    : { status: 'proved', steps: nodes.calls };
+}
+
+/** @throws NoProof for a mistake of which the random search warns */
+function checkProvable({ system, properties }: Problem, { hasSecondDecision }: WorldJudge): void {
+  if (hasSecondDecision) throw new NoProof('a node decides two different values');
+  const unstarted = buildEnd(system, Array(system.nodes).fill(UNSTARTED));
+  for (const property of properties.filter((one) => !judgesOutcomes(one))) {
+    if (new PurityMonitor(property).findWarning() !== null)
+      throw new NoProof(`the property '${property.name}' keeps state between calls`);
+    if (property.kind === 'eventually' && !property.isFinal && isTrueOf(property, unstarted, system))
+      throw new NoProof(`the property '${property.name}' is true before any node has started`);
+  }
+}
+
+/** This is the slides' non-triviality: a protocol that never decides, or decides the same for all inputs, cannot disagree. */
+function findVacuity(
+  properties: readonly Property[],
+  judge: WorldJudge,
+  variesInputs: boolean,
+): Finding | null {
+  const { mostDeciders, decisionReaders, dependsOnInputs } = judge;
+  if (mostDeciders === 0 && decisionReaders.size > 0) return describeNoDecisions([...decisionReaders]);
+  if (mostDeciders === 1 && properties.some(({ holds }) => holds === consistency.holds)) return ONE_DECIDER;
+  return variesInputs && !dependsOnInputs ? INPUTS_IGNORED : null;
 }
 
 const isSafety = ({ kind }: Property): boolean => kind === 'always';

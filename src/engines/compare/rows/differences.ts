@@ -7,11 +7,11 @@ import type { End, NodeEnd, System } from '../../../model/system.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { runMuted } from '../../../util/mute-console.js';
+import { judgeEnd } from '../../question/criterion.js';
 import { probe } from '../../simulate/check-setup.js';
 import { specifications } from '../../specification.js';
 import { decisionsIn } from '../../state-space/properties.js';
 import { FAULTS } from '../options.js';
-import { judgeEnd } from '../setup/criterion.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
 import {
   countCrashedNodes,

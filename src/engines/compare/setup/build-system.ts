@@ -8,10 +8,10 @@ import type { Parameters, System } from '../../../model/system.js';
 import { deepEqual } from '../../../model/values/value.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
+import { listLiveNodes, listStoppingNodes } from '../../question/faulty-nodes.js';
 import { specifications } from '../../specification.js';
 import type { ComparedProtocol } from '../options.js';
 import { type BuiltSystem, callProtocol } from './call-protocol.js';
-import { listLiveNodes, listStoppingNodes } from './faulty-nodes.js';
 
 /** @param depth the number of traitors to tolerate. Without it, a built-in protocol takes its most, and any other 0. */
 export function buildSystem(

@@ -36,6 +36,26 @@ export type Caveat =
 /** A caveat with its warning. The warnings name no size or count of a search, so that a map needs each only once. */
 export type Finding = readonly [caveat: Caveat, warning: string];
 
+const quoteNames = (properties: readonly Property[]): string =>
+  formatList(properties.map(({ name }) => `'${name}'`));
+
+export const describeNoDecisions = (properties: readonly Property[]): Finding => [
+  'no decisions',
+  `No loyal node decided in any run, so ${quoteNames(properties)} had nothing to judge. Check that the nodes reach decide(); \`termination\` shows a run in which they do not.`,
+];
+
+export const ONE_DECIDER: Finding = [
+  'one decider',
+  "No two loyal nodes decided in the same run, so 'consistency' had nothing to compare. Check that the others reach decide(); `termination` shows a run in which they do not.",
+];
+
+export const INPUTS_IGNORED: Finding = [
+  'inputs ignored',
+  'Without faults, the nodes reach the same result whichever of `values` they are given, so they seem to ignore the inputs that the search chooses. ' +
+    "Read each node's input from node.input instead of tossing or fixing it, and check that `values` has the type that the handlers expect. " +
+    "If the protocol needs no inputs, set values: 'fixed'.",
+];
+
 export const MIN_SYNCHRONOUS_RUNS = 100;
 
 /** The fewest runs that count as a search. Traitors have many choices, and more still if they also delay messages. */
@@ -69,21 +89,14 @@ export function* findCaveats(
   const judging = open.filter(
     (one) => isAboutDecisions(one.predicate) || (hasTraitors && one.readsDecisions),
   );
-  const names = formatList(judging.map(({ predicate }) => `'${predicate.name}'`));
   if (judging.length > 0 && search.decidedRuns === 0) {
-    yield [
-      'no decisions',
-      `No loyal node decided in any run, so ${names} had nothing to judge. Check that the nodes reach decide(); \`termination\` shows a run in which they do not.`,
-    ];
+    yield describeNoDecisions(judging.map(({ predicate }) => predicate));
   } else if (
     hasTraitors &&
     search.mostDeciders === 1 &&
     open.some(({ predicate }) => predicate.holds === consistency.holds)
   ) {
-    yield [
-      'one decider',
-      "No two loyal nodes decided in the same run, so 'consistency' had nothing to compare. Check that the others reach decide(); `termination` shows a run in which they do not.",
-    ];
+    yield ONE_DECIDER;
   } else if (
     judging.length > 0 &&
     limit !== null &&
@@ -92,7 +105,7 @@ export function* findCaveats(
   ) {
     yield [
       'few decisions',
-      `A loyal node decided in fewer than ${Math.ceil(minimum / 4)} of the runs, so ${names} had little to judge. ${advice}`,
+      `A loyal node decided in fewer than ${Math.ceil(minimum / 4)} of the runs, so ${quoteNames(judging.map(({ predicate }) => predicate))} had little to judge. ${advice}`,
     ];
   }
 }
@@ -117,11 +130,7 @@ export function findInputCaveat(problem: Problem): Finding | null {
   const [first, ...others] = values?.slice(0, 4) ?? [];
   if (first === undefined || others.length === 0) return null;
   if (!others.every((other) => dependsOnInputs(problem, [first, other]) === false)) return null;
-  return [
-    'inputs ignored',
-    'Without faults, the nodes do the same whichever of `values` they are given, so they seem to ignore the inputs that the search chooses. ' +
-      "Read each node's input from node.input instead of tossing or fixing it, and check that `values` has the type that the handlers expect.",
-  ];
+  return INPUTS_IGNORED;
 }
 
 /** For a search with a `timing` and without `faults`. */

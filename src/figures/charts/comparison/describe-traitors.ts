@@ -1,41 +1,84 @@
 /* The sentences of a caption that say what the traitors did, and what the search for their attack has shown. */
-import type { RowDetails } from '../../../engines/compare/rows/rows.js';
+import { formatInputs } from '../../../engines/compare/rows/facts.js';
+import { type RowDetails, selectHarmful } from '../../../engines/compare/rows/rows.js';
 import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
+import { capitalize } from '../../core/format-text.js';
 import { nameCompared } from '../describe-scope.js';
 
+/** The rates that the exact search can prove: the name of each claim, the rate that it means, and the trial that would refute it. */
+const CLAIMS = {
+  success: { name: 'success', rate: 'a success rate of 100%', refutation: 'failed' },
+  unsafe: { name: 'safety', rate: 'an unsafe rate of 0%', refutation: 'unsafe' },
+} as const;
+
+type Claim = keyof typeof CLAIMS;
+
+const CONDUCT = {
+  silent: 'stay silent',
+  random: 'lie at random',
+  strongest: 'make the strongest attack found',
+};
+
+/** @param shown the columns of the figure. Only those can be called proved. */
 export function describeTraitors(rows: readonly RowDetails[], shown: readonly string[]): string {
-  const isCost = shown.every((name) => name === 'messages' || name === 'time');
   const attacked = rows.filter(({ point }) => Number(point.traitors) > 0);
-  const proved = attacked.filter(({ totals }) => totals.isProved);
-  const scope = proved.some(({ setup }) => (setup.values?.length ?? 0) < 2)
-    ? 'position and lie, on fixed inputs'
-    : 'position, input and lie';
-  if (proved.length === attacked.length)
-    return `Success is proved for each size, by trying every ${scope}${isCost ? '; lies may cost more' : ''}.`;
-  const isPerfect = ({ totals, setup }: RowDetails): boolean =>
-    totals.first.failed === undefined && setup.system.network.loss === 0;
-  const labels = formatList(distinct(proved.map((row) => nameCompared(row) || row.label)));
-  const where =
-    attacked.filter(isPerfect).length === proved.length
-      ? ''
-      : ` at ${proved.length} of the points of ${labels}`;
-  const conduct = {
-    silent: 'stay silent',
-    random: 'lie at random',
-    strongest: 'make the strongest attack found',
-  };
-  const used = Object.entries(conduct).filter(([name]) => attacked.some(({ strategy }) => strategy === name));
+  const claims = (Object.keys(CLAIMS) as Claim[]).filter((claim) => shown.includes(claim));
+  if (claims.length > 0 && attacked.every(({ proved }) => claims.every((claim) => proved.includes(claim)))) {
+    const names = capitalize(formatList(claims.map((claim) => CLAIMS[claim].name)));
+    return `${names} ${claims.length > 1 ? 'are' : 'is'} proved for each size, ${describeScope(attacked)}.`;
+  }
+
+  const isCost = shown.every((name) => name === 'messages' || name === 'time');
+  const used = Object.entries(CONDUCT).filter(([name]) => attacked.some(({ strategy }) => strategy === name));
+  const proofs = claims.flatMap((claim) => describeProof(attacked, claim) ?? []);
+  const proved = attacked.filter((row) => row.proved.some((claim) => claims.includes(claim)));
   return [
     `Traitors ${used.map(([, text]) => text).join(' or ')}`,
     attacked.some(({ setup }) => setup.system.network.loss !== 0) &&
       ', and their own messages are never lost',
-    rows.some(({ scenario }) => scenario.kind === 'schedule') && ', and the attack chooses the delays',
+    rows.some(
+      (row) =>
+        (shown.includes('unsafe') && row.harm?.scenario.kind === 'schedule') ||
+        row.scenario.kind === 'schedule',
+    ) && ', and the attack chooses the delays',
     used.some(([name]) => name === 'strongest') &&
       (isCost ? '; other attacks may cost more' : '; a stronger one may exist'),
     '.',
-    proved.length > 0 && ` Without loss, a success rate of 100% is proved${where}, by trying every ${scope}.`,
+    proofs.length > 0 && ` Without loss, ${proofs.join(', and ')}, ${describeScope(proved)}.`,
   ]
     .filter(Boolean)
     .join('');
+}
+
+/** Says where a claim is proved, unless that is at every point without loss whose trials agree with it. Null if nowhere. */
+function describeProof(rows: readonly RowDetails[], claim: Claim): string | null {
+  const { rate, refutation } = CLAIMS[claim];
+  const proved = rows.filter((row) => row.proved.includes(claim));
+  if (proved.length === 0) return null;
+  const perfect = rows
+    .map((row) => (claim === 'unsafe' ? selectHarmful(row) : row))
+    .filter(({ totals, setup }) => totals.first[refutation] === undefined && setup.system.network.loss === 0);
+  const labels = formatList(distinct(proved.map((row) => nameCompared(row) || row.label)));
+  return `${rate} is proved${perfect.length === proved.length ? '' : ` at ${proved.length} of the points of ${labels}`}`;
+}
+
+function describeScope(proved: readonly RowDetails[]): string {
+  const fixed = proved.filter(({ setup }) => (setup.values?.length ?? 0) < 2);
+  if (fixed.length === 0) return 'by trying every position, input and lie';
+  const inputs = distinct(
+    fixed.map(({ setup, totals }) => formatInputs(totals.cast?.inputs ?? setup.system.inputs)),
+  );
+  return `by trying every position and lie, on fixed inputs${inputs.length === 1 && inputs[0] !== 'none' ? ` (${inputs[0]})` : ''}`;
+}
+
+/** Says where `unsafe` was measured with another scenario than the other columns. Empty if nowhere, or if it is not shown. */
+export function describeSecondAttacks(rows: readonly RowDetails[], shown: readonly string[]): string {
+  const count = rows.filter(({ harm }) => harm !== undefined).length;
+  if (count === 0 || !shown.includes('unsafe')) return '';
+  const where = count === rows.length ? 'The' : `At ${count} of ${rows.length} points, the`;
+  const kind = rows.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash')
+    ? 'attack'
+    : 'case';
+  return `${where} unsafe rate is that of the most harmful ${kind} found, which differs from the ${kind} that leaves the fewest successes.`;
 }

@@ -14,6 +14,8 @@
  * 4. **A final.** At every loss rate, the last climbers and the best silent traitors compete. At the other rates than those of step 3, the best climb a little first.
  * 5. **Pruning.** The winner loses the lies that make no difference.
  *
+ * With setups that have `seeksHarm`, the same steps find the script that makes the most runs unsafe.
+ *
  * The caller measures the chosen script on fresh trials. A script cannot pass on a loyal signature, follow coins or choose delays, so it asks for plans
  * to compete as well where that could matter.
  */
@@ -23,9 +25,10 @@ import type { Cast } from '../../../fuzz/timed/arena.js';
 import { specifications } from '../../../specification.js';
 import { Random } from '../../../state-space/random.js';
 import type { Script, Work } from '../../measure/scenario.js';
+import type { UnsafeScenarios } from '../../measure/unsafe-scenarios.js';
 import { DEFAULT_PLANS } from '../../options.js';
 import type { Setup } from '../../setup/set-up.js';
-import { FINAL, FIRST_COMPETITION_TRIAL, SCREENING } from '../competition.js';
+import { FINAL, FIRST_COMPETITION_TRIAL, SHORTLIST } from '../competition.js';
 import { scoreHarm } from '../harm.js';
 import { collectWords, type Words, type WordsProblem } from './collect-words.js';
 import type { LoyalRecording } from './record-runs.js';
@@ -47,9 +50,11 @@ export interface ScriptProblem extends WordsProblem {
   readonly isSearched: boolean;
   /** Whether it only finds starting points for a search with lies, which varies the inputs too. */
   readonly isPreliminary?: boolean;
+  /** Gets the scripts that make a run unsafe. */
+  readonly unsafe: UnsafeScenarios;
 }
 
-export interface FoundScripts {
+interface WorstScripts {
   /** The most harmful at each loss rate of the grid. It may have no lies. */
   readonly scripts: readonly Script[];
   /** The casts in which silence does the most harm. */
@@ -57,6 +62,17 @@ export interface FoundScripts {
   /** Whether a plan might do what no script can. */
   readonly needsPlans: boolean;
 }
+
+/** The result of the search, and two ways to go on with its words and its step cache. */
+export interface FoundScripts extends WorstScripts {
+  /** Tries further random scripts until one makes a run unsafe, for a small share of the work so far. */
+  sampleForHarm(): Work<void>;
+  /** Repeats the search with setups that have `seeksHarm`, starting from the scripts that were unsafe. */
+  searchHarm(setups: Pick<ScriptProblem, 'lossless' | 'setups'>): Work<WorstScripts>;
+}
+
+/** The sample for harm has this share of the work, and this many trials of each script at each rate. */
+const HARM_SAMPLE = { share: 0.1, trials: 4 };
 
 /** The trials of each script in the first look at the field, and the number of climbers that need not have mixed inputs. */
 const FIELD = { trials: 6, anyInputs: 2 };
@@ -88,7 +104,7 @@ const EFFORT = {
 };
 
 /**
- * At a rate without a search of its own, this many finalists climb, each with this share of the runs. In a grid with more rates,
+ * At a rate without a search of its own, this many candidates climb, each with this share of the runs. In a grid with more rates,
  * none does, because the neighbours' scripts are good enough.
  */
 const POLISH = { climbers: 2, trials: 60, share: 0.1, mostRates: 12 };
@@ -112,12 +128,28 @@ const PURPOSES = { splits: 97, writer: 98 };
 export function* searchScripts(problem: ScriptProblem): Work<FoundScripts | null> {
   const { lossless, traitors, mayLie } = problem;
   const random = new Random(lossless.settings.seed, PURPOSES.writer);
-  const scorer = new ScriptScorer(traitors, problem.sharesHandlers ? lossless : null);
+  const scorer = new ScriptScorer(traitors, problem.sharesHandlers ? lossless : null, problem.unsafe);
   const words = yield* collectWords(problem, scorer.getCache(lossless), random);
   if (words === null) return null;
-  const found = yield* new ScriptSearch(problem, words, scorer, random).run(words.recited);
   const exceedsScripts = lossless.timing !== 'synchronous' || words.hasCoins || words.isSigned;
-  return { ...found, needsPlans: found.needsPlans || (traitors > 0 && mayLie && exceedsScripts) };
+  function* run(search: ScriptSearch, planned: readonly Draft[]): Work<WorstScripts> {
+    const found = yield* search.run(planned);
+    return { ...found, needsPlans: found.needsPlans || (traitors > 0 && mayLie && exceedsScripts) };
+  }
+
+  const search = new ScriptSearch(problem, words, scorer, random);
+  return {
+    ...(yield* run(search, words.recited)),
+    sampleForHarm: () => search.sampleForHarm(),
+    searchHarm({ lossless: harmful, setups }) {
+      const witnesses = problem.unsafe.entries.flatMap(
+        ({ scenario }) => words.writer.findDraft(scenario) ?? [],
+      );
+      // The caller has the attacks on safety. One on success would only ask for plans.
+      const changed = { ...problem, lossless: harmful, setups, attacks: [] };
+      return run(new ScriptSearch(changed, words, scorer, random), [...witnesses, ...words.recited]);
+    },
+  };
 }
 
 function estimateStepCost({ events, speeches }: LoyalRecording): number {
@@ -175,7 +207,7 @@ class ScriptSearch {
     this.share = facesPlans ? EFFORT.shareBesidePlans : 1;
   }
 
-  *run(planned: readonly Draft[]): Work<FoundScripts> {
+  *run(planned: readonly Draft[]): Work<WorstScripts> {
     const { lossless, setups, rates, casts, traitors } = this.problem;
     const harmful = this.problem.silences.map((cast) => this.writer.follow(cast));
     const silent = distinct([...casts.map((cast) => this.writer.follow(cast)), ...harmful]);
@@ -185,10 +217,10 @@ class ScriptSearch {
     let needsPlans = false;
     for (const loss of rates) {
       const setup = setups.get(loss) ?? lossless;
-      const own = yield* this.compete(silent, setup, SCREENING.cast);
+      const own = yield* this.compete(silent, setup, SHORTLIST.cast);
       for (const script of own) quiet.add(script);
       const known = [...own, ...harmful, ...winners.map(({ script }) => script)];
-      let best = yield* this.compete(known, setup, { ...SCREENING.cast, winners: 1 });
+      let best = yield* this.compete(known, setup, { ...SHORTLIST.cast, winners: 1 });
       if (traitors > 0 && loss === 0) {
         drawn.push(...(yield* this.drawBreakingScripts()));
         const rules = { firstTrials: FIELD.trials, winners: 1 };
@@ -208,13 +240,26 @@ class ScriptSearch {
       // Where successes are rare, scripts tie, so those that won at the nearest rate come first.
       const nearest = winners.toSorted((a, b) => Math.abs(a.loss - loss) - Math.abs(b.loss - loss));
       const firstTrials = traitors > 0 ? this.scale(FINAL.cast.firstTrials) : FINAL.cast.firstTrials;
-      const finalists = [...nearest.map(({ script }) => script), ...silences];
+      const candidates = [...nearest.map(({ script }) => script), ...silences];
       const isPolished = traitors > 0 && !rates.includes(loss) && setups.size <= POLISH.mostRates;
-      const entrants = isPolished ? yield* this.polish(finalists, setup) : finalists;
+      const entrants = isPolished ? yield* this.polish(candidates, setup) : candidates;
       const [script] = yield* this.compete(entrants, setup, { firstTrials, winners: 1 }, point);
       chosen.push([setup, script as Draft]);
     }
     return { scripts: yield* this.pruneAll(chosen), silences: silences.map(({ cast }) => cast), needsPlans };
+  }
+
+  *sampleForHarm(): Work<void> {
+    const { lossless, setups, rates, traitors, mayLie, unsafe } = this.problem;
+    const { scorer } = this;
+    const limit = (1 + HARM_SAMPLE.share) * scorer.totalWork;
+    // The search for success does little work where silence leaves no success, so it alone cannot set the size.
+    const isDue = (drawn: number): boolean =>
+      drawn < lossless.settings.plans || (scorer.totalWork < limit && drawn < EFFORT.mostRuns);
+    for (let drawn = 0; mayLie && traitors > 0 && unsafe.entries.length === 0 && isDue(drawn); drawn++) {
+      const script = this.writer.draw(traitors);
+      for (const loss of rates) yield* this.test(script, setups.get(loss) ?? lossless, HARM_SAMPLE.trials);
+    }
   }
 
   private draw(perPlan: number): Draft[] {
@@ -279,7 +324,7 @@ class ScriptSearch {
     const { plans, seed } = lossless.settings;
     const score = (script: Draft, trials: number): Work<Score> =>
       this.scorer.score(script, lossless, trials, FIRST_COMPETITION_TRIAL);
-    const trials = SCREENING.cast.firstTrials;
+    const trials = SHORTLIST.cast.firstTrials;
     if (!isSearched || (yield* score(best, trials)).harmless === 0) return best;
     for (const split of this.writer.listSplits(traitors, plans, new Random(seed, PURPOSES.splits)))
       if ((yield* score(split, 1)).harmless === 0 && (yield* score(split, trials)).harmless === 0)
@@ -302,7 +347,7 @@ class ScriptSearch {
   private *climbAll(field: readonly Draft[], setup: Setup): Work<Draft[]> {
     const { scorer } = this;
     // The first look at the field also shows what a run costs.
-    scorer.runs = scorer.work = 0;
+    scorer.resetCounts();
     const ranked = yield* this.sort(field, setup, FIELD.trials);
     const mixed = ranked.filter(isMixed);
     const select = (some: readonly Draft[], count: number): Work<Draft[]> =>
@@ -325,14 +370,19 @@ class ScriptSearch {
     return climbers;
   }
 
-  /** At a rate without a search of its own, the best finalists climb a little further. */
-  private *polish(finalists: readonly Draft[], setup: Setup): Work<Draft[]> {
-    const best = yield* this.keepWorst(finalists, setup, this.scale(FINAL.cast.firstTrials), POLISH.climbers);
-    if (yield* this.isHopeless(best[0] as Draft, setup)) return [...finalists];
+  /** At a rate without a search of its own, the best candidates climb a little further. */
+  private *polish(candidates: readonly Draft[], setup: Setup): Work<Draft[]> {
+    const best = yield* this.keepWorst(
+      candidates,
+      setup,
+      this.scale(FINAL.cast.firstTrials),
+      POLISH.climbers,
+    );
+    if (yield* this.isHopeless(best[0] as Draft, setup)) return [...candidates];
     const climbed: Draft[] = [];
     for (const script of best)
       climbed.push(yield* this.climb(script, setup, POLISH.trials, POLISH.share * this.affordableRuns));
-    return [...finalists, ...climbed];
+    return [...candidates, ...climbed];
   }
 
   private *isHopeless(script: Script, setup: Setup): Work<boolean> {

@@ -2,9 +2,9 @@
 import type { Value } from '../../../../model/values/value.js';
 import type { Cast } from '../../../fuzz/timed/arena.js';
 import { takesInput } from '../../../fuzz/timed/inputs.js';
+import { listLiveNodes } from '../../../question/faulty-nodes.js';
 import type { Random } from '../../../state-space/random.js';
-import type { Script } from '../../measure/scenario.js';
-import { listLiveNodes } from '../../setup/faulty-nodes.js';
+import type { Scenario, Script } from '../../measure/scenario.js';
 import type { Setup } from '../../setup/set-up.js';
 import type { PhraseBook } from './phrase-book.js';
 
@@ -55,6 +55,12 @@ export class ScriptWriter {
       cast,
       Array(this.book.rounds * cast.traitors.length * cast.inputs.length).fill(recording),
     );
+  }
+
+  /** Returns the draft of a scenario, if it is one of this writer's or has silent traitors. */
+  findDraft(scenario: Scenario): Draft | undefined {
+    if (scenario.kind === 'silent') return this.follow(scenario.cast);
+    return [...this.drafts.values()].find((draft) => draft === scenario);
   }
 
   /** Draws traitors that tell two groups of nodes different things, and sometimes regroup them between rounds. */

@@ -1,9 +1,10 @@
 /* What success means for a system, and how a run is judged by it. */
-import type { End, NodeEnd, System } from '../../../model/system.js';
-import { formatList } from '../../../util/format-text.js';
-import { callPredicate } from '../../results/end-state.js';
-import { specifications } from '../../specification.js';
+import type { End, NodeEnd, System } from '../../model/system.js';
+import { formatList } from '../../util/format-text.js';
+import { callPredicate } from '../results/end-state.js';
+import { specifications } from '../specification.js';
 import {
+  always,
   atEnd,
   consistency,
   decisionsIn,
@@ -14,7 +15,7 @@ import {
   termination,
   unanimity,
   validity,
-} from '../../state-space/properties.js';
+} from '../state-space/properties.js';
 
 export interface Criterion {
   readonly source: 'properties' | 'built-in' | 'outcome' | 'consensus';
@@ -33,6 +34,7 @@ export interface Criterion {
 
 /** What the grid and a protocol's runs without faults say about its problem. */
 export interface ProblemTraits extends Pick<Criterion, 'allowsDisagreement' | 'passiveNodes'> {
+  /** Whether traitors may lie, which weakens validity. False if they only crash. */
   readonly hasTraitors: boolean;
 }
 
@@ -44,6 +46,15 @@ export const hasOwnOutcome = ({ outcomes }: System, name: string): boolean =>
 export const successOutcome = atEnd('success', (end, { outcomes }) => {
   try {
     return outcomes.success?.(end) === true;
+  } catch {
+    return false;
+  }
+});
+
+/** The outcome `unsafe`, as a property that the searches can try to violate. An outcome that throws does not show a run to be safe. */
+export const safeOutcome = atEnd('not unsafe', (end, { outcomes }) => {
+  try {
+    return outcomes.unsafe?.(end) !== true;
   } catch {
     return false;
   }
@@ -150,6 +161,46 @@ export function judgeEnd(
     ? { success, unsafe: ownUnsafe ?? violatesSafety, undecided: ownUndecided ?? isStuck, violated }
     : { success, unsafe: isHarmful, undecided: isStuck || ownUndecided === true, violated };
 }
+
+const keepsDecisions = always('unchanged decisions', ({ nodes }) => !nodes.some(hasChangedDecision));
+
+/** Lists the properties whose violation makes `judgeEnd` count a run as unsafe. */
+export function listSafetyProperties(criterion: Criterion, system: System): Property[] {
+  const { source, properties, allowsDisagreement } = criterion;
+  const invariants = properties.filter(({ kind }) => kind === 'always');
+  if (hasOwnOutcome(system, 'unsafe')) return [...(source === 'properties' ? invariants : []), safeOutcome];
+  return source === 'outcome' ? [allowsDisagreement ? keepsDecisions : consistency] : invariants;
+}
+
+/**
+ * Lists the nodes that a property still judges when they are faulty, so that their fault alone violates it.
+ *
+ * @param end that of a run without faults
+ */
+export function listDemandedNodes(
+  property: Property,
+  system: System,
+  { nodes }: End,
+  fault: 'crashed' | 'byzantine',
+): number[] {
+  // It skips faulty nodes, but may fail once a traitor's input no longer counts.
+  if (property === unanimity || !isTrueOf(property, { nodes }, system)) return [];
+  const faulty = {
+    state: null,
+    decided: undefined,
+    decisions: [],
+    crashed: false,
+    byzantine: false,
+    [fault]: true,
+  };
+  // A property that skips faulty nodes does not care what they have done, although it may need a correct one, such as a leader.
+  const isDemanded = (node: NodeEnd, id: number): boolean =>
+    !isTrueOf(property, { nodes: nodes.with(id, faulty) }, system) &&
+    isTrueOf(property, { nodes: nodes.with(id, { ...node, [fault]: true }) }, system);
+  return nodes.flatMap((node, id) => (isDemanded(node, id) ? id : []));
+}
+
+export const SKIP_FAULTY_NODES = 'Skip them, as in (node) => node.crashed || node.byzantine || …';
 
 /** Whether any run could count as undecided: a decision is awaited, or there is a liveness property or an outcome `undecided`. */
 export function canBeUndecided({ properties, passiveNodes = [] }: Criterion, system: System): boolean {

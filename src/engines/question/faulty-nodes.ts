@@ -1,12 +1,12 @@
 /* Finds the nodes of a system that take no part in its runs. */
 
-import type { Crash } from '../../../model/faults.js';
-import { type AnyRole, listEventHandlers } from '../../../model/role.js';
-import { localStep, UNSTARTED } from '../../../model/step/local-step.js';
-import { type Stopping, stoppingRoles } from '../../../model/stop-after-sends.js';
-import type { End, System } from '../../../model/system.js';
-import { markAsCache } from '../../../util/memoize.js';
-import { runMuted } from '../../../util/mute-console.js';
+import type { Crash } from '../../model/faults.js';
+import { type AnyRole, listEventHandlers } from '../../model/role.js';
+import { localStep, UNSTARTED } from '../../model/step/local-step.js';
+import { type Stopping, stoppingRoles } from '../../model/stop-after-sends.js';
+import type { End, System } from '../../model/system.js';
+import { markAsCache } from '../../util/memoize.js';
+import { runMuted } from '../../util/mute-console.js';
 
 const isDownAtStart = (crash: Crash): boolean => 'at' in crash && crash.at === 0 && (crash.chance ?? 1) === 1;
 

@@ -1,0 +1,196 @@
+/* Makes a row of `tolerance` from the question of one size, and the result of the search that has answered it. */
+import type { AnyRole } from '../../model/role.js';
+import type { Value } from '../../model/values/value.js';
+import { warnInCell } from '../../util/warn-in-cell.js';
+import { type Coverage, listHandlerNames } from '../explore/diagnostics/coverage.js';
+import { type Caveat, hasTimers } from '../fuzz/diagnostics/caveats.js';
+import { formatCause } from '../fuzz/diagnostics/explain-violation.js';
+import type { Fuzzing, FuzzVerdict } from '../fuzz/fuzz.js';
+import type { FuzzOptions, Problem, Timing } from '../fuzz/options.js';
+import { describeBorrowedInputs } from '../question/inputs.js';
+import type { ToleranceQuestion } from '../question/tolerance-question.js';
+import type { Run } from '../results/run-record.js';
+import type { Seed } from '../simulate/random-streams.js';
+import { findExperiment } from '../specification.js';
+import { decisionsIn } from '../state-space/properties.js';
+import type { ExactResult } from './rounds/try-every-lie.js';
+
+/** One size of a Byzantine protocol. */
+export interface ProtocolSize {
+  readonly nodes: number;
+  readonly traitors: number;
+}
+
+/** The result of `tolerance` for one size. */
+export interface ToleranceRow extends ProtocolSize {
+  /** 'open' means that no attack was found. That proves nothing, unless the row is `proved`. */
+  readonly verdict: 'violated' | 'open';
+  /** Present if no attack exists at this size: the exact search has tried every position of the traitors, every input among `values` and every lie. It is absent if the inputs made no difference, or there were no decisions to judge; see `caveats`. */
+  readonly proved?: true;
+  /** Present if the exact search for `inRounds` has given the verdict, and not the random one. */
+  readonly search?: 'exact';
+  /** Present if the roles come from `inRounds`, but the exact search gave no verdict. It says why. */
+  readonly whyNoProof?: string;
+  /** The name of the violated property, and the shrunk run that violates it. Null if the verdict is 'open'. */
+  readonly property: string | null;
+  readonly run: Run | null;
+  /**
+   * Whether that run has no traitor. The fault then lies elsewhere, and `attack.cause` gives the likely cause, from
+   * short searches that each change one assumption. Only about 50 runs without traitors are tried, so a rare violation
+   * that needs none can still be attributed to them.
+   */
+  readonly withoutTraitors: boolean;
+  /** The whole verdict of `fuzz` on that property, with the moves, the traitors and the inputs. */
+  readonly attack: FuzzVerdict | null;
+  /** The effort of the search. The exact one counts the distinct calls of `receive` as steps, and runs only its attack. */
+  readonly steps: number;
+  readonly runs: number;
+  /** The number of runs in which a loyal node decided. */
+  readonly decidedRuns: number;
+  /** What was searched: the names of the properties, the timing, the inputs and the loyal nodes' handlers. */
+  readonly properties: readonly string[];
+  readonly timing: Timing;
+  readonly values: readonly Value[] | 'fixed';
+  readonly coverage: Coverage;
+  /** Present if some of `properties` stand for the system's outcomes: 'success', 'not unsafe' or both. */
+  readonly outcomes?: readonly string[];
+  /** The system's own inputs. Present if `values` is 'fixed', or if `outcomes` were judged on these alone. */
+  readonly inputs?: readonly Value[];
+  /** Present if the option `malformed` kept the traitors from sending malformed messages. */
+  readonly malformed?: false;
+  /** Why an 'open' verdict is weak evidence. Absent if there is no such reason. */
+  readonly caveats?: readonly Caveat[];
+  /** Present if `limits.seconds` ended the search before it had used up its steps. */
+  readonly stopped?: 'seconds';
+  readonly seed: Seed;
+  /** The system's name. */
+  readonly system: string;
+  /** Present if that is a built-in experiment, whose name a user's system may have too. */
+  readonly builtIn?: true;
+  /** The warning of `fuzz`, if there is one. */
+  readonly warning?: string;
+}
+
+export interface AttackedSize {
+  readonly size: ProtocolSize;
+  readonly question: ToleranceQuestion;
+  /** The question and the effort, for either search. */
+  readonly options: FuzzOptions;
+}
+
+const NO_TIMERS_WARNING =
+  "The protocol has no timers, so it is asynchronous, but synchronous timing hides the attacks that delay a message. Set timing: 'asynchronous'.";
+
+const TIME_LIMIT_WARNING =
+  'The time limit ended the search before it had used up its steps. To search longer, raise `limits.seconds`.';
+
+const OUTCOMES_ALONE_ADVICE =
+  "A protocol in rounds is judged as consensus too. To judge only an outcome, give the options { properties: [atEnd('success', (end, { outcomes }) => outcomes.success(end))], values: 'fixed' }.";
+
+/** @param whyNoProof the reason why the exact search gave no verdict, if it was tried */
+export function createRandomRow(
+  { size, question, options }: AttackedSize,
+  result: Fuzzing,
+  whyNoProof: string | undefined,
+): ToleranceRow {
+  const violated = result.properties.filter(({ verdict }) => verdict === 'violated');
+  const attack = violated.find(({ kind }) => kind === 'always') ?? violated[0] ?? null;
+  const { timing = 'asynchronous', values = 'fixed' } = result;
+  const lacksTimers = attack === null && timing === 'synchronous' && !hasTimers(question.system);
+  const hasOneInput = options.values === undefined && values !== 'fixed' && values.length === 1;
+  const caveats: Caveat[] = [
+    ...(result.caveats ?? []),
+    ...(hasOneInput ? ['one input' as const] : []),
+    ...(result.handlerFailure !== undefined ? ['handler failed' as const] : []),
+    ...(lacksTimers ? ['no timers' as const] : []),
+  ];
+  const warning = [
+    result.stopped === 'seconds' && TIME_LIMIT_WARNING,
+    result.warning,
+    ...printWarnings([lacksTimers && NO_TIMERS_WARNING, ...reviewQuestion(question, attack)]),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  return {
+    ...size,
+    ...describeVerdict(attack),
+    steps: result.steps,
+    runs: result.runs,
+    decidedRuns: result.decidedRuns,
+    ...describeQuestion(question, values),
+    coverage: result.coverage,
+    ...(result.malformed === false && { malformed: result.malformed }),
+    ...(attack === null && caveats.length > 0 && { caveats }),
+    ...(result.stopped === 'seconds' && { stopped: result.stopped }),
+    seed: result.seed,
+    system: result.system,
+    ...(findExperiment(question.system) !== undefined && { builtIn: true }),
+    ...(warning !== '' && { warning }),
+    ...(attack === null && whyNoProof !== undefined && { whyNoProof }),
+  };
+}
+
+export function createExactRow(
+  { size, question }: AttackedSize,
+  { system, timed, seed }: Problem,
+  result: Exclude<ExactResult, { status: 'unknown' }>,
+): ToleranceRow {
+  const attack = result.status === 'broken' ? result.verdict : null;
+  const [caveat, vacuity] = result.status === 'vacuous' ? result.finding : [];
+  const cause = attack && formatCause(attack, 'synchronous');
+  const warning = printWarnings([cause, vacuity, ...reviewQuestion(question, attack)]).join(' ');
+  return {
+    ...size,
+    ...describeVerdict(attack),
+    ...(result.status === 'proved' && { proved: true }),
+    search: 'exact',
+    steps: result.steps,
+    runs: attack === null ? 0 : 1,
+    decidedRuns: attack?.run && decisionsIn(attack.run.end).length > 0 ? 1 : 0,
+    ...describeQuestion(question, timed?.values ?? 'fixed'),
+    coverage: { ran: listHandlerNames(system.roles[0] as AnyRole), neverRan: [] },
+    ...(caveat && { caveats: [caveat], whyNoProof: explainEmptyProof(caveat) }),
+    seed,
+    system: system.name,
+    ...(warning !== '' && { warning }),
+  };
+}
+
+const explainEmptyProof = (caveat: Caveat): string =>
+  caveat === 'inputs ignored' ? 'the inputs make no difference' : 'the properties have no decisions to judge';
+
+const describeVerdict = (attack: FuzzVerdict | null) => ({
+  verdict: attack === null ? ('open' as const) : ('violated' as const),
+  property: attack?.name ?? null,
+  run: attack?.run ?? null,
+  withoutTraitors: attack?.withoutTraitors === true,
+  attack,
+});
+
+const describeQuestion = (
+  { criterion, timing, outcomes, ownInputs }: ToleranceQuestion,
+  values: ToleranceRow['values'],
+) => ({
+  properties: criterion.properties.map(({ name }) => name),
+  timing,
+  values,
+  ...(outcomes.length > 0 && { outcomes }),
+  ...(ownInputs !== null && { inputs: ownInputs }),
+});
+
+/** Lists the warnings on the defaults. A violation without traitors may mean that one of them does not suit the protocol. */
+function reviewQuestion(question: ToleranceQuestion, attack: FuzzVerdict | null): (string | false | null)[] {
+  const { warning, inputSource, outcomes } = question;
+  if (!attack?.withoutTraitors) return [warning];
+  return [
+    warning,
+    inputSource === 'messages' && (question.values?.length ?? 0) > 2 && describeBorrowedInputs(question),
+    outcomes.includes('success') && !outcomes.includes(attack.name) && OUTCOMES_ALONE_ADVICE,
+  ];
+}
+
+function printWarnings(texts: readonly (string | false | null | undefined)[]): string[] {
+  const warnings = texts.filter((text) => typeof text === 'string');
+  for (const text of warnings) warnInCell(text);
+  return warnings;
+}

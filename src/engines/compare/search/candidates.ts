@@ -1,0 +1,165 @@
+/* The stages that propose scenarios for the points of a line, and the one that chooses among them. `worst-case.ts` has their order. */
+import type { Cast } from '../../fuzz/timed/arena.js';
+import { isUserError } from '../../shrink/goals.js';
+import { specifications } from '../../specification.js';
+import type { Attack, Scenario, Work } from '../measure/scenario.js';
+import type { Totals } from '../measure/totals.js';
+import { TrialRunner } from '../measure/trials.js';
+import type { UnsafeScenarios } from '../measure/unsafe-scenarios.js';
+import { capTraitors, findMissedCasts, listCasts } from './casts.js';
+import { FIRST_COMPETITION_TRIAL, type Measured } from './competition.js';
+import type { Coverage } from './crash-search.js';
+import { countHarmless } from './harm.js';
+import { type Line, listCastRates, listSearchRates, type RateCores, runTasks } from './line.js';
+import type { LosslessResult } from './lossless-search.js';
+import { type FoundScripts, searchScripts } from './scripts/script-search.js';
+
+/** The search of one line. */
+export interface LineSearch extends Line {
+  readonly cores: RateCores;
+  /** Every stage adds the scenarios in which it has seen an unsafe run. */
+  readonly unsafe: UnsafeScenarios;
+}
+
+/** Scenarios that may be the worst at a point. Plans are kept apart, because their trials are slower. */
+export interface Candidates {
+  readonly fixed: readonly Scenario[];
+  readonly plans: readonly Scenario[];
+}
+
+/** The result of the search for the fewest successes, on which the search for harm builds. */
+export interface FewestSuccesses {
+  /** By point. */
+  readonly cases: readonly Measured[];
+  readonly silences: readonly Scenario[];
+  /** Each is present if its stage was run. */
+  readonly lossless?: LosslessResult | undefined;
+  readonly scripts?: FoundScripts | null;
+  /** By point, for crashes. */
+  readonly coverage?: readonly Coverage[];
+}
+
+/**
+ * Lists the positions and inputs to try. The first wins ties. Those that the usual ones miss follow it, because a later stage may
+ * have room for only a few.
+ *
+ * @param toScenario makes the scenario in which a cast's faulty nodes do nothing
+ */
+export function* chooseCasts(line: LineSearch, toScenario: (cast: Cast) => Scenario): Work<Cast[]> {
+  const { lossless, setups, traitors, warn } = line;
+  const usual = listCasts(lossless, traitors);
+  // Under loss, a built-in protocol's worst casts are among the usual ones.
+  const rates = specifications.has(lossless.system.outcomes) ? [0] : listSearchRates(line);
+  const runners = rates.map((loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true));
+  const missed = yield* findMissedCasts(runners, usual, toScenario);
+  for (const { unsafe } of runners) line.unsafe.addAll(unsafe.entries);
+  return usual.toSpliced(1, 0, ...missed);
+}
+
+/**
+ * Searches for the worst script at each point. Returns null where scripts cannot be used.
+ *
+ * @param attacks those of the lossless search, whose lies a script may repeat
+ */
+export function* findScripts(
+  line: LineSearch,
+  casts: readonly Cast[],
+  attacks: readonly Attack[],
+): Work<FoundScripts | null> {
+  const { strategy, lossless } = line;
+  const mayLie = strategy === 'strongest';
+  // With more than two values, the casts have too small a part of the inputs, so silent traitors need a search too.
+  const searchesSilence = strategy !== 'random' && line.traitors > 0 && (lossless.values?.length ?? 0) > 2;
+  if (!line.isAttackable || !(mayLie || searchesSilence)) return null;
+  const traitors = mayLie && line.traitors > 0 ? capTraitors(lossless, line.traitors) : line.traitors;
+  const problem = { ...line, rates: listCastRates(line), traitors, casts, attacks: [], silences: [] };
+  try {
+    const quiet = searchesSilence
+      ? yield* searchScripts({ ...problem, mayLie: false, isPreliminary: mayLie })
+      : null;
+    const silences = quiet?.scripts.map(({ cast }) => cast) ?? [];
+    // The casts have competed already, on the same trials.
+    const remaining = quiet?.silences ?? casts;
+    const lying = mayLie
+      ? yield* searchScripts({ ...problem, mayLie, attacks, silences, casts: remaining })
+      : null;
+    const found = lying ?? quiet;
+    return (
+      found && {
+        ...found,
+        silences: [...new Set([...silences, ...found.silences])],
+        needsPlans: lying?.needsPlans ?? mayLie,
+      }
+    );
+  } catch (error) {
+    // The plans meet the mistake again, and report it with the run that leads there.
+    if (isUserError(error)) return null;
+    throw error;
+  }
+}
+
+/** Without loss a plan needs only one run, so this many times more are tried. */
+const LOSSLESS_PLAN_FACTOR = 16;
+
+/** Lists further plans that break the protocol without loss. The first attack found may be one that a single lost message spoils. */
+export function* listLosslessPlans({ lossless, traitors, warn }: Line): Work<Scenario[]> {
+  const { plans } = lossless.settings;
+  const runner = new TrialRunner(lossless, 0, warn);
+  const found: Scenario[] = [];
+  for (let number = plans; number < LOSSLESS_PLAN_FACTOR * plans && found.length < plans / 2; number++) {
+    const scenario: Scenario = {
+      kind: 'plan',
+      traitors: capTraitors(lossless, traitors),
+      plan: { number, beginning: [] },
+    };
+    if (countHarmless(yield* runner.measure(scenario, 1, FIRST_COMPETITION_TRIAL)) === 0)
+      found.push(scenario);
+  }
+  return found;
+}
+
+/** Keeps the most harmful of some candidates at each of a few loss rates. Lying traitors get random plans in addition. */
+export function* shortlist(line: LineSearch, { fixed, plans }: Candidates): Work<Candidates> {
+  const { recipe, strategy, traitors, lossless } = line;
+  const planTraitors = strategy === 'strongest' && traitors > 0 ? capTraitors(lossless, traitors) : 0;
+  const planRates = listSearchRates(line);
+  const tasks = listCastRates(line).map((loss) => ({
+    recipe,
+    stage: 'shortlist' as const,
+    loss,
+    point: 0,
+    casts: fixed,
+    attacks: plans,
+    planTraitors: planRates.includes(loss) ? planTraitors : 0,
+  }));
+  const results = yield* runTasks(line, line.cores, tasks);
+  for (const { unsafe } of results) line.unsafe.addAll(unsafe);
+  return {
+    fixed: fixed.filter((_, i) => results.some(({ casts }) => casts.includes(i))),
+    plans: results.flatMap(({ attacks }) => attacks),
+  };
+}
+
+/**
+ * Chooses the worst candidate at each point, and measures it on the trials of the row.
+ *
+ * @param points positions among the line's loss rates. Default: all.
+ */
+export function* measureCandidates(
+  line: LineSearch,
+  listCandidates: (point: number) => Candidates,
+  points = [...line.setups.keys()].map((_, point) => point),
+): Work<Measured[]> {
+  const rates = [...line.setups.keys()];
+  const tasks = points.map((point) => {
+    const { fixed: casts, plans: attacks } = listCandidates(point);
+    const loss = rates[point] as number;
+    return { recipe: line.recipe, stage: 'measure' as const, loss, point, casts, attacks, planTraitors: 0 };
+  });
+  const results = yield* runTasks(line, line.cores, tasks);
+  for (const { unsafe } of results) line.unsafe.addAll(unsafe);
+  return results.map(({ casts: [cast], attacks: [attack], totals }, i) => ({
+    scenario: attack ?? (tasks[i]?.casts[cast as number] as Scenario),
+    totals: totals as Totals,
+  }));
+}

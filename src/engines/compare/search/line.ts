@@ -1,0 +1,71 @@
+/* A line is the unit of the search: the points of one protocol that differ only in their loss. */
+import type { SpareCores } from '../../batches/spare-cores.js';
+import type { Warn, Work } from '../measure/scenario.js';
+import type { Strategy } from '../options.js';
+import type { Recipe, Setup } from '../setup/set-up.js';
+import type { LosslessResult } from './lossless-search.js';
+import { type RateResult, type RateTask, runRateTask } from './rate-tasks.js';
+
+export interface Line {
+  readonly traitors: number;
+  readonly strategy: Strategy;
+  /** The setup at each loss rate, in the order of the grid. */
+  readonly setups: ReadonlyMap<number, Setup>;
+  readonly lossless: Setup;
+  /** Whether the lossless search is run. It is not where a theorem rules out an attack without loss. */
+  readonly isSearched: boolean;
+  /** Whether the adversary can attack the system, which the search for scripts needs. */
+  readonly isAttackable: boolean;
+  /** Whether the handlers are the same at every loss rate, so that they can share a step cache. */
+  readonly sharesHandlers: boolean;
+  /** The result of the lossless search, if the search for `depth` has already run it. */
+  readonly knownSearch: LosslessResult | undefined;
+  readonly recipe: Recipe;
+  readonly warn: Warn;
+}
+
+/** Whether a line has more than one scenario, so that its work is not known in advance. */
+export const needsSearch = ({ traitors, isSearched, lossless }: Line): boolean =>
+  traitors > 0 || isSearched || lossless.values !== null;
+
+/** Each rate that is searched is more than this multiple of the previous one. */
+const RATE_FACTOR = 2.5;
+
+/** Lists the loss rates at which all scenarios are tried. At the other rates, only the best of those are. */
+export function listSearchRates({ setups }: Line): number[] {
+  const chosen = [0];
+  for (const loss of [...setups.keys()].sort((a, b) => a - b))
+    if (loss > RATE_FACTOR * (chosen.at(-1) as number)) chosen.push(loss);
+  return chosen;
+}
+
+/** Inputs that are harmless at low rates can be the worst at high ones, so casts and scripts are also tried at the highest. */
+export const listCastRates = (line: Line): number[] => [
+  ...new Set([...listSearchRates(line), Math.max(...line.setups.keys())]),
+];
+
+export type RateCores = SpareCores<RateTask, RateResult>;
+
+/** Runs tasks here or on spare cores, and prints their warnings. */
+export function* runTasks(
+  { setups, lossless, warn }: Line,
+  cores: RateCores,
+  tasks: readonly RateTask[],
+): Work<RateResult[]> {
+  cores.offer(tasks);
+  const results: RateResult[] = [];
+  for (const [index, task] of tasks.entries()) {
+    const work = cores.complete(index, runRateTask(task, setups.get(task.loss) ?? lossless));
+    let reported = 0;
+    let step = work.next();
+    for (; !step.done; step = work.next()) {
+      reported += step.value;
+      yield step.value;
+    }
+    // A worker may have done the rest.
+    yield step.value.trials - reported;
+    for (const [topic, text] of step.value.warnings) warn(text, topic);
+    results.push(step.value);
+  }
+  return results;
+}

@@ -1,0 +1,147 @@
+/* Runs the search of `tolerance` on a setup without loss: the exact one where it gives a verdict, and otherwise the random one. */
+import { isInRounds } from '../../attacks/rounds/round-model.js';
+import { type ExactResult, tryEveryLie } from '../../attacks/rounds/try-every-lie.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../../attacks/tolerance.js';
+import { type Finding, findInputCaveat, getMinimumRuns } from '../../fuzz/diagnostics/caveats.js';
+import type { Problem } from '../../fuzz/options.js';
+import { Pacer } from '../../fuzz/pacer.js';
+import { FuzzSearch } from '../../fuzz/search.js';
+import { listInputValues } from '../../fuzz/timed/inputs.js';
+import { getTieTopic } from '../../fuzz/timed/timed-runner.js';
+import { hasOwnOutcome } from '../../question/criterion.js';
+import { listPossibleInputs } from '../../question/inputs.js';
+import { consistency } from '../../state-space/properties.js';
+import { createProblem } from '../measure/attack-trials.js';
+import { type Attack, omitEmptyScript, type Scenario, type Work } from '../measure/scenario.js';
+import type { Setup } from '../setup/set-up.js';
+import { capTraitors } from './casts.js';
+
+export interface LosslessResult {
+  /** The property that the first attack violates. Undefined if there is none. */
+  readonly violates: string | undefined;
+  /** Present if the exact search has settled the question, so that the random one has not run. */
+  readonly exact?: {
+    /** Null if no attack exists. */
+    readonly attack: Scenario | null;
+    /** Which properties are proved: all of them, only those of the kind `always`, or none. An empty proof counts as none. */
+    readonly proves: 'all' | 'invariants' | 'none';
+  };
+  /** The attacks of the random search. */
+  readonly attacks: readonly Attack[];
+  /** Whether it had too few runs to rely on, by the rule of `tolerance`. */
+  readonly hasFewRuns: boolean;
+  /** By their topics. */
+  readonly warnings: ReadonlyMap<string, string>;
+}
+
+/**
+ * After an attack on liveness, it goes on to look for one on an invariant.
+ *
+ * @param share the part of its usual steps that the random search gets
+ */
+export function* searchLossless(setup: Setup, traitors: number, share = 1): Work<LosslessResult> {
+  const exact = isInRounds(setup.system) ? yield* searchExactly(setup, traitors) : null;
+  return exact ?? (yield* searchRandomly(setup, traitors, share));
+}
+
+/** Progress is counted in trials. One takes about as long as this many steps of the random search. */
+const STEPS_PER_TRIAL = 4;
+/** The work between two pauses of the exact search takes about as long as this many trials. */
+const TRIALS_PER_PAUSE = 100;
+
+/** Returns null if the search gives no verdict. */
+function* searchExactly(setup: Setup, traitors: number): Work<LosslessResult | null> {
+  function* search(problem: Problem): Work<ExactResult> {
+    const work = tryEveryLie(problem, setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE);
+    let step = work.next();
+    for (; !step.done; step = work.next()) yield TRIALS_PER_PAUSE;
+    return step.value;
+  }
+
+  const problem = createProblem(setup, traitors);
+  const first = yield* search(problem);
+  if (first.status === 'unknown') return null;
+  const result = { attacks: [], hasFewRuns: false, warnings: new Map<string, string>() };
+  if (first.status !== 'broken') {
+    const vacuity = first.status === 'vacuous' ? first.finding : findIgnoredInputs(setup);
+    if (vacuity) result.warnings.set(...vacuity);
+    return { ...result, violates: undefined, exact: { attack: null, proves: vacuity ? 'none' : 'all' } };
+  }
+
+  const invariants = problem.properties.filter(({ kind }) => kind === 'always');
+  const needsMore = first.attack.property.kind !== 'always' && invariants.length > 0;
+  const second = needsMore ? yield* search({ ...problem, properties: invariants }) : first;
+  const { cast, lies, property } = second.status === 'broken' ? second.attack : first.attack;
+  const attack = omitEmptyScript({ kind: 'script', cast, lies });
+  const proves = second.status === 'proved' && findIgnoredInputs(setup) === null ? 'invariants' : 'none';
+  return { ...result, violates: property.name, exact: { attack, proves } };
+}
+
+/** The exact search sees only the inputs that it is given. If `compare` has kept them unasked, others must make a difference. */
+function findIgnoredInputs(setup: Setup): Finding | null {
+  const { system, values, inputSource } = setup;
+  const needsNone = listInputValues(system).length === 0 && hasOwnOutcome(system, 'success');
+  if (values !== null || inputSource === 'option' || needsNone) return null;
+  return findInputCaveat(createProblem({ ...setup, ...listPossibleInputs(system) }, 0));
+}
+
+export function* searchRandomly(setup: Setup, most: number, share = 1): Work<LosslessResult> {
+  const traitors = capTraitors(setup, most);
+  const problem = createProblem(setup, traitors);
+  const attacks: Attack[] = [];
+  const warnings = new Map<string, string>();
+  let { properties } = problem;
+  // Without traitors, only inputs and delays are searched.
+  let steps = Math.ceil(
+    share * (setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE / (traitors === 0 ? 10 : 1)),
+  );
+  let runs = 0;
+  while (properties.length > 0 && steps > 0) {
+    const search = new FuzzSearch({ ...problem, properties }, steps, true, false, new Pacer());
+    let reported = 0;
+    for (const _ of search.run(null)) {
+      yield (search.steps - reported) / STEPS_PER_TRIAL;
+      reported = search.steps;
+    }
+    for (const { text, topic } of search.notices.values())
+      if (!warnings.has(topic)) warnings.set(topic, text);
+    runs += search.runs;
+    const found = [...search.found.values()].map(({ witness }) => witness);
+    for (const { plan, property } of found) {
+      const violates = properties[property]?.name;
+      if (plan && violates)
+        attacks.unshift(
+          { kind: 'plan', plan, traitors, violates },
+          { kind: 'schedule', plan, traitors, violates },
+        );
+    }
+    if (found.length === 0 || found.some(({ script }) => script?.by === 'state')) break;
+    properties = properties.filter(({ kind }) => kind === 'always');
+    steps -= search.steps;
+  }
+  // A violation that needs a tie is of no interest beside one that does not.
+  if (attacks.length > 0) for (const { name } of problem.properties) warnings.delete(getTieTopic(name));
+  return { violates: attacks[0]?.violates, attacks, warnings, hasFewRuns: runs < getMinimumRuns(problem) };
+}
+
+/** Points out an attack that may be due to the experiment, and not to the protocol. */
+export function* explainAttack(
+  lossless: Setup,
+  traitors: number,
+  violates: string | undefined,
+): Work<string | null> {
+  const { criterion, system, timing } = lossless;
+  if (violates === undefined) return null;
+  if (traitors === 0)
+    return `It violates '${violates}' without any traitor, for some inputs or delays that ${timing} timing allows. To see such a run, give its properties and this timing to tolerance().`;
+  if (criterion.source !== 'consensus' || violates === 'consistency' || system.nodes <= 3 * traitors)
+    return null;
+  // Every kind of consensus promises agreement. If the traitors can break that too, the choice of properties is not to blame.
+  if (violates === 'unanimity') {
+    const agreement = { ...lossless, criterion: { ...criterion, properties: [consistency] } };
+    if ((yield* searchLossless(agreement, traitors)).violates !== undefined) return null;
+  }
+  const control = yield* searchLossless(lossless, 0);
+  if (control.violates !== undefined) return yield* explainAttack(lossless, 0, control.violates);
+  return `It is judged as consensus, and traitors violate '${violates}'. If it does not promise that, list what it does promise in the option \`properties\`.`;
+}

@@ -1,0 +1,129 @@
+/*
+ * Searches for the scenario that makes the most runs unsafe. The one that leaves the fewest successes need not: under loss, silence
+ * may stall more runs than any lie can corrupt.
+ *
+ * A local search needs a harmful run to start from. So a short search looks for one first, and a protocol that is never unsafe
+ * costs little more. Only if there is one are the stages of `worst-case.ts` repeated, with setups that have `seeksHarm`.
+ */
+import { distinct } from '../../../util/collections.js';
+import { hasOwnOutcome, listSafetyProperties } from '../../question/criterion.js';
+import { omitEmptyScript, type Scenario, type Work } from '../measure/scenario.js';
+import type { Totals } from '../measure/totals.js';
+import type { Setup } from '../setup/set-up.js';
+import {
+  type Candidates,
+  type FewestSuccesses,
+  type LineSearch,
+  measureCandidates,
+  shortlist,
+} from './candidates.js';
+import type { Measured } from './competition.js';
+import { exceeds } from './harm.js';
+import { needsSearch } from './line.js';
+import { type LosslessResult, searchLossless } from './lossless-search.js';
+
+export interface WorstHarm {
+  /** By point. It has only the points at which a scenario makes more runs unsafe than that of the row. */
+  readonly harms: ReadonlyMap<number, Measured>;
+  /** Whether the exact search has shown that no run without loss is unsafe. */
+  readonly isProvedSafe: boolean;
+}
+
+/** A second random search without loss gets this share of the steps of the first. */
+const LOSSLESS_SHARE = 0.2;
+
+/** Beside the result of the local search, this many of the scenarios that were seen to be unsafe are candidates. */
+const WITNESSES = 4;
+
+/** @param known the harmful scenarios for fewer traitors, to which it adds */
+export function* findWorstHarm(
+  given: LineSearch,
+  found: FewestSuccesses,
+  known: Scenario[],
+): Work<WorstHarm> {
+  const harms = new Map<number, Measured>();
+  const { criterion, system, settings } = given.lossless;
+  if (!needsSearch(given) || listSafetyProperties(criterion, system).length === 0)
+    return { harms, isProvedSafe: false };
+
+  const line = seekHarm(given);
+  const { attacks, isProvedSafe } = yield* searchSafety(line, found.lossless);
+  const points = found.cases.flatMap(({ totals }, point) =>
+    mayHideHarm(totals, line.lossless) ? point : [],
+  );
+  if (points.length === 0) return { harms, isProvedSafe };
+
+  const hasWitness = (): boolean => attacks.length + known.length + line.unsafe.entries.length > 0;
+  if (!hasWitness() && found.scripts) yield* found.scripts.sampleForHarm();
+  if (!hasWitness()) return { harms, isProvedSafe };
+
+  const scripts = found.scripts && (yield* found.scripts.searchHarm(line));
+  const witnesses = line.unsafe.list();
+  const needsShortlist = !scripts || scripts.needsPlans;
+  const best = needsShortlist
+    ? yield* shortlist(line, split(witnesses))
+    : split(witnesses.slice(0, WITNESSES));
+  // An attack that is the worst for success at one point may be the most harmful at another.
+  const neighbours = found.cases.flatMap(({ scenario, totals }) =>
+    totals.verdicts.unsafe > 0 ? scenario : [],
+  );
+  const shared = [...best.fixed, ...best.plans, ...attacks, ...known, ...neighbours];
+  const listCandidates = (point: number): Candidates =>
+    split([...(scripts?.scripts.slice(point, point + 1).map(omitEmptyScript) ?? []), ...shared]);
+
+  for (const [i, harm] of (yield* measureCandidates(line, listCandidates, points)).entries()) {
+    const point = points[i] as number;
+    const { totals } = found.cases[point] as Measured;
+    if (exceeds(harm.totals.verdicts.unsafe, totals.verdicts.unsafe, settings.trials)) harms.set(point, harm);
+  }
+  known.unshift(...distinct([...harms.values()].map(({ scenario }) => scenario)));
+  return { harms, isProvedSafe };
+}
+
+function seekHarm(line: LineSearch): LineSearch {
+  const change = (setup: Setup): Setup => ({ ...setup, seeksHarm: true });
+  return {
+    ...line,
+    lossless: change(line.lossless),
+    setups: new Map([...line.setups].map(([loss, setup]) => [loss, change(setup)])),
+    recipe: { ...line.recipe, seeksHarm: true },
+  };
+}
+
+/** Finds the attacks on safety without loss. The first lossless search has already, unless outcomes define success or harm. */
+function* searchSafety(
+  { lossless, traitors }: LineSearch,
+  first: LosslessResult | undefined,
+): Work<{ readonly attacks: Scenario[]; readonly isProvedSafe: boolean }> {
+  if (first === undefined) return { attacks: [], isProvedSafe: false };
+  const { criterion, system } = lossless;
+  const properties = listSafetyProperties(criterion, system);
+  const isCovered = properties.every((property) => criterion.properties.includes(property));
+  const result = isCovered
+    ? first
+    : yield* searchLossless(
+        { ...lossless, criterion: { ...criterion, properties } },
+        traitors,
+        LOSSLESS_SHARE,
+      );
+  const isHarm = (violates: string | undefined): boolean => properties.some(({ name }) => name === violates);
+  const { exact, attacks, violates } = result;
+  return {
+    attacks: [
+      ...(exact?.attack && isHarm(violates) ? [exact.attack] : []),
+      ...attacks.filter((one) => isHarm(one.violates)),
+    ],
+    isProvedSafe: exact?.proves === 'all' || (isCovered && exact?.proves === 'invariants'),
+  };
+}
+
+/** Unless outcomes say otherwise, an unsafe run fails. No scenario then makes more runs unsafe than the worst one makes fail. */
+function mayHideHarm({ verdicts }: Totals, { criterion, system, settings: { trials } }: Setup): boolean {
+  const maySucceed = criterion.source === 'outcome' || hasOwnOutcome(system, 'unsafe');
+  return exceeds(maySucceed ? trials : trials - verdicts.success, verdicts.unsafe, trials);
+}
+
+function split(scenarios: readonly Scenario[]): Candidates {
+  const all = [...new Map(scenarios.map((one) => [JSON.stringify(one), one])).values()];
+  return { fixed: all.filter((one) => !('plan' in one)), plans: all.filter((one) => 'plan' in one) };
+}

@@ -1,0 +1,106 @@
+/* The question of `tolerance`, which asks for a verdict on properties. It gives those, and its timing, to the rules that it shares with `compare`. */
+import type { End, System } from '../../model/system.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
+import { BITS } from '../attacks/restore-protocol.js';
+import { isInRounds } from '../attacks/rounds/round-model.js';
+import { listInputValues } from '../fuzz/timed/inputs.js';
+import { probe } from '../simulate/check-setup.js';
+import { specifications } from '../specification.js';
+import { atEnd, consistency, type Property, termination, unanimity } from '../state-space/properties.js';
+import {
+  hasOwnOutcome,
+  listDemandedNodes,
+  SKIP_FAULTY_NODES,
+  safeOutcome,
+  successOutcome,
+} from './criterion.js';
+import { listPossibleInputs } from './inputs.js';
+import { type Asked, type Question, resolveQuestion } from './question.js';
+
+export interface ToleranceQuestion extends Question {
+  /** The system's inputs, if some or all of the properties are judged on those alone. */
+  readonly ownInputs: readonly Value[] | null;
+  /** The names of the properties that stand for the system's outcomes. */
+  readonly outcomes: readonly string[];
+  /** Says why an outcome is not judged. */
+  readonly warning: string | null;
+}
+
+/** Harm comes first, because an attack on it says more. */
+const OUTCOMES = { unsafe: safeOutcome, success: successOutcome };
+
+/** Returns the properties that a protocol has without the option, apart from its outcomes. */
+function listUsualProperties(system: System): readonly Property[] {
+  if (isInRounds(system)) return [consistency, unanimity, termination];
+  const specification = specifications.get(system.outcomes);
+  return specification?.timing ? specification.properties : [];
+}
+
+/** Whether `tolerance` has something to judge without the option `properties`. */
+export const hasDefaultProperties = (system: System): boolean =>
+  listUsualProperties(system).length > 0 || Object.keys(OUTCOMES).some((name) => hasOwnOutcome(system, name));
+
+export function resolveToleranceQuestion(system: System, asked: Asked, traitors: number): ToleranceQuestion {
+  const usual = asked.properties ?? listUsualProperties(system);
+  const { outcomes, warning } = asked.properties
+    ? { outcomes: [], warning: null }
+    : chooseOutcomes(system, traitors);
+  // A built-in protocol's model comes with its properties.
+  const specification = asked.properties ? undefined : specifications.get(system.outcomes);
+  const hasInputs = listInputValues(system).length > 0;
+  const hasOnlyOutcomes = usual.length === 0 && hasInputs;
+  const question = resolveQuestion(
+    { ...system, outcomes: {} },
+    {
+      properties: usual,
+      values:
+        asked.values ?? (specification?.needsWorstInputs ? BITS : hasOnlyOutcomes ? 'fixed' : undefined),
+      timing: asked.timing ?? specification?.timing ?? (isInRounds(system) ? 'synchronous' : 'asynchronous'),
+      malformed: asked.malformed ?? (specification === undefined || specification.maxTraitors !== undefined),
+    },
+    { hasTraitors: true, variesInputs: true },
+  );
+  // Consensus in rounds must respect its inputs, even if the nodes never read them.
+  const isWithoutInputs = question.values === null && question.inputSource === 'system';
+  const inputs = isWithoutInputs && isInRounds(system) ? listPossibleInputs(system) : question;
+
+  const keepsInputs = inputs.values === null || (asked.values === undefined && outcomes.length > 0);
+  const ownInputs = hasInputs && keepsInputs ? system.inputs : null;
+  const judged = outcomes.map((one) => (ownInputs && inputs.values ? restrictToInputs(one, ownInputs) : one));
+  return {
+    ...question,
+    system,
+    values: inputs.values,
+    inputSource: inputs.inputSource,
+    criterion: { ...question.criterion, properties: [...usual, ...judged] },
+    ownInputs,
+    outcomes: outcomes.map(({ name }) => name),
+    warning,
+  };
+}
+
+/** An outcome that was written for runs without traitors would call every size broken, so it is left out. */
+function chooseOutcomes(system: System, traitors: number): { outcomes: Property[]; warning: string | null } {
+  const own = Object.entries(OUTCOMES).filter(([name]) => hasOwnOutcome(system, name));
+  const end = own.length > 0 && traitors > 0 ? probe({ ...system, outcomes: {} }, 0, {})?.end : undefined;
+  const unsuitable = own.filter(
+    ([, one]) => end && listDemandedNodes(one, system, end, 'byzantine').length > 0,
+  );
+  const warnings = unsuitable.map(
+    ([name]) =>
+      `The outcome \`${name}\` also counts traitors, which never decide and have no state, so it is not judged with them. ${SKIP_FAULTY_NODES}`,
+  );
+  return {
+    outcomes: own.filter((one) => !unsuitable.includes(one)).map(([, property]) => property),
+    warning: warnings.join(' ') || null,
+  };
+}
+
+/** An outcome does not see the inputs, so it may count on the system's own. On others, it holds. */
+const restrictToInputs = ({ name, holds }: Property, own: readonly Value[]): Property =>
+  atEnd(
+    name,
+    (end: End, system) =>
+      end.nodes.some(({ byzantine }, id) => !byzantine && !deepEqual(system.inputs[id], own[id])) ||
+      holds(end, system),
+  );
