@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { decisionsIn, replay } from 'quorumlab';
+import { commit, decisionsIn, floodSet, oralMessages, replay, type ToleranceRow, tolerance } from 'quorumlab';
 import { expect, it } from 'vitest';
 import { MODELS } from '../../engines/models/byzantine/index.js';
 import { quorumlab } from '../run-cli.js';
@@ -83,4 +83,34 @@ it.each([
   const refused = await quorumlab([...args, '0']);
   expect(refused.code).not.toBe(0);
   expect(refused.stderr).toContain('--max-seconds');
+});
+
+const summarize = (rows: readonly ToleranceRow[]) =>
+  rows.map(({ verdict, proved, property, properties, timing, values }) => ({ verdict, proved, property, properties, timing, values }));
+
+const FEW_STEPS = { limits: { steps: 3_000 } };
+
+it.each([
+  ['oral-messages', oralMessages],
+  ['flood-set', floodSet],
+  ['commit', commit],
+])('tolerance of %s has the defaults of the function', async (name, experiment) => {
+  const { stdout } = await quorumlab(['tolerance', name, ...SIZES, '--json']);
+  const expected = tolerance(experiment as never, { nodes: [3, 4], traitors: [1] }, FEW_STEPS);
+  expect(summarize(JSON.parse(stdout))).toEqual(summarize(expected));
+});
+
+it('tolerance does not prove "always decide 0", and says that consistency alone would allow it', async () => {
+  const judge = async (name: string, role: string) => {
+    const file = join(folder, name);
+    writeFileSync(
+      file,
+      `import { alwaysZero, inRounds, system } from 'quorumlab';\nexport default ({ nodes }) => system({ nodes, role: ${role} });`,
+    );
+    return (await quorumlab(['tolerance', file, ...SIZES])).stdout;
+  };
+  const inRounds =
+    'inRounds({ rounds: 1, values: [0, 1], send: () => null, receive(me, heard, round, node) { node.decide(0); } })';
+  expect(await judge('rounds.mjs', inRounds)).toMatch(/^ *4 +1 +broken +unanimity/m);
+  expect(await judge('machine.mjs', 'alwaysZero')).toContain('Even "always decide 0" satisfies consistency');
 });
