@@ -45,10 +45,14 @@ export function studentQuantile(confidence: number, degrees: number): number {
 export function isEstimate(value: unknown): value is Estimate {
   return (
     isRecord(value) &&
-    typeof value.rate === 'number' &&
+    // JSON turns a missing rate into null.
+    (typeof value.rate === 'number' || (value.rate === null && value.trials === 0)) &&
     ['count', 'low', 'high', 'confidence'].every((part) => part in value)
   );
 }
+
+/** False for an estimate of no trials, such as `undecided` where no run could count. */
+export const hasRate = ({ rate }: Estimate): boolean => Number.isFinite(rate);
 
 /**
  * Computes the Wilson score interval for `count` successes in `trials` trials. Unlike "rate ± 2 standard errors", it

@@ -5,7 +5,7 @@ import type { Grid, Sweep } from '../engines/simulate/sweep.js';
 import type { ParameterSpec } from '../experiments/define-experiment.js';
 import { type Delay, serializeDelay } from '../model/network.js';
 import type { Parameters } from '../model/system.js';
-import { type Estimate, isEstimate } from '../stats/confidence-interval.js';
+import { type Estimate, hasRate, isEstimate } from '../stats/confidence-interval.js';
 import {
   CONFIDENCE,
   DEFAULT_CONFIDENCE,
@@ -99,10 +99,12 @@ export function tabulatePoint(
     ]),
   );
   return (outcomes.length > 0 ? outcomes : [null]).map((outcome) => {
-    const estimate = outcome === null ? undefined : (sample as Record<string, Estimate>)[outcome];
+    const given = outcome === null ? undefined : (sample as Record<string, Estimate>)[outcome];
+    const isMissing = given !== undefined && !hasRate(given);
+    const estimate = isMissing ? undefined : given;
     const { count = null, trials = sample.trials, rate = null, low = null, high = null } = estimate ?? {};
-    const confidence = (estimate ?? Object.values(measured)[0])?.confidence ?? DEFAULT_CONFIDENCE;
-    const probability = outcome === null ? undefined : exact?.[outcome];
+    const confidence = (given ?? Object.values(measured)[0])?.confidence ?? DEFAULT_CONFIDENCE;
+    const probability = outcome === null || isMissing ? undefined : exact?.[outcome];
     return {
       ...Object.fromEntries(parameters),
       outcome,

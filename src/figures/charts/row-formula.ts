@@ -1,4 +1,4 @@
-import { type Estimate, isEstimate, wilson } from '../../stats/confidence-interval.js';
+import { type Estimate, hasRate, isEstimate, wilson } from '../../stats/confidence-interval.js';
 import { type Distributed, isMeasured, type Measured } from '../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../sweep-files/columns.js';
 import { checkString, formatValue } from '../../util/argument-checks.js';
@@ -36,7 +36,7 @@ export const readNumber = (value: NonNullable<Value>): number =>
   typeof value === 'number' ? value : isEstimate(value) ? value.rate : value.mean;
 
 /**
- * Reads a column or a formula in each row. Null, undefined, NaN, infinity and a mean of no runs are no value.
+ * Reads a column or a formula in each row. Null, undefined, NaN, infinity and a rate or mean of no runs are no value.
  *
  * @throws ArgumentError for a column that no row has, or a value of another type
  */
@@ -49,7 +49,7 @@ export function readQuantity(rows: readonly object[], quantity: Drawn<never>): V
   );
   const isAbsent = found.every((value) => value === undefined);
   return found.map((value, i) => {
-    if (isEstimate(value)) return value;
+    if (isEstimate(value)) return hasRate(value) ? value : null;
     if (isMeasured(value)) return Number.isFinite(value.mean) ? value : null;
     if (typeof value === 'number') return Number.isFinite(value) ? value : null;
     if (typeof value === 'boolean' && typeof quantity === 'string') return Number(value);
@@ -130,7 +130,8 @@ export function isKnownRate(
  */
 function evaluateFormula(row: object, formula: (row: object) => number): number | Estimate {
   const estimates = Object.entries(row).filter(([, value]) => isEstimate(value)) as [string, Estimate][];
-  const value = formula({ ...row, ...Object.fromEntries(estimates.map(([name, { rate }]) => [name, rate])) });
+  const rates = estimates.map(([name, { rate }]) => [name, rate ?? Number.NaN]);
+  const value = formula({ ...row, ...Object.fromEntries(rates) });
   const counts = Object.fromEntries(estimates.map(([name, { count }]) => [name, count]));
   const onCounts = (changes: object = {}) => formula({ ...row, ...counts, ...changes });
   const share = onCounts();

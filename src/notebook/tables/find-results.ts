@@ -1,5 +1,5 @@
 /* Finds the columns of a table that are results with confidence intervals. */
-import { isEstimate } from '../../stats/confidence-interval.js';
+import { hasRate, isEstimate } from '../../stats/confidence-interval.js';
 import { isMeasured } from '../../stats/histogram.js';
 import type { Fields } from '../../util/argument-checks.js';
 
@@ -24,9 +24,11 @@ export function flattenRow(row: Fields): Fields {
     if (!isMeasured(cell) && !isEstimate(cell)) continue;
     const value = isMeasured(cell) ? cell.mean : cell.rate;
     cells.set(column, Number.isNaN(value) ? null : value);
+    const isMissing = isEstimate(cell) && !hasRate(cell);
     for (const [field, part] of Object.entries(cell)) {
       const name = `${column} ${field}`;
-      if ([...STATISTICS, 'count', 'trials'].includes(field) && !cells.has(name)) cells.set(name, part);
+      if ([...STATISTICS, 'count', 'trials'].includes(field) && !cells.has(name))
+        cells.set(name, isMissing ? null : part);
     }
   }
   return Object.fromEntries(cells);

@@ -170,7 +170,7 @@ describe('harm that passes', () => {
         nodes.filter(({ byzantine, state }) => !byzantine && state.inside).length > 1,
     };
     const [row] = compare(lock({ outcomes }), { lease: 2, traitors: 1, strategy: 'silent' }, once);
-    expect(readRates(row!)).toEqual([0, 0, 0]);
+    expect(readRates(row!)).toEqual([0, 0, Number.NaN]);
     expect(warnings()).toEqual([expect.stringContaining('harm that passes')]);
   });
 
@@ -319,8 +319,8 @@ describe('undecided', () => {
     expect(rows.map((row) => row.success.rate)).toEqual([1, 0]);
   });
 
-  test('a protocol without decisions has no undecided runs', () => {
-    expect(readRates(compare(lock(), { lease: 1_000, loss: 1 }, once)[0]!)).toEqual([0, 0, 0]);
+  test('a protocol without decisions has no rate of undecided runs', () => {
+    expect(readRates(compare(lock(), { lease: 1_000, loss: 1 }, once)[0]!)).toEqual([0, 0, Number.NaN]);
   });
 });
 

@@ -3,7 +3,7 @@
 import { findHiddenFailures, markRow, removeNotice } from '../../../engines/results/unproven-results.js';
 import type { Parameters } from '../../../model/system.js';
 
-import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
+import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
 import { nameFreeColumn } from '../../../sweep-files/format-csv.js';
@@ -239,7 +239,7 @@ function formatTitle(
   values: readonly Value[],
   systems: readonly string[],
 ): string {
-  const areEstimates = values.some(isEstimate);
+  const areEstimates = values.some(isEstimate) || values.every((value) => value === null);
   const [measure = '', ...others] = distinct(labels.map((label) => STATISTIC.exec(label)?.[1] ?? label));
   if (labels.length > 1 && others.length === 0 && !isRate) return titleMeasure(measure, systems);
   if (labels.length > 1) return isRate ? (areEstimates ? formatRateTitle(labels) : 'Rate (%)') : 'Value';
@@ -318,6 +318,7 @@ function tabulateMeasure(name: string, { mean, low, high, p95 }: Measured): Row 
   );
 }
 
-function tabulateEstimate(name: string, { count, rate, low, high }: Estimate): Row {
+function tabulateEstimate(name: string, estimate: Estimate): Row {
+  const { count = null, rate = null, low = null, high = null } = hasRate(estimate) ? estimate : {};
   return { [name]: rate, [`${name} count`]: count, [`${name} low`]: low, [`${name} high`]: high };
 }
