@@ -1,4 +1,4 @@
-/* What success means for each built-in protocol. `compare` and `tolerance` judge by this, and the manual's table shows it. */
+/* What success and failure mean for each built-in protocol. `compare` and `tolerance` judge by this, and the manual's table shows it. */
 
 import type { Specification } from '../engines/specification.js';
 import {
@@ -40,6 +40,8 @@ const everyCorrectNode = <State>(
 
 export const SNAPSHOT: Specification = {
   success: 'every snapshot finishes, is consistent and accounts for all the money',
+  unsafe: 'a finished snapshot is inconsistent or has the wrong total',
+  undecided: 'a snapshot does not finish',
   properties: [keeps('consistent'), keeps('conserved'), reaches('finished')],
   closedForm: 'finished',
 };
@@ -56,6 +58,7 @@ const commitValidity = always('validity', (end, { network }) => {
 
 export const COMMIT: Specification = {
   success: 'all correct nodes commit, or after a fault all abort',
+  unsafe: 'nodes decide differently, commit without every vote, or abort without a fault',
   properties: [consistency, commitValidity, termination],
   timing: 'synchronous',
   defaults: { crash: 0 },
@@ -64,6 +67,8 @@ export const COMMIT: Specification = {
 
 export const REPLICAS: Specification = {
   success: 'all live replicas apply all updates in the same order',
+  unsafe: 'two replicas apply updates in different orders',
+  undecided: 'a live replica lacks an update',
   properties: [
     avoids('diverged'),
     everyCorrectNode<{ service: Service<readonly unknown[]> }>(
@@ -81,6 +86,7 @@ export const REPLICAS: Specification = {
 
 const CONSENSUS: Specification = {
   success: 'consensus is reached (agreement, validity and termination)',
+  unsafe: 'it violates agreement or validity',
   isTextbook: true,
   // For bits, unanimity is the same as validity, and it also suits traitors.
   properties: [consistency, unanimity, termination],
@@ -94,6 +100,8 @@ export const CANDIDATES: Specification = {
 
 export const TWO_GENERALS: Specification = {
   success: 'both generals attack',
+  unsafe: 'one general attacks alone',
+  undecided: 'neither general attacks',
   properties: [avoids('alone'), reaches('both')],
   closedForm: 'both',
 };
@@ -101,6 +109,8 @@ export const TWO_GENERALS: Specification = {
 export const PAXOS: Specification = {
   // Traitors take the worst positions. That is never the leader's, whose treachery would satisfy both properties.
   success: 'the leader decides its proposal',
+  unsafe: 'a node decides another value than the leader’s proposal',
+  undecided: 'the leader has not decided',
   properties: [
     obedience,
     // Nobody replaces the leader, so its crash before the decision is a failure.
@@ -115,17 +125,22 @@ export const PAXOS: Specification = {
 
 export const REFERENCE_PAXOS: Specification = {
   success: 'a leader decides a proposed value, and nobody decides another',
+  unsafe: 'it violates agreement or validity',
+  undecided: 'no leader has decided',
   properties: [consistency, validity, reaches('success')],
 };
 
 export const DUEL: Specification = {
   success: 'a leader decides a proposed value within its rounds, and nobody decides another',
+  unsafe: 'it violates agreement or validity',
+  undecided: 'no leader has decided within its rounds',
   properties: [consistency, validity, reaches('decided')],
   closedForm: 'decided',
 };
 
 export const FAILURE_DETECTOR: Specification = {
   success: 'the live node is never suspected',
+  unsafe: 'the live node is suspected',
   properties: [avoids('suspected-wrongly')],
   refusesCrashes: true,
 };
@@ -149,6 +164,7 @@ export const FLOOD_SET: Specification = {
 
 export const BEN_OR: Specification = {
   success: 'all live nodes decide the same bit',
+  unsafe: 'two nodes decide different bits',
   isTextbook: true,
   properties: [consistency, termination],
   tossesInputs: true,
@@ -170,6 +186,7 @@ const countBelowThird = (nodes: number): number => Math.floor((nodes - 1) / 3);
 
 export const ORAL_MESSAGES: Specification = {
   success: 'all loyal generals agree, and obey a loyal commander',
+  unsafe: 'loyal generals disagree, or disobey a loyal commander',
   isTextbook: true,
   properties: [consistency, obedience, termination],
   timing: 'synchronous',
@@ -186,6 +203,8 @@ export const SIGNED_MESSAGES: Specification = {
 export const BRACHA: Specification = {
   success:
     "all loyal nodes deliver a loyal sender's bit, and from a traitor all deliver the same bit or none",
+  unsafe: 'loyal nodes deliver different bits, or not a loyal sender’s',
+  undecided: 'a loyal node misses a bit that another has delivered or a loyal sender has sent',
   properties: [
     consistency,
     obedience,
@@ -210,6 +229,8 @@ function haveLoyalNodesDecided({ nodes }: End): boolean {
 
 export const TRAITOR_PROBABILITY: Specification = {
   success: 'the loyal nodes agree on a valid value',
+  unsafe: 'the loyal nodes all decide, but violate agreement or validity',
+  undecided: 'a loyal node has not decided, or no node is loyal',
   properties: [
     always(
       'agreement and validity',
@@ -223,6 +244,8 @@ export const TRAITOR_PROBABILITY: Specification = {
 
 export const MUTUAL_EXCLUSION: Specification = {
   success: 'every live node gets the resource, and no two have it at once',
+  unsafe: 'two nodes have the resource at once',
+  undecided: 'a live node never gets the resource',
   properties: [
     avoids('collided'),
     everyCorrectNode<MutualExclusionNode>('served', ({ state }) => (state?.turns.length ?? 0) > 0),
@@ -231,10 +254,13 @@ export const MUTUAL_EXCLUSION: Specification = {
 
 export const GOSSIP: Specification = {
   success: 'every live node hears the rumour',
+  undecided: 'a live node has not heard the rumour',
   properties: [everyCorrectNode<GossipNode>('heard', ({ state }) => state?.heard === true)],
 };
 
 export const RAFT: Specification = {
   success: 'a live node safely commits an entry in time',
+  unsafe: 'it violates one of Raft’s safety properties',
+  undecided: 'no live node commits an entry in time',
   properties: [avoids('unsafe'), reaches('committed')],
 };

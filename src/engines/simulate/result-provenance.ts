@@ -1,5 +1,6 @@
 import type { Parameters, System } from '../../model/system.js';
 import { markAsCache } from '../../util/memoize.js';
+import { losesOnlyMarkers } from '../specification.js';
 import type { FaultOption } from '../supported-faults.js';
 import type { Seed } from './random-streams.js';
 
@@ -28,9 +29,16 @@ export const runSystems = markAsCache(new WeakMap<object, System>());
 /** The name of the property to which a run is a counterexample, keyed like `forcedChoices`. */
 export const violatedProperties = markAsCache(new WeakMap<object, string>());
 
+/** Says which messages the parameter `loss` applies to, unless it applies to all. */
+export const listLossSettings = (system: System): Parameters =>
+  losesOnlyMarkers(system) ? ONLY_MARKERS : {};
+
+export const ONLY_MARKERS = { lost: 'markers only' } as const;
+
 /** The parameters of a system. For one that declares none, its size and the settings of its network and faults. */
-export function listSettings({ parameters, nodes, network, faults }: System): Parameters {
-  if (Object.keys(parameters).length > 0) return parameters;
+export function listSettings(system: System): Parameters {
+  const { parameters, nodes, network, faults } = system;
+  if (Object.keys(parameters).length > 0) return { ...parameters, ...listLossSettings(system) };
   const { loss, delay, duplication, lifetime, fifo, partitions } = network;
   const { law, ...values } = delay;
   const delayCall = `${law}(${Object.values(values).join(', ')})`;

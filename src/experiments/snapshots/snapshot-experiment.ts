@@ -75,7 +75,8 @@ const everySnapshot = (initiators: number, holds: (snapshot: Snapshot<Account>) 
  * Snapshots of a running bank in which markers can be lost but payments cannot (slide "Chandy-Lamport Distributed
  * Snapshots"). Nodes 0, 1, … each start their own snapshot at the same time. All snapshots are `finished` if every
  * marker arrives, with probability (1 − loss)^(channels × initiators). Every finished snapshot is `consistent`, and
- * `conserved`: it accounts for all the money.
+ * `conserved`: it accounts for all the money. Figures and tables therefore call `loss` marker loss. To lose payments too, give
+ * a copy of the system a `network.loss`.
  *
  * @throws ArgumentError if a parameter is out of range, or `initiators` exceeds `nodes`
  * @example
@@ -89,6 +90,7 @@ export const snapshot = experiment({
   slide: 'Chandy-Lamport Distributed Snapshots',
   specification: {
     ...SNAPSHOT,
+    losesOnlyMarkers: true,
     overhead: {
       time: `the ${TAKEN} ms before the snapshot starts`,
       messages: `${PAYMENTS} transfers per node`,

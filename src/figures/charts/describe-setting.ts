@@ -4,7 +4,7 @@ import { describeDelay, formatChance } from '../../engines/compare/rows/facts.js
 import { lookUp } from '../../experiments/wording.js';
 import { parseDelay } from '../../model/network.js';
 import { formatAxisName, formatNumeral, isShare, singular, stripTitle } from '../core/format-text.js';
-import { describeParameter, findWords, titleParameter } from './axis-titles.js';
+import { findWords, renameParameter, titleParameter } from './axis-titles.js';
 
 /** A phrase that can follow "with", such as '5 nodes' or 'a timeout of 10 ms'. */
 export interface Setting {
@@ -54,9 +54,7 @@ export function describeValues(
     if (areNumbers && texts.length > MAX_VALUES) return `${texts[0]} to ${texts.at(-1)}`;
     return [texts.slice(0, -1).join(', '), texts.at(-1)].filter(Boolean).join(` ${conjunction} `);
   };
-  const name =
-    lookUp(NOUNS, parameter) ??
-    formatAxisName(parameter === 'traitors' ? describeParameter(parameter, systems) : parameter);
+  const name = lookUp(NOUNS, parameter) ?? formatAxisName(renameParameter(parameter, systems));
   const isChance = areNumbers && isShare(parameter) && values.every((value) => value <= 1);
   const listed = list(isChance ? formatChance : areNumbers ? formatNumeral : String);
 

@@ -94,6 +94,7 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
     whole,
     figures.flatMap((figure) => evidenceRows.get(figure) ?? []),
     figures.flatMap((figure) => evidenceColumns.get(figure) ?? []),
+    false,
   );
 }
 

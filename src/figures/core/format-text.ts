@@ -63,6 +63,7 @@ export function formatSpan(counts: readonly number[], noun: string): string {
 /** The parameters that are probabilities, and are therefore shown in per cent. */
 const PROBABILITY_NAMES: { readonly [name: string]: string } = {
   loss: 'message loss',
+  'marker loss': 'marker loss',
   duplication: 'message duplication',
   crash: 'crash probability',
 };

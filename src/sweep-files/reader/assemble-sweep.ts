@@ -1,5 +1,5 @@
 import { formatNotice, recordUnproven } from '../../engines/results/unproven-results.js';
-import { recordOrigin } from '../../engines/simulate/result-provenance.js';
+import { ONLY_MARKERS, recordOrigin } from '../../engines/simulate/result-provenance.js';
 import { experiments } from '../../experiments/registry.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -60,7 +60,13 @@ export function assembleSweep(source: Table): RecordedSweep {
   }
   const { experiment, trials, seed, until } = provenance;
   const origin = { system: experiment, experiment: identifyExperiment(experiment, outcomes) };
-  for (const point of points) recordOrigin(point.sample, { ...origin, parameters: point.parameters, seed });
+  // A copy of the snapshot whose network loses other messages has no closed forms.
+  const lost =
+    origin.experiment === 'snapshot' &&
+    points.every(({ exact }) => Object.keys(exact).length > 0) &&
+    ONLY_MARKERS;
+  for (const { sample, parameters } of points)
+    recordOrigin(sample, { ...origin, parameters: { ...parameters, ...lost }, seed });
   const notice = formatNotice(
     points.flatMap((point) => {
       const { outcomes } = point.sample;

@@ -76,7 +76,7 @@ describe('a sweep with the precision option', () => {
     const recorded = parseRecorded('paxos.csv', sweepCsv(swept), metadata);
     expect(recorded.points.map(({ sample }) => sample.success?.trials)).toEqual(trials);
     const { caption } = lossCurve(swept, { recorded });
-    expect(caption).toContain(`Points are from ${range} each`);
+    expect(caption).toContain(`${range} per point`);
     expect(caption).toContain(`White dots are from ${range} each`);
   });
 });

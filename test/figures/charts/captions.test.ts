@@ -202,7 +202,7 @@ test('a start that the grid delays is not called a crash', () => {
   const late = ({ gap }: { gap: number }) =>
     system({ ...announce(4), faults: { crash: [{ node: 0, at: 0, recoverAfter: gap }] } });
   const { caption } = curve(compare(late, { gap: [1, 2] }, OPTIONS), { x: 'gap', y: 'success' });
-  expect(caption).toContain('a late start of node 0');
+  expect(caption).toContain('node 0 starting at 1 or 2 ms');
 });
 
 test('a line that never crosses the level gets a sentence after those that do', () => {
@@ -214,7 +214,9 @@ test('a line that never crosses the level gets a sentence after those that do', 
 
 test('a caption names two-phase commit, and says when a run is undecided', () => {
   const { caption } = curve(compare(commit, { loss }, OPTIONS), { x: 'loss', y: 'undecided' });
-  expect(caption).toMatch(/for two-phase commit, with 4 nodes\..*undecided run, some correct node/);
+  expect(caption).toMatch(
+    /for two-phase commit, with 4 nodes\..*undecided if it is safe, but a correct node/,
+  );
 });
 
 test('the provenance of a row’s diagram names its random stream', () => {

@@ -44,7 +44,7 @@ describe('a curve of sampled rates', () => {
     expect(figure.alt).toMatch(
       /^Line chart of two-generals, 2 lines \(both and alone\): fraction of runs, 0 to 100%, against messages, 1 to 8\. Both falls from/,
     );
-    expect(figure.caption).toMatch(/2,000 trials each, with 95% confidence intervals/);
+    expect(figure.caption).toMatch(/2,000 trials per point; 95% confidence intervals/);
   });
 
   test('exports the rate, count and interval in each data row', () => {

@@ -84,7 +84,7 @@ test('draws several maps side by side, and shows the intervals of sampled rates'
   expect(Math.max(...the(places[0]))).toBeLessThan(Math.min(...the(places[1])));
   expect(labelsOf(figure)).toEqual(expect.arrayContaining(['a &lt;b&gt;', 'c']));
   expect(left?.hovertext[0]).toContain('95% interval: 24% to 76%');
-  expect(figure.caption).toContain('10 trials each');
+  expect(figure.caption).toContain('10 trials per cell');
   expect(() => heatMap(counted, { x: 'nodes', y: 'loss', value: 'success' })).toThrow(
     /Two rows of a heat map/,
   );

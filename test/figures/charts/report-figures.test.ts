@@ -353,7 +353,7 @@ describe("a user's rows beside simulated ones", () => {
     expect(listLines(figure)).toMatchObject([{ name: 'My cluster', y: [80, 60] }, { name: 'Once' }]);
     expect(axisOf(figure, 'y').title.text).toBe('Success rate (%)');
     expect(figure.caption).toMatch(
-      /Once \(simulated.*My cluster \(own data\)\. Simulated points are from 100 trials/,
+      /Once \(simulated.*My cluster \(own data\)\. 100 trials per simulated point/,
     );
   });
 

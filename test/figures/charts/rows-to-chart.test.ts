@@ -298,7 +298,7 @@ test('a heat map keeps the row in which no run has a value, and marks a mean of 
   const figure = heatMap(rows, { x: 'loss', y: 'crashed', value: 'time' });
   expect(JSON.stringify(figure.layout.shapes).match(/no value/g)).toHaveLength(2);
   expect(labelsOf(figure).filter((text) => text.includes('<sup>‡'))).toHaveLength(1);
-  expect(figure.caption).toMatch(/100 trials each.*struck out has no value/);
+  expect(figure.caption).toMatch(/100 trials per cell.*struck out has no value/);
 });
 
 test('a caption gives the loss that an experiment has unasked', () => {

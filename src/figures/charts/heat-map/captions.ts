@@ -18,9 +18,8 @@ import {
   toAxisUnits,
 } from '../../core/format-text.js';
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
-import { renameTraitors, titleMean, titleParameter } from '../axis-titles.js';
+import { renameParameter, titleMean, titleParameter } from '../axis-titles.js';
 import { formatCutoffNote, nameRates, UNPROVEN_KEY } from '../captions.js';
-import { describeMethod } from '../comparison/describe-method.js';
 import { formatScope, listSubjects, nameProtocol } from '../describe-scope.js';
 import { nameTitle } from '../describe-setting.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
@@ -46,13 +45,13 @@ export function formatHover<R>(
 ): string {
   const format = chooseFormat(scale);
   const interval = estimate === null ? '' : `\n${formatInterval(estimate, format)}`;
-  return `${formatSetting(renameTraitors(x, systems), xs[column] as Category)}, ${formatSetting(renameTraitors(y, systems), ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
+  return `${formatSetting(renameParameter(x, systems), xs[column] as Category)}, ${formatSetting(renameParameter(y, systems), ys[line] as Category)}\n${label}: ${format(value)}${interval}`;
 }
 
 export function formatAltText<R>(heatMap: HeatMap<R>): string {
   const { cells, headings, label, x, y, xs, ys, scale, boundary, boundaryLabel } = heatMap;
   const span = (column: string, values: readonly Category[]): string => {
-    const name = formatAxisName(renameTraitors(column, heatMap.systems));
+    const name = formatAxisName(renameParameter(column, heatMap.systems));
     const labels = values.map((value) => formatCategory(column, value));
     if (values.some((value) => typeof value === 'string')) return `${name} (${formatList(labels)})`;
     return `${name}, ${labels[0]} to ${labels.at(-1)}${isShare(column) ? '%' : ''}`;
@@ -131,7 +130,8 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const sources = sweep ? [describeSweepSource(sweep)] : describeRowSources(rows);
   const subjects = listSubjects(rows, sources, [x, y, label]);
   const maps = headings.filter(
-    (heading) => !subjects.some(({ name }) => [heading, nameProtocol(heading)].includes(name)),
+    (heading, i) =>
+      map.cells[i]?.length && !subjects.some(({ name }) => [heading, nameProtocol(heading)].includes(name)),
   );
   const axes = [x, y].map((name) => (name.length < 3 ? name : nameTitle(titleParameter(name, systems))));
   const isRate = scale.isPercent && cells.some(({ estimate }) => isEstimate(estimate));
@@ -144,14 +144,13 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const isAveraged = cells.some(({ isMean }) => isMean);
   const noun = map.isSimulated || !isAveraged ? 'trial' : 'run';
   return [
-    `${shown} as a function of ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : [])}.`,
-    trials.length > 0 ? ` Cells are from ${formatSpan(trials, noun)} each.` : '',
+    `${shown} by ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : [])}.`,
+    trials.length > 0 ? ` ${formatSpan(trials, noun)} per cell.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
     cells.length < map.cells.length * map.xs.length * map.ys.length
       ? ' A cell that is struck out has no value.'
       : '',
     formatCutoffNote(rows),
-    sweep ? '' : ` ${describeMethod(rows, [label])}`.trimEnd(),
   ].join('');
 }
 

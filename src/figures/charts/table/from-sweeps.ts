@@ -2,7 +2,7 @@
 import type { Seed } from '../../../engines/simulate/random-streams.js';
 import type { Sweep, SweepPoint } from '../../../engines/simulate/sweep.js';
 import type { Parameters } from '../../../model/system.js';
-import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
+import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';
 import {
   formatParameter,
   listMeasures,
@@ -18,7 +18,7 @@ import type { Row } from '../../core/figure-types.js';
 import { formatLineLabel, isShare, slugify } from '../../core/format-text.js';
 import { describeSweepSources } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
-import { identifySource, listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
+import { listSourceSystems, listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
@@ -218,7 +218,8 @@ function chooseOutcomes(sweeps: readonly Sweep[], selection: Selection): readonl
 
 function readOutcome(point: Recorded['points'][number], x: string, outcome: string): Omit<Entry, 'key'> {
   const value = point.sample[outcome];
-  if (isEstimate(value)) return { x: readParameter(point, x), value, source: point.sample };
+  if (isEstimate(value))
+    return { x: readParameter(point, x), value: hasRate(value) ? value : null, source: point.sample };
   throw new ArgumentError(
     `The recorded sweep has no outcome '${outcome}', only ${formatList(Object.keys(point.sample))}. Change \`recorded\` or \`outcomes\`.`,
   );
@@ -260,6 +261,7 @@ function belongsToLine(
 
 function complementRow(row: Row): Row {
   if (typeof row.outcome !== 'string') return row;
+  if (row.rate === null) return { ...row, outcome: nameFailure(row.outcome) };
   const exact = typeof row.exact === 'number' ? 1 - row.exact : null;
   return {
     ...row,
@@ -334,11 +336,9 @@ function describeSweeps(
 }
 
 const listSweptSystems = (datasets: readonly Dataset[]): string[] =>
-  datasets.flatMap(({ sweep }) =>
-    'method' in sweep
-      ? listSystems(sweep.points.map(({ sample }) => sample))
-      : describeSweepSources(sweep).map(identifySource),
-  );
+  datasets.every(({ sweep }) => 'method' in sweep)
+    ? listSystems(datasets.flatMap(({ sweep }) => sweep.points.map(({ sample }) => sample)))
+    : listSourceSystems(datasets.flatMap(({ sweep }) => describeSweepSources(sweep)));
 
 /** Adds a column that names the sweep. */
 function labelRows({ label }: Dataset, rows: readonly Row[]): readonly Row[] {

@@ -10,7 +10,7 @@ import type { Figure } from '../../core/figure.js';
 import { formatNumeral, formatQuantity, isShare, toAxisUnits } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
-import { renameTraitors } from '../axis-titles.js';
+import { renameParameter } from '../axis-titles.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
@@ -267,7 +267,7 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
       subject,
       ...Object.entries(settings).map(([name, value]) => labelSetting(name, value, table.systems)),
     ],
-    points: buildPoints(label, renameTraitors(x, table.systems), own.values, unit).map(addLabel),
+    points: buildPoints(label, renameParameter(x, table.systems), own.values, unit).map(addLabel),
     recorded: buildPoints(
       label,
       x,

@@ -1,0 +1,58 @@
+/* Names the faults that a protocol's function has put into its systems, including those that vary from row to row. */
+import { type Fault, listNetworkFaults, listNodeFaults } from '../../../engines/compare/rows/facts.js';
+import type { RowDetails } from '../../../engines/compare/rows/rows.js';
+import { isDownThroughout, listStoppingNodes } from '../../../engines/compare/setup/faulty-nodes.js';
+import { findExperiment } from '../../../engines/specification.js';
+import { lookUp, WORDING } from '../../../experiments/wording.js';
+import { distinct, groupBy } from '../../../util/collections.js';
+
+type Values = { readonly [name: string]: unknown };
+
+/**
+ * Returns phrases such as 'node 0 down at 2, 4 or 6 ms'.
+ *
+ * @param fixed the parameters that the caption states, besides those of the grid
+ */
+export function describeFaults(rows: readonly RowDetails[], fixed: Values): string[] {
+  const faults = rows.flatMap((row) => {
+    const own = listUnstatedFaults(row, { ...fixed, ...row.point });
+    // Without its values, a fault's text tells its kind. A row may have several of one kind, such as two partitions.
+    const kinds = groupBy(own, ({ format, values }) => format(...values.map(() => '#')));
+    return [...kinds].flatMap(([kind, same]) => same.map((fault, i) => ({ key: `${kind}${i}`, fault, row })));
+  });
+  return Array.from(groupBy(faults, ({ key }) => key).values(), (same) => {
+    const { format, values } = (same[0] as (typeof faults)[number]).fault;
+    const texts = values.map((_, i) => formatAlternatives(same.map(({ fault }) => fault.values[i] ?? '')));
+    // Loss on some links is absent where the grid has none, which needs no mention.
+    const isInAll = rows.every(
+      (row) =>
+        same.some((one) => one.row === row) ||
+        (row.point.loss === 0 && same.every((one) => one.row.point.loss !== 0)),
+    );
+    return `${format(...texts)}${isInAll ? '' : ' in some cases'}`;
+  });
+}
+
+function listUnstatedFaults({ point, setup: { system } }: RowDetails, stated: Values): Fault[] {
+  const chance = lookUp(stated, lookUp(WORDING, findExperiment(system))?.crashParameter);
+  const crashed = Number(stated.crashed ?? 0);
+  const all = system.faults.crash.filter((one) => chance === undefined || one.chance !== chance);
+  // The parameter `crashed` accounts for all crashes, or else for the last nodes that are down from the start.
+  const stopping = listStoppingNodes(system);
+  const isAllStated = all.length + stopping.length <= crashed;
+  const ofGrid = crashed > 0 ? all.filter(isDownThroughout).slice(-crashed) : [];
+  const crash = all.filter((one) => !ofGrid.includes(one));
+  return [
+    ...listNetworkFaults(system, point),
+    ...listNodeFaults(system, isAllStated ? { crash: [], stopping: [] } : { crash, stopping }),
+  ].filter(({ statedBy }) => statedBy === undefined || stated[statedBy[0]] !== statedBy[1]);
+}
+
+const MAX_ALTERNATIVES = 5;
+
+function formatAlternatives(values: readonly (number | string)[]): string {
+  // Percentages are texts, and are sorted too.
+  const all = distinct(values).sort((a, b) => Number.parseFloat(`${a}`) - Number.parseFloat(`${b}`) || 0);
+  const first = all.length > MAX_ALTERNATIVES ? [...all.slice(0, 2), '…'] : all.slice(0, -1);
+  return [first.join(', '), String(all.at(-1))].filter(Boolean).join(' or ');
+}

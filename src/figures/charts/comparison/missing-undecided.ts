@@ -1,0 +1,43 @@
+/* Stands in for a chart of `undecided` if no row has it. An error would also take away the other panels and the rest of the cell. */
+import { listRowDetails } from '../../../engines/compare/rows/rows.js';
+import { createFigure } from '../../core/create-figure.js';
+import type { Figure } from '../../core/figure.js';
+import { escapeMarkup } from '../../core/format-text.js';
+import type { Style } from '../../core/options.js';
+import { describeRowSources } from '../../core/provenance.js';
+import type { Plot } from '../../core/redraw.js';
+import { annotateAbove, wrapText } from '../../core/text-layout.js';
+import { applyTheme, FONT_SIZE, HEIGHT, MARGIN, pixelCanvas, WIDTH } from '../../core/theme.js';
+import { type Drawn, readQuantity } from '../row-formula.js';
+import { addEvidence } from './comparison-sweep.js';
+import { defineFailures, listShownColumns } from './describe-method.js';
+import { formatUndecidedWarning, lacksUndecided } from './describe-verdicts.js';
+
+/** Returns a figure that shows the line to write, if everything that is drawn needs the `undecided` that these rows lack. */
+export function drawMissingUndecided(
+  rows: unknown,
+  drawn: readonly unknown[],
+  style: Style,
+  name = 'undecided',
+): Figure | undefined {
+  if (!Array.isArray(rows) || drawn.length === 0) return undefined;
+  const details = listRowDetails(rows);
+  const [first] = details;
+  if (first === undefined || !details.every(lacksUndecided)) return undefined;
+  // A user's own rows may have values, and a formula may have a default.
+  if (!drawn.every((one) => listShownColumns(rows, [one]).includes('undecided') && hasNoValue(rows, one)))
+    return undefined;
+  const text = formatUndecidedWarning(first).replaceAll('`', '');
+  const draw = ({ width = WIDTH, height = HEIGHT, fontSize = FONT_SIZE }: Style): Plot => {
+    const note = wrapText(escapeMarkup(text), 0.8 * fontSize, width - 2 * MARGIN.r);
+    const annotation = { ...annotateAbove(note, 0), y: 0.5, yanchor: 'middle', xshift: MARGIN.r };
+    const layout = { ...pixelCanvas(width, height), font: { size: fontSize }, annotations: [annotation] };
+    return { data: [{ type: 'scatter', x: [], y: [] }], layout: applyTheme(layout) };
+  };
+  const caption = defineFailures(details, ['undecided']);
+  const description = { name, alt: text, caption, rows: [], sources: describeRowSources(rows) };
+  return addEvidence(createFigure(description, { style, draw, resizable: true }), rows, drawn);
+}
+
+const hasNoValue = (rows: readonly object[], quantity: unknown): boolean =>
+  readQuantity(rows, quantity as Drawn<never>).every((value) => value === null);
