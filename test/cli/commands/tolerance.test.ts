@@ -86,7 +86,14 @@ it.each([
 });
 
 const summarize = (rows: readonly ToleranceRow[]) =>
-  rows.map(({ verdict, proved, property, properties, timing, values }) => ({ verdict, proved, property, properties, timing, values }));
+  rows.map(({ verdict, proved, property, properties, timing, values }) => ({
+    verdict,
+    proved,
+    property,
+    properties,
+    timing,
+    values,
+  }));
 
 const FEW_STEPS = { limits: { steps: 3_000 } };
 

@@ -51,7 +51,8 @@ function decidesInGroup(size: number, quorum: number, loss: number): number {
 
 /** The harm of a sender that splits the others into two halves. */
 const findSplitHarm = (nodes: number, quorum: number, loss: number): number =>
-  decidesInGroup(Math.floor((nodes - 1) / 2), quorum, loss) * decidesInGroup(Math.ceil((nodes - 1) / 2), quorum, loss);
+  decidesInGroup(Math.floor((nodes - 1) / 2), quorum, loss) *
+  decidesInGroup(Math.ceil((nodes - 1) / 2), quorum, loss);
 
 test('without options, a broadcast is at least as unsafe as a splitting sender makes it, and a right one is never', () => {
   captureWarnings();
@@ -64,7 +65,8 @@ test('without options, a broadcast is at least as unsafe as a splitting sender m
       // A silent sender leaves no success, so the attack on success may do no harm at all.
       expect(row?.success.rate).toBe(0);
       if (2 * quorum > nodes + 1) expect(row?.unsafe.rate).toBe(0);
-      else expect(row?.unsafe.rate).toBeGreaterThanOrEqual(least - 4 * Math.sqrt((least * (1 - least)) / 1_000));
+      else
+        expect(row?.unsafe.rate).toBeGreaterThanOrEqual(least - 4 * Math.sqrt((least * (1 - least)) / 1_000));
       met(least > 0 ? 'broken' : 'right');
     }),
     { numRuns: 8 },
@@ -84,10 +86,14 @@ test('where silence costs more successes than lies, each column has its own atta
   const last = rows[2]!;
   // The other columns are those of the attack on success, which is safe.
   expect(last.success.count + last.undecided.count).toBe(1_000);
-  expect(curve(rows, { x: 'loss', y: 'unsafe' }).caption).toMatch(/At 2 of 3 points, .* most harmful attack/);
+  expect(curve(rows, { x: 'loss', y: 'unsafe' }).caption).toMatch(
+    /At 2 of 3 points \(loss 30%; loss 50%\), .* most harmful attack/,
+  );
   expect(lossCurve(rows).caption).not.toContain('most harmful');
   expect(String(table(rows))).toContain('most harmful attack');
-  expect(explain(last).attack).toMatch(/stays silent.*runs succeed.*Another attack.*node 0 tells.*runs are unsafe/s);
+  expect(explain(last).attack).toMatch(
+    /stays silent.*runs succeed.*Another attack.*node 0 tells.*runs are unsafe/s,
+  );
   const harmful = run(last);
   expect([harmful.byzantine, decisionsIn(harmful.end).length]).toEqual([[0], 2]);
 });
@@ -118,7 +124,8 @@ const trusting = machine<{ isDone: boolean }, { type: 'Order'; bit: number }, nu
 
 test('an asynchronous machine with its own outcomes is attacked for harm too', () => {
   const outcomes = {
-    success: ({ nodes }: End) => nodes[0]!.byzantine || nodes.every((node) => node.byzantine || node.decided === 1),
+    success: ({ nodes }: End) =>
+      nodes[0]!.byzantine || nodes.every((node) => node.byzantine || node.decided === 1),
     unsafe: (end: End) => decisionsIn(end).length > 1,
   };
   const build = () => system({ nodes: 4, role: trusting, inputs: [1, null, null, null], outcomes });

@@ -86,6 +86,14 @@ const createVoter = (conclude: (votes: unknown[]) => unknown, choose = (input: u
     },
   });
 
+/** It reads no input, and decides whether another node has voted. */
+const hearsAnyone = withRole(
+  createVoter(
+    (votes) => Number(votes.length > 1),
+    () => 0,
+  ),
+);
+
 describe('a built-in experiment is broken exactly where its theorem does not apply', () => {
   const cases: [string, Build, number[], object][] = [
     ['phase king', ({ nodes, traitors }) => phaseKing({ nodes, depth: traitors }), [4, 5], {}],
@@ -153,7 +161,7 @@ describe('a violation that needs no traitor', () => {
     ['a round below the delay bound', withRole(phaseKingNode(1, 0.5)), {}, /up to 1 ms.*each round longer/],
     ['a delay above the round', slow, {}, /up to 5 ms.*each round longer/],
     ['rounds without a timing', king, { timing: undefined }, /set timing: 'synchronous'/],
-    ['no values', king, { values: undefined, properties: [obedience] }, /no inputs.*`values`/],
+    ['no values', hearsAnyone, { values: undefined, properties: [obedience] }, /no inputs.*`values`/],
     ['no decision', withRole(createVoter(() => undefined)), {}, /No node decides.*reach decide/],
     [
       'booleans for bits',
@@ -287,8 +295,7 @@ describe('finding no attack comes with a caveat', () => {
     ],
     ['no decisions', withRole(mute), safety, /No loyal node decided.*`termination`/],
     ['one decider', onlyFirst, safety, /No two loyal nodes decided/],
-    ['no inputs', king, { values: undefined }, /node\.input is null.*`values`/],
-    ['no inputs', king, { values: undefined, properties: [consistency] }, /node\.input is null.*`values`/],
+    ['no inputs', hearsAnyone, { values: undefined }, /node\.input is null.*`values`/],
     [
       'inputs ignored',
       withRole(

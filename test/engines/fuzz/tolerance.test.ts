@@ -93,14 +93,24 @@ test('toleranceMap draws the boundary only through the results for which it hold
 
 test('tolerance warns if only one input value is tried, and toleranceMap shows the warning mark in its cells and rows', () => {
   const warned = tolerance(
-    oralMessages,
+    (size) => system({ ...oralMessages(size), inputs: ['attack', null, null, null] }),
     { nodes: [4], traitors: [1] },
     { properties: [consistency], timing: 'synchronous', limits: { steps: 10_000 } },
   );
-  expect(warned[0]?.warning).toMatch(/gives only the input 1.*`values`/);
+  expect(warned[0]?.warning).toMatch(/gives only the input "attack".*`values`/);
   const map = toleranceMap(warned);
   expect(JSON.stringify(map.layout.annotations)).toMatch(/"\?".*no attack found \(only one input tried\)/);
   expect(map.rows).toMatchObject([{ warning: 'yes' }]);
+});
+
+test("tolerance varies a commander's single bit, as compare does", () => {
+  const [row] = tolerance(
+    oralMessages,
+    { nodes: [4], traitors: [0] },
+    { ...options, values: undefined, limits },
+  );
+  expect(row).toMatchObject({ verdict: 'open', values: [0, 1] });
+  expect(row?.warning).toBeUndefined();
 });
 
 test('toleranceTable saves a CSV file with one row per system size', async () => {

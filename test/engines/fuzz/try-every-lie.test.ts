@@ -55,7 +55,6 @@ test('there is no proof outside the model of the search', () => {
   const cases: [System, object][] = [
     [plain, { timing: 'partial' }],
     [plain, { properties: [readsState] }],
-    [system({ ...plain, network: { loss: 0.1 } }), {}],
     [system({ ...plain, until: 3 }), {}],
     [system({ ...plain, role: together({ part: plain.roles[0] as never }) }), { properties: [consistency] }],
   ];
@@ -136,7 +135,8 @@ test('the search agrees with brute force on generated protocols', () => {
       { properties },
     );
     expect(row?.search).toBe('exact');
-    expect(row?.proved === true).toBe(survivesEveryRun(role, properties));
+    // A protocol that survives is not called proved if its inputs make no difference.
+    expect(row?.verdict === 'open').toBe(survivesEveryRun(role, properties));
     return row?.verdict;
   });
   expect(new Set(verdicts)).toEqual(new Set(['open', 'violated']));

@@ -50,7 +50,10 @@ test('compare without options proves no protocol whose inputs make no difference
   const outcomes = { success: (end: End) => decisionsIn(end).length === 1 };
   fc.assert(
     fc.property(designs(['ignores its input']), fc.boolean(), (design, hasOutcome) => {
-      const role = inRounds({ ...define(design), receive: (_me, _heard, _round, node) => node.decide(0) } as never);
+      const role = inRounds({
+        ...define(design),
+        receive: (_me, _heard, _round, node) => node.decide(0),
+      } as never);
       const inputs = Array.from({ length: design.nodes }, (_, id) => id % 2);
       const build = () => system({ nodes: design.nodes, role, inputs, outcomes: hasOutcome ? outcomes : {} });
       const rows = compare(build, { traitors: [0, 1] });
@@ -126,7 +129,11 @@ test('whatever the random search warns of stops a proof', () => {
     [vote, trivial, 'true before any node has started'],
   ] as const;
   for (const [protocol, property, reason] of cases) {
-    const [row] = tolerance(protocol, { nodes: [3], traitors: [0] }, { properties: [property], ...FEW_STEPS });
+    const [row] = tolerance(
+      protocol,
+      { nodes: [3], traitors: [0] },
+      { properties: [property], ...FEW_STEPS },
+    );
     expect(row?.proved).toBeUndefined();
     expect(row?.whyNoProof).toContain(reason);
     expect(row?.warning).toContain(reason);

@@ -58,7 +58,10 @@ type Definition = ReturnType<typeof define>;
 function writeAsMachine({ rounds, values, state, send, receive }: Definition) {
   type State = Me & { round: number; heard: Said[] };
   type Say = { type: 'Say'; round: number; value: Said };
-  const begin = (me: State, node: Parameters<NonNullable<Parameters<typeof machine<State, Say>>[0]['start']>>[1]) => {
+  const begin = (
+    me: State,
+    node: Parameters<NonNullable<Parameters<typeof machine<State, Say>>[0]['start']>>[1],
+  ) => {
     const value = send(me, me.round, node);
     me.heard = Array(node.nodes).fill(null).with(node.id, value);
     if (value !== null) node.broadcast({ type: 'Say', round: me.round, value });

@@ -34,7 +34,10 @@ test('tolerance and compare give the verdict of a brute force, for rounds and fo
         const protocol = createProtocol(design, style);
         // A machine has no default properties, and is asynchronous by default.
         const verdicts = tolerance(protocol, sizes, style === 'machine' ? CONSENSUS : {});
-        expect(verdicts.map(({ verdict }) => verdict === 'open'), `tolerance of ${style}`).toEqual(expected);
+        expect(
+          verdicts.map(({ verdict }) => verdict === 'open'),
+          `tolerance of ${style}`,
+        ).toEqual(expected);
         const rates = compare(protocol, sizes).map(({ success }) => success.rate);
         expect(rates, `compare of ${style}`).toEqual(expected.map(Number));
       }
@@ -59,7 +62,8 @@ test("without properties, tolerance judges a system's outcome `unsafe` on its ow
       const inputs = createProtocol(design, 'inRounds')({ nodes: design.nodes }).inputs as number[];
       const isUnsafe = [...listDecisions(design, [...inputs], null)].flat().includes(forbidden);
       for (const style of STYLES) {
-        const options = style === 'machine' ? ({ timing: 'synchronous', limits: { steps: 2_000 } } as const) : {};
+        const options =
+          style === 'machine' ? ({ timing: 'synchronous', limits: { steps: 2_000 } } as const) : {};
         const [row] = tolerance(createProtocol(design, style, outcomes), size, options);
         expect(row).toMatchObject({ property: isUnsafe ? 'not unsafe' : null, inputs });
       }
@@ -75,7 +79,8 @@ const participant = inRounds({
   state: () => ({ verdict: null }),
   send: (me, round, node) => (round === 1 ? node.input : me.verdict),
   receive(me, heard, round, node) {
-    if (round === 1 && node.id === 0) me.verdict = heard.includes('no') || heard.includes(null) ? 'abort' : 'commit';
+    if (round === 1 && node.id === 0)
+      me.verdict = heard.includes('no') || heard.includes(null) ? 'abort' : 'commit';
     if (round === 2 && heard[0] !== null) node.decide(heard[0]!);
   },
 });
@@ -123,7 +128,8 @@ test('words that a node only stores are not taken for its inputs', () => {
     values: ['attack', 'retreat'],
     state: ({ input }) => ({ bit: input }),
     send: (me) => (me.bit === 1 ? 'attack' : 'retreat'),
-    receive: (_me, heard, _round, node) => node.decide(heard.filter((one) => one === 'attack').length > 1 ? 1 : 0),
+    receive: (_me, heard, _round, node) =>
+      node.decide(heard.filter((one) => one === 'attack').length > 1 ? 1 : 0),
   });
   const options = { properties: [consistency, termination] };
   const [row] = tolerance(({ nodes }) => system({ nodes, role }), { nodes: [3], traitors: [1] }, options);
@@ -186,7 +192,10 @@ test('an outcome that also counts traitors is left out with a warning, and the p
 });
 
 test("both searches of tolerance leave out the system's own loss, and the caption says so", () => {
-  const rows = tolerance(() => system({ ...relay({ nodes: 4 }), network: { loss: 0.3 } }), { nodes: [4], traitors: [1] });
+  const rows = tolerance(() => system({ ...relay({ nodes: 4 }), network: { loss: 0.3 } }), {
+    nodes: [4],
+    traitors: [1],
+  });
   expect(rows[0]?.proved).toBe(true);
   expect(toleranceMap(rows).caption).toContain('no losses');
 });
@@ -195,6 +204,13 @@ test('a property that holds only in the middle of a run is not blamed for chance
   const begins = eventually<{ currentRound: number } | null>('round 1 begins', ({ nodes }) =>
     nodes.some(({ state }) => state?.currentRound === 1),
   );
-  const [row] = tolerance(vote, { nodes: [3], traitors: [0] }, { properties: [begins], limits: { steps: 500 } });
-  expect(row).toMatchObject({ verdict: 'open', whyNoProof: expect.stringContaining('in the middle of a run') });
+  const [row] = tolerance(
+    vote,
+    { nodes: [3], traitors: [0] },
+    { properties: [begins], limits: { steps: 500 } },
+  );
+  expect(row).toMatchObject({
+    verdict: 'open',
+    whyNoProof: expect.stringContaining('in the middle of a run'),
+  });
 });

@@ -3,7 +3,7 @@ import { formatInputs } from '../../../engines/compare/rows/facts.js';
 import { type RowDetails, selectHarmful } from '../../../engines/compare/rows/rows.js';
 import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
-import { capitalize } from '../../core/format-text.js';
+import { capitalize, formatSettings } from '../../core/format-text.js';
 import { nameCompared } from '../describe-scope.js';
 
 /** The rates that the exact search can prove: the name of each claim, the rate that it means, and the trial that would refute it. */
@@ -72,13 +72,22 @@ function describeScope(proved: readonly RowDetails[]): string {
   return `by trying every position and lie, on fixed inputs${inputs.length === 1 && inputs[0] !== 'none' ? ` (${inputs[0]})` : ''}`;
 }
 
+/** Further points are only counted. */
+const MAX_NAMED_POINTS = 3;
+
 /** Says where `unsafe` was measured with another scenario than the other columns. Empty if nowhere, or if it is not shown. */
 export function describeSecondAttacks(rows: readonly RowDetails[], shown: readonly string[]): string {
-  const count = rows.filter(({ harm }) => harm !== undefined).length;
-  if (count === 0 || !shown.includes('unsafe')) return '';
-  const where = count === rows.length ? 'The' : `At ${count} of ${rows.length} points, the`;
-  const kind = rows.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash')
-    ? 'attack'
-    : 'case';
-  return `${where} unsafe rate is that of the most harmful ${kind} found, which differs from the ${kind} that leaves the fewest successes.`;
+  const differing = rows.filter(({ harm }) => harm !== undefined);
+  if (differing.length === 0 || !shown.includes('unsafe')) return '';
+  const varies = (read: (row: RowDetails) => unknown): boolean => distinct(rows.map(read)).length > 1;
+  const names = differing.map(({ label, point }) => {
+    const settings = Object.entries(point).filter(([name]) => varies((row) => row.point[name]));
+    return [varies((row) => row.label) && label, formatSettings(Object.fromEntries(settings))]
+      .filter(Boolean)
+      .join(', ');
+  });
+  const points = `At ${differing.length} of ${rows.length} points${names.length > MAX_NAMED_POINTS ? '' : ` (${names.join('; ')})`}, the`;
+  const hasLiars = rows.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
+  const kind = hasLiars ? 'attack' : 'case';
+  return `${differing.length === rows.length ? 'The' : points} unsafe rate is that of the most harmful ${kind} found, which differs from the ${kind} that leaves the fewest successes.`;
 }
