@@ -24,6 +24,7 @@ import {
   MAX_BUDGET,
   resolveFaults,
 } from '../state-space/fault-rules.js';
+import { fitRolesToInputs } from '../state-space/loyal-roles.js';
 import { checkProperties, judgesOutcomes, type Property } from '../state-space/properties.js';
 import { explainOwnTraitors, refuseTraitorsWithFifo } from '../supported-faults.js';
 import { fillInputs, listInputValues } from './timed/inputs.js';
@@ -191,7 +192,7 @@ export function resolveOptions(original: System, options: FuzzOptions) {
   const choosesTraitors = typeof options.faults?.byzantine === 'number';
   const variesInputs = (options.values ?? (choosesTraitors ? null : 'fixed')) !== 'fixed';
   const restored = variesInputs ? restoreProtocol(original, !choosesTraitors) : null;
-  const given = restored ?? original;
+  const given = fitRolesToInputs(restored ?? original, Array.isArray(options.values) ? options.values : []);
   const values = options.values ?? (restored === null ? undefined : BITS);
   const faults: FuzzFaults = options.faults ?? (timing === 'asynchronous' ? chooseDefaultFaults(given) : {});
   trialStreams(seed);

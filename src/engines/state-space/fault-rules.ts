@@ -7,7 +7,7 @@ import { checkArray, checkInteger, checkOptionNames, formatValue } from '../../u
 import { ArgumentError } from '../../util/errors.js';
 import { useFiniteRoles } from '../finite-roles.js';
 import { refuseTraitorsWithFifo } from '../supported-faults.js';
-import { findLoyalRole } from './loyal-roles.js';
+import { findLoyalRole, fitRolesToInputs } from './loyal-roles.js';
 
 /** The faults that `explore` and `fuzz` may inject. Each number is a budget for one run. */
 export interface ExploreFaults {
@@ -169,7 +169,9 @@ export function applyFaults(
   const readInput = (own: AnyRole, node: number): AnyRole =>
     node in given.faults.byzantine ? own : (findLoyalRole(own)?.role ?? own);
   const system = useFiniteRoles(
-    inputs === undefined ? given : { ...given, inputs, roles: given.roles.map(readInput) },
+    inputs === undefined
+      ? given
+      : fitRolesToInputs({ ...given, inputs, roles: given.roles.map(readInput) }, inputs),
   );
   if (byzantine.size === 0) return system;
   const strategies = Object.fromEntries([...byzantine.keys()].map((node) => [node, silent]));

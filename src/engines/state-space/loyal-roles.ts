@@ -3,6 +3,7 @@
  * them. A search that chooses the inputs and the traitors itself needs the protocol behind these roles.
  */
 import type { AnyRole } from '../../model/role.js';
+import type { System } from '../../model/system.js';
 import { markAsCache } from '../../util/memoize.js';
 
 /** What an experiment's role stands in for. */
@@ -34,4 +35,14 @@ export function wrapWithLoyalRole(wrap: (role: AnyRole) => AnyRole): (role: AnyR
     return wrapped.get(role) as AnyRole;
   };
   return wrapOnce;
+}
+
+/** For a loyal role that ignores all values but bits, the version of its protocol that takes any value. */
+export const multivaluedRoles = markAsCache(new WeakMap<AnyRole, AnyRole>());
+
+/** Returns a system whose roles accept the inputs that a search gives them, if its protocol can. */
+export function fitRolesToInputs(system: System, inputs: readonly unknown[]): System {
+  const areBits = inputs.every((input) => input === 0 || input === 1 || input === null);
+  if (areBits || !system.roles.some((role) => multivaluedRoles.has(role))) return system;
+  return { ...system, roles: system.roles.map((role) => multivaluedRoles.get(role) ?? role) };
 }

@@ -1,8 +1,10 @@
-import { wrapWithLoyalRole } from '../../engines/state-space/loyal-roles.js';
+import { multivaluedRoles, wrapWithLoyalRole } from '../../engines/state-space/loyal-roles.js';
+import type { AnyRole } from '../../model/role.js';
 import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { type Signing, signatureKinds, signingWith } from '../../protocols/byzantine/signatures.js';
 import { unsignedGeneral, withSignatures } from '../../protocols/byzantine/signed-messages.js';
 import { lying } from '../../protocols/byzantine/traitors.js';
+import { isBit } from '../../protocols/consensus/naive-protocols.js';
 import { experiment, OPTIONAL_LOSS, unprovenUnderLoss } from '../define-experiment.js';
 import { requireDelayBound } from '../parameter-checks.js';
 import { SIGNED_MESSAGES } from '../specifications.js';
@@ -19,12 +21,14 @@ import { listLoyal, type TargetedAttack } from './traitor-strategies.js';
 
 const NAME = 'signed-messages';
 
+const createSigner = (signing: Signing): ((role: AnyRole) => AnyRole) =>
+  wrapWithLoyalRole((role) => withSignatures(role, signing));
+
 /** Makes every node sign its orders. A traitor therefore alters an order first, and then signs it. */
 function addSignatures<Outcome extends string>(
   options: ByzantineOptions<Outcome>,
-  signing: Signing,
+  sign: (role: AnyRole) => AnyRole,
 ): ByzantineOptions<Outcome> {
-  const sign = wrapWithLoyalRole((role) => withSignatures(role, signing));
   const traitors = Object.entries(options.faults.byzantine).map(([id, role]) => [id, sign(role)]);
   return {
     ...options,
@@ -51,7 +55,8 @@ const revealLate =
 /**
  * The Byzantine generals with signed messages, SM(m) (slide "Byzantine Failures"), set up like `oralMessages`. With at
  * most m traitors and no `loss`, `both` is guaranteed for any number of loyal generals. A lieutenant that alters an order cannot
- * forge the commander's signature, so the order is dropped as if it had never been sent.
+ * forge the commander's signature, so the order is dropped as if it had never been sent. So is an order other than
+ * 0 or 1, unless a search is given other `values`.
  *
  * For the worst case, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`.
  *
@@ -87,10 +92,12 @@ export const signedMessages = experiment({
     loss: OPTIONAL_LOSS,
   },
   system: ({ nodes, traitors, depth, commander, strategy, signatures, loss }, delay) => {
+    const round = requireDelayBound(delay, NAME) + 1;
+    const general = unsignedGeneral(depth, round, isBit);
     const unsigned = createByzantineOptions({
       name: NAME,
       nodes,
-      role: unsignedGeneral(depth, requireDelayBound(delay, NAME) + 1),
+      role: general,
       randomInput: 'first',
       network: { loss, delay },
       outcomes: consistencyOutcomes,
@@ -100,9 +107,11 @@ export const signedMessages = experiment({
       targeted: revealLate(depth),
       byClock: false,
       target: 'both',
-      forSearch: (options) => addSignatures(options, signingWith('symbolic')),
+      forSearch: (options) => addSignatures(options, createSigner(signingWith('symbolic'))),
     });
-    return addSignatures(unsigned, signingWith(signatures));
+    const sign = createSigner(signingWith(signatures));
+    multivaluedRoles.set(sign(general), sign(unsignedGeneral(depth, round)));
+    return addSignatures(unsigned, sign);
   },
   exact: ({ traitors, depth, loss }) => (loss === 0 && traitors <= depth ? { ic1: 1, ic2: 1, both: 1 } : {}),
   unproven: ({ traitors, depth, loss }) =>

@@ -2,7 +2,7 @@ import { type Action, decide, toEveryone } from '../../model/actions.js';
 import { type Role, role, type Self } from '../../model/role.js';
 import { type Voters, withVoter } from '../../model/voter-set.js';
 import { checkBoolean, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import type { Bit } from '../consensus/naive-protocols.js';
+import { type Bit, isBit } from '../consensus/naive-protocols.js';
 
 /*
  * Reliable broadcast (G. Bracha, "Asynchronous Byzantine agreement protocols", Information and Computation 75 (1987)).
@@ -22,9 +22,6 @@ export type BrachaMessage =
   | { readonly type: 'Ready'; readonly bit: Bit };
 
 export const SENDER = 0;
-
-/** A traitor can put anything into a message. */
-const isBit = (bit: unknown): boolean => bit === 0 || bit === 1;
 
 export interface BrachaNode {
   /** The sender's bit; null for all others. */

@@ -46,8 +46,14 @@ export interface SignedGeneral {
 /**
  * Creates a general without signatures, so that a traitor can alter its orders before {@link withSignatures} signs
  * them.
+ *
+ * @param isOrder whether a value is an order. Lieutenants ignore any other, even if the commander has signed it.
  */
-export function unsignedGeneral(depth: number, round: number): Role<SignedGeneral, SignedOrder, Bit> {
+export function unsignedGeneral(
+  depth: number,
+  round: number,
+  isOrder: (value: unknown) => boolean = () => true,
+): Role<SignedGeneral, SignedOrder, Bit> {
   checkInteger('depth of signedGeneral', depth, 0);
   checkNumber('round of signedGeneral', round, 0);
   return role<SignedGeneral, SignedOrder, Bit>({
@@ -68,7 +74,7 @@ export function unsignedGeneral(depth: number, round: number): Role<SignedGenera
         // An order needs r signatures in round r. Otherwise, in SM(1), the commander could give one
         // lieutenant a second order at the end of round 2, when there is no time left to relay it.
         if (signers.length < me.round) return me;
-        if (me.orders.includes(bit)) return me;
+        if (!isOrder(bit) || me.orders.includes(bit)) return me;
         const kept = { ...me, orders: [...me.orders, bit] };
         // Among m + 1 signers, one is loyal and has already sent the order to the others.
         if (signers.length > depth) return kept;
@@ -89,6 +95,9 @@ export function unsignedGeneral(depth: number, round: number): Role<SignedGenera
 /**
  * Creates a general of the signed messages algorithm SM(m). Node 0 is the commander, and its input is the order, 1 or
  * 0. Each general decides the order it obeys.
+ *
+ * Any other number, string or boolean is an order too, such as 'attack'. So a traitorous commander can sign two orders that
+ * both differ from the default, 0, which does more harm under message loss. The generals of `signedMessages` accept only bits.
  *
  * Source: L. Lamport, R. Shostak and M. Pease, "The Byzantine generals problem", ACM TOPLAS 4 (1982), algorithm SM(m).
  *
@@ -120,14 +129,14 @@ export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): An
   const text = ({ bit, signers }: SignedOrder, upTo: number): string =>
     `${JSON.stringify(bit)}:${signers.slice(0, upTo + 1).join(':')}`;
   // A traitor's message may lack a field, or have one of another type.
-  const isWellFormed = ({ bit, signers, signatures }: SignedOrder): boolean =>
+  const isWellFormed = ({ bit, signers, signatures }: SignedOrder, nodes: number): boolean =>
     bit !== undefined &&
     (typeof bit !== 'object' || bit === null) &&
     Array.isArray(signers) &&
-    signers.every(Number.isInteger) &&
+    signers.every((signer) => Number.isInteger(signer) && signer >= 0 && signer < nodes) &&
     Array.isArray(signatures);
-  const isProper = (order: SignedOrder, from: number): boolean =>
-    isWellFormed(order) &&
+  const isProper = (order: SignedOrder, from: number, nodes: number): boolean =>
+    isWellFormed(order, nodes) &&
     order.signers[0] === COMMANDER &&
     order.signers.at(-1) === from &&
     new Set(order.signers).size === order.signers.length &&
@@ -152,7 +161,7 @@ export function withSignatures(role: AnyRole, { sign, isSignedBy }: Signing): An
         signOrders(handler(...args), args.at(-1) as Self),
   );
   const onOrder = (me: unknown, order: SignedOrder, from: number, self: Self) =>
-    isProper(order, from) ? on.Order?.(me, order, from, self) : me;
+    isProper(order, from, self.nodes) ? on.Order?.(me, order, from, self) : me;
   return {
     ...mergeNeeds(role),
     start: (self: Self) => signOrders(role.start(self), self),

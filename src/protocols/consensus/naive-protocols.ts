@@ -17,6 +17,9 @@ import { checkNumber, invalidArgument } from '../../util/argument-checks.js';
 
 export type Bit = 0 | 1;
 
+/** Checks a field of a message, into which a traitor can put anything. */
+export const isBit = (value: unknown): value is Bit => value === 0 || value === 1;
+
 /** A message that carries the sender's bit. */
 export interface Vote {
   readonly type: 'Vote';

@@ -1,7 +1,7 @@
 import { type Action, decide, send, setTimer } from '../../model/actions.js';
 import { type AnyRole, role } from '../../model/role.js';
 import { phaseKingNode } from '../byzantine/phase-king.js';
-import type { Bit } from '../consensus/naive-protocols.js';
+import { type Bit, isBit } from '../consensus/naive-protocols.js';
 
 /** A node's current bit in a round. */
 interface Opinion {
@@ -46,7 +46,9 @@ function createVoter({ rounds, copies = 1, update }: Rule): AnyRole {
     start: ({ id, nodes, input }) => beginRound({ round: 1, bit: input, heard: {} }, id, nodes),
     on: {
       Opinion: (me, { round, bit }, from) =>
-        round === me.round ? { ...me, heard: { ...me.heard, [from]: `${me.heard[from] ?? ''}${bit}` } } : me,
+        round === me.round && isBit(bit)
+          ? { ...me, heard: { ...me.heard, [from]: `${me.heard[from] ?? ''}${bit}` } }
+          : me,
     },
     timer: {
       round: (me, self) => {

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import {
   type AnyRole,
   brachaNode,
+  broadcast,
   consistency,
   fuzz,
+  machine,
   majorityVoter,
   obedience,
   oralGeneral,
@@ -19,6 +21,7 @@ import {
   totality,
   unanimity,
 } from '../../../src/index.js';
+import { evaluateCells } from '../../notebooks/evaluate-cells.js';
 
 const ORDER = [1, null, null, null];
 const BROADCAST = [consistency, obedience, termination];
@@ -52,4 +55,20 @@ test("the commander's signature of the order 1 does not cover the order '1'", ()
     faults: { byzantine: { 2: traitor } },
   });
   expect(run(three).end.nodes[1]?.decided).toBe(1);
+});
+
+test("the notebook's Tendermint prevotes only for a bit, in the right round", async () => {
+  const { tendermint } = await evaluateCells('09d', ['tendermint']);
+  const countPrevotes = (round: unknown, value: unknown): number => {
+    const proposer = role({ start: () => [{}, broadcast({ type: 'Propose', round, value })] });
+    const faults = { byzantine: { 0: proposer } };
+    const four = system({ nodes: 4, role: machine(tendermint()), inputs: [0, 1, 0, 1], faults });
+    return run(four, { until: 5 }).messages.filter(
+      ({ message }) => (message as { type: string }).type === 'Prevote',
+    ).length;
+  };
+  // Each of the three loyal nodes tells the three other nodes.
+  expect(countPrevotes(0, 1)).toBe(9);
+  for (const value of [0.5, -1, 2, '1', null, {}]) expect(countPrevotes(0, value)).toBe(0);
+  for (const round of [0.5, -4, 4, '0', null]) expect(countPrevotes(round, 1)).toBe(0);
 });
