@@ -105,7 +105,7 @@ const long = [
   'test/model/{machine-plain-objects,random-traitor}.test.ts',
   'test/play/{hint-search,saved-game}.test.ts',
   'test/protocols/{failure-detector,gossip,network-requirements,quorum-sizes}.test.ts',
-  'test/protocols/*/{*-properties,ben-or,leaders,malformed-messages,paxos-node,raft,two-phase-commit}.test.ts',
+  'test/protocols/*/{*-properties,ben-or,leaders,loss-curves,malformed-messages,paxos-node,raft,two-phase-commit}.test.ts',
   'test/sandbox/boundary.test.ts',
   'test/sweep-files/round-trip.test.ts',
   'test/updates/merge.test.ts',
