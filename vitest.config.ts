@@ -100,7 +100,7 @@ const long = [
   'test/engines/solve/{*brute-force,event-counts,markov-chain,solve-steps,symmetry,work-limit}.test.ts',
   'test/engines/state-space/successors.test.ts',
   'test/experiments/{builder-options,closed-forms,declarations,delays,loss,own-outcomes,registry,solved-lines,snapshots/*,unproven-results}.test.ts',
-  'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos}.test.ts',
+  'test/experiments/*/{byzantine,judge-candidates,leader-duel,reference-paxos,worst-traitors}.test.ts',
   'test/grading/{answers,class/accounting,class/changed-grades,class/figures,class/marking-rules,class/marks,class/unplaced-work,class/moodle,class/platforms,class/updated-workbook,grade-notebook,machine-answers,own-checks,student-copy}.test.ts',
   'test/model/{machine-plain-objects,random-traitor}.test.ts',
   'test/play/{hint-search,saved-game}.test.ts',

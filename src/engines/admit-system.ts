@@ -1,5 +1,6 @@
 import { checkSystem, type System } from '../model/system.js';
 import { refuseGenerators } from './purity/refuse-generators.js';
+import { warnOfWorstTraitors } from './results/worst-traitors.js';
 import { checkSupport, type Engine } from './supported-faults.js';
 
 /**
@@ -13,4 +14,5 @@ export function admitSystem(engine: Engine, system: System, caller: string = eng
   checkSystem(caller, system);
   refuseGenerators(system);
   checkSupport(engine, system);
+  if (['sample', 'rare', 'solve'].includes(engine)) warnOfWorstTraitors(system, system.network.loss);
 }

@@ -182,6 +182,8 @@ export function withoutNotices<Result>(work: () => Result): Result {
   }
 }
 
+export const areNoticesMuted = (): boolean => isQuiet;
+
 /** Prints the notice of a whole sweep, and returns it. Unlike other warnings it also appears outside a notebook. */
 export function printNotice(results: readonly UnprovenResult[]): string | null {
   const notice = formatNotice(results);

@@ -11,7 +11,13 @@ import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { admitSystem } from '../admit-system.js';
 import { describeGrowth } from '../describe-state-growth.js';
 import { useFiniteRoles } from '../finite-roles.js';
-import { getUnprovenPoint, queueNotice, recordUnproven } from '../results/unproven-results.js';
+import {
+  areNoticesMuted,
+  getUnprovenPoint,
+  queueNotice,
+  recordUnproven,
+} from '../results/unproven-results.js';
+import { warnOfWorstTraitors } from '../results/worst-traitors.js';
 import { silenceSteps } from '../silence-search.js';
 import { toRational } from './algebra/rational-number.js';
 import { type Answers, buildSolutions, type Condition, type Questions } from './build-solutions.js';
@@ -177,6 +183,9 @@ export function* solveSteps<
   const counts = validateCounts(options.counts ?? {});
   const given = validateCondition(options.given, Object.keys(counts));
   const unknowns = resolveUnknowns(system, options.unknowns);
+  // A figure that draws exact lines compares the solutions at several points itself.
+  if (!areNoticesMuted() && unknowns.names.some((name) => name.startsWith('loss')))
+    warnOfWorstTraitors(system, 'unknown');
   const outcomes = validateOutcomes(options.outcomes ?? system.outcomes, Object.keys(counts).length > 0);
   const questions: Questions = {
     system: { ...useFiniteRoles(system), outcomes },

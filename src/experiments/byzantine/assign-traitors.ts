@@ -1,3 +1,4 @@
+import { type WorstChoice, worstChoices } from '../../engines/results/worst-traitors.js';
 import { enumerateTosses } from '../../engines/simulate/enumerate-runs.js';
 import { run } from '../../engines/simulate/run.js';
 import { standInFor } from '../../engines/state-space/loyal-roles.js';
@@ -24,10 +25,18 @@ interface ByzantineSetup<Outcome extends string> {
   readonly outcomes: Outcomes<Outcome, unknown>;
   /** The ids of the traitors. */
   readonly traitors: readonly number[];
-  /** If set, the traitors move to their worst positions. Only the first `leaders` nodes have roles of their own. */
-  readonly worst?: { readonly leaders: number } | false;
+  /**
+   * If set, the traitors move to their worst positions. Only the first `leaders` nodes have roles of their own. `isTie` says that
+   * no position does harm, which saves the search.
+   */
+  readonly worst?: { readonly leaders: number; readonly isTie?: boolean } | false;
   readonly strategy: Strategy;
   readonly targeted: TargetedAttack;
+  /**
+   * If set, the strategy `worst` is `targeted` where no lie does harm without loss. Returns whether that is then the worst
+   * strategy at every loss rate.
+   */
+  readonly isTargetedWorst?: (traitors: readonly number[]) => boolean;
   /** Whether nodes send on timers only. A random traitor can then ignore incoming messages. */
   readonly byClock: boolean;
   /** The outcome that the `worst` strategy tries to violate, which may depend on the traitors' ids. */
@@ -47,8 +56,19 @@ export interface ByzantineOptions<Outcome extends string> extends SystemOptions<
 export function createByzantineOptions<Outcome extends string>(
   setup: ByzantineSetup<Outcome>,
 ): ByzantineOptions<Outcome> {
-  const { role, randomInput, traitors, worst, strategy, targeted, byClock, target, forSearch, ...common } =
-    setup;
+  const {
+    role,
+    randomInput,
+    traitors,
+    worst,
+    strategy,
+    targeted,
+    isTargetedWorst,
+    byClock,
+    target,
+    forSearch,
+    ...common
+  } = setup;
   if (worst) {
     const place = (ids: readonly number[]) =>
       createByzantineOptions({ ...setup, traitors: ids, worst: false });
@@ -56,7 +76,13 @@ export function createByzantineOptions<Outcome extends string>(
       const options = place(ids);
       return system({ ...(forSearch?.(options) ?? options), network: common.network });
     };
-    return place(findWorstPositions(build, { ...common, ...worst, traitors: traitors.length, strategy }));
+    const search = { ...common, ...worst, traitors: traitors.length, strategy };
+    const placed = place(worst.isTie ? traitors : findWorstPositions(build, search));
+    // Whichever positions have won, the strategies at the others were chosen without loss.
+    return recordChoice(
+      placed,
+      strategy === 'worst' ? WORST_STRATEGY : { subject: 'positions', loss: common.network.loss ?? 0 },
+    );
   }
   const tossing = withRandomBit(role);
   const loyal = (id: number) => (id === 0 || randomInput === 'all' ? tossing : role);
@@ -70,7 +96,11 @@ export function createByzantineOptions<Outcome extends string>(
   if (strategy === 'worst') {
     const build = (roles: Traitors) => system(forSearch?.(withTraitors(roles)) ?? withTraitors(roles));
     const outcome = typeof target === 'function' ? target(traitors) : target;
-    return withTraitors(findWorstTraitors(build, traitors, role, outcome));
+    const { roles, isHarmful } = findWorstTraitors(build, traitors, role, outcome);
+    if (isHarmful || isTargetedWorst === undefined) return recordChoice(withTraitors(roles), WORST_STRATEGY);
+    // All strategies tie, and the one with the fewest lies is honest, which would hide the harm under loss.
+    const attacking = createByzantineOptions({ ...setup, strategy: 'targeted' });
+    return isTargetedWorst(traitors) ? attacking : recordChoice(attacking, WORST_STRATEGY);
   }
   // A random traitor needs no input. If it also ignores messages, it has fewer states and is faster to simulate.
   const base = strategy === 'random' ? () => (byClock ? { ...role, on: {} } : role) : loyal;
@@ -81,6 +111,17 @@ export function createByzantineOptions<Outcome extends string>(
       : createTraitor(strategy, base(id), common.nodes, traitors),
   ]);
   return withTraitors(Object.fromEntries(roles));
+}
+
+const WORST_STRATEGY: WorstChoice = { subject: 'strategy', loss: 0 };
+
+/** Lets the engines warn if these traitors are measured at another loss than they were chosen for. */
+function recordChoice<Outcome extends string>(
+  options: ByzantineOptions<Outcome>,
+  choice: WorstChoice,
+): ByzantineOptions<Outcome> {
+  for (const role of Object.values(options.faults.byzantine)) worstChoices.set(role, choice);
+  return options;
 }
 
 /**
@@ -192,7 +233,7 @@ function findWorstTraitors<Outcome extends string>(
   ids: readonly number[],
   loyal: AnyRole,
   outcome: NoInfer<Outcome>,
-): Traitors {
+): { readonly roles: Traitors; readonly isHarmful: boolean } {
   const each = (create: (node: number) => AnyRole): Traitors =>
     Object.fromEntries(ids.map((node) => [node, create(node)]));
   const honest = build(each(() => loyal));
@@ -226,5 +267,8 @@ function findWorstTraitors<Outcome extends string>(
     strategies.set(key, strategy);
   }
   const [worst] = [...strategies.values()].sort((a, b) => b.violations - a.violations || a.lies - b.lies);
-  return each((node) => scriptedTraitor(loyal, worst?.script.get(node) ?? [], listeners));
+  return {
+    roles: each((node) => scriptedTraitor(loyal, worst?.script.get(node) ?? [], listeners)),
+    isHarmful: (worst?.violations ?? 0) > 0,
+  };
 }

@@ -42,7 +42,7 @@ const outcomes = {
  * - `validity`: if the sender is loyal, all loyal nodes deliver its bit.
  * - `totality`: if one loyal node delivers, all do.
  *
- * For the worst case, use `{ sender: 'worst', strategy: 'targeted' }`.
+ * For the worst case without loss, use `{ sender: 'worst', strategy: 'targeted' }`. Under loss, use `compare`.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
  *   strategy is too large or has `loss`

@@ -21,7 +21,7 @@ const NAME = 'majority-vote';
  * With k `silent` (crashed) traitors and no `loss`, `agreement` always holds, and `validity` holds with at least 2k + 1 nodes. With n
  * ≤ 2k, the n − k loyal nodes are not a majority and cannot decide 1, so validity has probability 1 − 2^−(n − k). No
  * number of nodes tolerates a traitor that sends different bits to different nodes. All nodes have the same role, so `strategy:
- * 'targeted'` is the worst case at every position.
+ * 'targeted'` is the worst case without loss, at every position.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
  *   strategy is too large or has `loss`

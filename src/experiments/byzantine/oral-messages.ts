@@ -117,8 +117,9 @@ export function generals(options: GeneralsOptions): System<'ic1' | 'ic2' | 'both
  * `ic1`: all loyal lieutenants obey the same order. `ic2`: if the commander is loyal, they obey its order. With at most
  * m traitors among more than 3m generals, `both` is guaranteed.
  *
- * For the worst case, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`. The strategy `worst` is
- * chosen without regard to `loss`; `compare` attacks under loss.
+ * For the worst case without loss, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`. Under loss, use `compare`.
+ * The strategy `worst` is searched for without loss, and is `targeted` if no lie does harm there. With a loyal commander, that is
+ * the worst at every loss. In all other cases, a result under loss comes with a warning.
  *
  * The mean `messages` counts orders as the paper does, including the commander's: (n − 1) + (n − 1)(n − 2) + … with m +
  * 1 terms, less those of silent traitors. The simulation sends all orders from one node to another in a round as one
@@ -165,6 +166,9 @@ export const oralMessages = experiment({
       worst: commander === 'worst' && { leaders: 1 },
       strategy,
       targeted: confuseLieutenants,
+      // A loyal commander's 0 that no lie defeats also survives loss, which only turns a 1 into a 0. And every majority is
+      // monotonic, so nothing harms its 1 more than relaying 0.
+      isTargetedWorst: (placed) => !placed.includes(COMMANDER),
       byClock: true,
       target: 'both',
       forSearch: (options) => ({ ...options, network: { delay } }),

@@ -26,7 +26,7 @@ const isProven = (nodes: number, traitors: number, depth: number): boolean =>
  * nodes decide the same. `validity`: if all loyal nodes have the same bit, they decide it. With at most m = `depth`
  * traitors among more than 4m nodes and no `loss`, `both` is guaranteed.
  *
- * For the worst case, use `{ king: 'worst', strategy: 'targeted', depth: 'traitors' }`.
+ * For the worst case without loss, use `{ king: 'worst', strategy: 'targeted', depth: 'traitors' }`. Under loss, use `compare`.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, `depth` is not below `nodes`, or
  *   the search for the `worst` strategy is too large or has `loss`
@@ -70,9 +70,10 @@ export const phaseKing = experiment({
       network: { loss, delay },
       outcomes: agreementOutcomes,
       traitors: chooseTraitorIds(NAME, nodes, traitors, king, 'first king'),
-      worst: king === 'worst' &&
-        traitors > 0 &&
-        (loss > 0 || !isProven(nodes, traitors, depth)) && { leaders: depth + 1 },
+      worst: king === 'worst' && {
+        leaders: depth + 1,
+        isTie: traitors === 0 || (loss === 0 && isProven(nodes, traitors, depth)),
+      },
       strategy,
       targeted: divideVotes,
       byClock: true,

@@ -1,3 +1,4 @@
+import { worstChoices } from '../../engines/results/worst-traitors.js';
 import { multivaluedRoles, wrapWithLoyalRole } from '../../engines/state-space/loyal-roles.js';
 import type { AnyRole } from '../../model/role.js';
 import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
@@ -29,7 +30,11 @@ function addSignatures<Outcome extends string>(
   options: ByzantineOptions<Outcome>,
   sign: (role: AnyRole) => AnyRole,
 ): ByzantineOptions<Outcome> {
-  const traitors = Object.entries(options.faults.byzantine).map(([id, role]) => [id, sign(role)]);
+  const traitors = Object.entries(options.faults.byzantine).map(([id, role]) => {
+    const choice = worstChoices.get(role);
+    if (choice !== undefined) worstChoices.set(sign(role), choice);
+    return [id, sign(role)];
+  });
   return {
     ...options,
     role: (id) => sign(options.role(id)),
@@ -58,7 +63,7 @@ const revealLate =
  * forge the commander's signature, so the order is dropped as if it had never been sent. So is an order other than
  * 0 or 1, unless a search is given other `values`.
  *
- * For the worst case, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`.
+ * For the worst case without loss, use `{ commander: 'worst', strategy: 'targeted', depth: 'traitors' }`. Under loss, use `compare`.
  *
  * @throws ArgumentError if a parameter is out of range, `traitors` exceeds `nodes`, or the search for the `worst`
  *   strategy is too large or has `loss`

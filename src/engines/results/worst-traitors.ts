@@ -1,0 +1,32 @@
+/*
+ * A Byzantine experiment searches for its `worst` strategy or positions at one loss rate, and then scripts its traitors. At any
+ * other rate, other traitors may do more harm, so the engines that measure rates warn.
+ */
+import type { AnyRole } from '../../model/role.js';
+import type { System } from '../../model/system.js';
+import { markAsCache } from '../../util/memoize.js';
+import { printWarning } from '../../util/warn-in-cell.js';
+
+/** What a search has chosen, and for which loss. */
+export interface WorstChoice {
+  readonly subject: 'strategy' | 'positions';
+  readonly loss: System['network']['loss'];
+}
+
+/** Keyed by the traitors' roles, which a copy of the system with another network shares. */
+export const worstChoices = markAsCache(new WeakMap<AnyRole, WorstChoice>());
+
+/** Warns if the traitors of a system were chosen as the worst for another loss than the one that is measured. */
+export function warnOfWorstTraitors(
+  { name, faults }: System,
+  measured: WorstChoice['loss'] | 'unknown',
+): void {
+  const [choice] = Object.values(faults.byzantine).flatMap((role) => worstChoices.get(role) ?? []);
+  if (choice === undefined || choice.loss === measured) return;
+  const [setting, other] =
+    choice.loss === 0 ? ['no loss', 'under loss'] : [`a loss of ${choice.loss}`, 'at another loss'];
+  printWarning(
+    `In ${name}, 'worst' chooses the traitors' ${choice.subject} for ${setting}. Other traitors may do more harm ${other}, so these rates are not the worst case there. ` +
+      `To attack at each loss, let compare() choose the traitors: give it the experiment itself, and a grid such as { traitors: 1, loss: [0, 0.1] }.`,
+  );
+}
