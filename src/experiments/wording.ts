@@ -33,13 +33,18 @@ const AGREEMENT = { outcomes: { both: 'both agreement and validity hold' } };
 
 const DEPTH = { depth: (values: string) => `a depth of ${values}` };
 
+const STRATEGY = {
+  strategy: (values: string, usual: string) =>
+    values === 'worst' ? 'the strategy that is worst without loss' : usual,
+};
+
 const GENERALS = {
   outcomes: {
     ...AGREEMENT.outcomes,
     ic1: 'the loyal lieutenants agree (IC1)',
     ic2: 'a loyal commander is obeyed (IC2)',
   },
-  settings: { ...DEPTH, commander: (values: string) => `a ${values} commander` },
+  settings: { ...DEPTH, ...STRATEGY, commander: (values: string) => `a ${values} commander` },
 };
 
 const MUTANTS = { settings: { mutant: (values: string) => `the deliberate bug “${values}”` } };
@@ -47,7 +52,7 @@ const MUTANTS = { settings: { mutant: (values: string) => `the deliberate bug �
 /** Keyed by the experiments' names, since a saved sweep records nothing else. */
 export const WORDING: ByName<Wording> = {
   'ben-or': { name: 'Ben-Or’s protocol' },
-  bracha: { name: 'Bracha’s broadcast', settings: { sender: (values) => `a ${values} sender` } },
+  bracha: { name: 'Bracha’s broadcast', settings: { ...STRATEGY, sender: (values) => `a ${values} sender` } },
   candidates: { name: 'simple attempts at consensus' },
   commit: {
     name: 'atomic commit',
@@ -75,7 +80,7 @@ export const WORDING: ByName<Wording> = {
     },
     minor: ['every'],
   },
-  'majority-vote': { name: 'majority voting', ...AGREEMENT },
+  'majority-vote': { name: 'majority voting', ...AGREEMENT, settings: STRATEGY },
   'mutual-exclusion': {
     name: 'mutual exclusion',
     titles: { use: 'Time in the critical section (ms)' },
@@ -88,7 +93,7 @@ export const WORDING: ByName<Wording> = {
   'phase-king': {
     name: 'phase king',
     ...AGREEMENT,
-    settings: { ...DEPTH, king: (values) => `a ${values} king` },
+    settings: { ...DEPTH, ...STRATEGY, king: (values) => `a ${values} king` },
   },
   raft: {
     name: 'Raft',

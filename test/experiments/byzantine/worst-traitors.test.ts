@@ -76,6 +76,7 @@ describe("the strategy 'worst' warns that it ignores loss", () => {
       () => sweep(oralMessages, { strategy: ['worst'], commander: ['traitor'], loss: [0, loss] }, { trials }),
     ],
     ['solve', () => solve(oralMessages(traitor))],
+    ['compare', () => compare(() => oralMessages(traitor), { loss: [0, loss] }, { trials })],
     ['the worst positions', () => sample(oralMessages({ ...worst, commander: 'worst', loss }), { trials })],
     ['too few generals', () => sample(oralMessages({ ...worst, nodes: 3, loss }), { trials })],
     ['solve of signed messages', () => solve(signedMessages({ ...worst, nodes: 3, signatures: 'symbolic' }))],
@@ -103,6 +104,16 @@ describe("the strategy 'worst' warns that it ignores loss", () => {
     const { code, stderr } = await quorumlab([command, 'oral-messages', ...flags]);
     expect(code).toBe(0);
     expect(stderr.split('\n').filter((line) => STRATEGY_WARNING.test(line))).toHaveLength(1);
+  });
+
+  test('in the caption of a sweep', () => {
+    captureWarnings();
+    const swept = sweep(
+      oralMessages,
+      { strategy: ['worst'], commander: ['traitor'], loss: [0, loss] },
+      { trials },
+    );
+    expect(lossCurve(swept).caption).toContain('the strategy that is worst without loss');
   });
 
   test('only under loss', () => {
