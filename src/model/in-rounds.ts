@@ -151,12 +151,13 @@ export function inRounds<
     const returned = round > rounds ? null : send(me, round, new NodeInRounds(node));
     const said = copyData(returned ?? null, 'the result of send') as Value;
     me.currentRound = round;
-    me.heardSoFar = [];
+    const heard: Value[] = [];
+    me.heardSoFar = heard;
     if (round > rounds) return;
-    for (let sender = 0; sender < node.nodes; sender++) me.heardSoFar.push(null);
+    for (let sender = 0; sender < node.nodes; sender++) heard.push(null);
     if (said !== null) {
       if (!isDeclared(said, round)) throw createUndeclaredError(said, round, values[round - 1] as Value[]);
-      me.heardSoFar[node.id] = said;
+      heard[node.id] = said;
       node.broadcast({ type: 'Say', round, value: said });
     }
     node.setTimer(ROUND_TIMER, roundLength);

@@ -3,6 +3,7 @@ import {
   attackIn,
   compare,
   consistency,
+  decide,
   type End,
   explain,
   inRounds,
@@ -166,4 +167,94 @@ test('a proof on fixed inputs does not claim every input', () => {
   const build = () => system({ nodes: 3, role, inputs: [1, 1, 1] });
   const { caption } = toleranceMap(tolerance(build, { nodes: [3], traitors: [1] }, { values: 'fixed' }));
   expect(caption).toContain('every lie was tried, on fixed inputs');
+});
+
+// biome-ignore lint/suspicious/noExplicitAny: each test has a state and values of its own shape
+type Loose = any;
+type Fields = Record<string, Loose>;
+
+/**
+ * Nine nodes follow node 0. `rarely` runs in one step only, in which node 4 hears a 1 from nodes 2 and 6 alone. It changes no field
+ * in sorted order, so that step leads to a known state.
+ */
+function searchWithRareStep(
+  state: () => Fields,
+  rarely: (me: Fields, said: Fields, input: Fields) => void,
+  {
+    wrap = (bit: number): unknown => bit,
+    inputs = [0, 1] as unknown[],
+    later = (_me: Fields): void => {},
+  } = {},
+) {
+  const unwrap = (value: Loose): number => value.bit ?? value;
+  const role = inRounds<Fields, Loose[]>({
+    rounds: 2,
+    values: [wrap(0), wrap(1)],
+    state: () => ({ ...state(), bit: 0 }),
+    send: (_me, round, node) => (round === 1 ? wrap(unwrap(node.input)) : null),
+    receive(me, heard, round, node) {
+      if (round === 2) {
+        later(me);
+        node.decide(me.bit);
+        return;
+      }
+      me.bit = unwrap(heard[0]);
+      if (node.id === 4 && heard.map(unwrap).join('') === '001000100') rarely(me, heard[0], node.input);
+    },
+  });
+  const options = { ...FEW_STEPS, values: inputs as never, properties: [consistency] };
+  return tolerance(({ nodes }) => system({ nodes, role }), { nodes: [9], traitors: [0] }, options)[0];
+}
+
+const tag = (bit: number) => ({ bit, tag: 'x' });
+const flipUnless = (me: Fields, isSorted: boolean): void => {
+  if (!isSorted) me.bit = 1 - me.bit;
+};
+const isSorted = (object: Fields): boolean =>
+  Object.keys(object).join() === Object.keys(object).sort().join();
+
+test.for<[where: string, ...Parameters<typeof searchWithRareStep>]>([
+  ['a field', () => ({ votes: [{ a: 1, b: 1 }] }), (me) => flipUnless(me, isSorted(me.votes[0]))],
+  ['the state itself', () => ({}), (me) => flipUnless(me, isSorted(me))],
+  ['a message', () => ({}), (me, said) => flipUnless(me, isSorted(said)), { wrap: tag }],
+  ['the input', () => ({}), (me, _, input) => flipUnless(me, isSorted(input)), { inputs: [0, 1].map(tag) }],
+])('a single step that depends on the order of keys in %s stops the proof', ([, ...parts]) => {
+  expect(searchWithRareStep(...parts)?.whyNoProof).toBe('a handler depends on the order of keys');
+});
+
+test('a single step that shares an object stops the proof only if a later step can tell', () => {
+  const state = () => ({ a: [], b: [] });
+  const share = (me: Fields): void => {
+    me.a = me.b;
+  };
+  expect(searchWithRareStep(state, share)?.proved).toBe(true);
+  const later = (me: Fields): void => void me.a.push(1);
+  expect(() => searchWithRareStep(state, share, { later })).toThrow(/are the same object/);
+});
+
+test('a single step that calls an imported action, or stores a set, stops the proof', () => {
+  const storeSet = (me: Fields): void => {
+    me.seen = new Set([1]);
+  };
+  expect(
+    searchWithRareStep(
+      () => ({}),
+      () => void decide(1),
+    )?.whyNoProof,
+  ).toMatch(/imported decide/);
+  expect(searchWithRareStep(() => ({ seen: {} }), storeSet)?.whyNoProof).toMatch(/me\.seen/);
+});
+
+test('a handler that copies its state, or lists keys in a way that cannot matter, keeps its proof', () => {
+  const count = (me: Fields): void => flipUnless(me, Object.keys(structuredClone(me).votes).length === 2);
+  expect(searchWithRareStep(() => ({ votes: { a: 1, b: 1 } }), count)?.proved).toBe(true);
+});
+
+test('running out of memory is not blamed on a handler', () => {
+  const grow = (me: Fields): void => {
+    me.log = Array(1_600_000).fill(0);
+  };
+  expect(() => searchWithRareStep(() => ({ log: [] }), grow)).toThrow(
+    expect.objectContaining({ name: 'MemoryError' }),
+  );
 });

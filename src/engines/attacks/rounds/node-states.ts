@@ -1,5 +1,6 @@
 /* The states of single nodes between rounds, and the step from one to the next. Each step is computed once. */
 
+import { lastAction } from '../../../model/actions.js';
 import type { NodeEvent } from '../../../model/event.js';
 import {
   ROUND_TIMER,
@@ -7,13 +8,18 @@ import {
   type RoundProtocol,
   type RoundState,
 } from '../../../model/in-rounds.js';
-import type { Context } from '../../../model/machine/machine.js';
+import type { FactTracker } from '../../../model/machine/fact-tracker.js';
+import { findFacts } from '../../../model/machine/hidden-facts.js';
+import { type Context, findMachineOrigin, type MachineOrigin } from '../../../model/machine/machine.js';
 import { describeHandlerFailure, HandlerMistake } from '../../../model/step/handler-mistakes.js';
+import { reverseKeys } from '../../../model/step/key-order-check.js';
 import { findKeyOrderHandlers, type Local, localStep, UNSTARTED } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
+import { copyData, type Fields, isObject } from '../../../model/values/copy-data.js';
 import { freezeCanonical } from '../../../model/values/freeze-canonical.js';
 import { checkPlainValue, deepCopy, deepEqual, type Value } from '../../../model/values/value.js';
 import { hashValue } from '../../../model/values/value-hash.js';
+import { MemoryError } from '../../../util/heap.js';
 import { NoProof, type RoundModel } from './round-model.js';
 import { COST, type WorkBudget } from './work-budget.js';
 
@@ -34,6 +40,10 @@ export interface NodeState {
   readonly size: number;
   /** The state without `heardSoFar`, and not frozen, which makes it faster to copy. */
   readonly template: Value;
+  /** Whether one of the user's fields holds an object or array. */
+  readonly hasObjects: boolean;
+  /** Whether one of the user's fields holds keys that can be in another order. */
+  readonly hasKeyOrder: boolean;
   readonly next: Map<Hearing, NodeState>;
 }
 
@@ -47,7 +57,10 @@ export class InputNeeded extends Error {
   }
 }
 
-/** The steps to the first states of each round, and then to one in so many, are repeated with all the simulator's checks. */
+/**
+ * The steps to the first states of each round, and then to one in so many, are repeated with all the simulator's checks. So is every
+ * step that a quick test finds suspicious.
+ */
 const AUDIT = { first: 16, every: 64 };
 
 /** A state of this many characters takes as long to copy and compare as a handler takes to run. */
@@ -65,6 +78,26 @@ export class NodeStates {
   private readonly starts: Map<Value, NodeState>[];
   private readonly countsByRound: number[] = [];
   private readonly systems = new Map<Value, System>();
+  /** By node. */
+  private readonly trackers: readonly FactTracker[];
+  /** The inputs with which the trackers have followed each state. Null until a step leaves facts that its state does not record. */
+  private followed: Map<NodeState, Set<Value>> | null = null;
+  /** By round, from index 0: whether a message holds keys that can be in another order. */
+  private readonly hearsKeyOrder: readonly boolean[];
+  /** Whether a handler has listed the fields of `me` itself. */
+  private listsFields = false;
+  private readonly fieldWatcher: ProxyHandler<Fields> = {
+    // V8 is several times slower without these two traps.
+    get: (me, field) => me[field as string],
+    set: (me, field, value) => {
+      me[field as string] = value;
+      return true;
+    },
+    ownKeys: (me) => {
+      this.listsFields = true;
+      return Reflect.ownKeys(me);
+    },
+  };
 
   /** @param lastRoundWithInput later states forget the input, so that runs from different inputs merge */
   constructor(model: RoundModel, budget: WorkBudget, lastRoundWithInput: number) {
@@ -72,6 +105,10 @@ export class NodeStates {
     this.budget = budget;
     this.lastRoundWithInput = lastRoundWithInput;
     this.starts = model.protocols.map(() => new Map());
+    this.trackers = model.system.roles.map(
+      ({ start }) => (findMachineOrigin(start) as MachineOrigin).tracker,
+    );
+    this.hearsKeyOrder = model.alphabets.map(hasKeyOrder);
   }
 
   start(id: number, input: Value): NodeState {
@@ -79,6 +116,7 @@ export class NodeStates {
     if (!starts.has(input)) {
       const { state, decisions } = this.simulate(id, input, UNSTARTED, { event: 'start' });
       starts.set(input, this.intern(id, 1, input, state, decisions));
+      if (this.followed !== null || this.trackers[id]?.hasFacts()) this.followStarts();
     }
     return starts.get(input) as NodeState;
   }
@@ -87,36 +125,59 @@ export class NodeStates {
   advance(before: NodeState, hearing: Hearing): NodeState {
     const known = before.next.get(hearing);
     if (known !== undefined) return known;
+    const { id, round, input, size } = before;
     const { count } = this;
-    const after = this.callHandlers(before, hearing);
-    if (this.count > count) this.audit(before, hearing, after);
+    this.budget.spend(COST.call * size);
+    this.calls++;
+    let after: NodeState;
+    let isSuspicious: boolean;
+    let hasFacts: boolean;
+    try {
+      lastAction.name = null;
+      const step = this.callHandlers(before, hearing);
+      const hasDroppedAction = lastAction.name !== null;
+      after = this.intern(id, round + 1, input, step.me, step.node.decisions);
+      isSuspicious = hasDroppedAction || !this.ignoresKeyOrder(before, hearing, step);
+      hasFacts = this.followed === null && leavesFacts(step, before, after);
+    } catch (error) {
+      throw explainFailure(error, before, hearing);
+    }
+    if ((this.count > count && this.isSampled(round)) || isSuspicious) this.audit(before, hearing, after);
     before.next.set(hearing, after);
+    if (hasFacts) this.followStarts();
+    else for (const one of this.followed?.get(before) ?? []) this.track(before, hearing, after, one);
     return after;
   }
 
-  /** Calls the role's own handler for the end of a round, without the messages that would have filled `heardSoFar`. */
-  private callHandlers({ id, round, input, local, size, template }: NodeState, hearing: Hearing): NodeState {
-    this.budget.spend(COST.call * size);
-    this.calls++;
+  /** Takes a step without the messages that would have filled `heardSoFar`. */
+  private callHandlers(before: NodeState, hearing: Hearing): Step {
+    const { id, input, local, template } = before;
     const me = deepCopy(template) as unknown as RoundState;
     me.heardSoFar = deepCopy(hearing) as Value[];
     const node = new Recorder(id, hearing.length, input, local.decisions);
-    let failure: unknown;
+    const isWatched = !this.listsFields;
     try {
-      const { endRound } = this.model.protocols[id] as RoundProtocol;
+      this.endRound(before, isWatched ? new Proxy(me, this.fieldWatcher as object) : me, node);
+      return { me, node };
+    } catch (error) {
+      if (!isWatched || endsSearch(error)) throw error;
+      // The proxy may be to blame, because `structuredClone` refuses one.
+      this.listsFields = true;
+      return this.callHandlers(before, hearing);
+    }
+  }
+
+  /** Calls the role's own handler for the end of a round. */
+  private endRound({ id, round }: NodeState, me: RoundState, node: Recorder): void {
+    const { endRound } = this.model.protocols[id] as RoundProtocol;
+    const lacksInput = (): boolean => node.hasReadInput && round > this.lastRoundWithInput;
+    try {
       if (endRound(me, node as unknown as Context<RoundMessage>) !== undefined)
         throw new HandlerMistake('`receive` must return nothing');
-      if (!node.hasReadInput || round <= this.lastRoundWithInput)
-        return this.intern(id, round + 1, input, me, node.decisions);
     } catch (error) {
-      if (error instanceof NoProof) throw error;
-      failure = error;
+      if (endsSearch(error) || !lacksInput()) throw error;
     }
-    if (node.hasReadInput && round > this.lastRoundWithInput) throw new InputNeeded(round);
-    const problem = describeHandlerFailure(failure).split(/\n|\.(?: |$)/)[0];
-    throw new NoProof(
-      `node ${id} fails when it hears ${JSON.stringify(hearing)} in round ${round}: ${problem}`,
-    );
+    if (lacksInput()) throw new InputNeeded(round);
   }
 
   /** Most steps lead to a known state, so only a new one is validated and copied. */
@@ -142,16 +203,82 @@ export class NodeStates {
     const said = this.model.alphabets[round - 1]?.findIndex((one) => deepEqual(one, value)) ?? 0;
     const local = { state, decisions: Object.freeze(decisions), up: true, started: true };
     const template = { ...(deepCopy(state) as object), heardSoFar: null };
-    const created = { number: this.count++, id, round, input, local, said, size, template, next: new Map() };
+    const fields = Object.values(template) as Value[];
+    const created = {
+      number: this.count++,
+      id,
+      round,
+      input,
+      local,
+      said,
+      size,
+      template,
+      hasObjects: fields.some(isObject),
+      hasKeyOrder: hasKeyOrder(fields),
+      next: new Map(),
+    };
     this.known.set(hash, [...candidates, created]);
     return created;
   }
 
-  /** Repeats a step message by message, which finds the mistakes that only the simulator's checks can. */
-  private audit({ id, round, input, local }: NodeState, hearing: Hearing, after: NodeState): void {
+  /** Counts a step to a new state, and returns whether to audit it. */
+  private isSampled(round: number): boolean {
     const count = (this.countsByRound[round] ?? 0) + 1;
     this.countsByRound[round] = count;
-    if (count > AUDIT.first && count % AUDIT.every !== 0) return;
+    return count <= AUDIT.first || count % AUDIT.every === 0;
+  }
+
+  /** Whether a step has the same result with all keys reversed. It is repeated only if the handlers could tell. */
+  private ignoresKeyOrder(before: NodeState, hearing: Hearing, { me, node }: Step): boolean {
+    const { id, round, input, local, template } = before;
+    const canTell =
+      this.listsFields ||
+      before.hasKeyOrder ||
+      this.hearsKeyOrder[round - 1] ||
+      (node.hasReadInput && hasKeyOrder(input));
+    if (!canTell) return true;
+    const reversed = reverseKeys({ ...(template as object), heardSoFar: hearing }) as unknown as RoundState;
+    const recorder = new Recorder(id, hearing.length, reverseKeys(input), local.decisions);
+    try {
+      this.endRound(before, reversed, recorder);
+    } catch (error) {
+      if (endsSearch(error)) throw error;
+      return false;
+    }
+    return deepEqual(me, reversed) && deepEqual(node.decisions, recorder.decisions);
+  }
+
+  /** Has the trackers follow every step, so that they refuse one that depends on a shared object or a constant. */
+  private followStarts(): void {
+    this.followed ??= new Map();
+    for (const starts of this.starts) for (const [input, state] of starts) this.follow(state, input);
+  }
+
+  /** A tracker keeps its facts by input, so a state that has forgotten its input is followed with each that leads to it. */
+  private follow(state: NodeState, input: Value): void {
+    const inputs = this.followed?.get(state) ?? new Set();
+    if (inputs.has(input)) return;
+    this.followed?.set(state, inputs.add(input));
+    for (const [hearing, after] of state.next) this.track(state, hearing, after, input);
+  }
+
+  private track(before: NodeState, hearing: Hearing, after: NodeState, input: Value): void {
+    const { id, local } = before;
+    const { endRound } = this.model.protocols[id] as RoundProtocol;
+    const self = { id, nodes: hearing.length, input };
+    try {
+      this.trackers[id]?.step(`timer ${ROUND_TIMER}`, local.state as Fields, self, (me, node, copies) => {
+        me.heardSoFar = copyData(hearing, 'message', copies);
+        return endRound(me as unknown as RoundState, node as Context<RoundMessage>);
+      });
+    } catch (error) {
+      throw explainFailure(error, before, hearing);
+    }
+    this.follow(after, input);
+  }
+
+  /** Repeats a step message by message, which finds the mistakes that only the simulator's checks can. */
+  private audit({ id, round, input, local }: NodeState, hearing: Hearing, after: NodeState): void {
     let simulated = local;
     for (const [from, value] of hearing.entries()) {
       if (from === id || value === null) continue;
@@ -171,6 +298,40 @@ export class NodeStates {
     if (findKeyOrderHandlers(step).length > 0) throw new NoProof('a handler depends on the order of keys');
     return step.after;
   }
+}
+
+/** What the handlers have left at the end of a round. */
+interface Step {
+  readonly me: RoundState;
+  readonly node: Recorder;
+}
+
+const hasKeyOrder = (value: Value): boolean =>
+  isObject(value) && JSON.stringify(value) !== JSON.stringify(reverseKeys(value));
+
+/** Whether an error is about the search or the machine, and so is no failure of a handler. */
+const endsSearch = (error: unknown): boolean =>
+  error instanceof NoProof || error instanceof InputNeeded || error instanceof MemoryError;
+
+function explainFailure(error: unknown, { id, round }: NodeState, hearing: Hearing): unknown {
+  if (endsSearch(error)) return error;
+  const problem = describeHandlerFailure(error).split(/\n|\.(?: |$)/)[0];
+  return new NoProof(
+    `node ${id} fails when it hears ${JSON.stringify(hearing)} in round ${round}: ${problem}`,
+  );
+}
+
+/**
+ * Whether a step has left something that its state does not record, such as one object in two places.
+ *
+ * @throws HandlerMistake if the state is not plain data, although it may look like a known one
+ */
+function leavesFacts({ me, node }: Step, before: NodeState, after: NodeState): boolean {
+  const input = node.hasReadInput ? node.input : null;
+  if (node.hasReadInput && !deepEqual(input, before.input)) return true;
+  if (!after.hasObjects) return false;
+  copyData(me, 'me');
+  return findFacts({ me: me as unknown as Fields, input }, { copies: [], isThorough: true }).length > 0;
 }
 
 /** The `node` of a handler. It records the decisions, and whether the input was read. The value that is sent is in the state. */
