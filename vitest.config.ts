@@ -60,7 +60,7 @@ const long = [
   'test/{browser,examples,notebooks,package,parallel,setup,site}/**/*.test.ts',
   'test/cli/commands/*.test.ts',
   'test/cli/!(format-exploration|invalid-arguments).test.ts',
-  'test/grading/{differential/*,grader-pool,workbook-*}.test.ts',
+  'test/grading/{differential/*,grader-pool,round-answers,workbook-*}.test.ts',
   'test/updates/{update-folder,answered-workbook}.test.ts',
   'test/model/step-limits.test.ts',
   'test/engines/fuzz/try-every-lie.test.ts',

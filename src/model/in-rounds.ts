@@ -97,6 +97,15 @@ const MAX_ROUNDS = 10_000;
 /** Keyed by the definition of the machine. */
 const protocols = new WeakMap<object, RoundProtocol>();
 
+/**
+ * For each function that stands for one in the grader's sandbox: builds the role of which it is `receive`, or returns undefined. Called
+ * one by one, such handlers would get copies of the state, and a mistake such as a shared array would pass.
+ */
+export const sandboxBuilders = new WeakMap<
+  object,
+  (options: RoundProtocol['options']) => AnyRole | undefined
+>();
+
 export const findProtocolOfMachine = (definition: object): RoundProtocol | undefined =>
   protocols.get(definition);
 
@@ -142,6 +151,8 @@ export function inRounds<
   Input = Unchecked,
 >(protocol: Rounds<State, Values, Input>): Role<State & RoundState, RoundMessage<Values[number]>, Input> {
   const { options, values } = checkRounds(protocol);
+  const sandboxed = sandboxBuilders.get(options.receive)?.(options);
+  if (sandboxed !== undefined) return sandboxed;
   const { rounds, state = createEmptyState, send, receive, roundLength = ONE_ROUND } = options;
   const tests = new Map([...new Set(values)].map((list) => [list, createMembershipTest(list)]));
   const isDeclared = (value: unknown, round: number): boolean =>
@@ -200,13 +211,13 @@ const createEmptyState = (): object => ({});
 function ignoreMessage(): void {}
 
 /** Offers no other action than `decide`, so that the exact search knows all that a node can do. */
-class NodeInRounds implements RoundContext {
+export class NodeInRounds implements RoundContext {
   readonly id: number;
   readonly nodes: number;
   readonly decide: (value: Value) => void;
-  readonly #node: Context<RoundMessage>;
+  readonly #node: RoundContext;
 
-  constructor(node: Context<RoundMessage>) {
+  constructor(node: RoundContext) {
     this.id = node.id;
     this.nodes = node.nodes;
     this.decide = node.decide;

@@ -16,7 +16,7 @@ export class CallSample {
   add(id: number, request: string, reply: string): void {
     if (id >= this.functions || this.count++ % this.stride !== 0) return;
     // References and cached values would have other ids in a replay.
-    if (request.includes('"$"') || /"\$":"(function|class|object)"/.test(reply)) return;
+    if (request.includes('"$"') || /"\$":"(function|rounds|class|object)"/.test(reply)) return;
     if (request.length + reply.length > MAX_CALL_CHARS) return;
     if (this.calls.push({ request, reply }) < MAX_CALLS) return;
     this.calls = this.calls.filter((_, i) => i % 2 === 0);

@@ -3,12 +3,23 @@
  * treated as data. A value that is not plain data becomes a stand-in that the engines reject with the same error as in
  * a notebook.
  */
+import { type RoundContext, type RoundProtocol, sandboxBuilders } from '../model/in-rounds.js';
+import type { AnyRole } from '../model/role.js';
+import { hasWatchedState, rebuildRounds, selectHandler } from './host-rounds.js';
+import { DEFINE_STEP, type SentRounds } from './round-format.js';
 
 type Call = (...args: unknown[]) => unknown;
 type Encoded = null | boolean | number | string | readonly Encoded[] | EncodedFields;
 type EncodedFields = { readonly [key: string]: Encoded };
 /** The id of a call's `this`, or `'new'` for a constructor call. */
 export type Receiver = number | 'new' | null;
+
+export interface CallOptions {
+  /** Whether frozen objects are frozen in the guest too, which is slower. */
+  readonly freeze?: boolean;
+  /** Whether the guest gets the values that are withheld at first. See round-format.ts. */
+  readonly reveal?: boolean;
+}
 
 interface Guest {
   readonly call: (id: number, receiver: Receiver, args: readonly unknown[]) => unknown;
@@ -31,6 +42,8 @@ export class HostSerializer {
   /** The stand-ins with data that their methods may change. A role has none, so its handlers cost one call. */
   private readonly stateful = new WeakSet<object>();
   private readonly proxies = new Map<number, Call>();
+  /** The roles that were rebuilt from the guest's protocols in rounds, by their `step`. */
+  private readonly roundRoles = new WeakMap<object, AnyRole>();
   private cache: unknown[] = [];
   private nextSlot = 0;
   private readonly guest: Guest;
@@ -39,13 +52,24 @@ export class HostSerializer {
     this.guest = guest;
   }
 
-  /** @param freeze whether frozen objects are frozen in the guest too, which is slower */
-  serializeCall(id: number, receiver: Receiver, args: readonly unknown[], freeze: boolean): string {
-    return JSON.stringify([id, receiver, args.map((one) => this.encodeArgument(one, freeze))]);
+  /** @param node the argument that is the `node` of a protocol in rounds, if there is one */
+  serializeCall(
+    id: number,
+    receiver: Receiver,
+    args: readonly unknown[],
+    node: RoundContext | undefined,
+    options: CallOptions,
+  ): string {
+    if (node === undefined)
+      return JSON.stringify([id, receiver, args.map((one) => this.encodeArgument(one, options))]);
+    const others = args.map((one) => (one === node ? null : this.encodeArgument(one, options)));
+    const input = options.reveal ? this.encode(node.input, {}) : undefined;
+    const sent = { at: args.indexOf(node), id: node.id, nodes: node.nodes, input };
+    return JSON.stringify([id, receiver, others, sent]);
   }
 
   serialize(value: unknown): string {
-    return JSON.stringify(this.encode(value, false));
+    return JSON.stringify(this.encode(value, { reveal: true }));
   }
 
   deserialize(text: string): unknown {
@@ -59,17 +83,17 @@ export class HostSerializer {
     this.proxies.clear();
   }
 
-  private encodeArgument(value: unknown, freeze: boolean): Encoded {
-    if (isPlain(value)) return freeze ? this.encode(value, true) : (value as Encoded);
-    if (typeof value !== 'object' || !Object.isFrozen(value)) return this.encode(value, freeze);
+  private encodeArgument(value: unknown, options: CallOptions): Encoded {
+    if (isPlain(value)) return options.freeze ? this.encode(value, options) : (value as Encoded);
+    if (typeof value !== 'object' || !Object.isFrozen(value)) return this.encode(value, options);
     const known = this.cache.indexOf(value);
     if (known >= 0) return { $: 'cached', id: known };
     const id = this.nextSlot++ % CACHE_SLOTS;
     this.cache[id] = value;
-    return { $: 'cached', id, of: this.encode(value, true) };
+    return { $: 'cached', id, of: this.encode(value, { freeze: true, reveal: true }) };
   }
 
-  private encode(value: unknown, freeze: boolean): Encoded {
+  private encode(value: unknown, options: CallOptions): Encoded {
     if (value === undefined || typeof value === 'symbol') return { $: 'undefined' };
     if (typeof value === 'bigint') return { $: 'bigint', of: String(value) };
     if (Object.is(value, -0)) return { $: '-0' };
@@ -78,13 +102,18 @@ export class HostSerializer {
     const id = this.guestIds.get(value as object);
     if (id !== undefined) return { $: 'reference', id };
     if (typeof value === 'function') return { $: 'outside', id: this.registerHostFunction(value as Call) };
-    if (value instanceof Set) return { $: 'set', of: this.encode([...value], freeze) };
-    if (value instanceof Map) return { $: 'map', of: this.encode([...value], freeze) };
+    if (value instanceof Set) return { $: 'set', of: this.encode([...value], options) };
+    if (value instanceof Map) return { $: 'map', of: this.encode([...value], options) };
+    if (!options.reveal && hasWatchedState(value as object)) {
+      const keys = Object.keys(value as object).filter((key) => key !== 'state');
+      const fields = keys.map((key) => [key, this.encode(Reflect.get(value as object, key), options)]);
+      return { $: 'watched', of: Object.fromEntries(fields) };
+    }
     const parts = Array.isArray(value)
-      ? value.map((part) => this.encode(part, freeze))
-      : mapFields(value as object, (part) => this.encode(part, freeze));
+      ? value.map((part) => this.encode(part, options))
+      : mapFields(value as object, (part) => this.encode(part, options));
     const encoded = Object.hasOwn(parts, '$') ? { $: 'object', of: parts } : parts;
-    return freeze && Object.isFrozen(value) ? { $: 'frozen', of: encoded } : encoded;
+    return options.freeze && Object.isFrozen(value) ? { $: 'frozen', of: encoded } : encoded;
   }
 
   private registerHostFunction(fn: Call): number {
@@ -119,6 +148,9 @@ export class HostSerializer {
       case 'function':
         this.received[tagged.isLibrary ? 'library' : 'own']++;
         return this.getProxy(Number(tagged.id), Number(tagged.length));
+      case 'rounds':
+        this.received[tagged.isLibrary ? 'library' : 'own']++;
+        return this.decodeRoundHandler(tagged);
       case 'outside':
         return this.hostFunctions[Number(tagged.id)];
       default:
@@ -126,6 +158,24 @@ export class HostSerializer {
         return Number(tagged.$);
     }
   }
+
+  /** Each handler crosses by itself, so a role in which one was replaced is no protocol in rounds here either. */
+  private decodeRoundHandler({ id, kind, of = null }: EncodedFields): object {
+    const sent = this.decode(of) as SentRounds;
+    const role = this.roundRoles.get(sent.step) ?? rebuildRounds(sent);
+    this.roundRoles.set(sent.step, role);
+    const handler = selectHandler(role, kind);
+    this.guestIds.set(handler, Number(id));
+    return handler;
+  }
+
+  /** Builds a role from the guest's handlers, unless a check has mixed them with its own. The rounds and values stay the host's. */
+  private readonly buildRounds = (options: RoundProtocol['options']): AnyRole | undefined => {
+    const { rounds, roundLength, values, state, send } = options;
+    if (!this.guestIds.has(send) || (state !== undefined && !this.guestIds.has(state))) return undefined;
+    const step = this.guest.call(DEFINE_STEP, null, [options]);
+    return rebuildRounds({ rounds, roundLength, values, step } as SentRounds);
+  };
 
   private decodeFields(fields: Encoded | undefined): object {
     return mapFields(Object(fields), (part) => this.decode(part as Encoded));
@@ -165,6 +215,7 @@ export class HostSerializer {
     };
     guestIds.set(Object.defineProperty(proxy, 'length', { value: length }), id);
     this.proxies.set(id, proxy);
+    sandboxBuilders.set(proxy, this.buildRounds);
     this.references = Math.max(this.references, id + 1);
     return proxy;
   }
@@ -180,7 +231,8 @@ function isPlain(value: unknown): boolean {
   if (typeof value !== 'object') return typeof value === 'string' || typeof value === 'boolean';
   if (value === null) return true;
   if (Array.isArray(value)) return value.every(isPlain);
-  if (Object.getPrototypeOf(value) !== Object.prototype || '$' in value) return false;
+  if (Object.getPrototypeOf(value) !== Object.prototype || '$' in value || hasWatchedState(value))
+    return false;
   for (const key in value) if (!isPlain(value[key as keyof object])) return false;
   return true;
 }

@@ -1,12 +1,14 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { NOT_STARTED, NotStarted } from '../assignments/shared/feedback.js';
-import { deepEqual } from '../model/values/value.js';
+import { NodeInRounds } from '../model/in-rounds.js';
+import { deepEqual, type Value } from '../model/values/value.js';
 import { ArgumentError } from '../util/errors.js';
 import { noteSourceUse } from '../util/nondeterminism.js';
 import { CallSample } from './call-sample.js';
 import { type SandboxCell, wrapCell } from './cell-format.js';
 import { Activity } from './cpu-watchdog.node.js';
 import {
+  type CallOptions,
   containsFrozen,
   HostSerializer,
   type Receiver,
@@ -26,6 +28,7 @@ import {
 } from './limits.js';
 import { createInstance, type Instance } from './quickjs-instance.node.js';
 import { relaySignature } from './relay-signature.js';
+import { type NodeReply, WITHHELD } from './round-format.js';
 
 export interface SandboxHost {
   /** Handles `check.NAME(…)`. The guest receives the result. */
@@ -77,6 +80,8 @@ export class Sandbox {
   isBroken = false;
   /** The number of calls from the host since {@link refill}. */
   calls = 0;
+  /** Whether the host has called a handler of a protocol in rounds since {@link refill}. */
+  hasRunRounds = false;
   /** Whether all functions in the arguments of the last check were the library's own. */
   gotOnlyLibraryFunctions = false;
   /** The number of steps left, and the most that there can be. */
@@ -113,6 +118,7 @@ export class Sandbox {
   /** Starts a new budget of steps, and clears `limit` and `unavailable`. */
   refill(steps: number): void {
     [this.steps, this.capacity, this.calls, this.limit, this.unavailable] = [steps, steps, 0, null, null];
+    this.hasRunRounds = false;
     this.instance.memory.isExhausted = false;
     activity.budgets++;
   }
@@ -243,16 +249,39 @@ export class Sandbox {
     }
   }
 
-  private callFunction(id: number, receiver: Receiver, args: readonly unknown[], freeze = false): unknown {
-    const request = this.serializer.serializeCall(id, receiver, args, freeze);
+  private callFunction(id: number, receiver: Receiver, args: readonly unknown[]): unknown {
+    const node = args.find((one) => one instanceof NodeInRounds);
+    if (node === undefined) return this.exchange(id, receiver, args, node, {});
+    this.hasRunRounds = true;
+    const { result, decisions } = this.exchange(id, receiver, args, node, {}) as NodeReply;
+    for (const decision of decisions) node.decide(decision as Value);
+    return result;
+  }
+
+  /** Sends a call and decodes its reply. It repeats the call if the function turns out to need other options. */
+  private exchange(
+    id: number,
+    receiver: Receiver,
+    args: readonly unknown[],
+    node: NodeInRounds | undefined,
+    options: CallOptions,
+  ): unknown {
+    const request = this.serializer.serializeCall(id, receiver, args, node, options);
     const reply = this.send(request);
     const decoded = this.serializer.deserialize(reply);
     const mutated = Array.isArray(decoded) ? (decoded[1] as unknown[] | undefined) : undefined;
     // Freezing is slow, and matters only to a function that writes to its arguments.
-    if (mutated && !freeze && containsFrozen(args)) return this.callFunction(id, receiver, args, true);
+    if (mutated && !options.freeze && containsFrozen(args))
+      return this.exchange(id, receiver, args, node, { ...options, freeze: true });
+    if (!options.reveal && (decoded as Partial<Error> | null)?.name === WITHHELD)
+      return this.exchange(id, receiver, args, node, { ...options, reveal: true });
     if (this.depth === 0) this.sample.add(id, request, reply);
     if (!Array.isArray(decoded)) throw this.toHostError(decoded);
-    if (mutated) writeBack(args, mutated);
+    if (mutated)
+      writeBack(
+        args.map((one) => (one === node ? null : one)),
+        mutated,
+      );
     else if (decoded[2]) restoreReused(decoded[0], args[0], decoded[2]);
     return Array.isArray(decoded[3]) ? resolveArgument(args, decoded[3]) : decoded[0];
   }

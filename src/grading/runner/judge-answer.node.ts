@@ -19,6 +19,7 @@ interface Attempt {
   readonly limit: Limit | null;
   readonly unavailable: string | null;
   readonly calls: number;
+  readonly hasRunRounds: boolean;
 }
 
 /**
@@ -36,10 +37,17 @@ export function judgeAnswer(
   const attempt = (run: () => DisplayableFeedback): Attempt => {
     sandbox.refill(maxSteps);
     const feedback = run();
-    const { limit, unavailable, calls } = sandbox;
+    const { limit, unavailable, calls, hasRunRounds } = sandbox;
     // An answer that is stopped may leave anything behind, such as a full memory.
     if (limit !== null) restore();
-    return { feedback, points: limit === null ? feedback.points : 0, limit, unavailable, calls };
+    return {
+      feedback,
+      points: limit === null ? feedback.points : 0,
+      limit,
+      unavailable,
+      calls,
+      hasRunRounds,
+    };
   };
   let hasOwnQuestions = false;
   const graded = {
@@ -65,9 +73,14 @@ export function judgeAnswer(
       );
     }
   }
-  const { feedback, points, limit, unavailable, calls } = result;
+  const { feedback, points, limit, unavailable, calls, hasRunRounds } = result;
   const { id, assignment, verdict, of, message, hidden } = feedback;
   if (unavailable !== null) return flag(`Your answer needs ${unavailable}, which the grader does not have.`);
+  // The exact search takes any error for "no proof". The sandbox remembers its limit, whatever the check has returned.
+  if (limit !== null && hasRunRounds)
+    return flag(
+      `The search of your protocol exceeded the grader's limit on ${limit}. The protocol may be right.`,
+    );
   // All calls share one budget, so a long search can exhaust it on an answer that is right.
   if (limit === 'steps' && calls > 1)
     return flag(

@@ -8,9 +8,11 @@ import './globals.js';
 
 import { type SignatureWatcher, watchSignatures } from '../../model/signature-log.js';
 import { keepSourcesWrapped, type SourceUse, watchSources } from '../../util/nondeterminism.js';
+import { DEFINE_STEP, type SentNode } from '../round-format.js';
 import { bindImports, pollCell, startCell } from './cells.js';
 import { markMissingBuiltIns } from './globals.js';
 import { callHost } from './host.js';
+import { callWithNode, defineStep, watchWithheld } from './rounds.js';
 import {
   deserialize,
   hasTags,
@@ -32,18 +34,21 @@ const isRecord = (value: unknown): value is { [key: string]: unknown } =>
   typeof value === 'object' && value !== null && getPrototypeOf(value) === OBJECT;
 
 /**
- * Calls a function for the host. The request is `[function, receiver, arguments]`, where the receiver `'new'` constructs.
+ * Calls a function for the host. The request is `[function, receiver, arguments, node]`, where the receiver `'new'` constructs,
+ * and `node` is present for a handler of a protocol in rounds.
  * The reply is an error, or `[result, arguments, reused, path]`: `arguments` only if the function changed them, `reused`
  * as in {@link omitReused}, and `path` instead of the result as in {@link findArgument}.
  */
 function call(text: string): string {
   try {
-    const request = deserialize(text) as [number, number | 'new' | null, unknown[]];
-    const [id, receiver, given] = request;
+    const request = deserialize(text) as [number, number | 'new' | null, unknown[], SentNode?];
+    const [id, receiver, given, node] = request;
     const before = hasTags(text) ? serializeMutable(given) : null;
-    const target = references[id] as () => unknown;
+    const target = (id === DEFINE_STEP ? defineStep : references[id]) as () => unknown;
+    const callWith = (args: readonly unknown[]): unknown =>
+      receiver === 'new' ? construct(target, args) : apply(target, references[receiver ?? -1], args);
     const invoke = (): unknown =>
-      receiver === 'new' ? construct(target, given) : apply(target, references[receiver ?? -1], given);
+      watchWithheld(() => (node === undefined ? callWith(given) : callWithNode(callWith, given, node)));
     const result: unknown = watchSources(() => watchSignatures(SIGNATURE_RELAY, invoke), reportSourceUse);
     const isUnchanged = before === null ? isSameJson(request, text) : serializeMutable(given) === before;
     const path = findArgument(result, given);

@@ -3,6 +3,7 @@
  * with the key `$`. The host's half is ../host-serializer.ts.
  */
 import { callHost } from './host.js';
+import { findRoundHandler, readWithheld } from './rounds.js';
 
 /** Far more than any correct answer needs. */
 const MAX_VALUES = 200_000;
@@ -80,9 +81,12 @@ function encode(value: unknown, depth: number): unknown {
       return { $: 'bigint', text: String(value).slice(0, 60) };
     case 'function': {
       if (hostFunctionIds.has(value)) return { $: 'outside', id: hostFunctionIds.get(value) };
-      // QuickJS records the script that defined a function.
-      const { length, fileName } = value as { length: number; fileName?: string };
-      return { $: 'function', id: register(value), length, isLibrary: fileName === 'quorumlab' };
+      const id = register(value);
+      const handler = findRoundHandler(value);
+      if (handler === undefined)
+        return { $: 'function', id, length: value.length, isLibrary: isFromLibrary(value) };
+      const { kind, role, sources } = handler;
+      return { $: 'rounds', id, kind, of: encode(role, depth), isLibrary: sources.every(isFromLibrary) };
     }
   }
   if (typeof value !== 'object' || value === null) return null;
@@ -95,6 +99,9 @@ function encode(value: unknown, depth: number): unknown {
   for (const part of value) encoded.push(encode(part, depth + 1));
   return encoded;
 }
+
+/** QuickJS records the script that defined a function. */
+const isFromLibrary = (code: object): boolean => (code as { fileName?: string }).fileName === 'quorumlab';
 
 function encodeObject(value: Fields, depth: number): unknown {
   const keys = Object.keys(value);
@@ -149,6 +156,11 @@ function decode(encoded: unknown): unknown {
       return decodeFields(encoded);
     case 'object':
       return decodeFields(of as object);
+    case 'watched':
+      return Object.defineProperty(decodeFields(of as object), 'state', {
+        enumerable: true,
+        get: readWithheld,
+      });
     case 'frozen':
       return Object.freeze(decode(of));
     case 'cached':
