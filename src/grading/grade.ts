@@ -75,13 +75,16 @@ export interface JobCell {
   readonly isUntouchedRepair?: boolean;
 }
 
+/** Ends the message of an answer that is left to the teacher. */
+export const BY_HAND_NOTICE = 'It will be graded by hand.';
+
 /** Creates the grade of an answer that is left to the teacher. */
 export const flagAnswer = (
   { id, assignment, of }: Pick<Grade, 'id' | 'assignment' | 'of'>,
   reason: string,
 ): Grade => ({
   ...{ id, assignment, verdict: 'by hand', points: 0, of },
-  message: `${reason} It will be graded by hand.`,
+  message: `${reason} ${BY_HAND_NOTICE}`,
 });
 
 /** Offers a grade as a suggestion. Returns no field if the grade itself needs the teacher. */

@@ -3,6 +3,7 @@ import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { splitStatements } from '../../syntax/typescript-statements.js';
 import { ArgumentError } from '../../util/errors.js';
 import { type CourseChecks, findAssignments, listAssignments } from '../find-assignments.js';
+import { BY_HAND_NOTICE } from '../grade.js';
 import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
 import type { Grader } from '../grader-pool.node.js';
 import { findChecked, findWritten } from './apply-points.js';
@@ -53,6 +54,11 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
     for (const { id, assignment, verdict, points, of, message } of await grade(solved, checks)) {
       // A built-in assignment may be released without a solution.
       if (verdict === 'right' || (verdict === 'not started' && !own.some((one) => one.id === id))) continue;
+      if (verdict === 'by hand')
+        fail(
+          assignment,
+          `the grader cannot confirm the solution${under}. It would tell a student: "${message.replace(` ${BY_HAND_NOTICE}`, '')}" ${MAKE_IT_GRADABLE}`,
+        );
       const advice =
         verdict === 'not started' ? 'Write one between BEGIN SOLUTION and END SOLUTION.' : message;
       fail(assignment, `the solution earns ${points} of ${of} points${under} (${verdict}). ${advice}`);
@@ -67,6 +73,9 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
   }
   return warnings;
 }
+
+const MAKE_IT_GRADABLE =
+  'Every answer like it would await your mark. Change the solution or, if a limit was exceeded, check a smaller case, such as fewer nodes or traitors.';
 
 const MARK_IT = 'Put the solution between BEGIN SOLUTION and END SOLUTION.';
 

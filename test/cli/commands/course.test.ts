@@ -166,6 +166,10 @@ test('the two-phase commit example of docs/course.md is released, answered and g
 test.each([
   [solution.replace("=== 'yes'", "=== 'no'"), /assignment A.1: the solution earns 0 of 4 points/],
   [solution.replace(/.*SOLUTION\n/g, ''), /assignment A.1: the stub earns 4 of 4 points/],
+  [
+    solution.replace("=== 'yes'", "=== 'yes' && process.pid > 0"),
+    /A.1: the grader cannot confirm the solution.*needs process.*check a smaller case/,
+  ],
 ])(
   'course release fails unless the model solution earns full points and the unanswered stub earns none (case %#)',
   async (answer, message) => {
