@@ -152,13 +152,14 @@ export class NodeStates {
   /** Takes a step without the messages that would have filled `heardSoFar`. */
   private callHandlers(before: NodeState, hearing: Hearing): Step {
     const { id, input, local, template } = before;
-    const me = deepCopy(template) as unknown as RoundState;
-    me.heardSoFar = deepCopy(hearing) as Value[];
+    const copies: object[] = [];
+    const me = copyData(template, 'me', copies) as RoundState;
+    me.heardSoFar = copyData(hearing, 'message', copies) as Value[];
     const node = new Recorder(id, hearing.length, input, local.decisions);
     const isWatched = !this.listsFields;
     try {
       this.endRound(before, isWatched ? new Proxy(me, this.fieldWatcher as object) : me, node);
-      return { me, node };
+      return { me, node, copies };
     } catch (error) {
       if (!isWatched || endsSearch(error)) throw error;
       // The proxy may be to blame, because `structuredClone` refuses one.
@@ -304,6 +305,8 @@ export class NodeStates {
 interface Step {
   readonly me: RoundState;
   readonly node: Recorder;
+  /** The objects that were made for the call. */
+  readonly copies: object[];
 }
 
 const hasKeyOrder = (value: Value): boolean =>
@@ -326,12 +329,14 @@ function explainFailure(error: unknown, { id, round }: NodeState, hearing: Heari
  *
  * @throws HandlerMistake if the state is not plain data, although it may look like a known one
  */
-function leavesFacts({ me, node }: Step, before: NodeState, after: NodeState): boolean {
+function leavesFacts({ me, node, copies }: Step, before: NodeState, after: NodeState): boolean {
   const input = node.hasReadInput ? node.input : null;
   if (node.hasReadInput && !deepEqual(input, before.input)) return true;
   if (!after.hasObjects) return false;
   copyData(me, 'me');
-  return findFacts({ me: me as unknown as Fields, input }, { copies: [], isThorough: true }).length > 0;
+  // The library has just made this array, so it needs no inspection.
+  copies.push(me.heardSoFar);
+  return findFacts({ me: me as unknown as Fields, input }, { copies, isThorough: true }).length > 0;
 }
 
 /** The `node` of a handler. It records the decisions, and whether the input was read. The value that is sent is in the state. */
