@@ -99,7 +99,7 @@ const FEW_STEPS = { limits: { steps: 3_000 } };
 
 it.each([
   ['oral-messages', oralMessages],
-  ['flood-set', floodSet],
+  ['floodset', floodSet],
   ['commit', commit],
 ])('tolerance of %s has the defaults of the function', async (name, experiment) => {
   const { stdout } = await quorumlab(['tolerance', name, ...SIZES, '--json']);

@@ -10,6 +10,7 @@ import {
   obedience,
   replay,
   system,
+  termination,
   tolerance,
   toleranceMap,
   toleranceSteps,
@@ -95,7 +96,7 @@ test('tolerance warns if only one input value is tried, and toleranceMap shows t
   const warned = tolerance(
     (size) => system({ ...oralMessages(size), inputs: ['attack', null, null, null] }),
     { nodes: [4], traitors: [1] },
-    { properties: [consistency], timing: 'synchronous', limits: { steps: 10_000 } },
+    { properties: [termination], timing: 'synchronous', limits: { steps: 10_000 } },
   );
   expect(warned[0]?.warning).toMatch(/gives only the input "attack".*`values`/);
   const map = toleranceMap(warned);

@@ -18,6 +18,7 @@ import {
   toleranceMap,
   totality,
 } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { requireCases } from '../../support/require-cases.js';
 import { relay, vote } from '../../support/round-protocols.js';
 import { captureWarnings } from '../compare/protocols.js';
@@ -104,7 +105,7 @@ test('safety can be proved where success cannot, and both where both hold', () =
   expect(curve(cautious, { x: 'nodes', y: 'unsafe' }).caption).toContain('Safety is proved');
   expect(curve(cautious, { x: 'nodes', y: 'success' }).caption).not.toContain('proved');
   const relayed = compare(relay, { nodes: [4, 5], traitors: 1 });
-  expect(String(table(relayed))).toContain('Success and safety are proved');
+  expect(table(relayed)[displaySymbol]()['text/plain']).toContain('Success and safety are proved');
 });
 
 test('whatever the random search warns of stops a proof', () => {
