@@ -71,7 +71,8 @@ export function* findWorstHarm(
   const listCandidates = (point: number): Candidates =>
     split([...(scripts?.scripts.slice(point, point + 1).map(omitEmptyScript) ?? []), ...shared]);
 
-  for (const [i, harm] of (yield* measureCandidates(line, listCandidates, points)).entries()) {
+  const measured = yield* measureCandidates(line, listCandidates, points);
+  for (const [i, harm] of measured.entries()) {
     const point = points[i] as number;
     const { totals } = found.cases[point] as Measured;
     if (exceeds(harm.totals.verdicts.unsafe, totals.verdicts.unsafe, settings.trials)) harms.set(point, harm);
