@@ -1,4 +1,4 @@
-/* Synchronous rounds on top of `machine`. `engines/attacks/rounds/` tries every lie against such a role. */
+/* Synchronous rounds on top of `machine`. `engines/attacks/rounds/` tries every fault against such a role. */
 
 import {
   checkArray,

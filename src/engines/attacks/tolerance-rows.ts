@@ -4,7 +4,7 @@ import type { Value } from '../../model/values/value.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
 import { type Coverage, listHandlerNames } from '../explore/diagnostics/coverage.js';
 import { type Caveat, hasTimers } from '../fuzz/diagnostics/caveats.js';
-import { formatCause } from '../fuzz/diagnostics/explain-violation.js';
+import { formatCause, UNKNOWN_CAUSE } from '../fuzz/diagnostics/explain-violation.js';
 import type { Fuzzing, FuzzVerdict } from '../fuzz/fuzz.js';
 import type { FuzzOptions, Problem, Timing } from '../fuzz/options.js';
 import { describeBorrowedInputs } from '../question/inputs.js';
@@ -13,7 +13,7 @@ import type { Run } from '../results/run-record.js';
 import type { Seed } from '../simulate/random-streams.js';
 import { findExperiment } from '../specification.js';
 import { decisionsIn } from '../state-space/properties.js';
-import type { ExactResult } from './rounds/try-every-lie.js';
+import type { ExactResult } from './rounds/exact-search.js';
 
 /** One size of a Byzantine protocol. */
 export interface ProtocolSize {
@@ -25,7 +25,7 @@ export interface ProtocolSize {
 export interface ToleranceRow extends ProtocolSize {
   /** 'open' means that no attack was found. That proves nothing, unless the row is `proved`. */
   readonly verdict: 'violated' | 'open';
-  /** Present if no attack exists at this size: the exact search has tried every position of the traitors, every input among `values` and every lie. It is absent if the inputs made no difference, or there were no decisions to judge; see `caveats`. */
+  /** Present if no attack exists at this size: the exact search has tried every position of the traitors, every input among `values` and every lie, crash or loss. It is absent if the inputs made no difference, or there were no decisions to judge; see `caveats`. */
   readonly proved?: true;
   /** Present if the exact search for `inRounds` has given the verdict, and not the random one. */
   readonly search?: 'exact';
@@ -35,7 +35,7 @@ export interface ToleranceRow extends ProtocolSize {
   readonly property: string | null;
   readonly run: Run | null;
   /**
-   * Whether that run has no traitor. The fault then lies elsewhere, and `attack.cause` gives the likely cause, from
+   * Whether that run has no traitor, crash or loss. The fault then lies elsewhere, and `attack.cause` gives the likely cause, from
    * short searches that each change one assumption. Only about 50 runs without traitors are tried, so a rare violation
    * that needs none can still be attributed to them.
    */
@@ -52,6 +52,10 @@ export interface ToleranceRow extends ProtocolSize {
   readonly timing: Timing;
   readonly values: readonly Value[] | 'fixed';
   readonly coverage: Coverage;
+  /** Present if the `traitors` only crash. */
+  readonly strategy?: 'crash';
+  /** Present if any messages may be lost. `properties` are then only those of safety. */
+  readonly faults?: { readonly lose: 'any' };
   /** Present if some of `properties` stand for the system's outcomes: 'success', 'not unsafe' or both. */
   readonly outcomes?: readonly string[];
   /** The system's own inputs. Present if `values` is 'fixed', or if `outcomes` were judged on these alone. */
@@ -94,7 +98,10 @@ export function createRandomRow(
   whyNoProof: string | undefined,
 ): ToleranceRow {
   const violated = result.properties.filter(({ verdict }) => verdict === 'violated');
-  const attack = violated.find(({ kind }) => kind === 'always') ?? violated[0] ?? null;
+  const attack = markFaultFree(
+    violated.find(({ kind }) => kind === 'always') ?? violated[0] ?? null,
+    question,
+  );
   const { timing = 'asynchronous', values = 'fixed' } = result;
   const lacksTimers = attack === null && timing === 'synchronous' && !hasTimers(question.system);
   const hasOneInput = options.values === undefined && values !== 'fixed' && values.length === 1;
@@ -137,7 +144,10 @@ export function createExactRow(
 ): ToleranceRow {
   const attack = result.status === 'broken' ? result.verdict : null;
   const [caveat, vacuity] = result.status === 'vacuous' ? result.finding : [];
-  const cause = attack && formatCause(attack, 'synchronous');
+  const cause =
+    attack?.withoutTraitors && hasOtherFaults(question)
+      ? `'${attack.name}' is violated without any fault. ${attack.cause ?? UNKNOWN_CAUSE}`
+      : attack && formatCause(attack, 'synchronous');
   const warning = printWarnings([cause, vacuity, ...reviewQuestion(question, attack)]).join(' ');
   return {
     ...size,
@@ -156,6 +166,17 @@ export function createExactRow(
   };
 }
 
+const hasOtherFaults = ({ conduct, isLossy }: ToleranceQuestion): boolean => conduct === 'crashes' || isLossy;
+
+/** `fuzz` marks a run without traitors, whereas a crash or a loss that was asked for is no sign of a mistake either. */
+function markFaultFree(attack: FuzzVerdict | null, question: ToleranceQuestion): FuzzVerdict | null {
+  if (attack === null || !hasOtherFaults(question)) return attack;
+  const { withoutTraitors: _, cause: __, ...plain } = attack;
+  const hasFault =
+    attack.traitors?.length || attack.moves?.some(({ move }) => move === 'crash' || move === 'lose');
+  return hasFault ? plain : { ...attack, withoutTraitors: true };
+}
+
 const explainEmptyProof = (caveat: Caveat): string =>
   caveat === 'inputs ignored' ? 'the inputs make no difference' : 'the properties have no decisions to judge';
 
@@ -168,12 +189,14 @@ const describeVerdict = (attack: FuzzVerdict | null) => ({
 });
 
 const describeQuestion = (
-  { criterion, timing, outcomes, ownInputs }: ToleranceQuestion,
+  { criterion, timing, outcomes, ownInputs, conduct, isLossy }: ToleranceQuestion,
   values: ToleranceRow['values'],
 ) => ({
   properties: criterion.properties.map(({ name }) => name),
   timing,
   values,
+  ...(conduct === 'crashes' && { strategy: 'crash' as const }),
+  ...(isLossy && { faults: { lose: 'any' as const } }),
   ...(outcomes.length > 0 && { outcomes }),
   ...(ownInputs !== null && { inputs: ownInputs }),
 });

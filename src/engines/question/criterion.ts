@@ -16,6 +16,7 @@ import {
   unanimity,
   validity,
 } from '../state-space/properties.js';
+import { markStoppedNodes } from './faulty-nodes.js';
 
 export interface Criterion {
   readonly source: 'properties' | 'built-in' | 'outcome' | 'consensus';
@@ -173,18 +174,18 @@ export function listSafetyProperties(criterion: Criterion, system: System): Prop
 }
 
 /**
- * Lists the nodes that a property still judges when they are faulty, so that their fault alone violates it.
+ * Whether a property still judges nodes when they are faulty, so that their fault alone violates it.
  *
  * @param end that of a run without faults
  */
-export function listDemandedNodes(
+export function countsFaultyNodes(
   property: Property,
   system: System,
   { nodes }: End,
   fault: 'crashed' | 'byzantine',
-): number[] {
+): boolean {
   // It skips faulty nodes, but may fail once a traitor's input no longer counts.
-  if (property === unanimity || !isTrueOf(property, { nodes }, system)) return [];
+  if (property === unanimity || !isTrueOf(property, { nodes }, system)) return false;
   const faulty = {
     state: null,
     decided: undefined,
@@ -197,7 +198,11 @@ export function listDemandedNodes(
   const isDemanded = (node: NodeEnd, id: number): boolean =>
     !isTrueOf(property, { nodes: nodes.with(id, faulty) }, system) &&
     isTrueOf(property, { nodes: nodes.with(id, { ...node, [fault]: true }) }, system);
-  return nodes.flatMap((node, id) => (isDemanded(node, id) ? id : []));
+  const demanded = nodes.map(isDemanded);
+  // Any node may be a traitor, whereas a leader may be assumed not to crash, and `crashed` begins with the last node.
+  return fault === 'byzantine'
+    ? demanded.includes(true)
+    : demanded.at(-1) === true && demanded.slice(0, -1).includes(true);
 }
 
 export const SKIP_FAULTY_NODES = 'Skip them, as in (node) => node.crashed || node.byzantine || …';
@@ -239,6 +244,14 @@ export function isExcused(property: Property, system: System, { nodes }: End): b
   const faulty = nodes.map((node) => ({ ...node, byzantine: node.byzantine || node.crashed }));
   return evaluatePredicate(property, { nodes: faulty }, system);
 }
+
+/** Keeps a random search from taking a crashed sender for an attack. The copies are slower to judge than the built-in properties. */
+export const excuseCrashedSender = (properties: readonly Property[]): Property[] =>
+  properties.map((property) => ({
+    ...property,
+    holds: (end, system) =>
+      property.holds(end, system) || isExcused(property, system, markStoppedNodes(system, end)),
+  }));
 
 const hasChangedDecision = ({ byzantine, decisions }: NodeEnd): boolean => !byzantine && decisions.length > 1;
 

@@ -7,6 +7,7 @@ import type { System } from '../../model/system.js';
 import { checkPlainValue, type Value } from '../../model/values/value.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import type { RoundFaults } from '../attacks/rounds/round-model.js';
 import { hasTimers } from '../fuzz/diagnostics/caveats.js';
 import type { FuzzOptions, Timing } from '../fuzz/options.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
@@ -21,6 +22,8 @@ export interface Question extends Inputs {
   /** It has the faults that need no adversary, such as loss. */
   readonly system: System;
   readonly criterion: Criterion;
+  /** What the faulty nodes do: say anything, say nothing, or follow the protocol until they crash. */
+  readonly conduct: RoundFaults['conduct'];
   /** Whether traitors may send malformed messages. */
   readonly malformed: boolean;
   readonly timing: Timing;
@@ -32,6 +35,8 @@ export interface Asked {
   readonly values?: readonly Value[] | 'fixed' | undefined;
   readonly timing?: Timing | undefined;
   readonly malformed?: boolean | undefined;
+  /** Default: 'lies'. */
+  readonly conduct?: Question['conduct'] | undefined;
 }
 
 /** @param caller names the public function in errors */
@@ -86,6 +91,7 @@ export function resolveQuestion(
     values,
     inputSource,
     criterion: chooseCriterion(system, asked.properties, { ...conditions, hasTraitors }),
+    conduct: asked.conduct ?? 'lies',
     malformed: asked.malformed ?? expectsMalformed(system),
     timing: asked.timing ?? specification?.timing ?? (isSynchronous ? 'synchronous' : 'asynchronous'),
   };

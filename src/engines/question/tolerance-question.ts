@@ -6,10 +6,17 @@ import { isInRounds } from '../attacks/rounds/round-model.js';
 import { listInputValues } from '../fuzz/timed/inputs.js';
 import { probe } from '../simulate/check-setup.js';
 import { specifications } from '../specification.js';
-import { atEnd, consistency, type Property, termination, unanimity } from '../state-space/properties.js';
 import {
+  atEnd,
+  consistency,
+  type Property,
+  termination,
+  unanimity,
+  validity,
+} from '../state-space/properties.js';
+import {
+  countsFaultyNodes,
   hasOwnOutcome,
-  listDemandedNodes,
   SKIP_FAULTY_NODES,
   safeOutcome,
   successOutcome,
@@ -18,6 +25,8 @@ import { listPossibleInputs } from './inputs.js';
 import { type Asked, type Question, resolveQuestion } from './question.js';
 
 export interface ToleranceQuestion extends Question {
+  /** Whether any message may be lost. Only safety is then judged. */
+  readonly isLossy: boolean;
   /** The system's inputs, if some or all of the properties are judged on those alone. */
   readonly ownInputs: readonly Value[] | null;
   /** The names of the properties that stand for the system's outcomes. */
@@ -30,8 +39,9 @@ export interface ToleranceQuestion extends Question {
 const OUTCOMES = { unsafe: safeOutcome, success: successOutcome };
 
 /** Returns the properties that a protocol has without the option, apart from its outcomes. */
-function listUsualProperties(system: System): readonly Property[] {
-  if (isInRounds(system)) return [consistency, unanimity, termination];
+function listUsualProperties(system: System, onlyCrashes = false): readonly Property[] {
+  // As in `compare`, a node that only crashes has an input that counts.
+  if (isInRounds(system)) return [consistency, ...(onlyCrashes ? [validity] : []), unanimity, termination];
   const specification = specifications.get(system.outcomes);
   return specification?.timing ? specification.properties : [];
 }
@@ -40,11 +50,25 @@ function listUsualProperties(system: System): readonly Property[] {
 export const hasDefaultProperties = (system: System): boolean =>
   listUsualProperties(system).length > 0 || Object.keys(OUTCOMES).some((name) => hasOwnOutcome(system, name));
 
-export function resolveToleranceQuestion(system: System, asked: Asked, traitors: number): ToleranceQuestion {
-  const usual = asked.properties ?? listUsualProperties(system);
-  const { outcomes, warning } = asked.properties
-    ? { outcomes: [], warning: null }
-    : chooseOutcomes(system, traitors);
+export function resolveToleranceQuestion(
+  system: System,
+  asked: Asked & Pick<ToleranceQuestion, 'isLossy'>,
+  traitors: number,
+): ToleranceQuestion {
+  const { conduct = 'lies', isLossy } = asked;
+  // No protocol makes progress if every message is lost.
+  const isJudged = (one: Property): boolean => !isLossy || one.kind === 'always' || one === safeOutcome;
+  const usual = (
+    asked.properties ?? listUsualProperties(system, conduct === 'crashes' || (isLossy && traitors === 0))
+  ).filter(isJudged);
+  const own = asked.properties
+    ? []
+    : Object.entries(OUTCOMES).filter(([name, one]) => hasOwnOutcome(system, name) && isJudged(one));
+  const { outcomes, warning } = chooseOutcomes(
+    system,
+    own,
+    traitors === 0 ? null : conduct === 'crashes' ? 'crashed' : 'byzantine',
+  );
   // A built-in protocol's model comes with its properties.
   const specification = asked.properties ? undefined : specifications.get(system.outcomes);
   const hasInputs = listInputValues(system).length > 0;
@@ -53,6 +77,7 @@ export function resolveToleranceQuestion(system: System, asked: Asked, traitors:
     { ...system, outcomes: {} },
     {
       properties: usual,
+      conduct,
       values:
         asked.values ?? (specification?.needsWorstInputs ? BITS : hasOnlyOutcomes ? 'fixed' : undefined),
       timing: asked.timing ?? specification?.timing ?? (isInRounds(system) ? 'synchronous' : 'asynchronous'),
@@ -73,22 +98,32 @@ export function resolveToleranceQuestion(system: System, asked: Asked, traitors:
     values: inputs.values,
     inputSource: inputs.inputSource,
     criterion: { ...question.criterion, properties: [...usual, ...judged] },
+    isLossy,
     ownInputs,
     outcomes: outcomes.map(({ name }) => name),
     warning,
   };
 }
 
-/** An outcome that was written for runs without traitors would call every size broken, so it is left out. */
-function chooseOutcomes(system: System, traitors: number): { outcomes: Property[]; warning: string | null } {
-  const own = Object.entries(OUTCOMES).filter(([name]) => hasOwnOutcome(system, name));
-  const end = own.length > 0 && traitors > 0 ? probe({ ...system, outcomes: {} }, 0, {})?.end : undefined;
-  const unsuitable = own.filter(
-    ([, one]) => end && listDemandedNodes(one, system, end, 'byzantine').length > 0,
-  );
+/**
+ * An outcome that was written for runs without faulty nodes would call every size broken, so it is left out.
+ *
+ * @param fault the kind of faulty node, or null if there is none
+ */
+function chooseOutcomes(
+  system: System,
+  own: readonly [name: string, property: Property][],
+  fault: 'crashed' | 'byzantine' | null,
+): { outcomes: Property[]; warning: string | null } {
+  const end = own.length > 0 && fault ? probe({ ...system, outcomes: {} }, 0, {})?.end : undefined;
+  const unsuitable = own.filter(([, one]) => end && fault && countsFaultyNodes(one, system, end, fault));
+  const nodes =
+    fault === 'crashed'
+      ? 'crashed nodes, which may never decide'
+      : 'traitors, which never decide and have no state';
   const warnings = unsuitable.map(
     ([name]) =>
-      `The outcome \`${name}\` also counts traitors, which never decide and have no state, so it is not judged with them. ${SKIP_FAULTY_NODES}`,
+      `The outcome \`${name}\` also counts ${nodes}, so it is not judged with them. ${SKIP_FAULTY_NODES}`,
   );
   return {
     outcomes: own.filter((one) => !unsuitable.includes(one)).map(([, property]) => property),

@@ -4,7 +4,8 @@
  */
 
 import type { Local } from '../../model/step/local-step.js';
-import type { Value } from '../../model/values/value.js';
+import { deepEqual, type Value } from '../../model/values/value.js';
+import type { Run, RunEvent, Writable } from '../results/run-record.js';
 import { typeOf } from '../state-space/handler-activity.js';
 import type { StreamState } from './random-streams.js';
 import type { SimulationFactory } from './run.js';
@@ -139,3 +140,10 @@ export const simulateStops =
   (stops: readonly Stop[]): SimulationFactory =>
   (...given) =>
     Object.assign(new CrashingSimulation(...given), { stops });
+
+/** A step is recorded before it is taken, so it may show a decision that a crash has then prevented. */
+export function withdrawDecisions({ events, end }: Run): void {
+  for (const event of events as readonly Writable<RunEvent>[])
+    if (!end.nodes[event.node]?.decisions.some((value) => deepEqual(value, event.decided)))
+      delete event.decided;
+}

@@ -21,6 +21,8 @@ export interface CellStyle {
 }
 
 interface Cell extends Place {
+  /** The title of its panel's axis, such as 'Traitors'. */
+  readonly faulty: string;
   readonly style: CellStyle;
   /** Plotly markup. */
   readonly hover: string;
@@ -47,6 +49,7 @@ const BOUNDARY_WIDTH = 4;
 interface Panel {
   readonly protocol: string;
   readonly heading: TextBlock;
+  readonly faulty: string;
   /** The number of traitors in each column. */
   readonly counts: readonly number[];
   readonly left: number;
@@ -134,6 +137,7 @@ function layOutGrid(cells: readonly Cell[]): Grid {
   const sizes = sortDistinct(cells.map(({ nodes }) => nodes));
   const groups = [...groupBy(cells, ({ protocol }) => protocol)].map(([protocol, own]) => ({
     protocol,
+    faulty: (own[0] as Cell).faulty,
     counts: sortDistinct(own.map(({ traitors }) => traitors)),
     // A heading wraps between words, so its longest word must fit.
     least: measureWidest(escapeMarkup(protocol).split(' '), FONT_SIZE),
@@ -161,11 +165,11 @@ function layOutGrid(cells: readonly Cell[]): Grid {
   const width = Math.max(WIDTH, measure(cellWidth));
   const left = axisWidth + (width - measure(cellWidth)) / 2;
   let right = left - PANEL_GAP;
-  const panels = groups.map(({ protocol, counts, least }) => {
+  const panels = groups.map(({ protocol, faulty, counts, least }) => {
     const room = Math.max(least, counts.length * cellWidth);
     right += PANEL_GAP + room;
     const heading = wrapText(escapeMarkup(protocol), FONT_SIZE, room + PANEL_GAP / 2);
-    return { protocol, counts, heading, left: right - (room + counts.length * cellWidth) / 2 };
+    return { protocol, faulty, counts, heading, left: right - (room + counts.length * cellWidth) / 2 };
   });
   const top = EDGE + Math.max(...panels.map(({ heading }) => heading.height));
   const rowHeight = Math.max(
@@ -182,6 +186,9 @@ const write = (markup: string, x: number, y: number, xanchor = 'center', ink = I
 
 function drawAxes({ panels, sizes, cellWidth, rowHeight, left, right, top, bottom }: Grid): PlotlyPart[] {
   const titleX = left - 2 * EDGE - measureWidest(sizes.map(String), FONT_SIZE) - LINE_HEIGHT / 2;
+  const titles: [text: string, x: number][] = panels.every(({ faulty }) => faulty === panels[0]?.faulty)
+    ? [[panels[0]?.faulty ?? '', (left + right) / 2]]
+    : panels.map(({ faulty, counts, left: start }) => [faulty, start + (counts.length * cellWidth) / 2]);
   return [
     ...panels.flatMap(({ heading, counts, left: start }) => [
       ...(heading.text === ''
@@ -192,7 +199,7 @@ function drawAxes({ panels, sizes, cellWidth, rowHeight, left, right, top, botto
       ),
     ]),
     ...sizes.map((nodes, i) => write(String(nodes), left - EDGE, top + (i + 0.5) * rowHeight, 'right')),
-    write('Traitors', (left + right) / 2, bottom + 1.5 * LINE_HEIGHT),
+    ...titles.map(([text, x]) => write(text, x, bottom + 1.5 * LINE_HEIGHT)),
     { ...write('Nodes', titleX, (top + bottom) / 2), textangle: -90 },
   ];
 }

@@ -14,14 +14,17 @@ import { FIGURE_OPTIONS, type FigureOptions, type OptionTable, parseOptions } fr
 import {
   describeDoubts,
   describeEffort,
+  describeFaulty,
   describeMissingProofs,
   describeModels,
   describeProofs,
   describeSize,
   describeViolations,
+  hasOnlyLies,
   isDoubtful,
   listWeaknesses,
   type NamedRow,
+  nameFaulty,
   nameResult,
   summarizeDoubts,
 } from '../narration/format-tolerance.js';
@@ -65,7 +68,7 @@ const STYLES = {
 };
 
 /**
- * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors. Each cell
+ * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors or crashes. Each cell
  * says whether its size is broken, is proved, or withstood the search. A question mark says that the evidence
  * is weak. The caption says what was searched, and with what effort. In JupyterLab, hovering over a cell gives its effort
  * or tells its attack; `attackIn` returns the run.
@@ -91,7 +94,12 @@ export function toleranceMap(results: ToleranceResults, options: ToleranceMapOpt
   if (rows.some((row) => row.verdict === 'open' && row.stopped && !row.caveats?.includes('few runs')))
     warnInCell('The time limit ended a search before it had used up its steps. Raise `limits.seconds`.');
 
-  const cells = rows.map((row) => ({ ...row, style: styleCell(row), hover: formatHover(row) }));
+  const cells = rows.map((row) => ({
+    ...row,
+    faulty: capitalize(nameFaulty([row])),
+    style: styleCell(row),
+    hover: formatHover(row),
+  }));
   return createDiagram(style, {
     name: options.name ?? 'tolerance-map',
     ...drawToleranceGrid(cells, createKey(rows), boundary && { isSafe: boundary, label: boundaryLabel }),
@@ -109,8 +117,14 @@ function describeSources(rows: readonly NamedRow[]): FigureSource[] {
     const { protocol, system, seed } = group[0] as NamedRow;
     const runs = group.map((row) => row.runs);
     const [min, max] = [Math.min(...runs), Math.max(...runs)];
-    const parameters = (['nodes', 'traitors', 'properties', 'timing', 'values'] as const)
-      .map((name) => [name, [...new Set(group.flatMap((row): unknown => row[name] ?? []))]] as const)
+    const parameters = (['nodes', 'traitors', 'properties', 'timing', 'values', 'strategy', 'lose'] as const)
+      .map(
+        (name) =>
+          [
+            name,
+            distinct(group.flatMap((row): unknown => ({ ...row, lose: row.faults?.lose })[name] ?? [])),
+          ] as const,
+      )
       .filter(([, values]) => values.length > 0);
     return {
       system: protocol || system,
@@ -160,7 +174,8 @@ export function tabulateToleranceRows(rows: readonly NamedRow[]) {
   return rows.map((row) => ({
     ...(row.protocol !== '' && { protocol: row.protocol }),
     nodes: row.nodes,
-    traitors: row.traitors,
+    [rows.some(({ strategy }) => strategy) ? nameFaulty(rows) : 'traitors']: row.traitors,
+    ...(!rows.every(hasOnlyLies) && { faults: nameFaults(row) }),
     result: nameResult(row),
     property: row.property ?? '',
     steps: row.steps,
@@ -169,6 +184,19 @@ export function tabulateToleranceRows(rows: readonly NamedRow[]) {
     warning: row.warning === undefined ? 'no' : 'yes',
     ...(hasNotes && { note: summarizeDoubts(row) }),
   }));
+}
+
+function nameFaults({ strategy, faults, traitors }: ToleranceRow): string {
+  const conduct = strategy === 'crash' ? 'crashes' : 'lies';
+  return faults === undefined ? conduct : traitors === 0 ? 'any loss' : `${conduct} and any loss`;
+}
+
+/** Says what a fill means. Under loss, a proof is only of safety. */
+function labelStyle(kind: keyof typeof STYLES, rows: readonly ToleranceRow[]): string {
+  if (kind === 'withoutTraitors' && !rows.every(hasOnlyLies)) return 'broken without faults';
+  return kind === 'proved' && rows.every(({ faults }) => faults)
+    ? 'proved safe under any loss'
+    : STYLES[kind].label;
 }
 
 const classify = ({ verdict, withoutTraitors, proved }: ToleranceRow): keyof typeof STYLES =>
@@ -196,7 +224,7 @@ function styleCell(row: NamedRow): CellStyle {
 function createKey(rows: readonly NamedRow[]): [meaning: string, style: CellStyle][] {
   const weaknesses = [...new Set(rows.flatMap(listWeaknesses))];
   const explain = (row: NamedRow): string => {
-    const { label } = STYLES[classify(row)];
+    const label = labelStyle(classify(row), rows);
     if (getMark(row) === '') return label;
     if (row.verdict === 'violated') return `${label}, but the model may be unsuitable`;
     return `${label} (${weaknesses.length === 1 ? weaknesses[0] : 'weak evidence'})`;
@@ -239,7 +267,7 @@ function formatCaption(rows: readonly NamedRow[], namesProperties: boolean): str
     count(rows.map(({ nodes }) => nodes)) * count(rows.map((row) => `${row.protocol} ${row.traitors}`));
   const methods = distinct(rows.map(({ search }) => (search === 'exact' ? 'exhaustive' : 'random'))).sort();
   return [
-    `Results of the ${formatList(methods)} search for attacks${names && ` on ${names}`}, by the numbers of nodes and traitors.`,
+    `Results of the ${formatList(methods)} search for attacks${names && ` on ${names}`}, by the numbers of nodes and ${nameFaulty(rows)}.`,
     ...describeModels(rows, (checked, model) => `The search checks ${checked}, assuming ${model}.`),
     ...(namesProperties ? [] : describeViolations(rows)),
     ...describeProofs(rows),
@@ -257,15 +285,19 @@ function formatAltText(rows: readonly NamedRow[]): string {
     ).values(),
   ]);
   const findings = columns.map((own) => {
-    const { protocol, traitors } = own[0] as NamedRow;
-    const results = Object.entries(STYLES).flatMap(([kind, { label }]) => {
+    const first = own[0] as NamedRow;
+    const { protocol } = first;
+    const results = (Object.keys(STYLES) as (keyof typeof STYLES)[]).flatMap((kind) => {
+      const label = labelStyle(kind, own);
       const sizes = own.filter((row) => classify(row) === kind).map(({ nodes }) => String(nodes));
       return sizes.length === 0 ? [] : [`${label} at ${formatList(sizes)} nodes`];
     });
     const heading = protocol === '' ? 'With' : `${protocol} with`;
-    return `${heading} ${formatQuantity(traitors, 'traitor')}: ${results.join('; ')}.`;
+    return `${heading} ${describeFaulty(first)}: ${results.join('; ')}.`;
   });
-  return ['Map of attacks by the numbers of nodes and traitors.', ...findings, ...describeDoubts(rows)].join(
-    ' ',
-  );
+  return [
+    `Map of attacks by the numbers of nodes and ${nameFaulty(rows)}.`,
+    ...findings,
+    ...describeDoubts(rows),
+  ].join(' ');
 }

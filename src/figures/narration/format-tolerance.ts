@@ -11,8 +11,26 @@ import { describeNested } from './describe-value.js';
 /** A row with the name of its protocol, which is empty if there is only one result. */
 export type NamedRow = ToleranceRow & { readonly protocol: string };
 
-export const describeSize = ({ nodes, traitors }: ProtocolSize): string =>
-  `${formatQuantity(nodes, 'node')} and ${formatQuantity(traitors, 'traitor')}`;
+type FaultySize = ProtocolSize & Pick<ToleranceRow, 'strategy'>;
+
+/** Returns '1 traitor' or '2 crashes'. */
+export const describeFaulty = ({ traitors, strategy }: Omit<FaultySize, 'nodes'>): string =>
+  strategy === 'crash'
+    ? `${traitors} crash${traitors === 1 ? '' : 'es'}`
+    : formatQuantity(traitors, 'traitor');
+
+export const describeSize = (size: FaultySize): string =>
+  `${formatQuantity(size.nodes, 'node')} and ${describeFaulty(size)}`;
+
+/** Names the faulty nodes of some rows, in the plural. */
+export function nameFaulty(rows: readonly Pick<ToleranceRow, 'strategy'>[]): string {
+  const crashes = rows.filter(({ strategy }) => strategy === 'crash').length;
+  return crashes === 0 ? 'traitors' : crashes === rows.length ? 'crashes' : 'faulty nodes';
+}
+
+/** Whether a row's faults are only the lies of traitors. */
+export const hasOnlyLies = ({ strategy, faults }: ToleranceRow): boolean =>
+  strategy === undefined && faults === undefined;
 
 const REMEDIES: Record<Caveat, string> = {
   'few runs': 'raise limits.steps',
@@ -39,7 +57,11 @@ export const isDoubtful = ({ verdict, warning, attack }: ToleranceRow): boolean 
 /** Says in a few words why a row's verdict may mislead. Empty if there is no such reason. */
 export function summarizeDoubts(row: ToleranceRow): string {
   if (row.caveats) return row.caveats.map((caveat) => formatCaveat(caveat, row)).join('. ');
-  return row.withoutTraitors ? 'needs no traitor' : isDoubtful(row) ? 'see the warning' : '';
+  return row.withoutTraitors
+    ? `needs no ${hasOnlyLies(row) ? 'traitor' : 'fault'}`
+    : isDoubtful(row)
+      ? 'see the warning'
+      : '';
 }
 
 /** The caveats whose names would puzzle the reader of a report. */
@@ -104,10 +126,17 @@ export function describeProofs(rows: readonly NamedRow[]): string[] {
   const kept = distinct(
     proved.flatMap(({ values, inputs }) => (values === 'fixed' && inputs ? formatInputs(inputs) : [])),
   );
-  const scope = proved.some(({ values }) => values === 'fixed' || values.length < 2)
-    ? `every position of the traitors and every lie was tried, on fixed inputs${kept.length === 1 ? ` (${kept[0]})` : ''}`
-    : 'every position of the traitors, every input and every lie was tried';
-  return [`"Proved" holds for that size only: ${scope}.`];
+  const isFixed = proved.some(({ values }) => values === 'fixed' || values.length < 2);
+  const hasLies = proved.some((row) => row.strategy === undefined && (row.traitors > 0 || hasOnlyLies(row)));
+  const tried = [
+    hasLies && 'every position of the traitors',
+    !isFixed && 'every input',
+    hasLies && 'every lie',
+    proved.some(({ strategy }) => strategy === 'crash') && 'every crash',
+    proved.some(({ faults }) => faults) && 'every pattern of lost messages',
+  ].filter((text) => text !== false);
+  const inputs = isFixed ? `, on fixed inputs${kept.length === 1 ? ` (${kept[0]})` : ''}` : '';
+  return [`"Proved" holds for that size only: ${formatList(tried)} was tried${inputs}.`];
 }
 
 /** Says where and why the exact search gave no verdict on a protocol in rounds. */
@@ -174,7 +203,15 @@ export function describeModels(
   });
 }
 
-function describeModel({ timing, values, malformed, inputs: own, outcomes = [] }: ToleranceRow): string {
+function describeModel({
+  timing,
+  values,
+  malformed,
+  inputs: own,
+  outcomes = [],
+  strategy,
+  faults,
+}: ToleranceRow): string {
   const inputs =
     values === 'fixed'
       ? 'fixed inputs'
@@ -182,7 +219,12 @@ function describeModel({ timing, values, malformed, inputs: own, outcomes = [] }
         ? 'no inputs'
         : `${values.length === 1 ? 'input' : 'inputs'} ${formatList(values.map(describeNested))}${own ? ` (for ${formatList(outcomes)}, the system's own)` : ''}`;
   const clock = timing === 'partial' ? 'partially synchronous' : timing;
-  return `${clock} timing, ${inputs}, no losses or crashes${malformed === false ? ', no malformed messages' : ''}`;
+  const network = faults
+    ? `${strategy ? 'crashes and ' : ''}any loss of messages, under which only safety is judged`
+    : strategy
+      ? 'crashes, but no lies or losses'
+      : 'no losses or crashes';
+  return `${clock} timing, ${inputs}, ${network}${malformed === false ? ', no malformed messages' : ''}`;
 }
 
 /** Names some rows: by their protocol if they are all of its rows, and otherwise by their sizes. */
@@ -192,7 +234,7 @@ function locate(some: readonly NamedRow[], all: readonly NamedRow[]): string {
       return `in ${protocol}`;
     const sizes = [...groupBy(own, ({ traitors }) => traitors)].map(
       ([traitors, same]) =>
-        `at ${formatList(same.map(({ nodes }) => String(nodes)))} nodes with ${formatQuantity(traitors, 'traitor')}`,
+        `at ${formatList(same.map(({ nodes }) => String(nodes)))} nodes with ${describeFaulty({ ...same[0], traitors })}`,
     );
     return `${protocol === '' ? '' : `in ${protocol} `}${sizes.join(', ')}`;
   });

@@ -31,8 +31,9 @@ export function tellAttack(verdict: FuzzVerdict, names?: readonly string[]): str
   const { times = [] } = verdict;
   const attack = { run, times, gst: verdict.gst ?? Infinity, steps: listSteps(run), rounds: findRounds(run) };
   const words = new Wording(run, times, names);
-  const rounds = attackRecords.get(run.events)?.isLockstep
-    ? tellLockstep(run, words).flatMap((lines, i) => [
+  const record = attackRecords.get(run.events);
+  const rounds = record?.isLockstep
+    ? tellLockstep(run, record.crashes ?? [], words).flatMap((lines, i) => [
         `Round ${i + 1}:`,
         ...lines.map((line) => STORY_INDENT + line),
       ])

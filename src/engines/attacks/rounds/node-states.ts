@@ -69,6 +69,8 @@ const CHARACTERS_PER_CALL = 200;
 export class NodeStates {
   /** The number of times that `receive` has run. */
   calls = 0;
+  /** The rounds that end with a decision in some step. A decision at the start counts as round 0. */
+  readonly decidingRounds = new Set<number>();
   private readonly model: RoundModel;
   private readonly budget: WorkBudget;
   private readonly lastRoundWithInput: number;
@@ -115,6 +117,7 @@ export class NodeStates {
     const starts = this.starts[id] as Map<Value, NodeState>;
     if (!starts.has(input)) {
       const { state, decisions } = this.simulate(id, input, UNSTARTED, { event: 'start' });
+      if (decisions.length > 0) this.decidingRounds.add(0);
       starts.set(input, this.intern(id, 1, input, state, decisions));
       if (this.followed !== null || this.trackers[id]?.hasFacts()) this.followStarts();
     }
@@ -144,6 +147,7 @@ export class NodeStates {
     }
     if ((this.count > count && this.isSampled(round)) || isSuspicious) this.audit(before, hearing, after);
     before.next.set(hearing, after);
+    if (after.local.decisions.length > before.local.decisions.length) this.decidingRounds.add(round);
     if (hasFacts) this.followStarts();
     else for (const one of this.followed?.get(before) ?? []) this.track(before, hearing, after, one);
     return after;
@@ -202,6 +206,7 @@ export class NodeStates {
     this.budget.spend(COST.state * size);
     const value = (state as unknown as RoundState).heardSoFar[id];
     const said = this.model.alphabets[round - 1]?.findIndex((one) => deepEqual(one, value)) ?? 0;
+    this.budget.spend(said * COST.lookup);
     const local = { state, decisions: Object.freeze(decisions), up: true, started: true };
     const template = { ...(deepCopy(state) as object), heardSoFar: null };
     const fields = Object.values(template) as Value[];

@@ -1,6 +1,7 @@
 /* Runs the search of `tolerance` on a setup without loss: the exact one where it gives a verdict, and otherwise the random one. */
-import { isInRounds } from '../../attacks/rounds/round-model.js';
-import { type ExactResult, tryEveryLie } from '../../attacks/rounds/try-every-lie.js';
+
+import { type ExactResult, searchRounds, toWork } from '../../attacks/rounds/exact-search.js';
+import { isInRounds, type RoundFaults } from '../../attacks/rounds/round-model.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../../attacks/tolerance.js';
 import { type Finding, findInputCaveat, getMinimumRuns } from '../../fuzz/diagnostics/caveats.js';
 import type { Problem } from '../../fuzz/options.js';
@@ -25,6 +26,8 @@ export interface LosslessResult {
     readonly attack: Scenario | null;
     /** Which properties are proved: all of them, only those of the kind `always`, or none. An empty proof counts as none. */
     readonly proves: 'all' | 'invariants' | 'none';
+    /** Set if all properties are proved, and no fault can make a decision come later. */
+    readonly decidesAtOnce?: boolean;
   };
   /** The attacks of the random search. */
   readonly attacks: readonly Attack[];
@@ -41,44 +44,61 @@ export interface LosslessResult {
  */
 export function* searchLossless(setup: Setup, traitors: number, share = 1): Work<LosslessResult> {
   const exact = isInRounds(setup.system) ? yield* searchExactly(setup, traitors) : null;
-  return exact ?? (yield* searchRandomly(setup, traitors, share));
+  // Crashes have a search of their own.
+  return (
+    exact ?? (setup.conduct === 'crashes' ? NOTHING_FOUND : yield* searchRandomly(setup, traitors, share))
+  );
 }
+
+const NOTHING_FOUND: LosslessResult = {
+  violates: undefined,
+  attacks: [],
+  hasFewRuns: false,
+  warnings: new Map(),
+};
 
 /** Progress is counted in trials. One takes about as long as this many steps of the random search. */
 const STEPS_PER_TRIAL = 4;
 /** The work between two pauses of the exact search takes about as long as this many trials. */
 const TRIALS_PER_PAUSE = 100;
 
+/** Runs the exact search, and reports its progress in trials. */
+export function* runExactSearch(problem: Problem, faults: RoundFaults, work: number): Work<ExactResult> {
+  const search = searchRounds(problem, faults, work);
+  let step = search.next();
+  for (; !step.done; step = search.next()) yield TRIALS_PER_PAUSE;
+  return step.value;
+}
+
 /** Returns null if the search gives no verdict. */
 function* searchExactly(setup: Setup, traitors: number): Work<LosslessResult | null> {
-  function* search(problem: Problem): Work<ExactResult> {
-    const work = tryEveryLie(problem, setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE);
-    let step = work.next();
-    for (; !step.done; step = work.next()) yield TRIALS_PER_PAUSE;
-    return step.value;
-  }
-
+  const work = toWork(setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE);
+  const search = (problem: Problem): Work<ExactResult> =>
+    runExactSearch(problem, { conduct: setup.conduct, isLossy: false }, work);
   const problem = createProblem(setup, traitors);
   const first = yield* search(problem);
   if (first.status === 'unknown') return null;
-  const result = { attacks: [], hasFewRuns: false, warnings: new Map<string, string>() };
   if (first.status !== 'broken') {
     const vacuity = first.status === 'vacuous' ? first.finding : findIgnoredInputs(setup);
-    if (vacuity) result.warnings.set(...vacuity);
-    return { ...result, violates: undefined, exact: { attack: null, proves: vacuity ? 'none' : 'all' } };
+    const decidesAtOnce = first.status === 'proved' && first.decidesAtOnce;
+    const exact = { attack: null, proves: vacuity ? 'none' : 'all', decidesAtOnce } as const;
+    return { ...NOTHING_FOUND, warnings: new Map(vacuity ? [vacuity] : []), exact };
   }
 
   const invariants = problem.properties.filter(({ kind }) => kind === 'always');
   const needsMore = first.attack.property.kind !== 'always' && invariants.length > 0;
   const second = needsMore ? yield* search({ ...problem, properties: invariants }) : first;
-  const { cast, lies, property } = second.status === 'broken' ? second.attack : first.attack;
-  const attack = omitEmptyScript({ kind: 'script', cast, lies });
+  const { cast, lies, stops, property } = second.status === 'broken' ? second.attack : first.attack;
+  const attack: Scenario =
+    setup.conduct === 'crashes'
+      ? { kind: 'crash', cast, stops }
+      : omitEmptyScript({ kind: 'script', cast, lies });
   const proves = second.status === 'proved' && findIgnoredInputs(setup) === null ? 'invariants' : 'none';
-  return { ...result, violates: property.name, exact: { attack, proves } };
+  return { ...NOTHING_FOUND, violates: property.name, exact: { attack, proves } };
 }
 
 /** The exact search sees only the inputs that it is given. If `compare` has kept them unasked, others must make a difference. */
-function findIgnoredInputs(setup: Setup): Finding | null {
+export function findIgnoredInputs(setup: Setup): Finding | null {
   const { system, values, inputSource } = setup;
   const needsNone = listInputValues(system).length === 0 && hasOwnOutcome(system, 'success');
   if (values !== null || inputSource === 'option' || needsNone) return null;

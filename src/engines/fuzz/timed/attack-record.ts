@@ -2,6 +2,16 @@ import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
 import { markAsCache } from '../../../util/memoize.js';
 
+/** A crash in a protocol in rounds. */
+export interface RoundCrash {
+  readonly node: number;
+  /** The round in which it broadcasts or decides. */
+  readonly round: number;
+  readonly moment: 'starting' | 'sending' | 'before deciding' | 'after deciding';
+  /** Present while it is sending: the nodes that still get its message. */
+  readonly reached?: readonly number[];
+}
+
 /** What the story and the diagram of an attack need beyond its run, which is a replay and so counts steps. */
 export interface AttackRecord {
   /** The simulated time of each step, in ms. */
@@ -13,8 +23,10 @@ export interface AttackRecord {
   readonly loyalSystem: System | null;
   /** The inputs that loyal nodes may have. */
   readonly values: readonly Value[];
-  /** Set if the roles come from `inRounds`, and every message arrives in its own round. */
+  /** Set if the roles come from `inRounds`, and every message arrives in its own round or not at all. */
   readonly isLockstep?: true;
+  /** Present with `isLockstep`. */
+  readonly crashes?: readonly RoundCrash[];
 }
 
 /** Keyed by the events of the run, which a copy of it shares. */

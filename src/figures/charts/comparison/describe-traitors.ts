@@ -1,7 +1,7 @@
 /* The sentences of a caption that say what the traitors did, and what the search for their attack has shown. */
-import { formatInputs } from '../../../engines/compare/rows/facts.js';
+import { formatInput, formatInputs } from '../../../engines/compare/rows/facts.js';
 import { type RowDetails, selectHarmful } from '../../../engines/compare/rows/rows.js';
-import { distinct } from '../../../util/collections.js';
+import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize, formatSettings } from '../../core/format-text.js';
 import { nameCompared } from '../describe-scope.js';
@@ -22,7 +22,7 @@ const CONDUCT = {
 
 /** @param shown the columns of the figure. Only those can be called proved. */
 export function describeTraitors(rows: readonly RowDetails[], shown: readonly string[]): string {
-  const attacked = rows.filter(({ point }) => Number(point.traitors) > 0);
+  const attacked = rows.filter(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
   const claims = (Object.keys(CLAIMS) as Claim[]).filter((claim) => shown.includes(claim));
   if (claims.length > 0 && attacked.every(({ proved }) => claims.every((claim) => proved.includes(claim)))) {
     const names = capitalize(formatList(claims.map((claim) => CLAIMS[claim].name)));
@@ -72,6 +72,55 @@ function describeScope(proved: readonly RowDetails[]): string {
   return `by trying every position and lie, on fixed inputs${inputs.length === 1 && inputs[0] !== 'none' ? ` (${inputs[0]})` : ''}`;
 }
 
+/** Names a row by what tells it from the others, such as 'Paxos, 5 nodes'. */
+function namePoint({ label, point }: RowDetails, all: readonly RowDetails[], omitted?: string): string {
+  const varies = (read: (row: RowDetails) => unknown): boolean => distinct(all.map(read)).length > 1;
+  const settings = Object.entries(point).filter(
+    ([name]) => name !== omitted && varies((row) => row.point[name]),
+  );
+  return [varies((row) => row.label) && label, formatSettings(Object.fromEntries(settings))]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Says which protocols are proved safe under any loss, and which have an unsafe run that no trial has met. */
+export function describeAnyLoss(rows: readonly RowDetails[]): string {
+  const lossy = rows.filter(({ setup }) => setup.system.network.loss !== 0);
+  const describe = ({ anyLoss, setup, point }: RowDetails): string => {
+    if (anyLoss === undefined) return '';
+    if (anyLoss.attack) return 'not safe under every loss: an unsafe run exists, although no trial met it';
+    const { values } = anyLoss;
+    const kept = formatInputs(setup.system.inputs);
+    const inputs = values
+      ? `, for all inputs among ${formatList(values.map(formatInput))}`
+      : kept === 'none'
+        ? ''
+        : `, only for these inputs: ${kept}`;
+    const faults =
+      Number(point.traitors) > 0
+        ? { lies: ' and any lies', silence: '', crashes: ' and any crashes' }[setup.conduct]
+        : '';
+    return `proved safe under any loss${faults}${inputs}`;
+  };
+  const sentences = Array.from(groupBy(lossy, describe), ([claim, own]) => {
+    if (claim === '') return '';
+    const labels = distinct(own.map(({ label }) => label));
+    // A protocol is named once if the claim holds for all its rows.
+    const isWhole = lossy.filter(({ label }) => labels.includes(label)).length === own.length;
+    const names = distinct(
+      own.map((row) =>
+        isWhole
+          ? nameCompared(row) || 'the protocol'
+          : `${namePoint(row, lossy, 'loss') || formatSettings({ loss: row.point.loss ?? 0 })}`,
+      ),
+    );
+    return isWhole
+      ? `${capitalize(formatList(names))} ${names.length > 1 ? 'are' : 'is'} ${claim}.`
+      : `With ${names.join('; ')}, the protocol is ${claim}.`;
+  });
+  return sentences.filter(Boolean).join(' ');
+}
+
 /** Further points are only counted. */
 const MAX_NAMED_POINTS = 3;
 
@@ -79,13 +128,7 @@ const MAX_NAMED_POINTS = 3;
 export function describeSecondAttacks(rows: readonly RowDetails[], shown: readonly string[]): string {
   const differing = rows.filter(({ harm }) => harm !== undefined);
   if (differing.length === 0 || !shown.includes('unsafe')) return '';
-  const varies = (read: (row: RowDetails) => unknown): boolean => distinct(rows.map(read)).length > 1;
-  const names = differing.map(({ label, point }) => {
-    const settings = Object.entries(point).filter(([name]) => varies((row) => row.point[name]));
-    return [varies((row) => row.label) && label, formatSettings(Object.fromEntries(settings))]
-      .filter(Boolean)
-      .join(', ');
-  });
+  const names = differing.map((row) => namePoint(row, rows));
   const points = `At ${differing.length} of ${rows.length} points${names.length > MAX_NAMED_POINTS ? '' : ` (${names.join('; ')})`}, the`;
   const hasLiars = rows.some(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
   const kind = hasLiars ? 'attack' : 'case';

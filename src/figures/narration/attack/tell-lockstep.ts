@@ -1,6 +1,8 @@
 /* Tells an attack on a protocol of `inRounds` as its pseudocode reads: who says what, and what each node makes of it. */
+
+import type { RoundCrash } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run, RunEvent } from '../../../engines/results/run-record.js';
-import type { RoundState } from '../../../model/in-rounds.js';
+import type { RoundMessage, RoundState } from '../../../model/in-rounds.js';
 import type { Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
@@ -12,18 +14,32 @@ import { joinPhrases, type Wording } from './wording.js';
 const MAX_VALUE_LENGTH = 60;
 
 /** Returns the sentences of each round. Round 1 is at index 0. */
-export function tellLockstep(run: Run, words: Wording): string[][] {
+export function tellLockstep(run: Run, crashes: readonly RoundCrash[], words: Wording): string[][] {
   const endings = run.events.filter(({ kind }) => kind === 'timer');
   const rounds = groupBy(endings, ({ before }) => readRoundState(before)?.currentRound);
-  return Array.from(rounds.values(), (events) => {
+  const messagesByRound = groupBy(
+    run.messages.filter(({ from }) => !run.byzantine.includes(from)),
+    ({ message }) => (message as unknown as RoundMessage).round,
+  );
+  return Array.from(rounds, ([round, events]) => {
     const byNode = new Map(events.map((event) => [event.node, event]));
     const loyal = [...byNode.keys()].sort((a, b) => a - b);
     const getHeard = (node: number, from: number): Value =>
       (readRoundState((byNode.get(node) as RunEvent).before) as RoundState).heardSoFar[from] as Value;
 
-    const said = words.clauses(loyal, (node, isPlural) => {
-      const value = getHeard(node, node);
-      return value === null ? '' : `${isPlural ? 'say' : 'says'} ${words.value(value)}`;
+    const sent = groupBy(messagesByRound.get(round as number) ?? [], ({ from }) => from);
+    const speakers = [...sent.keys()].sort((a, b) => a - b);
+    const said = words.clauses(speakers, (node, isPlural) => {
+      const [first] = sent.get(node) ?? [];
+      const value = (first?.message as unknown as RoundMessage | undefined)?.value ?? null;
+      return `${isPlural ? 'say' : 'says'} ${words.value(value)}`;
+    });
+    const own = crashes.filter((crash) => crash.round === round);
+    const early = own.filter(({ moment }) => moment === 'starting' || moment === 'sending');
+    const losses = speakers.flatMap((from) => {
+      const lost = (sent.get(from) ?? []).filter((one) => one.lost).map(({ to }) => to);
+      if (lost.length === 0 || early.some(({ node }) => node === from)) return [];
+      return `the message${lost.length > 1 ? 's' : ''} from ${words.nodes([from])} to ${words.nodes(lost)} ${lost.length > 1 ? 'are' : 'is'} lost`;
     });
     const lies = run.byzantine.map((traitor) => {
       const audiences = [...groupBy(loyal, (node) => JSON.stringify(getHeard(node, traitor))).values()];
@@ -37,10 +53,25 @@ export function tellLockstep(run: Run, words: Wording): string[][] {
     const reactions = words.clauses(loyal, (node, isPlural) =>
       tellReaction(byNode.get(node) as RunEvent, isPlural, words),
     );
-    return [said.length > 0 ? said.join('; ') : 'no loyal node says anything', ...lies, ...reactions].map(
-      (sentence) => `${capitalize(sentence)}.`,
-    );
+    return [
+      said.length > 0 ? said.join('; ') : 'no loyal node says anything',
+      ...lies,
+      ...early.map((crash) => tellCrash(crash, words)),
+      ...losses,
+      ...reactions,
+      ...own.filter((crash) => !early.includes(crash)).map((crash) => tellCrash(crash, words)),
+    ].map((sentence) => `${capitalize(sentence)}.`);
   });
+}
+
+function tellCrash({ node, moment, reached = [] }: RoundCrash, words: Wording): string {
+  const moments = {
+    starting: 'as it starts',
+    sending: `while sending, and ${reached.length === 0 ? 'reaches nobody' : `reaches only ${words.nodes(reached)}`}`,
+    'before deciding': 'just before it would decide',
+    'after deciding': 'just after it decides',
+  };
+  return `${words.nodes([node])} crashes ${moments[moment]}`;
 }
 
 function tellReaction({ before, after, decided }: RunEvent, isPlural: boolean, words: Wording): string {

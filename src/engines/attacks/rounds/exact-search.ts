@@ -1,15 +1,17 @@
 /*
- * The exact search for a protocol that `inRounds` has made. It tries every position of the traitors, every list of inputs and
- * every lie, and so either proves the properties for one size or finds an attack. Read the folder in this order:
+ * The exact search for a protocol that `inRounds` has made. It tries every list of inputs with every lie, crash or loss, and so
+ * either proves the properties for one size or finds an attack. Read the folder in this order:
  *
- * - `round-model.ts` says when the search applies.
- * - `node-states.ts` takes one node through one round, and `reachable-worlds.ts` all nodes through all rounds.
- * - `judge-worlds.ts` evaluates the properties, and `replay-lies.ts` confirms a violation in the simulator.
+ * - `round-model.ts` says when the search applies, and against which faults.
+ * - `node-states.ts` takes one node through one round, `crashed-states.ts` lets it crash, and `reachable-worlds.ts` takes all nodes
+ *   through all rounds.
+ * - `judge-worlds.ts` evaluates the properties. `choose-faults.ts` turns a violation into an attack, and `replay-attack.ts` confirms
+ *   that in the simulator.
  */
-
 import { UNSTARTED } from '../../../model/step/local-step.js';
 import type { Value } from '../../../model/values/value.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import { MemoryError } from '../../../util/heap.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
 import { watchSources } from '../../../util/nondeterminism.js';
 import { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
@@ -27,16 +29,30 @@ import { isTrueOf } from '../../question/criterion.js';
 import { buildEnd } from '../../results/end-state.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import { consistency, judgesOutcomes, type Property, validity } from '../../state-space/properties.js';
+import { chooseFaults, type RoundAttack } from './choose-faults.js';
+import { CrashedStates } from './crashed-states.js';
 import { WorldJudge } from './judge-worlds.js';
 import { InputNeeded, NodeStates } from './node-states.js';
 import { WorldSearch } from './reachable-worlds.js';
-import { chooseLies, type RoundAttack, replayAttack } from './replay-lies.js';
-import { createRoundModel, NoProof, type RoundModel } from './round-model.js';
+import { replayAttack, shrinkLosses } from './replay-attack.js';
+import {
+  type Adversary,
+  createRoundModel,
+  NoProof,
+  type RoundFaults,
+  type RoundModel,
+  TOO_MANY_STATES,
+} from './round-model.js';
 import { COST, WorkBudget } from './work-budget.js';
 
 export type ExactResult =
   /** `steps` counts the distinct calls of `receive`. */
-  | { readonly status: 'proved'; readonly steps: number }
+  | {
+      readonly status: 'proved';
+      readonly steps: number;
+      /** Whether every decision of every run comes in the same round. */
+      readonly decidesAtOnce: boolean;
+    }
   /** No attack exists, but that says nothing about the protocol, for the reason that the random search would give. */
   | { readonly status: 'vacuous'; readonly steps: number; readonly finding: Finding }
   | {
@@ -52,26 +68,29 @@ export type ExactResult =
 const WORK_PER_STEP = 500;
 const LEAST_WORK = 250_000 * WORK_PER_STEP;
 
-/** The attack is the one with the fewest lies among this many violations. */
-const COMPARED_VIOLATIONS = 64;
+/** Returns the limit on the work of a search that stands in for a random one of so many steps. */
+export const toWork = (steps: number): number => Math.max(LEAST_WORK, steps * WORK_PER_STEP);
+
+/** The attack is the one with the fewest faults among this many violations, of which the best few have their losses shrunk. */
+const VIOLATIONS = { compared: 64, shrunk: 4 };
 
 /**
- * Settles a problem whose roles all come from `inRounds`. It yields now and then, so that the caller can report progress or stop.
- *
- * @param steps the limit of the random search that it stands in for
+ * Settles a problem whose roles all come from `inRounds`. Now and then it yields the share of `work` that it has spent, so that the
+ * caller can report progress or stop.
  */
-export function* tryEveryLie(problem: Problem, steps: number): Paced<ExactResult> {
+export function* searchRounds(problem: Problem, faults: RoundFaults, work: number): Paced<ExactResult> {
   const refuseChance = (): never => {
     throw new NoProof('a handler or a property uses chance or a clock');
   };
-  const budget = new WorkBudget(Math.max(LEAST_WORK, steps * WORK_PER_STEP));
   try {
     return yield* resumeWithin(
       (resume) => silenceHandlers(() => watchSources(resume, refuseChance)),
-      searchUntilInputsSuffice(problem, createRoundModel(problem), budget),
+      searchUntilInputsSuffice(problem, faults, createRoundModel(problem), new WorkBudget(work)),
     );
   } catch (error) {
     if (error instanceof NoProof) return { status: 'unknown', reason: error.message };
+    // The search keeps all its states, so a full heap is no sign that one of them grows.
+    if (error instanceof MemoryError) return { status: 'unknown', reason: TOO_MANY_STATES };
     // The random search reports a user's mistake with the run that leads to it.
     if (error instanceof ProtocolError || error instanceof ArgumentError)
       return {
@@ -85,12 +104,15 @@ export function* tryEveryLie(problem: Problem, steps: number): Paced<ExactResult
 /** Most protocols read their input only at the start. The search assumes so, until a handler shows otherwise. */
 function* searchUntilInputsSuffice(
   problem: Problem,
+  faults: RoundFaults,
   model: RoundModel,
   budget: WorkBudget,
 ): Paced<ExactResult> {
   for (let lastRoundWithInput = 0; ; ) {
+    const nodes = new NodeStates(model, budget, lastRoundWithInput);
+    const crashed = new CrashedStates(budget, !problem.judgesOnlyOutcomes);
     try {
-      return yield* search(problem, model, new NodeStates(model, budget, lastRoundWithInput), budget);
+      return yield* search(problem, faults, new WorldSearch(model, nodes, crashed, budget), budget);
     } catch (error) {
       if (!(error instanceof InputNeeded)) throw error;
       lastRoundWithInput = error.round;
@@ -100,35 +122,37 @@ function* searchUntilInputsSuffice(
 
 function* search(
   problem: Problem,
-  model: RoundModel,
-  nodes: NodeStates,
+  faults: RoundFaults,
+  worldSearch: WorldSearch,
   budget: WorkBudget,
 ): Paced<ExactResult> {
   const { system, timed } = problem;
+  const { nodes } = worldSearch;
   // An attack on safety says more than one on liveness.
   const properties = problem.properties.toSorted((a, b) => Number(isSafety(b)) - Number(isSafety(a)));
-  const worldSearch = new WorldSearch(model, nodes, budget);
   const judge = new WorldJudge(budget);
   let variesInputs = false;
 
-  for (const traitors of listPositions(system.nodes, (timed as TimedModel).traitors ?? 0)) {
+  for (const adversary of listAdversaries(system.nodes, (timed as TimedModel).traitors ?? 0, faults)) {
+    const { traitors } = adversary;
     const inputLists = listInputs(problem, traitors, budget);
     variesInputs ||= inputLists.length > 1;
-    const worlds = yield* worldSearch.findFinalWorlds(traitors, inputLists);
+    const worlds = yield* worldSearch.findFinalWorlds(adversary, inputLists);
     const attacked = silenceNodes(system, traitors);
     const systems = inputLists.map((inputs) => ({ ...attacked, inputs }));
 
     for (const property of properties) {
       const attacks: RoundAttack[] = [];
       for (const violation of judge.findViolations(property, worlds, systems)) {
-        if (violation === undefined) yield nodes.calls;
+        if (violation === undefined) yield budget.progress;
         else {
           const cast = { traitors, inputs: inputLists[violation.inputList] as Value[] };
-          attacks.push({ property, cast, lies: chooseLies(model, nodes, traitors, violation) });
-          if (attacks.length === COMPARED_VIOLATIONS) break;
+          attacks.push(chooseFaults(worldSearch, cast, violation));
+          if (attacks.length === VIOLATIONS.compared) break;
         }
       }
-      const [attack] = attacks.sort((a, b) => a.lies.length - b.lies.length);
+      const shortest = sortByFaults(attacks).slice(0, VIOLATIONS.shrunk);
+      const [attack] = sortByFaults(shortest.map((one) => shrinkLosses(system, one)));
       if (attack !== undefined)
         return {
           status: 'broken',
@@ -143,8 +167,11 @@ function* search(
   const finding = findVacuity(properties, judge, variesInputs);
   return finding
     ? { status: 'vacuous', steps: nodes.calls, finding }
-    : { status: 'proved', steps: nodes.calls };
+    : { status: 'proved', steps: nodes.calls, decidesAtOnce: nodes.decidingRounds.size <= 1 };
 }
+
+const sortByFaults = (attacks: readonly RoundAttack[]): RoundAttack[] =>
+  attacks.toSorted((a, b) => a.lies.length + a.losses.length - (b.lies.length + b.losses.length));
 
 /** @throws NoProof for a mistake of which the random search warns */
 function checkProvable({ system, properties }: Problem, { hasSecondDecision }: WorldJudge): void {
@@ -172,15 +199,24 @@ function findVacuity(
 
 const isSafety = ({ kind }: Property): boolean => kind === 'always';
 
-/** Yields every set of up to `most` nodes, the smaller ones first, so that an attack has no more traitors than it needs. */
-function* listPositions(nodes: number, most: number): Generator<number[]> {
+/** Yields the weaker adversaries first, so that an attack has no more faulty nodes than it needs, and no loss if it needs no fault. */
+function* listAdversaries(
+  nodes: number,
+  most: number,
+  { conduct, isLossy }: RoundFaults,
+): Generator<Adversary> {
   function* choose(count: number, from: number): Generator<number[]> {
     if (count === 0) yield [];
     else
       for (let node = from; node < nodes; node++)
         for (const rest of choose(count - 1, node + 1)) yield [node, ...rest];
   }
-  for (let count = 0; count <= most; count++) yield* choose(count, 0);
+  const mayLie = conduct === 'lies';
+  if (isLossy) yield { traitors: [], mayLie, crashes: 0, isLossy: false };
+  for (let count = 0; count <= most; count++) {
+    if (conduct === 'crashes') yield { traitors: [], mayLie, crashes: count, isLossy };
+    else for (const traitors of choose(count, 0)) yield { traitors, mayLie, crashes: 0, isLossy };
+  }
 }
 
 /** Lists every assignment of inputs. A traitor's input matters only to `validity`, and perhaps to a user's property. */

@@ -1,0 +1,216 @@
+/* Runs an attack of the exact search in the simulator, which confirms it, and describes it as `fuzz` would. */
+import { longestDelay } from '../../../model/network.js';
+import type { System } from '../../../model/system.js';
+import type { Value } from '../../../model/values/value.js';
+import { confirm } from '../../fuzz/counterexamples.js';
+import { findModelMistake } from '../../fuzz/diagnostics/explain-violation.js';
+import type { FuzzVerdict } from '../../fuzz/fuzz.js';
+import type { Problem } from '../../fuzz/options.js';
+import { attackRecords, type RoundCrash } from '../../fuzz/timed/attack-record.js';
+import { isExcused } from '../../question/criterion.js';
+import { evaluateOutcomes } from '../../results/end-state.js';
+import type { Run } from '../../results/run-record.js';
+import {
+  CrashingSimulation,
+  type Interruption,
+  withdrawDecisions,
+} from '../../simulate/crashing-simulation.js';
+import { violatedProperties } from '../../simulate/result-provenance.js';
+import { createRunner } from '../../simulate/run.js';
+import { MAX_EVENTS } from '../../simulate/run-limits.js';
+import { silenceNodes } from '../../state-space/fault-rules.js';
+import { initialLocals } from '../../state-space/initial-local-states.js';
+import type { Move } from '../../state-space/moves.js';
+import { evaluatePredicate, judgesOutcomes, type Property } from '../../state-space/properties.js';
+import { Replay } from '../../state-space/replay.js';
+import type { RoundAttack } from './choose-faults.js';
+import { NoProof } from './round-model.js';
+
+export interface SimulatedAttack {
+  /** With the attack's inputs and silenced traitors. */
+  readonly system: System;
+  /** It has no outcomes. */
+  readonly run: Run;
+  readonly interruptions: readonly Interruption[];
+}
+
+/** Runs an attack, whose losses replace those of the network. */
+export function simulateAttack(
+  given: System,
+  { cast, lies, losses, stops, roundLength }: RoundAttack,
+): SimulatedAttack {
+  const system = silenceNodes({ ...given, inputs: cast.inputs }, cast.traitors);
+  const lost = new Set(losses.map(({ round, from, to }) => `${round} ${from} ${to}`));
+  let crashing: CrashingSimulation | undefined;
+  const run = createRunner({ ...system, outcomes: {} }, MAX_EVENTS, {
+    lies,
+    isSingleRun: true,
+    loses: (from, to, time) => lost.has(`${Math.round(time / roundLength) + 1} ${from} ${to}`),
+    createSimulation(...parts) {
+      crashing = Object.assign(new CrashingSimulation(...parts), { stops });
+      return crashing;
+    },
+  })({});
+  withdrawDecisions(run);
+  return { system, run, interruptions: crashing?.interruptions ?? [] };
+}
+
+function endsInViolation(
+  { system, run: { end }, interruptions }: SimulatedAttack,
+  property: Property,
+): boolean {
+  return (
+    !evaluatePredicate(property, end, system) &&
+    !(interruptions.length > 0 && isExcused(property, system, end))
+  );
+}
+
+/** Leaves out the losses that an attack does not need. The search has chosen the fewest only for the worlds that it came through. */
+export function shrinkLosses(system: System, given: RoundAttack): RoundAttack {
+  let attack = given;
+  for (let count = Infinity; attack.losses.length < count; ) {
+    count = attack.losses.length;
+    for (const loss of attack.losses.toReversed()) {
+      const shorter = { ...attack, losses: attack.losses.filter((other) => other !== loss) };
+      if (endsInViolation(simulateAttack(system, shorter), attack.property)) attack = shorter;
+    }
+  }
+  return attack;
+}
+
+/** @throws NoProof or ArgumentError if the run does not violate the property */
+export function replayAttack(problem: Problem, attack: RoundAttack, steps: number): FuzzVerdict {
+  const { property, cast, lies, losses } = attack;
+  const { traitors, inputs } = cast;
+  const loyalSystem = { ...problem.system, inputs };
+  const simulated = simulateAttack(problem.system, attack);
+  const { system, interruptions } = simulated;
+  if (!endsInViolation(simulated, property)) throw new NoProof('the simulator does not confirm the attack');
+
+  const timed = listMoves(simulated);
+  const moves = timed.map(({ move }) => move);
+  const times = timed.map(({ time }) => time);
+  // The search has seen only the end of the run, whereas it is enough for `eventually` to hold at some moment.
+  const mayHoldEarlier = property.kind === 'eventually' && !property.isFinal && !judgesOutcomes(property);
+  if (mayHoldEarlier && holdsOnce(system, property, moves))
+    throw new NoProof(`the property '${property.name}' holds only in the middle of a run`);
+  const run =
+    interruptions.length > 0 ? replayCrashes(simulated, property, moves) : confirm(system, property, moves);
+
+  const delayBound = longestDelay(system.network.delay);
+  const values = problem.timed?.values ?? inputs;
+  attackRecords.set(run.events, {
+    times,
+    delayBound,
+    endsInViolation: false,
+    loyalSystem,
+    values,
+    isLockstep: true,
+    crashes: interruptions.map((one) => describeCrash(one, attack)),
+  });
+  const listMessages = (node: number): Value[] => [
+    ...new Map(
+      lies.flatMap(({ from, message }) => (from === node ? [[JSON.stringify(message), message]] : [])),
+    ).values(),
+  ];
+  const isLiveness = property.kind === 'eventually';
+  const verdict: FuzzVerdict = {
+    name: property.name,
+    kind: property.kind,
+    verdict: 'violated',
+    steps: moves.length,
+    cycle: isLiveness ? 0 : null,
+    healedAfter: isLiveness ? 0 : null,
+    foundAfter: steps,
+    faults: {
+      byzantine: Object.fromEntries(traitors.map((node) => [node, listMessages(node)])),
+      // The messages that a crash cuts off count as lost.
+      ...(moves.some(({ move }) => move === 'lose') && { lose: 'any' }),
+      ...(interruptions.length > 0 && { crash: interruptions.length }),
+      inputs,
+    },
+    run,
+    moves,
+    traitors,
+    inputs,
+    times,
+    gst: 0,
+    ...(traitors.length + losses.length + interruptions.length === 0 && { withoutTraitors: true }),
+  };
+  const cause = findModelMistake(problem, property, verdict);
+  return cause === null ? verdict : { ...verdict, cause };
+}
+
+function holdsOnce(system: System, property: Property, moves: readonly Move[]): boolean {
+  const replay = new Replay(system, initialLocals(system));
+  return moves.some((move, time) => {
+    replay.make(move, time);
+    return evaluatePredicate(property, replay.end(), system);
+  });
+}
+
+/** A move is a whole step, so the decision of one that a crash interrupts must be taken out of the run afterwards. */
+function replayCrashes(
+  { system, run: { end } }: SimulatedAttack,
+  property: Property,
+  moves: readonly Move[],
+): Run {
+  const replay = new Replay(system, initialLocals(system));
+  for (const [time, move] of moves.entries()) replay.make(move, time);
+  const run = { ...replay.describePartialRun(), end, outcomes: evaluateOutcomes(system, end) };
+  withdrawDecisions(run);
+  violatedProperties.set(run.events, property.name);
+  return run;
+}
+
+function describeCrash(
+  { node, time, recipients, reached, isAfterDecision }: Interruption,
+  { roundLength }: RoundAttack,
+): RoundCrash {
+  const round = Math.round(time / roundLength) + 1;
+  if (recipients.length > 0) return { node, round, moment: 'sending', reached };
+  if (round === 1 && !isAfterDecision) return { node, round, moment: 'starting' };
+  return {
+    node,
+    round: Math.max(1, round - 1),
+    moment: isAfterDecision ? 'after deciding' : 'before deciding',
+  };
+}
+
+interface TimedMove {
+  readonly move: Move;
+  readonly time: number;
+}
+
+/** Lists the moves of a simulated run with their times. A silent traitor needs no move to start. */
+function listMoves({ run: { events, messages, byzantine }, interruptions }: SimulatedAttack): TimedMove[] {
+  const steps = events.flatMap(({ kind, time, node, from, message, name }): TimedMove[] => {
+    const crash = interruptions.find((one) => one.node === node && one.time === time);
+    // A step that would only decide has no effect if it is interrupted.
+    const isVoid = crash !== undefined && crash.recipients.length === 0 && !crash.isAfterDecision;
+    if (kind === 'start')
+      return byzantine.includes(node) || isVoid ? [] : [{ move: { move: 'start', node }, time }];
+    if (kind === 'timer')
+      return isVoid ? [] : [{ move: { move: 'timer', node, name: name as string }, time }];
+    if (kind === 'crash')
+      return [...listCutOff(crash as Interruption), { move: { move: 'crash', node }, time }];
+    return [{ move: { move: 'deliver', from: from as number, to: node, message: message as Value }, time }];
+  });
+  const others = messages.flatMap(({ from, to, message, sent, lost, arrived, receivedBy }): TimedMove[] => {
+    const link = { from, to, message };
+    return [
+      ...(byzantine.includes(from) ? [{ move: { move: 'lie', ...link } as const, time: sent }] : []),
+      ...(lost ? [{ move: { move: 'lose', ...link } as const, time: sent }] : []),
+      // A node that is down has no event for it.
+      ...(arrived !== null && receivedBy === null
+        ? [{ move: { move: 'deliver', ...link } as const, time: arrived }]
+        : []),
+    ];
+  });
+  return [...steps, ...others].sort((a, b) => a.time - b.time);
+}
+
+const listCutOff = ({ node: from, time, recipients, reached, message }: Interruption): TimedMove[] =>
+  recipients
+    .filter((to) => !reached.includes(to))
+    .map((to) => ({ move: { move: 'lose', from, to, message }, time }));
