@@ -101,7 +101,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   await results.recordAnswers((warning) => warnings.push(warning));
 
   stdout.write(
-    `${out}: ${formatCount(grades.length)} grades for ${formatQuantity(students.length, 'student')}\n`,
+    `${out}: ${formatQuantity(grades.length, 'grade')} for ${formatQuantity(students.length, 'student')}\n`,
   );
   for (const warning of warnings) print(warning);
   if (gradebook.changes.length > 0) {

@@ -136,3 +136,50 @@ export const gathering = ({ nodes }: { nodes: number }) =>
       },
     }),
   });
+
+/** FloodSet on bits. It needs k + 1 rounds against k crashes. */
+export const floodMin =
+  (rounds: number) =>
+  ({ nodes }: { nodes: number }) => {
+    const role = inRounds({
+      rounds,
+      values: [0, 1],
+      state: ({ input }) => ({ least: input }),
+      send: (me) => me.least,
+      receive(me, heard, round, node) {
+        if (heard.includes(0)) me.least = 0;
+        if (round === rounds) node.decide(me.least);
+      },
+    });
+    return system({ nodes, role });
+  };
+
+/** Two phases of Paxos, with four rounds each: report, propose, accept and announce. */
+export const paxosInRounds =
+  (quorum: number) =>
+  ({ nodes }: { nodes: number }) => {
+    const reports = [0, 1].flatMap((value) => [0, 1].map((phase) => [value, phase]));
+    const role = inRounds({
+      rounds: 8,
+      values: (round): (number | number[])[] => (round % 4 === 1 ? reports : [0, 1]),
+      state: ({ input }) => ({ value: input, acceptedIn: 0, proposal: null as number | null }),
+      send(me, round) {
+        if (round % 4 === 1) return [me.value, me.acceptedIn];
+        if (round % 4 === 3) return me.acceptedIn === Math.ceil(round / 4) ? me.value : null;
+        return me.proposal;
+      },
+      receive(me, heard, round, node) {
+        const phase = Math.ceil(round / 4);
+        const replies = heard.filter((reply) => reply !== null) as [number, number][];
+        const fromLeader = heard[phase - 1] as number | null;
+        if (round % 4 === 1) {
+          const [latest] = replies.toSorted((a, b) => b[1] - a[1]);
+          me.proposal = node.id === phase - 1 && replies.length >= quorum ? (latest?.[0] ?? null) : null;
+        }
+        if (round % 4 === 2 && fromLeader !== null) [me.value, me.acceptedIn] = [fromLeader, phase];
+        if (round % 4 === 3 && replies.length < quorum) me.proposal = null;
+        if (round % 4 === 0 && fromLeader !== null) node.decide(fromLeader);
+      },
+    });
+    return system({ nodes, role });
+  };

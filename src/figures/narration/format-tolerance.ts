@@ -223,7 +223,7 @@ function describeModel({
     ? `${strategy ? 'crashes and ' : ''}any loss of messages, under which only safety is judged`
     : strategy
       ? 'crashes, but no lies or losses'
-      : 'no losses or crashes';
+      : 'no losses, partitions or crashes';
   return `${clock} timing, ${inputs}, ${network}${malformed === false ? ', no malformed messages' : ''}`;
 }
 

@@ -128,7 +128,8 @@ export interface SnapshotOptions {
 
 const CHANNELS = {
   noDuplicates: 'a duplicate would be recorded as a message in transit',
-  inOrder: 'a marker must separate the messages sent before it from those sent after it',
+  inOrder:
+    "a marker must separate the messages sent before it from those sent after it (to see it fail, take the role mutantSnapshotting('none', …))",
 };
 
 /**

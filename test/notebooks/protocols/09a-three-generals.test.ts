@@ -163,10 +163,11 @@ test("with the notebook's effort, the search breaks the phase king exactly where
     expect(verdict, `${nodes} nodes, ${traitors} traitors`).toBe(nodes > 4 * traitors ? 'open' : 'violated');
 });
 
-test("the reader's relay rule is broken among three generals, and proved for four and five", async () => {
-  const { relayRows } = await evaluateCells('09a', ['relayRows']);
-  const { rows } = toleranceMap(relayRows);
-  expect(rows.map(({ result }) => result)).toEqual(['broken', 'proved', 'proved']);
+test("the reader's relay rule needs three generals against a crash, and four against a liar", async () => {
+  const { crashRows, relayRows } = await evaluateCells('09a', ['crashRows', 'relayRows']);
+  const listResults = (rows: typeof relayRows) => toleranceMap(rows).rows.map(({ result }) => result);
+  expect(listResults(crashRows)).toEqual(['proved', 'proved', 'proved']);
+  expect(listResults(relayRows)).toEqual(['broken', 'proved', 'proved']);
 });
 
 test('among three generals, a crash defeats the control but not OM(1)', () => {

@@ -174,7 +174,8 @@ const sortByFaults = (attacks: readonly RoundAttack[]): RoundAttack[] =>
   attacks.toSorted((a, b) => a.lies.length + a.losses.length - (b.lies.length + b.losses.length));
 
 /** @throws NoProof for a mistake of which the random search warns */
-function checkProvable({ system, properties }: Problem, { hasSecondDecision }: WorldJudge): void {
+function checkProvable({ system, properties, timed }: Problem, { hasSecondDecision }: WorldJudge): void {
+  if (timed?.triesOneInput) throw new NoProof('there is only one input');
   if (hasSecondDecision) throw new NoProof('a node decides two different values');
   const unstarted = buildEnd(system, Array(system.nodes).fill(UNSTARTED));
   for (const property of properties.filter((one) => !judgesOutcomes(one))) {

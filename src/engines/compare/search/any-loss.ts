@@ -23,23 +23,31 @@ export interface AnyLossResult {
 /** About a second. The user has not asked for a proof, so `limits.steps` does not raise it. */
 const WORK = 20_000_000;
 
-/** Returns a result for each point with loss that the search can judge. Warns if an unsafe run exists. */
-export function* settleAnyLoss(line: Line): Work<Map<Setup, AnyLossResult>> {
+/** A plot does not tell a lower unsafe rate from zero. */
+const VISIBLE_RATE = 0.01;
+
+/**
+ * Returns a result for each point with loss that the search can judge. Warns if an unsafe run exists.
+ *
+ * @param unsafeTrials the most unsafe trials at any point of the line
+ */
+export function* settleAnyLoss(line: Line, unsafeTrials: number): Work<Map<Setup, AnyLossResult>> {
   const results = new Map<Setup, AnyLossResult>();
+  if (unsafeTrials >= VISIBLE_RATE * line.lossless.settings.trials) return results;
   const lossy = [...line.setups.values()].filter(
     ({ system }) => typeof system.network.loss === 'number' && system.network.loss > 0 && isInRounds(system),
   );
   for (const setup of lossy) {
     // A function that reads `loss` may build another protocol at each point.
     const [known] = line.sharesHandlers ? results.values() : [];
-    const result = known ?? (yield* settle(setup, line));
+    const result = known ?? (yield* settle(setup, line, unsafeTrials > 0));
     if (result === undefined) break;
     results.set(setup, result);
   }
   return results;
 }
 
-function* settle(lossy: Setup, { traitors, warn }: Line): Work<AnyLossResult | undefined> {
+function* settle(lossy: Setup, { traitors, warn }: Line, isMet: boolean): Work<AnyLossResult | undefined> {
   const { system, criterion, conduct } = lossy;
   const properties = listSafetyProperties(criterion, system);
   if (properties.length === 0) return undefined;
@@ -52,10 +60,10 @@ function* settle(lossy: Setup, { traitors, warn }: Line): Work<AnyLossResult | u
     criterion: { ...criterion, properties },
   };
   const result = yield* runExactSearch(createProblem(setup, traitors), { conduct, isLossy: true }, WORK);
-  if (result.status === 'proved' && findIgnoredInputs(setup) === null)
+  if (result.status === 'proved' && !isMet && findIgnoredInputs(setup) === null)
     return { values: inputs.values, attack: null };
   if (result.status !== 'broken') return undefined;
-  warn(formatWarning(result.attack, inputs), 'unsafe under some loss');
+  warn(formatWarning(result.attack, inputs, isMet), 'unsafe under some loss');
   return { values: inputs.values, attack: result.attack };
 }
 
@@ -67,7 +75,7 @@ function chooseProofInputs({ system, values, inputSource, settings }: Setup): In
   return chooseInputs({ ...system, outcomes: {} }, request);
 }
 
-function formatWarning({ property, losses }: RoundAttack, inputs: Inputs): string {
+function formatWarning({ property, losses }: RoundAttack, inputs: Inputs, isMet: boolean): string {
   const cause =
     losses.length === 0
       ? 'without any loss'
@@ -75,7 +83,7 @@ function formatWarning({ property, losses }: RoundAttack, inputs: Inputs): strin
   const isDoubtful =
     losses.length === 0 && inputs.inputSource === 'messages' && (inputs.values?.length ?? 0) > 2;
   return [
-    `An unsafe run exists, although no trial met it: it violates '${property.name}' ${cause}.`,
+    `An unsafe run exists, although ${isMet ? 'few trials met one' : 'no trial met it'}: it violates '${property.name}' ${cause}.`,
     'To see it, call explain(row) or spaceTime(row) on a row with loss.',
     ...(isDoubtful ? [describeBorrowedInputs(inputs)] : []),
   ].join(' ');

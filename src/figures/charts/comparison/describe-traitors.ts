@@ -88,7 +88,7 @@ export function describeAnyLoss(rows: readonly RowDetails[]): string {
   const lossy = rows.filter(({ setup }) => setup.system.network.loss !== 0);
   const describe = ({ anyLoss, setup, point }: RowDetails): string => {
     if (anyLoss === undefined) return '';
-    if (anyLoss.attack) return 'not safe under every loss: an unsafe run exists, although no trial met it';
+    if (anyLoss.attack) return 'not safe: an unsafe run exists, even where no trial met one';
     const { values } = anyLoss;
     const kept = formatInputs(setup.system.inputs);
     const inputs = values
