@@ -64,6 +64,8 @@ export class Replay {
   private readonly messages: Message[] = [];
   /** The same messages in channel order, where a duplicate directly follows its original. */
   private readonly inOrder: Message[] = [];
+  /** By `linkKey`, the messages that may still be in flight, so that a move of a long run need not search them all. */
+  private readonly links = new Map<string, Message[]>();
   /** Running timers, by `timerKey`. */
   private readonly timers = new Map<string, Position['timers'][number]>();
   /** The toss outcomes of the last move. */
@@ -264,6 +266,10 @@ export class Replay {
     };
     this.messages.push(one);
     this.inOrder.splice(after === undefined ? 0 : this.inOrder.lastIndexOf(after) + 1, 0, one);
+    const link = this.links.get(linkKey(one)) ?? [];
+    const followsOriginal = this.system.network.fifo && more.duplicatedAt !== undefined;
+    link.splice(followsOriginal ? link.indexOf(after as Message) + 1 : link.length, 0, one);
+    this.links.set(linkKey(one), link);
   }
 
   /**
@@ -273,13 +279,14 @@ export class Replay {
   private findInFlight(move: Extract<Move, { from: number }>): Message {
     const text = canonicalJson(move.message, 'the message of a move');
     const matches = ({ message }: Message) => canonicalJson(message, 'a message') === text;
-    const isOnLink = (one: Message) => one.from === move.from && one.to === move.to && !isSettled(one);
+    const inFlight = this.links.get(linkKey(move))?.filter((one) => !isSettled(one)) ?? [];
+    this.links.set(linkKey(move), inFlight);
     if (!this.system.network.fifo) {
-      const oldest = this.messages.find((one) => isOnLink(one) && matches(one));
+      const oldest = inFlight.find(matches);
       return oldest ?? this.reject(move, 'no such message is in flight');
     }
     const place = ('place' in move ? move.place : undefined) ?? 0;
-    const found = this.inOrder.filter(isOnLink)[place];
+    const found = inFlight[place];
     if (found && matches(found)) return found;
     return this.reject(move, `this message is not at position ${place} of its FIFO channel`);
   }
@@ -294,4 +301,5 @@ export class Replay {
 }
 
 const isSettled = ({ lost, arrived }: RunMessage): boolean => lost || arrived !== null;
+const linkKey = ({ from, to }: Pick<RunMessage, 'from' | 'to'>): string => `${from} ${to}`;
 const timerKey = (node: number, name: string): string => `${node} ${name}`;

@@ -108,6 +108,8 @@ export class Plan {
   private readonly stride: number;
   private waves = 0;
   private lastWave = 0;
+  private messagesRead = 0;
+  private lastValue: number | null = null;
   private sides: readonly number[];
   private tactics = new Map<string, Tactic>();
   private readonly types: string[] = [];
@@ -204,11 +206,18 @@ export class Plan {
     if (!this.isPartisan || this.hasDecision) return;
 
     // The adversary usually turns against the value that the loyal nodes have last spoken for.
+    const rival = this.findRivalWorld(this.findLastValue(sent));
+    this.favouredWorld = random.chance(0.85) ? rival : 1 - rival;
+  }
+
+  /** Reads only the new messages, because a long run may have many epochs and no message with a value. */
+  private findLastValue(sent: readonly AddressedEvent[]): number | null {
     const readValue = (event: AddressedEvent): number | null =>
       this.profile.stances.read(getMessage(event)).value;
-    const last = sent.findLast((event) => readValue(event) !== null);
-    const rival = this.findRivalWorld(last === undefined ? null : readValue(last));
-    this.favouredWorld = random.chance(0.85) ? rival : 1 - rival;
+    const last = sent.slice(this.messagesRead).findLast((event) => readValue(event) !== null);
+    this.messagesRead = sent.length;
+    if (last !== undefined) this.lastValue = readValue(last);
+    return this.lastValue;
   }
 
   private findRivalWorld(value: number | null): number {

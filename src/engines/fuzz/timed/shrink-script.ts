@@ -194,6 +194,8 @@ class ScriptShrinker {
     const { delayBound } = this.arena.model;
     const getTime = (choice: Choice): number => ('time' in choice ? choice.time : 0);
     for (const choice of this.best.choices.toSorted((a, b) => getTime(a) - getTime(b))) {
+      // Preparing an attempt takes as long as the run has choices, even if no steps are left for it.
+      if (this.steps >= MAX_STEPS) break;
       if (!('time' in choice) || choice.time === 0) continue;
       const { choices, trace, times } = this.best;
       const moveTo = (time: number): boolean =>

@@ -60,7 +60,8 @@ export function buildTimedCounterexample(runner: TimedRunner, witness: Witness):
   auditScript(runner, found, signers);
   const isLegal = (script: Script): boolean => auditScript(runner, script, signers).breach === null;
   const shrunk = runMuted(() => arena.watch(() => shrinkScript(arena, witness.property, found, isLegal)));
-  const script = isLegal(shrunk) ? shrunk : found;
+  const report = auditScript(runner, shrunk, signers);
+  const script = report.breach === null ? shrunk : found;
 
   const system: System = arena.buildSystem(script.cast);
   const allMoves = toMoves(script.trace, system.network.fifo);
@@ -85,7 +86,7 @@ export function buildTimedCounterexample(runner: TimedRunner, witness: Witness):
     cast: script.cast,
     times,
     gst: script.gst,
-    doubt: auditScript(runner, script, signers).doubt,
+    doubt: (script === shrunk ? report : auditScript(runner, found, signers)).doubt,
   };
 }
 
