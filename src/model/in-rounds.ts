@@ -12,7 +12,7 @@ import { formatPrinted } from '../util/format-printed.js';
 import type { NotInferred } from '../util/not-inferred.js';
 import { type Context, checkKeepsState, findMachineOrigin, machine } from './machine/machine.js';
 import { ONE_ROUND } from './network.js';
-import { type AnyRole, markWrapper, type Role, type Self } from './role.js';
+import { type AnyRole, findWrappedHandlers, markWrapper, type Role, type Self } from './role.js';
 import { HandlerMistake } from './step/handler-mistakes.js';
 import { copyData, isObject } from './values/copy-data.js';
 import { checkPlainValue, deepEqual, type Value } from './values/value.js';
@@ -122,6 +122,39 @@ export function findRoundProtocol(role: AnyRole): RoundProtocol | undefined {
   return definition && isOriginal && !hasMore ? protocols.get(definition) : undefined;
 }
 
+/** How long the nodes of a system have said that they run. All are 0 if no role comes from {@link inRounds}. */
+export interface DeclaredLength {
+  /** The most rounds of any node. */
+  readonly rounds: number;
+  /** The most events that these nodes cause without faults: their starts, messages and timers. */
+  readonly events: number;
+  /** The events that a default limit must allow, so that the rounds also end among lies, duplicates and restarts. */
+  readonly allowedEvents: number;
+}
+
+/** A traitor of the random search may send several messages where a loyal node sends one. */
+const FAULT_FACTOR = 8;
+
+/** Measures the rounds of a system's roles. The engines derive their default limits from it, so that no run is judged before they end. */
+export function measureDeclaredLength(roles: readonly AnyRole[]): DeclaredLength {
+  let rounds = 0;
+  let events = 0;
+  for (const { timer = {} } of roles) {
+    for (const { options } of Object.values<object>(timer).flatMap(listProtocolsBehind)) {
+      rounds = Math.max(rounds, options.rounds);
+      events += 1 + options.rounds * roles.length;
+    }
+  }
+  return { rounds, events, allowedEvents: FAULT_FACTOR * events };
+}
+
+/** Looks through wrappers such as `stopping` and `together`, which leave the rounds as they are. */
+function listProtocolsBehind(handler: object): RoundProtocol[] {
+  const origin = findMachineOrigin(handler);
+  const protocol = origin && protocols.get(origin.definition);
+  return protocol ? [protocol] : (findWrappedHandlers(handler)?.flatMap(listProtocolsBehind) ?? []);
+}
+
 /**
  * Defines a role that works in synchronous rounds, as a textbook writes it. In each round, `send` returns the one value that the
  * node tells everyone. `receive` then gets one entry from each sender, changes the state `me`, and may call `node.decide`.
@@ -130,6 +163,7 @@ export function findRoundProtocol(role: AnyRole): RoundProtocol | undefined {
  * `currentRound` and `heardSoFar`. The rules for the handlers of a {@link machine} apply.
  *
  * Because `values` lists all that a traitor can say, `tolerance` and `compare` can try every lie, and prove a small size correct.
+ * The defaults of `limits.events` and of `bound` grow with `rounds`, so that a run is not judged before its last round.
  *
  * @throws ArgumentError if a key is unknown or invalid. An engine throws a ProtocolError if `send` returns an undeclared value, or
  *   if the network's delay is unbounded and there is no `roundLength`.

@@ -1,5 +1,5 @@
 import { stdout } from 'node:process';
-import { formatCutOffWarning, MAX_EVENTS } from '../../engines/simulate/run-limits.js';
+import { formatCutOffWarning, getDefaultEventLimit } from '../../engines/simulate/run-limits.js';
 import type { Sample } from '../../engines/simulate/sample.js';
 import { formatHeading } from '../../figures/core/format-text.js';
 import { extractKeyOrderWarning } from '../../model/step/key-order-check.js';
@@ -113,7 +113,7 @@ function formatTable(
   sample: Sample,
   seconds: number,
   means: Means,
-  { maxEvents = MAX_EVENTS, precision }: SamplingOptions,
+  { maxEvents = getDefaultEventLimit(system), precision }: SamplingOptions,
 ): string {
   // One more digit than the confidence interval resolves.
   const digits = Math.max(3, Math.ceil(Math.log10(sample.trials) / 2) + 2);

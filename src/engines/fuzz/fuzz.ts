@@ -19,7 +19,7 @@ import type { Property } from '../state-space/properties.js';
 import { buildCounterexample, type Counterexample } from './counterexamples.js';
 import { type Caveat, findCaveats } from './diagnostics/caveats.js';
 import { explainViolations, formatCause } from './diagnostics/explain-violation.js';
-import { MAX_EXTRA_STEPS } from './healed-phase.js';
+import { countExtraSteps } from './healed-phase.js';
 import { Lookahead } from './lookahead.js';
 import {
   type FuzzFaults,
@@ -244,7 +244,7 @@ function* runSearch<Outcome extends string>(
     pacer.stop === 'seconds'
       ? 'The time limit cut the shrinking short, so a run may be longer than necessary. Raise `limits.seconds`.'
       : null,
-    ...findOversights(search, properties),
+    ...findOversights(problem, search, properties),
     ...(options.bound === undefined
       ? properties.filter((verdict) => mayBeSlow(verdict, search)).map(formatSlowWarning)
       : []),
@@ -374,6 +374,7 @@ const formatDoubt = ({ name, doubt }: FuzzVerdict): string | null =>
     : `The run for '${name}' cannot be checked for forgery with certainty: ${doubt}. Give each signature a field or a list element of its own.`;
 
 function* findOversights(
+  problem: Problem,
   { decisions, unfinished, runner }: FuzzSearch,
   verdicts: readonly FuzzVerdict[],
 ): Generator<string> {
@@ -383,7 +384,7 @@ function* findOversights(
   if (unfinished > 0 && runner instanceof TimedRunner) {
     yield `${unfinished} of the runs were abandoned without a verdict, because they grew too long or had too many messages in flight. Check for a flood of messages.`;
   } else if (unfinished > 0) {
-    yield `In ${unfinished} of the runs, the bound for eventually had not passed after ${MAX_EXTRA_STEPS.toLocaleString('en')} ` +
+    yield `In ${unfinished} of the runs, the bound for eventually had not passed after ${countExtraSteps(problem).toLocaleString('en')} ` +
       'further steps, so they were abandoned without a verdict. Check for a flood of messages, or lower `bound`.';
   }
 }

@@ -25,7 +25,7 @@ export class HealedPhase implements Driver {
     this.execution = execution;
     this.random = random;
     this.agenda = agenda;
-    this.clock = new BoundClock(problem.bound, execution);
+    this.clock = new BoundClock(problem, execution);
     execution.driver = this;
     const crashes = execution.trace.flatMap(({ move, event }) => (move === 'crash' ? event.kind.node : []));
     const down = crashes.filter((node, i) => !execution.isUp(node) && crashes.lastIndexOf(node) === i);
@@ -72,8 +72,10 @@ export class HealedPhase implements Driver {
 /** Why a run without further faults is over: nothing is pending, the bound has passed, or it took too many steps to tell. */
 export type Ending = 'rest' | 'bound' | 'unfinished';
 
+const MAX_EXTRA_STEPS = 100_000;
+
 /** A run is abandoned this many steps after the bound's own, so that a flood of messages cannot fill the memory. */
-export const MAX_EXTRA_STEPS = 100_000;
+export const countExtraSteps = ({ declared }: Problem): number => MAX_EXTRA_STEPS + declared.allowedEvents;
 
 /** Measures an execution against the bound for liveness, from the moment at which the clock is created. */
 export class BoundClock {
@@ -82,11 +84,13 @@ export class BoundClock {
   private readonly bound: ProgressBound;
   private readonly execution: Execution;
   private readonly firstStep: number;
+  private readonly extraSteps: number;
   /** The events that must be over before the round ends. */
   private round: Pending[];
 
-  constructor(bound: ProgressBound, execution: Execution) {
-    this.bound = bound;
+  constructor(problem: Problem, execution: Execution) {
+    this.bound = problem.bound;
+    this.extraSteps = countExtraSteps(problem);
     this.execution = execution;
     this.firstStep = execution.steps;
     this.round = execution.listPending();
@@ -108,6 +112,6 @@ export class BoundClock {
     const { steps = 0, rounds = 0, ms = -1 } = this.bound;
     const taken = this.execution.steps - this.firstStep;
     if (taken - excused >= steps && this.rounds >= rounds && elapsed > ms) return 'bound';
-    return taken >= steps + MAX_EXTRA_STEPS ? 'unfinished' : null;
+    return taken >= steps + this.extraSteps ? 'unfinished' : null;
   }
 }

@@ -1,3 +1,4 @@
+import { type DeclaredLength, measureDeclaredLength } from '../../model/in-rounds.js';
 import { getTypicalDelay, longestDelay } from '../../model/network.js';
 import { isRestartable } from '../../model/role.js';
 import type { System } from '../../model/system.js';
@@ -34,7 +35,7 @@ import { fillInputs, listInputValues } from './timed/inputs.js';
  *
  * An `atEnd` property is violated if it is false at rest, or stays false for a whole bound. Steps and rounds do not
  * depend on timer lengths, so slow retransmission and exponential backoff pass. A run that goes 100,000 steps beyond
- * `steps` without reaching the bound is abandoned with a warning.
+ * `steps` without reaching the bound is abandoned with a warning. Roles from `inRounds` get the steps of their rounds in addition.
  *
  * After the healing, tosses have their real probabilities. In runs with a clock (see {@link Timing}), traitors stay
  * active, but their messages do not count towards the bound. In other runs, traitors with listed messages fall silent.
@@ -111,7 +112,10 @@ export interface FuzzOptions {
    * no limit). The seconds include shrinking. A result that they cut short depends on the speed of the machine.
    */
   readonly limits?: { readonly steps?: number; readonly seconds?: number };
-  /** The bound for `eventually` properties. Default: `{ steps: 5000, rounds: 50 }`. */
+  /**
+   * The bound for `eventually` properties. Default: `{ steps: 5000, rounds: 50 }`. If a role from `inRounds` has more than 40
+   * rounds, the default has 10 more than that role.
+   */
   readonly bound?: ProgressBound;
   /** Whether to stop at the first violation, leaving the other properties open. Default: false. */
   readonly failFast?: boolean;
@@ -153,6 +157,7 @@ export interface Problem {
   /** The Byzantine nodes that have something to send. */
   readonly liars: readonly { readonly node: number; readonly messages: readonly Value[] }[];
   readonly bound: ProgressBound;
+  readonly declared: DeclaredLength;
   readonly seed: Seed;
   /** Null if messages and timers may take any time, and the inputs and the traitors are fixed. */
   readonly timed: TimedModel | null;
@@ -162,7 +167,16 @@ export interface Problem {
 export const countRunsPerBatch = ({ timed }: Problem): number => (timed === null ? 64 : 512);
 
 export const DEFAULT_STEPS = 2_000_000;
-const DEFAULT_BOUND: ProgressBound = { steps: 5_000, rounds: 50 };
+const DEFAULT_BOUND = { steps: 5_000, rounds: 50 };
+
+/** The rounds of the bound in which nodes start or restart, and in which other roles react to the last declared round. */
+const SPARE_ROUNDS = 10;
+
+/** A node in rounds always has a timer pending, so each round of the bound ends at least one of its own. */
+const chooseDefaultBound = ({ rounds }: DeclaredLength): ProgressBound => ({
+  ...DEFAULT_BOUND,
+  rounds: Math.max(DEFAULT_BOUND.rounds, rounds + SPARE_ROUNDS),
+});
 
 /** Validates the arguments of `fuzz` and fills in the defaults. */
 export function resolveOptions(original: System, options: FuzzOptions) {
@@ -188,11 +202,12 @@ export function resolveOptions(original: System, options: FuzzOptions) {
   const maxSteps = checkInteger('limits.steps', options.limits?.steps ?? DEFAULT_STEPS, 1);
   const seconds = options.limits?.seconds ?? Number.POSITIVE_INFINITY;
   const timing = checkChoice('timing of fuzz()', options.timing ?? 'asynchronous', TIMINGS);
-  const { seed = 1, bound = DEFAULT_BOUND } = options;
   const choosesTraitors = typeof options.faults?.byzantine === 'number';
   const variesInputs = (options.values ?? (choosesTraitors ? null : 'fixed')) !== 'fixed';
   const restored = variesInputs ? restoreProtocol(original, !choosesTraitors) : null;
   const given = fitRolesToInputs(restored ?? original, Array.isArray(options.values) ? options.values : []);
+  const declared = measureDeclaredLength(given.roles);
+  const { seed = 1, bound = chooseDefaultBound(declared) } = options;
   const values = options.values ?? (restored === null ? undefined : BITS);
   const faults: FuzzFaults = options.faults ?? (timing === 'asynchronous' ? chooseDefaultFaults(given) : {});
   trialStreams(seed);
@@ -221,6 +236,7 @@ export function resolveOptions(original: System, options: FuzzOptions) {
       messages.length > 0 && given.nodes > 1 ? { node, messages } : [],
     ),
     bound: checkBound(bound),
+    declared,
     seed,
     timed,
   };

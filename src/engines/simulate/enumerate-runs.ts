@@ -11,7 +11,7 @@ import { checkSupport } from '../supported-faults.js';
 import { refuseRandomTimer } from '../unsupported-randomness.js';
 import { createStream } from './random-streams.js';
 import { type Run, run, traceFailedTrial } from './run.js';
-import { MAX_EVENTS, resolveRunLimits } from './run-limits.js';
+import { getDefaultEventLimit, resolveRunLimits } from './run-limits.js';
 import { Simulation, type TrialObserver } from './simulation.js';
 
 export interface EveryRunOptions {
@@ -146,7 +146,7 @@ export function* enumerateTosses<Outcome extends string>(
     } catch (error) {
       throw traceFailedTrial(error, system, resolveRunLimits(system, {}), { faces: [...faces] });
     }
-    if (!ended) throw new ArgumentError(formatTooLong(system.name));
+    if (!ended) throw new ArgumentError(formatTooLong(system));
     faces.length = tosses;
     tossers.length = tosses;
     const all = runs === 1 ? sides.slice(0, tosses).reduce((product, one) => product * one, 1) : runs;
@@ -161,8 +161,8 @@ export function* enumerateTosses<Outcome extends string>(
   }
 }
 
-const formatTooLong = (name: string): string =>
-  `A run of ${name} has more than ${MAX_EVENTS.toLocaleString('en')} events. everyRun needs a system whose runs all terminate.`;
+const formatTooLong = (system: System): string =>
+  `A run of ${system.name} has more than ${getDefaultEventLimit(system).toLocaleString('en')} events. everyRun needs a system whose runs all terminate.`;
 
 const formatTooMany = (name: string, runs: number, maxRuns: number): string =>
   `The tosses of ${name} have ${runs < 2 ** 53 ? runs.toLocaleString('en') : runs.toPrecision(2)} combinations` +

@@ -1,3 +1,4 @@
+import { measureDeclaredLength } from '../../model/in-rounds.js';
 import type { System } from '../../model/system.js';
 import { checkInteger, checkNumber } from '../../util/argument-checks.js';
 import { formatCount } from '../../util/format-text.js';
@@ -9,7 +10,10 @@ export interface RunLimits {
    * Default: the system's `until`, or no limit.
    */
   readonly until?: number | undefined;
-  /** A run with more than `events` events is cut off, and counts as unfinished. Default: 100,000. */
+  /**
+   * A run with more than `events` events is cut off, and counts as unfinished. Default: 100,000, or more if roles from `inRounds`
+   * need it to finish their rounds.
+   */
   readonly limits?: { readonly events?: number | undefined } | undefined;
   /** @deprecated Use `limits.events`. */
   readonly maxEvents?: number | undefined;
@@ -17,8 +21,12 @@ export interface RunLimits {
   readonly mostEvents?: number | undefined;
 }
 
-/** The default of `limits.events`. */
+/** The default of `limits.events`, unless a system's rounds need more. */
 export const MAX_EVENTS = 100_000;
+
+/** Returns the default of `limits.events` for a system. */
+export const getDefaultEventLimit = ({ roles }: Pick<System, 'roles'>): number =>
+  Math.max(MAX_EVENTS, measureDeclaredLength(roles).allowedEvents);
 
 /**
  * Applies the defaults to options that `resolveLimitOptions` has normalized.
@@ -26,12 +34,12 @@ export const MAX_EVENTS = 100_000;
  * @throws ArgumentError if a limit is out of range
  */
 export function resolveRunLimits(
-  system: Pick<System, 'until'>,
+  system: Pick<System, 'until' | 'roles'>,
   { until = system.until, maxEvents }: Pick<RunLimits, 'until' | 'maxEvents'>,
 ): { readonly until: number; readonly maxEvents: number } {
   return {
     until: until === undefined ? Infinity : checkNumber('until', until, 0),
-    maxEvents: checkInteger('maxEvents', maxEvents ?? MAX_EVENTS, 1),
+    maxEvents: checkInteger('maxEvents', maxEvents ?? getDefaultEventLimit(system), 1),
   };
 }
 

@@ -11,7 +11,8 @@ import { dependsOnInputs } from './fault-free-runs.js';
  * Why finding no violation means little. The result's `warning` says what to change.
  *
  * - 'few runs': the limits allowed fewer than 10; with traitors, fewer than 100 under synchronous timing and 300 otherwise.
- *   These are floors: a deep bug can take many thousands.
+ *   These are floors: a deep bug can take many thousands. It is also given if the steps were too few for one whole run of a
+ *   protocol in rounds, and no node decided.
  * - 'no decisions', 'few decisions', 'one decider': the properties had hardly any decisions to judge. 'few' means that
  *   the runs with a decision were fewer than a quarter of that floor.
  * - 'no inputs', 'inputs ignored': the search could not vary the inputs.
@@ -80,6 +81,13 @@ export function* findCaveats(
   const limit = stopped === 'steps' || stopped === 'seconds' ? stopped : null;
   const minimum = getMinimumRuns(problem);
   const advice = `Raise \`limits.${limit}\` (on the command line, --max-${limit}).`;
+  if (limit !== null && search.decidedRuns === 0 && search.steps < problem.declared.events) {
+    yield [
+      'few runs',
+      `The search had too few steps for a run through all of the protocol's rounds. ${advice}`,
+    ];
+    return;
+  }
   if (limit !== null && search.runs < minimum) {
     yield ['few runs', `The search ended after fewer than ${minimum} runs, too few to rely on. ${advice}`];
     // In so few runs, a lack of decisions is no sign of a mistake.

@@ -52,8 +52,8 @@ interface Finished {
   readonly pacer: Pacer;
 }
 
-/** The search without traitors takes about this many runs, within these numbers of steps. */
-const PROBE = { runs: 50, leastSteps: 2_000, mostSteps: 50_000 };
+/** The search without traitors takes about this many runs, within these numbers of steps. Long rounds get enough for a few whole runs. */
+const PROBE = { runs: 50, leastSteps: 2_000, mostSteps: 50_000, wholeRuns: 3 };
 
 /**
  * Replaces each counterexample by one without traitors if there is one, and adds the likely cause. Like shrinking, this does
@@ -68,7 +68,8 @@ export function explainViolations<Given extends Verdict>(
 ): readonly Given[] {
   if (typeof problem.timed?.traitors !== 'number') return verdicts;
   const wanted = Math.max(PROBE.leastSteps, Math.ceil((PROBE.runs * search.steps) / search.runs));
-  const steps = Math.min(wanted, PROBE.mostSteps, maxSteps);
+  const mostSteps = Math.max(PROBE.mostSteps, PROBE.wholeRuns * problem.declared.events);
+  const steps = Math.min(wanted, mostSteps, maxSteps);
   return verdicts.map((verdict, i) => {
     if (verdict.verdict !== 'violated') return verdict;
     const attacked = { ...problem, properties: problem.properties.slice(i, i + 1) };

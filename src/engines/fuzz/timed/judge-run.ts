@@ -1,6 +1,6 @@
 import { drain } from '../../../util/drain-generator.js';
 import { evaluatePredicate, type Property } from '../../state-space/properties.js';
-import { BoundClock, type Ending, MAX_EXTRA_STEPS } from '../healed-phase.js';
+import { BoundClock, countExtraSteps, type Ending } from '../healed-phase.js';
 import type { Problem } from '../options.js';
 import type { Paced } from '../pacer.js';
 import type { TimedRun } from './timed-run.js';
@@ -36,11 +36,8 @@ export const judgeRun = (run: TimedRun, problem: Problem, options: JudgeOptions)
   drain(judgeRunPaced(run, problem, options));
 
 /** Like {@link judgeRun}, with pauses. */
-export function* judgeRunPaced(
-  run: TimedRun,
-  { properties, bound, judgesOnlyOutcomes }: Problem,
-  options: JudgeOptions,
-): Paced<Ending | null> {
+export function* judgeRunPaced(run: TimedRun, problem: Problem, options: JudgeOptions): Paced<Ending | null> {
+  const { properties, bound, judgesOnlyOutcomes } = problem;
   const { execution } = run;
   const { pacer } = run.arena;
   const holds = (index: number): boolean =>
@@ -73,7 +70,7 @@ export function* judgeRunPaced(
   const heldAtStart = options.open.filter(
     (index) => properties[index]?.kind === 'eventually' && !watched.includes(index),
   );
-  const lastStep = (bound.steps ?? 0) + 2 * MAX_EXTRA_STEPS;
+  const lastStep = (bound.steps ?? 0) + 2 * countExtraSteps(problem);
   let ending: Ending | null = null;
   while (ending === null) {
     if (pacer.tick()) yield execution.steps;
@@ -83,7 +80,7 @@ export function* judgeRunPaced(
     if (waiting.length > 0 && isCalm) {
       const { now: since, traitorSteps } = run;
       clock ??= {
-        watch: new BoundClock(bound, execution),
+        watch: new BoundClock(problem, execution),
         since,
         moves: execution.trace.length,
         traitorSteps,

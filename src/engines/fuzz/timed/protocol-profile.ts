@@ -77,10 +77,12 @@ interface Sample {
   longestTimer: number;
   /** The steps for which it was followed. */
   steps: number;
+  /** Whether it was still going then, with nodes that had not decided. */
+  isCutOff: boolean;
 }
 
 export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
-  const { system } = arena.problem;
+  const { system, declared } = arena.problem;
   const { values } = arena;
   const signatures = new Set<string>();
   const inputs =
@@ -108,6 +110,11 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
     Math.max(...samples.map(({ senders }) => senders.get(type)?.size ?? 0));
   const longestTimer = Math.max(...samples.map((sample) => sample.longestTimer));
   const duration = Math.max(...samples.map((sample) => sample.duration));
+  // Without decisions to go by, every node may need a turn as the leader.
+  const timeouts =
+    faultFreeSteps === 0 ? system.nodes : Math.floor(duration / (longestTimer || duration || 1));
+  // The declared rounds stand in for runs that were too long to follow.
+  const unseen = samples.some(({ isCutOff }) => isCutOff) ? declared : { rounds: 0, events: 0 };
   const { valueFields, valuePaths } = findValueFields(samples, values);
   const isEmbedding = (text: string): boolean => holdsSignature(text) && !signatures.has(text);
   return {
@@ -131,14 +138,10 @@ export function* profileProtocol(arena: Arena): Paced<ProtocolProfile> {
       ...answeredTypes,
       ...types.filter((type) => 2 * countSenders(type) <= system.nodes),
     ]),
-    runLength: Math.max(1_000, 150 * system.nodes ** 2, 4 * faultFreeSteps),
+    runLength: Math.max(1_000, 150 * system.nodes ** 2, 4 * faultFreeSteps, 2 * unseen.events),
     faultFreeSteps,
     longestTimer,
-    // Without decisions to go by, every node may need a turn as the leader.
-    faultFreeTimeouts:
-      faultFreeSteps === 0
-        ? system.nodes
-        : Math.max(1, Math.floor(duration / (longestTimer || duration || 1))),
+    faultFreeTimeouts: Math.max(1, timeouts, unseen.rounds),
     embeddedSignature: signatures.size === 0 ? null : (findStrings(messages, isEmbedding)[0] ?? null),
     steps: countSteps(allSamples),
   };
@@ -201,6 +204,7 @@ function* runWithoutFaults(
     duration: 0,
     longestTimer: 0,
     steps: 0,
+    isCutOff: false,
   };
   const { messages } = sample;
   const countReactions = (): number =>
@@ -248,6 +252,7 @@ function* runWithoutFaults(
     if (!(error instanceof ProtocolError)) throw error;
   }
   sample.steps = execution.steps;
+  sample.isCutOff = execution.steps >= maxSteps && sample.length < execution.steps;
   return sample;
 }
 

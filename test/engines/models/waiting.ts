@@ -1,0 +1,13 @@
+import { inRounds } from '../../../src/index.js';
+
+/** Talks in every round, and in the last one decides what `choose` returns, unless that is undefined. */
+export const waiting = (rounds: number, choose: (input: number) => number | undefined = () => 0) =>
+  inRounds({
+    rounds,
+    values: [0, 1],
+    send: () => 0,
+    receive(_me, _heard, round, node) {
+      const choice = round === rounds ? choose(node.input) : undefined;
+      if (choice !== undefined) node.decide(choice);
+    },
+  });
