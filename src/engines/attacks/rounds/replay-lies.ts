@@ -12,7 +12,7 @@ import type { Cast } from '../../fuzz/timed/arena.js';
 import { attackRecords } from '../../fuzz/timed/attack-record.js';
 import type { Run } from '../../results/run-record.js';
 import { createRunner } from '../../simulate/run.js';
-import { MAX_EVENTS } from '../../simulate/run-limits.js';
+import { getDefaultEventLimit } from '../../simulate/run-limits.js';
 import type { Lie } from '../../simulate/simulation.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import { initialLocals } from '../../state-space/initial-local-states.js';
@@ -97,7 +97,10 @@ export function replayAttack(
   const { traitors, inputs } = cast;
   const loyalSystem = { ...problem.system, inputs };
   const system = silenceNodes(loyalSystem, traitors);
-  const simulate = createRunner({ ...system, outcomes: {} }, MAX_EVENTS, { lies, isSingleRun: true });
+  const simulate = createRunner({ ...system, outcomes: {} }, getDefaultEventLimit(loyalSystem), {
+    lies,
+    isSingleRun: true,
+  });
   const timed = listMoves(simulate({ seed: problem.seed, point: 0, trial: 0 }));
   const moves = timed.map(({ move }) => move);
   const times = timed.map(({ time }) => time);
