@@ -17,7 +17,7 @@ import {
 } from '../../simulate/crashing-simulation.js';
 import { violatedProperties } from '../../simulate/result-provenance.js';
 import { createRunner } from '../../simulate/run.js';
-import { MAX_EVENTS } from '../../simulate/run-limits.js';
+import { getDefaultEventLimit } from '../../simulate/run-limits.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import { initialLocals } from '../../state-space/initial-local-states.js';
 import type { Move } from '../../state-space/moves.js';
@@ -42,7 +42,7 @@ export function simulateAttack(
   const system = silenceNodes({ ...given, inputs: cast.inputs }, cast.traitors);
   const lost = new Set(losses.map(({ round, from, to }) => `${round} ${from} ${to}`));
   let crashing: CrashingSimulation | undefined;
-  const run = createRunner({ ...system, outcomes: {} }, MAX_EVENTS, {
+  const run = createRunner({ ...system, outcomes: {} }, getDefaultEventLimit(given), {
     lies,
     isSingleRun: true,
     loses: (from, to, time) => lost.has(`${Math.round(time / roundLength) + 1} ${from} ${to}`),
