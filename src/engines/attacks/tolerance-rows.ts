@@ -15,6 +15,8 @@ import { findExperiment } from '../specification.js';
 import { decisionsIn } from '../state-space/properties.js';
 import type { ExactResult } from './rounds/exact-search.js';
 
+export const DEFAULT_STEPS_PER_SIZE = 250_000;
+
 /** One size of a Byzantine protocol. */
 export interface ProtocolSize {
   readonly nodes: number;
@@ -89,7 +91,7 @@ const TIME_LIMIT_WARNING =
   'The time limit ended the search before it had used up its steps. To search longer, raise `limits.seconds`.';
 
 const OUTCOMES_ALONE_ADVICE =
-  "A protocol in rounds is judged as consensus too. To judge only an outcome, give the options { properties: [atEnd('success', (end, { outcomes }) => outcomes.success(end))], values: 'fixed' }.";
+  "A protocol in rounds is judged as consensus too. If it decides something other than an input, as a commit does, give the option properties: [consistency, termination]. To judge only an outcome, give the options { properties: [atEnd('success', (end, { outcomes }) => outcomes.success(end))], values: 'fixed' }.";
 
 /** @param whyNoProof the reason why the exact search gave no verdict, if it was tried */
 export function createRandomRow(
@@ -137,10 +139,12 @@ export function createRandomRow(
   };
 }
 
+/** @param isExact false for an attack that the search for crashes has found where the exact one gave up */
 export function createExactRow(
   { size, question }: AttackedSize,
   { system, timed, seed }: Problem,
   result: Exclude<ExactResult, { status: 'unknown' }>,
+  isExact = true,
 ): ToleranceRow {
   const attack = result.status === 'broken' ? result.verdict : null;
   const [caveat, vacuity] = result.status === 'vacuous' ? result.finding : [];
@@ -153,7 +157,7 @@ export function createExactRow(
     ...size,
     ...describeVerdict(attack),
     ...(result.status === 'proved' && { proved: true }),
-    search: 'exact',
+    ...(isExact && { search: 'exact' }),
     steps: result.steps,
     runs: attack === null ? 0 : 1,
     decidedRuns: attack?.run && decisionsIn(attack.run.end).length > 0 ? 1 : 0,

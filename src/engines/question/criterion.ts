@@ -163,7 +163,7 @@ export function judgeEnd(
     : { success, unsafe: isHarmful, undecided: isStuck || ownUndecided === true, violated };
 }
 
-const keepsDecisions = always('unchanged decisions', ({ nodes }) => !nodes.some(hasChangedDecision));
+export const keepsDecisions = always('unchanged decisions', ({ nodes }) => !nodes.some(hasChangedDecision));
 
 /** Lists the properties whose violation makes `judgeEnd` count a run as unsafe. */
 export function listSafetyProperties(criterion: Criterion, system: System): Property[] {

@@ -39,9 +39,12 @@ export interface ToleranceQuestion extends Question {
 const OUTCOMES = { unsafe: safeOutcome, success: successOutcome };
 
 /** Returns the properties that a protocol has without the option, apart from its outcomes. */
-function listUsualProperties(system: System, onlyCrashes = false): readonly Property[] {
-  // As in `compare`, a node that only crashes has an input that counts.
-  if (isInRounds(system)) return [consistency, ...(onlyCrashes ? [validity] : []), unanimity, termination];
+function listUsualProperties(system: System, { hasLies = true, hasOtherFaults = false } = {}): readonly Property[] {
+  if (isInRounds(system)) {
+    // Against crashes and loss, the question is that of `compare`, in which an outcome `success` replaces consensus.
+    if (hasOtherFaults && hasOwnOutcome(system, 'success')) return hasOwnOutcome(system, 'unsafe') ? [] : [consistency];
+    return [consistency, ...(hasLies ? [] : [validity]), unanimity, termination];
+  }
   const specification = specifications.get(system.outcomes);
   return specification?.timing ? specification.properties : [];
 }
@@ -58,8 +61,10 @@ export function resolveToleranceQuestion(
   const { conduct = 'lies', isLossy } = asked;
   // No protocol makes progress if every message is lost.
   const isJudged = (one: Property): boolean => !isLossy || one.kind === 'always' || one === safeOutcome;
+  const hasLies = conduct === 'lies' && !(isLossy && traitors === 0);
+  const hasOtherFaults = conduct === 'crashes' || isLossy;
   const usual = (
-    asked.properties ?? listUsualProperties(system, conduct === 'crashes' || (isLossy && traitors === 0))
+    asked.properties ?? listUsualProperties(system, { hasLies, hasOtherFaults })
   ).filter(isJudged);
   const own = asked.properties
     ? []

@@ -3,6 +3,7 @@
  * forgotten or random inputs, a timer that just beats a message, a counter outside the state, and an outcome that tests nothing.
  * No check changes a result.
  */
+import { measureDeclaredLength } from '../../model/in-rounds.js';
 import { constant, serializeDelay } from '../../model/network.js';
 import { listUserHandlers } from '../../model/role.js';
 import type { End, Parameters, System } from '../../model/system.js';
@@ -100,7 +101,7 @@ function print(warning: string | null): string | null {
 }
 
 /** An experiment gives its systems a name and parameters. */
-const isFromExperiment = ({ name, parameters }: System): boolean =>
+export const isFromExperiment = ({ name, parameters }: System): boolean =>
   name !== 'system' && Object.keys(parameters).length > 0;
 
 type Line = readonly [SampledSystem, ...SampledSystem[]];
@@ -172,7 +173,7 @@ export function probe(
   system: System,
   loss: number,
   { until = system.until ?? Infinity, maxEvents = Infinity }: ProbeLimits,
-  length = Math.ceil(MAX_PROBE_MESSAGES / system.nodes),
+  length = Math.max(Math.ceil(MAX_PROBE_MESSAGES / system.nodes), measureDeclaredLength(system.roles).events),
 ): Run | null {
   const changed = { ...system, network: { ...system.network, loss } };
   const awaited = new Set([...system.roles.keys()].filter((node) => !(node in system.faults.byzantine)));

@@ -136,7 +136,9 @@ export function describeProofs(rows: readonly NamedRow[]): string[] {
     proved.some(({ faults }) => faults) && 'every pattern of lost messages',
   ].filter((text) => text !== false);
   const inputs = isFixed ? `, on fixed inputs${kept.length === 1 ? ` (${kept[0]})` : ''}` : '';
-  return [`"Proved" holds for that size only: ${formatList(tried)} was tried${inputs}.`];
+  const hasOwnInputs = !isFixed && proved.some((row) => row.outcomes && row.inputs);
+  const exception = hasOwnInputs ? ', but the system’s outcomes were judged only on its own inputs' : '';
+  return [`"Proved" holds for that size only: ${formatList(tried)} was tried${inputs}${exception}.`];
 }
 
 /** Says where and why the exact search gave no verdict on a protocol in rounds. */

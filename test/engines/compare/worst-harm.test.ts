@@ -91,7 +91,7 @@ test('where silence costs more successes than lies, each column has its own atta
     /At 2 of 3 points \(loss 30%; loss 50%\), .* most harmful attack/,
   );
   expect(lossCurve(rows).caption).not.toContain('most harmful');
-  expect(table(rows)[displaySymbol]()['text/plain']).toContain('most harmful attack');
+  expect((table(rows)[displaySymbol]() as Record<string, unknown>)['text/plain']).toContain('most harmful attack');
   expect(explain(last).attack).toMatch(
     /stays silent.*runs succeed.*Another attack.*node 0 tells.*runs are unsafe/s,
   );

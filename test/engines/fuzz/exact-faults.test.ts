@@ -1,8 +1,11 @@
 import {
+  type AnyRole,
   always,
   attackIn,
   compare,
   consistency,
+  type End,
+  experiment,
   explain,
   inRounds,
   lossCurve,
@@ -143,13 +146,13 @@ test('the search agrees with running every crash in the simulator, on generated 
     const properties = i % 2 === 0 ? [consistency, validity] : [consistency, unanimity, termination];
     const options = { properties, values: [0, 1] };
     // With a further timer, the role is no longer one in rounds, so `compare` runs each crash.
-    const hidden = { ...role, timer: { ...role.timer, unused: (me: never) => ({ state: me }) } };
-    const [each, exact] = [hidden, role].map(
+    const hidden = { ...role, timer: { ...role.timer, unused: (me: object) => me } };
+    const [each, exact] = [hidden, role as AnyRole].map(
       (one) =>
         compare(
           () => system({ nodes, role: one }),
           { traitors: crashes, ...CRASH },
-          { ...QUICK, plans: undefined, ...options },
+          { trials: 10, workers: 1, ...options },
         )[0],
     );
     expect(explain(each as never).attack).not.toContain('exact search');
@@ -197,6 +200,7 @@ test('compare tells a safe Paxos from a lucky one, whatever the inputs of its tr
   expect(lucky.map(({ unsafe }) => unsafe.rate)).toEqual([0, 0, 0]);
   expect(warnings()).toContain('An unsafe run exists, although no trial met it');
   expect(lossCurve(lucky).caption).not.toContain('proved');
+  expect(warnings()).toContain('It has other inputs than the trials');
   const { end, messages } = run(lucky[1] as never);
   expect(consistency.holds(end, withInputs(2)())).toBe(false);
   expect(messages.filter(({ lost }) => lost).length).toBeLessThanOrEqual(8);
@@ -208,6 +212,68 @@ test('nothing is claimed under loss about a property that the search cannot judg
   ];
   const rows = compare(paxosInRounds(2), { nodes: 3, loss: [0.1, 0.2] }, { ...QUICK, properties });
   expect(lossCurve(rows, { outcomes: ['unsafe'] }).caption).not.toContain('proved');
+});
+
+test('a commit is judged by its outcome and by agreement, in compare and in tolerance', () => {
+  captureWarnings();
+  const commit = (onSilence: string | null) => () =>
+    system({
+      nodes: 3,
+      inputs: ['yes', 'yes', 'yes'],
+      role: inRounds({
+        rounds: 2,
+        values: (round): string[] => (round === 1 ? ['yes', 'no'] : ['commit', 'abort']),
+        state: () => ({ result: null as string | null }),
+        send: (me, round, node) => (round === 1 ? node.input : me.result),
+        receive(me, heard, round, node) {
+          if (round === 1 && node.id === 0) me.result = heard.every((vote) => vote === 'yes') ? 'commit' : 'abort';
+          const result = heard[0] ?? onSilence;
+          if (round === 2 && result !== null) node.decide(result);
+        },
+      }),
+      outcomes: { success: ({ nodes }) => nodes.every((node) => node.crashed || node.decided === 'commit') },
+    });
+  const judge = (onSilence: string | null) => [
+    listResults(tolerance(commit(onSilence), { nodes: [3] }, ANY_LOSS))[0],
+    /proved safe|not safe/.exec(lossCurve(compare(commit(onSilence), { loss: [0, 1e-6] }, QUICK)).caption ?? '')?.[0],
+  ];
+  expect([judge(null), judge('abort')]).toEqual([
+    ['proved', 'proved safe'],
+    ['broken', 'not safe'],
+  ]);
+});
+
+test('an election is not called safe just because no node changes its decision', () => {
+  captureWarnings();
+  const role = inRounds({
+    rounds: 1,
+    values: ['here'],
+    send: () => 'here',
+    receive: (_me, heard, _round, node) => node.decide(heard.indexOf('here') === node.id ? 'leader' : 'follower'),
+  });
+  const success = ({ nodes }: End) => nodes.filter(({ decided }) => decided === 'leader').length === 1;
+  const rows = compare(() => system({ nodes: 3, role, outcomes: { success } }), { loss: [0, 0.4] }, QUICK);
+  expect(lossCurve(rows).caption).not.toContain('proved');
+});
+
+test('a proof does not carry over to a protocol that is built differently for another loss rate', () => {
+  captureWarnings();
+  const build = ({ loss }: { loss: number }) => ({ ...paxosInRounds(loss > 0.002 ? 2 : 3)({ nodes: 4 }), network: { loss } });
+  const adaptive = experiment({
+    name: 'adaptive',
+    about: 'A Paxos whose quorum shrinks as the loss grows.',
+    parameters: { loss: { default: 0, min: 0, max: 1, about: 'probability that a message is lost' } },
+    system: ({ loss }) => ({ nodes: 4, role: build({ loss }).roles[0] as AnyRole, network: { loss } }),
+  });
+  const { caption } = lossCurve(compare({ adaptive }, { loss: [0.001, 0.003] }, { ...QUICK, trials: 20 }));
+  expect(caption).toMatch(/as built for loss 0\.1%\) is proved safe.*as built for loss 0\.3%\) is not safe/);
+});
+
+test('a size with too many states still meets the chain of crashes', () => {
+  const rows = tolerance(floodMin(4), { nodes: [9], traitors: [4] }, { ...CRASH, bound: { rounds: 60 } });
+  expect(rows[0]).toMatchObject({ verdict: 'violated', property: 'consistency' });
+  expect(rows[0]?.search).toBeUndefined();
+  expect(attackIn(rows).story.match(/crashes/g)).toHaveLength(4);
 });
 
 test('another protocol is refused, and told which search it can use', () => {

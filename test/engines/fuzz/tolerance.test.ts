@@ -108,7 +108,7 @@ test("tolerance varies a commander's single bit, as compare does", () => {
   const [row] = tolerance(
     oralMessages,
     { nodes: [4], traitors: [0] },
-    { ...options, values: undefined, limits },
+    { properties: options.properties, timing: options.timing, limits },
   );
   expect(row).toMatchObject({ verdict: 'open', values: [0, 1] });
   expect(row?.warning).toBeUndefined();

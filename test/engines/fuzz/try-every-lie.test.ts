@@ -250,11 +250,9 @@ test('a handler that copies its state, or lists keys in a way that cannot matter
   expect(searchWithRareStep(() => ({ votes: { a: 1, b: 1 } }), count)?.proved).toBe(true);
 });
 
-test('running out of memory is not blamed on a handler', () => {
+test('running out of memory means too many states, and is not blamed on a handler', () => {
   const grow = (me: Fields): void => {
     me.log = Array(1_600_000).fill(0);
   };
-  expect(() => searchWithRareStep(() => ({ log: [] }), grow)).toThrow(
-    expect.objectContaining({ name: 'MemoryError' }),
-  );
+  expect(searchWithRareStep(() => ({ log: [] }), grow)?.whyNoProof).toContain('too many states');
 });

@@ -53,10 +53,10 @@ test('compare without options proves no protocol whose inputs make no difference
     fc.property(designs(['ignores its input']), fc.boolean(), (design, hasOutcome) => {
       const role = inRounds({
         ...define(design),
-        receive: (_me, _heard, _round, node) => node.decide(0),
+        receive: (_me: unknown, _heard: unknown, _round: number, node: { decide(bit: number): void }) => node.decide(0),
       } as never);
       const inputs = Array.from({ length: design.nodes }, (_, id) => id % 2);
-      const build = () => system({ nodes: design.nodes, role, inputs, outcomes: hasOutcome ? outcomes : {} });
+      const build = () => system({ nodes: design.nodes, role, inputs, ...(hasOutcome && { outcomes }) });
       const rows = compare(build, { traitors: [0, 1] });
       // Consensus varies the inputs, and so finds that 0 is not valid. The outcome holds, but only because nothing can vary.
       expect(rows.map(({ success }) => success.rate)).toEqual(hasOutcome ? [1, 1] : [0, 0]);
@@ -105,7 +105,7 @@ test('safety can be proved where success cannot, and both where both hold', () =
   expect(curve(cautious, { x: 'nodes', y: 'unsafe' }).caption).toContain('Safety is proved');
   expect(curve(cautious, { x: 'nodes', y: 'success' }).caption).not.toContain('proved');
   const relayed = compare(relay, { nodes: [4, 5], traitors: 1 });
-  expect(table(relayed)[displaySymbol]()['text/plain']).toContain('Success and safety are proved');
+  expect((table(relayed)[displaySymbol]() as Record<string, unknown>)['text/plain']).toContain('Success and safety are proved');
 });
 
 test('whatever the random search warns of stops a proof', () => {

@@ -72,7 +72,7 @@ const LEAST_WORK = 250_000 * WORK_PER_STEP;
 export const toWork = (steps: number): number => Math.max(LEAST_WORK, steps * WORK_PER_STEP);
 
 /** The attack is the one with the fewest faults among this many violations, of which the best few have their losses shrunk. */
-const VIOLATIONS = { compared: 64, shrunk: 4 };
+const VIOLATIONS = { compared: 256, shrunk: 4 };
 
 /**
  * Settles a problem whose roles all come from `inRounds`. Now and then it yields the share of `work` that it has spent, so that the

@@ -55,7 +55,7 @@ export function simulateAttack(
   return { system, run, interruptions: crashing?.interruptions ?? [] };
 }
 
-function endsInViolation(
+export function endsInViolation(
   { system, run: { end }, interruptions }: SimulatedAttack,
   property: Property,
 ): boolean {

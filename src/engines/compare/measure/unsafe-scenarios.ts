@@ -1,4 +1,5 @@
 /* Remembers the scenarios in which a search has met an unsafe run, so that the search for harm can start from them. */
+import { deepEqual } from '../../../model/values/value.js';
 import { omitEmptyScript, type Scenario } from './scenario.js';
 
 /** A scenario, and how many of some trials of it were unsafe. It is plain data, so that a thread can report it. */
@@ -19,8 +20,10 @@ export class UnsafeScenarios {
 
   add(entry: UnsafeEntry): void {
     if (entry.unsafe === 0) return;
-    const rival =
-      this.entries.find(({ scenario }) => scenario === entry.scenario) ?? this.entries[MAX_ENTRIES - 1];
+    const last = this.entries[MAX_ENTRIES - 1];
+    if (last !== undefined && estimateRate(last) >= estimateRate(entry)) return;
+    // A thread reports a copy of the scenario, so identity would make the list depend on the threads.
+    const rival = this.entries.find(({ scenario }) => deepEqual(scenario, entry.scenario)) ?? last;
     if (rival !== undefined && estimateRate(rival) >= estimateRate(entry)) return;
     this.entries = [...this.entries.filter((one) => one !== rival), entry].sort(
       (a, b) => estimateRate(b) - estimateRate(a),

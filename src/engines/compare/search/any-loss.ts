@@ -2,11 +2,14 @@
  * Settles whether a protocol in rounds is safe under any loss. Trials cannot tell a safe protocol from a lucky one: an unsafe run may
  * need a dozen particular messages to be lost, or other inputs than those of the trials.
  */
-import type { Value } from '../../../model/values/value.js';
+import { deepEqual, type Value } from '../../../model/values/value.js';
+import { formatPrinted } from '../../../util/format-printed.js';
 import type { RoundAttack } from '../../attacks/rounds/choose-faults.js';
+import type { ExactResult } from '../../attacks/rounds/exact-search.js';
 import { isInRounds } from '../../attacks/rounds/round-model.js';
-import { hasOwnOutcome, listSafetyProperties } from '../../question/criterion.js';
+import { hasOwnOutcome, keepsDecisions, listSafetyProperties } from '../../question/criterion.js';
 import { chooseInputs, describeBorrowedInputs, type Inputs } from '../../question/inputs.js';
+import { isFromExperiment } from '../../simulate/check-setup.js';
 import { createProblem } from '../measure/attack-trials.js';
 import type { Work } from '../measure/scenario.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
@@ -18,10 +21,12 @@ export interface AnyLossResult {
   readonly values: readonly Value[] | null;
   /** An unsafe run. Null if the protocol is proved safe. */
   readonly attack: RoundAttack | null;
+  /** Set if only other inputs than those of the trials have an unsafe run. */
+  readonly needsOtherInputs?: true;
 }
 
 /** About a second. The user has not asked for a proof, so `limits.steps` does not raise it. */
-const WORK = 20_000_000;
+const PROOF_WORK_LIMIT = 20_000_000;
 
 /** A plot does not tell a lower unsafe rate from zero. */
 const VISIBLE_RATE = 0.01;
@@ -38,36 +43,52 @@ export function* settleAnyLoss(line: Line, unsafeTrials: number): Work<Map<Setup
     ({ system }) => typeof system.network.loss === 'number' && system.network.loss > 0 && isInRounds(system),
   );
   for (const setup of lossy) {
-    // A function that reads `loss` may build another protocol at each point.
-    const [known] = line.sharesHandlers ? results.values() : [];
-    const result = known ?? (yield* settle(setup, line, unsafeTrials > 0));
-    if (result === undefined) break;
+    // An experiment, or a function that reads `loss`, may build another protocol at each point.
+    const [known] = line.sharesHandlers && !isFromExperiment(setup.system) ? results.values() : [];
+    const result = known ?? (yield* proveOrRefute(setup, line.traitors));
+    if (result === undefined || (result.attack === null && unsafeTrials > 0)) break;
+    if (result.attack && !known) {
+      const warning = formatWarning(result, result.attack, setup, unsafeTrials > 0);
+      line.warn(warning, `unsafe under some loss with ${setup.system.nodes} nodes`);
+    }
     results.set(setup, result);
   }
   return results;
 }
 
-function* settle(lossy: Setup, { traitors, warn }: Line, isMet: boolean): Work<AnyLossResult | undefined> {
+/** Returns undefined if the search gives no verdict, or its proof would be empty. */
+function* proveOrRefute(lossy: Setup, traitors: number): Work<AnyLossResult | undefined> {
   const { system, criterion, conduct } = lossy;
   const properties = listSafetyProperties(criterion, system);
-  if (properties.length === 0) return undefined;
+  // An election that only keeps its decisions may still have two leaders.
+  if (properties.every((one) => one === keepsDecisions)) return undefined;
 
-  const inputs = chooseProofInputs(lossy);
-  const setup = {
+  const plotted: Setup = {
     ...lossy,
-    ...inputs,
     system: { ...system, network: { ...system.network, loss: 0 } },
     criterion: { ...criterion, properties },
   };
-  const result = yield* runExactSearch(createProblem(setup, traitors), { conduct, isLossy: true }, WORK);
-  if (result.status === 'proved' && !isMet && findIgnoredInputs(setup) === null)
-    return { values: inputs.values, attack: null };
-  if (result.status !== 'broken') return undefined;
-  warn(formatWarning(result.attack, inputs, isMet), 'unsafe under some loss');
-  return { values: inputs.values, attack: result.attack };
+  const search = (setup: Setup): Work<ExactResult> =>
+    runExactSearch(createProblem(setup, traitors), { conduct, isLossy: true }, PROOF_WORK_LIMIT);
+
+  // The inputs of the trials come first, because a run with those explains the plot best.
+  let result = yield* search(plotted);
+  if (result.status === 'broken') return { values: plotted.values, attack: result.attack };
+  const widest = { ...plotted, ...chooseProofInputs(lossy) };
+  if (result.status !== 'unknown' && !deepEqual(widest.values, plotted.values))
+    result = yield* search(widest);
+
+  const { values } = widest;
+  if (result.status === 'broken') return { values, attack: result.attack, needsOtherInputs: true };
+  return result.status === 'proved' && findIgnoredInputs(widest) === null
+    ? { values, attack: null }
+    : undefined;
 }
 
-/** The trials may have kept the system's inputs, and a broken protocol is safe on many. Only an outcome `unsafe` may count on them. */
+/**
+ * The trials may have kept the system's inputs, but a broken protocol is safe on many inputs, so the proof varies them. The exception is
+ * an outcome `unsafe`: it does not see the inputs, and may be written for the system's own.
+ */
 function chooseProofInputs({ system, values, inputSource, settings }: Setup): Inputs {
   if (values !== null || inputSource === 'option' || hasOwnOutcome(system, 'unsafe'))
     return { values, inputSource };
@@ -75,16 +96,25 @@ function chooseProofInputs({ system, values, inputSource, settings }: Setup): In
   return chooseInputs({ ...system, outcomes: {} }, request);
 }
 
-function formatWarning({ property, losses }: RoundAttack, inputs: Inputs, isMet: boolean): string {
+function formatWarning(
+  { needsOtherInputs }: AnyLossResult,
+  { property, losses, cast }: RoundAttack,
+  setup: Setup,
+  hasUnsafeTrial: boolean,
+): string {
+  const { nodes } = setup.system;
   const cause =
     losses.length === 0
       ? 'without any loss'
       : `with ${losses.length} lost message${losses.length === 1 ? '' : 's'}`;
-  const isDoubtful =
-    losses.length === 0 && inputs.inputSource === 'messages' && (inputs.values?.length ?? 0) > 2;
+  const mayHaveMarkers = setup.inputSource === 'messages' && (setup.values?.length ?? 0) > 2;
   return [
-    `An unsafe run exists, although ${isMet ? 'few trials met one' : 'no trial met it'}: it violates '${property.name}' ${cause}.`,
-    'To see it, call explain(row) or spaceTime(row) on a row with loss.',
-    ...(isDoubtful ? [describeBorrowedInputs(inputs)] : []),
-  ].join(' ');
+    `An unsafe run exists, although ${hasUnsafeTrial ? 'few trials met one' : 'no trial met it'}: among ${nodes} nodes, it violates '${property.name}' ${cause}.`,
+    needsOtherInputs &&
+      `It has other inputs than the trials: ${formatPrinted([cast.inputs], 80)}. If those cannot occur, list the possible inputs in the option \`values\`, or set values: 'fixed'.`,
+    losses.length === 0 && mayHaveMarkers && describeBorrowedInputs(setup),
+    'To see the run, call explain(row) or spaceTime(row) on a row of that size with loss.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -2,7 +2,7 @@
 
 import { type ExactResult, searchRounds, toWork } from '../../attacks/rounds/exact-search.js';
 import { isInRounds, type RoundFaults } from '../../attacks/rounds/round-model.js';
-import { DEFAULT_STEPS_PER_SIZE } from '../../attacks/tolerance.js';
+import { DEFAULT_STEPS_PER_SIZE } from '../../attacks/tolerance-rows.js';
 import { type Finding, findInputCaveat, getMinimumRuns } from '../../fuzz/diagnostics/caveats.js';
 import type { Problem } from '../../fuzz/options.js';
 import { Pacer } from '../../fuzz/pacer.js';

@@ -83,42 +83,52 @@ function namePoint({ label, point }: RowDetails, all: readonly RowDetails[], omi
     .join(', ');
 }
 
-/** Says which protocols are proved safe under any loss, and which have an unsafe run that no trial has met. */
+/** Says which protocols are proved safe under any loss, and which have an unsafe run that the trials have missed. */
 export function describeAnyLoss(rows: readonly RowDetails[]): string {
   const lossy = rows.filter(({ setup }) => setup.system.network.loss !== 0);
-  const describe = ({ anyLoss, setup, point }: RowDetails): string => {
-    if (anyLoss === undefined) return '';
-    if (anyLoss.attack) return 'not safe: an unsafe run exists, even where no trial met one';
-    const { values } = anyLoss;
-    const kept = formatInputs(setup.system.inputs);
-    const inputs = values
-      ? `, for all inputs among ${formatList(values.map(formatInput))}`
-      : kept === 'none'
-        ? ''
-        : `, only for these inputs: ${kept}`;
-    const faults =
-      Number(point.traitors) > 0
-        ? { lies: ' and any lies', silence: '', crashes: ' and any crashes' }[setup.conduct]
-        : '';
-    return `proved safe under any loss${faults}${inputs}`;
-  };
-  const sentences = Array.from(groupBy(lossy, describe), ([claim, own]) => {
+  const sentences = Array.from(groupBy(lossy, describeSafety), ([claim, own]) => {
     if (claim === '') return '';
-    const labels = distinct(own.map(({ label }) => label));
-    // A protocol is named once if the claim holds for all its rows.
-    const isWhole = lossy.filter(({ label }) => labels.includes(label)).length === own.length;
-    const names = distinct(
-      own.map((row) =>
-        isWhole
-          ? nameCompared(row) || 'the protocol'
-          : `${namePoint(row, lossy, 'loss') || formatSettings({ loss: row.point.loss ?? 0 })}`,
-      ),
-    );
-    return isWhole
-      ? `${capitalize(formatList(names))} ${names.length > 1 ? 'are' : 'is'} ${claim}.`
-      : `With ${names.join('; ')}, the protocol is ${claim}.`;
+    const subjects = [...groupBy(own, ({ label }) => label)].map(([label, claimed]) => {
+      const all = lossy.filter((row) => row.label === label);
+      const name = nameCompared(claimed[0] as RowDetails) || 'the protocol';
+      return claimed.length === all.length ? name : `${name} (${listSettings(claimed, all)})`;
+    });
+    return `${capitalize(formatList(subjects))} ${subjects.length > 1 ? 'are' : 'is'} ${claim}.`;
   });
   return sentences.filter(Boolean).join(' ');
+}
+
+/** Tells some rows of a protocol from the others. The loss rate counts only if the protocol is built differently for it. */
+function listSettings(some: readonly RowDetails[], all: readonly RowDetails[]): string {
+  const others = new Set(all.filter((row) => !some.includes(row)).map((row) => namePoint(row, all, 'loss')));
+  const name = (row: RowDetails): string =>
+    others.has(namePoint(row, all, 'loss'))
+      ? `as built for ${namePoint(row, all)}`
+      : namePoint(row, all, 'loss');
+  return distinct(some.map(name)).join('; ');
+}
+
+const TRAITORS_UNDER_LOSS = {
+  lies: ' and any lies',
+  silence: ' with silent traitors',
+  crashes: ' and any crashes',
+};
+
+/** Completes "The protocol is …". Empty if the exact search has not settled the row. */
+function describeSafety({ anyLoss, setup, point }: RowDetails): string {
+  if (anyLoss === undefined) return '';
+  const { attack, values, needsOtherInputs } = anyLoss;
+  if (attack)
+    return needsOtherInputs
+      ? 'not safe: an unsafe run exists with other inputs than those of the trials'
+      : 'not safe: an unsafe run exists, even where no trial met one';
+  const kept = formatInputs(setup.system.inputs);
+  const inputs = values
+    ? `, for all inputs among ${formatList(values.map(formatInput))}`
+    : kept === 'none'
+      ? ''
+      : `, only for these inputs: ${kept}`;
+  return `proved safe under any loss${Number(point.traitors) > 0 ? TRAITORS_UNDER_LOSS[setup.conduct] : ''}${inputs}`;
 }
 
 /** Further points are only counted. */
