@@ -140,7 +140,7 @@ export class CachedTrials {
     };
   }
 
-  private address(lie: Lie): AddressedEvent {
+  address(lie: Lie): AddressedEvent {
     const event = this.addressed.get(lie) ?? this.arena.cache.events.message(lie.from, lie.to, lie.message);
     this.addressed.set(lie, event);
     return event;
