@@ -41,7 +41,8 @@ export class PhraseBook {
   private readonly listSigners: (message: Value) => number[];
   /** The speeches of each recording, by round. */
   private readonly speeches: readonly Map<number, Speech[]>[];
-  private readonly found = new Map<string, Phrase>();
+  /** By recording and round, and then by traitor, seat and receiver. A search looks up every phrase of every script. */
+  private readonly found: (Phrase | undefined)[][][][][] = [];
   private readonly byText = new Map<string, Phrase>();
 
   /** @param delay a message's typical delay. A round is a stretch of that length in which some loyal node sends. */
@@ -66,7 +67,10 @@ export class PhraseBook {
    * @param seat the traitor's place among the traitors, which says whom of a plan's traitors it imitates
    */
   find(recording: number, round: number, traitors: readonly number[], seat: number, to: number): Phrase {
-    const phrase = this.quote(recording, round, traitors[seat] as number, seat, to);
+    const from = traitors[seat] as number;
+    const known = getRow(getRow(getRow(getRow(this.found, recording), round), from), seat);
+    known[to] ??= this.quote(recording, round, from, seat, to);
+    const phrase = known[to];
     const canSign = (signers: readonly number[] = []): boolean =>
       signers.every((node) => traitors.includes(node));
     if (phrase.signers.every(canSign)) return phrase;
@@ -74,9 +78,6 @@ export class PhraseBook {
   }
 
   private quote(recording: number, round: number, from: number, seat: number, to: number): Phrase {
-    const key = `${recording} ${round} ${from} ${seat} ${to}`;
-    const known = this.found.get(key);
-    if (known !== undefined) return known;
     const { traitors } = this.recordings[recording] as Recording;
     const all = this.speeches[recording]?.get(round) ?? [];
     const isPlan = traitors.length > 0;
@@ -93,9 +94,7 @@ export class PhraseBook {
       time: isPlan ? sent : addTime(sent, this.delay / 2),
       round: round + 1,
     }));
-    const phrase = this.intern(lies);
-    this.found.set(key, phrase);
-    return phrase;
+    return this.intern(lies);
   }
 
   private intern(lies: Script['lies']): Phrase {
@@ -108,6 +107,11 @@ export class PhraseBook {
     this.byText.set(text, phrase);
     return phrase;
   }
+}
+
+function getRow<Item>(rows: Item[][], index: number): Item[] {
+  rows[index] ??= [];
+  return rows[index];
 }
 
 /** A traitor says what it said as a loyal node. Where it said nothing, it speaks as another node did, as if it were the leader. */

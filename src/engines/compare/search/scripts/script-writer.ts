@@ -6,7 +6,7 @@ import { listLiveNodes } from '../../../question/faulty-nodes.js';
 import type { Random } from '../../../state-space/random.js';
 import type { Scenario, Script } from '../../measure/scenario.js';
 import type { Setup } from '../../setup/set-up.js';
-import type { PhraseBook } from './phrase-book.js';
+import type { Phrase, PhraseBook } from './phrase-book.js';
 
 /** A script with the choices that made it. Equal ones are the same object. */
 export interface Draft extends Script {
@@ -245,18 +245,23 @@ export class ScriptWriter {
 
   private write(cast: Cast, voices: readonly number[]): Draft {
     const loyal = this.listLoyal(cast);
-    const phrases = voices.flatMap((voice, index) => {
+    // A search writes tens of thousands of scripts, and `flatMap` is several times slower than these loops.
+    const phrases: Phrase[] = [];
+    for (let index = 0; index < voices.length; index++) {
+      const voice = voices[index] as number;
       const { round, seat, to } = this.locate(cast, index);
-      if (voice === SILENCE || !loyal.includes(to)) return [];
+      if (voice === SILENCE || !loyal.includes(to)) continue;
       const phrase = this.book.find(voice, round, cast.traitors, seat, to);
-      return phrase.lies.length > 0 ? phrase : [];
-    });
+      if (phrase.lies.length > 0) phrases.push(phrase);
+    }
     // A traitor's own input makes no difference.
     const inputs = cast.inputs.map((input, node) => (cast.traitors.includes(node) ? null : input));
     const key = JSON.stringify([cast.traitors, inputs, phrases.map(({ id }) => id)]);
     let draft = this.drafts.get(key);
     if (draft === undefined) {
-      const lies = phrases.flatMap((phrase) => phrase.lies).sort((a, b) => a.time - b.time);
+      const lies: Script['lies'][number][] = [];
+      for (const phrase of phrases) for (const lie of phrase.lies) lies.push(lie);
+      lies.sort((a, b) => a.time - b.time);
       draft = { kind: 'script', cast, lies, voices };
       this.drafts.set(key, draft);
     }
