@@ -110,8 +110,10 @@ export class HandlerTable extends RoundTable<Source, Judgement> {
   }
 }
 
-/** Returns a function that creates the table of a setup at its first call. That gives null if the protocol is not in rounds. */
-export function deferTable(setup: Setup): () => HandlerTable | null {
+/** Creates a table at its first call. Returns null if the protocol is not in rounds. */
+export type GetTable = () => HandlerTable | null;
+
+export function deferTable(setup: Setup): GetTable {
   let table: HandlerTable | null | undefined;
   return () => {
     if (table === undefined) {
@@ -124,7 +126,7 @@ export function deferTable(setup: Setup): () => HandlerTable | null {
 
 export class RoundTrials {
   private readonly context: TrialContext;
-  private readonly getTable: () => HandlerTable | null;
+  private readonly getTable: GetTable;
   private readonly stream = createStream();
   private streams: ReturnType<typeof trialStreams> | undefined;
   private readonly getJudge = memoizeJudges(({ traitors, inputs }) => {
@@ -134,7 +136,7 @@ export class RoundTrials {
   });
 
   /** @param getTable may be shared by setups that differ only in their loss */
-  constructor(context: TrialContext, getTable: () => HandlerTable | null) {
+  constructor(context: TrialContext, getTable: GetTable) {
     this.context = context;
     this.getTable = getTable;
   }
