@@ -84,7 +84,7 @@ const long = [
   'test/assignments/shortcuts.test.ts',
   'test/assignments/signatures-and-synchrony/repair-phase-king.test.ts',
   'test/data/*.test.ts',
-  'test/engines/compare/{built-ins,crashes,endless,fairness,forecast,many-nodes,moments,own-results,replay,scripts,signed,traitors,worst-case,worst-harm}.test.ts',
+  'test/engines/compare/{built-ins,crashes,endless,fairness,forecast,many-nodes,moments,own-results,replay,round-table,scripts,signed,traitors,worst-case,worst-harm}.test.ts',
   'test/engines/question/one-answer.test.ts',
   'test/engines/batches/{closure-serializer,single-thread-fallback,spare-cores}.test.ts',
   'test/engines/explore/{against-plain-search,many-local-states,mutants}.test.ts',

@@ -90,8 +90,8 @@ export function findRoundModel(setup: Setup): RoundModel | null {
 export abstract class RoundTable<Source, Result> {
   /** The counts of the last trial: the messages of the loyal nodes, those that arrived, and those of them that went to traitors. */
   sent = 0;
-  delivered = 0;
-  deliveredToTraitors = 0;
+  private delivered = 0;
+  protected deliveredToTraitors = 0;
   /** The time of its last decision in ms, or 0. */
   lastDecision = 0;
   /** Whether a property has read `heardSoFar` before the end of a run. It changes within a round, which the table does not show. */
@@ -111,7 +111,7 @@ export abstract class RoundTable<Source, Result> {
   /** That of the last trial. */
   private history = this.emptyHistory;
   private entries = 0;
-  /** Counts the times that it has gained entries or been emptied. */
+  /** Counts the times that it has lacked entries or been emptied. */
   private changes = 0;
   private hasReadState = false;
   private readonly keys: Float64Array;
@@ -171,10 +171,11 @@ export abstract class RoundTable<Source, Result> {
     };
   }
 
-  /** The events of the last trial that are not messages of loyal nodes or lies: crashes, starts and timers. */
-  countOwnEvents({ traitors }: Cast): number {
+  /** Counts the events that a simulation of the last trial would have: crashes, starts, timers, messages and lies. */
+  countEvents({ traitors }: Cast, lies: readonly Lie[]): number {
     const { down, keys, model } = this;
-    return down.length + keys.length + model.alphabets.length * (keys.length - down.length - traitors.length);
+    const timers = model.alphabets.length * (keys.length - down.length - traitors.length);
+    return down.length + keys.length + timers + this.delivered + lies.length;
   }
 
   /** Returns the nodes of the last trial after this many rounds. */
@@ -210,8 +211,9 @@ export abstract class RoundTable<Source, Result> {
 
   protected readDigit(key: number, round: number, sender: number): number {
     const places = this.places[round] as readonly number[];
-    const lower = key % (places[sender + 1] as number);
-    return Math.floor(lower / (places[sender] as number));
+    // A key may exceed 32 bits, where `%` is slow.
+    const higher = Math.floor(key / (places[sender + 1] as number));
+    return Math.floor(key / (places[sender] as number)) - higher * (places[1] as number);
   }
 
   /** @param identity the same object for equal states */
@@ -335,6 +337,7 @@ export abstract class RoundTable<Source, Result> {
   }
 
   private addEntries(open: OpenRound<Source>, after: TableState<Source>[]): void {
+    this.changes++;
     const completed = this.complete(open);
     for (const [i, node] of open.nodes.entries()) {
       const next = completed[i] as TableState<Source>;
@@ -342,7 +345,6 @@ export abstract class RoundTable<Source, Result> {
       open.before[node]?.next.set(open.keys[node] as number, next);
     }
     this.entries += completed.length;
-    this.changes++;
   }
 
   private decide(node: number, round: number, decisions: number): void {

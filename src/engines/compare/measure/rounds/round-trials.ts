@@ -156,7 +156,6 @@ export class RoundTrials {
     this.streams ??= trialStreams(setup.settings.seed, point);
     const { stream, streams } = this;
     const judge = this.getJudge(cast);
-    const fixedEvents = table.countOwnEvents(cast) + lies.length;
     const attempt = (trial: number): Trial => {
       streams(trial, stream);
       const { s0: firstState } = stream;
@@ -172,7 +171,7 @@ export class RoundTrials {
         isCutShort: false,
         ending: 'rest',
         cast,
-        events: fixedEvents + table.delivered,
+        events: table.countEvents(cast, lies),
         // It matters only for a run that reaches the limit on events.
         eventsNeeded: null,
         isRandom: stream.s0 !== firstState,

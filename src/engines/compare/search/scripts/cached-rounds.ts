@@ -52,6 +52,11 @@ export class CachedRounds extends RoundTable<Source, Verdict> {
     this.arrivals = this.times.map((time) => addTime(time, longestDelay(setup.system.network.delay)));
   }
 
+  /** Counts the events of the last trial as the event loop does, which delivers nothing to a traitor. */
+  countSteps(cast: Cast, lies: readonly Lie[]): number {
+    return this.countEvents(cast, lies) - this.deliveredToTraitors;
+  }
+
   protected begin(cast: Cast): TableState<Source>[] {
     const { arena } = this.cached;
     const { cache } = arena;
@@ -91,11 +96,12 @@ export class CachedRounds extends RoundTable<Source, Verdict> {
       }
     }
     tellLies(arrival, this.times[round + 1] as number);
-    return nodes.map((node) =>
-      this.down.includes(node)
-        ? (before[node] as TableState<Source>)
-        : this.adopt(node, cache.step(locals[node] as CachedLocal, cache.events.timer(node, ROUND_TIMER))),
-    );
+    return nodes.map((node) => {
+      const state = before[node] as TableState<Source>;
+      // A node that is down never changes, but a key stands for other messages in each round, so each needs a state of its own.
+      if (this.down.includes(node)) return this.intern(state, state.source, node, state.source.after.end);
+      return this.adopt(node, cache.step(locals[node] as CachedLocal, cache.events.timer(node, ROUND_TIMER)));
+    });
   }
 
   /** Even a lie that is ignored is a step, so the key has the number of the whole sequence, above the senders' digits. */

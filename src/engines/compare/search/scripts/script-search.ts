@@ -24,6 +24,7 @@ import { type Competition, selectLowest } from '../../../attacks/successive-halv
 import type { Cast } from '../../../fuzz/timed/arena.js';
 import { specifications } from '../../../specification.js';
 import { Random } from '../../../state-space/random.js';
+import type { GetTable } from '../../measure/rounds/round-trials.js';
 import type { Script, Work } from '../../measure/scenario.js';
 import type { UnsafeScenarios } from '../../measure/unsafe-scenarios.js';
 import { DEFAULT_PLANS } from '../../options.js';
@@ -40,6 +41,8 @@ export interface ScriptProblem extends WordsProblem {
   readonly setups: ReadonlyMap<number, Setup>;
   /** Whether all rates have the same handlers. */
   readonly sharesHandlers: boolean;
+  /** Gives the table that they then share, for a protocol in rounds. */
+  readonly getTable?: GetTable | undefined;
   /** The rates at which the whole field competes, from 0 upwards. */
   readonly rates: readonly number[];
   /** The positions and inputs at which silent traitors are tried. The first wins ties. */
@@ -128,7 +131,8 @@ const PURPOSES = { splits: 97, writer: 98 };
 export function* searchScripts(problem: ScriptProblem): Work<FoundScripts | null> {
   const { lossless, traitors, mayLie } = problem;
   const random = new Random(lossless.settings.seed, PURPOSES.writer);
-  const scorer = new ScriptScorer(traitors, problem.sharesHandlers ? lossless : null, problem.unsafe);
+  const shared = problem.sharesHandlers ? lossless : null;
+  const scorer = new ScriptScorer(traitors, shared, problem.unsafe, problem.getTable);
   const words = yield* collectWords(problem, scorer.getCache(lossless), random);
   if (words === null) return null;
   const exceedsScripts = lossless.timing !== 'synchronous' || words.hasCoins || words.isSigned;
