@@ -15,7 +15,7 @@ import { benchHandlers } from './handlers.ts';
 import { benchByzantineLab } from './labs/byzantine-lab.ts';
 import { benchPaxosLab } from './labs/paxos-lab.ts';
 import { benchLinearize } from './linearize.ts';
-import { benchOwnAttacks, benchOwnCurves } from './own.ts';
+import { benchOwnAttacks, benchOwnCurves, benchOwnRounds } from './own.ts';
 import { benchProblems } from './problems.ts';
 import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
@@ -26,6 +26,7 @@ import { benchWorstCase } from './worst-case.ts';
 
 const topics: Record<string, () => Promise<void>> = {
   own: async () => benchOwnCurves(),
+  'own-rounds': async () => benchOwnRounds(),
   'worst-case': async () => benchWorstCase(),
   crashes: async () => benchCrashes(),
   explore: async () => benchExplore(),

@@ -6,6 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { median } from './median.ts';
 import { ATTACKS } from './own/attacks.ts';
+import { SIZES } from './own/king-in-rounds.ts';
 import { OWN_PROTOCOLS } from './own/protocols.ts';
 import { printRow } from './print-row.ts';
 
@@ -34,6 +35,21 @@ export function benchOwnCurves(): void {
       name,
       ...[plain.cpu, ...ours.flatMap(({ cpu }) => [cpu, cpu / plain.cpu])].map((cell) => cell.toFixed(1)),
     );
+  }
+}
+
+export function benchOwnRounds(): void {
+  console.log(
+    `A loss curve of a phase king in rounds, on one thread: CPU seconds, medians of ${ROUNDS} interleaved runs; Node ${process.version}\n`,
+  );
+  printRow('', 'plain loop', 'compare', 'ratio', ...(BASELINE ? ['baseline', 'ratio'] : []));
+  for (const name of Object.keys(SIZES).filter((one) => ONLY.test(one))) {
+    const [plain, ...ours] = measureInTurn(name, [['plain-rounds'], ...listVariants('rounds')]) as [
+      Measured,
+      ...Measured[],
+    ];
+    checkSameResults(name, ours);
+    printRow(name, plain.cpu.toFixed(3), ...ours.flatMap(({ cpu }) => [cpu.toFixed(1), cpu / plain.cpu]));
   }
 }
 
