@@ -28,10 +28,10 @@ export const listLiveNodes = ({ roles, faults }: System): number[] =>
 export function listStoppingNodes(system: System): number[] {
   const { roles, faults } = system;
   return roles.flatMap((role, id) =>
+    !(id in faults.byzantine) &&
     (stoppingRoles.has(role) ||
       (listEventHandlers(role).length === 0 &&
         !roles.some((other, node) => other === role && actsAtStart(system, node)))) &&
-    !(id in faults.byzantine) &&
     !faults.crash.some(({ node }) => node === id)
       ? id
       : [],

@@ -50,7 +50,9 @@ export function* chooseCasts(line: LineSearch, toScenario: (cast: Cast) => Scena
   const usual = listCasts(lossless, traitors);
   // Under loss, a built-in protocol's worst casts are among the usual ones.
   const rates = specifications.has(lossless.system.outcomes) ? [0] : listSearchRates(line);
-  const runners = rates.map((loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true));
+  const runners = rates.map(
+    (loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true, line.getTable),
+  );
   const missed = yield* findMissedCasts(runners, usual, toScenario);
   for (const { unsafe } of runners) line.unsafe.addAll(unsafe.entries);
   return usual.toSpliced(1, 0, ...missed);

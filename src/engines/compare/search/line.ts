@@ -1,5 +1,6 @@
 /* A line is the unit of the search: the points of one protocol that differ only in their loss. */
 import type { SpareCores } from '../../batches/spare-cores.js';
+import type { GetTable } from '../measure/rounds/round-trials.js';
 import type { Warn, Work } from '../measure/scenario.js';
 import type { Strategy } from '../options.js';
 import type { Recipe, Setup } from '../setup/set-up.js';
@@ -18,6 +19,8 @@ export interface Line {
   readonly isAttackable: boolean;
   /** Whether the handlers are the same at every loss rate, so that they can share a step cache. */
   readonly sharesHandlers: boolean;
+  /** Present during the search of such a line, whose trials in rounds then share one table. */
+  readonly getTable?: GetTable | undefined;
   /** The result of the lossless search, if the search for `depth` has already run it. */
   readonly knownSearch: LosslessResult | undefined;
   readonly recipe: Recipe;
@@ -48,14 +51,14 @@ export type RateCores = SpareCores<RateTask, RateResult>;
 
 /** Runs tasks here or on spare cores, and prints their warnings. */
 export function* runTasks(
-  { setups, lossless, warn }: Line,
+  { setups, lossless, warn, getTable }: Line,
   cores: RateCores,
   tasks: readonly RateTask[],
 ): Work<RateResult[]> {
   cores.offer(tasks);
   const results: RateResult[] = [];
   for (const [index, task] of tasks.entries()) {
-    const work = cores.complete(index, runRateTask(task, setups.get(task.loss) ?? lossless));
+    const work = cores.complete(index, runRateTask(task, setups.get(task.loss) ?? lossless, getTable));
     let reported = 0;
     let step = work.next();
     for (; !step.done; step = work.next()) {
