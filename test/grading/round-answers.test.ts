@@ -155,7 +155,7 @@ test("the answer's own outcome is judged on as few runs as in a notebook, whethe
     let calls = 0;
     const mine = answer();
     const agreed = require('quorumlab').atEnd('agreed', (end) => (calls++, mine.outcomes.agreed(end)));
-    return { verdict: attack(() => mine, 3, 0, { properties: [agreed] }).proved ? 'right' : 'wrong', message: String(calls) };
+    return { verdict: attack(() => mine, 3, 0, { properties: [agreed] }).verdict === 'open' ? 'right' : 'wrong', message: String(calls) };
   }`;
   const role = `inRounds(${defineVote({ before: 'me.first = heard[0]; me.last = heard[2]' })})`;
   for (const field of ['decided', 'state.first']) {

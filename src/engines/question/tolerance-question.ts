@@ -39,10 +39,14 @@ export interface ToleranceQuestion extends Question {
 const OUTCOMES = { unsafe: safeOutcome, success: successOutcome };
 
 /** Returns the properties that a protocol has without the option, apart from its outcomes. */
-function listUsualProperties(system: System, { hasLies = true, hasOtherFaults = false } = {}): readonly Property[] {
+function listUsualProperties(
+  system: System,
+  { hasLies = true, hasOtherFaults = false } = {},
+): readonly Property[] {
   if (isInRounds(system)) {
     // Against crashes and loss, the question is that of `compare`, in which an outcome `success` replaces consensus.
-    if (hasOtherFaults && hasOwnOutcome(system, 'success')) return hasOwnOutcome(system, 'unsafe') ? [] : [consistency];
+    if (hasOtherFaults && hasOwnOutcome(system, 'success'))
+      return hasOwnOutcome(system, 'unsafe') ? [] : [consistency];
     return [consistency, ...(hasLies ? [] : [validity]), unanimity, termination];
   }
   const specification = specifications.get(system.outcomes);
@@ -63,9 +67,9 @@ export function resolveToleranceQuestion(
   const isJudged = (one: Property): boolean => !isLossy || one.kind === 'always' || one === safeOutcome;
   const hasLies = conduct === 'lies' && !(isLossy && traitors === 0);
   const hasOtherFaults = conduct === 'crashes' || isLossy;
-  const usual = (
-    asked.properties ?? listUsualProperties(system, { hasLies, hasOtherFaults })
-  ).filter(isJudged);
+  const usual = (asked.properties ?? listUsualProperties(system, { hasLies, hasOtherFaults })).filter(
+    isJudged,
+  );
   const own = asked.properties
     ? []
     : Object.entries(OUTCOMES).filter(([name, one]) => hasOwnOutcome(system, name) && isJudged(one));

@@ -101,7 +101,7 @@ function print(warning: string | null): string | null {
 }
 
 /** An experiment gives its systems a name and parameters. */
-export const isFromExperiment = ({ name, parameters }: System): boolean =>
+const isFromExperiment = ({ name, parameters }: System): boolean =>
   name !== 'system' && Object.keys(parameters).length > 0;
 
 type Line = readonly [SampledSystem, ...SampledSystem[]];

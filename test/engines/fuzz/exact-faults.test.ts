@@ -226,7 +226,8 @@ test('a commit is judged by its outcome and by agreement, in compare and in tole
         state: () => ({ result: null as string | null }),
         send: (me, round, node) => (round === 1 ? node.input : me.result),
         receive(me, heard, round, node) {
-          if (round === 1 && node.id === 0) me.result = heard.every((vote) => vote === 'yes') ? 'commit' : 'abort';
+          if (round === 1 && node.id === 0)
+            me.result = heard.every((vote) => vote === 'yes') ? 'commit' : 'abort';
           const result = heard[0] ?? onSilence;
           if (round === 2 && result !== null) node.decide(result);
         },
@@ -235,7 +236,9 @@ test('a commit is judged by its outcome and by agreement, in compare and in tole
     });
   const judge = (onSilence: string | null) => [
     listResults(tolerance(commit(onSilence), { nodes: [3] }, ANY_LOSS))[0],
-    /proved safe|not safe/.exec(lossCurve(compare(commit(onSilence), { loss: [0, 1e-6] }, QUICK)).caption ?? '')?.[0],
+    /proved safe|not safe/.exec(
+      lossCurve(compare(commit(onSilence), { loss: [0, 1e-6] }, QUICK)).caption ?? '',
+    )?.[0],
   ];
   expect([judge(null), judge('abort')]).toEqual([
     ['proved', 'proved safe'],
@@ -249,7 +252,8 @@ test('an election is not called safe just because no node changes its decision',
     rounds: 1,
     values: ['here'],
     send: () => 'here',
-    receive: (_me, heard, _round, node) => node.decide(heard.indexOf('here') === node.id ? 'leader' : 'follower'),
+    receive: (_me, heard, _round, node) =>
+      node.decide(heard.indexOf('here') === node.id ? 'leader' : 'follower'),
   });
   const success = ({ nodes }: End) => nodes.filter(({ decided }) => decided === 'leader').length === 1;
   const rows = compare(() => system({ nodes: 3, role, outcomes: { success } }), { loss: [0, 0.4] }, QUICK);
@@ -258,7 +262,10 @@ test('an election is not called safe just because no node changes its decision',
 
 test('a proof does not carry over to a protocol that is built differently for another loss rate', () => {
   captureWarnings();
-  const build = ({ loss }: { loss: number }) => ({ ...paxosInRounds(loss > 0.002 ? 2 : 3)({ nodes: 4 }), network: { loss } });
+  const build = ({ loss }: { loss: number }) => ({
+    ...paxosInRounds(loss > 0.002 ? 2 : 3)({ nodes: 4 }),
+    network: { loss },
+  });
   const adaptive = experiment({
     name: 'adaptive',
     about: 'A Paxos whose quorum shrinks as the loss grows.',

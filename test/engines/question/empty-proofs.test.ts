@@ -53,7 +53,8 @@ test('compare without options proves no protocol whose inputs make no difference
     fc.property(designs(['ignores its input']), fc.boolean(), (design, hasOutcome) => {
       const role = inRounds({
         ...define(design),
-        receive: (_me: unknown, _heard: unknown, _round: number, node: { decide(bit: number): void }) => node.decide(0),
+        receive: (_me: unknown, _heard: unknown, _round: number, node: { decide(bit: number): void }) =>
+          node.decide(0),
       } as never);
       const inputs = Array.from({ length: design.nodes }, (_, id) => id % 2);
       const build = () => system({ nodes: design.nodes, role, inputs, ...(hasOutcome && { outcomes }) });
@@ -105,7 +106,9 @@ test('safety can be proved where success cannot, and both where both hold', () =
   expect(curve(cautious, { x: 'nodes', y: 'unsafe' }).caption).toContain('Safety is proved');
   expect(curve(cautious, { x: 'nodes', y: 'success' }).caption).not.toContain('proved');
   const relayed = compare(relay, { nodes: [4, 5], traitors: 1 });
-  expect((table(relayed)[displaySymbol]() as Record<string, unknown>)['text/plain']).toContain('Success and safety are proved');
+  expect((table(relayed)[displaySymbol]() as Record<string, unknown>)['text/plain']).toContain(
+    'Success and safety are proved',
+  );
 });
 
 test('whatever the random search warns of stops a proof', () => {

@@ -9,7 +9,6 @@ import type { ExactResult } from '../../attacks/rounds/exact-search.js';
 import { isInRounds } from '../../attacks/rounds/round-model.js';
 import { hasOwnOutcome, keepsDecisions, listSafetyProperties } from '../../question/criterion.js';
 import { chooseInputs, describeBorrowedInputs, type Inputs } from '../../question/inputs.js';
-import { isFromExperiment } from '../../simulate/check-setup.js';
 import { createProblem } from '../measure/attack-trials.js';
 import type { Work } from '../measure/scenario.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
@@ -43,8 +42,7 @@ export function* settleAnyLoss(line: Line, unsafeTrials: number): Work<Map<Setup
     ({ system }) => typeof system.network.loss === 'number' && system.network.loss > 0 && isInRounds(system),
   );
   for (const setup of lossy) {
-    // An experiment, or a function that reads `loss`, may build another protocol at each point.
-    const [known] = line.sharesHandlers && !isFromExperiment(setup.system) ? results.values() : [];
+    const [known] = line.sharesHandlers ? results.values() : [];
     const result = known ?? (yield* proveOrRefute(setup, line.traitors));
     if (result === undefined || (result.attack === null && unsafeTrials > 0)) break;
     if (result.attack && !known) {
