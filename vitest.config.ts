@@ -92,7 +92,7 @@ const long = [
   'test/engines/explore/{diagnostics,oracles,workers}/*.test.ts',
   'test/engines/explore/*/{*reductions,growing-counters,symmetry}.test.ts',
   'test/engines/{machine-equivalence,refuse-generators,supported-faults,time-units,watch-outer-variables}.test.ts',
-  'test/engines/fuzz/{against-explore,planted-bugs,suitable-models,tolerance,what-was-searched,workers}.test.ts',
+  'test/engines/fuzz/{against-explore,exact-faults,planted-bugs,suitable-models,tolerance,what-was-searched,workers}.test.ts',
   'test/engines/fuzz/timed/{fast-paths,malformed-lies,planted-bugs,reciting,timing,traitors,unusual-keys}.test.ts',
   'test/engines/linearizability/{hard-keys,minimal-conflict,observed,per-key}.test.ts',
   'test/engines/regression/*.test.ts',

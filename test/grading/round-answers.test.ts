@@ -152,10 +152,11 @@ test('nodes may have different roles', async () => {
 
 test("the answer's own outcome is judged on as few runs as in a notebook, whether or not it reads the states", async () => {
   const check = `{
-    let calls = 0;
+    // A count in a variable would stop the proof, as state that the property keeps.
+    const calls = new (class { #count = 0; add() { this.#count++; } read() { return this.#count; } })();
     const mine = answer();
-    const agreed = require('quorumlab').atEnd('agreed', (end) => (calls++, mine.outcomes.agreed(end)));
-    return { verdict: attack(() => mine, 3, 0, { properties: [agreed] }).verdict === 'open' ? 'right' : 'wrong', message: String(calls) };
+    const agreed = require('quorumlab').atEnd('agreed', (end) => (calls.add(), mine.outcomes.agreed(end)));
+    return { verdict: attack(() => mine, 3, 0, { properties: [agreed] }).proved ? 'right' : 'wrong', message: String(calls.read()) };
   }`;
   const role = `inRounds(${defineVote({ before: 'me.first = heard[0]; me.last = heard[2]' })})`;
   for (const field of ['decided', 'state.first']) {

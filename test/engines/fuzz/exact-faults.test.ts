@@ -269,7 +269,8 @@ test('a proof does not carry over to a protocol that is built differently for an
   const adaptive = experiment({
     name: 'adaptive',
     about: 'A Paxos whose quorum shrinks as the loss grows.',
-    parameters: { loss: { default: 0, min: 0, max: 1, about: 'probability that a message is lost' } },
+    slide: 'none',
+    parameters: { loss: { kind: 'probability', default: 0, about: 'probability that a message is lost' } },
     system: ({ loss }) => ({ nodes: 4, role: build({ loss }).roles[0] as AnyRole, network: { loss } }),
   });
   const { caption } = lossCurve(compare({ adaptive }, { loss: [0.001, 0.003] }, { ...QUICK, trials: 20 }));
