@@ -152,11 +152,12 @@ test('nodes may have different roles', async () => {
 
 test("the answer's own outcome is judged on as few runs as in a notebook, whether or not it reads the states", async () => {
   const check = `{
-    // A count in a variable would stop the proof, as state that the property keeps.
-    const calls = new (class { #count = 0; add() { this.#count++; } read() { return this.#count; } })();
+    let calls = 0;
+    // A property that counts by itself would keep state, which stops a proof.
+    const count = () => calls++;
     const mine = answer();
-    const agreed = require('quorumlab').atEnd('agreed', (end) => (calls.add(), mine.outcomes.agreed(end)));
-    return { verdict: attack(() => mine, 3, 0, { properties: [agreed] }).proved ? 'right' : 'wrong', message: String(calls.read()) };
+    const agreed = require('quorumlab').atEnd('agreed', (end) => (count(), mine.outcomes.agreed(end)));
+    return { verdict: attack(() => mine, 3, 0, { properties: [agreed] }).proved ? 'right' : 'wrong', message: String(calls) };
   }`;
   const role = `inRounds(${defineVote({ before: 'me.first = heard[0]; me.last = heard[2]' })})`;
   for (const field of ['decided', 'state.first']) {

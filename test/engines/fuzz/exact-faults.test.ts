@@ -240,6 +240,9 @@ test('a commit is judged by its outcome and by agreement, in compare and in tole
       lossCurve(compare(commit(onSilence), { loss: [0, 1e-6] }, QUICK)).caption ?? '',
     )?.[0],
   ];
+  expect(lossCurve(compare(commit(null), { loss: [0, 0.1] }, QUICK)).caption).toContain(
+    'validity is not checked',
+  );
   expect([judge(null), judge('abort')]).toEqual([
     ['proved', 'proved safe'],
     ['broken', 'not safe'],

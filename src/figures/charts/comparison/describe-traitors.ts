@@ -1,6 +1,8 @@
 /* The sentences of a caption that say what the traitors did, and what the search for their attack has shown. */
 import { formatInput, formatInputs } from '../../../engines/compare/rows/facts.js';
 import { type RowDetails, selectHarmful } from '../../../engines/compare/rows/rows.js';
+import { listInputValues } from '../../../engines/fuzz/timed/inputs.js';
+import { hasOwnOutcome } from '../../../engines/question/criterion.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize, formatSettings } from '../../core/format-text.js';
@@ -45,10 +47,19 @@ export function describeTraitors(rows: readonly RowDetails[], shown: readonly st
     used.some(([name]) => name === 'strongest') &&
       (isCost ? '; other attacks may cost more' : '; a stronger one may exist'),
     '.',
+    describeFixedInputs(attacked),
     proofs.length > 0 && ` Without loss, ${proofs.join(', and ')}, ${describeScope(proved)}.`,
   ]
     .filter(Boolean)
     .join('');
+}
+
+/** With inputs that differ, the rate depends on whose input the traitors replace. */
+function describeFixedInputs(rows: readonly RowDetails[]): string {
+  const fixed = rows.filter(({ setup }) => setup.values === null && listInputValues(setup.system).length > 1);
+  const inputs = distinct(fixed.map(({ setup }) => formatInputs(setup.system.inputs)));
+  if (inputs.length === 0) return '';
+  return ` They take the worst positions found, and the inputs are fixed${inputs.length === 1 ? ` at ${inputs[0]}` : ''}.`;
 }
 
 /** Says where a claim is proved, unless that is at every point without loss whose trials agree with it. Null if nowhere. */
@@ -128,7 +139,10 @@ function describeSafety({ anyLoss, setup, point }: RowDetails): string {
     : kept === 'none'
       ? ''
       : `, only for these inputs: ${kept}`;
-  return `proved safe under any loss${Number(point.traitors) > 0 ? TRAITORS_UNDER_LOSS[setup.conduct] : ''}${inputs}`;
+  // "Safe for all inputs" would suggest that a commit against a vote had been looked for.
+  const isAgreementOnly = setup.criterion.source === 'outcome' && !hasOwnOutcome(setup.system, 'unsafe');
+  const limit = isAgreementOnly ? ', but only in that decisions agree: their validity is not checked' : '';
+  return `proved safe under any loss${Number(point.traitors) > 0 ? TRAITORS_UNDER_LOSS[setup.conduct] : ''}${inputs}${limit}`;
 }
 
 /** Further points are only counted. */
