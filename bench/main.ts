@@ -17,6 +17,7 @@ import { benchPaxosLab } from './labs/paxos-lab.ts';
 import { benchLinearize } from './linearize.ts';
 import { benchOwnAttacks, benchOwnCurves, benchOwnRounds } from './own.ts';
 import { benchProblems } from './problems.ts';
+import { benchProofs } from './proofs.ts';
 import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
 import { benchSite } from './site.ts';
@@ -27,6 +28,7 @@ import { benchWorstCase } from './worst-case.ts';
 const topics: Record<string, () => Promise<void>> = {
   own: async () => benchOwnCurves(),
   'own-rounds': async () => benchOwnRounds(),
+  proofs: async () => benchProofs(),
   'worst-case': async () => benchWorstCase(),
   crashes: async () => benchCrashes(),
   explore: async () => benchExplore(),

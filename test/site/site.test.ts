@@ -355,6 +355,26 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     await fresh.close();
   });
 
+  test('a protocol in rounds is proved against crashes, and told from a lucky one under loss', async () => {
+    const printed = await runCode(
+      page,
+      `import * as quorum from 'quorumlab';
+      const flooding = () => quorum.system({ nodes: 3, role: quorum.inRounds({
+        rounds: 2,
+        values: [0, 1],
+        state: ({ input }) => ({ least: input }),
+        send: (me) => me.least,
+        receive(me, heard, round, node) {
+          if (heard.includes(0)) me.least = 0;
+          if (round === 2) node.decide(me.least);
+        },
+      }) });
+      console.log(quorum.tolerance(flooding, { nodes: [3], traitors: [1] }, { strategy: 'crash' })[0].proved);
+      console.log(quorum.lossCurve(quorum.compare(flooding, { loss: [0, 0.001] })).caption);`,
+    );
+    expect(JSON.stringify(printed)).toMatch(/true.*An unsafe run exists.*is not safe/s);
+  });
+
   test('a machine() handler may loop and print, but may not call Math.random()', async () => {
     const printed = await runCode(
       page,

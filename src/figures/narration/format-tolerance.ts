@@ -11,13 +11,15 @@ import { describeNested } from './describe-value.js';
 /** A row with the name of its protocol, which is empty if there is only one result. */
 export type NamedRow = ToleranceRow & { readonly protocol: string };
 
-type FaultySize = ProtocolSize & Pick<ToleranceRow, 'strategy'>;
+type FaultySize = ProtocolSize & Pick<ToleranceRow, 'strategy' | 'faults'>;
 
-/** Returns '1 traitor' or '2 crashes'. */
-export const describeFaulty = ({ traitors, strategy }: Omit<FaultySize, 'nodes'>): string =>
-  strategy === 'crash'
+/** Returns '1 traitor', '2 crashes' or 'any loss'. */
+export function describeFaulty({ traitors, strategy, faults }: Omit<FaultySize, 'nodes'>): string {
+  if (faults && traitors === 0) return 'any loss';
+  return strategy === 'crash'
     ? `${traitors} crash${traitors === 1 ? '' : 'es'}`
     : formatQuantity(traitors, 'traitor');
+}
 
 export const describeSize = (size: FaultySize): string =>
   `${formatQuantity(size.nodes, 'node')} and ${describeFaulty(size)}`;
