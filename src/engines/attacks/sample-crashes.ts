@@ -1,10 +1,10 @@
 /*
- * Attacks a size that is too large for the exact search with the crashes of `compare`. That search tries the textbook's chain, in which
+ * Attacks a size that the exact search has not settled with the crashes of `compare`. That search tries the textbook's chain, in which
  * each crashing node tells only the next. The random crashes of `fuzz` hardly ever form one.
  */
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import type { Work } from '../compare/measure/scenario.js';
-import { resolveSettings } from '../compare/options.js';
+import { DEFAULT_PLANS, resolveSettings } from '../compare/options.js';
 import { CrashSearch, crashAtStart } from '../compare/search/crash-search.js';
 import type { Problem } from '../fuzz/options.js';
 import type { Question } from '../question/question.js';
@@ -12,23 +12,36 @@ import type { ExactResult } from './rounds/exact-search.js';
 import { endsInViolation, replayAttack, simulateAttack } from './rounds/replay-attack.js';
 import { createRoundModel, NoProof } from './rounds/round-model.js';
 
-/** Returns null unless it finds an attack that the simulator confirms. */
+/**
+ * Returns null unless it finds an attack that the simulator confirms.
+ *
+ * @param effort 1 for the default effort of `compare`
+ */
 export function* sampleCrashes(
   question: Question,
   problem: Problem,
   crashes: number,
-): Work<Extract<ExactResult, { status: 'broken' }> | null> {
+  effort: number,
+): Work<(Extract<ExactResult, { status: 'broken' }> & { readonly runs: number }) | null> {
   const { system, properties, seed } = problem;
   try {
     const { roundLength } = createRoundModel(problem);
-    const setup = { ...question, system, settings: resolveSettings({ seed }), horizon: null };
+    const settings = { ...resolveSettings({ seed }), plans: effort * DEFAULT_PLANS };
+    const setup = { ...question, system, settings, horizon: null };
     const search = new CrashSearch(setup, crashes, () => {});
     const { candidates, cases } = yield* search.findWorst([crashAtStart([], system.inputs)]);
+    const { steps } = search;
     for (const { cast, stops } of candidates)
       for (const property of properties) {
         const attack = { property, cast, stops, lies: [], losses: [], roundLength };
         if (endsInViolation(simulateAttack(system, attack), property))
-          return { status: 'broken', steps: cases, attack, verdict: replayAttack(problem, attack, cases) };
+          return {
+            status: 'broken',
+            steps,
+            runs: cases,
+            attack,
+            verdict: replayAttack(problem, attack, steps),
+          };
       }
   } catch (error) {
     // The random search comes next, and reports a user's mistake with the run that leads to it.

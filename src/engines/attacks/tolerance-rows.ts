@@ -87,6 +87,9 @@ export interface AttackedSize {
 const NO_TIMERS_WARNING =
   "The protocol has no timers, so it is asynchronous, but synchronous timing hides the attacks that delay a message. Set timing: 'asynchronous'.";
 
+const DISAGREEMENT_ADVICE =
+  'Different decisions count as unsafe. If the nodes are meant to differ, as in an election, give the system an outcome `unsafe`.';
+
 const TIME_LIMIT_WARNING =
   'The time limit ended the search before it had used up its steps. To search longer, raise `limits.seconds`.';
 
@@ -139,12 +142,12 @@ export function createRandomRow(
   };
 }
 
-/** @param isExact false for an attack that the search for crashes has found where the exact one gave up */
+/** @param sampledRuns given if the exact search gave up, and the search for crashes found the attack in so many runs */
 export function createExactRow(
   { size, question }: AttackedSize,
   { system, timed, seed }: Problem,
   result: Exclude<ExactResult, { status: 'unknown' }>,
-  isExact = true,
+  sampledRuns?: number,
 ): ToleranceRow {
   const attack = result.status === 'broken' ? result.verdict : null;
   const [caveat, vacuity] = result.status === 'vacuous' ? result.finding : [];
@@ -157,9 +160,9 @@ export function createExactRow(
     ...size,
     ...describeVerdict(attack),
     ...(result.status === 'proved' && { proved: true }),
-    ...(isExact && { search: 'exact' }),
+    ...(sampledRuns === undefined && { search: 'exact' }),
     steps: result.steps,
-    runs: attack === null ? 0 : 1,
+    runs: sampledRuns ?? (attack === null ? 0 : 1),
     decidedRuns: attack?.run && decisionsIn(attack.run.end).length > 0 ? 1 : 0,
     ...describeQuestion(question, timed?.values ?? 'fixed'),
     coverage: { ran: listHandlerNames(system.roles[0] as AnyRole), neverRan: [] },
@@ -212,7 +215,9 @@ function reviewQuestion(question: ToleranceQuestion, attack: FuzzVerdict | null)
   return [
     warning,
     inputSource === 'messages' && (question.values?.length ?? 0) > 2 && describeBorrowedInputs(question),
-    outcomes.includes('success') && !outcomes.includes(attack.name) && OUTCOMES_ALONE_ADVICE,
+    hasOtherFaults(question)
+      ? attack.name === 'consistency' && 'success' in question.system.outcomes && DISAGREEMENT_ADVICE
+      : outcomes.includes('success') && !outcomes.includes(attack.name) && OUTCOMES_ALONE_ADVICE,
   ];
 }
 

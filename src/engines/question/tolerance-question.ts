@@ -41,12 +41,10 @@ const OUTCOMES = { unsafe: safeOutcome, success: successOutcome };
 /** Returns the properties that a protocol has without the option, apart from its outcomes. */
 function listUsualProperties(
   system: System,
-  { hasLies = true, hasOtherFaults = false } = {},
+  { hasLies = true, isConsensus = true } = {},
 ): readonly Property[] {
   if (isInRounds(system)) {
-    // Against crashes and loss, the question is that of `compare`, in which an outcome `success` replaces consensus.
-    if (hasOtherFaults && hasOwnOutcome(system, 'success'))
-      return hasOwnOutcome(system, 'unsafe') ? [] : [consistency];
+    if (!isConsensus) return hasOwnOutcome(system, 'unsafe') ? [] : [consistency];
     return [consistency, ...(hasLies ? [] : [validity]), unanimity, termination];
   }
   const specification = specifications.get(system.outcomes);
@@ -65,11 +63,6 @@ export function resolveToleranceQuestion(
   const { conduct = 'lies', isLossy } = asked;
   // No protocol makes progress if every message is lost.
   const isJudged = (one: Property): boolean => !isLossy || one.kind === 'always' || one === safeOutcome;
-  const hasLies = conduct === 'lies' && !(isLossy && traitors === 0);
-  const hasOtherFaults = conduct === 'crashes' || isLossy;
-  const usual = (asked.properties ?? listUsualProperties(system, { hasLies, hasOtherFaults })).filter(
-    isJudged,
-  );
   const own = asked.properties
     ? []
     : Object.entries(OUTCOMES).filter(([name, one]) => hasOwnOutcome(system, name) && isJudged(one));
@@ -78,6 +71,13 @@ export function resolveToleranceQuestion(
     own,
     traitors === 0 ? null : conduct === 'crashes' ? 'crashed' : 'byzantine',
   );
+  const hasLies = conduct === 'lies' && !(isLossy && traitors === 0);
+  // Against crashes and loss, an outcome `success` replaces consensus, as in `compare`, unless it had to be left out.
+  const isReplaced =
+    (conduct === 'crashes' || isLossy) && hasOwnOutcome(system, 'success') && warning === null;
+  const usual = (
+    asked.properties ?? listUsualProperties(system, { hasLies, isConsensus: !isReplaced })
+  ).filter(isJudged);
   // A built-in protocol's model comes with its properties.
   const specification = asked.properties ? undefined : specifications.get(system.outcomes);
   const hasInputs = listInputValues(system).length > 0;

@@ -16,9 +16,11 @@ type FaultySize = ProtocolSize & Pick<ToleranceRow, 'strategy' | 'faults'>;
 /** Returns '1 traitor', '2 crashes' or 'any loss'. */
 export function describeFaulty({ traitors, strategy, faults }: Omit<FaultySize, 'nodes'>): string {
   if (faults && traitors === 0) return 'any loss';
-  return strategy === 'crash'
-    ? `${traitors} crash${traitors === 1 ? '' : 'es'}`
-    : formatQuantity(traitors, 'traitor');
+  const faulty =
+    strategy === 'crash'
+      ? `${traitors} crash${traitors === 1 ? '' : 'es'}`
+      : formatQuantity(traitors, 'traitor');
+  return faults ? `${faulty} under any loss` : faulty;
 }
 
 export const describeSize = (size: FaultySize): string =>
@@ -121,6 +123,9 @@ export function describeEffort(rows: readonly NamedRow[]): string[] {
 export const nameResult = ({ verdict, proved }: ToleranceRow): string =>
   verdict === 'violated' ? 'broken' : proved ? 'proved' : 'no attack found';
 
+/** "Safe for all inputs" alone would suggest that a commit against a vote had been looked for. */
+export const AGREEMENT_ONLY = 'The proof covers agreement only; validity is not checked.';
+
 /** Says what a proof covers. Empty if no row has one. */
 export function describeProofs(rows: readonly NamedRow[]): string[] {
   const proved = rows.filter((row) => row.proved);
@@ -140,7 +145,11 @@ export function describeProofs(rows: readonly NamedRow[]): string[] {
   const inputs = isFixed ? `, on fixed inputs${kept.length === 1 ? ` (${kept[0]})` : ''}` : '';
   const hasOwnInputs = !isFixed && proved.some((row) => row.outcomes && row.inputs);
   const exception = hasOwnInputs ? ', but the system’s outcomes were judged only on its own inputs' : '';
-  return [`"Proved" holds for that size only: ${formatList(tried)} was tried${inputs}${exception}.`];
+  const isAgreementOnly = proved.some((row) => row.faults && row.properties.join() === 'consistency');
+  return [
+    `"Proved" holds for that size only: ${formatList(tried)} was tried${inputs}${exception}.`,
+    ...(isAgreementOnly ? [AGREEMENT_ONLY] : []),
+  ];
 }
 
 /** Says where and why the exact search gave no verdict on a protocol in rounds. */

@@ -20,7 +20,7 @@ import {
   unanimity,
   validity,
 } from 'quorumlab';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Random } from '../../../src/engines/state-space/random.js';
 import { floodMin, paxosInRounds, twoRoundKing } from '../../support/round-protocols.ts';
 import { captureWarnings } from '../compare/protocols.js';
@@ -247,6 +247,44 @@ test('a commit is judged by its outcome and by agreement, in compare and in tole
     ['proved', 'proved safe'],
     ['broken', 'not safe'],
   ]);
+});
+
+test('an outcome that cannot be judged with crashes leaves consensus in place', () => {
+  captureWarnings();
+  const role = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: (_me, _round, node) => node.input,
+    receive(_me, heard, _round, node) {
+      if (!heard.includes(null)) node.decide(heard[0]);
+    },
+  });
+  const success = ({ nodes }: End) => nodes.every(({ decided }) => decided !== undefined);
+  const blocking = () => system({ nodes: 3, role, inputs: [0, 1, 1], outcomes: { success } });
+  expect(tolerance(blocking, { nodes: [3], traitors: [1] }, CRASH)[0]?.property).toBe('termination');
+  expect(toleranceMap(tolerance(blocking, { nodes: [3] }, ANY_LOSS)).caption).toContain(
+    'validity is not checked',
+  );
+});
+
+test('a handler prints nothing during the exact search or the trials in rounds', () => {
+  captureWarnings();
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const role = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: (_me, _round, node) => node.input,
+    receive(_me, heard, _round, node) {
+      console.log('from a handler');
+      node.decide(heard[0] ?? 0);
+    },
+  });
+  const talkative = () => system({ nodes: 3, role });
+  tolerance(talkative, { nodes: [3], traitors: [1] }, CRASH);
+  compare(talkative, { loss: [0, 0.1] }, QUICK);
+  const lines = log.mock.calls.flat();
+  log.mockRestore();
+  expect(lines).not.toContain('from a handler');
 });
 
 test('an election is not called safe just because no node changes its decision', () => {

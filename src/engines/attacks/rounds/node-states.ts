@@ -20,6 +20,7 @@ import { freezeCanonical } from '../../../model/values/freeze-canonical.js';
 import { checkPlainValue, deepCopy, deepEqual, type Value } from '../../../model/values/value.js';
 import { hashValue } from '../../../model/values/value-hash.js';
 import { MemoryError } from '../../../util/heap.js';
+import { runMutedInEngine, setInFastPath } from '../../../util/mute-console.js';
 import { NoProof, type RoundModel } from './round-model.js';
 import { COST, type WorkBudget } from './work-budget.js';
 
@@ -176,11 +177,14 @@ export class NodeStates {
   private endRound({ id, round }: NodeState, me: RoundState, node: Recorder): void {
     const { endRound } = this.model.protocols[id] as RoundProtocol;
     const lacksInput = (): boolean => node.hasReadInput && round > this.lastRoundWithInput;
+    setInFastPath(true);
     try {
       if (endRound(me, node as unknown as Context<RoundMessage>) !== undefined)
         throw new HandlerMistake('`receive` must return nothing');
     } catch (error) {
       if (endsSearch(error) || !lacksInput()) throw error;
+    } finally {
+      setInFastPath(false);
     }
     if (lacksInput()) throw new InputNeeded(round);
   }
@@ -275,7 +279,7 @@ export class NodeStates {
     try {
       this.trackers[id]?.step(`timer ${ROUND_TIMER}`, local.state as Fields, self, (me, node, copies) => {
         me.heardSoFar = copyData(hearing, 'message', copies);
-        return endRound(me as unknown as RoundState, node as Context<RoundMessage>);
+        return runMutedInEngine(() => endRound(me as unknown as RoundState, node as Context<RoundMessage>));
       });
     } catch (error) {
       throw explainFailure(error, before, hearing);

@@ -6,6 +6,7 @@ import { hasOwnOutcome } from '../../../engines/question/criterion.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { capitalize, formatSettings } from '../../core/format-text.js';
+import { AGREEMENT_ONLY } from '../../narration/format-tolerance.js';
 import { nameCompared } from '../describe-scope.js';
 
 /** The rates that the exact search can prove: the name of each claim, the rate that it means, and the trial that would refute it. */
@@ -106,7 +107,13 @@ export function describeAnyLoss(rows: readonly RowDetails[]): string {
     });
     return `${capitalize(formatList(subjects))} ${subjects.length > 1 ? 'are' : 'is'} ${claim}.`;
   });
-  return sentences.filter(Boolean).join(' ');
+  const isAgreementOnly = lossy.some(
+    ({ anyLoss, setup }) =>
+      anyLoss?.attack === null &&
+      setup.criterion.source === 'outcome' &&
+      !hasOwnOutcome(setup.system, 'unsafe'),
+  );
+  return [...sentences, isAgreementOnly && AGREEMENT_ONLY].filter(Boolean).join(' ');
 }
 
 /** Tells some rows of a protocol from the others. The loss rate counts only if the protocol is built differently for it. */
@@ -139,10 +146,7 @@ function describeSafety({ anyLoss, setup, point }: RowDetails): string {
     : kept === 'none'
       ? ''
       : `, only for these inputs: ${kept}`;
-  // "Safe for all inputs" would suggest that a commit against a vote had been looked for.
-  const isAgreementOnly = setup.criterion.source === 'outcome' && !hasOwnOutcome(setup.system, 'unsafe');
-  const limit = isAgreementOnly ? ', but only in that decisions agree: their validity is not checked' : '';
-  return `proved safe under any loss${Number(point.traitors) > 0 ? TRAITORS_UNDER_LOSS[setup.conduct] : ''}${inputs}${limit}`;
+  return `proved safe under any loss${Number(point.traitors) > 0 ? TRAITORS_UNDER_LOSS[setup.conduct] : ''}${inputs}`;
 }
 
 /** Further points are only counted. */
