@@ -312,7 +312,12 @@ test('a proof does not carry over to a protocol that is built differently for an
     about: 'A Paxos whose quorum shrinks as the loss grows.',
     slide: 'none',
     parameters: { loss: { kind: 'probability', default: 0, about: 'probability that a message is lost' } },
-    system: ({ loss }) => ({ nodes: 4, role: build({ loss }).roles[0] as AnyRole, network: { loss } }),
+    system: ({ loss }) => ({
+      nodes: 4,
+      role: build({ loss }).roles[0] as AnyRole,
+      network: { loss },
+      outcomes: {},
+    }),
   });
   const { caption } = lossCurve(compare({ adaptive }, { loss: [0.001, 0.003] }, { ...QUICK, trials: 20 }));
   expect(caption).toMatch(/as built for loss 0\.1%\) is proved safe.*as built for loss 0\.3%\) is not safe/);
