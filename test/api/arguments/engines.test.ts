@@ -222,7 +222,7 @@ testRefusals('engines', {
   ],
   toleranceSteps: [
     [() => call.toleranceSteps().next(), /must be a function/],
-    [() => call.toleranceSteps(paxosRound, few, { faults: {} }).next(), /has no option 'faults'/],
+    [() => call.toleranceSteps(paxosRound, few, { trials: 9 }).next(), /has no option 'trials'/],
   ],
   attackUnderLoss: [
     [
