@@ -256,7 +256,7 @@ test('an outcome that cannot be judged with crashes leaves consensus in place', 
     values: [0, 1],
     send: (_me, _round, node) => node.input,
     receive(_me, heard, _round, node) {
-      if (!heard.includes(null)) node.decide(heard[0]);
+      if (!heard.includes(null)) node.decide(heard[0] ?? 0);
     },
   });
   const success = ({ nodes }: End) => nodes.every(({ decided }) => decided !== undefined);
