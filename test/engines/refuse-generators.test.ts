@@ -294,6 +294,14 @@ test('a new helper is searched in a loop over a few dozen small roles', () => {
   expect(refusals).toContain('uses `randomInt`');
 });
 
+test('a handler that indexes the global object is accepted after the program has used fetch', () => {
+  const refusals = listRefusals(`
+    await fetch('data:,');
+    const [globals, name] = [globalThis, 'fetch'];
+    attempt(() => typeof globals[name]);`);
+  expect(refusals).toBe('');
+});
+
 test('the refusal of an alias names the helper, and says what to write instead', () => {
   const refusal = listRefusals('attempt(() => false && randomInt(6));');
   expect(refusal).toContain('can reach it through `drop`, and is refused even if the call never happens');

@@ -150,3 +150,13 @@ test('a role in rounds runs from the sandbox, and its rounds fit the delay', asy
   );
   expect(end.nodes[0]?.decided).toEqual([0, 1]);
 });
+
+test('a role from the sandbox is not refused for what the grader itself can reach', async () => {
+  const { random } = Math;
+  const values: unknown[] = [];
+  const sandbox = await Sandbox.create({ onCheck: (_, given) => values.push(...given, random) });
+  sandbox.runCell({ body: 'check.take({ start: () => [{}] });', imports: [] });
+  // Loads Node's HTTP client, which holds an alias of a random source.
+  await new Response('').text();
+  expect(run(system({ nodes: 1, role: values[0] as AnyRole })).finished).toBe(true);
+});

@@ -131,7 +131,8 @@ const MAX_ENTRIES = 256;
 
 /** Lists the first values of a collection, or of another object's own data properties. */
 export function listEntries(table: object): unknown[] {
-  if (types.isProxy(table) || ArrayBuffer.isView(table)) return [];
+  // The global object would lead into whatever Node has loaded so far, such as the random numbers of `fetch`.
+  if (types.isProxy(table) || ArrayBuffer.isView(table) || table === globalThis) return [];
   if (!types.isMap(table) && !types.isSet(table)) {
     const keys = Array.isArray(table)
       ? Array.from({ length: Math.min(table.length, MAX_ENTRIES) }, (_, i) => String(i))

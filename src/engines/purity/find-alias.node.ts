@@ -6,6 +6,7 @@
  */
 import { EventEmitter } from 'node:events';
 import { types } from 'node:util';
+import { sandboxBuilders } from '../../model/in-rounds.js';
 import { findMachineOrigin } from '../../model/machine/machine.js';
 import { unwrapHandler } from '../../model/role.js';
 import { findUnwatchedSource, restoreSources, watchSources, wrapSources } from '../../util/nondeterminism.js';
@@ -79,7 +80,8 @@ export class AliasSearch {
     // A proxy would run the user's code. The wrapper of a source is a proxy too, and is noticed when it is called.
     if (path !== undefined || this.seen.has(value) || types.isProxy(value)) return;
     this.seen.add(value);
-    this.waiting.push({ value, name });
+    // A stand-in for a function in the grader's sandbox leads only into the grader. The sandbox has a watch of its own.
+    if (!sandboxBuilders.has(value)) this.waiting.push({ value, name });
   }
 
   private visit(value: object, name: string): void {
