@@ -22,9 +22,15 @@ function runExample(code, folder) {
   });
 }
 
+/** The README only displays these two pictures. */
+const SAVE_KING = `import { attackIn, toleranceMap } from 'quorumlab';
+await toleranceMap(rows).save('king.svg');
+await attackIn(rows).save('king-attack.svg');`;
+
 // These examples build on one another.
 const gallery = readExamples('figures.md').filter((code) => code.includes(".save('gallery/"));
 runExample(gallery.join('\n'), 'docs');
 for (const code of readExamples('../README.md')) {
   if (code.includes('.save(')) runExample(code, 'docs/gallery');
+  if (code.includes('tolerance(')) runExample(code.replace('show(rows);', SAVE_KING), 'docs/gallery');
 }

@@ -27,7 +27,7 @@ const pages = [
     text: 'grading/marking/marking-bundle.js',
     files: { script: 'index.ts', css: 'style.css' },
   },
-  ...['game', 'sliders', 'generals'].map((name) => ({
+  ...['game', 'sliders', 'generals', 'rounds'].map((name) => ({
     page: `widgets/${name}/page`,
     text: `widgets/${name}/${name}-bundle.js`,
     files: { esm: 'index.ts', css: 'style.css' },

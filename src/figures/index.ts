@@ -28,6 +28,7 @@ export {
   valenceDiagram,
 } from './diagrams/proofs/valence-diagram.js';
 export { type ValencesOptions, valences, type WithValences } from './diagrams/proofs/valences.js';
+export { roundTable } from './diagrams/round-table/round-table.js';
 export { type SpaceTimeOptions, spaceTime } from './diagrams/space-time/space-time.js';
 export { type StateGraphOptions, stateGraph } from './diagrams/state-graph/state-graph.js';
 export { type TimelineOptions, timeline } from './diagrams/timeline.js';

@@ -8,6 +8,8 @@ import type { ExploreFaults } from '../engines/state-space/fault-rules.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
+import { givenNames, isTabular, roundTable } from '../figures/diagrams/round-table/round-table.js';
+import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import {
   listToleranceRows,
   type ToleranceResults,
@@ -19,18 +21,22 @@ import {
   describeProofs,
   describeSearched,
   describeSize,
+  type NamedRow,
 } from '../figures/narration/format-tolerance.js';
 import { STORY_INDENT, tellAttack } from '../figures/narration/tell-attack.js';
+import type { SaveOptions } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import type { System } from '../model/system.js';
 import type { Value } from '../model/values/value.js';
 import { checkOptionNames, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { type Play, type PlayOptions, play } from '../widgets/game/play.js';
-import { renderImage, renderRun } from './display-run.js';
+import { playAttackOnTable } from '../widgets/rounds/open-table.js';
+import { type Rendered, renderImage, renderRun } from './display-run.js';
+import { OPENING_TAG } from './evidence.js';
 import { type Table, table } from './table.js';
 
-/** An attack that `fuzz` or `tolerance` has found. In a cell, it displays its story and its diagram. */
+/** An attack that `fuzz` or `tolerance` has found. In a cell, it displays its picture and its story. The picture is a `roundTable` for a protocol in rounds, and otherwise a `spaceTime`. */
 export interface Attack extends Displayable {
   /** The name of the property that it violates. */
   readonly property: string;
@@ -48,8 +54,10 @@ export interface Attack extends Displayable {
   /** For `replay(system, moves, { faults })`. */
   readonly moves: readonly Move[];
   readonly faults: ExploreFaults;
-  /** Opens the run in a game, where you can go back and try other moves. */
-  play(options?: Omit<PlayOptions, 'faults'>): Play;
+  /** Opens the attack in a game, where you can change it: on the table for a protocol in rounds, and otherwise move by move. */
+  play(options?: Omit<PlayOptions, 'faults' | 'traitors' | 'strategy' | 'values'>): Play;
+  /** Saves its picture, as `save` of a figure does. */
+  save(path: string, options?: SaveOptions): Promise<string>;
 }
 
 export interface AttackInOptions {
@@ -87,7 +95,9 @@ export function attackIn(result: Fuzzing | readonly ToleranceRow[], options: Att
   const lines = tellAttack(verdict, names);
   const story = lines.join('\n');
   const named = names === undefined ? {} : { names: resolveNodeNames(run.nodes, names) };
-  return {
+  const playMoves = (more: PlayOptions): Play =>
+    play(runSystems.get(run.events) as System, { from: moves, ...named, ...more, faults });
+  const attack: Attack = {
     property: verdict.name,
     traitors: run.byzantine,
     inputs: verdict.inputs ?? [],
@@ -96,12 +106,28 @@ export function attackIn(result: Fuzzing | readonly ToleranceRow[], options: Att
     moves,
     faults,
     play: (more = {}) =>
-      play(runSystems.get(run.events) as System, { from: moves, ...named, ...more, faults }),
+      playAttackOnTable(run, { ...named, ...more }, () => playMoves({})) ?? playMoves(more),
+    save: async (path, saving) =>
+      (isTabular(run) ? roundTable(run, named) : spaceTime(run, named)).save(path, saving),
     [displaySymbol]: async () => ({
-      'text/html': `${renderLines(lines)}${await renderRun(run, named)}`,
+      'text/html': await renderAttack(run, lines, named),
       'text/plain': story,
     }),
   };
+  if (named.names) givenNames.set(attack, named.names);
+  return attack;
+}
+
+/** A table needs no story to be understood, so it comes first. */
+async function renderAttack(
+  run: Run,
+  story: readonly string[],
+  options: { readonly names?: readonly string[] } = {},
+): Promise<string> {
+  if (!isTabular(run)) return renderLines(story) + (await renderRun(run, options));
+  const table = roundTable(run, options);
+  const caption = renderLines([table.caption]);
+  return `${await renderImage(table)}${caption}<details><summary>The story, round by round</summary>${renderLines(story)}</details>`;
 }
 
 function listViolations(result: Fuzzing | readonly ToleranceRow[], size: AttackInOptions): FuzzVerdict[] {
@@ -158,7 +184,7 @@ function renderLines(lines: readonly string[]): string {
   return `<div class="tex2jax_ignore mathjax_ignore">${parts.join('')}</div>`;
 }
 
-/** Shows the map, and under it each attack, folded. */
+/** Shows the map, and under it each attack. All are folded, except for the first table. */
 export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<MimeBundle> {
   if (rows.length === 0) return { 'text/plain': 'The search was interrupted before any size was finished.' };
   const map = toleranceMap(rows);
@@ -168,14 +194,36 @@ export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<Mi
   // The defaults for a protocol in rounds choose the properties and the inputs, so a proof must show them.
   if (proofs.length > 0) html.push(renderLines(describeSearched(named)));
   const text = [[map.alt, ...describeSearched(named)].join('\n')];
-  for (const row of rows) {
-    if (row.attack === null) continue;
-    const heading = `The ${row.withoutTraitors ? 'violation' : 'attack'} with ${describeSize(row)}`;
-    const story = tellAttack(row.attack);
-    html.push(
-      `<details><summary>${heading}</summary>${renderLines(story)}${await renderRun(row.run as Run)}</details>`,
-    );
-    text.push([`${heading}:`, ...story].join('\n'));
+  const broken = rows.filter(({ attack }) => attack !== null);
+  for (const row of broken) {
+    const attack = await renderFolded(row, row === broken[0] && isTabular(row.run as Run));
+    html.push(attack.html);
+    text.push(attack.text.join('\n'));
   }
+  if (broken[0]) html.push(renderAdvice(broken[0]));
   return { 'text/html': html.join(''), 'text/plain': text.join('\n\n') };
 }
+
+/** Stands below a `toleranceMap`. */
+export async function renderFirstAttack(row: NamedRow): Promise<MimeBundle> {
+  const { html, text } = await renderFolded(row, false, renderAdvice(row));
+  return { 'text/html': `${OPENING_TAG}${html}</div>`, 'text/plain': text.join('\n') };
+}
+
+async function renderFolded(
+  row: ToleranceRow & Partial<NamedRow>,
+  isOpen: boolean,
+  more = '',
+): Promise<Rendered> {
+  const target = row.protocol ? ` on ${row.protocol}` : '';
+  const heading = `The ${row.withoutTraitors ? 'violation' : 'attack'}${target} with ${describeSize(row)}`;
+  const story = tellAttack(row.attack as FuzzVerdict);
+  const body = await renderAttack(row.run as Run, story);
+  return {
+    html: `<details${isOpen ? ' open' : ''}><summary>${escapeMarkup(heading)}</summary>${body}${more}</details>`,
+    text: [`${heading}:`, ...story],
+  };
+}
+
+const renderAdvice = ({ nodes, traitors }: ToleranceRow): string =>
+  `<p style="margin:.4em 0">To play the attack at any broken size, and to save it, keep the result of <code>tolerance</code> as <code>rows</code>, and run <code>attackIn(rows, { nodes: ${nodes}, traitors: ${traitors} }).play()</code>.</p>`;

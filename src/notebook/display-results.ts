@@ -12,7 +12,7 @@ import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { MimeBundle } from '../jupyter/display.js';
 import { setProgressDisplay } from '../util/drain-generator.js';
 import { setResultRenderers } from '../util/result-display.js';
-import { renderTolerance } from './attack.js';
+import { renderFirstAttack, renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
 import { renderEvidence } from './evidence.js';
@@ -22,6 +22,7 @@ import { drainWithProgress, hasProgressBar, refreshProgress } from './progress-b
 export function enableResultDisplays(): void {
   setProgressDisplay({ drain: drainWithProgress, refresh: refreshProgress, isShown: hasProgressBar });
   setResultRenderers({
+    attack: renderFirstAttack,
     compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>
       render([describeDefeat(found, goal), ...formatPrintingSteps(found.run)].join('\n'), found.run),

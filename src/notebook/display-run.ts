@@ -1,8 +1,11 @@
 /* Renders the parts of a run that feedback, the results of searches and errors have in common. */
+
+import { attackRecords } from '../engines/fuzz/timed/attack-record.js';
 import { formatSteps, type ListedStep } from '../engines/results/list-steps.js';
 import type { Run } from '../engines/results/run-record.js';
 import type { Figure } from '../figures/core/figure.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
+import { isTabular, roundTable } from '../figures/diagrams/round-table/round-table.js';
 import { type SpaceTimeOptions, spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import { ArgumentError } from '../util/errors.js';
 
@@ -31,8 +34,10 @@ export function drawFailedRun(run: Run, options: SpaceTimeOptions): Figure | nul
 /** A diagram of a longer run is unreadable, and slow to draw. */
 const MAX_DRAWN_EVENTS = 200;
 
-/** Draws a whole run, or says how to draw a part of it. */
+/** Draws a whole run, or says how to draw a part of it. An attack on a protocol in rounds is a table. */
 export async function renderRun(run: Run, options: SpaceTimeOptions = {}): Promise<string> {
+  if (attackRecords.has(run.events) && isTabular(run))
+    return renderImage(roundTable(run, options.names && { names: options.names }));
   if (run.events.length > MAX_DRAWN_EVENTS)
     return '<p>The run is too long to draw whole. Use <code>spaceTime(run, { from, to })</code>.</p>';
   return run.events.length === 0 ? '' : renderImage(spaceTime(run, options));

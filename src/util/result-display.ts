@@ -1,7 +1,15 @@
 /* Lets the results of engines display themselves in a cell, although the engines cannot import the figures. */
 import { markAsCache } from './memoize.js';
 
-export type ResultKind = 'compare' | 'defeat' | 'error' | 'evidence' | 'explore' | 'fuzz' | 'tolerance';
+export type ResultKind =
+  | 'attack'
+  | 'compare'
+  | 'defeat'
+  | 'error'
+  | 'evidence'
+  | 'explore'
+  | 'fuzz'
+  | 'tolerance';
 
 /** Returns the MIME bundle of a result. `context` is whatever the engine passed to `attachDisplay`. */
 type Renderer = (result: never, context: never) => unknown;
@@ -39,10 +47,20 @@ export function attachEvidence<Result extends object>(
     evidenceRows.set(key, rows);
     evidenceColumns.set(key, shown);
   }
-  const render = renderers?.evidence;
+  return attachBelow('evidence', result, rows, shown);
+}
+
+/** Makes a cell show a further output below `result`, if renderers are set. */
+export function attachBelow<Result extends object>(
+  kind: ResultKind,
+  result: Result,
+  subject: unknown,
+  context?: unknown,
+): Result {
+  const render = renderers?.[kind];
   if (!render) return result;
   return Object.defineProperty(result, Symbol.for('quorumlab.display.below'), {
-    value: () => render(rows as never, shown as never),
+    value: () => render(subject as never, context as never),
     configurable: true,
   });
 }

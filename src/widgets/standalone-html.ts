@@ -20,28 +20,40 @@ export function embedState(
 }
 
 /**
- * Creates a widget that also works without a kernel, such as in nbconvert's output. Its module must export
- * `createLocalModel`, and must never wait for the kernel.
+ * Returns self-contained HTML that renders a widget's module with `state`. The module must export `createLocalModel`, and
+ * must then never wait for the kernel. A game's module also exports `warnOfUnsavedMoves`.
  *
  * @param kind distinguishes this module's widgets from others in the page
+ * @param input the part of the state that the reader changes
  */
+export function embedWidget<State extends object>(
+  kind: string,
+  options: Required<WidgetOptions<State>>,
+  input: keyof State & string,
+): string {
+  const script = `
+const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
+const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
+const { default: { render }, createLocalModel, warnOfUnsavedMoves } = await import(url);
+for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
+  const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
+  el.removeAttribute('data-ql-${kind}');
+  const model = createLocalModel(state);
+  render({ model, el });
+  warnOfUnsavedMoves?.(el, model, '${input}');
+}
+`;
+  return embedState(kind, options.state, { ...options, script });
+}
+
+/** Creates a widget that also works without a kernel, such as in nbconvert's output. See {@link embedWidget}. */
 export function standaloneWidget<State extends object>(
   kind: string,
   options: Required<WidgetOptions<State>>,
   view: Omit<StaticView<State>, 'html'>,
 ): SnapshotWidget<State> {
-  const script = `
-const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
-const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-const { default: { render }, createLocalModel } = await import(url);
-for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
-  const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
-  el.removeAttribute('data-ql-${kind}');
-  render({ model: createLocalModel(state), el });
-}
-`;
   return snapshotWidget(options, {
     ...view,
-    html: (state) => embedState(kind, state, { ...options, script }),
+    html: (state) => embedWidget(kind, { ...options, state }, view.input),
   });
 }

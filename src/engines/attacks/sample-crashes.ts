@@ -7,7 +7,7 @@ import type { Work } from '../compare/measure/scenario.js';
 import { DEFAULT_PLANS, resolveSettings } from '../compare/options.js';
 import { CrashSearch, crashAtStart } from '../compare/search/crash-search.js';
 import type { Problem } from '../fuzz/options.js';
-import type { Question } from '../question/question.js';
+import type { ToleranceQuestion } from '../question/tolerance-question.js';
 import type { ExactResult } from './rounds/exact-search.js';
 import { endsInViolation, replayAttack, simulateAttack } from './rounds/replay-attack.js';
 import { createRoundModel, NoProof } from './rounds/round-model.js';
@@ -18,7 +18,7 @@ import { createRoundModel, NoProof } from './rounds/round-model.js';
  * @param effort 1 for the default effort of `compare`
  */
 export function* sampleCrashes(
-  question: Question,
+  question: ToleranceQuestion,
   problem: Problem,
   crashes: number,
   effort: number,
@@ -40,7 +40,7 @@ export function* sampleCrashes(
             steps,
             runs: cases,
             attack,
-            verdict: replayAttack(problem, attack, steps),
+            verdict: replayAttack({ problem, faults: question }, attack, steps),
           };
       }
   } catch (error) {

@@ -3,6 +3,7 @@ import { checkFunction, checkString, formatValue, isRecord } from '../../util/ar
 import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { attachBelow } from '../../util/result-display.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
 import { nameSystem } from '../charts/captions.js';
 import { nameProtocol } from '../charts/describe-scope.js';
@@ -71,7 +72,7 @@ const STYLES = {
  * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors or crashes. Each cell
  * says whether its size is broken, is proved, or withstood the search. A question mark says that the evidence
  * is weak. The caption says what was searched, and with what effort. In JupyterLab, hovering over a cell gives its effort
- * or tells its attack; `attackIn` returns the run.
+ * or tells its attack. A folded line below the map opens to the first attack, and `attackIn` returns any of them.
  *
  * @param results the rows, or several results by name, such as a protocol and a broken control
  * @throws ArgumentError for anything but such rows, or an unknown option
@@ -100,7 +101,7 @@ export function toleranceMap(results: ToleranceResults, options: ToleranceMapOpt
     style: styleCell(row),
     hover: formatHover(row),
   }));
-  return createDiagram(style, {
+  const map = createDiagram(style, {
     name: options.name ?? 'tolerance-map',
     ...drawToleranceGrid(cells, createKey(rows), boundary && { isSafe: boundary, label: boundaryLabel }),
     alt: formatAltText(rows),
@@ -108,6 +109,8 @@ export function toleranceMap(results: ToleranceResults, options: ToleranceMapOpt
     rows: tabulateToleranceRows(rows),
     sources: describeSources(rows),
   });
+  const broken = rows.find(({ attack }) => attack?.run);
+  return broken ? attachBelow('attack', map, broken) : map;
 }
 
 /** One source for each protocol and seed. Its trials are the runs of the search at each size. */

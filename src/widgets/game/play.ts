@@ -1,8 +1,9 @@
+import { isInRounds } from '../../engines/attacks/rounds/round-model.js';
 import type { Run } from '../../engines/simulate/run.js';
 import { checkMoves, type Move } from '../../engines/state-space/moves.js';
 import { replay } from '../../engines/state-space/replay.js';
 import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
-import { type Displayable, displaySymbol } from '../../jupyter/display.js';
+import { displaySymbol } from '../../jupyter/display.js';
 import type { System } from '../../model/system.js';
 import { GAME_OPTIONS, type Game, type GameOptions, gameOf } from '../../play/game.js';
 import { wayOn } from '../../play/hint-search.js';
@@ -11,39 +12,29 @@ import { type ChallengeInfo, type SavedGame, saveGame } from '../../play/saved-g
 import { stageOf } from '../../play/stage-view-model.js';
 import { writeScript } from '../../play/write-script.js';
 import { checkChoice, checkOptionNames } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
 import { silenceHandlers } from '../../util/mute-console.js';
+import { isTableChallenge, tableChallenges } from '../rounds/generals-challenges.js';
+import { playTable } from '../rounds/open-table.js';
+import { isTableLink } from '../rounds/play-rounds.js';
 import { embedState } from '../standalone-html.js';
 import { snapshotWidget } from '../widget-state-snapshot.js';
 import { challenges, createChallengeGame, describeChallenge } from './challenges.js';
 import { css, esm } from './game-bundle.js';
+import type { Play, PlayOptions } from './play-types.js';
 import { script } from './saved-game-bundle.js';
 import { describeEnding } from './status-text.js';
 import { createGameState, type GameState } from './widget-state.js';
 
-/** Options of {@link play}. */
-export interface PlayOptions extends GameOptions {
-  /** The moves to start from, or the `link` of a game of the same system. Default: none. */
-  readonly from?: readonly Move[] | string;
-}
-
-/** An interactive game in which the player schedules the events of a run. */
-export interface Play<Outcome extends string = string> extends Displayable {
-  /** The moves so far, as plain data for `replay`, `explore` or a file. */
-  readonly moves: readonly Move[];
-  /** The run that the moves produce, for `spaceTime`, `explain` and other functions. */
-  readonly run: Run<Outcome>;
-  /** The moves as lines for `scriptedRun`. It throws for a duplication or a toss, which a script cannot express. */
-  readonly script: readonly string[];
-  /** The moves as a short string. `play(system, { from: link })` resumes the game. */
-  readonly link: string;
-  /** The game as self-contained HTML, which works in any page without a kernel. */
-  readonly html: string;
-}
+export type { Play, PlayOptions };
 
 /**
  * Creates a game in which you are the network: you choose which message arrives next, which is lost, and which node
  * crashes. It works for any system. The available moves are those that `explore` searches, so the game can tell you
  * whether a property can still be violated, and show you how.
+ *
+ * With the option `traitors`, a protocol from `inRounds` is played on a table of rounds instead. You click what a traitor says,
+ * a message or an input, and the whole run follows at once. The exact search shows a win, or proves that there is none.
  *
  * A saved notebook holds the game's state as `text/html`, which is playable without a kernel, and its caption as
  * `text/plain`. The kernel draws the diagram for reports, `image/svg+xml`, a moment after each move.
@@ -60,11 +51,16 @@ export function play<Outcome extends string>(
   system: System<Outcome>,
   options: PlayOptions = {},
 ): Play<Outcome> {
-  checkOptionNames('play()', options, [...GAME_OPTIONS, 'from']);
-  const { from = [], ...others } = options;
+  checkOptionNames('play()', options, [...GAME_OPTIONS, 'from', 'traitors', 'strategy', 'values']);
+  const { from = [], traitors, strategy, values, ...others } = options;
+  if (traitors !== undefined) return playTable(system, options) as Play<Outcome>;
+  if (strategy !== undefined || values !== undefined || isTableLink(from))
+    throw new ArgumentError(
+      'play() takes `strategy`, `values` or the link of a table only together with `traitors`. Add that option, as in traitors: 1.',
+    );
   const game = gameOf(system, others);
   const moves = typeof from === 'string' ? movesOf(game, from) : checkMoves(from, system, 'play()');
-  return createPlay(game, moves);
+  return createPlay(game, moves, undefined, isInRounds(system) && moves.length === 0 ? TABLE_NOTE : '');
 }
 
 /**
@@ -85,17 +81,23 @@ export function play<Outcome extends string>(
  * | `'a promise forgotten'` | an acceptor forgets its promise in a crash | 20 |
  * | `'nobody decides'` | none: keep Paxos undecided for 20 moves | 20 |
  *
- * @param name a name from the table, which runs from easiest to hardest
+ * `'three generals'` and `'four generals'` are played on a table of rounds. In both, you are one traitor against oral messages.
+ *
+ * @param name one of these two, or a name from the table, which runs from easiest to hardest
  * @throws ArgumentError for any other name
  * @example
  * const game = challenge('lone attack');
  * show(game);
  * game.moves   // []: nothing has been played yet
  */
-export function challenge(name: keyof typeof challenges): Play {
-  checkChoice('The challenge', name, Object.keys(challenges));
+export function challenge(name: keyof typeof challenges | keyof typeof tableChallenges): Play {
+  checkChoice('The challenge', name, Object.keys({ ...challenges, ...tableChallenges }));
+  if (isTableChallenge(name)) return tableChallenges[name]();
   return createPlay(createChallengeGame(name), [], describeChallenge(name));
 }
+
+const TABLE_NOTE =
+  'This protocol works in rounds. To play it on a table, write play(system, { traitors: 1 }).';
 
 /** Opens a check's counterexample. The protocol is the student's own, so the violation is not shown as a win. */
 export function reviewCounterexample(system: System, moves: readonly Move[], options: GameOptions): Play {
@@ -106,11 +108,13 @@ function createPlay<Outcome extends string>(
   game: Game,
   from: readonly Move[],
   challenge?: ChallengeInfo,
+  note = '',
 ): Play<Outcome> {
   const system = game.given as System<Outcome>;
-  const state = createGameState(game, from, '', challenge);
+  const state = createGameState(game, from, note, challenge);
   const replayMoves = (moves: readonly Move[]): Run<Outcome> =>
     silenceHandlers(() => replay(system, moves, { faults: game.faults }));
+  const drawing = { names: game.names, undelivered: 'show' } as const;
   // Recording the protocol is expensive, and does not depend on the moves.
   let saved: SavedGame | undefined;
   const renderHtml = (moves: readonly Move[]): string => {
@@ -151,6 +155,7 @@ function createPlay<Outcome extends string>(
     get html() {
       return renderHtml(page.get('moves'));
     },
+    save: async (path, options) => spaceTime(replayMoves(page.get('moves')), drawing).save(path, options),
     [displaySymbol]: page[displaySymbol],
   };
 }

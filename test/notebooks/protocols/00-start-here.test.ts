@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { run, solve, twoGenerals } from '../../../dist/index.js';
+import { inRounds, run, solve, system, tolerance, twoGenerals } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { plan, troubled, createParty } = await evaluateCells('00', ['plan', 'troubled', 'createParty']);
@@ -44,4 +44,19 @@ test.each([2, 3, 4])('all of %i greeters decide only if every greeting arrives',
   expect(solve(party).outcomes.everyone?.at(0.2).value).toBeCloseTo(0.8 ** greetings, 12);
   expect(run(party, { lose: [] }).outcomes.everyone).toBe(true);
   expect(run(party, { lose: [greetings] }).outcomes.everyone).toBe(false);
+});
+
+test('one traitor splits the voters only if their inputs differ, and also splits those that need all votes', async () => {
+  const { voter } = await evaluateCells('00', ['voter']);
+  const attack = (role: typeof voter, values: number[]) =>
+    tolerance(({ nodes }) => system({ nodes, role }), { nodes: [3], traitors: [1] }, { values })[0]?.property;
+  expect([[0, 1], [0], [1]].map((values) => attack(voter, values))).toEqual(['consistency', null, null]);
+
+  const unanimous = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: (_me, _round, node) => node.input,
+    receive: (_me, heard, _round, node) => node.decide(heard.every((vote) => vote === 1) ? 1 : 0),
+  });
+  expect(attack(unanimous, [0, 1])).toBe('consistency');
 });

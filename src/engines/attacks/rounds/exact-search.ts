@@ -158,7 +158,7 @@ function* search(
           status: 'broken',
           steps: nodes.calls,
           attack,
-          verdict: replayAttack(problem, attack, nodes.calls),
+          verdict: replayAttack({ problem, faults }, attack, nodes.calls),
         };
     }
   }
@@ -204,7 +204,7 @@ const isSafety = ({ kind }: Property): boolean => kind === 'always';
 function* listAdversaries(
   nodes: number,
   most: number,
-  { conduct, isLossy }: RoundFaults,
+  { conduct, isLossy, firstTraitors = [] }: RoundFaults,
 ): Generator<Adversary> {
   function* choose(count: number, from: number): Generator<number[]> {
     if (count === 0) yield [];
@@ -213,6 +213,8 @@ function* listAdversaries(
         for (const rest of choose(count - 1, node + 1)) yield [node, ...rest];
   }
   const mayLie = conduct === 'lies';
+  if (firstTraitors.length > 0)
+    yield { traitors: firstTraitors.toSorted((a, b) => a - b), mayLie, crashes: 0, isLossy };
   if (isLossy) yield { traitors: [], mayLie, crashes: 0, isLossy: false };
   for (let count = 0; count <= most; count++) {
     if (conduct === 'crashes') yield { traitors: [], mayLie, crashes: count, isLossy };

@@ -5,7 +5,6 @@ import type { Value } from '../../../model/values/value.js';
 import { confirm } from '../../fuzz/counterexamples.js';
 import { findModelMistake } from '../../fuzz/diagnostics/explain-violation.js';
 import type { FuzzVerdict } from '../../fuzz/fuzz.js';
-import type { Problem } from '../../fuzz/options.js';
 import { attackRecords, type RoundCrash } from '../../fuzz/timed/attack-record.js';
 import { isExcused } from '../../question/criterion.js';
 import { evaluateOutcomes } from '../../results/end-state.js';
@@ -24,7 +23,7 @@ import type { Move } from '../../state-space/moves.js';
 import { evaluatePredicate, judgesOutcomes, type Property } from '../../state-space/properties.js';
 import { Replay } from '../../state-space/replay.js';
 import type { RoundAttack } from './choose-faults.js';
-import { NoProof } from './round-model.js';
+import { NoProof, type RoundProblem } from './round-model.js';
 
 export interface SimulatedAttack {
   /** With the attack's inputs and silenced traitors. */
@@ -79,7 +78,8 @@ export function shrinkLosses(system: System, given: RoundAttack): RoundAttack {
 }
 
 /** @throws NoProof or ArgumentError if the run does not violate the property */
-export function replayAttack(problem: Problem, attack: RoundAttack, steps: number): FuzzVerdict {
+export function replayAttack(posed: RoundProblem, attack: RoundAttack, steps: number): FuzzVerdict {
+  const { problem } = posed;
   const { property, cast, lies, losses } = attack;
   const { traitors, inputs } = cast;
   const loyalSystem = { ...problem.system, inputs };
@@ -105,6 +105,7 @@ export function replayAttack(problem: Problem, attack: RoundAttack, steps: numbe
     endsInViolation: false,
     loyalSystem,
     values,
+    posed,
     isLockstep: true,
     crashes: interruptions.map((one) => describeCrash(one, attack)),
   });

@@ -1,6 +1,7 @@
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
 import { markAsCache } from '../../../util/memoize.js';
+import type { RoundProblem } from '../../attacks/rounds/round-model.js';
 
 /** A crash in a protocol in rounds. */
 export interface RoundCrash {
@@ -23,6 +24,8 @@ export interface AttackRecord {
   readonly loyalSystem: System | null;
   /** The inputs that loyal nodes may have. */
   readonly values: readonly Value[];
+  /** The question that the attack answers, for the game in rounds. Absent if the exact search could not be asked it. */
+  readonly posed?: RoundProblem | undefined;
   /** Set if the roles come from `inRounds`, and every message arrives in its own round or not at all. */
   readonly isLockstep?: true;
   /** Present with `isLockstep`. */

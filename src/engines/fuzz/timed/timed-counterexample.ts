@@ -1,5 +1,6 @@
 import type { System } from '../../../model/system.js';
 import { runMuted } from '../../../util/mute-console.js';
+import { toRoundProblem } from '../../attacks/rounds/round-model.js';
 import { toMoves } from '../../state-space/execution.js';
 import type { Property } from '../../state-space/properties.js';
 import { type Counterexample, confirm } from '../counterexamples.js';
@@ -77,7 +78,14 @@ export function buildTimedCounterexample(runner: TimedRunner, witness: Witness):
   const { delayBound, traitors } = arena.model;
   const loyalSystem = traitors === null ? null : { ...arena.problem.system, inputs: script.cast.inputs };
   const endsInViolation = property.kind === 'always';
-  attackRecords.set(run.events, { times, delayBound, endsInViolation, loyalSystem, values: arena.values });
+  attackRecords.set(run.events, {
+    times,
+    delayBound,
+    endsInViolation,
+    loyalSystem,
+    values: arena.values,
+    posed: toRoundProblem(arena.problem),
+  });
   return {
     moves,
     run,

@@ -1,0 +1,198 @@
+/* The content of a table of rounds, as plain data. The figure and the game draw the same grid. */
+import { deepEqual, type Value } from '../../../model/values/value.js';
+import { describeNested, diffStates } from '../../narration/describe-value.js';
+import { describeResult } from './describe-result.js';
+import { findCrashRound, type NodeHistory, type RoundHistory } from './round-history.js';
+
+/** What sets a square apart. A traitor's is a `lie`, whether it is true, false or silence. `unsent` is the fault of a crash. */
+export type Mark = 'plain' | 'silence' | 'lie' | 'lost' | 'unsent';
+
+/** A message, an input or a decision. */
+export interface Square {
+  readonly text: string;
+  readonly mark: Mark;
+  /** Equal values have the same tint, from 0 to `TINTS` − 1. Null for silence, and once the tints are used up. */
+  readonly tint: number | null;
+}
+
+/** One node in one round. */
+export interface GridCell {
+  /** By sender. In a round that the node does not end, all but its own are null. */
+  readonly squares: readonly (Square | null)[];
+  /** The changes of its state, an early decision, or its crash. */
+  readonly notes: readonly string[];
+  readonly isCrash: boolean;
+}
+
+export interface GridRow {
+  /** Heads the node's column in each round. */
+  readonly label: string;
+  /** Stands beside the label. Empty if it would only repeat that. */
+  readonly name: string;
+  readonly isTraitor: boolean;
+  /** Null if the node has none, or is a traitor. */
+  readonly input: Square | null;
+  /** Empty for a traitor. */
+  readonly cells: readonly GridCell[];
+  /** Null for a traitor. */
+  readonly decision: Square | null;
+  /** Whether it crashes after the last round. */
+  readonly crashesAtEnd: boolean;
+  /** Whether its decision shows the violation. */
+  readonly isCulprit: boolean;
+}
+
+export interface RoundGrid {
+  readonly rounds: number;
+  readonly rows: readonly GridRow[];
+  /** The symbols that stand for long values, with their meanings. */
+  readonly symbols: readonly (readonly [symbol: string, value: string])[];
+  /** How the run ends, in a sentence or two. */
+  readonly result: string;
+  readonly violated: string | null;
+}
+
+export interface GridOptions {
+  /** Null for the default names. */
+  readonly names: readonly string[] | null;
+  /** The protocol's declared values, which keep their tints and symbols from one run to the next. */
+  readonly values: readonly Value[];
+  /** The name of the property that the run violates. */
+  readonly violated: string | null;
+}
+
+export const TINTS = 4;
+export const SILENCE = '–';
+export const UNSENT = '†';
+
+/** A longer value gets a symbol. */
+export const MAX_SQUARE_LENGTH = 10;
+
+/** What the marks mean, for a key. */
+export const MEANINGS: Readonly<Record<Exclude<Mark, 'plain'>, string>> = {
+  lie: 'from a traitor',
+  lost: 'lost',
+  unsent: 'not sent because of a crash',
+  silence: 'nothing',
+};
+
+/** There is one letter for each node. */
+const MAX_NODES = 26;
+/** More would be neither readable nor quick to draw. */
+const MAX_SQUARES = 5_000;
+
+export const fitsTable = (nodes: number, rounds: number): boolean =>
+  nodes <= MAX_NODES && nodes * nodes * rounds <= MAX_SQUARES;
+
+export const TABLE_LIMIT = `A table has room for ${MAX_NODES} nodes, and for ${MAX_SQUARES.toLocaleString('en-US')} messages in all rounds`;
+
+export function buildGrid(
+  { rounds, nodes }: RoundHistory,
+  { names, values, violated }: GridOptions,
+): RoundGrid {
+  const labels = chooseLabels(nodes.length, names);
+  const { createSquare, symbols } = createSquareFactory(values);
+  const { text, culprits } = describeResult(nodes, labels, violated);
+
+  function describeMessage(round: number, from: number, value: Value): Square {
+    const sender = nodes[from] as NodeHistory;
+    if (sender.isTraitor) return createSquare(value, 'lie');
+    const said = sender.starts[round - 1]?.said ?? null;
+    if (value !== null || said === null) return createSquare(value);
+    return findCrashRound(sender) === round
+      ? { text: UNSENT, mark: 'unsent', tint: null }
+      : createSquare(said, 'lost');
+  }
+
+  function createCell(node: NodeHistory, id: number, round: number): GridCell {
+    const [before, after, heard] = [node.starts[round - 1], node.starts[round], node.heard[round - 1]];
+    const isCrash = findCrashRound(node) === round;
+    if (!before || !after || !heard) {
+      const squares = nodes.map((_, from) => (from === id && before ? createSquare(before.said) : null));
+      return { squares, notes: isCrash ? ['crashes'] : [], isCrash };
+    }
+    const changes = diffStates(before.state, after.state).map(
+      ({ path, after: value }) => `${path} → ${describeNested(value)}`,
+    );
+    // The last column shows a decision of the last round.
+    const early = round < rounds ? after.decisions.slice(before.decisions.length) : [];
+    return {
+      squares: heard.map((value, from) => describeMessage(round, from, value)),
+      notes: [...changes, ...early.map((value) => `decides ${describeNested(value)}`)],
+      isCrash,
+    };
+  }
+
+  const rows = nodes.map((node, id): GridRow => {
+    const { input, isTraitor, starts } = node;
+    const label = labels[id] as string;
+    const name = names?.[id] ?? `node ${id}`;
+    return {
+      label,
+      name: name.endsWith(` ${label}`) || name === label ? name.slice(0, -label.length).trim() : name,
+      isTraitor,
+      input: isTraitor || input === null ? null : createSquare(input),
+      cells: isTraitor ? [] : Array.from({ length: rounds }, (_, i) => createCell(node, id, i + 1)),
+      decision: isTraitor ? null : describeDecisions(starts.at(-1)?.decisions ?? [], createSquare),
+      crashesAtEnd: findCrashRound(node) === rounds + 1,
+      isCulprit: culprits.includes(id),
+    };
+  });
+  return { rounds, rows, symbols, result: text, violated };
+}
+
+/** A decision of null is not silence, and a node that changes its mind has several. */
+function describeDecisions(decisions: readonly Value[], createSquare: (value: Value) => Square): Square {
+  const squares = decisions.map(
+    (value): Square =>
+      value === null ? { text: describeNested(value), mark: 'plain', tint: null } : createSquare(value),
+  );
+  if (squares.length <= 1) return squares[0] ?? createSquare(null);
+  return { text: squares.map(({ text }) => text).join(', '), mark: 'plain', tint: null };
+}
+
+/** Letters cannot be mistaken for values. Given names supply their own, as in 'general A', if those tell the nodes apart. */
+function chooseLabels(count: number, names: readonly string[] | null): string[] {
+  const own = (names ?? []).map((name) => {
+    const word = [...(name.trim().split(/\s+/).at(-1) as string)];
+    return word.length <= 2 ? word.join('') : (word[0] as string).toUpperCase();
+  });
+  if (new Set(own.filter(Boolean)).size === count) return own;
+  return Array.from({ length: count }, (_, id) => String.fromCharCode(65 + id));
+}
+
+function createSquareFactory(declared: readonly Value[]): {
+  createSquare: (value: Value, mark?: Mark) => Square;
+  symbols: [string, string][];
+} {
+  // Inputs and decisions are usually plain values, so those get the tints.
+  const known = declared.toSorted((a, b) => Number(typeof a === 'object') - Number(typeof b === 'object'));
+  const symbols: [string, string][] = [];
+  const createSquare = (value: Value, mark: Mark = 'plain'): Square => {
+    if (value === null) return { text: SILENCE, mark: mark === 'plain' ? 'silence' : mark, tint: null };
+    let index = known.findIndex((one) => deepEqual(one, value));
+    if (index < 0) index = known.push(value) - 1;
+    const tint = index < TINTS ? index : null;
+    const full = describeNested(value);
+    if (full.length <= MAX_SQUARE_LENGTH) return { text: full, mark, tint };
+    const text = `v${index + 1}`;
+    if (!symbols.some(([symbol]) => symbol === text)) symbols.push([text, full]);
+    return { text, mark, tint };
+  };
+  return { createSquare, symbols };
+}
+
+/** Lists the distinct values of all rounds, in the order of their declaration. */
+export const listDistinctValues = (byRound: readonly (readonly Value[])[]): Value[] => [
+  ...new Map([...new Set(byRound)].flat().map((value) => [JSON.stringify(value), value])).values(),
+];
+
+/** Lists the marks that need a key, with one square of each. */
+export function listMarks({ rows }: RoundGrid): [square: Square, meaning: string][] {
+  const squares = rows.flatMap(({ cells, decision }) => [...cells.flatMap((cell) => cell.squares), decision]);
+  return Object.entries(MEANINGS).flatMap(([mark, meaning]): [Square, string][] => {
+    const example = squares.find((square) => square?.mark === mark);
+    if (!example) return [];
+    return [[{ ...example, tint: null, ...((mark === 'lie' || mark === 'lost') && { text: '' }) }, meaning]];
+  });
+}

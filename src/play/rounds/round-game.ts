@@ -1,0 +1,177 @@
+/*
+ * The game in rounds, as the kernel plays it. Its rules are those of the exact search, so a hint can prove that no win exists.
+ *
+ * - `position.ts` has what the player chooses, and `play-out.ts` computes the run of that.
+ * - `live-steps.ts` supplies the steps of the nodes in the kernel, and `stored-steps.ts` in a page without one.
+ * - `convert-runs.ts` leads from an attack to a position, and from a position to the simulator.
+ */
+import { searchRounds, toWork } from '../../engines/attacks/rounds/exact-search.js';
+import { createRoundModel, NoProof, type RoundProblem } from '../../engines/attacks/rounds/round-model.js';
+import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
+import { takesInput } from '../../engines/fuzz/timed/inputs.js';
+import { evaluateOutcomes } from '../../engines/results/end-state.js';
+import type { Run } from '../../engines/results/run-record.js';
+import { withdrawDecisions } from '../../engines/simulate/crashing-simulation.js';
+import { violatedProperties } from '../../engines/simulate/result-provenance.js';
+import { silenceNodes } from '../../engines/state-space/fault-rules.js';
+import { initialLocals } from '../../engines/state-space/initial-local-states.js';
+import { judgesOutcomes, type Property } from '../../engines/state-space/properties.js';
+import { Replay } from '../../engines/state-space/replay.js';
+import { fitsTable, TABLE_LIMIT } from '../../figures/diagrams/round-table/round-grid.js';
+import { type RoundHistory, readHistory } from '../../figures/diagrams/round-table/round-history.js';
+import { longestDelay } from '../../model/network.js';
+import type { End, System } from '../../model/system.js';
+import { drain } from '../../util/drain-generator.js';
+import { silenceHandlers } from '../../util/mute-console.js';
+import { findPosition, type LockstepMoves, listMoves } from './convert-runs.js';
+import { LiveSteps } from './live-steps.js';
+import { describeEnd, findTruth, holdsAt, playOut, type RoundView, viewPosition } from './play-out.js';
+import { addTraitor, type Position, type RoundRules, withoutFaults } from './position.js';
+import { BUILT_IN_PROPERTIES, type StoredSteps } from './stored-steps.js';
+
+/** The answer of the exact search. */
+export type RoundHint =
+  | { readonly status: 'win'; readonly position: Position }
+  | { readonly status: 'impossible' }
+  /** `reason` completes "There is no answer, because …". */
+  | { readonly status: 'unknown'; readonly reason: string };
+
+/** The page gets every value of every round. */
+const MAX_VALUES = 5_000;
+
+export class RoundGame {
+  readonly rules: RoundRules;
+  /** Null for the default names. */
+  readonly names: readonly string[] | null;
+  readonly posed: RoundProblem;
+  /** Safety comes first, as in the exact search. */
+  readonly properties: readonly Property[];
+  private readonly steps: LiveSteps;
+  private readonly timing: { readonly roundLength: number; readonly delay: number };
+
+  /** @throws NoProof if the run of a position could differ from what the table shows, or does not fit into one */
+  constructor(posed: RoundProblem, names: readonly string[] | null) {
+    const { problem, faults } = posed;
+    const { system, properties, timed } = problem;
+    const { alphabets, roundLength } = createRoundModel(problem);
+    const values = alphabets.map((alphabet) => alphabet.slice(1));
+    if (!fitsTable(system.nodes, values.length)) throw new NoProof(`it is too large. ${TABLE_LIMIT}`);
+    if (values.flat().length > MAX_VALUES)
+      throw new NoProof(`its rounds have more than ${MAX_VALUES} values in all`);
+    const faulty = timed?.traitors ?? 0;
+    this.rules = {
+      nodes: system.nodes,
+      values,
+      inputs: system.inputs.map((input, node) => (takesInput(system, node) && timed?.values) || [input]),
+      traitors: faults.conduct === 'crashes' ? 0 : faulty,
+      crashes: faults.conduct === 'crashes' ? faulty : 0,
+      isLossy: faults.isLossy,
+    };
+    this.names = names;
+    this.posed = posed;
+    this.properties = properties.toSorted(
+      (a, b) => Number(b.kind === 'always') - Number(a.kind === 'always'),
+    );
+    this.steps = new LiveSteps(system, this.rules);
+    this.timing = { roundLength, delay: longestDelay(system.network.delay) };
+  }
+
+  /** Returns the position in which these traitors say what loyal nodes would, and nothing else goes wrong. */
+  findStart(traitors: readonly number[], inputs = this.posed.problem.system.inputs): Position {
+    const truth = findTruth(this.steps, this.rules, inputs);
+    return traitors.reduce(
+      (position, node) => addTraitor(this.rules, position, node, truth),
+      withoutFaults(inputs),
+    );
+  }
+
+  /** @throws ProtocolError if a handler fails */
+  view(position: Position): RoundView {
+    return viewPosition(this.steps, this, position, (history) => this.judge(history));
+  }
+
+  /** Tries these traitors first, so that a win stays close to the player's attempt. */
+  findHint(firstTraitors: readonly number[]): RoundHint {
+    const { problem, faults } = this.posed;
+    const result = drain(searchRounds(problem, { ...faults, firstTraitors }, toWork(0)));
+    if (result.status === 'unknown') return result;
+    if (result.status !== 'broken') return { status: 'impossible' };
+    const history = readHistory(result.verdict.run as Run, result.attack.cast.inputs) as RoundHistory;
+    return { status: 'win', position: findPosition(history) };
+  }
+
+  store(position: Position): { readonly steps: StoredSteps; readonly isComplete: boolean } {
+    const { isComplete, ...steps } = this.steps.store(position);
+    const isBuiltIn = this.properties.every((one) => BUILT_IN_PROPERTIES.includes(one));
+    return {
+      steps: { ...steps, properties: isBuiltIn ? this.properties.map(({ name }) => name) : null },
+      isComplete,
+    };
+  }
+
+  listMoves(position: Position): LockstepMoves {
+    return listMoves(playOut(this.steps, this.rules, position), this.timing);
+  }
+
+  /** Returns the run of the simulator, with its violation and its times. */
+  simulate(position: Position): Run {
+    const history = playOut(this.steps, this.rules, position);
+    const { system, replay, ends, times } = this.replay(history, false);
+    const end = ends.at(-1) as End;
+    const run = { ...replay.describePartialRun(), end, outcomes: evaluateOutcomes(system, end) };
+    withdrawDecisions(run);
+    const violated = this.judge(history);
+    if (violated !== null) violatedProperties.set(run.events, violated);
+    attackRecords.set(run.events, {
+      times,
+      delayBound: this.timing.delay,
+      endsInViolation: false,
+      loyalSystem: { ...this.posed.problem.system, inputs: position.inputs },
+      values: this.posed.problem.timed?.values ?? position.inputs,
+    });
+    return run;
+  }
+
+  /** Returns the name of the first violated property. One of the user's may read states, and is evaluated after every move. */
+  private judge(history: RoundHistory): string | null {
+    const { system, ends } = this.properties.every(judgesOutcomes)
+      ? { system: this.buildSystem(history), ends: [describeEnd(history)] }
+      : this.replay(history, true);
+    const isViolated = (property: Property): boolean => {
+      const holds = (end: End): boolean => holdsAt(property, end, system);
+      if (property.isFinal || judgesOutcomes(property)) return !holds(ends.at(-1) as End);
+      return property.kind === 'always' ? !ends.every(holds) : !ends.some(holds);
+    };
+    return this.properties.find(isViolated)?.name ?? null;
+  }
+
+  private buildSystem({ nodes }: RoundHistory): System {
+    const traitors = nodes.flatMap(({ isTraitor }, id) => (isTraitor ? id : []));
+    return silenceNodes({ ...this.posed.problem.system, inputs: nodes.map(({ input }) => input) }, traitors);
+  }
+
+  /** @param keepsAllEnds whether `ends` has the nodes after every move, and not only after the last */
+  private replay(
+    history: RoundHistory,
+    keepsAllEnds: boolean,
+  ): { system: System; replay: Replay; ends: End[]; times: readonly number[] } {
+    const system = this.buildSystem(history);
+    const { moves, times } = listMoves(history, this.timing);
+    const final = describeEnd(history).nodes;
+    return silenceHandlers(() => {
+      const replay = new Replay(system, initialLocals(system));
+      const ends: End[] = [];
+      for (const [i, move] of moves.entries()) {
+        replay.make(move, i);
+        if (!keepsAllEnds && i < moves.length - 1) continue;
+        // A move is a whole step, whereas a crash may have prevented its decision.
+        const nodes = replay.end().nodes.map((node, id) => {
+          const decisions = node.decisions.slice(0, final[id]?.decisions.length);
+          return { ...node, decisions, decided: decisions[0] };
+        });
+        ends.push({ nodes });
+      }
+      return { system, replay, ends, times };
+    });
+  }
+}

@@ -1,0 +1,70 @@
+/* What a page without a kernel knows of a game in rounds. Notebooks store this format, so it must stay readable. */
+import {
+  consistency,
+  obedience,
+  type Property,
+  termination,
+  totality,
+  unanimity,
+  validity,
+} from '../../engines/state-space/properties.js';
+import type { RoundHistory, RoundStart } from '../../figures/diagrams/round-table/round-history.js';
+import type { System } from '../../model/system.js';
+import type { Value } from '../../model/values/value.js';
+import { describeEnd, holdsAt, type Steps } from './play-out.js';
+import type { RoundRules } from './position.js';
+
+export interface StoredSteps {
+  readonly states: readonly RoundStart[];
+  /** The number of a node's first state, by `formatStart`. */
+  readonly starts: Readonly<Record<string, number>>;
+  /** For each state, the number of the next by `formatHeard`. */
+  readonly next: readonly Readonly<Record<string, number>>[];
+  /** The names of the properties, in the order in which they are judged. Null if one of them is not built in, and so needs the kernel. */
+  readonly properties: readonly string[] | null;
+}
+
+export const BUILT_IN_PROPERTIES: readonly Property[] = [
+  consistency,
+  validity,
+  unanimity,
+  obedience,
+  termination,
+  totality,
+];
+
+export const formatStart = (node: number, input: Value): string => `${node} ${JSON.stringify(input)}`;
+
+/** Returns a function that abbreviates what a node hears, with a number for each distinct value. */
+export function createHeardFormatter({ values }: RoundRules): (heard: readonly Value[]) => string {
+  const numbers = new Map([null, ...values.flat()].map((value) => [JSON.stringify(value), 0]));
+  for (const [i, key] of [...numbers.keys()].entries()) numbers.set(key, i);
+  return (heard) =>
+    heard.map((value) => numbers.get(JSON.stringify(value))).join(numbers.size > 10 ? ' ' : '');
+}
+
+/** The position needs a step or a property that only the kernel has. */
+export class NotStored extends Error {}
+
+export function restoreSteps({ states, starts, next }: StoredSteps, rules: RoundRules): Steps {
+  const formatHeard = createHeardFormatter(rules);
+  const require = (state: number | undefined): number => {
+    if (state === undefined) throw new NotStored();
+    return state;
+  };
+  return {
+    states,
+    start: (node, input) => require(starts[formatStart(node, input)]),
+    advance: (state, heard) => require(next[state]?.[formatHeard(heard)]),
+  };
+}
+
+/** Returns the name of the first property that a run violates. */
+export function judgeStored({ properties }: StoredSteps, history: RoundHistory): string | null {
+  if (properties === null) throw new NotStored();
+  // The built-in properties read nothing else of a system.
+  const system = { inputs: history.nodes.map(({ input }) => input) } as unknown as System;
+  const isViolated = (name: string): boolean =>
+    !holdsAt(BUILT_IN_PROPERTIES.find((one) => one.name === name) as Property, describeEnd(history), system);
+  return properties.find(isViolated) ?? null;
+}

@@ -1,0 +1,27 @@
+import { formatQuantity } from '../../figures/core/format-text.js';
+import type { RoundRules } from '../../play/rounds/position.js';
+import type { RoundHint } from '../../play/rounds/round-game.js';
+import { formatList } from '../../util/format-text.js';
+
+export function describeHint(
+  hint: RoundHint,
+  { nodes, inputs, traitors, crashes, isLossy }: RoundRules,
+): string {
+  if (hint.status === 'win') return 'Yes, like this. Undo returns to your own attempt.';
+  if (hint.status === 'unknown') return `The search has no answer, because ${hint.reason}.`;
+  const size = [
+    formatQuantity(nodes, 'node'),
+    traitors > 0 && formatQuantity(traitors, 'traitor'),
+    crashes > 0 && `${crashes} ${crashes > 1 ? 'crashes' : 'crash'}`,
+  ];
+  const tried = [
+    traitors > 0 && 'choice of traitors',
+    inputs.some(({ length }) => length > 1) && 'input',
+    traitors > 0 && 'lie',
+    crashes > 0 && 'crash',
+    isLossy && 'loss',
+  ];
+  const list = (words: readonly (string | false)[]): string =>
+    formatList(words.filter((word) => word !== false));
+  return `No win exists with ${list(size)}. The search has tried every ${list(tried) || 'run'}.`;
+}

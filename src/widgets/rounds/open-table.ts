@@ -1,0 +1,122 @@
+/* Turns the arguments of `play`, or an attack, into a game in rounds. */
+import { isInRounds, NoProof } from '../../engines/attacks/rounds/round-model.js';
+import { poseRoundProblem } from '../../engines/attacks/tolerance.js';
+import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
+import type { Run } from '../../engines/results/run-record.js';
+import { runSystems } from '../../engines/simulate/result-provenance.js';
+import { checkProperties, judgesOutcomes } from '../../engines/state-space/properties.js';
+import { resolveNodeNames } from '../../figures/core/check-arguments.js';
+import { readHistory } from '../../figures/diagrams/round-table/round-history.js';
+import { checkSystem, type System } from '../../model/system.js';
+import { findPosition } from '../../play/rounds/convert-runs.js';
+import { isAllowed } from '../../play/rounds/position.js';
+import { RoundGame } from '../../play/rounds/round-game.js';
+import {
+  checkBoolean,
+  checkInteger,
+  checkOptionNames,
+  checkString,
+  invalidArgument,
+} from '../../util/argument-checks.js';
+import { listNodes } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
+import type { Play, PlayOptions } from '../game/play-types.js';
+import { isTableLink, parseTableLink, playRounds, type TableSetup } from './play-rounds.js';
+
+const PRESENTATION = ['names', 'goal', 'hints', 'from'];
+
+/** Implements `play` with the option `traitors`. */
+export function playTable(system: System, options: PlayOptions): Play {
+  checkSystem('play()', system);
+  checkOptionNames('play() with `traitors`', options, [
+    'traitors',
+    'strategy',
+    'faults',
+    'properties',
+    'values',
+    ...PRESENTATION,
+  ]);
+  if (!isInRounds(system))
+    throw new ArgumentError(
+      'play() takes `traitors` only for a protocol that inRounds() has made. For any other, list what each traitor can say in `faults.byzantine`.',
+    );
+  const { names, goal, hints, from, traitors: given, ...asked } = options;
+  const faulty = listFaultyNodes(given, system.nodes);
+  let game: RoundGame;
+  try {
+    game = new RoundGame(poseRoundProblem('play()', system, faulty.length, asked), checkNames(system, names));
+  } catch (error) {
+    if (!(error instanceof NoProof)) throw error;
+    throw new ArgumentError(
+      `play() cannot show this system as a table of rounds, because ${error.message}. Leave out \`traitors\` to play it move by move.`,
+    );
+  }
+  if (from !== undefined && !isTableLink(from))
+    throw invalidArgument('from of play() with `traitors`', 'the `link` of such a game', from);
+  const position =
+    from === undefined ? game.findStart(game.rules.traitors > 0 ? faulty : []) : parseTableLink(game, from);
+  return playRounds({ game, position, ...checkTexts(options) });
+}
+
+/** A number stands for the first nodes, which are the leaders of most protocols. */
+function listFaultyNodes(given: PlayOptions['traitors'], nodes: number): readonly number[] {
+  if (!Array.isArray(given)) return listNodes(checkInteger('traitors of play()', given, 0, nodes - 1));
+  const ids = Array.from(given, (id) => checkInteger('Each of `traitors` of play()', id, 0, nodes - 1));
+  if (new Set(ids).size === ids.length && ids.length < nodes) return ids;
+  throw invalidArgument(
+    'traitors of play()',
+    'a number, or a list of different ids that leaves a node loyal',
+    given,
+  );
+}
+
+const checkNames = (
+  { nodes }: { readonly nodes: number },
+  names: PlayOptions['names'],
+): readonly string[] | null => (names === undefined ? null : resolveNodeNames(nodes, names));
+
+const checkTexts = ({ goal, hints }: PlayOptions): Pick<TableSetup, 'goal' | 'hints'> => ({
+  goal: goal ? checkString('goal of play()', goal) : undefined,
+  hints: checkBoolean('hints of play()', hints ?? true),
+});
+
+/**
+ * Opens an attack on the table. Returns null if the attack or an option needs the order of single moves.
+ *
+ * @param original opens the attack move by move
+ */
+export function playAttackOnTable(run: Run, options: PlayOptions, original: () => Play): Play | null {
+  const posed = attackRecords.get(run.events)?.posed;
+  const { from, names } = options;
+  const properties = options.properties && checkProperties(options.properties);
+  const needsMoves =
+    Object.keys(options).some((name) => ![...PRESENTATION, 'properties'].includes(name)) ||
+    (from !== undefined && !isTableLink(from)) ||
+    properties?.length === 0 ||
+    properties?.some(({ kind }) => kind === 'sometimes');
+  const history = posed && !needsMoves && readHistory(run, runSystems.get(run.events)?.inputs ?? []);
+  if (!history) return null;
+
+  const problem = {
+    ...posed.problem,
+    ...(properties && { properties, judgesOnlyOutcomes: properties.every(judgesOutcomes) }),
+  };
+  let game: RoundGame;
+  try {
+    game = new RoundGame({ ...posed, problem }, checkNames(run, names));
+  } catch (error) {
+    if (error instanceof NoProof) return null;
+    throw error;
+  }
+  const position = findPosition(history);
+  if (!isAllowed(game.rules, position)) return null;
+  const isWin = game.view(position).grid.violated !== null;
+  // The random search may have found a violation that depends on the order of the moves within a round.
+  if (!isWin && !properties) return null;
+  return playRounds({
+    game,
+    position: isTableLink(from) ? parseTableLink(game, from) : position,
+    attack: { position, isWin, original },
+    ...checkTexts(options),
+  });
+}

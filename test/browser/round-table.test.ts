@@ -1,0 +1,111 @@
+/** The table of rounds in a page without a kernel. */
+// @module-tag browser
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { always, challenge, inRounds, play, system } from '../../src/index.js';
+import { PATIENCE } from '../patience.js';
+import { floodMin, twoRoundKing, vote } from '../support/round-protocols.js';
+import { openBrowser } from './launch-browser.js';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await openBrowser();
+});
+afterAll(() => browser?.close());
+
+async function show({ html }: { html: string }, options: BrowserContextOptions = {}): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, ...options });
+  page.setDefaultTimeout(PATIENCE);
+  await page.setContent(`<!doctype html><main style="max-width: 900px">${html}</main>`);
+  await page.locator('.board table').waitFor();
+  return page;
+}
+
+/** A message's key is its round, its sender and its receiver. */
+const find = (page: Page, key: string) => page.locator(`[data-key="${key}"]`);
+const readResult = (page: Page) => page.locator('.result').textContent();
+
+test('a lie beats three generals, and can be undone, repeated by the hint, and started again', async () => {
+  const page = await show(challenge('three generals'));
+  const before = await find(page, '2 2 1').boundingBox();
+  await find(page, '2 2 1').click();
+  expect(await readResult(page)).toMatch(/^You win: A starts with attack, but B decides retreat\./);
+  expect(await page.locator('.culprit').allTextContents()).toEqual(['retreat']);
+  expect(await find(page, '2 2 1').boundingBox()).toEqual(before);
+  for (const [button, isWon] of [
+    ['Undo', false],
+    ['Can I win?', true],
+    ['Start again', false],
+  ] as const) {
+    await page.getByRole('button', { name: button }).click();
+    expect(await page.locator('.won').count(), button).toBe(Number(isWon));
+  }
+});
+
+test('four generals fit the cell, withstand a lying commander, and say that no win exists', async () => {
+  const page = await show(challenge('four generals'));
+  await find(page, 'name 0').click();
+  await find(page, '1 0 1').click();
+  expect(await readResult(page)).toBe('B, C and D decide attack. You have not won yet.');
+  await page.getByRole('button', { name: 'Can I win?' }).click();
+  expect(await page.locator('.notice').textContent()).toMatch(/^No win exists with 4 nodes and 1 traitor\./);
+  expect(await page.locator('.board').evaluate((board) => board.scrollWidth - board.clientWidth)).toBe(0);
+});
+
+test('the keyboard alone wins, and no key leaves the game', async () => {
+  const page = await show(play(vote({ nodes: 3 }), { traitors: [2] }));
+  await page.evaluate("window.keys = []; document.addEventListener('keydown', ({ key }) => keys.push(key))");
+  // Tab leads to the first lie, which goes to A. To its left is the input of A.
+  for (const key of ['Tab', 'Enter', 'ArrowLeft', 'Space', 'x']) await page.keyboard.press(key);
+  expect(await readResult(page)).toMatch(/^You win: A decides 1, but B decides 0\./);
+  expect(await page.evaluate('keys')).toEqual(['Tab']);
+});
+
+test('taps on a phone crash a node and let one of its messages out', async () => {
+  const game = play(floodMin(1)({ nodes: 3 }), { traitors: 1, strategy: 'crash' });
+  const page = await show(game, {
+    hasTouch: true,
+    viewport: { width: 360, height: 640 },
+    colorScheme: 'dark',
+  });
+  for (const key of ['input 1', 'input 2', '1 0 0', '1 0 1']) await find(page, key).tap();
+  expect(await readResult(page)).toMatch(/^You win: B decides 0, but C decides 1\./);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
+});
+
+test('a loyal message can be lost only where loss is allowed', async () => {
+  const flood = floodMin(1)({ nodes: 3 });
+  expect(await find(await show(play(flood, { traitors: 0 })), '1 0 1').count()).toBe(0);
+  const page = await show(play(flood, { traitors: 0, faults: { lose: 'any' } }));
+  for (const key of ['input 1', 'input 2', '1 0 1']) await find(page, key).click();
+  expect(await readResult(page)).toMatch(/^You win: A and C decide 0, but B decides 1\./);
+});
+
+test('many values are chosen from a menu, in which markup stays text', async () => {
+  const values = ['a', 'b', 'c', 'd', 'e', '<i>'];
+  const role = inRounds({
+    rounds: 1,
+    values,
+    send: () => 'a',
+    receive: (_me, heard, _round, node) => node.decide(heard[0]),
+  });
+  const page = await show(
+    play(system({ nodes: 3, role, inputs: ['a', 'a', 'a'] }), { traitors: 1, values: 'fixed' }),
+  );
+  await find(page, '1 0 1').focus();
+  await find(page, '1 0 1').selectOption({ label: '<i>' });
+  expect(await readResult(page)).toMatch(/^You win: B decides <i>, but C decides a\./);
+});
+
+test('beyond its stored steps or properties, the table stays as it is and asks for the kernel', async () => {
+  const large = await show(play(twoRoundKing({ nodes: 9, traitors: 2 }), { traitors: 2 }));
+  await find(large, '1 0 2').click();
+  expect(await find(large, '1 0 2').textContent()).toBe('1');
+  await large.getByRole('button', { name: 'Can I win?' }).click();
+  expect(await large.locator('.notice').textContent()).toMatch(/Run the cell/);
+
+  const own = await show(play(vote({ nodes: 3 }), { traitors: 1, properties: [always('own', () => true)] }));
+  await find(own, '1 0 1').click();
+  expect(await own.locator('.notice').textContent()).toMatch(/Run the cell/);
+  expect(await find(own, '1 0 1').textContent()).toBe('0');
+});

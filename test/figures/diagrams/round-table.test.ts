@@ -1,0 +1,128 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import {
+  attackIn,
+  compare,
+  type Figure,
+  inRounds,
+  panels,
+  paxosRound,
+  roundTable,
+  run,
+  system,
+  tolerance,
+  toleranceMap,
+} from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
+import { createFolder } from '../../grading/class/support.js';
+import { floodMin, gathering, paxosInRounds, twoRoundKing, vote } from '../../support/round-protocols.js';
+
+const voters = system({ nodes: 3, role: vote({ nodes: 3 }).roles[0]!, inputs: [1, 1, 0] });
+const listFaults = ({ rows }: Figure) =>
+  rows.flatMap(({ round, from, to, fault }) => (fault === null ? [] : `${round} ${from}→${to} ${fault}`));
+const listTexts = ({ data }: Figure) => data.flatMap(({ text }) => text as string[]);
+
+test('a cell has what its node hears, and a lost message is marked with the value that it had', () => {
+  // Message 2 is the second of node 0, which goes to node 2.
+  const figure = roundTable(run(voters, { lose: [2] }));
+  expect(
+    figure.rows.filter(({ to }) => to === 'C').map(({ value, fault, decision }) => [value, fault, decision]),
+  ).toEqual([
+    ['1', 'lost', '0'],
+    ['1', null, '0'],
+    ['0', null, '0'],
+  ]);
+  expect(figure.caption).toMatch(
+    /^A run of 3 nodes in 1 round, in which 1 message is lost\..* A and B decide 1, and C decides 0\.$/,
+  );
+});
+
+test('the chain of two crashes that defeats two rounds shows the messages that were not sent', () => {
+  const [row] = tolerance(floodMin(2), { nodes: [4], traitors: [2] }, { strategy: 'crash' });
+  const figure = roundTable(row!);
+  // The first crash reaches one of three nodes, and the second one of the two that are left.
+  expect(
+    listFaults(figure)
+      .map((fault) => fault.replace(/.→./, ''))
+      .sort(),
+  ).toEqual([
+    '1  not sent because of a crash',
+    '1  not sent because of a crash',
+    '2  not sent because of a crash',
+  ]);
+  expect(figure.caption).toMatch(/. and . crash\..*, but . decides .\. This violates 'consistency'\.$/);
+});
+
+test('every message of a traitor is marked, and so is no other', () => {
+  const attack = attackIn(tolerance(twoRoundKing, { nodes: [4], traitors: [1] }), {
+    names: ['king K', 'x', 'y', 'z'],
+  });
+  const traitor = ['K', 'x', 'y', 'z'][attack.traitors[0]!];
+  for (const { from, fault } of roundTable(attack).rows)
+    expect(fault).toBe(from === traitor ? 'from a traitor' : null);
+});
+
+test('names that do not tell the nodes apart stand beside letters', () => {
+  const texts = listTexts(
+    roundTable(run(voters), { names: ['the commander', 'a lieutenant', 'a lieutenant'] }),
+  );
+  expect(texts).toEqual(expect.arrayContaining(['<b>C</b>', 'the commander', 'a lieutenant']));
+});
+
+test('a long value gets a symbol, and text stays text', () => {
+  const value = '<b>a long & "odd" $value$</b>';
+  const role = inRounds({ rounds: 1, values: [value], send: () => value, receive() {} });
+  const figure = roundTable(run(system({ nodes: 2, role })));
+  expect(listTexts(figure)).toContain('v1');
+  expect(listTexts(figure).join(' ')).not.toContain('<b>a long');
+  expect(figure.rows[0]?.value).toBe(value);
+});
+
+test('a row of compare is drawn with its violation', () => {
+  const [row] = compare(vote, { nodes: 3, traitors: 1 }, { trials: 20 });
+  expect(roundTable(row!).caption).toMatch(/is a traitor\..* This violates 'consistency'\.$/);
+});
+
+test('tables save in every format, in grey and as panels, without small or overlapping text', async () => {
+  const warn = vi.spyOn(console, 'warn');
+  const folder = createFolder({});
+  const large = attackIn(
+    tolerance((size) => twoRoundKing({ ...size, traitors: 1 }, 3), { nodes: [9], traitors: [2] }),
+  );
+  const lossy = attackIn(tolerance(paxosInRounds(2), { nodes: [4] }, { faults: { lose: 'any' } }));
+  const lists = attackIn(tolerance(gathering, { nodes: [3], traitors: [1] }));
+  await large.save(join(folder, 'large.pdf'));
+  await roundTable(lossy, { greyscale: true, title: 'Loss' }).save(join(folder, 'lossy.png'));
+  await panels([roundTable(lists), roundTable(run(voters))], { columns: 1 }).save(join(folder, 'both.svg'));
+  expect(warn.mock.calls).toEqual([]);
+  warn.mockRestore();
+  expect(new Set(roundTable(large).rows.map(({ round }) => round)).size).toBe(6);
+  expect(readFileSync(join(folder, 'large.pdf'), 'latin1')).toMatch(/^%PDF/);
+  expect(readFileSync(join(folder, 'both.svg'), 'utf8')).toContain('from a traitor');
+});
+
+test('an attack, the rows of tolerance and their map all display the table', async () => {
+  const rows = tolerance(vote, { nodes: [3, 4], traitors: [1] });
+  const below = Reflect.get(toleranceMap(rows), Symbol.for('quorumlab.display.below'));
+  const bundles = [
+    await attackIn(rows)[displaySymbol](),
+    await Reflect.get(rows, displaySymbol)(),
+    await below(),
+  ];
+  expect(bundles.map((bundle) => bundle['text/html'].match(/alt="Table of rounds/g).length)).toEqual([
+    1, 2, 1,
+  ]);
+  expect(bundles[1]['text/html'].match(/<details open>/g)).toHaveLength(1);
+  expect(bundles[2]['text/html']).toContain('attackIn(rows, { nodes: 3, traitors: 1 }).play()');
+});
+
+test('what is not a run in rounds is refused with advice', () => {
+  const rows = tolerance(vote, { nodes: [3], traitors: [0] });
+  expect(() => roundTable(run(paxosRound()))).toThrow(/Draw any other with spaceTime/);
+  expect(() => roundTable(rows as never)).toThrow(/roundTable\(attackIn\(rows\)\)/);
+  expect(() => roundTable(rows[0]!)).toThrow(/without an attack/);
+  expect(() => roundTable(run({ ...floodMin(1)({ nodes: 27 }), inputs: Array(27).fill(0) }))).toThrow(
+    /has room for/,
+  );
+});

@@ -1,0 +1,230 @@
+/* The game in rounds against the simulator, the exact search and its own stored steps. */
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { poseRoundProblem } from '../../src/engines/attacks/tolerance.js';
+import { readHistory } from '../../src/figures/diagrams/round-table/round-history.js';
+import * as library from '../../src/index.js';
+import { findPosition } from '../../src/play/rounds/convert-runs.js';
+import { viewPosition } from '../../src/play/rounds/play-out.js';
+import {
+  formatLink,
+  isAllowed,
+  listLies,
+  type Position,
+  type RoundRules,
+} from '../../src/play/rounds/position.js';
+import { RoundGame } from '../../src/play/rounds/round-game.js';
+import { judgeStored, NotStored, restoreSteps } from '../../src/play/rounds/stored-steps.js';
+import { defineProtocol, roundTraits } from '../engines/compare/generated-rounds.js';
+import { floodMin, paxosInRounds, relay, twoRoundKing, vote } from '../support/round-protocols.js';
+
+const { attackIn, challenge, play, replay, roundTable, scriptedRun, tolerance } = library;
+
+const FAULTS = {
+  lies: {},
+  crashes: { strategy: 'crash' },
+  'lies and loss': { faults: { lose: 'any' } },
+  'crashes and loss': { strategy: 'crash', faults: { lose: 'any' } },
+} as const;
+
+const createGame = (system: library.System, faulty: number, options = {}) =>
+  new RoundGame(poseRoundProblem('play()', system, faulty, options), null);
+
+function generatePositions(rules: RoundRules): fc.Arbitrary<Position> {
+  const ids = [...Array(rules.nodes).keys()];
+  const links = rules.values.flatMap((_, i) =>
+    ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ round: i + 1, from, to }))),
+  );
+  const crash = fc.record({
+    node: fc.constantFrom(...ids),
+    round: fc.integer({ min: 1, max: rules.values.length + 1 }),
+    reached: fc.oneof(fc.subarray(ids), fc.constant('all' as const)),
+  });
+  return fc
+    .record({
+      inputs: fc.tuple(...rules.inputs.map((choices) => fc.constantFrom(...choices))),
+      traitors: fc.subarray(ids, { minLength: rules.traitors, maxLength: rules.traitors }),
+      said: fc.tuple(...links.map(({ round }) => fc.constantFrom(...listLies(rules, round)))),
+      losses: rules.isLossy ? fc.subarray(links.map(formatLink), { maxLength: 4 }) : fc.constant([]),
+      crashes: fc.uniqueArray(crash, { selector: ({ node }) => node, maxLength: rules.crashes }),
+    })
+    .map(({ said, ...position }) => ({
+      ...position,
+      lies: Object.fromEntries(
+        links.flatMap((link, i) =>
+          position.traitors.includes(link.from) && said[i] !== null ? [[formatLink(link), said[i]]] : [],
+        ),
+      ),
+    }));
+}
+
+const soundTraits = roundTraits
+  .filter(({ judged }) => judged !== 'hearing')
+  .map((traits) => ({ ...traits, flaw: null, until: undefined }));
+
+describe.each(Object.entries(FAULTS))('with %s, on generated protocols', (_, faults) => {
+  test('the table shows what the simulator does with its moves, and that run leads back to it', () => {
+    fc.assert(
+      fc.property(soundTraits, fc.nat(), (traits, seed) => {
+        const game = createGame(defineProtocol(library, traits).build(), 1, faults);
+        for (const position of fc.sample(generatePositions(game.rules), { numRuns: 5, seed })) {
+          expect(isAllowed(game.rules, position)).toBe(true);
+          const { grid } = game.view(position);
+          const run = game.simulate(position);
+          expect(roundTable(run).caption).toContain(grid.result);
+          const again = findPosition(readHistory(run, position.inputs)!);
+          expect(game.view(again).grid).toEqual(grid);
+        }
+      }),
+      { numRuns: 12 },
+    );
+  });
+
+  test('a hint is a win, and no position wins if it says that none exists', () => {
+    const statuses = new Set<string>();
+    fc.assert(
+      fc.property(soundTraits, fc.nat(), (traits, seed) => {
+        const game = createGame(defineProtocol(library, { ...traits, nodes: 3 }).build(), 1, faults);
+        const hint = game.findHint([]);
+        statuses.add(hint.status);
+        if (hint.status === 'win') expect(game.view(hint.position).grid.violated).not.toBeNull();
+        if (hint.status === 'impossible')
+          for (const position of fc.sample(generatePositions(game.rules), { numRuns: 50, seed }))
+            expect(game.view(position).grid.violated).toBeNull();
+      }),
+      { numRuns: 12 },
+    );
+    expect(statuses).toContain('win');
+  });
+});
+
+test.each([
+  ['three generals', relay({ nodes: 3 }), {}, 'win'],
+  ['four generals', relay({ nodes: 4 }), {}, 'impossible'],
+  ['a vote', vote({ nodes: 3 }), {}, 'win'],
+  ['FloodSet with one round', floodMin(1)({ nodes: 3 }), FAULTS.crashes, 'win'],
+  ['FloodSet with two rounds', floodMin(2)({ nodes: 3 }), FAULTS.crashes, 'impossible'],
+  ['FloodSet under loss', floodMin(2)({ nodes: 3 }), FAULTS['crashes and loss'], 'win'],
+])('the stored steps of %s play every position as the kernel does', (_, system, faults, status) => {
+  const [saved, game] = [createGame(system, 1, faults), createGame(system, 1, faults)];
+  const stored = saved.store(saved.findStart([]));
+  expect(stored.isComplete).toBe(true);
+  const steps = JSON.parse(JSON.stringify(stored.steps));
+  const hint = game.findHint([]);
+  expect(hint.status).toBe(status);
+  const positions = fc.sample(generatePositions(game.rules), { numRuns: 200, seed: 1 });
+  for (const position of [...positions, ...(hint.status === 'win' ? [hint.position] : [])]) {
+    const view = viewPosition(restoreSteps(steps, game.rules), game, position, (run) =>
+      judgeStored(steps, run),
+    );
+    expect(view).toEqual(game.view(position));
+  }
+});
+
+test('of a large game, the steps near the position are stored, and a distant one needs the kernel', () => {
+  const game = createGame(twoRoundKing({ nodes: 9, traitors: 2 }), 2);
+  const start = game.findStart([0, 1]);
+  const { steps, isComplete } = structuredClone(game.store(start));
+  const show = (position: Position) =>
+    viewPosition(restoreSteps(steps, game.rules), game, position, (run) => judgeStored(steps, run));
+  expect(isComplete).toBe(false);
+  expect(show({ ...start, lies: { ...start.lies, '1 0 4': 1 } }).grid.violated).toBeNull();
+  const [distant] = fc.sample(generatePositions(game.rules), { numRuns: 1, seed: 1 });
+  expect(() => show({ ...distant!, inputs: [0, 1, 1, 0, 1, 0, 1, 1, 0] })).toThrow(NotStored);
+});
+
+test('a property of the user is judged after every move', () => {
+  const isAhead = ({ state }: library.NodeEnd) =>
+    (state as { currentRound?: number } | null)?.currentRound === 2;
+  const together = library.always('together', ({ nodes }) => nodes.every(isAhead) || !nodes.some(isAhead));
+  const game = createGame(vote({ nodes: 3 }), 0, { properties: [together] });
+  expect(game.view(game.findStart([])).grid.violated).toBe('together');
+  expect(game.findHint([])).toMatchObject({ status: 'unknown' });
+});
+
+const readState = (html: string) =>
+  JSON.parse(
+    /^<div data-ql-rounds='([^']*)'/
+      .exec(html)![1]!
+      .replaceAll('&#39;', "'")
+      .replaceAll('&lt;', '<')
+      .replaceAll('&amp;', '&'),
+  );
+
+describe('attack.play()', () => {
+  test.each([
+    ['lies', twoRoundKing, { nodes: [4], traitors: [1] }, {}],
+    ['crashes', floodMin(2), { nodes: [4], traitors: [2] }, FAULTS.crashes],
+    ['loss', paxosInRounds(2), { nodes: [4] }, FAULTS['lies and loss']],
+    ['the random search', vote, { nodes: [3], traitors: [1] }, { bound: { steps: 500, rounds: 20 } }],
+  ])(
+    'opens an attack of %s on the table, with the results that it had as a game of moves',
+    (_, build, sizes, options) => {
+      const attack = attackIn(tolerance(build, sizes, options));
+      const game = attack.play();
+      expect(readState(game.html).view.grid.violated).toBe(attack.property);
+      expect(game.moves).toEqual(attack.moves);
+      expect(attack.play({ from: game.link }).moves).toEqual(attack.moves);
+      expect(roundTable(game).caption).toContain(`This violates '${attack.property}'.`);
+    },
+  );
+
+  test('goes move by move if the attack needs a late message, or an option needs moves', () => {
+    const options = { properties: [library.consistency], timing: 'asynchronous', values: [0, 1] } as const;
+    const late = attackIn(
+      library.fuzz(vote({ nodes: 3 }), { ...options, faults: {}, failFast: true, limits: { steps: 5_000 } }),
+    );
+    const exact = attackIn(tolerance(vote, { nodes: [3], traitors: [1] }));
+    for (const { html } of [late.play(), exact.play({ from: [] }), exact.play({ lasting: 3 })])
+      expect(html).toMatch(/^<div data-ql-saved/);
+  });
+});
+
+describe('play() with traitors', () => {
+  const system = library.system({ nodes: 3, role: vote({ nodes: 3 }).roles[0]!, inputs: [0, 1, 1] });
+
+  test('begins without a lie, and its moves, script and link repeat its run', () => {
+    const game = play(system, { traitors: [2] });
+    const decide = ({ end }: library.Run) => end.nodes.map(({ decided }) => decided);
+    expect(decide(game.run)).toEqual([1, 1, undefined]);
+    const faults = { byzantine: { 2: [{ type: 'Say', round: 1, value: 1 }] } };
+    expect(decide(replay(system, game.moves, { faults }))).toEqual([1, 1, undefined]);
+    expect(decide(scriptedRun(system, game.script, { faults }))).toEqual([1, 1, undefined]);
+    expect(play(system, { traitors: 1, from: game.link }).run.byzantine).toEqual([2]);
+  });
+
+  test('leaves the game of moves to a call without them', () => {
+    expect(play(system).moves).toEqual([]);
+  });
+
+  test('stores no solution if the hints are off', () => {
+    expect(readState(play(system, { traitors: 1 }).html).stored.hint.status).toBe('win');
+    expect(readState(play(system, { traitors: 1, hints: false }).html).stored.hint).toBeNull();
+  });
+
+  test.each([
+    [{ traitors: 3 }, /`traitors` of play\(\) must be .* 0 to 2/],
+    [{ traitors: [1, 1] }, /different ids/],
+    [{ traitors: 1, lasting: 3 }, /lasting/],
+    [{ traitors: 1, faults: { crash: 1 } }, /strategy: 'crash'/],
+    [{ strategy: 'crash' }, /only together with `traitors`/],
+    [{ traitors: 1, from: 'rounds:nonsense' }, /not a link to a position of this game/],
+    [{ traitors: 0, from: play(system, { traitors: 1 }).link }, /not a link to a position of this game/],
+  ])('rejects %j', (options, message) => {
+    expect(() => play(system, options as library.PlayOptions)).toThrow(message);
+  });
+
+  test('rejects a system that a table cannot show', () => {
+    expect(() => play(library.paxosRound(), { traitors: 1 })).toThrow(/only for a protocol that inRounds/);
+    expect(() => play(floodMin(1_000)({ nodes: 3 }), { traitors: 1 })).toThrow(/too large/);
+  });
+});
+
+test('one traitor beats three generals, but not four, also without a kernel', () => {
+  const [three, four] = (['three generals', 'four generals'] as const).map((name) =>
+    readState(challenge(name).html),
+  );
+  expect([three.view.grid.violated, four.view.grid.violated]).toEqual([null, null]);
+  expect([three.stored.hint.status, four.stored.hint.status]).toEqual(['win', 'impossible']);
+  expect(three.stored.hint.position.traitors).toEqual(three.view.position.traitors);
+});
