@@ -87,7 +87,7 @@ test('many values are chosen from a menu, in which markup stays text', async () 
     rounds: 1,
     values,
     send: () => 'a',
-    receive: (_me, heard, _round, node) => node.decide(heard[0]),
+    receive: (_me, heard, _round, node) => node.decide(heard[0] ?? null),
   });
   const page = await show(
     play(system({ nodes: 3, role, inputs: ['a', 'a', 'a'] }), { traitors: 1, values: 'fixed' }),

@@ -52,7 +52,7 @@ function generatePositions(rules: RoundRules): fc.Arbitrary<Position> {
       ...position,
       lies: Object.fromEntries(
         links.flatMap((link, i) =>
-          position.traitors.includes(link.from) && said[i] !== null ? [[formatLink(link), said[i]]] : [],
+          position.traitors.includes(link.from) && said[i] !== null ? [[formatLink(link), said[i]!]] : [],
         ),
       ),
     }));

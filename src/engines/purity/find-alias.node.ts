@@ -80,8 +80,7 @@ export class AliasSearch {
     // A proxy would run the user's code. The wrapper of a source is a proxy too, and is noticed when it is called.
     if (path !== undefined || this.seen.has(value) || types.isProxy(value)) return;
     this.seen.add(value);
-    // A stand-in for a function in the grader's sandbox leads only into the grader. The sandbox has a watch of its own.
-    if (!sandboxBuilders.has(value)) this.waiting.push({ value, name });
+    this.waiting.push({ value, name });
   }
 
   private visit(value: object, name: string): void {
@@ -106,6 +105,8 @@ export class AliasSearch {
   private visitFunction(owner: object, name: string, captured: CapturedFunctions): void {
     // Node's streams, for example, use timers that do not affect the caller.
     if (captured.isPartOfNode) return;
+    // A stand-in for a function in the grader's sandbox leads only into the grader. The sandbox has a watch of its own.
+    if (sandboxBuilders.has(owner)) return;
     const { members, events, bareCalls } = analyseSource(owner);
     for (const member of members) this.members.add(member);
     for (const event of events) this.events.add(event);

@@ -11,7 +11,7 @@ const COMMANDER = 0;
 const general = inRounds({
   rounds: 2,
   values: ['attack', 'retreat'],
-  state: ({ input }) => ({ order: input as 'attack' | 'retreat' | null, votes: null }),
+  state: ({ input }) => ({ order: input as string | null, votes: null }),
   send: (me, round, node) => ((round === 1) === (node.id === COMMANDER) ? me.order : null),
   receive(me, heard, round, node) {
     if (round === 1) me.order = heard[COMMANDER] ?? 'retreat';

@@ -1,6 +1,6 @@
 /* Turns the arguments of `play`, or an attack, into a game in rounds. */
 import { isInRounds, NoProof } from '../../engines/attacks/rounds/round-model.js';
-import { poseRoundProblem } from '../../engines/attacks/tolerance.js';
+import { poseRoundProblem, type ToleranceOptions } from '../../engines/attacks/tolerance.js';
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../engines/results/run-record.js';
 import { runSystems } from '../../engines/simulate/result-provenance.js';
@@ -44,7 +44,7 @@ export function playTable(system: System, options: PlayOptions): Play {
   const faulty = listFaultyNodes(given, system.nodes);
   let game: RoundGame;
   try {
-    game = new RoundGame(poseRoundProblem('play()', system, faulty.length, asked), checkNames(system, names));
+    game = new RoundGame(poseRoundProblem('play()', system, faulty.length, asked as Partial<ToleranceOptions>), checkNames(system, names));
   } catch (error) {
     if (!(error instanceof NoProof)) throw error;
     throw new ArgumentError(

@@ -277,6 +277,10 @@ testRefusals('figures', {
     [() => call.boxGrid({ A: [{ text: 'x', style: 'red' }] }), /one of filled, shaded, thick, dashed/],
     [() => call.boxGrid({ A: ['x'] }, { key: { red: 'lost' } }), /has no option 'red'/],
   ],
+  roundTable: [
+    [() => call.roundTable(), /^roundTable\(\) takes a run, .* but was given undefined\.$/],
+    [() => call.roundTable({ run: null }), /without an attack/],
+  ],
   judgedRun: [
     [() => call.judgedRun(), /^The first argument of judgedRun must be an array, but is undefined\.$/],
     [

@@ -12,8 +12,9 @@ const NEEDS_KERNEL =
 export function answerFromStoredSteps(model: Model<RoundsState>): void {
   const stored = model.get('stored');
   if (stored === null) return;
+  const { steps: recorded, hint } = stored;
   const rules = model.get('rules');
-  const steps = restoreSteps(stored.steps, rules);
+  const steps = restoreSteps(recorded, rules);
   const saved = model.get('view');
 
   function show(position: Position): void {
@@ -22,7 +23,7 @@ export function answerFromStoredSteps(model: Model<RoundsState>): void {
     const setup = { rules, names: model.get('names') };
     model.set(
       'view',
-      isSaved ? saved : viewPosition(steps, setup, position, (history) => judgeStored(stored.steps, history)),
+      isSaved ? saved : viewPosition(steps, setup, position, (history) => judgeStored(recorded, history)),
     );
   }
 
@@ -31,9 +32,9 @@ export function answerFromStoredSteps(model: Model<RoundsState>): void {
       show(request.position);
       return '';
     }
-    if (!stored?.hint) throw new NotStored();
-    if (stored.hint.status === 'win') show(stored.hint.position);
-    return describeHint(stored.hint, rules);
+    if (hint === null) throw new NotStored();
+    if (hint.status === 'win') show(hint.position);
+    return describeHint(hint, rules);
   }
 
   model.on('change:request', () => {
