@@ -34,6 +34,7 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
   join(root, 'scripts', 'lab.py'),
   '--ServerApp.ip=127.0.0.1',
   `--ServerApp.root_dir=${root}`,
+  '--ServerApp.contents_manager_class=trust_copies.TrustingContentsManager', // beside lab.py
   `--LabApp.default_url=/lab/tree/${originals ? startOriginal : startNotebook}`,
   // Try other ports only if none was requested.
   ...(port === undefined ? [] : [`--ServerApp.port=${port}`, '--ServerApp.port_retries=0']),

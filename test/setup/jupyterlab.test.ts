@@ -1,15 +1,17 @@
 /** `npm start` with the real JupyterLab, in a temporary clone and home directory. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { listFiles } from '../../scripts/lib/build-stamp.mjs';
 import { places as ours, resolvePaths } from '../../scripts/lib/paths.mjs';
+import { updateFolder } from '../../src/updates/update-folder.node.js';
 import { folderWith } from '../support/temp-folder.js';
 import { WINDOWS_CODE_PAGE } from '../support/windows-code-page.js';
+import { code } from '../updates/sample-notebooks.js';
 
 const moduleOf = (name: string) =>
   JSON.stringify(pathToFileURL(join(ours.root, 'scripts', 'lib', name)).href);
@@ -42,11 +44,12 @@ os.stat = stat
 function startServer(fault: string, python = ours.python) {
   expect(existsSync(ours.python), 'npm test sets .venv up before it runs this test').toBe(true);
   const home = join(folderWith({ 'Zoë 𠮷田/jupyter_server_config.py': configuration }), 'Zoë 𠮷田');
-  const launcher = readFileSync(join(ours.root, 'scripts', 'lab.py'), 'utf8');
+  const readScript = (name: string) => readFileSync(join(ours.root, 'scripts', name), 'utf8');
   const places = resolvePaths(
     folderWith({
-      'scripts/lab.py': `${fault}\n${launcher}`,
-      'notebooks/.keep': '',
+      'scripts/lab.py': `${fault}\n${readScript('lab.py')}`,
+      'scripts/trust_copies.py': readScript('trust_copies.py'),
+      'notebooks/README.md': '[Start](start.ipynb)',
       'work/0-one-sitting.ipynb': '{}',
     }),
   );
@@ -122,13 +125,20 @@ test("JupyterLab starts on a file system without POSIX permissions, ignores the 
   expect(await exitCode).toBe(0);
 });
 
-test("a notebook can be saved and opened if the home folder's name is not ASCII and Python's default encoding is not UTF-8", async () => {
-  const { request, readLog } = await connect(WINDOWS_CODE_PAGE);
+test("a notebook can be saved and opened, and a new copy is trusted, if the home folder's name is not ASCII and Python's default encoding is not UTF-8", async () => {
+  const { places, request, readLog } = await connect(WINDOWS_CODE_PAGE);
   const cells = [{ cell_type: 'markdown', id: 'name', metadata: {}, source: 'Łucja ✓' }];
   const content = { nbformat: 4, nbformat_minor: 5, metadata: {}, cells };
   const body = JSON.stringify({ type: 'notebook', content });
   expect((await request('/api/contents/new.ipynb', { method: 'PUT', body })).status, readLog()).toBe(201);
   expect(await (await request('/api/contents/new.ipynb')).json()).toMatchObject({ content });
+
+  const original = { ...content, cells: [...cells, code('game', 'play()')] };
+  writeFileSync(join(places.root, 'notebooks', 'start.ipynb'), JSON.stringify(original));
+  await updateFolder(join(places.root, 'notebooks'), join(places.root, 'work'), {}, () => {});
+  expect(await (await request('/api/contents/work/start.ipynb')).json(), readLog()).toMatchObject({
+    content: { cells: [{}, { metadata: { trusted: true } }] },
+  });
 });
 
 test('the export menu omits formats that need other programs, are disabled or do not load, and keeps those of other packages', async () => {
