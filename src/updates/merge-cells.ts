@@ -2,6 +2,7 @@
 
 import { assignIds, fingerprintCell, isUneditedDefinitionsCell } from '../jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type IdentifiedCell } from '../jupyter/notebook.js';
+import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
 import { fitAnswer } from './fit-answer.js';
 import {
   findReplacedQuestion,
@@ -128,7 +129,7 @@ function resolve(match: Match, matches: readonly Match[], base: Base): MergedCel
   const isSame = fingerprint === fingerprintCell(released);
   if (!isSame && !isEdited(match) && !(base.isExact && wouldEraseAnswer(cell, released)))
     return { cell: released, isOwn: false, isReleased: true };
-  if (isSame) return { cell: keepCell(cell, released), isOwn: false, isReleased: true };
+  if (isSame) return { cell: renewGames(keepCell(cell, released), released), isOwn: false, isReleased: true };
   const own = { cell: keepCell(cell, released), isOwn: true, isReleased: true };
   if (isUnchanged(released, originals ?? base.cells.get(released.id))) return own;
   // If the base is unknown or has the answer in it, the difference may be the release's rather than the student's.
@@ -180,6 +181,27 @@ function keepCell(own: Cell, released: IdentifiedCell): Cell {
     ...{ ...cell, id: released.id, metadata: { ...cell.metadata, ...released.metadata } },
     ...(released.attachments && { attachments: { ...cell.attachments, ...released.attachments } }),
   };
+}
+
+/**
+ * A stored game carries its release's script and styles, which could clash with those of a newer game in the same page. Only a
+ * game that ran as a widget can hold the student's moves, so any other gives way to the release's.
+ */
+function renewGames(cell: Cell, released: Cell): Cell {
+  if (!cell.outputs?.some(isUnplayedGame)) return cell;
+  const games = released.outputs?.filter(isUnplayedGame) ?? [];
+  return {
+    ...cell,
+    outputs: cell.outputs.map((output) => (isUnplayedGame(output) && games.shift()) || output),
+  };
+}
+
+function isUnplayedGame(output: unknown): boolean {
+  const data = toRecord(toRecord(output).data);
+  return (
+    joinLines(data['text/html']).startsWith('<div data-ql-') &&
+    !('application/vnd.jupyter.widget-view+json' in data)
+  );
 }
 
 /** Finds the cells that the student moved: those outside a longest subsequence that is still in the base's order. */

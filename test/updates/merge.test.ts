@@ -115,6 +115,19 @@ test.each<[string, Cell[], Cell[], Cell[]]>([
   );
 });
 
+test("a stored game gives way to the release's, unless it has run as a widget and may hold moves", async () => {
+  const withGame = (id: string, version: string, more = {}): Cell => ({
+    ...code(id, `challenge('${id}')`),
+    outputs: [
+      { output_type: 'display_data', data: { 'text/html': [`<div data-ql-saved='${version}'>`], ...more } },
+    ],
+  });
+  const played = withGame('second', 'won', { 'application/vnd.jupyter.widget-view+json': { model_id: 'a' } });
+  const copy = stampRelease(createNotebook(intro, withGame('first', 'old'), played));
+  const release = createNotebook(fixed, withGame('first', 'new'), withGame('second', 'new'));
+  expect((await update(copy, release)).cells).toEqual([fixed, withGame('first', 'new'), played]);
+});
+
 test('an answer that is kept retains its output, and a cell that is replaced loses its output', async () => {
   const outputs = [{ output_type: 'stream', name: 'stdout', text: '✓ right' }];
   const run = (cell: Cell) => ({ ...cell, outputs });
