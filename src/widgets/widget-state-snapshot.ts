@@ -41,8 +41,11 @@ export function snapshotWidget<State extends object>(
     return { ...(await live[displaySymbol]()), 'text/plain': view.describe(state) };
   }
 
-  async function render(state: State): Promise<MimeBundle> {
-    const bundle: MimeBundle = { ...(await renderCaption(state)), 'text/html': view.html(state) };
+  async function renderPlayable(state: State): Promise<MimeBundle> {
+    return { ...(await renderCaption(state)), 'text/html': view.html(state) };
+  }
+
+  async function addPicture(bundle: MimeBundle, state: State): Promise<MimeBundle> {
     if (!getKernel()?.comms) return bundle;
     try {
       const svg = await view.draw(state)?.svg();
@@ -59,8 +62,13 @@ export function snapshotWidget<State extends object>(
     live.set({ snapshot: await renderCaption(readState()) });
     await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
     if (current !== revision) return;
-    const snapshot = await render(readState());
-    if (current === revision) live.set({ snapshot });
+    const state = readState();
+    const playable = await renderPlayable(state);
+    if (current !== revision) return;
+    // The first picture can take seconds, and a save in between must not lose the moves.
+    live.set({ snapshot: playable });
+    const snapshot = await addPicture(playable, state);
+    if (current === revision && snapshot !== playable) live.set({ snapshot });
   });
 
   const typed = live as unknown as Widget<State>;
@@ -68,6 +76,9 @@ export function snapshotWidget<State extends object>(
     get: typed.get.bind(typed),
     set: typed.set.bind(typed),
     on: typed.on.bind(typed),
-    [displaySymbol]: () => render(readState()),
+    async [displaySymbol]() {
+      const state = readState();
+      return addPicture(await renderPlayable(state), state);
+    },
   };
 }

@@ -1,6 +1,7 @@
 /** Widgets share state between a cell and the front end, which is mocked here. test/browser uses a real one. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { show } from '../../src/jupyter/display.js';
+import type { Figure } from '../../src/figures/core/figure.js';
+import { displaySymbol, show } from '../../src/jupyter/display.js';
 import type {
   Comm,
   CommBridge,
@@ -9,6 +10,7 @@ import type {
   MimeBundle,
 } from '../../src/jupyter/kernel-contract.js';
 import { type Widget, widget } from '../../src/widgets/widget.js';
+import { snapshotWidget } from '../../src/widgets/widget-state-snapshot.js';
 
 const place = Symbol.for('quorumlab.kernel');
 const host = globalThis as Record<symbol, unknown>;
@@ -221,6 +223,23 @@ describe('an update from the front end', () => {
     expect(sent).toEqual([]);
     expect(w.get('loss')).toBe(0.2);
   });
+});
+
+test("a game's moves can be saved while its picture is still being drawn", async () => {
+  const unfinished = { svg: () => new Promise(() => {}) } as unknown as Figure;
+  const game = snapshotWidget(
+    { esm, state: { moves: 0 } },
+    {
+      input: 'moves',
+      describe: () => 'A game',
+      draw: ({ moves }) => (moves === 0 ? null : unfinished),
+      html: ({ moves }) => `${moves} moves`,
+    },
+  );
+  await game[displaySymbol]();
+  setFromPage({ moves: 5 });
+  await vi.runAllTimersAsync();
+  expect(sent.at(-1)?.data).toMatchObject({ state: { snapshot: { 'text/html': '5 moves' } } });
 });
 
 describe('state set from a cell', () => {
