@@ -21,7 +21,7 @@ export function embedState(
 
 /**
  * Creates a widget that also works without a kernel, such as in nbconvert's output. Its module must export
- * `createLocalModel`, and must never wait for the kernel.
+ * `createLocalModel`, and must never wait for the kernel. A game's module also exports `warnOfUnsavedMoves`.
  *
  * @param kind distinguishes this module's widgets from others in the page
  */
@@ -33,11 +33,13 @@ export function standaloneWidget<State extends object>(
   const script = `
 const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
 const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-const { default: { render }, createLocalModel } = await import(url);
+const { default: { render }, createLocalModel, warnOfUnsavedMoves } = await import(url);
 for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
   const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
   el.removeAttribute('data-ql-${kind}');
-  render({ model: createLocalModel(state), el });
+  const model = createLocalModel(state);
+  render({ model, el });
+  warnOfUnsavedMoves?.(el, model, '${view.input}');
 }
 `;
   return snapshotWidget(options, {

@@ -103,3 +103,10 @@ test("a win has the same banner in every game, and a practice game names its goa
   expect(await page.textContent('.goal')).toContain('agreement');
   expect(await page.textContent('.ended')).toContain('agreement');
 });
+
+test('a page that has no cell to run does not warn of unsaved moves', async () => {
+  await showGame(await renderGenerals({ nodes: 3, depth: 1, traitors: [2] }));
+  await page.locator('.told').click();
+  await page.locator('.won').waitFor();
+  expect(await page.locator('.ql-unsaved').count()).toBe(0);
+});

@@ -311,15 +311,20 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await win();
 
   await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
+  const warning = (index: number) => cellAt(page, index).locator('.ql-unsaved');
   await withScreenshot(page, 'next-day', async () => {
+    expect(await warning(0).textContent()).toBe('');
     await win();
+    expect(await warning(0).textContent()).toContain('These moves are not saved');
     await game.locator('.next').click();
     await page.locator('.ql-game .goal', { hasText: 'Two accounts hold 2 each' }).waitFor();
   });
   await page.locator('.ql-generals .told').click();
   await page.locator('.ql-generals .won').waitFor();
+  expect(await warning(1).textContent()).toContain('These moves are not saved');
   await page.locator('.ql-sliders input').first().fill('50');
   await page.locator('.ql-sliders', { hasText: /25\s?%/ }).waitFor();
+  expect(await warning(2).count()).toBe(0);
 
   // A game that release d3982ea saved, in a notebook with a new kernel.
   const old = JSON.parse(

@@ -1,3 +1,4 @@
+import { html, setText } from './dom.js';
 import type { Model } from './model.js';
 
 /*
@@ -62,4 +63,28 @@ function replaceOutputs(notebook: NotebookModel, snapshot: Snapshot): void {
       notebook.dirty = true;
     }
   }
+}
+
+const UNSAVED_MOVES = 'These moves are not saved. To keep a game, run this cell first, and then play.';
+
+/**
+ * Makes a game that is played from its stored output say, at the first move, that the notebook does not keep it. A page
+ * that is not an open notebook has no cell to run, and shows nothing.
+ *
+ * @param el the element into which the game is rendered
+ * @param input the part of the state that a move changes
+ */
+export function warnOfUnsavedMoves<State>(
+  el: HTMLElement,
+  model: Model<State>,
+  input: keyof State & string,
+): void {
+  if (!el.closest('.jp-NotebookPanel')) return;
+  const warning = html('div', 'ql-unsaved');
+  warning.setAttribute('role', 'status');
+  // The line is reserved, so that no button moves from under the pointer.
+  warning.style.cssText =
+    'min-height: 18px; padding: 0 8px; font: italic 14px / 18px var(--jp-content-font-family)';
+  el.before(warning);
+  model.on(`change:${input}`, () => setText(warning, UNSAVED_MOVES));
 }

@@ -1,4 +1,5 @@
 import { restoreGame, type SavedGame } from '../../../play/saved-game.js';
+import { warnOfUnsavedMoves } from '../../page/store-snapshots.js';
 import { describeMissingProperties } from '../status-text.js';
 import { mountGame } from './run-without-kernel.js';
 
@@ -10,5 +11,6 @@ for (const el of document.querySelectorAll<HTMLElement>('[data-ql-saved]')) {
   const saved: SavedGame = JSON.parse(el.dataset.qlSaved as string);
   delete el.dataset.qlSaved;
   const { game, lost } = restoreGame(saved);
-  mountGame(el, game, saved.moves, describeMissingProperties(lost), saved.challenge);
+  const model = mountGame(el, game, saved.moves, describeMissingProperties(lost), saved.challenge);
+  warnOfUnsavedMoves(el, model, 'moves');
 }

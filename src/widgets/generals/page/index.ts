@@ -125,4 +125,5 @@ function drawNode({ x, y, order, bit }: TreeNode, traitors: readonly number[]): 
 }
 
 export { createLocalModel } from '../../page/model.js';
+export { warnOfUnsavedMoves } from '../../page/store-snapshots.js';
 export default { initialize: storeSnapshots, render };
