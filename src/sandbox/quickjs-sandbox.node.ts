@@ -1,5 +1,6 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { NOT_STARTED, NotStarted } from '../assignments/shared/feedback.js';
+import { getStandIns } from '../assignments/shared/stand-ins.js';
 import { NodeInRounds } from '../model/in-rounds.js';
 import { deepEqual, type Value } from '../model/values/value.js';
 import { ArgumentError } from '../util/errors.js';
@@ -266,7 +267,9 @@ export class Sandbox {
     node: NodeInRounds | undefined,
     options: CallOptions,
   ): unknown {
-    const request = this.serializer.serializeCall(id, receiver, args, node, options);
+    const standIns = getStandIns();
+    const call = this.serializer.serializeCall(id, receiver, args, node, options);
+    const request = standIns === null ? call : JSON.stringify(standIns) + call;
     const reply = this.send(request);
     const decoded = this.serializer.deserialize(reply);
     const mutated = Array.isArray(decoded) ? (decoded[1] as unknown[] | undefined) : undefined;

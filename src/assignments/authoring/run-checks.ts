@@ -4,8 +4,17 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { getLatestNumber } from '../editions/editions.js';
 import { explainDroppedAction } from '../shared/dropped-action-hint.js';
-import { catchFinding, type Feedback, type Finding, ignoreRejection, passes } from '../shared/feedback.js';
+import {
+  catchFinding,
+  type Feedback,
+  type Finding,
+  ignoreRejection,
+  type OpenFinding,
+  passes,
+} from '../shared/feedback.js';
+import { describeOpenParts } from '../shared/open-parts.js';
 import type { AnyAssignment } from './definition.js';
+import { hasReachedTodo, runOnAnsweredParts } from './incomplete-answers.js';
 
 type Definition = AnyAssignment['definition'];
 
@@ -41,10 +50,17 @@ function scoreChecks(definition: Definition, given: readonly unknown[], of: numb
   const passed: (NamedCheck & { readonly finding: Finding })[] = [];
   const open: typeof passed = [];
   let refuted: (typeof passed)[number] | undefined;
+  const openParts = new Set<string>();
+  const stoppedAt = new Set<string>();
   for (const check of [...listChecks(definition.checks, false), ...listChecks(definition.hidden, true)]) {
     if (refuted !== undefined && check.points === 0) continue;
-    const result = catchFinding(() => ignoreRejection(check.run(...given)));
-    const finding = toFinding(result, check.name, definition.name);
+    const { open: parts = [], reached = [], ...finding } = runCheck(check, given, definition.name);
+    // The feedback reveals a hidden check only if it is the first to fail.
+    if (!check.hidden || (refuted === undefined && finding.verdict !== 'right')) {
+      for (const part of parts) openParts.add(part);
+      if (hasReachedTodo(finding) && parts.length === 0)
+        for (const place of reached.length > 0 ? reached : nameCheck(check)) stoppedAt.add(place);
+    }
     if (finding.verdict === 'right') passed.push({ ...check, finding });
     else if (finding.verdict === 'not checked') open.push({ ...check, finding });
     // A share of the points presumes that the earlier checks have passed.
@@ -65,23 +81,39 @@ function scoreChecks(definition: Definition, given: readonly unknown[], of: numb
   const credited = passed.filter(({ points }) => points > 0);
   const earned = credited.reduce((sum, { points }) => sum + points, 0);
   const scaled = earned === 0 ? 0 : Math.round((100 * earned * of) / definition.points) / 100;
-  const sentences = [failure.message];
+  const points = Math.max(scaled, Math.floor(share * of));
+  const unanswered = [...new Set([...openParts, ...(points > 0 ? stoppedAt : [])])];
+  // Only the first line of a message is prose.
+  const [headline, ...lines] = failure.message.split('\n');
+  const notice = unanswered.length > 0 ? ` ${describeOpenParts(unanswered)}` : '';
+  const sentences = [[`${headline}${notice}`, ...lines].join('\n')];
   if (earned > 0) sentences.push(`You earn partial credit for ${describeCredit(credited)}.`);
   if (unfinished.length > 0)
     sentences.push(`The credit for ${describeCredit(unfinished)} could not be determined.`);
   return {
     ...failure,
+    // The gradebook takes 'not started' for an untouched answer.
+    ...(points > 0 && hasReachedTodo(failure) && { verdict: 'wrong' }),
     // The answer may deserve more points, even though it has failed another check.
     ...(unfinished.length > 0 && { verdict: 'not checked' }),
     id,
     assignment,
     of,
-    points: Math.max(scaled, Math.floor(share * of)),
+    points,
     message: sentences.join(' '),
     ...(failed.hidden && { hidden: true }),
     ...(hints.length > 0 && { hints }),
   };
 }
+
+function runCheck({ name, run }: NamedCheck, given: readonly unknown[], assignment: string): OpenFinding {
+  return runOnAnsweredParts((answer) => {
+    const result = catchFinding(() => ignoreRejection(run(...answer)));
+    return toFinding(result, name, assignment);
+  }, given);
+}
+
+const nameCheck = ({ name }: NamedCheck): string[] => (name === '' ? [] : [`the case '${name}'`]);
 
 /** Names the visible checks, and only counts the hidden ones. */
 function describeCredit(credited: readonly NamedCheck[]): string {

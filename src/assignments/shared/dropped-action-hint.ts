@@ -20,7 +20,8 @@ export function explainDroppedAction(answers: readonly unknown[], failure: Findi
 const hasSent = ({ messages, byzantine, end }: Run): boolean =>
   messages.some(({ from }) => !byzantine.includes(from) && !listStartedClients(end.nodes[from]?.state));
 
-const isRole = (value: unknown): value is AnyRole => typeof (value as AnyRole | null)?.start === 'function';
+export const isRole = (value: unknown): value is AnyRole =>
+  typeof (value as AnyRole | null)?.start === 'function';
 
 const builtRoles = new WeakMap<object, AnyRole>();
 

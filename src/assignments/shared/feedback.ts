@@ -12,6 +12,7 @@ import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { formatThrown, isThenable } from '../../util/user-values.js';
 import { locateError } from './locate-error.js';
+import { takeStandIn } from './stand-ins.js';
 
 /**
  * The verdict of a check. Notebooks, reports and the grader match on these labels. 'not checked' means that the check
@@ -44,6 +45,14 @@ export interface Finding {
   readonly property?: string;
   /** What `play` needs to step through `run`. */
   readonly witness?: Witness;
+}
+
+/** A finding with notes on the parts that are still `todo()`, which `runChecks` turns into a sentence. */
+export interface OpenFinding extends Finding {
+  /** The open parts of an answer that has other parts. */
+  readonly open?: readonly string[];
+  /** The handlers or functions in which the check has reached a `todo()`. They are named only if the answer earns points. */
+  readonly reached?: readonly string[];
 }
 
 /** A counterexample, as the moves that produce it. */
@@ -89,7 +98,14 @@ export type Evidence = Pick<Finding, 'run' | 'names'>;
 export const NOT_STARTED = 'Replace todo() with your answer.';
 
 export class NotStarted extends Error {
+  /** How many have been thrown, which shows whether a check has caught one. */
+  static count = 0;
   override readonly name = 'NotStarted';
+
+  constructor(message: string) {
+    super(message);
+    NotStarted.count++;
+  }
 }
 
 /** Ends a check with the verdict "wrong shape". The message is ready to be shown. */
@@ -99,25 +115,27 @@ export class AnswerError extends Error {
 
 /**
  * Marks the place where a student writes an answer. Until it is replaced, the assignment's check reports "not started"
- * and gives no points.
+ * and gives no points. If it is one part of an answer, that part counts as wrong, and the others keep their credit.
  *
- * @throws NotStarted always
+ * @throws NotStarted unless a check is looking for the answer's other parts
  * @example
  * const countMessages = (count: number): string => todo();
  * check.countMessages(countMessages).verdict   // 'not started'
  */
 export function todo(): never {
-  throw new NotStarted(NOT_STARTED);
+  const standIn = takeStandIn();
+  if (standIn === null) throw new NotStarted(NOT_STARTED);
+  return standIn.value as never;
 }
 
 /** Runs a check. Any exception from the answer becomes feedback, never a stack trace. */
-export function catchFinding<Result>(check: () => Result): Result | Finding {
+export function catchFinding<Result>(check: () => Result): Result | OpenFinding {
   try {
     return check();
   } catch (error) {
     // A limit of this machine is no verdict on the answer.
     if (error instanceof AddressSpaceError) throw error;
-    if (isNotStarted(error)) return { verdict: 'not started', message: NOT_STARTED };
+    if (isNotStarted(error)) return reportNotStarted(error);
     const isExplained =
       error instanceof ProtocolError || error instanceof ArgumentError || error instanceof AnswerError;
     attachLoneStep(error);
@@ -133,6 +151,13 @@ export function catchFinding<Result>(check: () => Result): Result | Finding {
       ...(failed && !isTrivial(failed.run) && { run: failed.run, names: nameNodes(failed.run) }),
     };
   }
+}
+
+/** Reports the error of a `todo()`, with the handler that has reached it. */
+export function reportNotStarted(error: unknown): OpenFinding {
+  const finding: Finding = { verdict: 'not started', message: NOT_STARTED };
+  if (!(error instanceof ProtocolError)) return finding;
+  return { ...finding, reached: [`the handler '${error.handler.replace(/ from node \d+$/, '')}'`] };
 }
 
 /** Tests one part of an answer for partial credit. An exception counts as failure. */

@@ -254,7 +254,7 @@ export class Session {
       };
     }
     const { verdict, points, message } = judgement.grade;
-    if (verdict === 'not started' || verdict === 'by hand') return judgement;
+    if ((verdict === 'not started' && points === 0) || verdict === 'by hand') return judgement;
     // An answer that is wrong anyway loses nothing by its own type error.
     const isWrongAnyway = doubt?.cause === 'refused' && doubt.cell === this.cell && points === 0;
     const mayBeSpoiled = lacksVariable && verdict !== 'right';

@@ -6,6 +6,7 @@
 // First, because the library needs these globals while it loads.
 import './globals.js';
 
+import { withStandIns } from '../../assignments/shared/stand-ins.js';
 import { type SignatureWatcher, watchSignatures } from '../../model/signature-log.js';
 import { keepSourcesWrapped, type SourceUse, watchSources } from '../../util/nondeterminism.js';
 import { DEFINE_STEP, type SentNode } from '../round-format.js';
@@ -57,6 +58,12 @@ function call(text: string): string {
   } catch (error) {
     return serializeError(error);
   }
+}
+
+/** Handles a request for {@link call}, which the stand-ins for `todo()` may precede as a JSON object. */
+function callWithStandIns(text: string): string {
+  const start = text.indexOf('[');
+  return start === 0 ? call(text) : withStandIns(parse(text.slice(0, start)), () => call(text.slice(start)));
 }
 
 /** Only the host knows whether the function is a handler, which must not draw random numbers or read the clock. */
@@ -121,7 +128,7 @@ function isSameJson(value: unknown, text: string): boolean {
 /** The host takes these functions and deletes the global. */
 Object.assign(globalThis, {
   guest: {
-    call,
+    call: callWithStandIns,
     readFields,
     startCell,
     pollCell,
