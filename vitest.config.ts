@@ -80,7 +80,7 @@ const long = [
   'test/api/arguments.test.ts',
   'test/assignments/{authoring,byzantine-lab,mutation,paxos-lab,problems,retired}/*.test.ts',
   'test/assignments/*/{*answer-variants,consistency-property,design-a-consensus-protocol}.test.ts',
-  'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule,trace-markers}.test.ts',
+  'test/assignments/*/{fencing-tokens,impossibility-challenges,marker-rule,open-parts,trace-markers}.test.ts',
   'test/assignments/shortcuts.test.ts',
   'test/assignments/signatures-and-synchrony/repair-phase-king.test.ts',
   'test/data/*.test.ts',

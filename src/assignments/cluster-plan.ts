@@ -1,6 +1,7 @@
 import { replyProbability } from '../experiments/paxos/paxos.js';
 import { assignment } from './authoring/assignment.js';
 import { AnswerError, describeResult, type Finding, isNumber, requireFunction } from './shared/feedback.js';
+import { callWithOpenParts, reportOpenParts, selectAnswered } from './shared/open-parts.js';
 
 /** The three numbers that the first notebook asks for. */
 export interface ClusterPlan {
@@ -69,20 +70,27 @@ export const clusterPlan = assignment({
   points: 3,
   checks: (answer: () => ClusterPlan): Finding => {
     requireFunction(answer, 'clusterPlan()');
-    const plan = answer();
     const questions = listQuestions();
-    const wrong = questions.flatMap((question) => judgeNumber(question, plan?.[question.field]) ?? []);
-    if (wrong.length === 0) {
+    const fields = questions.map(({ field }) => field);
+    const given = selectAnswered(callWithOpenParts(answer), fields);
+    const open = given === null ? [] : fields.filter((_, i) => given[i] === undefined);
+    const wrong = questions.flatMap((question, i) =>
+      open.includes(question.field) ? [] : (judgeNumber(question, given?.[i]) ?? []),
+    );
+    if (wrong.length === 0 && open.length === 0) {
       return {
         verdict: 'right',
         message:
           'All three are right. Four nodes do worse than three or five: they need as many replies as five, from fewer nodes.',
       };
     }
-    return {
+    const fault: Finding = {
       verdict: wrong.some(({ isKnown }) => isKnown) ? 'known mistake' : 'wrong',
       message: wrong.map(({ message }) => message).join(' '),
-      share: (questions.length - wrong.length) / questions.length,
+    };
+    return {
+      ...reportOpenParts(open, wrong.length > 0 ? fault : undefined),
+      share: (questions.length - wrong.length - open.length) / questions.length,
     };
   },
 });

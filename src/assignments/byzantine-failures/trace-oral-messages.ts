@@ -1,6 +1,7 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, type Mistake, requireFunction, type Task } from '../shared/feedback.js';
+import { callWithOpenParts, reportOpenParts, selectAnswered } from '../shared/open-parts.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import { createRandom } from '../shared/per-student-questions.js';
 import { listRelays, listVotes, type Receive, relayOrders, takeMajority } from './oral-messages-model.js';
@@ -70,26 +71,42 @@ const describeRun = (receive: Receive): Task => ({
   })),
 });
 
-function requireTrace(answer: unknown): OralTrace {
-  const isBit = (bit: unknown): boolean => bit === 0 || bit === 1;
-  const { results, decision } = (answer ?? {}) as Partial<OralTrace>;
-  if (Array.isArray(results) && results.length === OTHERS.length && [...results, decision].every(isBit))
-    return answer as OralTrace;
+/** A trace whose decision may be open. */
+type Trace = Pick<OralTrace, 'results'> & { readonly decision: unknown };
+
+const isBit = (bit: unknown): boolean => bit === 0 || bit === 1;
+const isDecision = (decision: unknown): boolean => decision === undefined || isBit(decision);
+
+/** Returns the list under `key`, and the decision unless it is open. A decision alone earns nothing. */
+function readAnswer(answer: unknown, key: string): [list: unknown, decision: unknown] {
+  const [list] = selectAnswered(answer, [key]) ?? [];
+  return [list, selectAnswered(answer, [key, 'decision'])?.[1]];
+}
+
+function requireTrace(answer: unknown): Trace {
+  const [results, decision] = readAnswer(answer, 'results');
+  const isList = Array.isArray(results) && results.length === OTHERS.length;
+  if (isList && [...results].every(isBit) && isDecision(decision)) return { results, decision };
   throw new AnswerError(
     `The check needs five results and a decision, each 0 or 1, such as { results: [0, 0, 0, 0, 0], decision: 0 }, but got ${formatValue(answer)}.`,
   );
 }
 
-function checkTrace({ results, decision }: OralTrace, receive: Receive): Finding {
+const listOpenParts = (decision: unknown): string[] => (decision === undefined ? ['decision'] : []);
+
+function checkTrace({ results, decision }: Trace, receive: Receive): Finding {
+  const open = listOpenParts(decision);
   if (results.join() !== listResults(receive).join()) {
     const mistake = RESULT_MISTAKES.find(({ rule }) => rule(receive).join() === results.join());
-    if (mistake !== undefined) return { verdict: 'known mistake', message: mistake.message };
-    return {
+    if (mistake !== undefined)
+      return reportOpenParts(open, { verdict: 'known mistake', message: mistake.message });
+    return reportOpenParts(open, {
       verdict: 'wrong',
       message:
         'At least one result is wrong. The result for a lieutenant is the majority of five votes: what it sent in round 2, and what the four others say that it sent.',
-    };
+    });
   }
+  if (open.length > 0) return { ...reportOpenParts(open, undefined), share: 0.5 };
   const votes = listVotes(NODES, receive, 1);
   if (decision === takeMajority(votes))
     return { verdict: 'right', message: `Lieutenant 1 decides by the votes ${votes.join(', ')}.` };
@@ -116,7 +133,7 @@ export const oralTrace = assignment({
       task: describeRun,
       finding: (receive) => {
         requireFunction(answer, 'myTrace()');
-        return checkTrace(requireTrace(answer()), receive);
+        return checkTrace(requireTrace(callWithOpenParts(answer)), receive);
       },
     }),
 });
@@ -135,20 +152,20 @@ const needsDirectVote = (receive: Receive): boolean =>
   countAttackVotes(receive).some((count, i) => count === 3 && receive([0, OTHERS[i] as number], 1) === 1);
 
 function checkVotes(answer: unknown, receive: Receive): Finding {
-  const { attackVotes, decision } = (answer ?? {}) as Partial<OralVotes>;
+  const [attackVotes, decision] = readAnswer(answer, 'attackVotes');
   const isList = Array.isArray(attackVotes) && attackVotes.length === OTHERS.length;
-  if (!isList || ![...attackVotes].every(Number.isInteger) || (decision !== 0 && decision !== 1)) {
+  if (!isList || ![...attackVotes].every(Number.isInteger) || !isDecision(decision)) {
     throw new AnswerError(
       `The check needs five counts and a decision of 0 or 1, such as { attackVotes: [2, 2, 2, 2, 2], decision: 0 }, but got ${formatValue(answer)}.`,
     );
   }
   if (attackVotes.join() === countAttackVotes(receive).join())
     return checkTrace({ results: listResults(receive), decision }, receive);
-  return {
+  return reportOpenParts(listOpenParts(decision), {
     verdict: 'wrong',
     message:
       'At least one count is wrong. Each result has five votes: the orders whose paths start in the same way, from rounds 2 and 3.',
-  };
+  });
 }
 
 /**
@@ -166,7 +183,7 @@ export const oralVotes = assignment({
       task: describeRun,
       finding: (receive) => {
         requireFunction(answer, 'myVotes()');
-        return checkVotes(answer(), receive);
+        return checkVotes(callWithOpenParts(answer), receive);
       },
     }),
 });

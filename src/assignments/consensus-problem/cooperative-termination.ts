@@ -1,5 +1,6 @@
 import { assignment } from '../authoring/assignment.js';
-import { type Finding, ignoreRejection, requireFunction, wrongResult } from '../shared/feedback.js';
+import { type Finding, NOT_STARTED, NotStarted, requireFunction, wrongResult } from '../shared/feedback.js';
+import { callWithOpenParts, OPEN, reportOpenParts } from '../shared/open-parts.js';
 
 type Reply = 'commit' | 'abort' | 'not voted' | 'uncertain' | 'silent';
 type Action = 'commit' | 'abort' | 'wait';
@@ -49,26 +50,38 @@ export const afterAsking = assignment({
   points: 3,
   checks: (answer: (replies: Reply[]) => Action): Finding => {
     requireFunction(answer, 'afterAsking(replies)');
-    const results = CASES.map((replies) => {
-      const action = ignoreRejection(answer([...replies]));
+    const open: Reply[][] = [];
+    const results = CASES.flatMap((replies) => {
+      const action = callWithOpenParts(answer, [...replies]);
+      if (action === OPEN) {
+        open.push(replies);
+        return [];
+      }
       if (!ACTIONS.includes(action))
         throw wrongResult(formatCall(replies), "'commit', 'abort' or 'wait'", action);
       return { replies, action: action as Action };
     });
+    if (results.length === 0) throw new NotStarted(NOT_STARTED);
     const wrong = results.filter(({ replies, action }) => action !== chooseAction(replies));
     const unsafe = wrong.find(({ action }) => action !== 'wait');
     const worst = unsafe ?? wrong[0];
-    if (worst === undefined) {
+    if (worst === undefined && open.length === 0) {
       return {
         verdict: 'right',
         message: `Your rule is safe, and waits only where it must, for all ${CASES.length} combinations of replies. It makes blocking rarer, but cannot remove it.`,
       };
     }
     // Partial credit needs a safe rule that at least adopts a known decision.
-    const adopts = wrong.every(({ replies }) => !replies.includes('commit') && !replies.includes('abort'));
-    return {
+    const missed = [...wrong.map(({ replies }) => replies), ...open];
+    const adopts = missed.every((replies) => !replies.includes('commit') && !replies.includes('abort'));
+    const fault: Finding | undefined = worst && {
       verdict: 'known mistake',
       message: `${formatCall(worst.replies)} is '${worst.action}'. ${explainHarm(worst.replies, worst.action)}`,
+    };
+    const names = open.slice(0, 1).map(formatCall);
+    if (open.length > 1) names.push(`${open.length - 1} more`);
+    return {
+      ...reportOpenParts(names, fault),
       share: unsafe === undefined && adopts ? 2 / 3 : 0,
     };
   },

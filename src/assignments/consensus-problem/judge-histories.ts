@@ -9,6 +9,12 @@ import {
   type Task,
   wrongResult,
 } from '../shared/feedback.js';
+import {
+  callWithOpenParts,
+  describeOpenParts,
+  reportOpenParts,
+  selectAnsweredItems,
+} from '../shared/open-parts.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import { createRandom } from '../shared/per-student-questions.js';
 
@@ -160,16 +166,20 @@ function findFault(history: History, given: string, number: number): Finding | n
 
 function checkOrders(answer: () => unknown, histories: readonly History[]): Finding {
   requireFunction(answer, 'linearizations()');
-  const given = ignoreRejection(answer());
-  if (!Array.isArray(given) || given.length !== histories.length || ![...given].every(isOrder)) {
+  const result = callWithOpenParts(answer);
+  const given = selectAnsweredItems<string>(result, histories.length, isOrder);
+  if (given === null) {
     const expected = `four strings, each '${NONE}' or an order of all five letters, such as 'badce'`;
-    throw wrongResult('linearizations()', expected, given);
+    throw wrongResult('linearizations()', expected, result);
   }
-  const faults = histories.map((history, i) => findFault(history, given[i], i + 1));
+  const open = given.flatMap((one, i) => (one === undefined ? [`history ${i + 1}`] : []));
+  const faults = given.map((one, i) =>
+    one === undefined ? null : findFault(histories[i] as History, one, i + 1),
+  );
   // Faults in orders come first, or their position would reveal which 'none' is wrong.
-  const first =
-    faults.find((fault, i) => fault !== null && given[i] !== NONE) ?? faults.find((fault) => fault !== null);
-  if (first === undefined) {
+  const inOrder = faults.find((fault, i) => fault !== null && given[i] !== NONE);
+  const first = inOrder ?? faults.find((fault) => fault !== null);
+  if (!first && open.length === 0) {
     return {
       verdict: 'right',
       message:
@@ -177,9 +187,12 @@ function checkOrders(answer: () => unknown, histories: readonly History[]): Find
     };
   }
   // Answering 'none' throughout must earn nothing, so each such answer needs a valid order beside it.
-  const correct = given.filter((_, i) => faults[i] === null);
+  const correct = given.filter((one, i) => one !== undefined && faults[i] === null);
   const orders = correct.filter((one) => one !== NONE).length;
-  return { ...first, share: Math.min(correct.length, 2 * orders) / histories.length };
+  const share = Math.min(correct.length, 2 * orders) / histories.length;
+  // While a history is open, feedback on 'none' would let a student try it for one history at a time.
+  if (!inOrder && open.length > 0) return { verdict: 'wrong', message: describeOpenParts(open), share };
+  return { ...reportOpenParts(open, first ?? undefined), share };
 }
 
 const describeHistories = (histories: readonly History[]): Task => ({

@@ -10,8 +10,9 @@ import type { AnyRole } from '../../model/role.js';
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import type { Assignment, AssignmentDefinition } from '../authoring/definition.js';
-import { catchFinding, type Finding, passes } from '../shared/feedback.js';
+import { catchFinding, type Finding, passes, type Verdict } from '../shared/feedback.js';
 import { checkFailover, checkLoneServers, DISORDER, MAX_STATE_CHARS, measureStates } from './outages.js';
+import { checkOwnProtocol } from './own-protocol.js';
 import { checkOwnStore, RACING_WRITES } from './store-checks.js';
 import { buildStore, createScripts, requireAnswers, SERVERS } from './store-system.js';
 import { TimedRun } from './timed-run.js';
@@ -75,9 +76,16 @@ const isBounded = always('bounded state', (at) => Math.max(...measureStates(at))
 const isRight = (finding: Finding | string): boolean =>
   typeof finding !== 'string' && finding.verdict === 'right';
 
+/** If the store's gets are still `todo()`, its writes must show that it is the student's own. */
+function isOwnStore(answer: AnyRole): boolean {
+  const finding = catchFinding(() => checkOwnStore(answer));
+  if (typeof finding === 'string' || finding.verdict !== 'not started') return isRight(finding);
+  return isRight(checkOwnProtocol(answer, 'Call', (own) => buildStore(own, RACING_WRITES)));
+}
+
 /** All credit presumes this, so that a store that depends on one server, or on the library, earns nothing. */
 const isReplicated = (answer: AnyRole): boolean =>
-  isRight(checkOwnStore(answer)) &&
+  isOwnStore(answer) &&
   isRight(checkLoneServers(answer)) &&
   servesWrites(answer, { clients: 1, calls: 9, afterAnswer: crashVictim });
 
@@ -122,6 +130,9 @@ export const COMPACTION_ABILITIES: Abilities = {
   'catching up': defineAbility(2, { ...MANY_WRITES, afterAnswer: returnAfterOutage }),
 };
 
+/** A handler that is still `todo()` costs no more than a wrong one. */
+const CREDITED: readonly Verdict[] = ['wrong', 'wrong shape', 'not started'];
+
 type StoreCheck = (answer: AnyRole) => Finding | string;
 
 interface Stage extends Pick<AssignmentDefinition<AnyRole, []>, 'name' | 'points' | 'hints'> {
@@ -136,7 +147,7 @@ interface Stage extends Pick<AssignmentDefinition<AnyRole, []>, 'name' | 'points
 export function defineStage({ abilities, ...stage }: Stage): Assignment<AnyRole, []> {
   const addCredit = (check: StoreCheck) => (answer: AnyRole) => {
     const finding = catchFinding(() => check(answer));
-    if (typeof finding === 'string' || !['wrong', 'wrong shape'].includes(finding.verdict)) return finding;
+    if (typeof finding === 'string' || !CREDITED.includes(finding.verdict)) return finding;
     if (!passes(() => isReplicated(answer))) return finding;
     const shown = Object.entries(abilities).filter(([, { isShown }]) => passes(() => isShown(answer)));
     if (shown.length === 0) return finding;

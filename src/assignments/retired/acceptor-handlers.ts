@@ -20,7 +20,15 @@ import {
 import { formatValue } from '../../util/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
 import { DROPPED_ACTION_HINT } from '../shared/dropped-action-hint.js';
-import { type Finding, isNotStarted, passes, reportWrong, requireFunction } from '../shared/feedback.js';
+import {
+  catchFinding,
+  type Finding,
+  isNotStarted,
+  passes,
+  reportNotStarted,
+  reportWrong,
+  requireFunction,
+} from '../shared/feedback.js';
 import { getStudentRandom } from '../shared/per-student-questions.js';
 
 interface Sent {
@@ -235,14 +243,11 @@ export const acceptorHandlers = assignment({
   name: 'acceptor',
   points: 5,
   checks: (answer: AcceptorHandlers) => {
-    for (const name of ['Collect', 'Begin'] as const) {
-      requireFunction((answer as AcceptorHandlers | null)?.[name], `${name}(me, message, from)`, `${name}: `);
-    }
-    const yours = role<Acceptor, PaxosMessage>({ ...acceptor, on: answer as never });
     /** For partial credit, tests each handler together with the correct other one. */
     const scoreHalf = () => {
       const right = (['Collect', 'Begin'] as const).find((name) =>
         passes(() => {
+          if (typeof answer[name] !== 'function') return false;
           const on = { ...acceptor.on, [name]: answer[name] } as never;
           return findDifference(role<Acceptor, PaxosMessage>({ ...acceptor, on }), acceptor) === null;
         }),
@@ -251,13 +256,22 @@ export const acceptorHandlers = assignment({
         ? { credit: '', share: 0 }
         : { credit: ` Your ${right} is correct, which is half of the task.`, share: 1 / 2 };
     };
+    for (const name of ['Collect', 'Begin'] as const) {
+      const handler = (answer as AcceptorHandlers | null)?.[name];
+      const missing = catchFinding(() => requireFunction(handler, `${name}(me, message, from)`, `${name}: `));
+      if (!missing) continue;
+      const { credit, share } = scoreHalf();
+      return { ...missing, message: `${missing.message}${credit}`, share };
+    }
+    const yours = role<Acceptor, PaxosMessage>({ ...acceptor, on: answer as never });
     let difference: ReturnType<typeof findDifference>;
     try {
       difference = findDifference(yours, acceptor);
     } catch (error) {
-      const started = isNotStarted(error) ? findMissingHandler(yours) : null;
-      if (started === null) throw error;
+      if (!isNotStarted(error)) throw error;
       const { credit, share } = scoreHalf();
+      const started = findMissingHandler(yours);
+      if (started === null) return { ...reportNotStarted(error), share };
       return { ...started, message: `${started.message}${credit}`, share };
     }
     if (difference === null) {
@@ -266,7 +280,7 @@ export const acceptorHandlers = assignment({
         message: `Your acceptor answers like the acceptor of section 1, with the promise rule, on all ${COUNT} sequences of up to ${LONGEST} messages.`,
       };
     }
-    if (findDifference(yours, { ...acceptor, on: LAMPORT_ACCEPTOR }) === null) {
+    if (passes(() => findDifference(yours, { ...acceptor, on: LAMPORT_ACCEPTOR }) === null)) {
       return {
         verdict: 'right',
         message: `Your acceptor answers like the one in "Paxos made simple" on all ${COUNT} sequences of up to ${LONGEST} messages: only a Collect raises its promise, and it keeps the value of the newest round.`,
@@ -291,9 +305,8 @@ export const acceptorHandlers = assignment({
     }
     const earlier = sequence.slice(0, -1).map(formatMessage).join(', then ');
     const explanation = `${earlier ? `After ${earlier}` : 'In its initial state'}, your acceptor gets ${formatMessage(last)} from node ${leaderOf(last)} and ${describeReplies(got.sent)}. It should have ${describeReplies(expected.sent, 'answered', 'stayed silent')}.`;
-    const mistake = MUTANTS.find(
-      ({ message: _, agrees: __, ...on }) =>
-        findDifference(yours, { ...acceptor, on: { ...acceptor.on, ...on } }) === null,
+    const mistake = MUTANTS.find(({ message: _, agrees: __, ...on }) =>
+      passes(() => findDifference(yours, { ...acceptor, on: { ...acceptor.on, ...on } }) === null),
     );
     const isMute = mistake === undefined && got.sent.length === 0 && earlier === '';
     const hint = isMute ? ` ${DROPPED_ACTION_HINT}` : '';

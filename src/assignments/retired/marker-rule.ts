@@ -5,7 +5,14 @@ import { type Local, localStep, UNSTARTED } from '../../model/step/local-step.js
 import { type System, system } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { assignment } from '../authoring/assignment.js';
-import { isNotStarted, type Mistake, passes, reportWrong, requireFunction } from '../shared/feedback.js';
+import {
+  type Finding,
+  isNotStarted,
+  type Mistake,
+  passes,
+  reportWrong,
+  requireFunction,
+} from '../shared/feedback.js';
 
 /** The state of an account in notebook 01, including its part of the snapshot. */
 export interface MarkedAccount {
@@ -144,49 +151,53 @@ export const markerRule = assignment({
   points: 5,
   checks: (answer: MarkerRule) => {
     requireFunction(answer, 'myMarkerRule(me, marker, from, self)');
-    const findCorrectHalf = () =>
-      HALVES.find((one) => passes(() => findDifference(one.with(answer), correctRule) === null));
-    let difference: ReturnType<typeof findDifference>;
     try {
-      difference = findDifference(answer, correctRule);
+      return checkRule(answer);
     } catch (error) {
-      const written = isNotStarted(error) ? findCorrectHalf() : undefined;
+      const written = isNotStarted(error) ? findCorrectHalf(answer) : undefined;
       if (written === undefined) throw error;
       const message = `${written.message} Now write the other case.`;
       return { verdict: 'not started', message, share: 1 / 2 };
     }
-    const empty = difference === null ? findDifference(answer, correctRule, 0) : null;
-    if (empty !== null) {
-      return {
-        verdict: 'known mistake',
-        message:
-          'Your rule treats a recorded balance of 0 as "not recorded". Compare `recorded` with null. ' +
-          `An account with a balance of 0: ${empty.sequence.map(describeEvent).join(', then ')}. ${empty.what}`,
-        run: run(createBank(answer, 0), { mostEvents: 40 }),
-        names: ACCOUNTS,
-        share: 1 / 2,
-      };
-    }
-    if (difference === null) {
-      return {
-        verdict: 'right',
-        message: `Your rule does the same as the rule of section 2, in all ${SEQUENCES.length} sequences of up to ${LONGEST} events.`,
-      };
-    }
-    const mistake = MARKER_MUTANTS.find((one) => findDifference(answer, one.rule) === null);
-    const explanation = `Node ${WATCHED} of three: ${difference.sequence.map(describeEvent).join(', then ')}. ${difference.what}`;
-    // A wrong rule may send markers forever, so the run is limited.
-    const evidence = { run: run(createBank(answer), { mostEvents: 40 }), names: ACCOUNTS };
-    const { verdict, message } = reportWrong(mistake, explanation);
-    const half = findCorrectHalf();
-    return {
-      verdict,
-      message: `${message}${half ? ` ${half.message}` : ''} In the run below, A begins a snapshot with your rule.`,
-      share: half ? 1 / 2 : 0,
-      ...evidence,
-    };
   },
 });
+
+function checkRule(answer: MarkerRule): Finding {
+  const difference = findDifference(answer, correctRule);
+  const empty = difference === null ? findDifference(answer, correctRule, 0) : null;
+  if (empty !== null) {
+    return {
+      verdict: 'known mistake',
+      message:
+        'Your rule treats a recorded balance of 0 as "not recorded". Compare `recorded` with null. ' +
+        `An account with a balance of 0: ${empty.sequence.map(describeEvent).join(', then ')}. ${empty.what}`,
+      run: run(createBank(answer, 0), { mostEvents: 40 }),
+      names: ACCOUNTS,
+      share: 1 / 2,
+    };
+  }
+  if (difference === null) {
+    return {
+      verdict: 'right',
+      message: `Your rule does the same as the rule of section 2, in all ${SEQUENCES.length} sequences of up to ${LONGEST} events.`,
+    };
+  }
+  const mistake = MARKER_MUTANTS.find((one) => findDifference(answer, one.rule) === null);
+  const explanation = `Node ${WATCHED} of three: ${difference.sequence.map(describeEvent).join(', then ')}. ${difference.what}`;
+  // A wrong rule may send markers forever, so the run is limited.
+  const evidence = { run: run(createBank(answer), { mostEvents: 40 }), names: ACCOUNTS };
+  const { verdict, message } = reportWrong(mistake, explanation);
+  const half = findCorrectHalf(answer);
+  return {
+    verdict,
+    message: `${message}${half ? ` ${half.message}` : ''} In the run below, A begins a snapshot with your rule.`,
+    share: half ? 1 / 2 : 0,
+    ...evidence,
+  };
+}
+
+const findCorrectHalf = (answer: MarkerRule): (typeof HALVES)[number] | undefined =>
+  HALVES.find((one) => passes(() => findDifference(one.with(answer), correctRule) === null));
 
 /** For partial credit: the answer handles one case, and the correct rule handles the other. */
 const HALVES: readonly { readonly with: (answer: MarkerRule) => MarkerRule; readonly message: string }[] = [

@@ -1,6 +1,7 @@
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
-import { type Finding, ignoreRejection, requireFunction, wrongResult } from '../shared/feedback.js';
+import { type Finding, requireFunction, wrongResult } from '../shared/feedback.js';
+import { callWithOpenParts, reportOpenParts, selectAnsweredItems } from '../shared/open-parts.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import {
   type Arrow,
@@ -109,12 +110,17 @@ function findFault(one: CausalRun, cut: Cut, given: Cut): Finding | null {
 
 function checkLines(answer: () => unknown, one: Case): Finding {
   requireFunction(answer, 'recoveryLines()');
-  const given = ignoreRejection(answer());
-  if (!Array.isArray(given) || given.length !== one.cuts.length || ![...given].every(isVector))
-    throw wrongResult('recoveryLines()', 'three cuts, such as [[1, 0, 0], [1, 2, 0], [2, 2, 1]]', given);
-  const faults = one.cuts.flatMap((cut, i) => findFault(one, cut, given[i]) ?? []);
-  const [first] = faults;
-  if (first === undefined) {
+  const result = callWithOpenParts(answer);
+  const given = selectAnsweredItems<number[]>(result, one.cuts.length, isVector);
+  if (given === null)
+    throw wrongResult('recoveryLines()', 'three cuts, such as [[1, 0, 0], [1, 2, 0], [2, 2, 1]]', result);
+  const open = one.cuts.flatMap((cut, i) => (given[i] ? [] : `the cut ${formatVector(cut)}`));
+  const judged = one.cuts.flatMap((cut, i) => {
+    const line = given[i];
+    return line ? { isCopy: line.join() === cut.join(), fault: findFault(one, cut, line) } : [];
+  });
+  const right = judged.filter(({ fault }) => fault === null);
+  if (right.length === one.cuts.length) {
     return {
       verdict: 'right',
       message:
@@ -122,8 +128,9 @@ function checkLines(answer: () => unknown, one: Case): Finding {
     };
   }
   // Repeating the given cuts is right for the consistent one, but earns nothing.
-  const isCopy = one.cuts.every((cut, i) => given[i].join() === cut.join() || findFault(one, cut, given[i]));
-  return { ...first, share: isCopy ? 0 : (one.cuts.length - faults.length) / one.cuts.length };
+  const share = right.every(({ isCopy }) => isCopy) ? 0 : right.length / one.cuts.length;
+  const [first] = judged.flatMap(({ fault }) => fault ?? []);
+  return { ...reportOpenParts(open, first), share };
 }
 
 /**

@@ -1,13 +1,7 @@
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
-import {
-  type Finding,
-  ignoreRejection,
-  type Mistake,
-  reportWrong,
-  requireFunction,
-  wrongResult,
-} from '../shared/feedback.js';
+import { type Finding, type Mistake, reportWrong, requireFunction, wrongResult } from '../shared/feedback.js';
+import { callWithOpenParts, reportOpenParts, selectAnsweredItems } from '../shared/open-parts.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import {
   type CausalRun,
@@ -107,22 +101,27 @@ function drawCase(draw: (below: number) => number): CausalRun {
 
 function checkClocks(answer: () => unknown, one: CausalRun): Finding {
   requireFunction(answer, 'lastClocks()');
-  const given = ignoreRejection(answer());
-  if (!Array.isArray(given) || given.length !== NODES.length || ![...given].every(isVector))
-    throw wrongResult('lastClocks()', 'three clocks, such as [[1, 0, 0], [1, 2, 0], [0, 0, 1]]', given);
+  const result = callWithOpenParts(answer);
+  const given = selectAnsweredItems<Clock>(result, NODES.length, isVector);
+  if (given === null)
+    throw wrongResult('lastClocks()', 'three clocks, such as [[1, 0, 0], [1, 2, 0], [0, 0, 1]]', result);
   const expected = stampLastEvents(one, correctRule);
-  const wrong = NODES.filter((node) => given[node].join() !== expected[node]?.join());
-  const [first] = wrong;
-  if (first === undefined) {
+  const wrong = NODES.filter((node) => given[node]?.join() !== expected[node]?.join());
+  if (wrong.length === 0) {
     return {
       verdict: 'right',
       message:
         'Each entry counts the events of one process that lie in the causal past of the stamped event.',
     };
   }
+  const events = listLastEvents(one);
   const mistake = MISTAKES.find(({ rule }) => stampLastEvents(one, rule).join() === given.join());
-  const explanation = `The clock of ${listLastEvents(one)[first]} is not ${formatVector(given[first])}.`;
-  return { ...reportWrong(mistake, explanation), share: (NODES.length - wrong.length) / NODES.length };
+  const [fault] = wrong.flatMap((node) => {
+    const clock = given[node];
+    return clock ? reportWrong(mistake, `The clock of ${events[node]} is not ${formatVector(clock)}.`) : [];
+  });
+  const open = wrong.flatMap((node) => (given[node] ? [] : `the clock of ${events[node]}`));
+  return { ...reportOpenParts(open, fault), share: (NODES.length - wrong.length) / NODES.length };
 }
 
 /**

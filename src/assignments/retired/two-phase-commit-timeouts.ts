@@ -12,7 +12,8 @@ import {
   participant,
 } from '../../protocols/commit/two-phase-commit.js';
 import { assignment } from '../authoring/assignment.js';
-import { ignoreRejection, requireFunction, wrongResult } from '../shared/feedback.js';
+import { NOT_STARTED, NotStarted, requireFunction, wrongResult } from '../shared/feedback.js';
+import { callWithOpenParts, OPEN, reportOpenParts } from '../shared/open-parts.js';
 
 type TimeoutAction = Decision | 'wait';
 
@@ -25,15 +26,17 @@ export const onTimeout = assignment({
   points: 3,
   checks: (answer: (awaited: Awaited) => TimeoutAction) => {
     requireFunction(answer, "onTimeout('decision')");
-    const given = PLACES.map((awaited) => ({ awaited, does: ignoreRejection(answer(awaited)) }));
-    const malformed = given.find(({ does }) => !['abort', 'commit', 'wait'].includes(does as string));
+    const given = PLACES.map((awaited) => ({ awaited, does: callWithOpenParts(answer, awaited) }));
+    const open = given.flatMap(({ awaited, does }) => (does === OPEN ? `onTimeout('${awaited}')` : []));
+    if (open.length === PLACES.length) throw new NotStarted(NOT_STARTED);
+    const malformed = given.find(({ does }) => !['abort', 'commit', 'wait', OPEN].includes(does as string));
     if (malformed !== undefined) {
       throw wrongResult(`onTimeout('${malformed.awaited}')`, "'abort', 'commit' or 'wait'", malformed.does);
     }
     const mistake = MISTAKES.find(({ awaited, does }) =>
       given.some((one) => one.awaited === awaited && one.does === does),
     );
-    if (mistake === undefined) {
+    if (mistake === undefined && open.length === 0) {
       return {
         verdict: 'right',
         message:
@@ -43,13 +46,14 @@ export const onTimeout = assignment({
     // A constant answer gets no partial credit.
     const right = given.filter(({ awaited, does }) => does === RIGHT[awaited]).length;
     const share = new Set(given.map(({ does }) => does)).size > 1 ? right / PLACES.length : 0;
-    return {
+    if (mistake === undefined) return { ...reportOpenParts(open, undefined), share };
+    return reportOpenParts(open, {
       verdict: 'known mistake',
       share,
       message: `While waiting for ${NAMES[mistake.awaited]}, your node chooses '${mistake.does}'. ${mistake.why}`,
       run: findCounterexample(mistake),
       names: ['coordinator', 'participant A', 'participant B'],
-    };
+    });
   },
 });
 

@@ -112,6 +112,17 @@ test('a store that answers a get from its own copy keeps the credit for its writ
   expect(results[2]!.message).toContain("partial credit for 'durable writes'");
 });
 
+test('a store whose gets are still todo() earns the same credit, and the feedback names the handler', () => {
+  const [line] = READS_LOCALLY;
+  const cell = buildCell('snapshot-store', [[line, `${line} if (command.op === 'get') todo();`]]);
+  const store = evaluateCell(cell.replace('import { ', 'import { todo, '), library);
+  expect(check.storeFailover(store)).toMatchObject({
+    verdict: 'wrong',
+    points: 2,
+    message: expect.stringContaining("Not answered yet: the handler 'on Call'."),
+  });
+});
+
 test('a stale read is shown with two calls, one per line, and with the states of the servers only', async () => {
   const feedback = check.storeFailover(build([READS_LOCALLY]));
   expect(feedback.message.split('\n').slice(1)).toEqual([

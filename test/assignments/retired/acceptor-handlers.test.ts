@@ -41,8 +41,8 @@ describe('exercise 6.2 (acceptor handlers)', () => {
     ['undefined', undefined, /Collect: The check needs a function .* but got undefined/],
     ['a string', 'acceptor', /Collect: The check needs a function/],
     [
-      'a missing Begin handler',
-      { Collect },
+      'a missing Begin handler beside a wrong Collect handler',
+      { Collect: (me: Any) => me },
       /Begin: The check needs a function that it can call as Begin\(me, message, from\)/,
     ],
     ['an extra entry that is not a handler', { Collect, Begin, memory: 3 }, /'on memory' must be a function/],

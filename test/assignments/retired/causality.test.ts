@@ -48,9 +48,9 @@ describe('the exercise on vector clocks', () => {
     expect([verdict, message]).toEqual(['known mistake', expect.stringContaining(words)]);
   });
 
-  test('gives a point for each correct clock, and reports the wrong number of clocks as malformed', () => {
+  test('gives a point for each correct clock, and reports too many clocks as malformed', () => {
     expect(lastClocks(() => solve().with(0, [0, 0, 0])).points).toBe(2);
-    expect(lastClocks(() => [[1, 2, 3]]).verdict).toBe('wrong shape');
+    expect(lastClocks(() => [...solve(), [1, 2, 3]]).verdict).toBe('wrong shape');
   });
 });
 

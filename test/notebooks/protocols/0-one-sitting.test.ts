@@ -100,7 +100,7 @@ describe('assignment S.1', () => {
     });
   });
 
-  test('is not started while a todo() is left', () => {
-    expect(check.clusterPlan(() => ({ ...right, percent: todo() })).verdict).toBe('not started');
+  test('gives a point for each right number while a todo() is left', () => {
+    expect(check.clusterPlan(() => ({ ...right, percent: todo() })).points).toBe(2);
   });
 });
