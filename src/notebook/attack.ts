@@ -106,7 +106,9 @@ export function attackIn(result: Fuzzing | readonly ToleranceRow[], options: Att
     moves,
     faults,
     play: (more = {}) =>
-      playAttackOnTable(run, { ...named, ...more }, () => playMoves({})) ?? playMoves(more),
+      playAttackOnTable(run, { ...named, ...more }, () =>
+        playMoves(more.names ? { names: more.names } : {}),
+      ) ?? playMoves(more),
     save: async (path, saving) =>
       (isTabular(run) ? roundTable(run, named) : spaceTime(run, named)).save(path, saving),
     [displaySymbol]: async () => ({

@@ -30,7 +30,7 @@ test('a lie beats three generals, and can be undone, repeated by the hint, and s
   const before = await find(page, '2 2 1').boundingBox();
   await find(page, '2 2 1').click();
   expect(await readResult(page)).toMatch(/^You win: A starts with attack, but B decides retreat\./);
-  expect(await page.locator('.culprit').allTextContents()).toEqual(['retreat']);
+  expect(await page.locator('.violating').allTextContents()).toEqual(['retreat']);
   expect(await find(page, '2 2 1').boundingBox()).toEqual(before);
   for (const [button, isWon] of [
     ['Undo', false],
@@ -97,7 +97,7 @@ test('many values are chosen from a menu, in which markup stays text', async () 
   expect(await readResult(page)).toMatch(/^You win: B decides <i>, but C decides a\./);
 });
 
-test('beyond its stored steps or properties, the table stays as it is and asks for the kernel', async () => {
+test('beyond its stored steps or properties, the table asks for the kernel', async () => {
   const large = await show(play(twoRoundKing({ nodes: 9, traitors: 2 }), { traitors: 2 }));
   await find(large, '1 0 2').click();
   expect(await find(large, '1 0 2').textContent()).toBe('1');
@@ -106,6 +106,5 @@ test('beyond its stored steps or properties, the table stays as it is and asks f
 
   const own = await show(play(vote({ nodes: 3 }), { traitors: 1, properties: [always('own', () => true)] }));
   await find(own, '1 0 1').click();
-  expect(await own.locator('.notice').textContent()).toMatch(/Run the cell/);
-  expect(await find(own, '1 0 1').textContent()).toBe('0');
+  expect(await readResult(own)).toBe('B and C decide 0. Run the cell to see whether that wins.');
 });

@@ -1,18 +1,13 @@
 /* The game in rounds against the simulator, the exact search and its own stored steps. */
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { poseRoundProblem } from '../../src/engines/attacks/tolerance.js';
-import { readHistory } from '../../src/figures/diagrams/round-table/round-history.js';
+import { formatLink, readHistory } from '../../src/figures/diagrams/round-table/round-history.js';
 import * as library from '../../src/index.js';
 import { findPosition } from '../../src/play/rounds/convert-runs.js';
 import { viewPosition } from '../../src/play/rounds/play-out.js';
-import {
-  formatLink,
-  isAllowed,
-  listLies,
-  type Position,
-  type RoundRules,
-} from '../../src/play/rounds/position.js';
+import { isAllowed, listLies, type Position, type RoundRules } from '../../src/play/rounds/position.js';
 import { RoundGame } from '../../src/play/rounds/round-game.js';
 import { judgeStored, NotStored, restoreSteps } from '../../src/play/rounds/stored-steps.js';
 import { defineProtocol, roundTraits } from '../engines/compare/generated-rounds.js';
@@ -163,11 +158,18 @@ describe('attack.play()', () => {
       const attack = attackIn(tolerance(build, sizes, options));
       const game = attack.play();
       expect(readState(game.html).view.grid.violated).toBe(attack.property);
-      expect(game.moves).toEqual(attack.moves);
+      expect([game.moves, game.run.events]).toEqual([attack.moves, attack.run.events]);
       expect(attack.play({ from: game.link }).moves).toEqual(attack.moves);
       expect(roundTable(game).caption).toContain(`This violates '${attack.property}'.`);
     },
   );
+
+  test('writes its script with the given names', () => {
+    const { script } = attackIn(tolerance(vote, { nodes: [3], traitors: [1] })).play({
+      names: ['P', 'Q', 'R'],
+    });
+    expect(script.join()).not.toContain('node');
+  });
 
   test('goes move by move if the attack needs a late message, or an option needs moves', () => {
     const options = { properties: [library.consistency], timing: 'asynchronous', values: [0, 1] } as const;
@@ -195,6 +197,22 @@ describe('play() with traitors', () => {
 
   test('leaves the game of moves to a call without them', () => {
     expect(play(system).moves).toEqual([]);
+  });
+
+  test('says on which inputs an outcome counts, and that a protocol without decisions proves little', () => {
+    const outcomes = { unsafe: () => false };
+    expect(readState(play({ ...system, outcomes }, { traitors: 1 }).html).restriction).toContain('[0, 1, 1]');
+    const role = library.inRounds({
+      rounds: 1,
+      values: [0, 1],
+      send: (_me, _round, node) => node.input,
+      receive() {},
+    });
+    const silent = play(library.system({ nodes: 3, role }), {
+      traitors: 1,
+      properties: [library.consistency],
+    });
+    expect(readState(silent.html).stored.hint.caveat).toMatch(/No loyal node decided/);
   });
 
   test('stores no solution if the hints are off', () => {

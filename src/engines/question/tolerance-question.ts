@@ -1,6 +1,7 @@
 /* The question of `tolerance`, which asks for a verdict on properties. It gives those, and its timing, to the rules that it shares with `compare`. */
 import type { End, System } from '../../model/system.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
+import { markAsCache } from '../../util/memoize.js';
 import { BITS } from '../attacks/restore-protocol.js';
 import { isInRounds } from '../attacks/rounds/round-model.js';
 import { listInputValues } from '../fuzz/timed/inputs.js';
@@ -140,11 +141,17 @@ function chooseOutcomes(
   };
 }
 
+/** The only inputs on which a property is judged, for those that `restrictToInputs` has made. */
+export const restrictedInputs = markAsCache(new WeakMap<Property, readonly Value[]>());
+
 /** An outcome does not see the inputs, so it may count on the system's own. On others, it holds. */
-const restrictToInputs = ({ name, holds }: Property, own: readonly Value[]): Property =>
-  atEnd(
+function restrictToInputs({ name, holds }: Property, own: readonly Value[]): Property {
+  const restricted = atEnd(
     name,
     (end: End, system) =>
       end.nodes.some(({ byzantine }, id) => !byzantine && !deepEqual(system.inputs[id], own[id])) ||
       holds(end, system),
   );
+  restrictedInputs.set(restricted, own);
+  return restricted;
+}

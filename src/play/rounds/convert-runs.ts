@@ -1,15 +1,17 @@
 /* Converts between the positions of a game in rounds and the runs of the simulator. */
+
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
 import {
   findCrashRound,
+  formatLink,
   type NodeHistory,
   type RoundHistory,
 } from '../../figures/diagrams/round-table/round-history.js';
 import { ROUND_TIMER } from '../../model/in-rounds.js';
 import { freezeCanonical } from '../../model/values/freeze-canonical.js';
 import type { Value } from '../../model/values/value.js';
-import { type Crash, formatLink, type Position } from './position.js';
+import type { Crash, Position } from './position.js';
 
 /** Returns the position in which each node hears what it has heard in a run. */
 export function findPosition({ nodes }: RoundHistory): Position {

@@ -1,4 +1,5 @@
 /* Computes the whole run of a position. It needs only the steps of single nodes, so a page can do it from stored ones. */
+
 import { isExcused } from '../../engines/question/criterion.js';
 import { evaluatePredicate, type Property } from '../../engines/state-space/properties.js';
 import {
@@ -7,16 +8,10 @@ import {
   type RoundGrid,
 } from '../../figures/diagrams/round-table/round-grid.js';
 import type { RoundHistory, RoundStart } from '../../figures/diagrams/round-table/round-history.js';
+import { formatLink } from '../../figures/diagrams/round-table/round-history.js';
 import type { End, System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import {
-  type Crash,
-  formatLink,
-  type Position,
-  type RoundRules,
-  type Truth,
-  withoutFaults,
-} from './position.js';
+import { type Crash, type LoyalMessages, type Position, type RoundRules, withoutFaults } from './position.js';
 
 /** The behaviour of the loyal nodes. Their states have numbers. A step that is not known throws. */
 export interface Steps {
@@ -69,7 +64,7 @@ export function playOut(steps: Steps, rules: RoundRules, position: Position): Ro
   return { rounds: rules.values.length, nodes };
 }
 
-export const findTruth = (steps: Steps, rules: RoundRules, inputs: readonly Value[]): Truth =>
+export const listLoyalMessages = (steps: Steps, rules: RoundRules, inputs: readonly Value[]): LoyalMessages =>
   playOut(steps, rules, withoutFaults(inputs)).nodes.map(({ starts }) =>
     starts.slice(0, -1).map(({ said }) => said),
   );
@@ -91,22 +86,30 @@ export const holdsAt = (property: Property, end: End, system: System): boolean =
 export interface RoundView {
   readonly position: Position;
   readonly grid: RoundGrid;
+  /** False in a page that lacks the code of a property. The grid then shows no violation, whether or not there is one. */
+  readonly isJudged: boolean;
   /** What a new traitor begins with. */
-  readonly truth: Truth;
+  readonly loyalMessages: LoyalMessages;
 }
 
-/** @param judge returns the name of a property that the run violates */
+/** @param judge returns the name of a property that the run violates, or undefined if it cannot tell */
 export function viewPosition(
   steps: Steps,
   { rules, names }: { readonly rules: RoundRules; readonly names: readonly string[] | null },
   position: Position,
-  judge: (history: RoundHistory) => string | null,
+  judge: (history: RoundHistory) => string | null | undefined,
 ): RoundView {
   const history = playOut(steps, rules, position);
+  const violated = judge(history);
   const grid = buildGrid(history, {
     names,
     values: listDistinctValues(rules.values),
-    violated: judge(history),
+    violated: violated ?? null,
   });
-  return { position, grid, truth: findTruth(steps, rules, position.inputs) };
+  return {
+    position,
+    grid,
+    isJudged: violated !== undefined,
+    loyalMessages: listLoyalMessages(steps, rules, position.inputs),
+  };
 }

@@ -1,4 +1,5 @@
 /* A position of the game in rounds lists the inputs and the faults of one run. Each click changes one of them. */
+import { formatLink, type Link } from '../../figures/diagrams/round-table/round-history.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
 
 /** What the player may change. It is plain data, which notebooks store. */
@@ -8,18 +9,13 @@ export interface RoundRules {
   readonly values: readonly (readonly Value[])[];
   /** The possible inputs of each node. */
   readonly inputs: readonly (readonly Value[])[];
+  /** Present if a property counts the inputs of traitors, which the player can then see and change. */
+  readonly countsTraitorInputs?: true;
   /** The most traitors, and the most crashes. One of the two is 0. */
   readonly traitors: number;
   readonly crashes: number;
   /** Whether any message between two loyal nodes may be lost. */
   readonly isLossy: boolean;
-}
-
-/** Identifies a message. */
-export interface Link {
-  readonly round: number;
-  readonly from: number;
-  readonly to: number;
 }
 
 /** A node stops in the step that begins a round. That step may also decide, as it ends the round before. */
@@ -42,10 +38,8 @@ export interface Position {
   readonly crashes: readonly Crash[];
 }
 
-export const formatLink = ({ round, from, to }: Link): string => `${round} ${from} ${to}`;
-
 /** What each node says in each round of a run without faults, by node and then by round. */
-export type Truth = readonly (readonly Value[])[];
+export type LoyalMessages = readonly (readonly Value[])[];
 
 export const withoutFaults = (inputs: readonly Value[]): Position => ({
   inputs,
@@ -56,11 +50,16 @@ export const withoutFaults = (inputs: readonly Value[]): Position => ({
 });
 
 /** Makes a node a traitor that has yet to lie. If there are too many, the one that was chosen first becomes loyal. */
-export function addTraitor(rules: RoundRules, position: Position, node: number, truth: Truth): Position {
+export function addTraitor(
+  rules: RoundRules,
+  position: Position,
+  node: number,
+  loyalMessages: LoyalMessages,
+): Position {
   const traitors = [...position.traitors, node].slice(-rules.traitors);
   const lies: Record<string, Value> = {};
   for (const from of traitors)
-    for (const [index, said] of (truth[from] as Value[]).entries())
+    for (const [index, said] of (loyalMessages[from] as Value[]).entries())
       for (let to = 0; to < rules.nodes; to++) {
         const link = formatLink({ round: index + 1, from, to });
         const isNew = from === node || position.traitors.includes(to);

@@ -15,7 +15,7 @@ import { withdrawDecisions } from '../../engines/simulate/crashing-simulation.js
 import { violatedProperties } from '../../engines/simulate/result-provenance.js';
 import { silenceNodes } from '../../engines/state-space/fault-rules.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
-import { judgesOutcomes, type Property } from '../../engines/state-space/properties.js';
+import { judgesOutcomes, type Property, validity } from '../../engines/state-space/properties.js';
 import { Replay } from '../../engines/state-space/replay.js';
 import { fitsTable, TABLE_LIMIT } from '../../figures/diagrams/round-table/round-grid.js';
 import { type RoundHistory, readHistory } from '../../figures/diagrams/round-table/round-history.js';
@@ -25,14 +25,22 @@ import { drain } from '../../util/drain-generator.js';
 import { silenceHandlers } from '../../util/mute-console.js';
 import { findPosition, type LockstepMoves, listMoves } from './convert-runs.js';
 import { LiveSteps } from './live-steps.js';
-import { describeEnd, findTruth, holdsAt, playOut, type RoundView, viewPosition } from './play-out.js';
+import {
+  describeEnd,
+  holdsAt,
+  listLoyalMessages,
+  playOut,
+  type RoundView,
+  viewPosition,
+} from './play-out.js';
 import { addTraitor, type Position, type RoundRules, withoutFaults } from './position.js';
 import { BUILT_IN_PROPERTIES, type StoredSteps } from './stored-steps.js';
 
 /** The answer of the exact search. */
 export type RoundHint =
   | { readonly status: 'win'; readonly position: Position }
-  | { readonly status: 'impossible' }
+  /** `caveat` says why that means little, as for a protocol that never decides. */
+  | { readonly status: 'impossible'; readonly caveat?: string }
   /** `reason` completes "There is no answer, because …". */
   | { readonly status: 'unknown'; readonly reason: string };
 
@@ -63,6 +71,7 @@ export class RoundGame {
       nodes: system.nodes,
       values,
       inputs: system.inputs.map((input, node) => (takesInput(system, node) && timed?.values) || [input]),
+      ...(properties.some(({ holds }) => holds === validity.holds) && { countsTraitorInputs: true }),
       traitors: faults.conduct === 'crashes' ? 0 : faulty,
       crashes: faults.conduct === 'crashes' ? faulty : 0,
       isLossy: faults.isLossy,
@@ -78,9 +87,9 @@ export class RoundGame {
 
   /** Returns the position in which these traitors say what loyal nodes would, and nothing else goes wrong. */
   findStart(traitors: readonly number[], inputs = this.posed.problem.system.inputs): Position {
-    const truth = findTruth(this.steps, this.rules, inputs);
+    const loyalMessages = listLoyalMessages(this.steps, this.rules, inputs);
     return traitors.reduce(
-      (position, node) => addTraitor(this.rules, position, node, truth),
+      (position, node) => addTraitor(this.rules, position, node, loyalMessages),
       withoutFaults(inputs),
     );
   }
@@ -91,11 +100,12 @@ export class RoundGame {
   }
 
   /** Tries these traitors first, so that a win stays close to the player's attempt. */
-  findHint(firstTraitors: readonly number[]): RoundHint {
+  findHint(firstTraitors: readonly number[], work = toWork(0)): RoundHint {
     const { problem, faults } = this.posed;
-    const result = drain(searchRounds(problem, { ...faults, firstTraitors }, toWork(0)));
+    const result = drain(searchRounds(problem, { ...faults, firstTraitors }, work));
     if (result.status === 'unknown') return result;
-    if (result.status !== 'broken') return { status: 'impossible' };
+    if (result.status === 'vacuous') return { status: 'impossible', caveat: result.finding[1] };
+    if (result.status === 'proved') return { status: 'impossible' };
     const history = readHistory(result.verdict.run as Run, result.attack.cast.inputs) as RoundHistory;
     return { status: 'win', position: findPosition(history) };
   }

@@ -43,7 +43,7 @@ export function createHeardFormatter({ values }: RoundRules): (heard: readonly V
     heard.map((value) => numbers.get(JSON.stringify(value))).join(numbers.size > 10 ? ' ' : '');
 }
 
-/** The position needs a step or a property that only the kernel has. */
+/** The position needs a step that only the kernel has. */
 export class NotStored extends Error {}
 
 export function restoreSteps({ states, starts, next }: StoredSteps, rules: RoundRules): Steps {
@@ -59,9 +59,9 @@ export function restoreSteps({ states, starts, next }: StoredSteps, rules: Round
   };
 }
 
-/** Returns the name of the first property that a run violates. */
-export function judgeStored({ properties }: StoredSteps, history: RoundHistory): string | null {
-  if (properties === null) throw new NotStored();
+/** Returns the name of the first property that a run violates, or undefined if only the kernel can tell. */
+export function judgeStored({ properties }: StoredSteps, history: RoundHistory): string | null | undefined {
+  if (properties === null) return undefined;
   // The built-in properties read nothing else of a system.
   const system = { inputs: history.nodes.map(({ input }) => input) } as unknown as System;
   const isViolated = (name: string): boolean =>

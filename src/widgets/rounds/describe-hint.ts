@@ -1,13 +1,14 @@
 import { formatQuantity } from '../../figures/core/format-text.js';
-import type { RoundRules } from '../../play/rounds/position.js';
 import type { RoundHint } from '../../play/rounds/round-game.js';
 import { formatList } from '../../util/format-text.js';
+import type { RoundsState } from './widget-state.js';
 
 export function describeHint(
   hint: RoundHint,
-  { nodes, inputs, traitors, crashes, isLossy }: RoundRules,
+  { rules, restriction }: Pick<RoundsState, 'rules' | 'restriction'>,
 ): string {
-  if (hint.status === 'win') return 'Yes, like this. Undo returns to your own attempt.';
+  const { nodes, inputs, traitors, crashes, isLossy } = rules;
+  if (hint.status === 'win') return 'Yes. The table now shows a win.';
   if (hint.status === 'unknown') return `The search has no answer, because ${hint.reason}.`;
   const size = [
     formatQuantity(nodes, 'node'),
@@ -23,5 +24,6 @@ export function describeHint(
   ];
   const list = (words: readonly (string | false)[]): string =>
     formatList(words.filter((word) => word !== false));
-  return `No win exists with ${list(size)}. The search has tried every ${list(tried) || 'run'}.`;
+  const proof = `No win exists with ${list(size)}. The search has tried every ${list(tried) || 'run'}.`;
+  return [proof, restriction, hint.caveat].filter(Boolean).join(' ');
 }

@@ -44,7 +44,8 @@ export function playTable(system: System, options: PlayOptions): Play {
   const faulty = listFaultyNodes(given, system.nodes);
   let game: RoundGame;
   try {
-    game = new RoundGame(poseRoundProblem('play()', system, faulty.length, asked as Partial<ToleranceOptions>), checkNames(system, names));
+    const posed = poseRoundProblem('play()', system, faulty.length, asked as Partial<ToleranceOptions>);
+    game = new RoundGame(posed, checkNames(system, names));
   } catch (error) {
     if (!(error instanceof NoProof)) throw error;
     throw new ArgumentError(
@@ -116,7 +117,7 @@ export function playAttackOnTable(run: Run, options: PlayOptions, original: () =
   return playRounds({
     game,
     position: isTableLink(from) ? parseTableLink(game, from) : position,
-    attack: { position, isWin, original },
+    attack: { position, isWin, run, original },
     ...checkTexts(options),
   });
 }

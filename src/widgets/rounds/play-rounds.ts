@@ -1,8 +1,12 @@
 /* Opens a game in rounds as a widget, and answers the requests of its page. */
+import { toWork } from '../../engines/attacks/rounds/exact-search.js';
+import { restrictedInputs } from '../../engines/question/tolerance-question.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Move } from '../../engines/state-space/moves.js';
+import type { Property } from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { drawGrid, formatCaption, givenNames } from '../../figures/diagrams/round-table/round-table.js';
+import { describeNested } from '../../figures/narration/describe-value.js';
 import { displaySymbol } from '../../jupyter/display.js';
 import { deepEqual } from '../../model/values/value.js';
 import { hashValue } from '../../model/values/value-hash.js';
@@ -10,6 +14,7 @@ import { isAllowed, type Position } from '../../play/rounds/position.js';
 import type { RoundGame, RoundHint } from '../../play/rounds/round-game.js';
 import { writeScript } from '../../play/write-script.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
 import type { Play } from '../game/play-types.js';
 import { embedWidget } from '../standalone-html.js';
 import { snapshotWidget } from '../widget-state-snapshot.js';
@@ -30,7 +35,9 @@ interface KnownAttack {
   readonly position: Position;
   /** Whether it violates the properties of the game. It is then the hint, which saves a search. */
   readonly isWin: boolean;
-  /** Opens it move by move. While the table shows the attack, that game has the moves, the script and the link. */
+  /** While the table shows the attack, the game's results are this run, and the moves, script and link of `original`. */
+  readonly run: Run;
+  /** Opens the attack move by move. */
   readonly original: () => Play;
 }
 
@@ -56,6 +63,16 @@ export function parseTableLink({ rules }: RoundGame, link: string): Position {
 const formatTableLink = (position: Position): string =>
   LINK_PREFIX + btoa(JSON.stringify(position).replace(/[^ -$&-~]+/gu, encodeURIComponent));
 
+function describeRestriction(properties: readonly Property[]): string {
+  const restricted = properties.filter((one) => restrictedInputs.has(one));
+  if (restricted.length === 0) return '';
+  const inputs = describeNested(restrictedInputs.get(restricted[0] as Property) ?? []);
+  return `${formatList(restricted.map(({ name }) => `'${name}'`))} can be violated only with the system's own inputs, ${inputs}.`;
+}
+
+/** Nobody has asked for the hint that a notebook stores, so its search gets a hundredth of the usual work. */
+const STORED_HINT_WORK = toWork(0) / 100;
+
 export function playRounds({ game, position: first, goal, hints = true, attack }: TableSetup): Play {
   const { rules, names } = game;
   const quoted = game.properties.map(({ name }) => `'${name}'`);
@@ -64,6 +81,7 @@ export function playRounds({ game, position: first, goal, hints = true, attack }
     rules,
     names,
     goal: goal ?? `Find a run that violates ${violable}.`,
+    restriction: describeRestriction(game.properties),
     hasHints: hints,
     start: game.findStart(first.traitors, first.inputs),
     request: null,
@@ -74,11 +92,13 @@ export function playRounds({ game, position: first, goal, hints = true, attack }
   /** A win, or the proof that there is none. Null until it is needed. */
   let hint: RoundHint | null = attack?.isWin ? { status: 'win', position: attack.position } : null;
 
+  let quickHint: RoundHint | null = null;
+
   function renderHtml(current: RoundsState): string {
     const { steps, isComplete } = game.store(current.view.position);
-    // A protocol whose steps all fit into the notebook is searched in an instant.
-    if (hints && isComplete) hint ??= game.findHint(first.traitors);
-    const stored = { steps, hint: hints ? hint : null };
+    if (hints && isComplete) quickHint ??= hint ?? game.findHint(first.traitors, STORED_HINT_WORK);
+    const known = hint ?? quickHint;
+    const stored = { steps, hint: hints && known?.status !== 'unknown' ? known : null };
     const about = `Run this cell to play. ${state.goal}`;
     return embedWidget(
       'rounds',
@@ -109,7 +129,7 @@ export function playRounds({ game, position: first, goal, hints = true, attack }
     }
     if (hint === null || (hint.status === 'win' && !attack?.isWin)) hint = game.findHint(position.traitors);
     return {
-      notice: describeHint(hint, rules),
+      notice: describeHint(hint, state),
       ...(hint.status === 'win' && { view: game.view(hint.position) }),
     };
   }
@@ -117,12 +137,18 @@ export function playRounds({ game, position: first, goal, hints = true, attack }
   page.on('request', async (request) => {
     if (request === null) return;
     // The page waits for a reply, so it gets one even if the work is interrupted.
-    let result: Awaited<ReturnType<typeof fulfil>> = { notice: 'That has failed.' };
+    let result: Awaited<ReturnType<typeof fulfil>> = {
+      notice: 'The kernel did not finish. Try again, or run the cell.',
+    };
     try {
       result = await fulfil(request);
     } catch (error) {
       if (!(error instanceof ProtocolError || error instanceof ArgumentError)) throw error;
-      result = { notice: `That has failed. ${error.message.split('\n')[0]}` };
+      const problem =
+        request.wants === 'file'
+          ? 'Nothing was saved'
+          : 'Your code fails in that run, so the table is unchanged';
+      result = { notice: `${problem}. ${error.message.split('\n')[0]}` };
     } finally {
       const { notice, ...changes } = result;
       page.set({ ...changes, reply: { number: request.number, notice } });
@@ -130,22 +156,22 @@ export function playRounds({ game, position: first, goal, hints = true, attack }
   });
 
   const readPosition = (): Position => page.get('view').position;
-  const findOriginal = (): Play | undefined =>
-    attack && deepEqual(readPosition(), attack.position) ? attack.original() : undefined;
+  const findAttack = (): KnownAttack | undefined =>
+    deepEqual(readPosition(), attack?.position) ? attack : undefined;
   const play: Play = {
     get moves(): readonly Move[] {
-      return findOriginal()?.moves ?? game.listMoves(readPosition()).moves;
+      return findAttack()?.original().moves ?? game.listMoves(readPosition()).moves;
     },
     get run(): Run {
-      return game.simulate(readPosition());
+      return findAttack()?.run ?? game.simulate(readPosition());
     },
     get script(): readonly string[] {
       const { moves, faults } = game.listMoves(readPosition());
       const options = { names: resolveNodeNames(rules.nodes, names ?? undefined), faults };
-      return findOriginal()?.script ?? writeScript(game.posed.problem.system, moves, options);
+      return findAttack()?.original().script ?? writeScript(game.posed.problem.system, moves, options);
     },
     get link(): string {
-      return findOriginal()?.link ?? formatTableLink(readPosition());
+      return findAttack()?.original().link ?? formatTableLink(readPosition());
     },
     get html(): string {
       return renderHtml({ ...state, view: page.get('view') });

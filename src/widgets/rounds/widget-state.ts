@@ -8,6 +8,8 @@ export interface RoundsState {
   readonly rules: RoundRules;
   readonly names: readonly string[] | null;
   readonly goal: string;
+  /** Says that a property counts only on some inputs. Usually empty. */
+  readonly restriction: string;
   /** Whether the player may ask for a win. */
   readonly hasHints: boolean;
   /** The position to which "Start again" leads. */
@@ -21,8 +23,8 @@ export interface RoundsState {
   readonly stored: { readonly steps: StoredSteps; readonly hint: RoundHint | null } | null;
 }
 
-export type Request = { readonly number: number } & Wish;
+export type Request = { readonly number: number } & Command;
 
-export type Wish =
+export type Command =
   | { readonly wants: 'view'; readonly position: Position }
   | { readonly wants: 'hint' | 'file' };

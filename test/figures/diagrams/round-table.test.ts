@@ -54,6 +54,23 @@ test('the chain of two crashes that defeats two rounds shows the messages that w
   expect(figure.caption).toMatch(/. and . crash\..*, but . decides .\. This violates 'consistency'\.$/);
 });
 
+test('a late message is not called lost, nor a lost one unsent because its sender crashes later', () => {
+  const role = inRounds({ rounds: 1, values: [1], roundLength: 2, send: () => 1, receive() {} });
+  const late = roundTable(run(system({ nodes: 2, role, network: { delay: 5 } })));
+  expect(late.caption).toContain('in which 2 messages are late.');
+  const crashing = system({ nodes: 3, role, faults: { crash: [{ node: 0, at: 0.5 }] } });
+  expect(listFaults(roundTable(run(crashing, { lose: [2] })))).toEqual(['1 A→C lost']);
+});
+
+test('a run that stops early says so, and leaves the decisions open', () => {
+  const { caption, rows } = roundTable(run({ ...floodMin(5)({ nodes: 2 }), inputs: [0, 1], until: 3 }));
+  expect(caption).toMatch(/^The beginning of a run of 2 nodes, up to round 2,/);
+  expect(rows.filter(({ round }) => round === 2).map(({ from, to }) => [from, to])).toEqual([
+    ['A', 'A'],
+    ['B', 'B'],
+  ]);
+});
+
 test('every message of a traitor is marked, and so is no other', () => {
   const attack = attackIn(tolerance(twoRoundKing, { nodes: [4], traitors: [1] }), {
     names: ['king K', 'x', 'y', 'z'],

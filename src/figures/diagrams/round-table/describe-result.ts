@@ -3,12 +3,12 @@ import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { describeNested } from '../../narration/describe-value.js';
-import type { NodeHistory } from './round-history.js';
+import { isUnfinished, type NodeHistory, type RoundHistory } from './round-history.js';
 
 export interface Result {
   readonly text: string;
   /** The nodes whose decisions, or lack of one, show the violation. Empty without a violation. */
-  readonly culprits: readonly number[];
+  readonly violating: readonly number[];
 }
 
 interface LoyalNode extends NodeHistory {
@@ -17,9 +17,15 @@ interface LoyalNode extends NodeHistory {
   readonly decisions: readonly Value[];
 }
 
+/** Quotes a string that would look like a value of another type. */
+export const formatValueInTable = (value: Value): string =>
+  typeof value === 'string' && /^(-?[\d.]+|true|false|none|empty|–|†)$/.test(value)
+    ? `'${value}'`
+    : describeNested(value);
+
 /** @param violated the name of the property that the run violates */
 export function describeResult(
-  nodes: readonly NodeHistory[],
+  { rounds, nodes }: RoundHistory,
   labels: readonly string[],
   violated: string | null,
 ): Result {
@@ -31,13 +37,15 @@ export function describeResult(
       decisions: node.starts.at(-1)?.decisions ?? [],
     }))
     .filter(({ isTraitor }) => !isTraitor);
-  const ended = loyal.filter(({ isCrashed, decisions }) => !isCrashed || decisions.length > 0);
+  const ended = loyal.filter(
+    (node) => node.decisions.length > 0 || !(node.isCrashed || isUnfinished(node, rounds)),
+  );
   if (violated === null)
-    return { text: `${listDecisions(ended, ', and ') || 'All nodes crash'}.`, culprits: [] };
-  const [text, culprits] = explainViolation(violated, loyal) ?? [listDecisions(ended, ', and '), loyal];
+    return { text: `${listDecisions(ended, ', and ') || 'No node decides'}.`, violating: [] };
+  const [text, violating] = explainViolation(violated, loyal) ?? [listDecisions(ended, ', and '), loyal];
   return {
     text: `${text ? `${text}. ` : ''}This violates '${violated}'.`,
-    culprits: culprits.map(({ id }) => id),
+    violating: violating.map(({ id }) => id),
   };
 }
 
@@ -56,7 +64,7 @@ function explainViolation(violated: string, loyal: readonly LoyalNode[]): [strin
   if (holders.length === 0 || strays.length === 0) return null;
   const inputs = listClauses(
     holders,
-    ({ input }, isPlural) => `${isPlural ? 'start' : 'starts'} with ${describeNested(input)}`,
+    ({ input }, isPlural) => `${isPlural ? 'start' : 'starts'} with ${formatValueInTable(input)}`,
   );
   const decided = listDecisions(strays, ', and ');
   const subject = `${formatList(holders.map(({ label }) => label))} `;
@@ -71,7 +79,7 @@ const listDecisions = (nodes: readonly LoyalNode[], conjunction: string): string
   listClauses(nodes, ({ decisions }, isPlural) =>
     decisions.length === 0
       ? `${isPlural ? 'do' : 'does'} not decide`
-      : `${isPlural ? 'decide' : 'decides'} ${decisions.map(describeNested).join(' and then ')}`,
+      : `${isPlural ? 'decide' : 'decides'} ${decisions.map(formatValueInTable).join(' and then ')}`,
   ).join(conjunction);
 
 /** Names together the nodes of which the same is said. */

@@ -30,6 +30,7 @@ const RULE = { color: '#cfcfcf', width: 1.5 };
 const BORDERS = {
   lie: { color: TRAITOR, width: 2.4, dash: '5px,3px' },
   lost: { color: INK, width: 1.5 },
+  late: { color: GREY_TEXT, width: 1.5 },
   violation: { color: INK, width: 3.5 },
 };
 
@@ -61,16 +62,22 @@ class Canvas {
 
   addSquare({ text, mark, tint }: Square, x: number, y: number, width: number): void {
     const { height } = SQUARE;
-    const fills = { lost: PAPER, unsent: INK, silence: '#f6f6f6', lie: tint === null ? PAPER : undefined };
+    const fills = {
+      lost: PAPER,
+      late: PAPER,
+      unsent: INK,
+      silence: '#f6f6f6',
+      lie: tint === null ? PAPER : undefined,
+    };
     const fillcolor = fills[mark as keyof typeof fills] ?? FILLS[tint ?? -1] ?? NEUTRAL;
-    const line = BORDERS[mark as 'lie' | 'lost'] ?? { width: 0 };
+    const line = BORDERS[mark as 'lie' | 'lost' | 'late'] ?? { width: 0 };
     // The border stays inside, so that it does not touch that of a neighbour.
     this.addBox(x + line.width / 2, y + line.width / 2, width - line.width, height - line.width, {
       fillcolor,
       line,
     });
     if (mark === 'lost') this.addLine(x, y + height, x + width, y, BORDERS.lost);
-    const colour = mark === 'unsent' ? PAPER : mark === 'lost' || mark === 'silence' ? GREY_TEXT : INK;
+    const colour = mark === 'unsent' ? PAPER : ['lost', 'late', 'silence'].includes(mark) ? GREY_TEXT : INK;
     const markup = escapeMarkup(text);
     this.write(
       mark === 'lie' && text ? `<b>${markup}</b>` : markup,
@@ -147,7 +154,7 @@ function createValueColumn({ rows }: RoundGrid, part: 'input' | 'decision'): Col
     draw(canvas, row, x, y) {
       const square = row[part];
       if (square) canvas.addSquare(square, x, y, squareWidth);
-      if (part === 'decision' && row.isCulprit) canvas.addViolationFrame(x, y, squareWidth);
+      if (part === 'decision' && row.isViolating) canvas.addViolationFrame(x, y, squareWidth);
     },
   };
 }

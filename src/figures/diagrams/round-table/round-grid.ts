@@ -1,11 +1,18 @@
 /* The content of a table of rounds, as plain data. The figure and the game draw the same grid. */
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { describeNested, diffStates } from '../../narration/describe-value.js';
-import { describeResult } from './describe-result.js';
-import { findCrashRound, type NodeHistory, type RoundHistory } from './round-history.js';
+import { describeResult, formatValueInTable } from './describe-result.js';
+import {
+  findCrashRound,
+  formatLink,
+  isUnfinished,
+  type Link,
+  type NodeHistory,
+  type RoundHistory,
+} from './round-history.js';
 
 /** What sets a square apart. A traitor's is a `lie`, whether it is true, false or silence. `unsent` is the fault of a crash. */
-export type Mark = 'plain' | 'silence' | 'lie' | 'lost' | 'unsent';
+export type Mark = 'plain' | 'silence' | 'lie' | 'lost' | 'late' | 'unsent';
 
 /** A message, an input or a decision. */
 export interface Square {
@@ -34,12 +41,12 @@ export interface GridRow {
   readonly input: Square | null;
   /** Empty for a traitor. */
   readonly cells: readonly GridCell[];
-  /** Null for a traitor. */
+  /** Null for a traitor, and for a node that could still have decided when the run stops. */
   readonly decision: Square | null;
   /** Whether it crashes after the last round. */
   readonly crashesAtEnd: boolean;
   /** Whether its decision shows the violation. */
-  readonly isCulprit: boolean;
+  readonly isViolating: boolean;
 }
 
 export interface RoundGrid {
@@ -47,6 +54,8 @@ export interface RoundGrid {
   readonly rows: readonly GridRow[];
   /** The symbols that stand for long values, with their meanings. */
   readonly symbols: readonly (readonly [symbol: string, value: string])[];
+  /** Whether the run stops before every node has ended its last round. */
+  readonly stopsEarly: boolean;
   /** How the run ends, in a sentence or two. */
   readonly result: string;
   readonly violated: string | null;
@@ -72,6 +81,7 @@ export const MAX_SQUARE_LENGTH = 10;
 export const MEANINGS: Readonly<Record<Exclude<Mark, 'plain'>, string>> = {
   lie: 'from a traitor',
   lost: 'lost',
+  late: 'too late for its round',
   unsent: 'not sent because of a crash',
   silence: 'nothing',
 };
@@ -86,22 +96,20 @@ export const fitsTable = (nodes: number, rounds: number): boolean =>
 
 export const TABLE_LIMIT = `A table has room for ${MAX_NODES} nodes, and for ${MAX_SQUARES.toLocaleString('en-US')} messages in all rounds`;
 
-export function buildGrid(
-  { rounds, nodes }: RoundHistory,
-  { names, values, violated }: GridOptions,
-): RoundGrid {
+export function buildGrid(history: RoundHistory, { names, values, violated }: GridOptions): RoundGrid {
+  const { rounds, nodes, fates } = history;
   const labels = chooseLabels(nodes.length, names);
   const { createSquare, symbols } = createSquareFactory(values);
-  const { text, culprits } = describeResult(nodes, labels, violated);
+  const { text, violating } = describeResult(history, labels, violated);
 
-  function describeMessage(round: number, from: number, value: Value): Square {
+  function describeMessage(link: Link, value: Value): Square {
+    const { round, from } = link;
     const sender = nodes[from] as NodeHistory;
     if (sender.isTraitor) return createSquare(value, 'lie');
     const said = sender.starts[round - 1]?.said ?? null;
     if (value !== null || said === null) return createSquare(value);
-    return findCrashRound(sender) === round
-      ? { text: UNSENT, mark: 'unsent', tint: null }
-      : createSquare(said, 'lost');
+    const fate = fates?.get(formatLink(link)) ?? (findCrashRound(sender) === round ? 'unsent' : 'lost');
+    return fate === 'unsent' ? { text: UNSENT, mark: fate, tint: null } : createSquare(said, fate);
   }
 
   function createCell(node: NodeHistory, id: number, round: number): GridCell {
@@ -117,8 +125,8 @@ export function buildGrid(
     // The last column shows a decision of the last round.
     const early = round < rounds ? after.decisions.slice(before.decisions.length) : [];
     return {
-      squares: heard.map((value, from) => describeMessage(round, from, value)),
-      notes: [...changes, ...early.map((value) => `decides ${describeNested(value)}`)],
+      squares: heard.map((value, from) => describeMessage({ round, from, to: id }, value)),
+      notes: [...changes, ...early.map((value) => `decides ${formatValueInTable(value)}`)],
       isCrash,
     };
   }
@@ -126,6 +134,8 @@ export function buildGrid(
   const rows = nodes.map((node, id): GridRow => {
     const { input, isTraitor, starts } = node;
     const label = labels[id] as string;
+    const decisions = starts.at(-1)?.decisions ?? [];
+    const isOpen = decisions.length === 0 && isUnfinished(node, rounds);
     const name = names?.[id] ?? `node ${id}`;
     return {
       label,
@@ -133,12 +143,13 @@ export function buildGrid(
       isTraitor,
       input: isTraitor || input === null ? null : createSquare(input),
       cells: isTraitor ? [] : Array.from({ length: rounds }, (_, i) => createCell(node, id, i + 1)),
-      decision: isTraitor ? null : describeDecisions(starts.at(-1)?.decisions ?? [], createSquare),
+      decision: isTraitor || isOpen ? null : describeDecisions(decisions, createSquare),
       crashesAtEnd: findCrashRound(node) === rounds + 1,
-      isCulprit: culprits.includes(id),
+      isViolating: violating.includes(id),
     };
   });
-  return { rounds, rows, symbols, result: text, violated };
+  const stopsEarly = nodes.some((node) => isUnfinished(node, rounds));
+  return { rounds, rows, symbols, stopsEarly, result: text, violated };
 }
 
 /** A decision of null is not silence, and a node that changes its mind has several. */
@@ -157,7 +168,7 @@ function chooseLabels(count: number, names: readonly string[] | null): string[] 
     const word = [...(name.trim().split(/\s+/).at(-1) as string)];
     return word.length <= 2 ? word.join('') : (word[0] as string).toUpperCase();
   });
-  if (new Set(own.filter(Boolean)).size === count) return own;
+  if (new Set(own.filter((label) => /^\p{L}/u.test(label))).size === count) return own;
   return Array.from({ length: count }, (_, id) => String.fromCharCode(65 + id));
 }
 
@@ -173,7 +184,7 @@ function createSquareFactory(declared: readonly Value[]): {
     let index = known.findIndex((one) => deepEqual(one, value));
     if (index < 0) index = known.push(value) - 1;
     const tint = index < TINTS ? index : null;
-    const full = describeNested(value);
+    const full = formatValueInTable(value);
     if (full.length <= MAX_SQUARE_LENGTH) return { text: full, mark, tint };
     const text = `v${index + 1}`;
     if (!symbols.some(([symbol]) => symbol === text)) symbols.push([text, full]);
@@ -193,6 +204,8 @@ export function listMarks({ rows }: RoundGrid): [square: Square, meaning: string
   return Object.entries(MEANINGS).flatMap(([mark, meaning]): [Square, string][] => {
     const example = squares.find((square) => square?.mark === mark);
     if (!example) return [];
-    return [[{ ...example, tint: null, ...((mark === 'lie' || mark === 'lost') && { text: '' }) }, meaning]];
+    return [
+      [{ ...example, tint: null, ...(['lie', 'lost', 'late'].includes(mark) && { text: '' }) }, meaning],
+    ];
   });
 }

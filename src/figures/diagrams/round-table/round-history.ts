@@ -1,5 +1,7 @@
 /* A run of a protocol in rounds, reduced to what each node said, heard and decided. The table of rounds shows nothing else. */
+import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../../engines/results/run-record.js';
+import type { RoundMessage } from '../../../model/in-rounds.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { readRoundState } from '../../narration/round-states.js';
@@ -29,7 +31,22 @@ export interface NodeHistory {
 export interface RoundHistory {
   readonly rounds: number;
   readonly nodes: readonly NodeHistory[];
+  /** Why a message was not heard, by `formatLink`. Without an entry, it was not sent if its sender crashes in that round, and is otherwise lost. */
+  readonly fates?: ReadonlyMap<string, 'late' | 'lost'>;
 }
+
+/** Identifies a message. */
+export interface Link {
+  readonly round: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+export const formatLink = ({ round, from, to }: Link): string => `${round} ${from} ${to}`;
+
+/** Whether the run stops while a node is still in one of its rounds, as a shortened attack or one with `until` may. */
+export const isUnfinished = ({ isTraitor, isCrashed, heard }: NodeHistory, rounds: number): boolean =>
+  !isTraitor && !isCrashed && heard.length < rounds;
 
 /** The round in which a node crashes, which may be one more than the last. Null if it does not crash. */
 export const findCrashRound = ({ isCrashed, starts }: NodeHistory): number | null =>
@@ -60,5 +77,18 @@ export function readHistory(run: Run, inputs: readonly Value[]): RoundHistory | 
     if (last) starts.push({ ...last, decisions: run.end.nodes[id]?.decisions ?? [] });
     nodes.push({ input: inputs[id] ?? null, isTraitor, starts, heard, isCrashed: crashed && !isTraitor });
   }
-  return rounds > 0 ? { rounds, nodes } : null;
+  return rounds > 0 ? { rounds, nodes, fates: readFates(run) } : null;
+}
+
+function readFates({ events, messages }: Run): RoundHistory['fates'] {
+  const fates = new Map<string, 'late' | 'lost'>();
+  // The moves of an attack also lose the messages that a crash cuts off.
+  const isAttack = attackRecords.has(events);
+  for (const { from, to, message, lost } of messages)
+    if (!(lost && isAttack))
+      fates.set(
+        formatLink({ round: (message as unknown as RoundMessage).round, from, to }),
+        lost ? 'lost' : 'late',
+      );
+  return fates;
 }

@@ -33,7 +33,7 @@ export const givenNames = new WeakMap<object, readonly string[]>();
 /**
  * Draws a run of a protocol from `inRounds` as a table, with a row for each node and a column for each round. A cell shows
  * what the node hears from each sender, and the fields of its state that change. A traitor's messages have a dashed border,
- * and a lost or late message is struck through. The decisions that show a violation are framed.
+ * a lost message is struck through, and a late one is hollow. The decisions that show a violation are framed.
  *
  * The nodes get letters, so that they cannot be mistaken for values. Rounds that do not fit side by side continue below.
  *
@@ -128,18 +128,25 @@ export const formatCaption = (grid: RoundGrid, isCut = false): string =>
     grid.result,
   ].join(' ');
 
-function describeCast({ rounds, rows }: RoundGrid): string {
+function describeCast({ rounds, rows, stopsEarly }: RoundGrid): string {
   const traitors = rows.filter(({ isTraitor }) => isTraitor).map(({ label }) => label);
   const crashed = rows.filter((row) => row.crashesAtEnd || row.cells.some(({ isCrash }) => isCrash));
   const squares = rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.squares));
-  const losses = squares.filter((square) => square?.mark === 'lost').length;
+  const countMessages = (mark: Mark): string | false => {
+    const count = squares.filter((square) => square?.mark === mark).length;
+    return count > 0 && `${formatQuantity(count, 'message')} ${count > 1 ? 'are' : 'is'} ${mark}`;
+  };
   const faults = [
     traitors.length > 0 && `${formatList(traitors)} ${traitors.length > 1 ? 'are traitors' : 'is a traitor'}`,
     crashed.length > 0 &&
       `${formatList(crashed.map(({ label }) => label))} ${crashed.length > 1 ? 'crash' : 'crashes'}`,
-    losses > 0 && `${formatQuantity(losses, 'message')} ${losses > 1 ? 'are' : 'is'} lost`,
+    countMessages('lost'),
+    countMessages('late'),
   ].filter((fault) => fault !== false);
-  const size = `A run of ${formatQuantity(rows.length, 'node')} in ${formatQuantity(rounds, 'round')}`;
+  const nodes = formatQuantity(rows.length, 'node');
+  const size = stopsEarly
+    ? `The beginning of a run of ${nodes}, up to round ${rounds}`
+    : `A run of ${nodes} in ${formatQuantity(rounds, 'round')}`;
   return faults.length > 0 ? `${size}, in which ${formatList(faults)}.` : `${size}, without faults.`;
 }
 

@@ -35,7 +35,7 @@ export function createSquare(
 /** Each control has a `data-key`, which is the same in every position. */
 export function buildBoard(
   rules: RoundRules,
-  { position, grid, truth }: RoundView,
+  { position, grid, loyalMessages }: RoundView,
   go: Go,
 ): HTMLTableElement {
   function createControl(square: Square, key: string, description: string, find: ActionFinder): HTMLElement {
@@ -66,7 +66,9 @@ export function buildBoard(
     element.dataset.key = `name ${node}`;
     element.title = `Make ${label} a traitor.`;
     element.addEventListener('click', () =>
-      go((latest) => (latest.traitors.includes(node) ? null : addTraitor(rules, latest, node, truth))),
+      go((latest) =>
+        latest.traitors.includes(node) ? null : addTraitor(rules, latest, node, loyalMessages),
+      ),
     );
     return element;
   }
@@ -74,7 +76,8 @@ export function buildBoard(
   /** A loyal node that has nothing to say in a round needs no room for a value. */
   function fitColumn(element: HTMLElement, round: number, from: number): HTMLElement {
     const { isTraitor, cells } = grid.rows[from] as GridRow;
-    const isSilent = truth[from]?.[round - 1] === null && cells[round - 1]?.squares[from]?.mark !== 'plain';
+    const isSilent =
+      loyalMessages[from]?.[round - 1] === null && cells[round - 1]?.squares[from]?.mark !== 'plain';
     element.classList.toggle('narrow', isSilent && !isTraitor);
     return element;
   }
@@ -118,20 +121,19 @@ export function buildBoard(
     const line = body.insertRow();
     line.classList.toggle('traitor', row.isTraitor);
     line.appendChild(html('th')).append(createName(row, node));
-    if (row.isTraitor) {
-      Object.assign(line.appendChild(html('td', '', 'traitor: you speak for this node')), {
-        colSpan: heading.cells.length - 1,
-      });
-      continue;
-    }
-    if (hasInputs) {
+    if (hasInputs && (!row.isTraitor || rules.countsTraitorInputs)) {
       const cell = line.insertCell();
+      const input = position.inputs[node] ?? null;
+      const square = row.input ?? { text: describeNested(input), mark: 'plain', tint: null };
       reserveWidth(cell, rules.inputs[node] ?? []);
       const find: ActionFinder = (now) => findInputAction(rules, now, node);
-      if (row.input)
-        cell.append(
-          createControl(row.input, `input ${node}`, `Input of ${row.label}: ${row.input.text}`, find),
-        );
+      if (input !== null)
+        cell.append(createControl(square, `input ${node}`, `Input of ${row.label}: ${square.text}`, find));
+    }
+    if (row.isTraitor) {
+      const colSpan = heading.cells.length - line.cells.length;
+      line.append(Object.assign(html('td', '', 'traitor: you speak for this node'), { colSpan }));
+      continue;
     }
     for (const [index, values] of rules.values.entries()) {
       const cell = line.insertCell();
@@ -142,7 +144,7 @@ export function buildBoard(
     const description = `${row.label} decides ${decision.mark === 'silence' ? 'nothing' : decision.text}`;
     const isUp = !row.cells.some(({ isCrash }) => isCrash);
     const find: ActionFinder = (now) => (isUp ? findCrashAction(rules, now, node, grid.rounds + 1) : null);
-    const last = line.appendChild(html('td', row.isCulprit ? 'decision culprit' : 'decision'));
+    const last = line.appendChild(html('td', row.isViolating ? 'decision violating' : 'decision'));
     reserveWidth(last, rules.values.at(-1) ?? []);
     last.append(createControl(decision, `decision ${node}`, description, find));
     if (row.crashesAtEnd) last.append(html('div', 'notes crash', 'crashes'));

@@ -1,9 +1,9 @@
 /* Says what a click on each square of the table does. */
+
 import type { Square } from '../../../figures/diagrams/round-table/round-grid.js';
+import { formatLink, type Link } from '../../../figures/diagrams/round-table/round-history.js';
 import type { Value } from '../../../model/values/value.js';
 import {
-  formatLink,
-  type Link,
   listLies,
   type Position,
   type RoundRules,
@@ -73,7 +73,7 @@ export function findCrashAction(
 export function describeActions({ inputs, traitors, crashes, isLossy }: RoundRules): string {
   const clicks = [
     traitors > 0 && 'a dashed square to change what a traitor says',
-    crashes > 0 && "a node's message to itself to crash it, and a † to let that message out first",
+    crashes > 0 && "a node's message to itself to crash it, a † to send that message before the crash",
     isLossy && 'a message to lose it',
     inputs.some(({ length }) => length > 1) && 'an input to change it',
     traitors > 0 && 'a name to make that node a traitor instead',

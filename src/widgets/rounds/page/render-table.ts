@@ -3,7 +3,7 @@ import { listMarks } from '../../../figures/diagrams/round-table/round-grid.js';
 import type { Position } from '../../../play/rounds/position.js';
 import { html, setText } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';
-import type { RoundsState, Wish } from '../widget-state.js';
+import type { Command, RoundsState } from '../widget-state.js';
 import { buildBoard, createSquare, type Go } from './build-board.js';
 import { describeActions } from './list-actions.js';
 
@@ -26,7 +26,7 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
   root.dataset.lmSuppressShortcuts = 'true';
   root.tabIndex = -1;
   const goal = html('p', 'goal');
-  goal.append(html('b', '', model.get('goal')), ` ${describeActions(rules)}`);
+  goal.append(html('b', '', model.get('goal')), ` ${model.get('restriction')} ${describeActions(rules)}`);
   const [board, key, result] = [html('div', 'board'), html('p', 'key'), html('p', 'result banner')];
   const notice = html('span', 'notice');
   for (const status of [result, notice]) status.setAttribute('role', 'status');
@@ -55,10 +55,10 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
   let current = '';
   const rowHeights: number[] = [];
 
-  function ask(wish: Wish): void {
-    setText(notice, WAITING[wish.wants]);
-    notice.classList.toggle('delayed', wish.wants === 'view');
-    model.set('request', { ...wish, number: (model.get('request')?.number ?? 0) + 1 });
+  function ask(command: Command): void {
+    setText(notice, WAITING[command.wants]);
+    notice.classList.toggle('delayed', command.wants === 'view');
+    model.set('request', { ...command, number: (model.get('request')?.number ?? 0) + 1 });
     model.save_changes();
   }
 
@@ -103,10 +103,8 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
       ...listMarks(grid).flatMap(([square, meaning]) => [createSquare(square), html('span', '', meaning)]),
       ...grid.symbols.map(([symbol, value]) => html('span', '', `${symbol} = ${value}`)),
     );
-    setText(
-      result,
-      grid.violated === null ? `${grid.result} You have not won yet.` : `You win: ${grid.result}`,
-    );
+    const verdict = view.isJudged ? 'You have not won yet.' : 'Run the cell to see whether that wins.';
+    setText(result, grid.violated === null ? `${grid.result} ${verdict}` : `You win: ${grid.result}`);
     result.classList.toggle('won', grid.violated !== null);
     if (earlier.length === 0 && document.activeElement === undoButton) root.focus({ preventScroll: true });
     undoButton.disabled = earlier.length === 0;
@@ -114,8 +112,11 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
 
   function showReply(): void {
     const reply = model.get('reply');
-    if (reply === null || reply.number !== model.get('request')?.number) return;
-    requested = null;
+    if (reply === null) return;
+    // A later request is under way, but the player must still learn where a file went.
+    if (reply.number !== model.get('request')?.number)
+      return void (reply.notice && setText(notice, reply.notice));
+    [requested, isUndoing] = [null, false];
     notice.classList.remove('delayed');
     setText(notice, reply.notice);
   }

@@ -34,7 +34,7 @@ export function answerFromStoredSteps(model: Model<RoundsState>): void {
     }
     if (hint === null) throw new NotStored();
     if (hint.status === 'win') show(hint.position);
-    return describeHint(hint, rules);
+    return describeHint(hint, { rules, restriction: model.get('restriction') });
   }
 
   model.on('change:request', () => {
