@@ -30,8 +30,10 @@ export function findRounds(run: Run): Round[] {
   const noun = field ?? 'round';
   const timeouts = new Map<number, number>();
   const rounds: Round[] = [];
-  for (const { node, kind, time, before, after } of events) {
-    if (kind === 'timer') timeouts.set(node, (timeouts.get(node) ?? 0) + 1);
+  for (const { node, kind, time, before, after, setTimers } of events) {
+    // The last timeout of `inRounds` sets no timer and begins no round, even if other nodes lag behind.
+    const isLast = isInRounds && setTimers === undefined;
+    if (kind === 'timer' && !isLast) timeouts.set(node, (timeouts.get(node) ?? 0) + 1);
     const numbers =
       field === undefined
         ? [1, 1 + (timeouts.get(node) ?? 0)]
@@ -46,7 +48,14 @@ export function findRounds(run: Run): Round[] {
   // The timeout at which the nodes only decide ends the last round, and begins no other.
   const end = rounds.at(-1)?.from ?? 0;
   const isUsed = run.messages.some(({ sent, arrived }) => (arrived ?? sent) >= end);
-  const isInstant = events.every(({ time }) => time < end || readClock(run, time) === readClock(run, end));
+  // A game has no clock, so there the nodes' last timeouts are separate steps.
+  const hasClock = run.seed !== 'explore' || attackRecords.has(run.events);
+  const isInstant = events.every(
+    ({ time, kind, setTimers }) =>
+      time < end ||
+      readClock(run, time) === readClock(run, end) ||
+      (!hasClock && kind === 'timer' && !setTimers),
+  );
   if (rounds.length > 1 && !isUsed && isInstant) rounds.pop();
   return rounds.length > 0 ? rounds : [{ noun, number: 1, from: 0 }];
 }

@@ -1,9 +1,19 @@
 import { expect, test } from 'vitest';
-import { type Figure, machine, run, spaceTime, system } from '../../../src/index.js';
+import {
+  type Figure,
+  inRounds,
+  type Move,
+  machine,
+  play,
+  possibleMoves,
+  run,
+  spaceTime,
+  system,
+} from '../../../src/index.js';
 
 /** Two nodes greet each other in three rounds of 4 ms. They count from 7 in the given field. */
-function greet(field: string) {
-  const role = machine<Record<string, number>, { type: 'Hello' }>({
+function createGreeter(field: string) {
+  return machine<Record<string, number>, { type: 'Hello' }>({
     state: () => ({ [field]: 7 }),
     start(_, node) {
       node.broadcast({ type: 'Hello' });
@@ -19,8 +29,9 @@ function greet(field: string) {
       },
     },
   });
-  return run(system({ nodes: 2, role }));
 }
+
+const greet = (field: string) => run(system({ nodes: 2, role: createGreeter(field) }));
 
 function listBands({ layout }: Figure) {
   const bands = (layout.shapes as { name?: string; x0: number }[]).filter(({ name }) => name === 'round');
@@ -58,3 +69,21 @@ test('a number gives the length of a round, and a window keeps the numbers', () 
 test.each([0, -1, 'view', Number.NaN, 1e-9])('rounds: %s is refused', (rounds) => {
   expect(() => spaceTime(greet('view'), { rounds: rounds as number })).toThrow(/rounds/);
 });
+
+test.each([
+  ['inRounds', inRounds({ rounds: 2, values: [0], send: () => 0, receive() {} }), 2],
+  ['a machine', createGreeter('count'), 3],
+])(
+  'the last timeouts of a game of %s begin no round, although they are separate moves',
+  (_, role, rounds) => {
+    const pair = system({ nodes: 2, role: role as never });
+    const moves: Move[] = [];
+    for (let next = possibleMoves(pair, moves); next.length > 0; next = possibleMoves(pair, moves)) {
+      // The nodes take turns, and messages arrive before any timeout.
+      const node = moves.filter(({ move }) => move === 'timer').length % 2;
+      const isTimeout = (one: Move): boolean => one.move === 'timer' && one.node === node;
+      moves.push((next.find(({ move }) => move !== 'timer') ?? next.find(isTimeout)) as Move);
+    }
+    expect(listBands(spaceTime(play(pair, { from: moves }).run, { rounds: true }))).toHaveLength(rounds);
+  },
+);
