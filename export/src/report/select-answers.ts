@@ -17,7 +17,7 @@ const STATEMENT = /^\*\*([^\s*]+(?= \(\d)|[A-Z]?\d+[a-z]?\.\d+)(?: \((\d+(?:\.\d
 const WRITTEN_ANSWER = /^\s*\*\*Answer ([^\s*]+?)[.:]?\*\*(.*)$/s;
 const EMPTY_ANSWER = /^[\s*_.]*(Write your answer here[\s*_.]*)?$/;
 const AWAITING = 'awaits the teacher';
-const FOLDED = /<details>\s*<summary>\s*(hint|solution)s?[\s\d.:]*</i;
+const FOLDED = /<details>\s*<summary>\s*(hint|solution|how to win)s?[\s\d.:]*</i;
 
 export const fingerprint = (source: string): string =>
   createHash('sha256').update(source.normalize().replace(/\s+/g, ' ').trim()).digest('base64url').slice(0, 8);

@@ -137,10 +137,10 @@ it('lists the seed of each table of simulated results in the appendix', async ()
 });
 
 it('omits hints and solutions, and expands other collapsed sections', async () => {
-  const folds = ['Hint 1', 'Solution', 'My notes'].map((title, index) =>
+  const folds = ['Hint 1', 'Solution', 'How to win', 'My notes'].map((title, index) =>
     markdown(`<details><summary>${title}</summary>\n\nbody${index}\n\n</details>`),
   );
-  expect((await openReport(folds)).text.match(/body\d/g)).toEqual(['body2']);
+  expect((await openReport(folds)).text.match(/body\d/g)).toEqual(['body3']);
 });
 
 it('renders a game widget as its image or text description, never as its script', async () => {
