@@ -8,7 +8,6 @@ import {
 import { checkProperties, evaluatePredicate, type Property } from '../engines/state-space/properties.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
 import type { End, System } from '../model/system.js';
-import type { Value } from '../model/values/value.js';
 import {
   checkArray,
   checkBoolean,
@@ -41,6 +40,20 @@ export interface GameOptions {
 
 export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal', 'hints'];
 
+/** The words with which a challenge tells its story. It is plain data, because saved games store it. */
+export interface Wording {
+  /** Replaces decisions, and the contents of fields named `value`: `{ 1: 'tea' }`. */
+  readonly values?: { readonly [value: string]: string };
+  /** What a node does when a timer expires, by the timer's name: `{ wait: 'stop waiting' }`. */
+  readonly timers?: { readonly [name: string]: string };
+  /** The fields that play no part in the story, and are left out of messages and states. */
+  readonly omits?: readonly string[];
+  /** What a node does that never decides: 'stays home'. */
+  readonly undecided?: string;
+  /** The label in `shows` of a number that is added up over all nodes. */
+  readonly total?: string;
+}
+
 /** A system with validated {@link GameOptions}. */
 export interface Game {
   /** The system as it was passed in. */
@@ -62,6 +75,8 @@ export interface Game {
   readonly isAll: boolean;
   /** Whether the game shows a failure of the player's own protocol, so that a violation is no win. */
   readonly isReview?: boolean;
+  /** The words with which a challenge tells its story. Absent in other games. */
+  readonly wording?: Wording;
 }
 
 /**
@@ -109,18 +124,6 @@ export function gameOf(system: System, options: GameOptions): Game {
 function chooseHintLabel(properties: readonly Property[]): string {
   if (properties.length === 0) return '';
   return properties.some(({ kind }) => kind === 'always') ? 'Can it still go wrong?' : 'Can it still happen?';
-}
-
-/** Selects the parts of a state that `shows` names, skipping missing ones. */
-export function selectVisible({ shows }: Game, state: Value): Value {
-  if (shows === null || state === null || isUnknown(state)) return state;
-  const parts = Object.entries(shows).map(([name, path]) => {
-    const part = path
-      .split('.')
-      .reduce<unknown>((at, key) => (at as Record<string, unknown> | null)?.[key], state);
-    return [name, part] as const;
-  });
-  return Object.fromEntries(parts.filter(([, part]) => part !== undefined)) as Value;
 }
 
 /** Returns the property that ends the game in the given state, or null. */

@@ -5,12 +5,12 @@ import type { Move } from '../engines/state-space/moves.js';
 import { possibleMoves } from '../engines/state-space/possible-moves.js';
 import { capitalize } from '../figures/core/format-text.js';
 import { describeMessage, formatCompact, listFieldsRoundFirst } from '../figures/narration/describe-value.js';
-import { narrateRun } from '../figures/narration/narrate-run.js';
 import type { NodeEvent } from '../model/event.js';
 import { type Local, localStep } from '../model/step/local-step.js';
 import { canonicalJson, deepEqual, type Value } from '../model/values/value.js';
 import { groupBy } from '../util/collections.js';
-import { type Game, selectVisible } from './game.js';
+import type { Game } from './game.js';
+import { captionMessage, captionTimer, narrateGame } from './wording.js';
 
 /** An event that the player can choose next: a start, timer, recovery, delivery or lie. */
 export interface Choice {
@@ -23,6 +23,8 @@ export interface Choice {
   readonly to: number | null;
   /** The event's name, or a message's type and all its values. Different messages have different labels. */
   readonly label: string;
+  /** What its button says: the event or the message's type, and then each detail with its name, such as `round 1`. */
+  readonly caption: readonly string[];
   /** The numbers of all identical copies of the message that are in flight. */
   readonly numbers: readonly number[];
   /** The node whose start or timer ultimately caused the event. It determines the colour. */
@@ -63,13 +65,19 @@ export function listChoices(
       duplicate: null,
       tells: '',
     };
-    choices.set(key, { key, node, label: '', ...none, idle: false, early: false, ...parts });
+    choices.set(key, { key, node, label: '', caption: [], ...none, idle: false, early: false, ...parts });
   };
 
   const inFlight = run.messages.filter(({ lost, arrived }) => !lost && arrived === null);
   const possible = possibleMoves(game.given, moves, { faults: game.faults });
   const lies = possible.flatMap((move) => (move.move === 'lie' ? [move.message] : []));
   const labelMessage = createLabeller([...inFlight.map(({ message }) => message), ...lies]);
+  const nameMessage = (message: Value): Pick<Choice, 'label' | 'caption'> => {
+    const label = labelMessage(message);
+    const caption = captionMessage(game, message);
+    // Only JSON tells values such as 1 and '1' apart.
+    return { label, caption: label.startsWith('{') ? [caption[0] as string, label] : caption };
+  };
   for (const { from, to, message, number } of inFlight) {
     const key = keyOf({ from, to, message });
     const known = choices.get(key);
@@ -81,7 +89,7 @@ export function listChoices(
       add(key, to, {
         numbers: [number],
         from,
-        label: labelMessage(message),
+        ...nameMessage(message),
         thread: threads.get(number) as number,
         tells: blockedReason,
       });
@@ -90,6 +98,7 @@ export function listChoices(
   for (const move of possible) {
     const faces = 'faces' in move && move.faces ? move.faces : [];
     const tosses = faces.length > 0 ? ` · ${faces.join(' ')}` : '';
+    const results = faces.length > 0 ? [`tosses ${faces.join(' ')}`] : [];
     switch (move.move) {
       case 'crash':
         crashes.set(move.node, move);
@@ -103,7 +112,7 @@ export function listChoices(
       case 'lie':
         add(`lie ${keyOf(move)}`, move.from, {
           to: move.to,
-          label: labelMessage(move.message),
+          ...nameMessage(move.message),
           move,
           tells: `${capitalize(names[move.from] as string)} sends ${describeMessage(move.message)} to ${names[move.to]}.`,
           // Whether it would have no effect if it were delivered now.
@@ -118,8 +127,8 @@ export function listChoices(
         const message = choices.get(key) as Draft;
         const { from, to, message: content } = move;
         const next = previewEvent(game, locals, to, { event: 'message', from, message: content });
-        const label = `${labelMessage(content)}${tosses}`;
-        const delivery = { ...next, move, label };
+        const { label, caption } = nameMessage(content);
+        const delivery = { ...next, move, label: `${label}${tosses}`, caption: [...caption, ...results] };
         if (message.move === null) Object.assign(message, delivery);
         else {
           // Each further result of the receiver's tosses is a choice of its own.
@@ -135,6 +144,7 @@ export function listChoices(
         const name = move.move === 'timer' ? move.name : move.move;
         add(`${move.move} ${node} ${name}${tosses}`, node, {
           label: `${name}${tosses}`,
+          caption: [...(move.move === 'timer' ? captionTimer(game, name) : [name]), ...results],
           move,
           early: move.move === 'timer' && messages.some(({ to }) => to === node),
           ...previewEvent(game, locals, node, event),
@@ -170,7 +180,7 @@ const keyOf = ({ from, to, message }: Pick<RunMessage, 'from' | 'to' | 'message'
 
 /** Describes what a node would do on an event. */
 function previewEvent(game: Game, locals: readonly Local[], node: number, event: NodeEvent) {
-  const { system, names, shows } = game;
+  const { system, shows } = game;
   const before = locals[node] as Local;
   const { calls, after, effects } = localStep(system, node, before, event);
   // Messages to the node itself are delivered within the step.
@@ -186,8 +196,7 @@ function previewEvent(game: Game, locals: readonly Local[], node: number, event:
   });
   const events = calls.map((call, i) => toRunEvent(call, i, 0, node, undefined));
   // Without `shows`, a preview shortens long states.
-  const selectFields = shows === null ? undefined : (state: Value) => selectVisible(game, state);
-  const sentences = narrateRun({ events, messages }, names, describeMessage, selectFields);
+  const sentences = narrateGame(game, { events, messages }, shows !== null);
   return {
     tells: sentences.map(({ text }) => capitalize(text)).join(' '),
     idle: effects.length === 0 && deepEqual(after, before),

@@ -5,7 +5,7 @@ import { possibleMoves } from '../engines/state-space/possible-moves.js';
 import { consistency, type Property, validity } from '../engines/state-space/properties.js';
 import { Replay } from '../engines/state-space/replay.js';
 import type { End, System } from '../model/system.js';
-import { type Game, gameOf } from './game.js';
+import { type Game, gameOf, type Wording } from './game.js';
 import { type HandlerTable, recordHandlers, restoreSystem } from './record-handler-results.js';
 
 /*
@@ -28,6 +28,7 @@ export interface SavedGame {
   readonly isReview?: true;
   /** Absent unless the game is a challenge, and in the games of earlier releases. */
   readonly challenge?: ChallengeInfo;
+  readonly wording?: Wording;
 }
 
 /** What the end of a challenge reports. */
@@ -36,8 +37,8 @@ export interface ChallengeInfo {
   readonly fewest: number;
   /** For the script of an earlier release, which mounts all the games of a page if one of its own comes first. */
   readonly isLasting?: boolean;
-  /** The name of the next challenge, or null after the last. */
-  readonly next: string | null;
+  /** Why the player has won. Absent in the games of earlier releases. */
+  readonly why?: string;
 }
 
 /** `holds` is the name of a built-in property, the source of a self-contained predicate, or null. */
@@ -72,6 +73,7 @@ export function saveGame(game: Game, moves: readonly Move[]): SavedGame {
     atRest: game.atRest.map(saveProperty),
     ...(!game.hints && { hints: false }),
     ...(game.isReview && { isReview: true }),
+    ...(game.wording && { wording: game.wording }),
   };
 }
 
@@ -116,7 +118,7 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
         holds: BUILT_IN[holds as keyof typeof BUILT_IN]?.holds ?? compilePredicate(holds),
       };
     });
-  const { system, faults, names, goal, lasting, shows, hints = true } = saved;
+  const { system, faults, names, goal, lasting, shows, hints = true, isReview, wording } = saved;
   const game = gameOf(restoreSystem(system), {
     faults,
     names,
@@ -127,5 +129,8 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
     ...(lasting && { lasting }),
     ...(shows && { shows }),
   });
-  return { game: { ...game, isAll: system.isAll, ...(saved.isReview && { isReview: true }) }, lost };
+  return {
+    game: { ...game, isAll: system.isAll, ...(isReview && { isReview }), ...(wording && { wording }) },
+    lost,
+  };
 }

@@ -3,13 +3,20 @@ import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { Replay } from '../engines/state-space/replay.js';
 import { capitalize } from '../figures/core/format-text.js';
-import { describeMessage, describeValue, messageLabel } from '../figures/narration/describe-value.js';
-import { narrateRun } from '../figures/narration/narrate-run.js';
+import {
+  describeNested,
+  describeValue,
+  diffStates,
+  messageLabel,
+} from '../figures/narration/describe-value.js';
+import type { Sentence } from '../figures/narration/narrate-run.js';
+import { readRoundState } from '../figures/narration/round-states.js';
 import type { Local } from '../model/step/local-step.js';
 import { deepEqual, type Value } from '../model/values/value.js';
 import { groupBy } from '../util/collections.js';
-import { findEndingProperty, type Game, selectVisible } from './game.js';
+import { findEndingProperty, type Game } from './game.js';
 import { type Choice, listChoices } from './next-choices.js';
+import { captionMessage, captionTimer, describeDecision, narrateGame, selectVisible } from './wording.js';
 
 /** Everything that the player sees and can do after some moves, as plain data for a front end to draw. */
 export interface Stage {
@@ -23,6 +30,8 @@ export interface Stage {
   readonly said: string;
   /** The lines that handlers printed in the last move. Absent if there are none. */
   readonly printed?: readonly string[];
+  /** The sum that a challenge is about, such as `Total recorded: 1 + 2 = 3`. Absent in other games. */
+  readonly total?: string;
   readonly ended: Ended | null;
 }
 
@@ -44,6 +53,8 @@ export interface StageNode {
     readonly group?: string;
   }[];
   readonly decided: string | null;
+  /** Words such as `never decides`, if the game has ended at rest and only other nodes have decided. Absent otherwise. */
+  readonly undecided?: string;
   /** The move that crashes the node, or null if it cannot crash. */
   readonly crash: Move | null;
 }
@@ -57,6 +68,10 @@ export interface StageEvent {
   /** Whether the node neither changed its state nor decided. */
   readonly idle: boolean;
   readonly decided: string | null;
+  /** A few words each on what happened besides messages and decisions: a timeout, a crash, and each changed field. */
+  readonly notes: readonly string[];
+  /** What it contributes to the stage's `total`, such as `recorded 1`. Absent if it contributes nothing. */
+  readonly term?: string;
   readonly text: string;
 }
 
@@ -70,6 +85,8 @@ export interface StageArrow {
   readonly lost: boolean;
   readonly thread: number;
   readonly label: string;
+  /** What its arrow says: the type, and then each field with its name, such as `round 1`. */
+  readonly caption: readonly string[];
 }
 
 /** The property that ended the game, and the number of moves after which it did. */
@@ -109,9 +126,17 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const run = replayed.run();
   const shorts = shortenNames(names);
   const threads = traceOrigins(run);
-  const sentences = narrateRun(run, names, describeMessage, (state) => selectVisible(game, state));
+  const sentences = narrateGame(game, run, true);
   const { choices, crashes } = listChoices(game, moves, now, run, threads);
   const printed = run.events.flatMap((event) => (event.time === moves.length - 1 && event.printed) || []);
+  const total = describeTotal(game, now.locals);
+  const isSettled =
+    end?.after === moves.length &&
+    now.messages.length + now.timers.length === 0 &&
+    game.atRest.some(({ name }) => name === end.name) &&
+    now.locals.some(({ decisions }) => decisions.length > 0);
+  const isLeftOut = ({ up, decisions }: Local, node: number): boolean =>
+    isSettled && up && decisions.length === 0 && system.faults.byzantine[node] === undefined;
   return {
     moves,
     nodes: now.locals.map((local, node) => ({
@@ -123,10 +148,11 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
         selectVisible(game, local.state),
         selectVisible(game, (before.locals[node] as Local).state),
       ),
-      decided: formatDecisions(local.decisions),
+      decided: formatDecisions(game, local.decisions),
+      ...(isLeftOut(local, node) && { undecided: game.wording?.undecided ?? 'never decides' }),
       crash: crashes.get(node) ?? null,
     })),
-    events: mergeEvents(run, sentences),
+    events: mergeEvents(game, run, sentences),
     arrows: run.messages.map((message) => ({
       number: message.number,
       from: message.from,
@@ -136,6 +162,7 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
       lost: message.lost,
       thread: threads.get(message.number) as number,
       label: messageLabel(message.message),
+      caption: captionMessage(game, message.message),
     })),
     choices,
     said: sentences
@@ -143,6 +170,7 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
       .map(({ text }) => capitalize(text))
       .join(' '),
     ...(printed.length > 0 && { printed }),
+    ...(total !== null && { total }),
     ended: end,
   };
 }
@@ -163,8 +191,20 @@ function shortenNames(names: readonly string[]): readonly string[] {
   return new Set(last).size === names.length ? last : names.map((_, node) => String(node));
 }
 
-const formatDecisions = (decisions: readonly Value[]): string | null =>
-  decisions.length === 0 ? null : decisions.map(describeValue).join(', then ');
+const formatDecisions = (game: Game, decisions: readonly Value[]): string | null =>
+  decisions.length === 0 ? null : decisions.map((one) => describeDecision(game, one)).join(', then ');
+
+/** Adds up the field that the game's wording names. A node that lacks it so far counts as `?`. */
+function describeTotal(game: Game, locals: readonly Local[]): string | null {
+  const name = game.wording?.total;
+  if (name === undefined) return null;
+  const terms = locals.map(({ state }) => {
+    const fields = selectVisible(game, state);
+    return isObject(fields) ? fields[name] : undefined;
+  });
+  const sum = terms.every((term) => typeof term === 'number') ? terms.reduce((a, b) => a + b, 0) : '?';
+  return `Total ${name}: ${terms.map((term) => term ?? '?').join(' + ')} = ${sum}`;
+}
 
 /** A nested object with a longer text is split, so that a change in it highlights only the field that changed. */
 const MAX_UNSPLIT_LENGTH = 48;
@@ -204,21 +244,48 @@ function listFields(state: Value, before: Value, group = ''): StageNode['state']
 }
 
 /** Merges the events of each move and node, so that an immediate follow-up such as a toss is part of its cause. */
-function mergeEvents(run: Run, sentences: ReturnType<typeof narrateRun>): StageEvent[] {
+function mergeEvents(game: Game, run: Run, sentences: readonly Sentence[]): StageEvent[] {
   const steps = groupBy(run.events, ({ time, node }) => `${time} ${node}`);
+  const total = game.wording?.total;
+  const senders = new Set(run.messages.map(({ sentBy }) => sentBy));
   return [...steps.values()].map((group) => {
     const [first, last] = [group[0], group.at(-1)] as [RunEvent, RunEvent];
     const decided = group.flatMap((event) => (event.decided === undefined ? [] : [event.decided]));
+    const notes = listNotes(game, first, last, senders.has(first.index));
+    const term = notes.find((note) => total !== undefined && note.startsWith(`${total} `));
     return {
       time: first.time,
       node: first.node,
       kind: first.kind === 'crash' || first.kind === 'recover' ? first.kind : 'other',
       idle: decided.length === 0 && deepEqual(first.before, last.after),
-      decided: formatDecisions(decided),
+      decided: formatDecisions(game, decided),
+      notes: notes.filter((note) => note !== term),
+      ...(term !== undefined && { term }),
       text: sentences
-        .filter(({ event }) => event !== null && group.includes(event))
+        .filter(({ event }) => group.some(({ index }) => index === event?.index))
         .map(({ text }) => capitalize(text))
         .join(' '),
     };
   });
+}
+
+/** Lists the notes of a step that begins with the event `first` and ends with `last`. */
+function listNotes(game: Game, first: RunEvent, last: RunEvent, sends: boolean): string[] {
+  const { kind, name = '', before, decided } = first;
+  if (kind === 'crash') return ['crashes'];
+  const isUnmoved =
+    first === last && !sends && decided === undefined && !first.setTimers && !first.cancelTimers;
+  if (kind === 'start' && !sends && decided === undefined) return ['starts'];
+  if (kind === 'message' && isUnmoved && deepEqual(before, last.after)) return ['ignores it'];
+  // What `inRounds` keeps for a node is told as the end of a round.
+  const [earlier, later] = [before, last.after].map(readRoundState);
+  const [from, to] = [earlier?.own ?? before, later?.own ?? last.after].map((state) =>
+    selectVisible(game, state),
+  );
+  const changes = before === null ? [] : diffStates(from, to).filter(({ removed }) => !removed);
+  const timeout = earlier ? `ends round ${earlier.currentRound}` : captionTimer(game, name).join(' ');
+  return [
+    ...(kind === 'timer' ? [timeout] : kind === 'recover' ? ['recovers'] : []),
+    ...changes.map(({ path, after }) => `${path} ${describeNested(after)}`.trimStart()),
+  ];
 }

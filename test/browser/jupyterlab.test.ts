@@ -311,11 +311,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await win();
 
   await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
-  await withScreenshot(page, 'next-day', async () => {
-    await win();
-    await game.locator('.next').click();
-    await page.locator('.ql-game .goal', { hasText: 'Two accounts hold 2 each' }).waitFor();
-  });
+  await withScreenshot(page, 'next-day', win);
   await page.locator('.ql-generals .told').click();
   await page.locator('.ql-generals .won').waitFor();
   await page.locator('.ql-sliders input').first().fill('50');

@@ -33,13 +33,15 @@ beforeAll(async () => {
     stdin: {
       contents: `
         import { gameOf } from './play/game.js';
-        import { mountChallenge, mountGame } from './widgets/game/page/run-without-kernel.js';
+        import { createChallengeGame, describeChallenge } from './widgets/game/challenges.js';
+        import { mountGame } from './widgets/game/page/run-without-kernel.js';
         import { consistency } from './engines/state-space/properties.js';
         import { referencePaxos } from './experiments/paxos/reference-paxos.js';
         import { setTimer } from './model/actions.js';
         import { system as createSystem } from './model/system.js';
         const system = referencePaxos({ leaders: 2, acceptors: 2, mutant: 'half-quorum' });
-        globalThis.challenge = (name) => mountChallenge(document.querySelector('main'), name);
+        globalThis.challenge = (name) => 
+          mountGame(document.querySelector('main'), createChallengeGame(name), [], '', describeChallenge(name));
         globalThis.showLongState = () => {
           const fields = (value) => Object.fromEntries([...'abcdefghijklmnopqrst'].map((name) => [name + 'Field', value]));
           const role = {
@@ -75,6 +77,9 @@ beforeEach(async () => {
 });
 
 const choice = (label: string, place = 0) => page.locator('.choice').filter({ hasText: label }).nth(place);
+/** The first button of a Collect of this round. */
+const collect = (round: number) =>
+  page.locator('.choice', { hasText: new RegExp(`^Collect.*round ${round}`) }).first();
 const moves = () =>
   page.evaluate(
     "model.get('moves').map(({ move, from, to }) => [move, from, to].filter((one) => one !== undefined).join(' '))",
@@ -83,12 +88,12 @@ const readNarration = () => page.locator('.said').textContent();
 
 test('clicking in the game widget delivers and drops messages, and undoes and redoes moves', async () => {
   await choice('start').locator('.go').click();
-  await choice('Collect 1').locator('.go').hover();
+  await collect(1).locator('.go').hover();
   expect(await page.locator('.would').textContent()).toMatch(/^Next: Node 2 receives Collect\(round 1\)/);
   // Hovering over a message highlights it in flight.
   expect(await page.locator('.flying.hot').count()).toBe(1);
-  await choice('Collect 1').locator('.go').click();
-  await choice('Collect 1').locator('.lose').click();
+  await collect(1).locator('.go').click();
+  await collect(1).locator('.lose').click();
   expect(await moves()).toEqual(['start', 'deliver 0 2', 'lose 0 3']);
   expect(await readNarration()).toBe('The message Collect(round 1) from node 0 to node 3 is lost.');
   await page.click('.undo');
@@ -124,7 +129,7 @@ test('the keyboard plays, undoes and redoes moves, and key events do not reach t
   expect(await page.evaluate('heard')).toEqual([]);
   // The widget keeps the keyboard even if the focused button disappears.
   await choice('start').locator('.go').click();
-  await choice('Collect 1').locator('.lose').click();
+  await collect(1).locator('.lose').click();
   await page.keyboard.press('ArrowLeft');
   expect(await moves()).toEqual(['start']);
   await page.click('.undo');
@@ -136,9 +141,9 @@ test('the keyboard plays, undoes and redoes moves, and key events do not reach t
 test('the game widget offers crashes, recoveries and duplication only as far as `faults` allows', async () => {
   await page.evaluate('begin({ duplicate: 1, crash: 1, recover: 1 })');
   await choice('start').locator('.go').click();
-  expect(await choice('Collect 1').locator('.lose').isVisible()).toBe(false);
-  await choice('Collect 1').locator('.twice').click();
-  expect(await choice('Collect 1').locator('b').textContent()).toBe('Collect 1 (2)');
+  expect(await collect(1).locator('.lose').isVisible()).toBe(false);
+  await collect(1).locator('.twice').click();
+  expect(await collect(1).locator('b').textContent()).toBe('Collect (2)');
   await page.locator('button.crash:visible').last().click();
   expect(await page.locator('.lane .down:visible').count()).toBe(1);
   expect(await page.locator('button.crash:visible').count()).toBe(0);
@@ -155,14 +160,18 @@ test('the hint finds a shortest path to a violation, which the End key plays', a
   await page.keyboard.press('End');
   expect(await page.locator('.ended').textContent()).toBe("You won in 10 moves: you broke 'consistency'");
   expect(await page.locator('.decided:visible').allTextContents()).toContain('decides 1');
+  // The end of a game hides its buttons, until the player asks for them.
+  expect(await page.locator('.choice').count()).toBe(0);
+  await page.click('.play-on');
+  expect(await page.locator('.choice:visible').count()).toBeGreaterThan(0);
 });
 
 test('buttons keep their positions when a move is played', async () => {
   await choice('start', 0).locator('.go').click();
   await choice('start', 0).locator('.go').click();
-  const other = choice('Collect 2').locator('.go');
+  const other = collect(2).locator('.go');
   const before = await other.boundingBox();
-  await choice('Collect 1').locator('.go').click();
+  await collect(1).locator('.go').click();
   expect(await other.boundingBox()).toEqual(before);
   const controls = page.locator('.steps');
   const wide = { x: 0, width: 0 };
@@ -171,30 +180,62 @@ test('buttons keep their positions when a move is played', async () => {
   expect({ ...(await controls.boundingBox()), ...wide }).toEqual({ ...place, ...wide });
 });
 
-test('winning a challenge shows whether the fewest possible moves were used, and offers the next challenge', async () => {
+test('winning a challenge shows whether the fewest possible moves were used, and only then says why it was won', async () => {
   await page.evaluate("challenge('lone attack')");
   for (const label of ['start', 'start', 'Propose', 'Acknowledge']) {
     if (await choice(label).count()) await choice(label).locator('.go').click();
   }
   const controls = await page.locator('.steps').boundingBox();
-  expect(await page.locator('.next').isVisible()).toBe(false);
+  const { why } = challenges['lone attack'];
+  expect(await page.locator('.ql-game').textContent()).not.toContain(why);
   await page.locator('.lose:visible').click();
   expect(await page.locator('.ended').textContent()).toMatch(/^You won in 4 moves, the fewest possible/);
   expect(await page.locator('.steps').boundingBox()).toEqual(controls);
-  await page.click('.next');
-  await page.keyboard.press('Enter');
-  const next = page.locator('.ql-game').nth(1);
-  expect(await next.locator('.note').textContent()).toContain("challenge('money from nowhere')");
-  expect(await next.locator('.ways button').count()).toBe(2);
+  expect(await readNarration()).toBe(why);
+  expect(await page.locator('.badge').allTextContents()).toEqual(['decides to attack', 'stays home']);
 });
 
-test('a game without a further move says how to go on', async () => {
+test('a game without a further move says so, and can be started again', async () => {
   await page.evaluate("challenge('lone attack')");
   await choice('start').locator('.go').click();
   await page.locator('.lose:visible').click();
-  await expect.poll(() => page.locator('.would').textContent()).toContain('Click Back');
-  await page.click('.undo');
-  expect(await page.locator('.would').textContent()).toBe('');
+  expect(await page.locator('.ended').textContent()).toContain('Start again');
+  await page.getByRole('button', { name: 'Start again' }).click();
+  expect(await page.locator('.ended').textContent()).toBe('');
+  expect(await page.locator('.go').allInnerTexts()).toEqual(['start']);
+});
+
+test('the timer that wins looks like any other button, and takes one click', async () => {
+  await page.evaluate("challenge('slow or dead')");
+  for (let node = 0; node < 2; node++) await choice('start').locator('.go').click();
+  const readLook = (label: string) =>
+    choice(label)
+      .locator('b')
+      .evaluate((one) => [getComputedStyle(one).color, getComputedStyle(one).fontWeight]);
+  expect(await readLook('stop waiting')).toEqual(await readLook('Decision'));
+  await choice('stop waiting').locator('.go').click();
+  expect(await page.locator('.ended').textContent()).toMatch(/^You won in 3 moves/);
+});
+
+test.each(['lone attack', 'money from nowhere', 'half is enough', 'an overlap is not enough'])(
+  "at the end of '%s', every message that has arrived or was lost has a label",
+  async (name) => {
+    await page.evaluate(`challenge('${name}')`);
+    await page.click('.asks');
+    await expect.poll(readNarration).toContain('the shortest way');
+    await page.keyboard.press('End');
+    const labels = await page.locator('.label.message').filter({ hasNotText: 'on its way' }).count();
+    expect(labels).toBeGreaterThan(1);
+    expect(labels).toBe(await page.locator('.arrow:not(.flying)').count());
+  },
+);
+
+test('the keys are listed only while they reach the game', async () => {
+  expect(await page.locator('.keys').isVisible()).toBe(false);
+  await page.click('.said');
+  expect(await page.locator('.keys').isVisible()).toBe(true);
+  await page.evaluate('document.activeElement.blur()');
+  expect(await page.locator('.keys').isVisible()).toBe(false);
 });
 
 test.each([900, 390])(

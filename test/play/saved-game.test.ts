@@ -1,11 +1,11 @@
 /** Games saved as plain data, for pages without a kernel. */
 import { describe, expect, test } from 'vitest';
 import { always, broadcast, type Move, possibleMoves, role, setTimer, system } from '../../src/index.js';
-import { type GameOptions, gameOf } from '../../src/play/game.js';
+import { gameOf } from '../../src/play/game.js';
 import { wayOn } from '../../src/play/hint-search.js';
 import { restoreGame, type SavedGame, saveGame } from '../../src/play/saved-game.js';
 import { stageOf } from '../../src/play/stage-view-model.js';
-import { challenges } from '../../src/widgets/game/challenges.js';
+import { type ChallengeName, challenges, createChallengeGame } from '../../src/widgets/game/challenges.js';
 
 /** Restores a game after a round trip through JSON. */
 const roundTrip = (saved: SavedGame) => restoreGame(JSON.parse(JSON.stringify(saved)));
@@ -13,8 +13,8 @@ const roundTrip = (saved: SavedGame) => restoreGame(JSON.parse(JSON.stringify(sa
 describe('after saving and restoring, the built-in game', () => {
   test.each(Object.entries(challenges))(
     '"%s" shows the same state and choices as the original after every move',
-    (_, one) => {
-      const game = gameOf(one.system, one.options as GameOptions);
+    (name, one) => {
+      const game = createChallengeGame(name as ChallengeName);
       const saved = saveGame(game, []);
       expect(saved.system.isAll).toBe(true);
       const { game: again, lost } = roundTrip(saved);

@@ -4,7 +4,7 @@ import { twoGenerals } from '../../experiments/two-generals.js';
 import { broadcast, cancelTimer, decide, setTimer } from '../../model/actions.js';
 import { role } from '../../model/role.js';
 import { type System, system } from '../../model/system.js';
-import { type Game, type GameOptions, gameOf } from '../../play/game.js';
+import { type Game, type GameOptions, gameOf, type Wording } from '../../play/game.js';
 import type { ChallengeInfo } from '../../play/saved-game.js';
 import type { Bit, Vote } from '../../protocols/consensus/naive-protocols.js';
 import { Accept, Last } from '../../protocols/paxos/paxos.js';
@@ -23,6 +23,9 @@ export interface Challenge {
   readonly options: GameOptions & { readonly goal: string };
   /** The length of the shortest solution, which a test verifies. */
   readonly fewest: number;
+  /** What all ways to win have in common. It appears only after a win. */
+  readonly why: string;
+  readonly wording?: Wording;
 }
 
 /** Leader 1 has round 1. */
@@ -32,7 +35,10 @@ const paxosNames = (acceptors: string): string[] => [
   ...[...acceptors].map((letter) => `acceptor ${letter}`),
 ];
 /** The first notebook plays two games of Paxos before it introduces promises. */
-const WITHOUT_PROMISES = { phase: 'phase', value: 'value', accepted: 'accepted' };
+const WITHOUT_PROMISES = { proposes: 'value', accepted: 'accepted.value' };
+const WITH_PROMISES = { ...WITHOUT_PROMISES, promised: 'promised' };
+/** As numbers, the values would look like the leaders and their rounds. */
+const DRINKS = { 1: 'tea', 2: 'coffee' };
 const forgetful = referencePaxos({ leaders: 2, acceptors: 3, mutant: 'forget-promise' });
 
 /** A snapshot over channels that are not FIFO, so messages can overtake markers. */
@@ -82,31 +88,33 @@ export const challenges = {
     options: {
       goal: 'No message is lost, and no node crashes. Make the leader and its deputy decide different values.',
       names: ['leader', 'deputy'],
+      shows: {},
       faults: {},
       properties: [consistency],
     },
     fewest: 3,
+    why: 'The leader was only slow, but to the deputy a slow message looks the same as a dead leader.',
+    wording: { timers: { wait: 'stop waiting' } },
   },
   'lone attack': {
     system: twoGenerals({ messages: 3 }),
     options: {
-      goal: 'Lose a message so that one general attacks alone.',
+      goal: 'A attacks after receiving one message, and B after two. Make one attack alone.',
       names: ['general A', 'general B'],
+      shows: { received: 'arrived' },
       atRest: [always('both attack, or neither', ({ nodes: [a, b] }) => a?.decided === b?.decided)],
     },
     fewest: 4,
+    why: 'A cannot know whether its last message arrives, so it attacks either way. B is still waiting for that message.',
+    wording: { values: { attack: 'to attack' }, omits: ['number'], undecided: 'stays home' },
   },
   'money from nowhere': {
     system: system({ nodes: 2, role: accounts }),
     options: {
       goal: 'Two accounts hold 2 each, and messages may overtake each other. Make a snapshot whose total is not 4.',
       names: ['account A', 'account B'],
-      shows: {
-        balance: 'own.balance',
-        recorded: 'snapshots.1.state.balance',
-        'recorded from A': 'snapshots.1.channels.0',
-        'recorded from B': 'snapshots.1.channels.1',
-      },
+      // Nothing is ever recorded on a channel: B sends only its marker, and records A's channel as empty.
+      shows: { balance: 'own.balance', recorded: 'snapshots.1.state.balance' },
       faults: {},
       properties: [
         always<Snapshotting<Account>>('the snapshot shows 4', ({ nodes }) => {
@@ -123,6 +131,12 @@ export const challenges = {
       ],
     },
     fewest: 5,
+    why: 'The transfer and the marker changed places, so the coin is in both recorded balances, or in neither.',
+    wording: {
+      timers: { 'transfer 1': 'pay B', 'snapshot 1': 'record' },
+      omits: ['number', 'snapshot'],
+      total: 'recorded',
+    },
   },
   'a traitor counts twice': {
     system: system({ nodes: 3, role: voter, inputs: [1, 0, 0] }),
@@ -133,6 +147,7 @@ export const challenges = {
       properties: [consistency],
     },
     fewest: 8,
+    why: "The votes of A and B tie, so C's vote settles each count, and C told them different things.",
   },
   'two leaders': {
     system: system({
@@ -152,6 +167,7 @@ export const challenges = {
       ],
     },
     fewest: 8,
+    why: 'Each leader has a majority, because a server voted for both in the same term.',
   },
   'half is enough': {
     system: referencePaxos({ leaders: 2, acceptors: 2, mutant: 'half-quorum' }),
@@ -162,6 +178,8 @@ export const challenges = {
       properties: [consistency],
     },
     fewest: 10,
+    why: 'Leader 2 heard from one acceptor, and the other accepted tea. So nobody told leader 2 about tea.',
+    wording: { values: DRINKS, omits: ['round'] },
   },
   'an overlap is not enough': {
     system: referencePaxos({ leaders: 2, acceptors: 1, mutant: 'literal-accept' }),
@@ -172,12 +190,15 @@ export const challenges = {
       properties: [consistency],
     },
     fewest: 10,
+    why: 'The acceptor told leader 2 that it had accepted nothing, and afterwards accepted tea from the earlier round.',
+    wording: { values: DRINKS },
   },
   'a traitor votes': {
     system: referencePaxos({ leaders: 2, acceptors: 3 }),
     options: {
       goal: 'You speak for acceptor C, a traitor. Make the leaders decide different values.',
       names: [...paxosNames('AB'), 'traitor C'],
+      shows: WITH_PROMISES,
       faults: {
         lose: 'any',
         byzantine: { 4: [1, 2].flatMap((round) => [Last(round, null), Accept(round, round)]) },
@@ -185,31 +206,40 @@ export const challenges = {
       properties: [consistency],
     },
     fewest: 18,
+    why: 'The two majorities share only the traitor, which hid tea from leader 2.',
+    wording: { values: DRINKS },
   },
   'the slide to the letter': {
     system: referencePaxos({ leaders: 2, acceptors: 3, mutant: 'literal-accept' }),
     options: {
       goal: 'Acceptors accept every Begin, as step 4 of the slide says. Make the leaders decide different values.',
       names: paxosNames('ABC'),
+      shows: WITH_PROMISES,
       properties: [consistency],
     },
     fewest: 18,
+    why: 'An acceptor answered the Collect of round 2, and afterwards accepted the Begin of round 1.',
+    wording: { values: DRINKS },
   },
   'a promise forgotten': {
     system: forgetful,
     options: {
       goal: 'One acceptor may crash, and recovers without its promise. Make the leaders decide different values.',
       names: paxosNames('ABC'),
+      shows: WITH_PROMISES,
       faults: { lose: 'any', ...referencePaxosFaults(forgetful) },
       properties: [consistency],
     },
     fewest: 20,
+    why: 'An acceptor promised to ignore round 1, forgot that in its crash, and then accepted the Begin of round 1.',
+    wording: { values: DRINKS },
   },
   'nobody decides': {
     system: referencePaxos({ leaders: 2, acceptors: 3 }),
     options: {
       goal: 'No message is lost, and no node stops: you only choose what arrives first. Keep both leaders from deciding, for 20 moves.',
       names: paxosNames('ABC'),
+      shows: WITH_PROMISES,
       faults: {},
       properties: [
         always('nothing is decided', ({ nodes }) => nodes.every(({ decided }) => decided === undefined)),
@@ -217,6 +247,8 @@ export const challenges = {
       lasting: 20,
     },
     fewest: 20,
+    why: 'Paxos never decides wrongly, but the network can delay its decision. Leaders that keep retrying can delay it forever.',
+    wording: { values: DRINKS },
   },
 } as const satisfies Readonly<Record<string, Challenge>>;
 
@@ -224,14 +256,14 @@ export type ChallengeName = keyof typeof challenges;
 
 /** Returns the game of a challenge. Its goal states the length of the shortest solution. */
 export function createChallengeGame(name: ChallengeName): Game {
-  const { system, options, fewest }: Challenge = challenges[name];
+  const { system, options, fewest, wording }: Challenge = challenges[name];
   const moves = options.lasting === undefined ? ` Fewest moves: ${fewest}.` : '';
-  return gameOf(system, { ...options, goal: `${options.goal}${moves}` });
+  const game = gameOf(system, { ...options, goal: `${options.goal}${moves}` });
+  return { ...game, ...(wording && { wording }) };
 }
 
-/** Returns what the end of a challenge reports: the fewest moves, and the challenge to try next. */
+/** Returns what the end of a challenge reports: the fewest moves, and why the player has won. */
 export function describeChallenge(name: ChallengeName): ChallengeInfo {
-  const names = Object.keys(challenges);
-  const { fewest, options }: Challenge = challenges[name];
-  return { fewest, isLasting: options.lasting !== undefined, next: names[names.indexOf(name) + 1] ?? null };
+  const { fewest, options, why }: Challenge = challenges[name];
+  return { fewest, isLasting: options.lasting !== undefined, why };
 }

@@ -69,7 +69,7 @@ export function play<Outcome extends string>(
 
 /**
  * Starts a predefined game in which you break a protocol by hand; see {@link play}. The goal states the length of the
- * shortest solution. When you win, the game compares your moves with it, and offers the next challenge.
+ * shortest solution. When you win, the game compares your moves with it, and says why you won.
  *
  * | name | flaw | fewest moves |
  * | --- | --- | --- |
@@ -111,6 +111,8 @@ function createPlay<Outcome extends string>(
   const state = createGameState(game, from, '', challenge);
   const replayMoves = (moves: readonly Move[]): Run<Outcome> =>
     silenceHandlers(() => replay(system, moves, { faults: game.faults }));
+  const values = game.wording?.values;
+  const drawing = { names: game.names, undelivered: 'show', ...(values && { values }) } as const;
   // Recording the protocol is expensive, and does not depend on the moves.
   let saved: SavedGame | undefined;
   const renderHtml = (moves: readonly Move[]): string => {
@@ -126,8 +128,7 @@ function createPlay<Outcome extends string>(
     {
       input: 'stage',
       describe: describeGame,
-      draw: ({ moves }) =>
-        moves.length === 0 ? null : spaceTime(replayMoves(moves), { names: game.names, undelivered: 'show' }),
+      draw: ({ moves }) => (moves.length === 0 ? null : spaceTime(replayMoves(moves), drawing)),
       html: ({ moves }) => renderHtml(moves),
     },
   );
@@ -160,5 +161,6 @@ const formatInvitation = (goal: string): string => `Run this cell to play. ${goa
 function describeGame({ goal, stage, challenge }: GameState): string {
   if (stage.moves.length === 0) return formatInvitation(goal);
   const result = stage.ended ? `${describeEnding(stage, challenge)}.` : '';
-  return `${goal} Moves played: ${stage.moves.length}. ${result}`.trim();
+  const total = stage.total === undefined ? '' : `${stage.total}. `;
+  return `${goal} Moves played: ${stage.moves.length}. ${total}${result}`.trim();
 }

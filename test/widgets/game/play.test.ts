@@ -59,7 +59,6 @@ describe('a built-in challenge game', () => {
     expect(describeEnding({ ...stage, ended }, describeChallenge('two leaders'))).toMatch(
       /^You won in 11 moves \(the minimum is 8\)/,
     );
-    expect(describeChallenge('nobody decides').next).toBeNull();
   });
 
   test('that requires 20 moves without a decision ends when a value is decided', () => {
@@ -122,6 +121,7 @@ test("a message's label has the round first, as in the diagram of the same moves
   const game = gameOf(system({ nodes: 2, role: voter }), {});
   const { arrows } = stageOf(game, [{ move: 'start', node: 0 }]);
   expect(arrows.map(({ label }) => label)).toEqual(['Vote 1, 0']);
+  expect(arrows.map(({ caption }) => caption)).toEqual([['Vote', 'round 1', 'bit 0']]);
 });
 
 test('a game offers each result of a coin toss as a move, and marks a timeout as early while a message is pending', () => {
@@ -224,7 +224,7 @@ test('a move button keeps its position while other buttons are added and removed
   const assign = (...labels: string[]) => {
     assignSlots(
       slots,
-      labels.map((label) => ({ key: label.charAt(0), label })),
+      labels.map((label) => ({ key: label.charAt(0), caption: [label] })),
     );
     return Object.fromEntries([...slots].map(([key, { place }]) => [key, place]));
   };
@@ -257,7 +257,9 @@ test.each([
   };
   const game = gameOf(system({ nodes: 2, role: sender as never }), {});
   const { choices } = stageOf(game, [{ move: 'start', node: 0 }]);
-  expect(choices.filter(({ from }) => from === 0).map(({ label }) => label)).toEqual(labels);
+  const sent = choices.filter(({ from }) => from === 0);
+  expect(sent.map(({ label }) => label)).toEqual(labels);
+  expect(new Set(sent.map(({ caption }) => caption.join())).size).toBe(labels.length);
 });
 
 describe('the result of a game', () => {

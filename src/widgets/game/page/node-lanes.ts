@@ -1,6 +1,7 @@
 import type { Choice } from '../../../play/next-choices.js';
 import type { Stage, StageNode } from '../../../play/stage-view-model.js';
 import { html, KeyedElements, keepHeights, setAttributes, setText } from '../../page/dom.js';
+import { formatCaption } from '../status-text.js';
 
 /*
  * One lane per node: its name and state, a track for its past events, and buttons for its next events.
@@ -8,6 +9,8 @@ import { html, KeyedElements, keepHeights, setAttributes, setText } from '../../
 
 export interface Lane {
   readonly root: HTMLElement;
+  /** The node's name and state. */
+  readonly about: HTMLElement;
   /** The element over which the space-time diagram is drawn. */
   readonly room: HTMLElement;
 }
@@ -15,7 +18,8 @@ export interface Lane {
 export interface Lanes {
   readonly root: HTMLElement;
   readonly lanes: readonly Lane[];
-  draw(stage: Stage): void;
+  /** @param isFinished whether to show the game's end, which has no buttons */
+  draw(stage: Stage, isFinished: boolean): void;
 }
 
 /** Returns the CSS class of a message's colour. */
@@ -23,12 +27,12 @@ export const colour = (thread: number): string => `thread-${thread % 6}`;
 
 /** With more nodes than these, the buttons are lower, and then have fewer rows, so that the board fits a laptop's screen. */
 const MAX_ROOMY_LANES = 4;
-const MAX_TALL_LANES = 6;
+const MAX_TALL_LANES = 5;
 
 export function createLanes(nodes: number): Lanes {
   const root = html('div', 'lanes');
   // The room for choices is fixed, so that a new choice never pushes other buttons away.
-  root.style.setProperty('--rows', nodes > 2 && nodes <= MAX_TALL_LANES ? '3' : '2');
+  root.style.setProperty('--rows', nodes <= MAX_TALL_LANES ? '3' : '2');
   root.classList.toggle('dense', nodes > MAX_ROOMY_LANES);
   const lanes = Array.from({ length: nodes }, (_, node) => createLane(node));
   root.append(...lanes.map((lane) => lane.root));
@@ -36,17 +40,12 @@ export function createLanes(nodes: number): Lanes {
   return {
     root,
     lanes,
-    draw({ nodes, choices }) {
+    draw({ nodes, choices }, isFinished) {
       longest = Math.max(longest, ...nodes.map(measureState));
       root.dataset.states =
         longest > LONG_STATE_LENGTH ? 'long' : longest > SHORT_STATE_LENGTH ? 'medium' : 'short';
-      const shortNames = nodes.map(({ short }) => short);
       for (const [node, lane] of lanes.entries()) {
-        lane.draw(
-          nodes[node] as StageNode,
-          choices.filter((choice) => choice.node === node),
-          shortNames,
-        );
+        lane.draw(nodes, isFinished ? [] : choices.filter((choice) => choice.node === node), isFinished);
       }
       keepHeights(lanes.map((lane) => lane.about));
     },
@@ -86,8 +85,8 @@ function createLane(node: number) {
   const knownLies = new Map<string, Choice>();
   let shown = '';
   /** One row per message that a traitor can send, with a button per recipient. */
-  const lieRows = new KeyedElements((label) => {
-    const made = createLieRow(label);
+  const lieRows = new KeyedElements(() => {
+    const made = createLieRow();
     lies.append(made.root);
     return made;
   });
@@ -96,11 +95,12 @@ function createLane(node: number) {
     root,
     room,
     about,
-    draw(of: StageNode, all: readonly Choice[], shortNames: readonly string[]): void {
+    draw(nodes: readonly StageNode[], all: readonly Choice[], isFinished: boolean): void {
+      const of = nodes[node] as StageNode;
       setText(name, of.name);
-      setText(decided, of.decided === null ? '' : `decides ${of.decided}`);
+      setText(decided, of.decided === null ? (of.undecided ?? '') : `decides ${of.decided}`);
       down.hidden = of.up;
-      crash.hidden = of.crash === null;
+      crash.hidden = of.crash === null || isFinished;
       setAttributes(crash, { 'aria-label': `Crash ${of.name}`, title: `Crash ${of.name}` });
       setAttributes(end, { 'aria-label': `What can happen to ${of.name}` });
       const known = JSON.stringify([of.started, of.state]);
@@ -112,7 +112,7 @@ function createLane(node: number) {
       const keys = waits.map(({ key }) => key);
       assignSlots(places, waits);
       for (const [i, part] of choices.reconcile(keys).entries()) {
-        part.draw(waits[i] as Choice, places.get(keys[i] as string) as Slot, shortNames);
+        part.draw(waits[i] as Choice, places.get(keys[i] as string) as Slot, nodes);
       }
       for (const choice of all) if (choice.to !== null) knownLies.set(choice.key, choice);
       const possibleLies = [...knownLies.values()].map((lie) =>
@@ -122,7 +122,7 @@ function createLane(node: number) {
       for (const [i, line] of lieRows.reconcile(labels).entries()) {
         line.draw(
           possibleLies.filter(({ label }) => label === labels[i]),
-          shortNames,
+          nodes.map(({ short }) => short),
         );
       }
     },
@@ -135,20 +135,27 @@ export interface Slot {
   readonly span: 1 | 2;
 }
 
-/** A longer label takes a whole row, and wraps if that is not enough. */
-const MAX_NARROW_LABEL_LENGTH = 21;
+/** In characters. The type shares its line with the sender, and the details have the second line. */
+const MAX_NARROW_TYPE_LENGTH = 8;
+const MAX_NARROW_LINE_LENGTH = 22;
+
+/** A button that does not fit one column takes a whole row, and wraps if that is not enough. */
+function fitsColumn([type = '', ...details]: readonly string[]): boolean {
+  if (details.length === 0) return type.length <= MAX_NARROW_LINE_LENGTH;
+  return type.length <= MAX_NARROW_TYPE_LENGTH && details.join(', ').length <= MAX_NARROW_LINE_LENGTH;
+}
 
 /** Assigns slots to choices. Existing choices keep theirs, so that no button moves under the pointer. */
 export function assignSlots(
   slots: Map<string, Slot>,
-  choices: readonly Pick<Choice, 'key' | 'label'>[],
+  choices: readonly Pick<Choice, 'key' | 'caption'>[],
 ): void {
   for (const key of slots.keys()) if (!choices.some((choice) => choice.key === key)) slots.delete(key);
   const listCells = ({ place, span }: Slot): number[] => [place, place + span - 1];
-  for (const { key, label } of choices) {
+  for (const { key, caption } of choices) {
     if (slots.has(key)) continue;
     const taken = new Set([...slots.values()].flatMap(listCells));
-    const span = label.length > MAX_NARROW_LABEL_LENGTH ? 2 : 1;
+    const span = fitsColumn(caption) ? 1 : 2;
     let place = 0;
     while (listCells({ place, span }).some((cell) => taken.has(cell))) place += span;
     slots.set(key, { place, span });
@@ -171,7 +178,7 @@ function renderField({ name, text, was }: StageNode['state'][number]): HTMLEleme
   return part;
 }
 
-function createLieRow(label: string) {
+function createLieRow() {
   const root = html('span', 'lie');
   const buttons = new KeyedElements((key) => {
     const root = html('span', 'choice own');
@@ -180,11 +187,13 @@ function createLieRow(label: string) {
     line.append(root);
     return { root, go };
   });
-  const line = html('span');
-  root.append(html('b', '', label), ' \u2192 ', line);
+  const [message, line] = [html('b'), html('span')];
+  root.append(message, ' to ', line);
   return {
     root,
     draw(choices: readonly Choice[], shortNames: readonly string[]): void {
+      const label = formatCaption(choices[0]?.caption ?? []);
+      setText(message, label);
       for (const [i, { root: one, go }] of buttons.reconcile(choices.map(({ key }) => key)).entries()) {
         const { to, idle, thread, move } = choices[i] as Choice;
         setAttributes(one, { class: `choice own ${colour(thread)}${idle ? ' idle' : ''}` });
@@ -196,38 +205,43 @@ function createLieRow(label: string) {
   };
 }
 
+/** A bare number could be mistaken for a value of the message. */
+const nameSender = ({ name, short }: StageNode): string => (/^\d+$/.test(short) ? name : short);
+
 function createChoiceButton(key: string) {
   const root = html('span', 'choice');
   root.dataset.key = key;
-  const [go, label, from] = [html('button', 'go'), html('b'), html('small')];
+  const [go, name, from] = [html('button', 'go'), html('b'), html('small')];
+  const details = html('span', 'details');
   const [twice, lose] = [html('button', 'twice', '+'), html('button', 'lose', '×')];
   go.tabIndex = -1;
   twice.tabIndex = -1;
   lose.tabIndex = -1;
-  go.append(label, from);
+  go.append(name, ' ', from, ' ', details);
   root.append(go, twice, lose);
   return {
     root,
-    draw(choice: Choice, { place, span }: Slot, shortNames: readonly string[]): void {
-      const { thread, idle, early, move, numbers } = choice;
-      const classes = [
-        idle && 'idle',
-        early && 'early',
-        move === null && 'waits',
-        choice.from === null && 'own',
-      ];
+    draw(choice: Choice, { place, span }: Slot, nodes: readonly StageNode[]): void {
+      const { thread, idle, move, numbers, caption } = choice;
+      const classes = [idle && 'idle', move === null && 'waits', choice.from === null && 'own'];
       setAttributes(root, { class: ['choice', colour(thread), ...classes.filter(Boolean)].join(' ') });
       setAttributes(root, {
         'data-place': place,
         style: `--place: ${place + 1}; --row: ${Math.floor(place / 2) + 1}; --column: ${(place % 2) + 1}; --span: ${span}`,
       });
-      setText(label, `${choice.label}${numbers.length > 1 ? ` (${numbers.length})` : ''}`);
-      setText(from, choice.from === null ? '' : ` \u2190 ${shortNames[choice.from]}`);
+      setText(name, `${caption[0]}${numbers.length > 1 ? ` (${numbers.length})` : ''}`);
+      setText(from, choice.from === null ? '' : `from ${nameSender(nodes[choice.from] as StageNode)}`);
+      const text = caption.slice(1).join(', ');
+      setText(details, text);
+      details.classList.toggle('long', text.length > 2 * MAX_NARROW_LINE_LENGTH);
       setAttributes(go, { 'aria-disabled': String(move === null) });
       twice.hidden = choice.duplicate === null;
       lose.hidden = choice.lose === null;
-      setAttributes(lose, { 'aria-label': `Lose ${choice.label}` });
-      setAttributes(twice, { 'aria-label': `Duplicate ${choice.label}` });
+      setAttributes(lose, { 'aria-label': `Lose ${formatCaption(caption)}`, title: 'Lose this message' });
+      setAttributes(twice, {
+        'aria-label': `Duplicate ${formatCaption(caption)}`,
+        title: 'Duplicate this message',
+      });
     },
   };
 }

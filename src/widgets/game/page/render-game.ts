@@ -3,7 +3,6 @@ import type { Choice } from '../../../play/next-choices.js';
 import { html, setText } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';
 import {
-  CONFIRM_EARLY_TIMER,
   CONFIRM_TAP,
   DEAD_END,
   describeEnding,
@@ -27,44 +26,39 @@ const keyOf = (moves: readonly Move[]): string => JSON.stringify(moves);
 const isIn = (target: EventTarget | null, name: string): boolean =>
   (target as Element | null)?.closest(`.${name}`) != null;
 
-/**
- * Renders a game, and returns a function that stops updating it.
- *
- * @param startChallenge renders the named challenge into an element
- */
-export function renderGame(
-  { model, el }: RenderContext<GameState>,
-  startChallenge: (el: HTMLElement, name: string) => void,
-): () => void {
+/** Renders a game, and returns a function that stops updating it. */
+export function renderGame({ model, el }: RenderContext<GameState>): () => void {
   const challenge = model.get('challenge');
   const initial = model.get('stage');
   const names = initial.nodes.map(({ name }) => name);
-  const root = html('div', 'ql-page ql-game');
+  const root = html('div', 'ql-page ql-game v2');
   // JupyterLab's shortcuts could otherwise delete the cell.
   root.dataset.lmSuppressShortcuts = 'true';
   root.tabIndex = -1;
   const goal = html('p', 'goal', model.get('goal'));
   const [result, ended] = [html('div', 'result banner'), html('span', 'ended')];
   ended.setAttribute('role', 'status');
-  const nextButton = html('button', 'next', 'Next challenge');
-  result.append(ended, nextButton);
+  const playOn = html('button', 'play-on', 'Play on');
+  result.append(ended, playOn);
   const note = html('p', 'note', model.get('note'));
   const lanes = createLanes(names.length);
   const diagram = createDiagram(lanes);
   const stage = html('div', 'stage');
   stage.append(lanes.root, diagram.root);
   const board = html('div', 'board');
-  board.append(stage);
+  const total = html('p', 'total');
+  board.append(stage, total);
   const [status, previewLine] = [html('p', 'said'), html('p', 'would')];
   status.setAttribute('aria-live', 'polite');
   const printed = html('pre', 'printed');
   printed.setAttribute('aria-label', 'Printed in this move');
   const controls = html('div', 'steps');
   const [undo, redo] = [html('button', 'undo', '← Back'), html('button', 'redo', 'Forward →')];
+  const restart = html('button', 'restart', 'Start again');
   const history = createHistoryBar();
   const hintButton = html('button', 'asks', model.get('asks'));
   hintButton.hidden = model.get('asks') === '';
-  controls.append(undo, redo, history.root, hintButton);
+  controls.append(restart, undo, redo, history.root, hintButton);
   const keys = html('p', 'keys');
   for (const [key, action] of KEYS)
     if (key !== 'w' || !hintButton.hidden) keys.append(html('kbd', '', key), ` ${action} \u2003`);
@@ -83,12 +77,16 @@ export function renderGame(
   let notice = '';
   /** The key of the choice that awaits confirmation. */
   let unconfirmed = '';
+  /** Whether the player wants further moves after the end of the game. */
+  let playsOn = false;
 
+  /** At the end of the game, the diagram takes the room of the buttons. */
+  const isFinished = ({ ended, moves }: Stage): boolean => ended?.after === moves.length && !playsOn;
   const isWaiting = (): boolean => !stages.has(keyOf(moves));
 
   function go(to: readonly Move[], next: readonly Move[]): void {
     if (isWaiting()) return;
-    [moves, future, notice, unconfirmed] = [to, next, '', ''];
+    [moves, future, notice, unconfirmed, playsOn] = [to, next, '', '', false];
     model.set('moves', moves);
     model.save_changes();
     draw();
@@ -117,17 +115,23 @@ export function renderGame(
     const hadFocus = root.contains(active);
     const focused = buttons().findIndex((button) => button.parentElement === active?.parentElement);
     shown = now;
-    lanes.draw(now);
-    diagram.draw(now);
+    const finished = isFinished(now);
+    const hasMoves = now.choices.length > 0 || now.nodes.some(({ crash }) => crash !== null);
+    const outcome = describeEnding(now, challenge) || (now.choices.length === 0 ? DEAD_END : '');
+    root.classList.toggle('finished', finished);
+    root.classList.toggle('over', outcome !== '');
+    lanes.draw(now, finished);
+    diagram.draw(now, finished);
     history.draw(moves.length, moves.length + future.length);
-    setText(ended, describeEnding(now, challenge));
-    root.classList.toggle('over', now.ended !== null);
+    setText(total, now.total ?? '');
+    setText(ended, outcome);
     result.classList.toggle('won', isWon(now));
-    nextButton.hidden = !(isWon(now) && challenge?.next);
-    setText(status, notice || now.said || INSTRUCTIONS);
+    playOn.hidden = !(finished && hasMoves && challenge === null);
+    setText(status, notice || (isWon(now) && challenge?.why) || now.said || INSTRUCTIONS);
     setText(printed, now.printed?.join('\n') ?? '');
     printed.hidden = now.printed === undefined;
     preview(null);
+    restart.disabled = moves.length === 0;
     undo.disabled = moves.length === 0;
     redo.disabled = future.length === 0;
     const all = buttons();
@@ -156,26 +160,24 @@ export function renderGame(
   /** Previews a choice and highlights its message. */
   function preview(target: EventTarget | null): void {
     const choice = choiceAt(target);
-    const isStuck = shown.ended === null && shown.choices.length === 0;
-    setText(previewLine, choice ? previewChoice(choice, buttonAt(target), names) : isStuck ? DEAD_END : '');
+    setText(previewLine, choice ? previewChoice(choice, buttonAt(target), names) : '');
     for (const arrow of root.querySelectorAll<SVGElement>('.flying')) {
       arrow.classList.toggle('hot', choice?.numbers.includes(Number(arrow.dataset.number)) === true);
     }
   }
 
-  /** Makes a move. Touch screens have no hover preview, so a tap needs confirmation, as does an early timer. */
+  /** Makes a move. Touch screens have no hover preview, so a tap needs confirmation. */
   function choose(target: EventTarget | null, choice: Choice, isTapped: boolean): void {
     const button = buttonAt(target);
     const move = { go: choice.move, lose: choice.lose, twice: choice.duplicate }[button];
-    const isEarly = button === 'go' && choice.early;
-    if (move !== null && (unconfirmed === choice.key || !(isTapped || isEarly))) {
+    if (move !== null && (unconfirmed === choice.key || !isTapped)) {
       makeMove(move);
       return;
     }
     preview(target);
     if (move === null) return;
     unconfirmed = choice.key;
-    setText(status, isEarly ? CONFIRM_EARLY_TIMER : CONFIRM_TAP);
+    setText(status, CONFIRM_TAP);
   }
 
   let isTouched = false;
@@ -191,15 +193,13 @@ export function renderGame(
     else if (crash) makeMove(crash);
     else goTo(point ? Number(point.dataset.after) : history.at(element));
   });
+  restart.addEventListener('click', () => goTo(0));
   undo.addEventListener('click', () => goTo(moves.length - 1));
   redo.addEventListener('click', () => goTo(moves.length + 1));
   hintButton.addEventListener('click', requestHint);
-  nextButton.addEventListener('click', () => {
-    // It opens below, so that the won game stays in the page and in the notebook.
-    if (!root.nextElementSibling) startChallenge(el.appendChild(html('div')), challenge?.next as string);
-    const next = root.nextElementSibling as HTMLElement;
-    next.querySelector<HTMLElement>('.go')?.focus({ preventScroll: true });
-    next.scrollIntoView({ block: 'nearest' });
+  playOn.addEventListener('click', () => {
+    playsOn = true;
+    draw();
   });
   root.addEventListener('pointerover', ({ target, pointerType }) => {
     if (pointerType !== 'touch') preview(target);
@@ -253,7 +253,7 @@ export function renderGame(
   }
   model.on('change:stage', onStage);
   model.on('change:answer', onAnswer);
-  const resized = new ResizeObserver(() => diagram.draw(shown));
+  const resized = new ResizeObserver(() => diagram.draw(shown, isFinished(shown)));
   resized.observe(stage);
   draw();
   return () => {

@@ -4,8 +4,6 @@ import { searchForHint } from '../../../play/hint-search.js';
 import type { ChallengeInfo } from '../../../play/saved-game.js';
 import { stageOf } from '../../../play/stage-view-model.js';
 import { createLocalModel, type Model } from '../../page/model.js';
-import { type ChallengeName, createChallengeGame, describeChallenge } from '../challenges.js';
-import { describeUnsavedChallenge } from '../status-text.js';
 import { createGameState, type GameState } from '../widget-state.js';
 import { renderGame } from './render-game.js';
 
@@ -40,12 +38,6 @@ export function mountGame(
     };
     setTimeout(runSlice);
   });
-  renderGame({ model, el }, mountChallenge);
+  renderGame({ model, el });
   return model;
-}
-
-/** Renders a new game of the named challenge. */
-export function mountChallenge(el: HTMLElement, name: string): void {
-  const known = name as ChallengeName;
-  mountGame(el, createChallengeGame(known), [], describeUnsavedChallenge(name), describeChallenge(known));
 }

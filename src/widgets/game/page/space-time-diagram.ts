@@ -1,30 +1,32 @@
 import { formatQuantity } from '../../../figures/core/format-text.js';
 import type { Stage, StageArrow, StageEvent } from '../../../play/stage-view-model.js';
 import { KeyedElements, setAttributes, setText, svg } from '../../page/dom.js';
+import { type ArrowLine, drawLabels } from './diagram-labels.js';
+import type { Box, Point } from './label-layout.js';
 import { colour, type Lanes } from './node-lanes.js';
 
 /*
- * The space-time diagram over the lanes: a point per event and an arrow per message, with the last move on the right.
+ * The space-time diagram over the lanes: a point per event and an arrow per message, from the first move on the left.
  */
 
-/** The distance between two moves, in pixels. */
-const MAX_MOVE_SPACING = 44;
+/** The distance between two moves, in pixels. Below the minimum, the first moves leave the picture. */
+const MAX_MOVE_SPACING = 220;
 const MIN_MOVE_SPACING = 16;
-/** Above this number of arrows the diagram is not animated, because every frame repaints them all. */
-const MAX_ANIMATED_ARROWS = 80;
-
-interface Scales {
-  readonly x: (time: number) => number;
-  readonly now: number;
-  readonly y: (node: number) => number;
-}
+/** The room to the left of the first move, and to the right of the last, for their labels. */
+const MARGIN = 26;
+/** Every other lane is shifted by this share of a move, so that an arrow across it does not run through its events. */
+const LANE_SHIFT = 0.22;
+/** How far a message that is in flight at the end stays from its receiver's line. */
+const SHORTFALL = 26;
+/** More messages in flight are faint and have no labels, since they would hide those that have arrived. */
+const MAX_LABELLED_IN_FLIGHT = 3;
 
 export function createDiagram({ root, lanes }: Lanes) {
   const picture = svg('svg', 'lines');
   picture.setAttribute('role', 'img');
   const [lives, past] = [svg('g'), svg('g')];
-  const [arrows, points] = [svg('g'), svg('g')];
-  past.append(arrows, points);
+  const [arrows, points, labels] = [svg('g'), svg('g'), svg('g')];
+  past.append(arrows, points, labels);
   past.setAttribute('aria-hidden', 'true');
   picture.append(lives, past);
   const life = lanes.map(() => lives.appendChild(svg('path', 'life')));
@@ -37,61 +39,68 @@ export function createDiagram({ root, lanes }: Lanes) {
   const pointElements = new KeyedElements(() => {
     const root = points.appendChild(svg('g'));
     const [point, title] = [root.appendChild(svg('circle')), svg('title')];
-    const decided = root.appendChild(svg('text'));
     point.append(title);
-    return { root, point, title, decided };
+    return { root, point, title };
   });
-  let shown = 0;
 
   return {
     root: picture,
-    draw(stage: Stage): void {
+    /** @param isFinished whether the board shows the game's end, so that no message in flight has a button */
+    draw(stage: Stage, isFinished: boolean): void {
       const room = lanes[0]?.room as HTMLElement;
+      const [left, right] = [room.offsetLeft, room.offsetLeft + room.offsetWidth];
       const made = stage.moves.length;
-      const now = room.offsetLeft + room.offsetWidth - 10;
-      const gap = Math.max(
-        MIN_MOVE_SPACING,
-        Math.min(MAX_MOVE_SPACING, (room.offsetWidth - 20) / Math.max(made, 1)),
-      );
+      // Messages in flight get the room of one more move. At the end, the last move needs only room for its labels.
+      const gaps = Math.max(1, isFinished ? made - 0.75 : made);
+      const width = room.offsetWidth - (isFinished ? 2 : 1) * MARGIN;
+      const gap = Math.max(MIN_MOVE_SPACING, Math.min(MAX_MOVE_SPACING, width / gaps));
+      const start = left + MARGIN - Math.max(0, gaps * gap - width);
       const middles = lanes.map(({ room }) => room.offsetTop + room.offsetHeight / 2);
-      const places: Scales = {
-        now,
-        x: (time) => now - (made - time) * gap,
-        y: (node) => middles[node] as number,
-      };
+      const locate = (time: number, node: number): Point => ({
+        x: start + (time + (lanes.length > 2 ? (node % 2) * LANE_SHIFT : 0)) * gap,
+        y: middles[node] as number,
+      });
       setAttributes(picture, { width: root.offsetWidth, height: root.offsetHeight });
       setAttributes(picture, { 'aria-label': describeDiagram(stage) });
-      picture.style.clipPath = `inset(0 ${root.offsetWidth - now - 10}px 0 ${room.offsetLeft}px)`;
+      picture.style.clipPath = `inset(0 ${root.offsetWidth - right}px 0 ${left}px)`;
       for (const [node, path] of life.entries()) {
-        setAttributes(path, { d: `M${room.offsetLeft} ${places.y(node)}H${now + 10}` });
+        setAttributes(path, { d: `M${left} ${middles[node]}H${right}` });
         setAttributes(path, { class: stage.nodes[node]?.up ? 'life' : 'life down' });
       }
-      const { arrows: messages, events } = stage;
-      for (const [i, parts] of arrowElements.reconcile(messages.map(({ number }) => `${number}`)).entries()) {
-        drawArrow(parts, messages[i] as StageArrow, places);
+
+      const lines = stage.arrows.map((arrow) => routeArrow(arrow, locate, right, isFinished));
+      for (const [i, parts] of arrowElements
+        .reconcile(lines.map(({ arrow }) => `${arrow.number}`))
+        .entries()) {
+        drawArrow(parts, lines[i] as ArrowLine);
       }
-      const keys = events.map(({ time, node }) => `${time} ${node}`);
-      for (const [i, { root: group, point, title, decided }] of pointElements.reconcile(keys).entries()) {
-        const event = events[i] as StageEvent;
-        const [x, y] = [places.x(event.time), places.y(event.node)];
+      const isCrowded = lines.filter(({ state }) => state === 'flying').length > MAX_LABELLED_IN_FLIGHT;
+      arrows.classList.toggle('crowded', isCrowded);
+      const keys = stage.events.map(({ time, node }) => `${time} ${node}`);
+      for (const [i, { root: group, point, title }] of pointElements.reconcile(keys).entries()) {
+        const event = stage.events[i] as StageEvent;
+        const { x, y } = locate(event.time, event.node);
         const classes = [event.kind, event.idle && 'idle', event.time === made - 1 && 'last'];
         setAttributes(group, {
           class: ['event', ...classes.filter(Boolean)].join(' '),
           'data-after': event.time + 1,
         });
-        setAttributes(point, { cx: x, cy: y, r: event.time === made - 1 ? 6.5 : 5 });
-        setAttributes(decided, { x, y: y - 11 });
+        setAttributes(point, { cx: x, cy: y, r: event.time === made - 1 ? 6 : 5 });
         setText(title, event.text);
-        setText(decided, event.decided ?? '');
       }
-      const skipsAnimation =
-        messages.length > MAX_ANIMATED_ARROWS || matchMedia('(prefers-reduced-motion: reduce)').matches;
-      if (made > shown && !skipsAnimation) {
-        past.animate([{ transform: `translateX(${gap}px)` }, { transform: 'none' }], 140);
-      }
-      shown = made;
+
+      const frame = { ...coverElement(root), x: (left + right) / 2, width: right - left };
+      // On a phone, the arrows pass over the nodes' states.
+      const panels = lanes.map(({ about }) => coverElement(about));
+      const labelled = lines.filter(({ state }) => state !== 'flying' || !isCrowded);
+      drawLabels(labels, { stage, isFinished, lines: labelled, locate, frame, panels });
     },
   };
+}
+
+function coverElement({ offsetLeft, offsetTop, offsetWidth, offsetHeight }: HTMLElement): Box {
+  const [x, y] = [offsetLeft + offsetWidth / 2, offsetTop + offsetHeight / 2];
+  return { x, y, width: offsetWidth, height: offsetHeight, angle: 0 };
 }
 
 function describeDiagram({ nodes, moves, arrows }: Stage): string {
@@ -103,27 +112,34 @@ function describeDiagram({ nodes, moves, arrows }: Stage): string {
   ].join(' ');
 }
 
+/** A message in flight leads to its button. One that is lost, or still in flight at the end, stops short of its receiver. */
+function routeArrow(
+  arrow: StageArrow,
+  locate: (time: number, node: number) => Point,
+  right: number,
+  isFinished: boolean,
+): ArrowLine {
+  const state = arrow.ended === null ? 'flying' : arrow.lost ? 'lost' : 'arrived';
+  const from = locate(arrow.sent, arrow.from);
+  const receiver = locate(arrow.ended ?? 0, arrow.to);
+  const [x, y] = [state === 'flying' ? right - 2 : receiver.x, receiver.y];
+  if (state === 'lost')
+    return { arrow, state, from, to: { x: from.x + 0.75 * (x - from.x), y: from.y + 0.75 * (y - from.y) } };
+  const shortfall = state === 'flying' && isFinished ? Math.sign(y - from.y) * SHORTFALL : 0;
+  return { arrow, state, from, to: { x, y: y - shortfall } };
+}
+
 function drawArrow(
   { root, line, end }: { readonly root: Element; readonly line: Element; readonly end: Element },
-  arrow: StageArrow,
-  { x, y, now }: Scales,
+  { arrow, state, from, to }: ArrowLine,
 ): void {
-  const { from, to, sent, ended, lost, thread, number } = arrow;
-  const [x1, y1, x2, y2] = [x(sent), y(from), ended === null ? now + 8 : x(ended), y(to)];
-  const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
-  const state = ended === null ? 'flying' : lost ? 'lost' : 'arrived';
-  setAttributes(root, { class: `arrow ${colour(thread)} ${state}`, 'data-number': number });
-  if (ended === null) {
-    setAttributes(line, { d: `M${x1} ${y1}L${x2} ${y2}` });
-    setAttributes(end, { d: '' });
-  } else if (lost) {
-    const [x3, y3] = [x1 + 0.7 * (x2 - x1), y1 + 0.7 * (y2 - y1)];
-    setAttributes(line, { d: `M${x1} ${y1}L${x3} ${y3}` });
-    setAttributes(end, { d: `M${x3 - 5} ${y3 - 5}l10 10m0 -10l-10 10` });
-  } else {
-    const [x3, y3] = [x2 - 6 * dx, y2 - 6 * dy];
-    setAttributes(line, { d: `M${x1} ${y1}L${x3} ${y3}` });
-    setAttributes(end, { d: `M${x3} ${y3}l${-9 * dx - 4 * dy} ${-9 * dy + 4 * dx}l${8 * dy} ${-8 * dx}z` });
-  }
+  setAttributes(root, { class: `arrow ${colour(arrow.thread)} ${state}`, 'data-number': arrow.number });
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  // An arrow that has arrived ends at the edge of its event's point.
+  const [x, y] = state === 'arrived' ? [to.x - 6 * dx, to.y - 6 * dy] : [to.x, to.y];
+  const cross = `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`;
+  const head = `M${x} ${y}l${-9 * dx - 4 * dy} ${-9 * dy + 4 * dx}l${8 * dy} ${-8 * dx}z`;
+  setAttributes(line, { d: `M${from.x} ${from.y}L${x} ${y}` });
+  setAttributes(end, { d: state === 'lost' ? cross : head });
 }
