@@ -222,7 +222,7 @@ describe('in a notebook with figures and captions', () => {
   });
 });
 
-test('the first notebook has a cell to run on the first screen, whose game fits the pane', async () => {
+test('the first notebook opens on the two generals, whose first button is on the first screen', async () => {
   const file = '0-one-sitting.ipynb';
   copyFileSync(join(committed, file), join(folder, file));
   await lab.open(file, { kernel: 'shared' });
@@ -233,6 +233,11 @@ test('the first notebook has a cell to run on the first screen, whose game fits 
   await cell.locator('.cm-content').click();
   await execute('notebook:run-cell', {});
   await cell.locator('.go:enabled').first().waitFor();
+  expect(await cell.locator('.title b').first().textContent()).toBe('general A');
+  const button = await measure(cell.locator('.go:enabled').first());
+  expect(button.top + button.height - (await measure(page.locator('.jp-Cell').first())).top).toBeLessThan(
+    height,
+  );
   expect((await measure(cell)).height).toBeLessThan(height);
 });
 

@@ -4,6 +4,7 @@ import {
   compare,
   consistency,
   explore,
+  paxos,
   paxosRound,
   referencePaxos,
   run,
@@ -13,6 +14,7 @@ import {
 } from '../../../src/index.js';
 import { challenges } from '../../../src/widgets/game/challenges.js';
 import { evaluateCells } from '../evaluate-cells.js';
+import { notebooks } from '../load-notebooks.js';
 
 const exchange = (leader: string, acceptor: string, request: string, reply: string) => [
   `leader ${leader} -> acceptor ${acceptor}: ${request}`,
@@ -22,6 +24,14 @@ const collect = (leader: string, acceptor: string) => exchange(leader, acceptor,
 const begin = (leader: string, acceptor: string) => exchange(leader, acceptor, 'Begin', 'Accept');
 
 describe('the games', () => {
+  test('are followed only by folded text, so that no answer is on the screen before the reader has played', () => {
+    const cells = notebooks.find(({ file }) => file.startsWith('0-'))?.cells ?? [];
+    const answers = cells.filter((_, i) => cells[i - 1]?.source.includes('challenge('));
+    expect(answers).toHaveLength(5);
+    for (const { id, source } of answers)
+      expect(source.replace(/<details>.*?<\/details>/gs, '').trim(), id).toBe('');
+  });
+
   test.each([
     ['half is enough', [collect('1', 'A'), begin('1', 'A'), collect('2', 'B'), begin('2', 'B')].flat()],
     [
@@ -54,6 +64,12 @@ test('five nodes beat three at low loss and lose at high loss, and four are alwa
   expect(rate(5, 0.3)).toBeLessThan(rate(3, 0.3));
   for (const loss of [0.01, 0.1, 0.3, 0.6, 0.9])
     expect(rate(4, loss)).toBeLessThan(Math.min(rate(3, loss), rate(5, loss)));
+});
+
+test('further rounds overcome even the highest loss of the plot', () => {
+  const rates = [1, 2, 10, 100].map((rounds) => paxos({ nodes: 3, rounds, loss: 0.6 }).exact.success!);
+  expect(rates).toEqual(rates.toSorted((a, b) => a - b));
+  expect(rates.at(-1)).toBeGreaterThan(0.999);
 });
 
 describe('the careful generals', async () => {
