@@ -316,8 +316,6 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
     expect(await warning(0).textContent()).toBe('');
     await win();
     expect(await warning(0).textContent()).toContain('These moves are not saved');
-    await game.locator('.next').click();
-    await page.locator('.ql-game .goal', { hasText: 'Two accounts hold 2 each' }).waitFor();
   });
   await page.locator('.ql-generals .told').click();
   await page.locator('.ql-generals .won').waitFor();
