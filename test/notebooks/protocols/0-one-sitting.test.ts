@@ -4,6 +4,7 @@ import {
   compare,
   consistency,
   explore,
+  type Figure,
   paxos,
   paxosRound,
   referencePaxos,
@@ -72,6 +73,14 @@ test('further rounds overcome even the highest loss of the plot', () => {
   expect(rates.at(-1)).toBeGreaterThan(0.999);
 });
 
+test('lieutenant B hears the same from a lying colleague as from a lying commander', async () => {
+  const { drawLie } = await evaluateCells('0', ['drawLie']);
+  const listHeard = ({ rows }: Figure) => rows.filter(({ to }) => to === 'B').map(({ value }) => value);
+  const heard = ['attack', null, null, null, 'attack', 'retreat'];
+  expect(listHeard(drawLie('', 2, 'retreat'))).toEqual(heard);
+  expect(listHeard(drawLie('', 0, 'attack', 'retreat'))).toEqual(heard);
+});
+
 describe('the careful generals', async () => {
   const { careful } = await evaluateCells('0', ['careful']);
   const sizes = [3, 4, 5, 6, 7].flatMap((nodes) =>
@@ -89,7 +98,7 @@ describe('the careful generals', async () => {
 
   test.each(sizes)('$nodes of them obey without traitors, and crashes do not split them', (size) => {
     const orders = run(careful(size)).end.nodes.map(({ decided }) => decided);
-    expect(orders).toEqual(Array(size.nodes).fill(1));
+    expect(orders).toEqual(Array(size.nodes).fill('attack'));
     const [row] = compare(careful, { ...size, strategy: 'crash' }, { properties: [consistency], trials: 10 });
     expect(row?.unsafe.rate).toBe(0);
   });
