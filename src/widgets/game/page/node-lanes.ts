@@ -137,7 +137,7 @@ export interface Slot {
 
 /** In characters. The type shares its line with the sender, and the details have the second line. */
 const MAX_NARROW_TYPE_LENGTH = 8;
-const MAX_NARROW_LINE_LENGTH = 22;
+const MAX_NARROW_LINE_LENGTH = 21;
 
 /** A button that does not fit one column takes a whole row, and wraps if that is not enough. */
 function fitsColumn([type = '', ...details]: readonly string[]): boolean {

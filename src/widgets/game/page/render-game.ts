@@ -1,5 +1,6 @@
 import type { Move } from '../../../engines/state-space/moves.js';
 import type { Choice } from '../../../play/next-choices.js';
+import type { Stage } from '../../../play/stage-view-model.js';
 import { html, setText } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';
 import {
