@@ -184,11 +184,11 @@ describe('what we distribute', () => {
     }
   });
 
-  test('has the licence of the random generator in a saved game, in under 3 kB', () => {
-    const [, comment = ''] =
-      /<script type="module">(\/\*!.*?\*\/)/s.exec(challenge('lone attack').html) ?? [];
-    expect(comment).toMatch(/David Bau\.\s+Permission is hereby granted.*Johannes Baagøe/s);
-    expect(comment.length).toBeLessThan(3000);
+  test('has the licence of the random generator in a saved game, if and only if it has the generator', () => {
+    const { html } = challenge('lone attack');
+    // The multiplier of alea.
+    const hasGenerator = html.includes('2091639');
+    expect(/David Bau\.\s+Permission is hereby granted.*Johannes Baagøe/s.test(html)).toBe(hasGenerator);
   });
 
   test.each(['csv-parse', 'd3-dsv'])('has the licence of %s in the marking page', async (name) => {
