@@ -198,7 +198,7 @@ export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<Mi
   const text = [[map.alt, ...describeSearched(named)].join('\n')];
   const broken = rows.filter(({ attack }) => attack !== null);
   for (const row of broken) {
-    const attack = await renderFolded(row, row === broken[0] && isTabular(row.run as Run));
+    const attack = await renderFolded(row, row === broken[0]);
     html.push(attack.html);
     text.push(attack.text.join('\n'));
   }
@@ -208,19 +208,24 @@ export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<Mi
 
 /** Stands below a `toleranceMap`. */
 export async function renderFirstAttack(row: NamedRow): Promise<MimeBundle> {
-  const { html, text } = await renderFolded(row, false, renderAdvice(row));
+  const { html, text } = await renderFolded(row, true, renderAdvice(row));
   return { 'text/html': `${OPENING_TAG}${html}</div>`, 'text/plain': text.join('\n') };
 }
 
+/** @param opensTable whether to leave it open if it is a table, which is short enough */
 async function renderFolded(
   row: ToleranceRow & Partial<NamedRow>,
-  isOpen: boolean,
+  opensTable: boolean,
   more = '',
 ): Promise<Rendered> {
   const target = row.protocol ? ` on ${row.protocol}` : '';
-  const heading = `The ${row.withoutTraitors ? 'violation' : 'attack'}${target} with ${describeSize(row)}`;
+  const run = row.run as Run;
+  const needed = run.byzantine.length;
+  const fewer = needed > 0 && needed < row.traitors ? `, of which it needs only ${needed}` : '';
+  const heading = `The ${row.withoutTraitors ? 'violation' : 'attack'}${target} with ${describeSize(row)}${fewer}`;
+  const isOpen = opensTable && isTabular(run);
   const story = tellAttack(row.attack as FuzzVerdict);
-  const body = await renderAttack(row.run as Run, story);
+  const body = await renderAttack(run, story);
   return {
     html: `<details${isOpen ? ' open' : ''}><summary>${escapeMarkup(heading)}</summary>${body}${more}</details>`,
     text: [`${heading}:`, ...story],
@@ -228,4 +233,4 @@ async function renderFolded(
 }
 
 const renderAdvice = ({ nodes, traitors }: ToleranceRow): string =>
-  `<p style="margin:.4em 0">To play the attack at any broken size, and to save it, keep the result of <code>tolerance</code> as <code>rows</code>, and run <code>attackIn(rows, { nodes: ${nodes}, traitors: ${traitors} }).play()</code>.</p>`;
+  `<p style="margin:.4em 0">To play the attack at any broken size, and to save it, keep the result of <code>tolerance</code> as <code>rows</code>, and run:</p><pre>import { attackIn } from 'quorumlab';\nattackIn(rows, { nodes: ${nodes}, traitors: ${traitors} }).play();</pre>`;

@@ -113,6 +113,9 @@ export const describeOpenParts = (names: readonly string[]): string =>
 
 /** Adds the names of the open parts to the finding on the others. Without a `fault`, the others are right. */
 export function reportOpenParts(names: readonly string[], fault: Finding | undefined): Finding {
-  const found: Finding = fault ?? { verdict: 'wrong', message: 'Your answer is right so far.' };
+  const found: Finding = fault ?? {
+    verdict: 'wrong',
+    message: 'The parts that you have answered are right.',
+  };
   return names.length === 0 ? found : { ...found, message: `${found.message} ${describeOpenParts(names)}` };
 }

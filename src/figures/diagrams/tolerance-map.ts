@@ -72,7 +72,7 @@ const STYLES = {
  * Draws the result of `tolerance`, with a row for each number of nodes and a column for each number of traitors or crashes. Each cell
  * says whether its size is broken, is proved, or withstood the search. A question mark says that the evidence
  * is weak. The caption says what was searched, and with what effort. In JupyterLab, hovering over a cell gives its effort
- * or tells its attack. A folded line below the map opens to the first attack, and `attackIn` returns any of them.
+ * or tells its attack. A cell shows the first attack below the map, and `attackIn` returns any of them.
  *
  * @param results the rows, or several results by name, such as a protocol and a broken control
  * @throws ArgumentError for anything but such rows, or an unknown option

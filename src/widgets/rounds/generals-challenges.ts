@@ -11,7 +11,7 @@ const COMMANDER = 0;
 const general = inRounds({
   rounds: 2,
   values: ['attack', 'retreat'],
-  state: ({ input }) => ({ order: input as string | null, votes: null }),
+  state: ({ input }) => ({ order: input as string | null, lieutenants: null }),
   send: (me, round, node) => ((round === 1) === (node.id === COMMANDER) ? me.order : null),
   receive(me, heard, round, node) {
     if (round === 1) me.order = heard[COMMANDER] ?? 'retreat';
@@ -20,7 +20,7 @@ const general = inRounds({
       // A lieutenant who is not heard counts for retreat.
       const attack = heard.slice(1).filter((order) => order === 'attack').length;
       const retreat = node.nodes - 1 - attack;
-      me.votes = `${attack} for attack, ${retreat} against${attack === retreat ? ': a tie means retreat' : ''}`;
+      me.lieutenants = `${attack} for attack, ${retreat} against${attack === retreat ? ': a tie means retreat' : ''}`;
       node.decide(attack > retreat ? 'attack' : 'retreat');
     }
   },

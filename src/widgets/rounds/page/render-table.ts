@@ -1,4 +1,5 @@
 /* The front end of the game in rounds. It reports the player's changes, and draws the run that the engine computes from them. */
+import { formatQuantity } from '../../../figures/core/format-text.js';
 import { listMarks } from '../../../figures/diagrams/round-table/round-grid.js';
 import type { Position } from '../../../play/rounds/position.js';
 import { html, setText } from '../../page/dom.js';
@@ -42,7 +43,12 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
   if (model.get('stored') === null) addButton('save', 'Save as PDF', () => ask({ wants: 'file' }));
   controls.append(notice);
   // What changes its height is below the board, so that no square moves from under the pointer.
-  root.append(goal, board, key, result, controls);
+  const overflow = html(
+    'p',
+    'overflow',
+    `Scroll the table sideways to see all its ${formatQuantity(rules.values.length, 'round')}.`,
+  );
+  root.append(goal, overflow, board, key, result, controls);
   el.replaceChildren(root);
 
   /** The positions that Undo returns to. */
@@ -151,8 +157,14 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
 
   model.on('change:view', draw);
   model.on('change:reply', showReply);
+  const resized = new ResizeObserver(() => {
+    overflow.hidden = board.scrollWidth <= board.clientWidth + 1;
+  });
+  resized.observe(board);
+  overflow.hidden = true;
   draw();
   return () => {
+    resized.disconnect();
     model.off('change:view', draw);
     model.off('change:reply', showReply);
   };
