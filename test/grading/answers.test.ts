@@ -23,7 +23,7 @@ const withoutPoints = [
 const isLong = (name: string): boolean =>
   name === 'repairedKing' || listHomes(name).some((notebook) => notebook.startsWith('lab-'));
 
-test('the fixtures contain a correct answer for every graded assignment, except the labs and 9b.1', () => {
+test('the fixtures contain a correct answer for every graded assignment, except the labs and repairedKing', () => {
   expect(Object.keys(right).sort()).toEqual(
     Object.keys(check)
       .filter((name) => !withoutPoints.includes(name) && !isLong(name))

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { chain } from '../../../src/assignments/asynchronous-consensus/flood-set-crash-chain.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 
-describe('exercise 8.2 (two crashes that make FloodSet disagree)', () => {
+describe('check.chain (two crashes that make FloodSet disagree)', () => {
   const check = (answer: unknown) => chain(() => answer as never);
 
   test('reports a stub as not started, and explains that the answer must be a function', () => {

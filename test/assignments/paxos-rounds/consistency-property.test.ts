@@ -15,7 +15,7 @@ import {
 // biome-ignore lint/suspicious/noExplicitAny: as above
 type Any = any;
 
-describe('exercise 7.1 (consistency property)', () => {
+describe('check.oneValue (consistency property)', () => {
   const check = (answer: unknown) => oneValue(answer as never);
   const checkPredicate = (holds: (at: Any, system: Any) => Any) => check(always('one value', holds as never));
   /** A correct answer, written independently of the library. */

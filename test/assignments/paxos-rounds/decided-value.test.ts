@@ -57,7 +57,7 @@ test.each<[string, Answer]>([
       return first ? first.value : null;
     },
   ],
-])('exercise 7.2 accepts a solution that %s', (_, answer) => {
+])('check.decidedValue accepts a solution that %s', (_, answer) => {
   expect(check(answer)).toMatchObject({ verdict: 'right', points: 4, id: 'decidedValue' });
 });
 
@@ -160,13 +160,13 @@ test.each<[string, unknown, string, RegExp]>([
     'wrong',
     /no Accept yet: .* returns 'tea', and should return null\. In no round/,
   ],
-])('exercise 7.2 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('check.decidedValue explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found.message).toMatch(message);
   expect(found).toMatchObject({ verdict, points: 0 });
 });
 
-test('exercise 7.2 shows a run in which a value accepted in different rounds is not chosen', () => {
+test('check.decidedValue shows a run in which a value accepted in different rounds is not chosen', () => {
   const { run } = check(
     (accepts: Accepts, nodes: number) =>
       accepts.find(({ value }) => countVoters(byValue(accepts, value)) > nodes / 2)?.value ?? null,

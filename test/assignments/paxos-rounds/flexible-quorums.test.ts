@@ -23,7 +23,7 @@ test.each<[string, Answer]>([
         groups(accepts, nodes).every((accepted) => (asked & accepted) > 0),
       ),
   ],
-])('exercise 7.3 accepts a solution that %s', (_, answer) => {
+])('check.safeQuorums accepts a solution that %s', (_, answer) => {
   expect(check(answer)).toMatchObject({ verdict: 'right', points: 3, id: 'safeQuorums' });
 });
 
@@ -78,7 +78,7 @@ test.each<[string, unknown, string, RegExp]>([
   ],
   ['comparing the two sizes', (l: number, a: number) => l >= a, 'wrong', /should be false/],
   ['multiplying the two sizes', (l: number, a: number, n: number) => l * a > n, 'wrong', /should be/],
-])('exercise 7.3 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('check.safeQuorums explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found.message).toMatch(message);
   expect(found).toMatchObject({ verdict, points: 0 });

@@ -8,7 +8,7 @@ import { acceptor } from '../../../src/protocols/paxos/paxos.js';
 // biome-ignore lint/suspicious/noExplicitAny: as above
 type Any = any;
 
-describe('exercise 6.2 (acceptor handlers)', () => {
+describe('check.acceptor (acceptor handlers)', () => {
   const check = (answer: unknown) => acceptorHandlers(answer as never);
   const Last = (round: number, accepted: Any) => ({ type: 'Last', round, accepted });
   const Accept = (round: number, value: Any) => ({ type: 'Accept', round, value });

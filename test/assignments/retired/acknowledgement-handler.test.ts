@@ -10,7 +10,7 @@ type Any = any;
 
 const lossesIn = ({ run }: Feedback): number => run?.messages.filter(({ lost }) => lost).length ?? -1;
 
-describe("exercise 4.2 (General B's handler for a proposal)", () => {
+describe("check.acknowledge (General B's handler for a proposal)", () => {
   const check = (answer: unknown) => acknowledge(answer as never);
   const ack = { type: 'Acknowledge' };
 

@@ -26,7 +26,7 @@ const trusting = (timeout: number) => [{ suspects: false, timeout }, setTimer('s
 
 const adapt: Handler = (me) => trusting(me.timeout + Number(me.suspects));
 
-describe('exercise 8.3 (adaptive failure detector)', () => {
+describe('check.learning (adaptive failure detector)', () => {
   test('reports a blank or half-finished answer as not started', () => {
     expect(
       learning(

@@ -4,7 +4,7 @@ import { todo } from '../../../src/assignments/shared/feedback.js';
 import { solve } from '../../../src/engines/solve/solve.js';
 import { candidates } from '../../../src/experiments/consensus/naive-protocols.js';
 
-describe('exercise 3.1 (probability that three voters agree)', () => {
+describe('check.allAgree (probability that three voters agree)', () => {
   const check = (answer: unknown) => allAgree(answer as never);
 
   test('reports a stub as not started', () => {

@@ -6,7 +6,7 @@ import { SEED } from '../../support/seed.ts';
 
 const random = seedrandom.alea(String(SEED));
 
-describe('exercise 4.1 (probability that both generals attack)', () => {
+describe('check.bothAttack (probability that both generals attack)', () => {
   const check = (answer: unknown) => bothAttack(answer as never);
 
   test('reports a stub as not started', () => {

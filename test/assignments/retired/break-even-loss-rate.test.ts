@@ -4,7 +4,7 @@ import { todo } from '../../../src/assignments/shared/feedback.js';
 import { solve } from '../../../src/engines/solve/solve.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 
-describe('exercise 6.3 (loss rate above which two more nodes lower the success rate)', () => {
+describe('check.harmsFrom (loss rate above which two more nodes lower the success rate)', () => {
   const check = (answer: unknown) => harmsFrom(answer as never);
   const q = (nodes: number) => Math.sqrt((nodes + 1) / (2 * nodes));
 

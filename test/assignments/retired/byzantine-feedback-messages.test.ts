@@ -21,7 +21,7 @@ test.each<[string, Anything, string, RegExp]>([
   ['an unrecognized wrong answer', [0, 0, 0, 0], 'wrong', /About 3’s order, lieutenant 1 heard 1, 1, 0, 1/],
   ['too few majorities', [0, 1], 'wrong shape', /four majorities.*but got \[0, 1\]/],
   ['a value that is not a list', 3, 'wrong shape', /but got 3/],
-])('exercise 9.1 gives the expected verdict and feedback for %s', (_, answer, verdict, expectedMessage) => {
+])('check.folded gives the expected verdict and feedback for %s', (_, answer, verdict, expectedMessage) => {
   expect(folded(() => answer)).toMatchObject({
     id: 'folded',
     verdict,
@@ -78,18 +78,21 @@ test.each<[string, Anything, string, RegExp]>([
   ],
   ['a value that is not a function', 1, 'wrong shape', /vote\(1, \[0, 1\]\)/],
   ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
-])('exercise 9.2 gives the expected verdict and feedback for %s', (_, answer, verdict, expectedMessage) => {
-  const found = orderVote(answer);
-  expect(found).toMatchObject({
-    id: 'orderVote',
-    verdict,
-    message: expect.stringMatching(expectedMessage),
-  });
-  // A wrong answer comes with a run that has one traitor.
-  if (verdict === 'wrong' || verdict === 'known mistake') expect(found.run?.byzantine).toHaveLength(1);
-});
+])(
+  'check.orderVote gives the expected verdict and feedback for %s',
+  (_, answer, verdict, expectedMessage) => {
+    const found = orderVote(answer);
+    expect(found).toMatchObject({
+      id: 'orderVote',
+      verdict,
+      message: expect.stringMatching(expectedMessage),
+    });
+    // A wrong answer comes with a run that has one traitor.
+    if (verdict === 'wrong' || verdict === 'known mistake') expect(found.run?.byzantine).toHaveLength(1);
+  },
+);
 
-test("exercise 9.2 refutes breaking ties with the commander's order, using a run with five generals", () => {
+test("check.orderVote refutes breaking ties with the commander's order, using a run with five generals", () => {
   const found = orderVote((own, others) => {
     const votes = own + sum(others);
     return votes * 2 === others.length + 1 ? own : votes * 2 > others.length + 1 ? 1 : 0;
@@ -115,13 +118,16 @@ test.each<[string, Anything, string, RegExp]>([
   ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
   ['a string', 'liar', 'wrong shape', /'liar'/],
   ['a function that returns nothing', () => undefined, 'wrong shape', /strategy of Byzantine node 2/],
-])('exercise 9.3 gives the expected verdict and feedback for %s', (_, answer, verdict, expectedMessage) => {
-  expect(breakThree(answer)).toMatchObject({
-    id: 'breakThree',
-    verdict,
-    message: expect.stringMatching(expectedMessage),
-  });
-});
+])(
+  'check.breakThree gives the expected verdict and feedback for %s',
+  (_, answer, verdict, expectedMessage) => {
+    expect(breakThree(answer)).toMatchObject({
+      id: 'breakThree',
+      verdict,
+      message: expect.stringMatching(expectedMessage),
+    });
+  },
+);
 
 /** Finds the size by summing the binomial distribution, independently of the library. */
 function search(threshold: (nodes: number) => number) {
@@ -156,7 +162,7 @@ test.each<[string, Anything, string, RegExp]>([
   ['the constant 400', () => 400, 'wrong', /a smaller system is enough/],
   ['a fractional size', () => 0.5, 'wrong shape', /number of nodes, such as 4, but is 0\.5/],
   ['a stub', () => todo(), 'not started', /Replace todo\(\)/],
-])('exercise 9.4 gives the expected verdict and feedback for %s', (_, answer, verdict, expectedMessage) => {
+])('check.nodesFor gives the expected verdict and feedback for %s', (_, answer, verdict, expectedMessage) => {
   expect(nodesFor(answer)).toMatchObject({
     id: 'nodesFor',
     verdict,

@@ -7,7 +7,7 @@ const check = (answer: unknown) => proposal(answer as never);
 type Opinions = readonly Opinion[];
 const listReports = (opinions: Opinions) => opinions.filter((one) => one !== null);
 
-test('exercise 5.3 accepts a solution that sorts or loops', () => {
+test('check.proposal accepts a solution that sorts or loops', () => {
   const sorted = (opinions: Opinions, own: string) =>
     listReports(opinions).toSorted((a, b) => b.attempt - a.attempt)[0]?.value ?? own;
   const looped = (opinions: Opinions, own: string) => {
@@ -20,7 +20,7 @@ test('exercise 5.3 accepts a solution that sorts or loops', () => {
   }
 });
 
-test('exercise 5.3 shows a run with two decided values if the leader proposes the first value reported', () => {
+test('check.proposal shows a run with two decided values if the leader proposes the first value reported', () => {
   const found = check((opinions: Opinions, own: string) => listReports(opinions)[0]?.value ?? own);
   expect(found).toMatchObject({ verdict: 'known mistake', points: 0 });
   expect(found.run && decisionsIn(found.run.end)).toHaveLength(2);
@@ -62,7 +62,7 @@ test.each<[string, unknown, string, RegExp]>([
     /That is the oldest/,
   ],
   ['a constant value', () => 'water', 'wrong', /is 'water'\. No acceptor reports a value/],
-])('exercise 5.3 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('check.proposal explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found).toMatchObject({ verdict, points: 0 });
   expect(found.message).toMatch(message);

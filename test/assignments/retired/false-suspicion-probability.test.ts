@@ -3,7 +3,7 @@ import { wronglySuspected } from '../../../src/assignments/retired/false-suspici
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { failureDetector } from '../../../src/experiments/failure-detector.js';
 
-describe('exercise 8.1 (probability of a false suspicion)', () => {
+describe('check.wronglySuspected (probability of a false suspicion)', () => {
   const check = (answer: unknown) => wronglySuspected(answer as never);
 
   test('reports a stub as not started', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isQuorum } from '../../../src/assignments/retired/majority-quorum.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 
-describe('exercise 6.1 (majority quorum)', () => {
+describe('check.isQuorum (majority quorum)', () => {
   const check = (answer: unknown) => isQuorum(answer as never);
 
   test('reports a stub as not started', () => {

@@ -7,7 +7,7 @@ import { broadcast, send } from '../../../src/model/actions.js';
 // biome-ignore lint/suspicious/noExplicitAny: as above
 type Any = any;
 
-describe('exercise 1.2 (Chandy-Lamport marker rule)', () => {
+describe('check.markerRule (Chandy-Lamport marker rule)', () => {
   const check = (answer: unknown) => markerRule(answer as never);
   const marker = { type: 'Marker' };
 

@@ -10,7 +10,7 @@ const check = (answer: unknown) => neverArrives(answer as never);
 const { exp } = Math;
 const right = (p: number, m: number, l: number) => 1 - (1 - p) * (1 - exp(-l / m));
 
-test('exercise 5.2 accepts the formula that matches the simulated network', () => {
+test('check.neverArrives accepts the formula that matches the simulated network', () => {
   expect(check(right)).toMatchObject({ verdict: 'right', points: 3, id: 'neverArrives' });
   const one = system({
     nodes: 2,
@@ -59,7 +59,7 @@ test.each<[string, unknown, string, RegExp]>([
     /both times/,
   ],
   ['ignoring delay', (p: number) => p, 'wrong', /Two things can go wrong/],
-])('exercise 5.2 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('check.neverArrives explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found).toMatchObject({ verdict, points: 0 });
   expect(found.message).toMatch(message);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { cutRole } from '../../../src/assignments/retired/messages-across-a-cut.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 
-describe('exercise 1.3 (classifying a message relative to a cut)', () => {
+describe('check.cutRole (classifying a message relative to a cut)', () => {
   const check = (answer: unknown) => cutRole(answer as never);
   const right = (sent: string, received: string) =>
     sent === received ? 'neither' : sent === 'before' ? 'in channel' : 'orphan';

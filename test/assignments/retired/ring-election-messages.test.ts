@@ -4,7 +4,7 @@ import { todo } from '../../../src/assignments/shared/feedback.js';
 
 type Count = (names: number[]) => number;
 
-describe('exercise 2.2 (number of Candidate messages in a ring election)', () => {
+describe('check.ringMessages (number of Candidate messages in a ring election)', () => {
   const check = (answer: unknown) => ringMessages(answer as never);
 
   /** Counts the messages by simulating them one at a time. */

@@ -5,7 +5,7 @@ import { todo } from '../../../src/assignments/shared/feedback.js';
 const check = (answer: unknown) => roundsFor(answer as never);
 const { log } = Math;
 
-test('exercise 6.4 accepts a solution with logarithms or with a loop', () => {
+test('check.roundsFor accepts a solution with logarithms or with a loop', () => {
   const counted = (success: number, sure: number) => {
     let rounds = 0;
     let failed = 1;
@@ -49,7 +49,7 @@ test.each<[string, unknown, string, RegExp]>([
   ],
   ['the constant 1000', () => 1000, 'wrong', /One round fewer is enough/],
   ['the constant 0', () => 0, 'wrong', /At least one round/],
-])('exercise 6.4 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('check.roundsFor explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found).toMatchObject({ verdict, points: 0 });
   expect(found.message).toMatch(message);

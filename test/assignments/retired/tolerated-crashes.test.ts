@@ -4,7 +4,7 @@ import { todo } from '../../../src/assignments/shared/feedback.js';
 
 const check = (answer: unknown) => mayStop(answer as never);
 
-test('exercise 5.1 accepts equivalent forms of the correct answer', () => {
+test('check.mayStop accepts equivalent forms of the correct answer', () => {
   const counted = (nodes: number) => {
     let down = 0;
     while (2 * (nodes - down - 1) > nodes) down++;
@@ -33,7 +33,7 @@ test.each<[string, unknown, string, RegExp]>([
   ['a fractional result', (n: number) => n / 4, 'known mistake', /must be a whole number/],
   ['the constant 2', () => 2, 'wrong', /^mayStop\(1\) is 2\. Then -1 of 1 are left, which is not a majority/],
   ['the constant 0', () => 0, 'wrong', /^mayStop\(3\) is 0\. If one more crashed, 2 of 3 would be left/],
-])('exercise 5.1 explains why an answer earns no points: %s', (_, answer, verdict, message) => {
+])('check.mayStop explains why an answer earns no points: %s', (_, answer, verdict, message) => {
   const found = check(answer);
   expect(found).toMatchObject({ verdict, points: 0 });
   expect(found.message).toMatch(message);

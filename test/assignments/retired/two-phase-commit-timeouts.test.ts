@@ -3,7 +3,7 @@ import { onTimeout } from '../../../src/assignments/retired/two-phase-commit-tim
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import type { Run } from '../../../src/engines/simulate/run.js';
 
-describe('exercise 2.1 (timeout actions in two-phase commit)', () => {
+describe('check.onTimeout (timeout actions in two-phase commit)', () => {
   const check = (answer: unknown) => onTimeout(answer as never);
   /** Checks the answer with these actions on a timeout for Prepare, the votes and the decision. */
   const checkActions = (prepare: unknown, votes: unknown, decision: unknown) =>

@@ -1,4 +1,4 @@
-/* The draft of assignment 9b.1, and the edits that repair its three bugs. */
+/* The draft of the assignment repairedKing, and the edits that repair its three bugs. */
 import { notebooks } from '../../notebooks/load-notebooks.ts';
 import type { Edit } from '../shared/edit-cell.js';
 

@@ -11,21 +11,21 @@ test.each([
   ['the threshold for proposing', 2],
   ['the threshold for being sure', 0],
   ["the king's identity", 0],
-])('exercise 9b.1 finds a consistency violation if the bug in %s is left unfixed', (left, points) => {
+])('check.repairedKing finds a consistency violation if the bug in %s is left unfixed', (left, points) => {
   const edits = Object.entries(REPAIRS).flatMap(([name, edit]) => (name === left ? [] : [edit]));
   expect(grade(edits)).toMatchObject({ verdict: 'wrong', points, property: 'consistency' });
 });
 
-test("exercise 9b.1 awards no points for the library's phase king, which needs n > 4k", () => {
+test("check.repairedKing awards no points for the library's phase king, which needs n > 4k", () => {
   expect(library.check.repairedKing((traitors) => library.phaseKingNode(traitors, 2)).points).toBe(0);
 });
 
-test('exercise 9b.1 awards full points to a repaired draft that relies on each message having a bit', () => {
+test('check.repairedKing awards full points to a repaired draft that relies on each message having a bit', () => {
   const trusting: Edit = ['if (message.bit !== 0 && message.bit !== 1) return;', 'message.bit.toFixed();'];
   expect(grade([...Object.values(REPAIRS), trusting])).toMatchObject({ verdict: 'right', points: 4 });
 });
 
-test('exercise 9b.1 refuses adoption on 2k proposals, which fails only with two traitors, and lists what was sent', () => {
+test('check.repairedKing refuses adoption on 2k proposals, which fails only with two traitors, and lists what was sent', () => {
   const { points, message } = grade([
     ...Object.values(REPAIRS),
     ['> traitors) me.bit', '>= 2 * traitors) me.bit'],
@@ -39,7 +39,7 @@ test('exercise 9b.1 refuses adoption on 2k proposals, which fails only with two 
 test.each<[string, Edit]>([
   ['proposing on one vote too few', ['>= node.nodes - traitors', '> node.nodes - 2 * traitors']],
   ['being sure on k + 2 proposals', ['> 2 * traitors', '>= traitors + 2']],
-])('exercise 9b.1 refuses %s with two traitors', (_, edit) => {
+])('check.repairedKing refuses %s with two traitors', (_, edit) => {
   expect(grade([...Object.values(REPAIRS), edit])).toMatchObject({
     points: 2,
     message: expect.stringContaining('n = 7'),

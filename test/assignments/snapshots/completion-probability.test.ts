@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { allRecorded } from '../../../src/assignments/snapshots/completion-probability.js';
 
-describe('exercise 1.1 (probability that a snapshot completes)', () => {
+describe('check.allRecorded (probability that a snapshot completes)', () => {
   const check = (answer: unknown) => allRecorded(answer as never);
 
   test('reports a stub as not started', () => {

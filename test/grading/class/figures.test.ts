@@ -1,4 +1,4 @@
-/* What the marker sees of a student's figure for assignment 4.4 of the workbook. */
+/* What the marker sees of a student's figure for the workbook's assignment retransmission-experiment. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -68,14 +68,17 @@ test.each([
   ['a cell below the answer', addBelow(ANSWER, DRAWN)],
   ['two cells below the answer', addBelow(ANSWER, { source: 'const limit = 40;' }, DRAWN)],
   ["the chapter's cell", changeExperiment],
-])('a figure in %s is shown, is not run again, and leaves the blank answer 4.3 blank', async (_, draw) => {
-  const { ran, verdicts, card } = await grade(answer(), draw);
-  expect(card).toContain('<img');
-  expect(card).not.toMatch(/No (output|figure) was saved/);
-  expect(ran.join()).toContain('check.');
-  expect(ran).not.toContain(DRAWING);
-  expect(verdicts).toEqual(['not started', 'by hand']);
-});
+])(
+  'a figure in %s is shown, is not run again, and leaves the blank answer to bounded-losses blank',
+  async (_, draw) => {
+    const { ran, verdicts, card } = await grade(answer(), draw);
+    expect(card).toContain('<img');
+    expect(card).not.toMatch(/No (output|figure) was saved/);
+    expect(ran.join()).toContain('check.');
+    expect(ran).not.toContain(DRAWING);
+    expect(verdicts).toEqual(['not started', 'by hand']);
+  },
+);
 
 test.each([
   ['above the question of a blank answer', [addBelow('bounded-answer', DRAWN)]],

@@ -104,7 +104,7 @@ describe('the careful generals', async () => {
   });
 });
 
-describe('assignment S.1', () => {
+describe('the assignment clusterPlan', () => {
   // Two of three replies arrive, each with probability 0.7², in both phases.
   const right = { forCrashes: 9, forTraitors: 13, percent: 100 * (3 * 0.49 ** 2 * 0.51 + 0.49 ** 3) ** 2 };
 

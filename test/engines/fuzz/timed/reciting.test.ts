@@ -7,7 +7,7 @@ const { consistency, fuzz, machine, obedience, signingWith, system, termination,
   library;
 const model = { timing: 'synchronous', values: [0, 1] } as const;
 
-/** Attacks the solution of assignment 9b.1, which tolerates k traitors exactly if n > 3k. */
+/** Attacks the solution of the assignment repairedKing, which tolerates k traitors exactly if n > 3k. */
 function attackKing(nodes: number, traitors: number, options: { seed?: number; limits?: { steps: number } }) {
   const createKing: (traitors: number) => library.AnyRole = evaluateAfter(
     applyEdits(DRAFT, Object.values(REPAIRS)),
