@@ -1,152 +1,114 @@
 /**
- * `node scripts/record-release.mjs COMMIT` stores a release's public names, anchors and notebooks in test/stored/COMMIT,
- * where the tests of compatibility find them. A file that is already there is kept.
+ * Makes a release, as CONTRIBUTING.md describes. Each step is committed when it is done, and changes nothing if it is
+ * repeated, so the same command continues after a failure.
  */
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join, posix, relative } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { remove } from './lib/file-operations.mjs';
-import { findFigureAnchors, readAnchors, readLinks } from './lib/markdown-links.mjs';
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { UserError } from './lib/errors.mjs';
+import { replaceFile } from './lib/file-operations.mjs';
 import { places } from './lib/paths.mjs';
+import { findReleasedCommit, readProjectFile, setVersion } from './lib/release-edits.mjs';
+import { abbreviateCommit, recordRelease, runGit } from './lib/release-records.mjs';
 
-/** The project's own compiler has no programming interface. */
-const ts = createRequire(import.meta.url)('@tslab/typescript-for-tslab');
+const USAGE = `Give the version to release, or the hash of a commit to write only its records:
+  node scripts/record-release.mjs 2.0.0
+  node scripts/record-release.mjs 5e66c656`;
 
-const PAGE = /\.(md|ipynb)$/;
-/** The site also has a page for each source file that a notebook or the manual links to. */
-const SOURCE = /\.(ts|mjs|js|py)$/;
+/** Filters for the tests that read a new release's records. All others have just passed without the records. */
+const RECORD_TESTS = 'editions answered-workbook unplaced-work examples/links released-names site/site';
 
-/** Inside the clone, so that the release's sources find the installed packages. */
-const checkout = join(places.setup, 'release');
-
-/** @param {string} file */
-const readJson = (file) => JSON.parse(readFileSync(join(checkout, file), 'utf8'));
-
-/**
- * @param {string} folder
- * @param {string} extension
- */
-const listFiles = (folder, extension) =>
-  readdirSync(join(checkout, folder))
-    .filter((name) => name.endsWith(extension))
-    .sort()
-    .map((name) => `${folder}/${name}`);
-
-/** @returns {Record<string, string>} each entry's names, written as in an import statement */
-function listPublicNames() {
-  /** @type {[string, { types?: string }][]} */
-  const exported = Object.entries(readJson('package.json').exports);
-  const entries = exported.flatMap(([key, { types }]) => {
-    if (!types || key.includes('*')) return [];
-    const source = join(checkout, types.replace('dist', 'src').replace('.d.ts', '.ts'));
-    return [{ specifier: posix.join('quorumlab', key), source }];
-  });
-  const program = ts.createProgram(
-    entries.map(({ source }) => source),
-    { module: ts.ModuleKind.NodeNext },
-  );
-  const checker = program.getTypeChecker();
-  const formatName = (/** @type {{ name: string, flags: number }} */ symbol) => {
-    const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
-    const isValue = target.flags & ts.SymbolFlags.Value && !checker.getTypeOnlyAliasDeclaration(symbol);
-    return isValue ? symbol.name : `type ${symbol.name}`;
-  };
-  return Object.fromEntries(
-    entries.map(({ specifier, source }) => {
-      const symbols = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(source)));
-      return [specifier, symbols.map(formatName).sort().join(', ')];
-    }),
-  );
+/** @param {string} command a constant, because it runs in a shell: on Windows, npm is a batch file */
+function runStep(command) {
+  console.log(`\n$ ${command}`);
+  const { status } = spawnSync(command, { cwd: places.root, shell: true, stdio: 'inherit' });
+  if (status !== 0)
+    throw new UserError(
+      `The release stopped because \`${command}\` failed; its output is above. Fix the cause, commit the fix, then run the same command again.`,
+    );
 }
 
-/** @returns {Record<string, string[]>} the files that have a page on the site, with their anchors */
-function listAnchors() {
-  const files = new Set([...listFiles('notebooks', '.ipynb'), 'README.md', ...listFiles('docs', '.md')]);
-  // The loop also visits the files that it adds.
-  for (const file of files) {
-    if (PAGE.test(file)) for (const linked of listLinkedFiles(file)) files.add(linked);
-  }
-  return Object.fromEntries([...files].sort().map((file) => [file, listStableAnchors(file)]));
-}
-
-/** @param {string} file */
-function listStableAnchors(file) {
-  // The site replaces a moved page with a redirect.
-  if (!PAGE.test(file) || file in readJson('docs/redirects.json')) return [];
-  const anchors = [...readAnchors(join(checkout, file))];
-  // The API reference's numbered anchors change whenever a name is added.
-  if (file.startsWith('docs/api/')) return anchors.filter((anchor) => !/-\d+$/.test(anchor));
-  const undrawn = file.endsWith('.ipynb') ? listUndrawnFigures(file) : [];
-  return anchors.filter((anchor) => !undrawn.includes(anchor));
+function checkEverythingCommitted() {
+  const changes = runGit('status', '--short', '--untracked-files=normal');
+  if (changes !== '')
+    throw new UserError(
+      `A release needs a clone without uncommitted changes, but this one has:\n${changes}\n` +
+        'Commit or discard them, then run the same command again. Either is safe for changes that an interrupted release has left.',
+    );
 }
 
 /**
- * A lab's figure may need the student's answer. The site then has no picture for its caption, and so no anchor.
- * @param {string} notebook
+ * Commits these files or folders, if they have changed.
+ * @param {string[]} paths
+ * @param {string} subject
+ * @param {string} body
  */
-function listUndrawnFigures(notebook) {
-  /** @type {{ source: string | string[], outputs?: unknown[] }[]} */
-  const cells = readJson(notebook).cells;
-  return cells
-    .filter((_, i) => cells[i - 1]?.outputs?.length === 0)
-    .flatMap(({ source }) => findFigureAnchors([source].flat().join('')));
+function commitChanges(paths, subject, body) {
+  if (paths.length === 0 || runGit('status', '--short', '--', ...paths) === '') return;
+  runGit('add', '--', ...paths);
+  runGit('commit', '--quiet', '--message', subject, '--message', body, '--', ...paths);
+  console.log(`Committed "${subject}"`);
 }
 
-/** @param {string} page */
-function listLinkedFiles(page) {
-  const findEntry = (/** @type {string} */ file) => statSync(join(checkout, file), { throwIfNoEntry: false });
-  const showsSources = /^(notebooks|docs)\/[^/]+$/.test(page);
-  return readLinks(join(checkout, page))
-    .filter((link) => !link.startsWith('#'))
-    .map((link) => posix.join(posix.dirname(page), link.replace(/#.*/, '')))
-    .map((file) => (findEntry(file)?.isDirectory() ? posix.join(file, 'README.md') : file))
-    .filter((file) => (PAGE.test(file) || (showsSources && SOURCE.test(file))) && findEntry(file));
-}
-
-/** @returns {Record<string, object>} the notebooks by name, without their outputs */
-function listNotebooks() {
-  return Object.fromEntries(
-    listFiles('notebooks', '.ipynb').map((file) => {
-      const notebook = readJson(file);
-      for (const cell of notebook.cells) {
-        if (cell.cell_type === 'code') Object.assign(cell, { outputs: [], execution_count: null });
-      }
-      return [posix.basename(file), notebook];
-    }),
+/** @param {string} version */
+async function raiseVersion(version) {
+  // Everything is computed first, so that an error leaves no manifest ahead of the others.
+  const edits = runGit('ls-files', '-z')
+    .split('\0')
+    .flatMap((file) => {
+      const text = setVersion(file, version);
+      return text === undefined || text === readProjectFile(file) ? [] : [{ file, text }];
+    });
+  for (const { file, text } of edits) await replaceFile(join(places.root, file), text);
+  commitChanges(
+    edits.map(({ file }) => file),
+    `Raise the version to ${version}`,
+    'The manifests, the library and the documented commands must agree on it.',
   );
 }
 
-/** @param {string} commit */
-async function recordRelease(commit) {
-  const git = (/** @type {string[]} */ ...args) => execFileSync('git', args, { stdio: 'inherit' });
-  await remove(checkout);
-  try {
-    git('clone', '--quiet', '--shared', '--no-checkout', places.root, checkout);
-    git('-C', checkout, 'checkout', '--quiet', '--detach', commit);
-    const records = {
-      'public-names.json': `${JSON.stringify(listPublicNames(), null, 2)}\n`,
-      'anchors.json.gz': gzipSync(JSON.stringify(listAnchors())),
-      'notebooks.json.gz': gzipSync(JSON.stringify(listNotebooks())),
-    };
-    const folder = join(places.root, 'test', 'stored', commit);
-    mkdirSync(folder, { recursive: true });
-    for (const [name, content] of Object.entries(records)) {
-      const file = join(folder, name);
-      const exists = existsSync(file);
-      if (!exists) writeFileSync(file, content);
-      console.log(`${exists ? 'Kept' : 'Wrote'} ${relative(process.cwd(), file)}`);
-    }
-  } finally {
-    await remove(checkout);
+/** @param {string} version */
+async function makeRelease(version) {
+  const current = JSON.parse(readProjectFile('package.json')).version;
+  if (version.localeCompare(current, 'en', { numeric: true }) < 0)
+    throw new UserError(
+      `Cannot release ${version}: package.json already has ${current}. Give a later version.`,
+      2,
+    );
+  checkEverythingCommitted();
+
+  let commit = findReleasedCommit(version);
+  if (commit === undefined) {
+    await raiseVersion(version);
+    runStep('npm run notebooks');
+    commitChanges(['notebooks'], `Run the notebooks for ${version}`, 'Their figures record the version.');
+    checkEverythingCommitted();
+    commit = abbreviateCommit('HEAD');
+    runStep('npm test -- all');
+    commitChanges(
+      await recordRelease(commit),
+      `Record release ${version}`,
+      'Its names, anchors, notebooks and edition must keep working.',
+    );
+  } else {
+    console.log(`${version} is already recorded. To release later changes, give a later version.`);
   }
+
+  runStep('npm run lint');
+  runStep(`npm test -- ${RECORD_TESTS}`);
+  console.log(`\nRelease ${version} is commit ${commit}. Nothing has been pushed.`);
+  console.log(
+    `If it has a new stored format, add a sample to test/stored/${commit}, as CONTRIBUTING.md describes.`,
+  );
 }
 
-const [commit = ''] = process.argv.slice(2);
-if (/^[0-9a-f]{7,40}$/.test(commit)) {
-  await recordRelease(commit);
-} else {
-  console.error('Give the hash of the released commit: node scripts/record-release.mjs 5e66c656');
-  process.exitCode = 2;
+const [target = '', ...rest] = process.argv.slice(2);
+try {
+  if (rest.length > 0) throw new UserError(USAGE, 2);
+  if (/^(0|[1-9]\d*)(\.(0|[1-9]\d*)){2}$/.test(target)) await makeRelease(target);
+  else if (/^[0-9a-f]{7,40}$/.test(target)) await recordRelease(target);
+  else throw new UserError(USAGE, 2);
+} catch (error) {
+  if (!(error instanceof UserError)) throw error;
+  console.error(error.message);
+  process.exitCode = error.code;
 }

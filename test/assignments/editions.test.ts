@@ -7,7 +7,7 @@ import { EDITIONS } from '../../src/assignments/editions/editions.js';
 import { isWrittenId, readAssignments } from '../../src/assignments/editions/read-assignments.js';
 import { type Numbering, RELEASED_EDITIONS } from '../../src/assignments/editions/released-editions.js';
 import { type FileCell, parseNotebookCells } from '../../src/jupyter/parse-ipynb.js';
-import { readPackedFile } from '../support/releases.js';
+import { listReleasesWith, readPackedFile } from '../support/releases.js';
 
 const catalog = new Catalog([], {});
 const findEntry = (id: string) => catalog.entries.find((entry) => entry.id === id);
@@ -85,7 +85,7 @@ test('the id of a built-in assignment shows whether it is a written one', () => 
   for (const { id, rubric } of catalog.entries) expect(isWrittenId(id), id).toBe(rubric !== undefined);
 });
 
-test.each(['d3982ea', '448cc3d1', '5e66c656', '303dc9c1', '66877d8b', '64177268', 'b5914b42', 'd158a301'])(
+test.each(listReleasesWith('notebooks.json.gz'))(
   'the notebooks of %s are read with the numbers that the table has for them',
   (release) => {
     const commits = Object.keys(RELEASED_EDITIONS);

@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 const stored = join(import.meta.dirname, '..', 'stored');
 
 /** Returns the releases that have a file of this name. */
-const listReleasesWith = (name: string): string[] =>
+export const listReleasesWith = (name: string): string[] =>
   readdirSync(stored).filter((release) => existsSync(join(stored, release, name)));
 
 /** Returns the path of this file in each release that has it. */

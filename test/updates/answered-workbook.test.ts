@@ -19,6 +19,7 @@ import { buildCell as buildPaxosCell } from '../assignments/paxos-lab/answers.js
 import { collectDiagnostics } from '../examples/expected-values.js';
 import { right } from '../grading/correct-answers.js';
 import { quickGrader } from '../grading/grade-sources.js';
+import { listReleasesWith } from '../support/releases.js';
 import { readOldNotebooks } from './sample-notebooks.js';
 
 type Folder = Record<string, Notebook>;
@@ -179,7 +180,10 @@ function expectToCompile(folder: Folder): void {
   for (const [path, problems] of collectDiagnostics(programs)) expect.soft(problems, path).toEqual([]);
 }
 
-test.each(['64177268', 'b5914b42', 'd158a301'])(
+/** The next test takes all later releases, so that a new one needs no entry. */
+const BEFORE_1_2 = ['d3982ea', '448cc3d1', '5e66c656', '303dc9c1', '66877d8b'];
+
+test.each(listReleasesWith('notebooks.json.gz').filter((commit) => !BEFORE_1_2.includes(commit)))(
   'a copy of %s whose experiments and guesses were edited compiles after the update',
   async (commit) => {
     const invitesChange = (cell: Cell) =>
