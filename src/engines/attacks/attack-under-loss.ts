@@ -50,12 +50,12 @@ export interface AttackUnderLoss {
   readonly warning?: string;
 }
 
-/** The purpose of the random streams for losses and coins. */
+/** Selects the random streams for losses and coins, apart from those of the adversary's plans. */
 const LUCK = 5;
 
 const COMPETITION = { firstTrials: 8, winners: 1 };
 
-/** The failures among this many of the final trials are audited. */
+/** The violations in this many of the final trials are audited, that is, checked against the rules of the fault model. */
 const MAX_AUDITS = 20;
 
 /** Without traitors, a plan only chooses inputs and delays, so fewer are needed. */

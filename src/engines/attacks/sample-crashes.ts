@@ -1,6 +1,7 @@
 /*
- * Attacks a size that the exact search has not settled with the crashes of `compare`. That search tries the textbook's chain, in which
- * each crashing node tells only the next. The random crashes of `fuzz` hardly ever form one.
+ * The fallback of `tolerance` for crashes, at a size for which the exact search has no verdict. It runs the crash search of `compare`,
+ * because that tries the chain from the proof that consensus needs f + 1 rounds, in which each crashing node reaches only the next. The
+ * random crashes of `fuzz` hardly ever form such a chain.
  */
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import type { Work } from '../compare/measure/scenario.js';

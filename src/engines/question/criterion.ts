@@ -19,15 +19,22 @@ import {
 import { markStoppedNodes } from './faulty-nodes.js';
 
 export interface Criterion {
+  /**
+   * Where the properties come from. The first that applies is used: the option `properties`, the specification of a built-in protocol,
+   * the system's outcome `success`, or else the properties of consensus.
+   */
   readonly source: 'properties' | 'built-in' | 'outcome' | 'consensus';
   /** Completes "Success means that …". */
   readonly description: string;
   /** Replaces the description in a caption. Empty if the caption is better without one. */
   readonly caption?: string;
   readonly properties: readonly Property[];
-  /** Those of the properties whose verdict the end of a run does not show. */
+  /**
+   * Those of `properties` that must be evaluated in every state, because the end of a run does not show their verdict. Empty unless
+   * `source` is 'properties'.
+   */
   readonly transient: readonly Property[];
-  /** Set if the nodes are meant to decide different values, as in an election. */
+  /** Whether the nodes are meant to decide different values, as in an election. Present only if `source` is 'outcome'. */
   readonly allowsDisagreement?: boolean;
   /** The nodes that an outcome `success` does not expect to decide, such as the replicas of a client. */
   readonly passiveNodes?: readonly number[];
@@ -127,7 +134,24 @@ export type Verdict = { readonly [name in (typeof VERDICTS)[number]]: boolean } 
   readonly violated: readonly Property[];
 };
 
-/** @param settled the verdicts that earlier states have given to transient properties */
+/**
+ * Gives a run its three verdicts. "Own" stands for the user's outcome of the column's name. "Own, else" lets that outcome replace the
+ * rule if the system has it, whereas "or own" adds to the rule.
+ *
+ * | source                   | success              | unsafe                            | undecided                             |
+ * | ------------------------ | -------------------- | --------------------------------- | ------------------------------------- |
+ * | 'outcome'                | own                  | own, else two decisions differ    | own, else safe but missing a decision |
+ * | 'consensus'              | no property violated | own, else an `always` is violated | own, else stuck                       |
+ * | 'properties', 'built-in' | no property violated | an `always` is violated, or own   | stuck, or own                         |
+ *
+ * - With `allowsDisagreement`, only a node that changes its own decision counts as two decisions that differ.
+ * - A run is *missing a decision* if the outcome `success` is false and `lacksDecision` holds.
+ * - A run is *stuck* if it violates no `always` property and the outcome `unsafe` does not hold, but it is missing a decision or
+ *   violates another property. Beside given properties, the outcome `success` is needed for success, but is not such a property.
+ * - If `termination` is required and every node fails before any decides, the run does not succeed and, if safe, is stuck.
+ *
+ * @param settled the verdicts that earlier states have given to transient properties
+ */
 export function judgeEnd(
   { source, properties, allowsDisagreement, passiveNodes = [] }: Criterion,
   system: System,

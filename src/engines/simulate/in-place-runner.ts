@@ -1,4 +1,8 @@
-/* Runs a trial in place, and notices at once what makes its result unreliable. The rest is left to the audits. */
+/*
+ * Runs a trial *in place*: the handlers change the nodes' states directly, without the step cache and the checks of the slower *checked
+ * path*. This file detects what makes the result of a single trial unreliable. `audited-simulation.ts` catches the rest, by repeating
+ * some trials on the checked path. See "Machines in place" in docs/architecture.md.
+ */
 import {
   listFunctions,
   listSystemMachines,
@@ -14,12 +18,12 @@ import { InPlaceSimulation } from './in-place-simulation.js';
 import type { StreamState } from './random-streams.js';
 import type { Simulation, SimulationOptions } from './simulation.js';
 
-/** Runs a trial on a simulation whose stream is at its start. Unless that `isCaching`, it must call `locals()` at the end. */
+/** Runs one trial, from a stream that is at the trial's start. Unless the simulation `isCaching`, it must call `locals()` at the end. */
 export type SimulateTrial<Result> = (simulation: Simulation, stream: StreamState) => Result;
 
 /**
- * Lists the objects outside a system's handlers that a trial could change. Returns null if it cannot be sure, as in a web
- * page, or if a handler assigns to an outer variable.
+ * Lists the *constants* of a system: the objects that its handlers capture from outer scopes, and that a trial could therefore change.
+ * Returns null if it cannot be sure, as in a web page, or if a handler assigns to an outer variable.
  */
 export function listConstants(system: System): readonly object[] | null {
   const machines = listSystemMachines(system);
@@ -31,6 +35,7 @@ export function listConstants(system: System): readonly object[] | null {
   return tryInNode((load) => load('capturedConstants').listCapturedConstants(functions)) ?? null;
 }
 
+/** The end of a trial in place. Only 'done' has a result that can be used. */
 export type Attempt<Result> =
   | { readonly status: 'done'; readonly result: Result }
   /** The trial threw, or used chance or a clock. The checked path gives its result or its error. */

@@ -59,7 +59,12 @@ export function readQuantity(rows: readonly object[], quantity: Drawn<never>): V
   });
 }
 
-/** @param mayBeRun whether the row's `time` may stand for 'time p95', which is then computed from the runs of its point */
+/**
+ * Reads a column, or a statistic of one, such as 'time p95'. A measure supplies the statistic itself.
+ *
+ * @param mayBeRun whether the row may be a single run. Its plain `time` is then returned for 'time p95', and the caller computes the
+ *   statistic over the runs of a point.
+ */
 function readColumn(row: object, name: string, mayBeRun: boolean): unknown {
   const { column, statistic } = parseStatistic([row], name);
   if (column === undefined || statistic === undefined) return Reflect.get(row, name);

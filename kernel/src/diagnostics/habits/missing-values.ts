@@ -1,4 +1,7 @@
-/** Tests for null where a missing value is undefined. Python's `get` gives None for a missing key, and Java's null. */
+/**
+ * Advises on `=== null` and `!== null` where a missing value is undefined, so that the test never detects it. Students bring the habit
+ * from Python and Java, where `get` returns None or null for a missing key.
+ */
 import type { Ts } from '../../compiler/typescript-api.js';
 import { type Advice, type Habit, onOperator } from './habit.js';
 import type { TypedSource } from './typed-source.js';
@@ -24,6 +27,7 @@ function adviseOnNull(node: Ts.BinaryExpression, source: TypedSource): Advice {
   );
 }
 
+/** Whether the types rule out null, although the value can be missing: it may be undefined, or is looked up in a dictionary. */
 function isNeverNull(node: Ts.Node, source: TypedSource): boolean {
   const { ts, checker } = source;
   const { Null, Undefined, Any, Unknown, TypeParameter, IndexedAccess } = ts.TypeFlags;
@@ -40,7 +44,7 @@ function isNeverNull(node: Ts.Node, source: TypedSource): boolean {
   return stored ? !mayBeNull(stored) : source.includes(type, Undefined);
 }
 
-/** Checks for a value that may be undefined, and may be null only because it may be any data. */
+/** Whether a value may be undefined, and its type admits null only because it admits any data, as `unknown` or `Value` does. */
 function isOptionalData(node: Ts.Node, source: TypedSource): boolean {
   const { ts } = source;
   const { Any, Unknown, Undefined, Number: Numeric, String: Text, BooleanLike } = ts.TypeFlags;

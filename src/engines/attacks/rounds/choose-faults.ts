@@ -30,24 +30,29 @@ export interface RoundAttack {
   /** In order of time. The traitors send nothing else. */
   readonly lies: readonly RoundLie[];
   readonly losses: readonly RoundLink[];
+  /** The crashes, at most one for each node. A message that a crash cuts off is not among the `losses`. */
   readonly stops: readonly Stop[];
   /** In ms. */
   readonly roundLength: number;
 }
 
-/** The way of one node through the rounds so far. */
+/** One node's history up to some state: what it has heard, and how many faults that takes. */
 interface Path {
   /** What it has heard in each round that it has ended. */
   readonly hearings: readonly Hearing[];
   /** The number of lies and lost messages in those. */
   readonly faults: number;
-  /** The number of crash points that it has passed. Once it has crashed, that is the index of its own. */
+  /** The number of crash points (see `crashed-states.ts`) that it has passed. Once it has crashed, this is its `Stop.index`. */
   readonly points: number;
   /** Present if it has crashed: the round of its last broadcast. */
   readonly crashRound?: number;
 }
 
-/** Leads each node through the worlds of a violation on its cheapest path. The nodes' choices are independent. */
+/**
+ * Chooses concrete faults that lead to a violation. It follows one chain of worlds from the inputs to the violation, and finds each
+ * loyal node's path through them with the fewest lies and losses. The paths are independent, because a world fixes what every loyal
+ * node sends. Another chain of worlds may need fewer faults.
+ */
 export function chooseFaults(search: WorldSearch, cast: Cast, violation: Violation): RoundAttack {
   const { property, world, inputList, ends } = violation;
   const parts = traceWorlds(world, inputList).filter(({ speech }) => speech !== undefined);

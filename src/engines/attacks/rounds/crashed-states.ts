@@ -14,9 +14,11 @@ export interface CrashedState {
   readonly id: number;
   /** Its `state` is null unless a property may read it. */
   readonly local: Local;
-  /** The position of its last broadcast in the round's alphabet. In later rounds it is 0, which is silence. */
+  /**
+   * The index of its last broadcast in the round's alphabet. It is 0, for silence, if it crashed without one, and in all later rounds.
+   */
   readonly said: number;
-  /** Whether that broadcast may miss any of its recipients. */
+  /** Whether the crash interrupted that broadcast, so that any subset of the nodes may hear it. False if `said` is 0. */
   readonly isPartial: boolean;
 }
 
@@ -80,7 +82,11 @@ export class CrashedStates {
   }
 }
 
-/** Says whether a node can crash during the step that leads to a state, and whether just after it. */
+/**
+ * Says whether a node can crash during the step that leads to a state, and whether it can just after that step.
+ *
+ * @param earlier the number of the node's decisions before that step
+ */
 export function listCrashPoints({ round, said, local }: NodeState, earlier: number): [boolean, boolean] {
   const hasDecided = local.decisions.length > earlier;
   return [round === 1 || said !== 0 || hasDecided, hasDecided];

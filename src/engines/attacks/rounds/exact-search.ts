@@ -75,8 +75,13 @@ export const toWork = (steps: number): number => Math.max(LEAST_WORK, steps * WO
 const VIOLATIONS = { compared: 256, shrunk: 4 };
 
 /**
- * Settles a problem whose roles all come from `inRounds`. Now and then it yields the share of `work` that it has spent, so that the
- * caller can report progress or stop.
+ * Proves the properties of a problem whose roles all come from `inRounds`, or finds an attack. After any `firstTraitors`, it tries the
+ * adversaries from the weakest to the strongest. For each, it finds the reachable final states and checks the safety properties before
+ * the others. The first property that is violated ends the search.
+ *
+ * Now and then it yields the share of `work` that it has spent, so that the caller can report progress or stop.
+ *
+ * @param work the limit of its `WorkBudget`. If that runs out, the status is 'unknown'.
  */
 export function* searchRounds(problem: Problem, faults: RoundFaults, work: number): Paced<ExactResult> {
   const refuseChance = (): never => {
@@ -101,7 +106,10 @@ export function* searchRounds(problem: Problem, faults: RoundFaults, work: numbe
   }
 }
 
-/** Most protocols read their input only at the start. The search assumes so, until a handler shows otherwise. */
+/**
+ * Most protocols read their input only at the start, so the search first merges states that differ only in the input. Whenever a
+ * handler throws `InputNeeded`, it starts again and keeps the inputs apart up to that round. All attempts share one budget.
+ */
 function* searchUntilInputsSuffice(
   problem: Problem,
   faults: RoundFaults,

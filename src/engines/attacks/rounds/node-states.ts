@@ -1,4 +1,10 @@
-/* The states of single nodes between rounds, and the step from one to the next. Each step is computed once. */
+/*
+ * The transition function of a single node: from its state at the start of a round and the values that it receives, to its state at the
+ * start of the next. States are interned, and transitions are memoized.
+ *
+ * For speed, a transition calls the handler for the end of the round directly, without delivering messages. An *audit* repeats a
+ * transition in the simulator, message by message, and throws `NoProof` if the results differ.
+ */
 
 import { lastAction } from '../../../model/actions.js';
 import type { NodeEvent } from '../../../model/event.js';
@@ -24,31 +30,46 @@ import { runMutedInEngine, setInFastPath } from '../../../util/mute-console.js';
 import { NoProof, type RoundModel } from './round-model.js';
 import { COST, type WorkBudget } from './work-budget.js';
 
-/** What a node hears in one round, by sender. Equal ones are the same object. */
+/**
+ * The values that a node receives in one round, by sender, with null where nothing arrives. It includes the node's own value.
+ * `NodeState.next` compares hearings by identity, so a caller that wants memoized transitions must intern them.
+ */
 export type Hearing = readonly Value[];
 
-/** A node at the beginning of a round, when it has just sent its value. */
+/** A node at the start of a round, when it has just sent its value. Within one `NodeStates`, equal states are the same object. */
 export interface NodeState {
+  /** Identifies the state among those of all nodes and rounds of its `NodeStates`. They count from 0, in order of creation. */
   readonly number: number;
+  /** The node. */
   readonly id: number;
+  /** From 1. A final state has the number of rounds plus 1. */
   readonly round: number;
-  /** An input that leads here. It is the only one if a handler has yet to read it. */
+  /**
+   * Up to round `lastRoundWithInput`, this is part of the state's identity. In later rounds, states that differ only in their input are
+   * merged, and this is merely the first input that led here. See {@link InputNeeded}.
+   */
   readonly input: Value;
   readonly local: Local;
-  /** The position of its value in the round's alphabet. */
+  /** The index of the value that it has sent, in the round's alphabet (`RoundModel.alphabets`). It is 0 if it has sent nothing. */
   readonly said: number;
-  /** How many times longer than usual a step from it takes. */
+  /** A factor of at least 1 on the `COST` of this state and of each transition from it. It grows with the length of the state's JSON. */
   readonly size: number;
-  /** The state without `heardSoFar`, and not frozen, which makes it faster to copy. */
+  /** A copy of `local.state` whose `heardSoFar` is null. It is not frozen, which makes it faster to copy, but must not be changed. */
   readonly template: Value;
   /** Whether one of the user's fields holds an object or array. */
   readonly hasObjects: boolean;
   /** Whether one of the user's fields holds keys that can be in another order. */
   readonly hasKeyOrder: boolean;
+  /** The transitions from this state that have been computed so far. */
   readonly next: Map<Hearing, NodeState>;
 }
 
-/** A handler has read its input after the states had forgotten it, so the search must begin again. */
+/**
+ * Thrown if a handler reads its input in a round after `lastRoundWithInput`.
+ *
+ * The states of such a round have been merged across inputs, so the handler may have seen the wrong one. That cannot be repaired in
+ * place. The caller must discard the `NodeStates`, and start again with a `lastRoundWithInput` of at least `round`.
+ */
 export class InputNeeded extends Error {
   readonly round: number;
 
@@ -83,7 +104,11 @@ export class NodeStates {
   private readonly systems = new Map<Value, System>();
   /** By node. */
   private readonly trackers: readonly FactTracker[];
-  /** The inputs with which the trackers have followed each state. Null until a step leaves facts that its state does not record. */
+  /**
+   * For each state, the inputs with which the trackers have checked its transitions. Null until a step leaves a *hidden fact*:
+   * something that the state's value does not record, such as one object in two places (see `fact-tracker.ts`). From then on, every
+   * transition is checked, including the earlier ones, because merging equal states is sound only if no handler depends on such a fact.
+   */
   private followed: Map<NodeState, Set<Value>> | null = null;
   /** By round, from index 0: whether a message holds keys that can be in another order. */
   private readonly hearsKeyOrder: readonly boolean[];
@@ -102,7 +127,7 @@ export class NodeStates {
     },
   };
 
-  /** @param lastRoundWithInput later states forget the input, so that runs from different inputs merge */
+  /** @param lastRoundWithInput states of later rounds are merged across inputs. With 0 all are, and with Infinity none. */
   constructor(model: RoundModel, budget: WorkBudget, lastRoundWithInput: number) {
     this.model = model;
     this.budget = budget;

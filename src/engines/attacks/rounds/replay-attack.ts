@@ -28,8 +28,9 @@ import { NoProof, type RoundProblem } from './round-model.js';
 export interface SimulatedAttack {
   /** With the attack's inputs and silenced traitors. */
   readonly system: System;
-  /** It has no outcomes. */
+  /** Its `outcomes` are empty, because the system's are not evaluated. */
   readonly run: Run;
+  /** Those of the attack's `stops` that took place. */
   readonly interruptions: readonly Interruption[];
 }
 
@@ -77,7 +78,16 @@ export function shrinkLosses(system: System, given: RoundAttack): RoundAttack {
   return attack;
 }
 
-/** @throws NoProof or ArgumentError if the run does not violate the property */
+/**
+ * Confirms an attack in the simulator, and returns it as a verdict of `fuzz`.
+ *
+ * The verdict does not hold all that figures and explanations need, such as the crashes and the problem that was posed. That is stored
+ * in the WeakMap `attackRecords`, keyed by the array `run.events`. A shallow copy of the run keeps it, whereas a deep copy or a saved
+ * run does not.
+ *
+ * @param steps the effort of the search, which becomes `foundAfter`
+ * @throws NoProof or ArgumentError if the run does not violate the property
+ */
 export function replayAttack(posed: RoundProblem, attack: RoundAttack, steps: number): FuzzVerdict {
   const { problem } = posed;
   const { property, cast, lies, losses } = attack;

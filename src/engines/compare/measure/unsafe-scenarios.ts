@@ -1,4 +1,4 @@
-/* Remembers the scenarios in which a search has met an unsafe run, so that the search for harm can start from them. */
+/* Remembers the scenarios in which a search has met an unsafe run, so that `search/worst-harm.ts` can start from them. */
 import { deepEqual } from '../../../model/values/value.js';
 import { omitEmptyScript, type Scenario } from './scenario.js';
 
@@ -15,7 +15,7 @@ const MAX_ENTRIES = 24;
 const estimateRate = ({ unsafe, trials }: UnsafeEntry): number => (unsafe + 1) / (trials + 2);
 
 export class UnsafeScenarios {
-  /** The most harmful first. */
+  /** At most `MAX_ENTRIES` distinct scenarios, each with an unsafe trial, in descending order of their estimated unsafe rate. */
   entries: readonly UnsafeEntry[] = [];
 
   add(entry: UnsafeEntry): void {

@@ -1,6 +1,7 @@
 /*
- * Finds what makes a comparison unfair: a fact in which protocols differ at the same point of the grid, or in which a system differs
- * from its row's label. Differences that follow from the problem do not count.
+ * Finds what makes a comparison unfair: a condition of the experiment (a *fact*, see `facts.ts`) in which protocols differ at the same
+ * point of the grid, or in which a system differs from its row's parameters. Differences that follow from the problem do not count,
+ * such as that a broadcast has one input and consensus has many.
  */
 import { parseDelay, serializeDelay } from '../../../model/network.js';
 import type { End, NodeEnd, System } from '../../../model/system.js';
@@ -254,6 +255,7 @@ function accepts({ criterion, system: { outcomes, parameters } }: Setup, system:
   }
 }
 
+/** The end of a run, real or constructed, on which two criteria may disagree. `description` completes "a run in which …". */
 interface Witness {
   readonly system: System;
   readonly end: End;

@@ -31,7 +31,9 @@ const PROOF_WORK_LIMIT = 20_000_000;
 const VISIBLE_RATE = 0.01;
 
 /**
- * Returns a result for each point with loss that the search can judge. Warns if an unsafe run exists.
+ * Returns a result for each point with loss that the search can judge, keyed by its setup in `line.setups`. Warns if an unsafe run
+ * exists. The map is empty if `VISIBLE_RATE` of some point's trials were unsafe, since the plot then shows it. A proof that an unsafe
+ * trial contradicts is dropped.
  *
  * @param unsafeTrials the most unsafe trials at any point of the line
  */

@@ -23,25 +23,29 @@ export interface LineSearch extends Line {
 
 /** Scenarios that may be the worst at a point. Plans are kept apart, because their trials are slower. */
 export interface Candidates {
+  /** Those that have a `cast`: silence, random lies, scripts and crashes. */
   readonly fixed: readonly Scenario[];
+  /** Those of the kinds 'plan' and 'schedule'. */
   readonly plans: readonly Scenario[];
 }
 
-/** The result of the search for the fewest successes, on which the search for harm builds. */
+/** The result of stages 1 to 5 of `worst-case.ts`, on which stage 6 builds. */
 export interface FewestSuccesses {
-  /** By point. */
+  /** The worst scenario at each loss rate, in the order of `Line.setups`. */
   readonly cases: readonly Measured[];
+  /** See `WorstCase.silences`. */
   readonly silences: readonly Scenario[];
-  /** Each is present if its stage was run. */
+  /** Present if stage 1 was run. */
   readonly lossless?: LosslessResult | undefined;
+  /** The result of stage 3. Null if scripts could not be used, and absent for crashes or if stage 1 was final. */
   readonly scripts?: FoundScripts | null;
-  /** By point, for crashes. */
+  /** Present only for crashes, in the order of `cases`. */
   readonly coverage?: readonly Coverage[];
 }
 
 /**
- * Lists the positions and inputs to try. The first wins ties. Those that the usual ones miss follow it, because a later stage may
- * have room for only a few.
+ * Lists the casts to try: the default ones of `listCasts`, and those of `findMissedCasts`. The first default one stays first, and wins
+ * ties. The missed ones come directly after it, because a later stage may have room for only a few.
  *
  * @param toScenario makes the scenario in which a cast's faulty nodes do nothing
  */

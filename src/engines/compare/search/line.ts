@@ -8,18 +8,28 @@ import type { LosslessResult } from './lossless-search.js';
 import { type RateResult, type RateTask, runRateTask } from './rate-tasks.js';
 
 export interface Line {
+  /** The most faulty nodes that the search may choose. Under the strategy 'crash', they crash instead of lying. */
   readonly traitors: number;
   readonly strategy: Strategy;
-  /** The setup at each loss rate, in the order of the grid. */
+  /** The setup at each loss rate, in the order of the grid. A *point* of the line is an index in that order. */
   readonly setups: ReadonlyMap<number, Setup>;
+  /**
+   * The setup at rate 0, even if the grid lacks that rate.
+   *
+   * If the grid has no `loss` at all, `setups` has the single key 0, and both that setup and this one keep any loss that the system has
+   * of its own. So only `system.network.loss` says whether messages can be lost.
+   */
   readonly lossless: Setup;
-  /** Whether the lossless search is run. It is not where a theorem rules out an attack without loss. */
+  /**
+   * Whether to search for lies that break the protocol without loss. It needs `isAttackable` and the strategy 'strongest'. It is false
+   * for a built-in protocol within its proven number of faults, where no such attack exists. The search for crashes ignores it.
+   */
   readonly isSearched: boolean;
-  /** Whether the adversary can attack the system, which the search for scripts needs. */
+  /** Whether the grid has `traitors`, and `explainObstacle` finds nothing that keeps the adversary from the system. Scripts need it. */
   readonly isAttackable: boolean;
   /** Whether the handlers are the same at every loss rate, so that they can share a step cache. */
   readonly sharesHandlers: boolean;
-  /** Present during the search of such a line, whose trials in rounds then share one table. */
+  /** Gives the table of rounds that all loss rates share. `findWorstCases` sets it, and only if `sharesHandlers`. */
   readonly getTable?: GetTable | undefined;
   /** The result of the lossless search, if the search for `depth` has already run it. */
   readonly knownSearch: LosslessResult | undefined;
@@ -34,7 +44,10 @@ export const needsSearch = ({ traitors, isSearched, lossless }: Line): boolean =
 /** Each rate that is searched is more than this multiple of the previous one. */
 const RATE_FACTOR = 2.5;
 
-/** Lists the loss rates at which all scenarios are tried. At the other rates, only the best of those are. */
+/**
+ * Lists the loss rates at which all scenarios are tried, from 0 upwards, even if the grid lacks 0. The other rates try only the
+ * winners.
+ */
 export function listSearchRates({ setups }: Line): number[] {
   const chosen = [0];
   for (const loss of [...setups.keys()].sort((a, b) => a - b))

@@ -18,27 +18,31 @@ import type { Setup } from '../setup/set-up.js';
 import { capTraitors } from './casts.js';
 
 export interface LosslessResult {
-  /** The property that the first attack violates. Undefined if there is none. */
+  /** The name of a property that one of the attacks violates. Undefined if no attack was found. */
   readonly violates: string | undefined;
   /** Present if the exact search has settled the question, so that the random one has not run. */
   readonly exact?: {
     /** Null if no attack exists. */
     readonly attack: Scenario | null;
-    /** Which properties are proved: all of them, only those of the kind `always`, or none. An empty proof counts as none. */
+    /**
+     * Which properties are proved. 'invariants' means that there is an attack, but none on a property of the kind `always`. With 'none'
+     * and no attack, the proof was vacuous, as when no node decides or the inputs make no difference.
+     */
     readonly proves: 'all' | 'invariants' | 'none';
-    /** Set if all properties are proved, and no fault can make a decision come later. */
+    /** True if no attack exists and every decision of every run comes in the same round, so that no fault can delay one. */
     readonly decidesAtOnce?: boolean;
   };
-  /** The attacks of the random search. */
+  /** The attacks of the random search, each once as a 'plan' and once as a 'schedule'. Empty if `exact` is present. */
   readonly attacks: readonly Attack[];
-  /** Whether it had too few runs to rely on, by the rule of `tolerance`. */
+  /** Whether the random search had too few runs to rely on, by the rule of `tolerance`. False if it did not run. */
   readonly hasFewRuns: boolean;
   /** By their topics. */
   readonly warnings: ReadonlyMap<string, string>;
 }
 
 /**
- * After an attack on liveness, it goes on to look for one on an invariant.
+ * Searches for an attack without loss. After one on liveness, it goes on to look for one on an invariant. For crashes, only the exact
+ * search is run, so a result without `exact` then says nothing.
  *
  * @param share the part of its usual steps that the random search gets
  */

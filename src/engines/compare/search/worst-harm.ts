@@ -23,7 +23,7 @@ import { needsSearch } from './line.js';
 import { type LosslessResult, searchLossless } from './lossless-search.js';
 
 export interface WorstHarm {
-  /** By point. It has only the points at which a scenario makes more runs unsafe than that of the row. */
+  /** By the index of a point. It has only the points at which a scenario makes more runs unsafe than that of the row. */
   readonly harms: ReadonlyMap<number, Measured>;
   /** Whether the exact search has shown that no run without loss is unsafe. */
   readonly isProvedSafe: boolean;
@@ -118,7 +118,11 @@ function* searchSafety(
   };
 }
 
-/** Unless outcomes say otherwise, an unsafe run fails. No scenario then makes more runs unsafe than the worst one makes fail. */
+/**
+ * Whether another scenario could make noticeably more runs unsafe than the one with these totals, which has the fewest successes. An
+ * unsafe run normally fails, so its failures bound the unsafe runs of any other. With a system's own outcomes, an unsafe run may
+ * succeed, and there is no such bound.
+ */
 function mayHideHarm({ verdicts }: Totals, { criterion, system, settings: { trials } }: Setup): boolean {
   const maySucceed = criterion.source === 'outcome' || hasOwnOutcome(system, 'unsafe');
   return exceeds(maySucceed ? trials : trials - verdicts.success, verdicts.unsafe, trials);

@@ -1,23 +1,28 @@
 import { applySwap, type Images, type Swap } from './swap-nodes.js';
 
 /**
- * The keys by which interchangeable nodes are sorted. Each local state and pending event contributes a number for
- * each such node, and its renaming contributes the same number for the renamed node. A node's key is the sum over a
- * global state.
+ * Sort keys for symmetry reduction. `canonical-form.ts` chooses one representative of the global states that differ only by a renaming
+ * of interchangeable nodes, and does so by sorting those nodes. A node's key must therefore not depend on the naming.
  *
- * The number identifies the orbit of the pair (local state or event, node). It is hashed, since sums of small numbers
- * often collide.
+ * Each local state and pending event contributes a number to the key of each interchangeable node, and a key is the sum over a global
+ * state. The number identifies the *orbit* of the pair (local state or event, node): the set of pairs into which renamings turn it. So
+ * a renamed state contributes the same number to the renamed node. It is hashed, since sums of small numbers often collide.
  */
 export class SortKeys {
-  /** The interchangeable nodes by group, their count, and the index of each swap's first node. */
+  /** The ids of the interchangeable nodes, group after group. `size` is their count. */
   readonly members: readonly number[];
   readonly size: number;
+  /** For each swap, the index in `members` of its first node. Its second node comes directly after that. */
   readonly firsts: readonly number[];
-  /** The contributions of each node's local states and of the pending events, in rows of `size`. */
+  /**
+   * `locals[node][local * size + m]` is what a local state of a node contributes to the key of `members[m]`. Likewise,
+   * `pendingEvents[event * size + m]`. An entry is undefined until `addLocal` or `addPending` has been called for it.
+   */
   readonly locals: number[][];
   readonly pendingEvents: number[] = [];
 
   private readonly images: Images;
+  /** The number of each pair's orbit, laid out like `locals` and `pendingEvents`. `pairs` counts the orbits. */
   private readonly localPairs: number[][];
   private readonly pendingPairs: number[] = [];
   private pairs = 0;
@@ -87,12 +92,13 @@ export class SortKeys {
   }
 }
 
+/** A local state of `node`, or a pending event, by its number. For an event, `node` is 0 and means nothing. */
 interface Item {
   readonly node: number;
   readonly number: number;
 }
 
-/** The most common orbit of a group maps to 0, since an event involves few nodes. */
+/** Hashes the orbits of one group's members. The most common orbit maps to 0, since an event involves few nodes. */
 function hashOrbits(row: readonly number[]): number[] {
   const times = (number: number): number => row.filter((one) => one === number).length;
   const common = row.reduce((best, one) =>

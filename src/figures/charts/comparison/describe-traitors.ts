@@ -63,7 +63,10 @@ function describeFixedInputs(rows: readonly RowDetails[]): string {
   return ` They take the worst positions found, and the inputs are fixed${inputs.length === 1 ? ` at ${inputs[0]}` : ''}.`;
 }
 
-/** Says where a claim is proved, unless that is at every point without loss whose trials agree with it. Null if nowhere. */
+/**
+ * Returns a clause such as 'a success rate of 100% is proved', or null if no row has that proof. If some row without loss shows the
+ * same rate but has no proof, the clause adds at how many points, and of which protocols, it is proved.
+ */
 function describeProof(rows: readonly RowDetails[], claim: Claim): string | null {
   const { rate, refutation } = CLAIMS[claim];
   const proved = rows.filter((row) => row.proved.includes(claim));

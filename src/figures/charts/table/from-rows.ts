@@ -43,7 +43,9 @@ import { classifyX, type RowSelection } from './x-column.js';
 
 /** The rows that one marker or bar stands for. */
 interface Point {
+  /** The values of the columns that name its line. */
   readonly key: Parameters;
+  /** The indices of its rows. Several rows are repeated runs, and are drawn as their mean or another statistic. */
   readonly indices: readonly number[];
   /** The first of them. */
   readonly row: PointRow;
@@ -155,7 +157,7 @@ export function tabulateRows(
 const nameColumn = (quantity: unknown, ifFormula: string): string =>
   typeof quantity === 'string' ? quantity : ifFormula;
 
-/** Whether the rows are a cumulative distribution that the user has computed, whose ties are vertical steps and no runs. */
+/** Whether the rows are a cumulative distribution that the user has computed. Rows with equal x are then a step, and not averaged. */
 function isStaircase(rows: readonly PointRow[], x: Drawn<PointRow>, heights: readonly Value[]): boolean {
   if (typeof x !== 'string' || !heights.every((height) => typeof height === 'number')) return false;
   const steps = listSteps(heights)
@@ -180,7 +182,8 @@ function locateResult(
 }
 
 /**
- * Gives each point its row with all columns, or else the parameters of its runs.
+ * Returns the figure's `rows`, one for each point. If any point merges several runs, each row has only the point's parameters, its
+ * number of runs and the plotted values. Otherwise the user's columns are kept too.
  *
  * @param plotted the label of each quantity, and its value at each point
  */

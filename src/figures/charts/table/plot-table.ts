@@ -170,7 +170,10 @@ function applyFormulas(lines: readonly Line[], { formulas = [] }: TableOptions):
   });
 }
 
-/** Finds the entries that show no failure outside the proven range. A failure in another line of the same point counts. */
+/**
+ * Finds the entries that need a caveat: their protocol ran outside the range in which it is proven, and yet they show no failure. An
+ * entry needs none if another line shows a failure in the same sample.
+ */
 function findUnproven(entries: readonly Entry[]): Map<Entry, UnprovenResult[]> {
   const found = [...groupBy(entries, ({ source }) => source)].flatMap(([source, own]) => {
     const results = findHiddenFailures(

@@ -1,4 +1,8 @@
-/* Tells one scene of an attack: what happens to the nodes, what they do about it, and what becomes of their messages. */
+/*
+ * Puts one scene of an attack into sentences. A *scene* is a group of steps that are told together: the copies of a lie, the loyal
+ * messages of one type, or one timer at several nodes. The sentences say what happens to the nodes, how they react, and which of their
+ * messages the network holds back.
+ */
 import type { RunEvent, RunMessage } from '../../../engines/results/run-record.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
@@ -20,14 +24,14 @@ import type { StandIn } from './loyal-stand-in.js';
 import { isAction, isIgnored, missesTimeout, type Scene, type Step, type TimedAttack } from './scenes.js';
 import { formatPath, joinPhrases, type Wording } from './wording.js';
 
-/** Longer values of a state are left out, and so are more changes than this. */
+/** A change of state is not told if its value has more characters than this. None is told if there are more than `MAX_CHANGES`. */
 const MAX_VALUE_LENGTH = 64;
 const MAX_CHANGES = 3;
 const MAX_BASIS_LENGTH = 120;
-/** More different messages of one node are only counted. */
+/** If a node sends or receives more distinct messages than this, they are counted instead of quoted. */
 const MAX_MESSAGES = 4;
 
-/** A stored message has been told when it arrived. */
+/** Whether a value of a state is a message, or a list with one. Such a change is not told, because the message's arrival was. */
 const holdsMessage = (value: Value): boolean =>
   [value].flat().some((item) => listFields(item).some(([name]) => name === 'type'));
 
@@ -43,9 +47,11 @@ function listDifferences(before: Value, after: Value): Difference[] {
   });
 }
 
+/** Tells the scenes of one attack. They must be told in order, because a long message that has been quoted is later only referred to. */
 export class SceneTeller {
   private readonly attack: TimedAttack;
   private readonly words: Wording;
+  /** By traitor, what a loyal node would have sent in its place. Null if that is not certain. */
   private readonly standIns: ReadonlyMap<number, StandIn | null>;
   /** Without timeouts, only the order of events matters. */
   private readonly hasClock: boolean;
@@ -114,6 +120,7 @@ export class SceneTeller {
     ];
   }
 
+  /** Whether one of these steps of a node sends, decides, has further events or sets a timer, or is the last of the attack. */
   private isDecisive(own: readonly Step[]): boolean {
     return own.some((step) => isAction(step) || step.cause.setTimers || step === this.attack.steps.at(-1));
   }
@@ -135,7 +142,10 @@ export class SceneTeller {
     return `${verb} ${this.describeTally(tally)}${late.length > 0 ? ` (late: ${delays.join('; ')})` : ''}`;
   }
 
-  /** Lists the messages of these steps, and the earlier ones of the same type and round that the node did not ignore. */
+  /**
+   * Lists a node's *tally*: the messages of these steps, and the earlier ones of the same type and round that changed its state. If
+   * they have more than `MAX_MESSAGES` distinct contents, it lists only those of these steps.
+   */
   private listTally(own: readonly Step[]): RunEvent[] {
     const { run, rounds } = this.attack;
     const { node, at, cause } = own.at(-1) as Step;

@@ -29,12 +29,13 @@ import { createProblem } from '../attack-trials.js';
 export interface TableState<Source> {
   /** What the subclass keeps of it. */
   readonly source: Source;
-  /** Its digit in the round that begins. */
+  /** The index, in the next round's alphabet, of the value that it sends. This is its digit in its receivers' keys; 0 is silence. */
   readonly said: number;
-  /** Equal lists of decisions have the same number. */
+  /** Identifies the node's list of decisions: equal lists have the same number, until the table is emptied. It is not a count. */
   readonly decisions: number;
   /** What properties see of it. The table notices if they read the state. */
   readonly end: NodeEnd;
+  /** Its successor for each key that has occurred so far. */
   readonly next: Map<number, TableState<Source>>;
 }
 
@@ -43,16 +44,18 @@ export interface OpenRound<Source> {
   /** From 0. */
   readonly round: number;
   readonly before: readonly TableState<Source>[];
+  /** By node, the key of what it has received. The array is reused, so it is valid only during the call of `complete`. */
   readonly keys: ArrayLike<number>;
+  /** Those of the whole script, and not only of this round. */
   readonly lies: readonly Lie[];
   /** The nodes whose entries are missing, in ascending order. */
   readonly nodes: readonly number[];
 }
 
-/** Stands for all runs in which the same nodes make the same decisions in the same rounds. */
+/** A node of a trie of decisions. It stands for all runs in which the same nodes make the same decisions in the same rounds. */
 interface DecisionHistory<Result> {
   readonly next: Map<number, DecisionHistory<Result>>;
-  /** By the judge. */
+  /** The cached result of each judging function. A result is cached only if the function read no node's `state`. */
   readonly results: Map<object, Result>;
 }
 

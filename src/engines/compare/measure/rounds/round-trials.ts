@@ -1,6 +1,7 @@
 /*
- * Runs silent and scripted traitors against a protocol in rounds, with the steps of the exact search. It explains no mistake: after
- * anything unusual, it leaves that trial and all later ones to the simulation.
+ * A fast path for the trials of silent and scripted traitors against a protocol in rounds. It looks up whole rounds in a table, whose
+ * entries come from the transitions of the exact search. It reports no errors: if a handler throws or uses chance, or a property reads
+ * `heardSoFar` before the end, that trial and all later ones fall back on the simulation.
  */
 import type { RoundMessage } from '../../../../model/in-rounds.js';
 import type { NodeEnd, System } from '../../../../model/system.js';
@@ -28,9 +29,9 @@ const TRAITOR: NodeEnd = { state: Object.freeze({}), ...UNDECIDED, crashed: fals
 const DOWN: NodeEnd = { state: null, ...UNDECIDED, crashed: true, byzantine: false };
 
 /**
- * Limits on the work of computing steps, in the units of `COST`. The table is given up if it does not pay, as when the states hold
- * their history: it may spend `advance`, and what a simulation would have spent on the events of its trials. It is emptied after
- * `perTable`, which bounds the memory of its states.
+ * Limits on the work of computing entries, in the units of `COST`. The table starts with a credit of `advance`, and earns `perEvent`
+ * for each event that it saves a simulation. It is given up if the credit runs out, as when states hold their history and so seldom
+ * repeat. It is emptied after each `perTable` of work, which bounds the memory of its states.
  */
 const WORK = { advance: 400_000, perEvent: 6, perTable: 10_000_000 };
 

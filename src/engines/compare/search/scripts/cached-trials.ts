@@ -31,7 +31,7 @@ export interface CachedTrial {
 /** Holds the steps of a machine that keeps a vote for each of seven nodes. */
 const CACHE_BYTES = 128 << 20;
 
-/** The system must have no obstacle to traitors. */
+/** The system must be one that the adversary can attack: `explainObstacle` must return null for it. */
 export class CachedTrials {
   readonly arena: Arena;
   /** The steps that it has taken. */

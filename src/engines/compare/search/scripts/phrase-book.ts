@@ -1,10 +1,13 @@
-/* What traitors can say: everything that a node has said in some loyal run, or a traitor under some plan of the adversary. */
+/*
+ * The messages from which scripts are built: everything that a node has sent in some recorded loyal run, or a traitor under some plan
+ * of the adversary. The *phrase book* indexes them by recording, round, sender and receiver.
+ */
 import { addTime, roundTime } from '../../../../model/time.js';
 import type { Value } from '../../../../model/values/value.js';
 import { distinct, groupBy } from '../../../../util/collections.js';
 import type { Script } from '../../measure/scenario.js';
 
-/** A message of a recorded run. */
+/** One message of a recorded run. */
 export interface Speech {
   readonly from: number;
   readonly to: number;
@@ -20,7 +23,7 @@ export interface Recording {
   readonly traitors: readonly number[];
 }
 
-/** What one traitor tells one node in one round. Equal phrases are the same object. */
+/** The messages, perhaps none, that one traitor sends to one node in one round. Equal phrases are the same object. */
 export interface Phrase {
   readonly id: number;
   readonly lies: Script['lies'];

@@ -27,10 +27,10 @@ export interface LoyalRecording extends Recording {
   readonly hasCoins: boolean;
 }
 
-/** So many values get a run in which all nodes have them. */
+/** At most this many values get a run in which every node has that value as its input. */
 const MAX_VALUES = 8;
 
-/** The loss rates of the runs with mixed inputs, which bring out what nodes say when they are unsure. */
+/** The loss rates of the *troubled* runs, which have random inputs. They bring out what nodes say when they are unsure. */
 const TROUBLED_LOSS = [0, 0.1, 0.3];
 
 const REHEARSAL_LOSS = [0, 0.5, 0.7];

@@ -1,23 +1,26 @@
 /*
- * Searches for the script that leaves the fewest successes. A script fixes the traitors, the inputs, and what each traitor tells each
- * node in each round. It is cheap to run, and short enough to read.
+ * Searches for the script that leaves the fewest successes, by hill climbing. A *script* fixes the traitors, the inputs, and what each
+ * traitor tells each node in each round. It is cheap to run, and short enough to read. The stages are:
  *
- * 1. **Words.** The protocol runs without traitors, with equal inputs, mixed inputs and loss, and under some plans of the adversary. A
- *    traitor may tell any node in any round what was said there in any of these runs, or nothing (`phrase-book.ts`). So the search needs
- *    to know nothing about the messages, except whose signatures they bear (`signed-lies.ts`).
- * 2. **A field.** It has silent traitors at each position, the recorded plans, single signed lies and random scripts (`script-writer.ts`).
- *    If none of them breaks the protocol without loss, the classic splits are tried.
- * 3. **Climbing.** At a few loss rates, the best of the field climb: each tries small changes on the same losses as itself, and takes
- *    one that does at least as much harm. Changes that make no difference are taken too, because most lies matter only together. Silent
- *    traitors among equal inputs are an easy local optimum, so most climbers have mixed inputs, and must keep them mixed. After each stage, the
- *    worse half leaves, and the others get more trials for each change.
- * 4. **A final.** At every loss rate, the last climbers and the best silent traitors compete. At the other rates than those of step 3, the best climb a little first.
+ * 1. **Recording.** The protocol runs without traitors, with equal inputs, mixed inputs and loss, and under some plans of the
+ *    adversary. A traitor may tell any node in any round what was said there in any of these runs, or nothing (`phrase-book.ts`). These
+ *    messages are the search's *words*. So it needs to know nothing about them, except whose signatures they bear (`signed-lies.ts`).
+ * 2. **Starting points**, called the *field*: silent traitors at each position, the recorded plans, single signed lies and random
+ *    scripts (`script-writer.ts`). If none of them breaks the protocol without loss, *splits* are tried, in which the traitors argue
+ *    for one value to some nodes and for another to the rest.
+ * 3. **Hill climbing**, at each positive rate of `rates`. The most harmful starting points become *climbers*. Each tries small changes
+ *    on the same losses as itself, and takes one that does at least as much harm. Changes that make no difference are taken too,
+ *    because most lies matter only together. Silent traitors among equal inputs are an easy local optimum, so most climbers have mixed
+ *    inputs, and must keep them mixed. After each pass, the less harmful half is dropped, and the others get more trials for each
+ *    change.
+ * 4. **Selection.** At every loss rate of the grid, the last climbers and the most harmful silent traitors compete by successive
+ *    halving. At a rate outside `rates`, the best of them climb a little first (see `POLISH`).
  * 5. **Pruning.** The winner loses the lies that make no difference.
  *
- * With setups that have `seeksHarm`, the same steps find the script that makes the most runs unsafe.
+ * With setups that have `seeksHarm`, the same stages find the script that makes the most runs unsafe.
  *
- * The caller measures the chosen script on fresh trials. A script cannot pass on a loyal signature, follow coins or choose delays, so it asks for plans
- * to compete as well where that could matter.
+ * The caller measures the chosen script on fresh trials. A script cannot pass on a loyal signature, follow coins or choose delays.
+ * Where that could matter, the result has `needsPlans`, and the caller lets plans compete as well.
  */
 import { distinct, groupBy, sum } from '../../../../util/collections.js';
 import { type Competition, selectLowest } from '../../../attacks/successive-halving.js';
@@ -43,13 +46,13 @@ export interface ScriptProblem extends WordsProblem {
   readonly sharesHandlers: boolean;
   /** Gives the table that they then share, for a protocol in rounds. */
   readonly getTable?: GetTable | undefined;
-  /** The rates at which the whole field competes, from 0 upwards. */
+  /** The loss rates of stages 2 and 3, in ascending order. The first is 0, even if `setups` lacks it. */
   readonly rates: readonly number[];
   /** The positions and inputs at which silent traitors are tried. The first wins ties. */
   readonly casts: readonly Cast[];
-  /** Casts in which silence is known to be harmful. They compete in every final. */
+  /** Casts in which silence is known to be harmful. They compete in stage 4 at every rate. */
   readonly silences: readonly Cast[];
-  /** False where a theorem rules out an attack without loss. */
+  /** As in `Line`. If false, no splits are tried. */
   readonly isSearched: boolean;
   /** Whether it only finds starting points for a search with lies, which varies the inputs too. */
   readonly isPreliminary?: boolean;
@@ -58,7 +61,7 @@ export interface ScriptProblem extends WordsProblem {
 }
 
 interface WorstScripts {
-  /** The most harmful at each loss rate of the grid. It may have no lies. */
+  /** The most harmful at each loss rate, in the order of `setups`. It may have no lies. */
   readonly scripts: readonly Script[];
   /** The casts in which silence does the most harm. */
   readonly silences: readonly Cast[];
@@ -66,7 +69,7 @@ interface WorstScripts {
   readonly needsPlans: boolean;
 }
 
-/** The result of the search, and two ways to go on with its words and its step cache. */
+/** The result of the search, and two ways to continue it that reuse its recordings and its step cache. */
 export interface FoundScripts extends WorstScripts {
   /** Tries further random scripts until one makes a run unsafe, for a small share of the work so far. */
   sampleForHarm(): Work<void>;
@@ -77,7 +80,7 @@ export interface FoundScripts extends WorstScripts {
 /** The sample for harm has this share of the work, and this many trials of each script at each rate. */
 const HARM_SAMPLE = { share: 0.1, trials: 4 };
 
-/** The trials of each script in the first look at the field, and the number of climbers that need not have mixed inputs. */
+/** The trials of each starting point in the first ranking, and the number of climbers that need not have mixed inputs. */
 const FIELD = { trials: 6, anyInputs: 2 };
 
 const CLIMB = {

@@ -1,4 +1,4 @@
-/* Writes scripts from a phrase book: as a plan has told them, as a split, at random, or by changing another. */
+/* Generates and mutates the scripts of `script-search.ts`: from a recorded plan, as a split, at random, or by changing another. */
 import type { Value } from '../../../../model/values/value.js';
 import type { Cast } from '../../../fuzz/timed/arena.js';
 import { takesInput } from '../../../fuzz/timed/inputs.js';
@@ -8,20 +8,26 @@ import type { Scenario, Script } from '../../measure/scenario.js';
 import type { Setup } from '../../setup/set-up.js';
 import type { Phrase, PhraseBook } from './phrase-book.js';
 
-/** A script with the choices that made it. Equal ones are the same object. */
+/**
+ * A script with the choices that made it. A writer returns the same object for scripts with the same traitors, loyal inputs and lies,
+ * so `voices` and the traitors' own inputs are those with which it was first written.
+ */
 export interface Draft extends Script {
-  /** For each round, traitor and receiver, the recording that the traitor follows there. */
+  /**
+   * A *voice* is the index of the recording from which a traitor takes its messages to one node in one round, or `SILENCE`. It is at
+   * `(round * traitors + seat) * nodes + receiver`, where rounds count from 0 and `seat` is the traitor's index in `cast.traitors`.
+   */
   readonly voices: readonly number[];
 }
 
 /** The voice of a traitor that says nothing. */
 const SILENCE = -1;
 
-/** The positions of a book's recordings, by their kinds. */
+/** The indices of a phrase book's recordings, by their kinds. */
 export interface Sources {
   /** Runs without loss in which all nodes have the same input. Their messages argue plainly for one value. */
   readonly unanimous: readonly number[];
-  /** Runs with mixed inputs or with loss, and rehearsals. */
+  /** Runs with mixed inputs or with loss, and *rehearsals*, in which only would-be traitors run, so that they can sign every message. */
   readonly troubled: readonly number[];
   readonly plans: readonly number[];
 }
