@@ -25,12 +25,14 @@ const collect = (leader: string, acceptor: string) => exchange(leader, acceptor,
 const begin = (leader: string, acceptor: string) => exchange(leader, acceptor, 'Begin', 'Accept');
 
 describe('the games', () => {
-  test('are followed only by folded text, so that no answer is on the screen before the reader has played', () => {
+  test('are followed only by folded text or the next question, so that no answer is on the screen before the reader has played', () => {
     const cells = notebooks.find(({ file }) => file.startsWith('0-'))?.cells ?? [];
     const answers = cells.filter((_, i) => cells[i - 1]?.source.includes('challenge('));
-    expect(answers).toHaveLength(5);
+    expect(answers).toHaveLength(7);
     for (const { id, source } of answers)
-      expect(source.replace(/<details>.*?<\/details>/gs, '').trim(), id).toBe('');
+      expect(source.replace(/<details>.*?<\/details>/gs, '').trim(), id).toMatch(
+        /^$|^\*\*[^*]+\?\*\*[^\n]*$/,
+      );
   });
 
   test.each([
