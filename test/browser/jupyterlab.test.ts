@@ -399,7 +399,7 @@ test("a student's widget state is saved, and the export menu includes it in repo
   await picture(0).toContain('Propose');
   // Storing the picture has not rebuilt the widget: it still has the focus and the remaining moves.
   await page.keyboard.press('End');
-  await picture(0).toContain('decides attack');
+  await picture(0).toContain('decides to attack');
   await run(page, 1);
   await page.locator('.ql-generals .told').click();
   await picture(1).toContain('Lieutenant 1 retreats');
