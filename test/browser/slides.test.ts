@@ -116,14 +116,13 @@ const readSlides = (page: Page) =>
     const seen = [];
     for (const [index, slide] of slides.entries()) {
       (globalThis as unknown as { Reveal: { slide(index: number): void } }).Reveal.slide(index);
-      // Sliders are drawn after the page has loaded, so they are fitted in the frames after their slide appears.
-      if (slide.querySelector('.ql-sliders'))
+      // Sliders and tables of rounds are drawn after the page has loaded, so they are fitted in the frames after their slide appears.
+      if (slide.querySelector('.ql-sliders, .ql-rounds'))
         for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
       const body = slide.querySelector('.body') as HTMLElement;
       const prose = [...body.querySelectorAll<HTMLElement>('p, li')].filter((one) => !one.closest('.widget'));
-      const sizes = [...prose, ...body.querySelectorAll('td')].map((one) =>
-        Number.parseFloat(getComputedStyle(one).fontSize),
-      );
+      const cells = [...body.querySelectorAll('td')].filter((one) => !one.closest('.widget'));
+      const sizes = [...prose, ...cells].map((one) => Number.parseFloat(getComputedStyle(one).fontSize));
       const picture = body.querySelector('.frame')?.getBoundingClientRect();
       seen.push({
         title: body.querySelector<HTMLElement>('h1, h2')?.textContent.trim() ?? '',

@@ -31,7 +31,8 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
   const [board, key, result] = [html('div', 'board'), html('p', 'key'), html('p', 'result banner')];
   const notice = html('span', 'notice');
   for (const status of [result, notice]) status.setAttribute('role', 'status');
-  const controls = html('div', 'controls');
+  // Slides use the class `controls` for their own arrows.
+  const controls = html('div', 'actions');
   const addButton = (name: string, text: string, click: () => void): HTMLButtonElement => {
     const button = controls.appendChild(html('button', name, text));
     button.addEventListener('click', click);
