@@ -99,7 +99,7 @@ test('many values are chosen from a menu, in which markup stays text', async () 
 
 test('beyond its stored steps or properties, the table asks for the kernel', async () => {
   const large = await show(play(twoRoundKing({ nodes: 9, traitors: 2 }), { traitors: 2 }));
-  await large.getByText('Scroll the table sideways to see all its 6 rounds.').waitFor();
+  await large.getByText('Scroll the table sideways to see its other columns.').waitFor();
   await find(large, '1 0 2').click();
   expect(await find(large, '1 0 2').textContent()).toBe('1');
   await large.getByRole('button', { name: 'Can I win?' }).click();

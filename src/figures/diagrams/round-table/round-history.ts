@@ -80,7 +80,7 @@ export function readHistory(run: Run, inputs: readonly Value[]): RoundHistory | 
   return rounds > 0 ? { rounds, nodes, fates: readFates(run) } : null;
 }
 
-function readFates({ events, messages }: Run): RoundHistory['fates'] {
+function readFates({ events, messages }: Run): Map<string, 'late' | 'lost'> {
   const fates = new Map<string, 'late' | 'lost'>();
   // The moves of an attack also lose the messages that a crash cuts off.
   const isAttack = attackRecords.has(events);

@@ -1,5 +1,4 @@
 /* The front end of the game in rounds. It reports the player's changes, and draws the run that the engine computes from them. */
-import { formatQuantity } from '../../../figures/core/format-text.js';
 import { listMarks } from '../../../figures/diagrams/round-table/round-grid.js';
 import type { Position } from '../../../play/rounds/position.js';
 import { html, setText } from '../../page/dom.js';
@@ -44,11 +43,7 @@ export function renderTable({ model, el }: RenderContext<RoundsState>): () => vo
   if (model.get('stored') === null) addButton('save', 'Save as PDF', () => ask({ wants: 'file' }));
   controls.append(notice);
   // What changes its height is below the board, so that no square moves from under the pointer.
-  const overflow = html(
-    'p',
-    'overflow',
-    `Scroll the table sideways to see all its ${formatQuantity(rules.values.length, 'round')}.`,
-  );
+  const overflow = html('p', 'overflow', 'Scroll the table sideways to see its other columns.');
   root.append(goal, overflow, board, key, result, controls);
   el.replaceChildren(root);
 
