@@ -2,13 +2,73 @@
 
 type ByName<Entry> = { readonly [name: string]: Entry };
 
+/** A parameter or a result, in the parts from which a figure builds an axis title, a column heading or a phrase of its caption. */
+export interface Quantity {
+  /** As it stands in a sentence, without article or unit: 'message loss'. For a count, it is the plural: 'nodes'. */
+  readonly noun: string;
+  /** Replaces `noun` on axes and in headings, as 'crashed' does for 'crashed nodes'. */
+  readonly label?: string;
+  /** Follows a title in parentheses, as in "Timeout (ms)". With '%', the values are fractions and are shown in per cent. */
+  readonly unit?: string;
+  /** Set only for a count. A caption then says "1 node", "3 nodes" and "against the number of nodes". */
+  readonly singular?: string;
+  /**
+   * With 'a' or 'an', a caption says "a timeout of 10 ms". With 'the', which suits a choice among words, it says "the ring topology".
+   * Without an article, it says "timeout = 10 ms".
+   */
+  readonly article?: 'a' | 'an' | 'the';
+}
+
+const count = (singular: string, noun = `${singular}s`): Quantity => ({ noun, singular });
+const duration = (noun: string): Quantity => ({ noun, unit: 'ms', article: 'a' });
+const probability = (noun: string): Quantity => ({ noun, unit: '%' });
+
+/** The names that mean the same in every system, also in a user's own. Any other parameter stays plain, as in "retries = 3". */
+export const QUANTITIES: ByName<Quantity> = {
+  nodes: count('node'),
+  traitors: count('traitor'),
+  crashed: { ...count('crashed node'), label: 'crashed' },
+  rounds: count('round'),
+  messages: count('message'),
+  tries: count('try', 'tries'),
+  leaders: count('leader'),
+  acceptors: count('acceptor'),
+  participants: count('participant'),
+  initiators: count('initiator'),
+  updates: count('update'),
+
+  loss: probability('message loss'),
+  'marker loss': probability('marker loss'),
+  duplication: probability('message duplication'),
+  crash: probability('crash probability'),
+
+  delay: duration('message delay'),
+  timeout: duration('timeout'),
+  deadline: duration('deadline'),
+  lifetime: duration('lifetime'),
+  patience: duration('patience'),
+  wait: duration('wait'),
+  time: duration('time'),
+  latency: duration('latency'),
+
+  protocol: { noun: 'protocol', article: 'the' },
+  topology: { noun: 'topology', article: 'the' },
+  strategy: { noun: 'strategy', article: 'the' },
+  fifo: { noun: 'FIFO ordering' },
+
+  // `compare` renames a parameter that has the name of one of its own columns.
+  'messages (parameter)': { ...count('message'), label: 'messages (parameter)' },
+  'time (parameter)': { noun: 'time', label: 'time (parameter)' },
+  'protocol (parameter)': { noun: 'protocol', article: 'the', label: 'protocol (parameter)' },
+};
+
 export interface Wording {
   /** Follows "for" in a caption, as in "for the two generals". */
   readonly name: string;
   /** Replaces the name, and the mention of a parameter, if that has this value throughout. */
   readonly variant?: { readonly parameter: string; readonly value: string; readonly name: string };
-  /** The titles of parameters, outcomes and measures, with their units. Axes and legends use them. */
-  readonly titles?: ByName<string>;
+  /** The parameters, outcomes and measures that `QUANTITIES` lacks, or that mean something else here. */
+  readonly quantities?: ByName<Quantity>;
   /** For each outcome, a clause that completes "Share of runs in which …". */
   readonly outcomes?: ByName<string>;
   /**
@@ -23,6 +83,11 @@ export interface Wording {
   /** The parameter that states the experiment's own crashes. */
   readonly crashParameter?: string;
 }
+
+/** The unit of the rate of an outcome. */
+export const SHARE_OF_RUNS = '% of runs';
+
+const ROUND_LENGTH = duration('round length');
 
 const TWO_GENERALS = {
   outcomes: { both: 'both generals attack', alone: 'one general attacks alone', neither: 'neither attacks' },
@@ -57,20 +122,20 @@ export const WORDING: ByName<Wording> = {
   commit: {
     name: 'atomic commit',
     variant: { parameter: 'protocol', value: 'two-phase', name: 'two-phase commit' },
-    titles: { success: 'All commit or all abort (% of runs)' },
+    quantities: { success: { noun: 'all commit or all abort', unit: SHARE_OF_RUNS } },
     settings: { crash: (values) => `${values} coordinator crash probability` },
     minor: ['participants'],
     crashParameter: 'crash',
   },
   duel: { name: 'competing Paxos leaders' },
   'failure-detector': { name: 'a heartbeat failure detector' },
-  floodset: { name: 'FloodSet', titles: { step: 'Round length (ms)' }, minor: ['step'] },
+  floodset: { name: 'FloodSet', quantities: { step: ROUND_LENGTH }, minor: ['step'] },
   gossip: {
     name: 'gossip',
-    titles: {
-      every: 'Round length (ms)',
-      reached: 'Fraction of nodes reached',
-      everyone: 'All nodes reached (% of runs)',
+    quantities: {
+      every: ROUND_LENGTH,
+      reached: { noun: 'fraction of nodes reached' },
+      everyone: { noun: 'all nodes reached', unit: SHARE_OF_RUNS },
     },
     outcomes: { everyone: 'all nodes are reached' },
     settings: {
@@ -83,7 +148,7 @@ export const WORDING: ByName<Wording> = {
   'majority-vote': { name: 'majority voting', ...AGREEMENT, settings: STRATEGY },
   'mutual-exclusion': {
     name: 'mutual exclusion',
-    titles: { use: 'Time in the critical section (ms)' },
+    quantities: { use: duration('time in the critical section') },
     minor: ['use'],
   },
   'oral-messages': { name: 'oral messages', ...GENERALS },
@@ -97,7 +162,11 @@ export const WORDING: ByName<Wording> = {
   },
   raft: {
     name: 'Raft',
-    titles: { least: 'Shortest timeout (ms)', spread: 'Timeout spread (ms)', within: 'Deadline (ms)' },
+    quantities: {
+      least: duration('shortest timeout'),
+      spread: duration('timeout spread'),
+      within: duration('deadline'),
+    },
     minor: ['least', 'spread', 'terms'],
     ...MUTANTS,
   },
@@ -107,8 +176,7 @@ export const WORDING: ByName<Wording> = {
   snapshot: { name: 'the Chandy–Lamport snapshot', minor: ['initiators'] },
   'traitor-probability': {
     name: 'Byzantine agreement',
-    titles: { probability: 'Traitor probability' },
-    settings: { probability: (values) => `a traitor probability of ${values}` },
+    quantities: { probability: { noun: 'traitor probability', article: 'a' } },
     ...AGREEMENT,
   },
   'two-generals': { name: 'the two generals', ...TWO_GENERALS },

@@ -105,20 +105,18 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
 /**
  * Draws the level of a chart whose y is no function of x, and so has no crossings. Those of a distribution are its percentiles.
  *
- * @param xTitle of a distribution, for its unit
+ * @param unit follows a value of x. It is undefined unless the chart is a distribution, and may be empty
  * @throws ArgumentError for an invalid level
  */
-export function drawPlainLevel(given: number | undefined, plotted: Plotted, xTitle?: string): LevelReport {
+export function drawPlainLevel(given: number | undefined, plotted: Plotted, unit?: string): LevelReport {
   if (given === undefined) return evaluateLevel(given, plotted);
   checkLevel(given, plotted);
   const { lines, shares, failure } = plotted;
   const level = failure ? Number((1 - given).toFixed(15)) : given;
   const label = shares ? `${toPercent(level)}%` : String(level);
-  const unit =
-    /\(([^()]+)\)$/.exec(xTitle ?? '')?.[1] ?? /^(rounds|messages)\b/i.exec(xTitle ?? '')?.[1]?.toLowerCase();
   const format = (x: number): string =>
     formatNumeral(x < 100 ? Number(x.toPrecision(3)) : Math.round(x)) + (unit ? ` ${unit}` : '');
-  const found = (xTitle === undefined ? [] : lines).map((line, series) => {
+  const found = (unit === undefined ? [] : lines).map((line, series) => {
     const x = line.values.find(({ y }) => y >= level - 1e-12)?.x;
     const place = x === undefined ? `never reaches ${label}` : `reaches ${label} at ${format(x)}`;
     return {

@@ -15,9 +15,9 @@ import {
 } from '../core/options.js';
 import { findRecipe, type Recipe } from '../core/redraw.js';
 import { applyTheme, isPlain } from '../core/theme.js';
-import { joinCaptions } from './captions.js';
 import { addEvidence } from './comparison/comparison-sweep.js';
 import { shareStyles } from './line-chart/shared-styles.js';
+import { joinCaptions } from './panel-captions.js';
 import { drawPanels, formatPanelLabel } from './panel-grid.js';
 import { withoutGuess } from './student-guess.js';
 
@@ -75,7 +75,7 @@ export function panels(figures: readonly Figure[], options: PanelsOptions = {}):
       name: options.name ?? slugify(`${figures[0]?.name} panels`),
       alt: parts.map(({ alt }, i) => `${formatPanelLabel(i)} ${alt}`).join(' '),
       caption: joinCaptions(
-        parts.map(({ caption }) => caption),
+        parts,
         parts.map((_, i) => formatPanelLabel(i)),
       ),
       rows: figures.flatMap(({ rows }, i) => rows.map((row) => ({ panel: formatPanelLabel(i), ...row }))),

@@ -1,5 +1,6 @@
 /** Text formatting for axes, labels, captions and alt text. */
 
+import { lookUp, QUANTITIES } from '../../experiments/wording.js';
 import type { System } from '../../model/system.js';
 import { formatPercent, formatShortPercent, roundSignificant } from '../../util/format-text.js';
 
@@ -49,6 +50,11 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+/** Lets a title or a sentence continue another sentence. An abbreviation, such as `RTT`, keeps its capital. */
+export function decapitalize(text: string): string {
+  return text.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
+}
+
 /** Formats a count with its noun: `1 message`, `3 messages`. */
 export function formatQuantity(count: number, noun: string): string {
   return `${formatNumeral(count)} ${noun}${count === 1 ? '' : 's'}`;
@@ -60,16 +66,9 @@ export function formatSpan(counts: readonly number[], noun: string): string {
   return `${least < most ? `${formatNumeral(least)} to ` : ''}${formatQuantity(most, noun)}`;
 }
 
-/** The parameters that are probabilities, and are therefore shown in per cent. */
-const PROBABILITY_NAMES: { readonly [name: string]: string } = {
-  loss: 'message loss',
-  'marker loss': 'marker loss',
-  duplication: 'message duplication',
-  crash: 'crash probability',
-};
-
+/** Whether a parameter is a probability, and is therefore shown in per cent. */
 export function isShare(parameter: string): boolean {
-  return Object.hasOwn(PROBABILITY_NAMES, parameter);
+  return lookUp(QUANTITIES, parameter)?.unit === '%';
 }
 
 /** Converts a probability to per cent, and leaves other parameters as they are. */
@@ -77,45 +76,15 @@ export function toAxisUnits(parameter: string, value: number): number {
   return isShare(parameter) ? toPercent(value) : value;
 }
 
-/** The parameters and measures that are times, and are therefore in ms. */
-const TIME_PARAMETERS = ['delay', 'timeout', 'deadline', 'lifetime', 'patience', 'wait', 'time', 'latency'];
-
 /** The name of a parameter in words: `message loss`, `nodes`, or `latency (ms)` for `latency_ms`. */
 export function formatAxisName(parameter: string): string {
   return (
-    (isShare(parameter) ? PROBABILITY_NAMES[parameter] : undefined) ??
+    (isShare(parameter) ? QUANTITIES[parameter]?.noun : undefined) ??
     parameter
       .replace(/([a-z])([A-Z])/g, (_, a: string, b: string) => `${a} ${b.toLowerCase()}`)
       .replaceAll('_', ' ')
       .replace(/(?<!\bper|\bin) ([mun]?s)$/, ' ($1)')
   );
-}
-
-/**
- * The default title of a parameter's axis: `Message loss (%)`, `Message delay (ms)`, `Nodes`.
- *
- * @param isSimulated false for a user's own numbers, whose times may be in any unit
- */
-export function formatAxisTitle(parameter: string, isSimulated = true): string {
-  if (/^[mun]s$/.test(parameter)) return `Time (${parameter})`;
-  const name = parameter === 'delay' ? 'message delay' : formatAxisName(parameter);
-  // A symbol such as q1 or α would become another one.
-  const title = /^([a-z]\d|[α-ω])/.test(name) ? name : capitalize(name);
-  return `${title}${isShare(parameter) ? ' (%)' : isSimulated && TIME_PARAMETERS.includes(parameter) ? ' (ms)' : ''}`;
-}
-
-/** The default title of an axis that shows how often these outcomes occurred. */
-export function formatRateTitle(outcomes: readonly string[]): string {
-  const [outcome = ''] = outcomes;
-  if (outcomes.length > 1) return 'Fraction of runs (%)';
-  return `${capitalize(formatAxisName(outcome))} ${/^(success|failure)$/.test(outcome) ? 'rate (%)' : '(% of runs)'}`;
-}
-
-/** An axis title for use in a sentence: `Message loss (%)` gives `message loss`. */
-export function stripTitle(title: string): string {
-  return title
-    .replace(/, %( of runs)?$| \(%( of runs)?\)$/, '')
-    .replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
 }
 
 /** Formats a word or a boolean. A sweep stores the latter as 'true' or 'false'. */
@@ -165,7 +134,7 @@ function formatSettingName(parameter: string): string {
   return isShare(parameter) ? parameter : formatAxisName(parameter);
 }
 
-export function singular(name: string): string {
+function singular(name: string): string {
   return name.endsWith('ies') ? `${name.slice(0, -3)}y` : name.slice(0, -1);
 }
 

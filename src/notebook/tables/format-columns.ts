@@ -1,6 +1,6 @@
 /* Gives a table's columns their headings, units and rounding. */
-import { titleParameter } from '../../figures/charts/axis-titles.js';
-import { capitalize, isShare, stripTitle } from '../../figures/core/format-text.js';
+import { describeColumn, formatTitle } from '../../figures/charts/axis-titles.js';
+import { capitalize, decapitalize, isShare } from '../../figures/core/format-text.js';
 import { type Fields, formatValue, invalidArgument, suggestFraction } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatRate, roundSignificant } from '../../util/format-text.js';
@@ -105,8 +105,8 @@ function checkFractions(rows: readonly Fields[], column: string): void {
 /** Names a column as a chart names its axis, unless it is a symbol or already a phrase. */
 function nameQuantity(name: string, systems: readonly string[]): { quantity: string; unit: string } {
   if (!/^[a-z]{3}\w*$/i.test(name)) return { quantity: name.replace(/^[a-z]{3}/, capitalize), unit: '' };
-  const [, quantity = name, unit = ''] = /^(.*?)(?: \((.*)\))?$/.exec(titleParameter(name, systems)) ?? [];
-  return { quantity, unit };
+  const { unit = '', ...words } = describeColumn(name, systems);
+  return { quantity: formatTitle(words), unit };
 }
 
 function nameStatistic(rows: readonly Fields[], column: string, result: Result, quantity: string): string {
@@ -115,7 +115,7 @@ function nameStatistic(rows: readonly Fields[], column: string, result: Result, 
   const isMean =
     column !== result.name ||
     rows.some((row) => `${column} p95` in row || (!result.isRate && `${column} trials` in row));
-  return isMean && !/^mean/i.test(quantity) ? `Mean ${stripTitle(quantity)}` : quantity;
+  return isMean && !/^mean/i.test(quantity) ? `Mean ${decapitalize(quantity)}` : quantity;
 }
 
 /**

@@ -118,6 +118,45 @@ test('panels state once what they share', () => {
   );
 });
 
+test('panels keep a protocol’s name whole, whatever words it contains', () => {
+  const plot = (name: string) => lossCurve(compare({ [name]: announce(4) }, { loss }, OPTIONS));
+  const { caption } = panels([plot('Eager, with acks and retries'), plot('Lazy, with acks and timers')]);
+  expect(caption).toContain(
+    'against message loss, with 4 nodes. (a) For Eager, with acks and retries. (b) For Lazy, with acks and timers.',
+  );
+});
+
+test('a panel whose caption the user has replaced keeps those words', () => {
+  const figure = curve(timed, { x: 'loss', y: 'success' });
+  const { caption } = panels([
+    figure,
+    { ...figure, caption: 'My own words, with 5 nodes.' } as typeof figure,
+  ]);
+  expect(caption).toMatch(
+    /^\(a\) Success rate against message loss, for Paxos.* \(b\) My own words, with 5 nodes\.$/,
+  );
+});
+
+test.each([
+  ['retries', 'retries = 1 or 3', 'against retries'],
+  ['copies', 'copies = 1 or 3', 'against copies'],
+  ['interval_ms', 'interval = 1 or 3 ms', 'against interval'],
+  ['rounds', '1 or 3 rounds', 'against the number of rounds'],
+  ['timeout', 'a timeout of 1 or 3 ms', 'against timeout'],
+])('a user’s parameter %s is plain unless its name has a fixed meaning', (name, setting, axis) => {
+  const build = (point: Record<string, number>) => announce(point[name]!);
+  const rows = compare(build, { [name]: [1, 3], loss }, OPTIONS);
+  expect(lossCurve(rows).caption).toContain(setting);
+  expect(curve(rows, { x: name, y: 'success' }).caption).toContain(`${axis},`);
+});
+
+test('a label of a sweep is kept although it starts with the experiment’s name', () => {
+  const swept = (nodes: number) => sweep(paxosRound, { nodes, loss }, OPTIONS);
+  expect(lossCurve({ 'paxos-round (small)': swept(3), Large: swept(5) }).caption).toContain(
+    'for paxos-round (small)',
+  );
+});
+
 test('the provenance has each protocol’s settings that the caption leaves out', () => {
   captureWarnings();
   const { caption, provenance } = lossCurve(

@@ -40,13 +40,13 @@ const readWords = ({ caption, layout }: Figure) =>
 test('every experiment has a name in prose, and words only for what it has', () => {
   expect(Object.keys(WORDING).sort()).toEqual(experiments.map(({ experiment }) => experiment).sort());
   for (const experiment of experiments) {
-    const { titles, outcomes, settings, minor = [] } = WORDING[experiment.experiment]!;
+    const { quantities, outcomes, settings, minor = [] } = WORDING[experiment.experiment]!;
     const built = experiment();
     const known = [
       'success',
       ...Object.keys({ ...experiment.parameters, ...built.outcomes, ...built.measures }),
     ];
-    const worded = [...Object.keys({ ...titles, ...outcomes, ...settings }), ...minor];
+    const worded = [...Object.keys({ ...quantities, ...outcomes, ...settings }), ...minor];
     expect(known, experiment.experiment).toEqual(expect.arrayContaining(worded));
   }
 });

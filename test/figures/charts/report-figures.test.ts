@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { titleParameter } from '../../../src/figures/charts/axis-titles.js';
+import { describeColumn, formatTitle } from '../../../src/figures/charts/axis-titles.js';
 import * as library from '../../../src/index.js';
 import {
   commit,
@@ -448,7 +448,7 @@ describe('an axis', () => {
       Object.entries<{ about?: string }>(Reflect.get(Object(value), 'parameters') ?? {}).flatMap(
         ([name, { about }]) =>
           about?.includes(', in ms')
-            ? titleParameter(name, [Reflect.get(value as object, 'experiment')])
+            ? formatTitle(describeColumn(name, [Reflect.get(value as object, 'experiment')]))
             : [],
       ),
     );

@@ -1,4 +1,5 @@
 import type { Sweep } from '../../../engines/simulate/sweep.js';
+import type { Quantity } from '../../../experiments/wording.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
@@ -6,10 +7,9 @@ import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
   capitalize,
+  decapitalize,
   formatAxisName,
-  formatAxisTitle,
   formatNumeral,
-  formatRateTitle,
   formatSetting,
   formatShare,
   formatSpan,
@@ -18,10 +18,17 @@ import {
   toAxisUnits,
 } from '../../core/format-text.js';
 import { describeRowSources, describeSweepSource } from '../../core/provenance.js';
-import { renameParameter, titleMean, titleParameter } from '../axis-titles.js';
+import {
+  describeColumn,
+  describeMean,
+  describeRate,
+  formatTitle,
+  nameQuantity,
+  renameParameter,
+} from '../axis-titles.js';
+import { formatOpening, type Opening } from '../caption-opening.js';
 import { formatCutoffNote, nameRates, UNPROVEN_KEY } from '../captions.js';
-import { formatScope, listSubjects, nameProtocol } from '../describe-scope.js';
-import { nameTitle } from '../describe-setting.js';
+import { describeScope, listSubjects, nameProtocol } from '../describe-scope.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY, FEW_RUNS_PERCENTILE_KEY } from '../table/table.js';
@@ -84,14 +91,19 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
 }
 
 /** The lines of the key, which explains the numbers and the boundary. */
-export const formatKey = <R>(map: HeatMap<R>): string[] => [nameNumbers(map), ...listLegends(map)];
+export const formatKey = <R>(map: HeatMap<R>): string[] => [
+  formatTitle(describeNumbers(map)),
+  ...listLegends(map),
+];
 
-function nameNumbers<R>({ label, scale, cells, systems }: HeatMap<R>): string {
+function describeNumbers<R>({ label, scale, cells, systems }: HeatMap<R>): Quantity {
   if (!scale.isPercent)
     return cells.flat().some(({ isMean }) => isMean)
-      ? titleMean(label, systems)
-      : formatAxisTitle(label, false);
-  return label === 'success' || label === 'failure' ? formatRateTitle([label]) : `${capitalize(label)} (%)`;
+      ? describeMean(label, systems)
+      : describeColumn(label, []);
+  return label === 'success' || label === 'failure'
+    ? describeRate([label], [])
+    : { noun: decapitalize(label), unit: '%' };
 }
 
 /** Explains the boundary and the marks. */
@@ -122,8 +134,12 @@ function describeSide<R>(cells: readonly Cell<R>[], boundary: (row: R) => boolea
   return 'On one side of';
 }
 
-/** @param sweep the source of the cells, unless they are a user's rows */
-export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): string {
+/**
+ * Gives the parts of the caption's first sentence.
+ *
+ * @param sweep the source of the cells, unless they are a user's rows
+ */
+export function describeOpening<R>(map: HeatMap<R>, sweep: Sweep | undefined): Opening {
   const { label, scale, x, y, headings, systems } = map;
   const cells = map.cells.flat();
   const rows = cells.map(({ row }) => row as object);
@@ -133,9 +149,17 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
     (heading, i) =>
       map.cells[i]?.length && !subjects.some(({ name }) => [heading, nameProtocol(heading)].includes(name)),
   );
-  const axes = [x, y].map((name) => (name.length < 3 ? name : nameTitle(titleParameter(name, systems))));
+  const axes = [x, y].map((name) => nameQuantity(describeColumn(name, systems)));
   const isRate = scale.isPercent && cells.some(({ estimate }) => isEstimate(estimate));
-  const shown = isRate ? nameRates([label], systems) : capitalize(nameTitle(nameNumbers(map)));
+  const shown = isRate ? nameRates([label], systems) : capitalize(nameQuantity(describeNumbers(map), false));
+  return {
+    plotted: `${shown} by ${formatList(axes)}`,
+    ...describeScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : []),
+  };
+}
+
+export function formatCaption<R>(map: HeatMap<R>, opening: Opening): string {
+  const cells = map.cells.flat();
   const trials = cells.flatMap(({ estimate, row }) =>
     isMeasured(estimate) && countTrials(estimate, row as object) < Infinity
       ? countTrials(estimate, row as object)
@@ -144,13 +168,13 @@ export function formatCaption<R>(map: HeatMap<R>, sweep: Sweep | undefined): str
   const isAveraged = cells.some(({ isMean }) => isMean);
   const noun = map.isSimulated || !isAveraged ? 'trial' : 'run';
   return [
-    `${shown} by ${formatList(axes)}${formatScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : [])}.`,
+    formatOpening(opening),
     trials.length > 0 ? ` ${formatSpan(trials, noun)} per cell.` : '',
     ...listLegends(map).map((line) => ` ${line}.`),
     cells.length < map.cells.length * map.xs.length * map.ys.length
       ? ' A cell that is struck out has no value.'
       : '',
-    formatCutoffNote(rows),
+    formatCutoffNote(cells.map(({ row }) => row as object)),
   ].join('');
 }
 

@@ -1,5 +1,5 @@
 import type { PlotlyPart } from '../../core/figure-types.js';
-import { escapeMarkup, formatAxisTitle, roundValue } from '../../core/format-text.js';
+import { escapeMarkup, roundValue } from '../../core/format-text.js';
 import { readPart } from '../../core/layout-overrides.js';
 import {
   adjustMargin,
@@ -15,7 +15,7 @@ import type { Plot } from '../../core/redraw.js';
 import { annotateAbove, LINE_HEIGHT, measureWidest, wrapText } from '../../core/text-layout.js';
 import { applyTheme, FAINT, FONT_SIZE, HAIRLINE, INK, MAX_WIDTH, PAPER, WIDTH } from '../../core/theme.js';
 import { createTrace } from '../../core/traces.js';
-import { titleParameter } from '../axis-titles.js';
+import { describeColumn, formatTitle } from '../axis-titles.js';
 import { formatCategory, formatHover, formatKey } from './captions.js';
 import {
   type Cell,
@@ -169,7 +169,7 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   const yRoom = (style.height ?? ys.length * scale(CELL.maxHeight) + scale(130)) - scale(40);
   const { systems } = map;
   const titleAxis = (name: string): string =>
-    systems.length > 0 ? titleParameter(name, systems) : formatAxisTitle(name, map.isSimulated);
+    formatTitle(describeColumn(name, systems, systems.length > 0 || map.isSimulated));
   const yTitle = wrapText(style.yTitle ?? escapeMarkup(titleAxis(y)), sizeOf('yaxis.title.font'), yRoom);
   const { l, r } = {
     l: scale(22) + yTitle.height + measureWidest(yLabels, yFont),

@@ -251,7 +251,7 @@ export function placeFormula(
   return isStepped || probes.some(jumpsAt) ? sizes : between;
 }
 
-export const FAILURE_AXIS: ChartAxis = { title: 'Failure probability', low: 0, high: 1, isFraction: true };
+export const FAILURE_AXIS = { low: 0, high: 1, isFraction: true };
 
 /** Exact probabilities are kept to twelve decimals, so a smaller complement would be mostly rounding error. */
 const RESOLUTION = 1e-11;

@@ -2,7 +2,7 @@
 
 import { distinct } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
-import { stripTitle } from '../../core/format-text.js';
+import { decapitalize } from '../../core/format-text.js';
 import { describeRowSources, isSimulated } from '../../core/provenance.js';
 import { formatCutoffNote, nameSystem } from '../captions.js';
 import { describeMethod } from '../comparison/describe-method.js';
@@ -26,6 +26,6 @@ export function describeRows(
     subject: isAllSimulated
       ? formatList(distinct(sources.map(({ system }) => nameSystem(system))).filter(Boolean))
       : '',
-    remarks: isAllSimulated ? method : method && `In the simulation, ${stripTitle(method)}`,
+    remarks: isAllSimulated ? method : method && `In the simulation, ${decapitalize(method)}`,
   };
 }

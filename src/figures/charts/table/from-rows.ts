@@ -1,8 +1,8 @@
 /* Converts a user's rows to the table of a line chart. */
 
 import { findHiddenFailures, markRow, removeNotice } from '../../../engines/results/unproven-results.js';
+import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
-
 import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js';
@@ -12,15 +12,16 @@ import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
-import { capitalize, formatRateTitle, isShare, slugify, toPercent } from '../../core/format-text.js';
+import { decapitalize, isShare, slugify, toPercent } from '../../core/format-text.js';
 import { isSimulated } from '../../core/provenance.js';
 import {
+  describeCategories,
+  describeColumn,
+  describeMean,
+  describeMeasure,
+  describeRate,
+  describeStatistic,
   listSystems,
-  titleMean,
-  titleMeasure,
-  titleParameter,
-  titleRate,
-  titleStatistic,
 } from '../axis-titles.js';
 import type { PointRow } from '../heat-map/cells.js';
 import { complementValue, nameFailure } from '../line-chart/series.js';
@@ -139,10 +140,12 @@ export function tabulateRows(
     entries,
     systems,
     isRate,
-    xTitle: result
-      ? formatTitle([x], [nameQuantity(x)], result.isRate, results, systems)
-      : titleParameter(x as string, systems, categories !== undefined),
-    yTitle: formatTitle(drawn, labels, isRate, values.flat(), systems),
+    xQuantity: result
+      ? describeDrawn([x], [nameQuantity(x)], result.isRate, results, systems)
+      : categories
+        ? describeCategories(x as string)
+        : describeColumn(x as string, systems),
+    yQuantity: describeDrawn(drawn, labels, isRate, values.flat(), systems),
     ...describeRows(rows, quantities),
     name: slugify(`${drawn.map((y) => nameColumn(y, 'formula')).join(' ')} by ${nameColumn(x, 'formula')}`),
     rows: tabulatePoints(
@@ -235,24 +238,25 @@ function labelQuantities(drawn: readonly Drawn<PointRow>[]): string[] {
   );
 }
 
-function formatTitle(
+function describeDrawn(
   [first]: readonly Drawn<PointRow>[],
   labels: readonly string[],
   isRate: boolean,
   values: readonly Value[],
   systems: readonly string[],
-): string {
+): Quantity {
   const areEstimates = values.some(isEstimate) || values.every((value) => value === null);
   const [measure = '', ...others] = distinct(labels.map((label) => STATISTIC.exec(label)?.[1] ?? label));
-  if (labels.length > 1 && others.length === 0 && !isRate) return titleMeasure(measure, systems);
-  if (labels.length > 1) return isRate ? (areEstimates ? formatRateTitle(labels) : 'Rate (%)') : 'Value';
-  const statistic = titleStatistic(labels[0] as string, systems);
+  if (labels.length > 1 && others.length === 0 && !isRate) return describeMeasure(measure, systems);
+  if (labels.length > 1 && !isRate) return { noun: 'value' };
+  if (labels.length > 1) return areEstimates ? describeRate(labels, systems) : { noun: 'rate', unit: '%' };
+  const statistic = describeStatistic(labels[0] as string, systems);
   if (statistic !== undefined) return statistic;
-  if (typeof first === 'string' && isRate && areEstimates) return titleRate([first], systems);
+  if (typeof first === 'string' && isRate && areEstimates) return describeRate([first], systems);
   if (typeof first === 'string' && !isRate && !isShare(first))
-    return values.some(isMeasured) ? titleMean(first, systems) : titleParameter(first, []);
+    return values.some(isMeasured) ? describeMean(first, systems) : describeColumn(first, []);
   const name = (labels[0] as string).replace(/\.(mean|rate)\b/g, '').replace(/\.(p95|median)\b/g, ' $1');
-  return `${capitalize(name)}${isRate ? ' (%)' : ''}`;
+  return { noun: decapitalize(name), ...(isRate && { unit: '%' }) };
 }
 
 /** @throws ArgumentError unless these are objects, of which some have each column of `by` */

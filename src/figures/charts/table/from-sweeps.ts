@@ -18,7 +18,13 @@ import type { Row } from '../../core/figure-types.js';
 import { formatLineLabel, isShare, slugify } from '../../core/format-text.js';
 import { describeSweepSources } from '../../core/provenance.js';
 import { isPlain } from '../../core/theme.js';
-import { listSourceSystems, listSystems, titleMean, titleParameter, titleRate } from '../axis-titles.js';
+import {
+  describeColumn,
+  describeMean,
+  describeRate,
+  listSourceSystems,
+  listSystems,
+} from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
@@ -29,6 +35,8 @@ import { type Entry, QUANTITY, SWEEP, type Table } from './table.js';
 /** A sweep in a plot. The label is empty if there is no other sweep to tell it from. */
 export interface Dataset {
   readonly label: string;
+  /** Set if the user has chosen the label. */
+  readonly isNamed?: boolean;
   readonly sweep: Sweep;
 }
 
@@ -70,7 +78,7 @@ export function parseDatasets(given: unknown): Dataset[] {
   const sweeps = (isRecord || isList ? Object.values(given) : [given]) as Sweep[];
   for (const sweep of sweeps) checkSweep('lossCurve', sweep);
   const labels = isRecord ? Object.keys(given) : chooseLabels(sweeps);
-  return sweeps.map((sweep, i) => ({ sweep, label: labels[i] as string }));
+  return sweeps.map((sweep, i) => ({ sweep, label: labels[i] as string, isNamed: isRecord }));
 }
 
 /** The shortest description that tells all sweeps apart. */
@@ -163,7 +171,7 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
   return {
     ...described,
     isRate: true,
-    yTitle: titleRate(outcomes, listSweptSystems(datasets)),
+    yQuantity: describeRate(outcomes, listSweptSystems(datasets)),
     name: slugify(`${nameSystems(datasets)} ${failure ? 'failure' : ''} ${x}`),
     remarks:
       described.remarks +
@@ -294,7 +302,7 @@ export function tabulateMeasure(given: readonly Dataset[], x: string, measure: s
   return {
     ...described,
     isRate: false,
-    yTitle: titleMean(measure, listSweptSystems(datasets)),
+    yQuantity: describeMean(measure, listSweptSystems(datasets)),
     name: slugify(`${nameSystems(datasets)} ${measure} ${x}`),
     remarks: datasets.map(({ note }) => note).join('') + described.remarks,
     rows: datasets.flatMap((dataset) =>
@@ -312,7 +320,7 @@ function describeSweeps(
   datasets: readonly Dataset[],
   x: string,
   entries: readonly Entry[],
-): Pick<Table, 'x' | 'xTitle' | 'entries' | 'systems' | 'fixed' | 'subject' | 'remarks'> {
+): Pick<Table, 'x' | 'xQuantity' | 'sourceLabels' | 'entries' | 'systems' | 'fixed' | 'subject' | 'remarks'> {
   const subjects = datasets.map(({ sweep, label }) => {
     const system = describeSystem(sweep);
     return system.includes(label) ? system : system ? `${label} (${system})` : label;
@@ -323,7 +331,8 @@ function describeSweeps(
   );
   return {
     x,
-    xTitle: titleParameter(x, listSweptSystems(datasets)),
+    xQuantity: describeColumn(x, listSweptSystems(datasets)),
+    sourceLabels: datasets.map(({ label, isNamed }) => (isNamed ? label : '')),
     entries,
     systems: listSweptSystems(datasets),
     fixed:

@@ -1,5 +1,6 @@
 /* Draws a table as a line chart. */
 import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
+import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
 import { isMeasured } from '../../../stats/histogram.js';
@@ -10,7 +11,8 @@ import type { Figure } from '../../core/figure.js';
 import { formatNumeral, formatQuantity, isShare, toAxisUnits } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
-import { renameParameter } from '../axis-titles.js';
+import { describeRate, formatTitle, renameParameter } from '../axis-titles.js';
+import { recordOpening } from '../caption-opening.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
@@ -41,7 +43,7 @@ import { isPercentile } from '../percentiles.js';
 import { buildReference, type ReferenceLine } from '../reference-line.js';
 import { readNumber } from '../row-formula.js';
 import type { Feedback } from '../student-guess.js';
-import { formatAltText, formatCaption } from './captions.js';
+import { describeOpening, formatAltText, formatCaption } from './captions.js';
 import {
   type Entry,
   FEW_RUNS_KEY,
@@ -101,16 +103,14 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
       ? drawPlainLevel(
           options.level,
           plotted,
-          table.isCumulative ? (style.xTitle ?? table.xTitle) : undefined,
+          table.isCumulative ? findUnit(table.xQuantity, style.xTitle) : undefined,
         )
       : evaluateLevel(options.level, plotted);
   const { more = '', ...guessed } = options.evaluateGuess?.(lines, series) ?? {};
   const heights = [...marks, level.chart.level, guessed.guess].flatMap((spot) => spot?.y ?? []);
-  const y = shares
-    ? { title: failure ? 'Failure rate (%)' : table.yTitle, ...PERCENT_AXIS }
-    : failure
-      ? FAILURE_AXIS
-      : { title: table.yTitle, ...computePlainAxis(all, heights) };
+  const yQuantity = !failure ? table.yQuantity : shares ? describeRate(['failure'], []) : FAILURE_PROBABILITY;
+  const range = shares ? PERCENT_AXIS : failure ? FAILURE_AXIS : computePlainAxis(all, heights);
+  const y = { title: formatTitle(yQuantity), ...range };
   const chart = resolveAxes(
     {
       series: all,
@@ -127,12 +127,14 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
     style,
   );
   const notice = formatFigureNotice([...unproven.values()].flat());
-  const description = { table, lines, empty: split.filter((line) => !lines.includes(line)), chart, style };
-  return createLineChart(chart, style, {
+  const empty = split.filter((line) => !lines.includes(line));
+  const description = { table, lines, empty, chart, style, quantities: { x: table.xQuantity, y: yQuantity } };
+  const opening = describeOpening(description);
+  const figure = createLineChart(chart, style, {
     name: options.name ?? table.name,
     alt: formatAltText(description) + level.alt + notice,
     caption:
-      formatCaption(description) +
+      formatCaption(description, opening) +
       level.caption +
       notice +
       (guessed.answer === undefined ? '' : ` ${guessed.answer}${more}`),
@@ -140,6 +142,14 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
     rows: table.rows,
     sources: table.sources,
   });
+  return recordOpening(figure, opening);
+}
+
+const FAILURE_PROBABILITY: Quantity = { noun: 'failure probability' };
+
+/** Finds the word that follows a value of the quantity, such as 'ms' or 'rounds'. A user's own title may state another unit. */
+function findUnit({ noun, unit, singular }: Quantity, ownTitle = ''): string {
+  return /\(([^()]+)\)$/.exec(ownTitle)?.[1] ?? unit ?? (singular === undefined ? '' : noun);
 }
 
 /** @throws ArgumentError if the value is no rate */
@@ -309,7 +319,8 @@ function traceExactCurve({ values, exact }: PlottedLine, { x, style }: Plotted):
 
 /** The axis covers the points without a value too. A probability that spans more than 60 percentage points gets the full 0 to 100%. */
 function computeXAxis(table: Table, { xType }: Style): ChartAxis {
-  const { x, xTitle: title, entries, categories, result } = table;
+  const { x, entries, categories, result } = table;
+  const title = formatTitle(table.xQuantity);
   if (categories) return { title, low: -0.5, high: categories.length - 0.5, categories, fixed: true };
   const values = entries
     .flatMap((entry) => (entry.result ? [entry.result.low, entry.result.high] : toAxisUnits(x, entry.x)))

@@ -4,12 +4,13 @@
  */
 
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
+import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
 import type { Measured } from '../../../stats/histogram.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatAxisName, formatLineName, formatSetting, formatWord } from '../../core/format-text.js';
-import { describeParameter, nameStatistic } from '../axis-titles.js';
+import { labelParameter, nameStatistic } from '../axis-titles.js';
 import type { Exact, Interval } from '../line-chart/series.js';
 import { STATISTIC } from '../percentiles.js';
 import type { Value } from '../row-formula.js';
@@ -64,8 +65,11 @@ export interface Table {
   readonly entries: readonly Entry[];
   /** Whether the values are known to be rates. Their size does not tell. */
   readonly isRate: boolean;
-  readonly xTitle: string;
-  readonly yTitle: string;
+  /** What the axes show, for their default titles and for the caption. */
+  readonly xQuantity: Quantity;
+  readonly yQuantity: Quantity;
+  /** The names that the user has given to sweeps, in the order of `sources`. A sweep without one has an empty name. */
+  readonly sourceLabels?: readonly string[];
   /** The systems and their fixed parameters, for the alt text; empty if they have no names. */
   readonly subject: string;
   /** Sentences for the caption that define the results, or change their reading. */
@@ -152,7 +156,7 @@ function labelValues(
 export function labelSetting(column: string, value: number | string, systems: readonly string[]): string {
   if (typeof value === 'number' && column === 'crashed') return `${value} crashed`;
   if (typeof value === 'string' && column === 'delay' && value.includes(':')) return `delay ${value}`;
-  return formatSetting(describeParameter(column, systems), value);
+  return formatSetting(labelParameter(column, systems), value);
 }
 
 /** Shortens 'paxos, 3 nodes' and 'paxos, 5 nodes' to '3 nodes' and '5 nodes'. */
