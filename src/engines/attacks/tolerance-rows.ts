@@ -31,7 +31,7 @@ export interface ToleranceRow extends ProtocolSize {
   readonly proved?: true;
   /** Present if the exact search for `inRounds` has given the verdict, and not the random one. */
   readonly search?: 'exact';
-  /** Present if the roles come from `inRounds`, but the exact search gave no verdict. It says why. */
+  /** Says why the row is neither proved nor broken by the exact search, although its roles come from `inRounds`: that search did not apply, gave up, or found its proof empty. */
   readonly whyNoProof?: string;
   /** The name of the violated property, and the shrunk run that violates it. Null if the verdict is 'open'. */
   readonly property: string | null;
