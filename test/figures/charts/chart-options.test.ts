@@ -118,7 +118,9 @@ test('at any size and font size, no curve runs through a label', () => {
     const span = (axis: 'x' | 'y'): number => axisOf(figure, axis).range.reduce((low, high) => high - low);
     const xScale = (size.width - margin.l - margin.r) / span('x');
     const yScale = (size.height - margin.t - margin.b) / span('y');
-    const labels = readList(figure.layout, 'annotations').filter(({ text }) => text !== '');
+    const labels = readList(figure.layout, 'annotations').filter(
+      ({ text, yref }) => text !== '' && yref !== 'paper',
+    );
     expect(labels).toHaveLength(figure.layout.showlegend ? 0 : 3);
     meet('labels on the curves', labels.length > 0);
     for (const label of labels) {

@@ -1,7 +1,8 @@
 /** Whatever a chart is given can be seen in it: each line, label and step. */
 import { describe, expect, test } from 'vitest';
+import type { Frame } from '../../../src/figures/core/margins.js';
 import { curve, distribution, type Figure, heatMap, panels, range } from '../../../src/index.js';
-import { labelsOf, the, tracesOf } from '../inspect-figure.js';
+import { labelsOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 
 const plotLines = (names: string[], cost: (nodes: number, line: number) => number): Figure =>
   curve(
@@ -11,26 +12,83 @@ const plotLines = (names: string[], cost: (nodes: number, line: number) => numbe
     { x: 'nodes', y: 'cost', by: 'protocol' },
   );
 
-describe('lines', () => {
-  const readSizes = (figure: Figure): number[] =>
-    tracesOf(figure, 'computed').map(({ marker }) => Number(the(marker).size));
+describe('lines that coincide', () => {
+  const KEY = 'Markers side by side: lines coincide';
 
-  test.each([0, 0.001])('that are %s apart are each larger than the next, and keep their values', (gap) => {
-    const figure = plotLines(['A', 'B', 'C'], (nodes, line) => nodes + gap * line);
-    const [back = 0, middle = 0, front = 0] = readSizes(figure);
-    expect(Math.min(back - middle, middle - front)).toBeGreaterThan(5);
-    expect(tracesOf(figure, 'computed')[0]?.y).toEqual([1, 2, 3, 4]);
+  /** The markers that a reader sees, in pixels of their panel. */
+  function listMarkers(figure: Figure, axis = '') {
+    const { width, height, margin } = figure.layout as unknown as Frame;
+    const scale = (name: string, length: number): number => {
+      const {
+        range: [from = 0, to = 0],
+        domain: [start = 0, end = 1] = [],
+      } = figure.layout[name + axis] as { range: number[]; domain?: number[] };
+      return (length * (end - start)) / (to - from);
+    };
+    const [across, up] = [
+      scale('xaxis', width - margin.l - margin.r),
+      scale('yaxis', height - margin.t - margin.b),
+    ];
+    return (figure.data as unknown as (Trace & { xaxis?: string })[])
+      .filter(({ meta, mode, xaxis = 'x' }) => meta && mode.includes('markers') && xaxis === `x${axis}`)
+      .flatMap(({ name, x, y, marker }) =>
+        x.flatMap((at, i) =>
+          Reflect.get(the(marker), 'opacity')?.[i] === 0
+            ? []
+            : { name, x: across * Number(at), y: up * Number(y[i]), size: Number(the(marker).size) },
+        ),
+      );
+  }
+
+  /** Names the line of each marker that touches no other. */
+  const listClear = (markers: ReturnType<typeof listMarkers>) =>
+    markers
+      .filter((a) =>
+        markers.every((b) => a === b || Math.hypot(a.x - b.x, a.y - b.y) >= (a.size + b.size) / 2),
+      )
+      .map(({ name }) => name);
+
+  test.each([2, 3, 4, 7])('each of %i has markers that no other covers, and keeps its values', (count) => {
+    const names = [...'ABCDEFG'].slice(0, count);
+    const figure = plotLines(names, (nodes, line) => nodes + 0.001 * line);
+    const markers = listMarkers(figure);
+    expect(listClear(markers)).toHaveLength(markers.length);
+    expect(new Set(listClear(markers))).toEqual(new Set(names));
+    expect(tracesOf(figure, 'computed')[0]).toMatchObject({ x: [1, 2, 3, 4], y: [1, 2, 3, 4] });
+    expect(labelsOf(figure)).toContain(KEY);
   });
 
-  test('that only meet are not widened', () => {
-    const figure = plotLines(['A', 'B', 'C'], (nodes, line) => (nodes - 1) * line);
-    expect(new Set(readSizes(figure)).size).toBe(1);
+  test('in part have their markers on the shared part, with the hover text of the true points', () => {
+    const figure = plotLines(['A', 'B'], (nodes, line) => (line === 0 && nodes < 3 ? 5 : 1));
+    const copies = tracesOf(figure, 'coinciding');
+    expect(copies.map(({ y }) => y)).toEqual([
+      [1, 1],
+      [1, 1],
+    ]);
+    expect(copies.flatMap(({ x }) => x).filter((x) => Number(x) < 3 || Number(x) > 4)).toEqual([]);
+    expect(copies.map(({ hovertext }) => hovertext.toSorted())).toEqual(
+      tracesOf(figure, 'computed').map(({ hovertext }) => hovertext.slice(2)),
+    );
   });
 
-  test('without markers are widened too', () => {
+  test('stay apart in a narrow panel', () => {
+    const chart = plotLines(['A', 'B', 'C', 'D'], () => 1);
+    const markers = listMarkers(panels([chart, chart, chart]), '2');
+    expect(new Set(listClear(markers)).size).toBe(4);
+    expect(listClear(markers)).toHaveLength(markers.length);
+  });
+
+  test('get markers if they have none, in the legend too', () => {
     const figure = distribution({ A: [1, 2, 5], B: [1, 2, 5] }, 'latency');
-    const [back, front] = tracesOf(figure, 'computed').map(({ line }) => Reflect.get(the(line), 'width'));
-    expect(back).toBeGreaterThan(2 * the(front));
+    expect(new Set(listClear(listMarkers(figure)))).toEqual(new Set(['A', 'B']));
+    const entries = figure.data.filter(({ showlegend }) => showlegend !== false);
+    expect(entries.map(({ mode }) => mode)).toEqual(['lines+markers', 'lines+markers']);
+  });
+
+  test('do not include lines that only meet', () => {
+    const figure = plotLines(['A', 'B', 'C'], (nodes, line) => (nodes - 1) * line);
+    expect(tracesOf(figure, 'coinciding')).toEqual([]);
+    expect(labelsOf(figure)).not.toContain(KEY);
   });
 });
 

@@ -1,42 +1,114 @@
-/* Keeps lines that coincide visible without moving them: each has larger markers than those drawn over it. */
-import { distanceTo, type Point, type Segment } from '../../core/geometry.js';
+/* Keeps lines that coincide visible without moving them: along the part that they share, their markers stand side by side. */
+import { distinct } from '../../../util/collections.js';
+import { distanceToSegment, listSegments, measurePath, type Point, walkPath } from '../../core/geometry.js';
 import type { Frame } from '../../core/margins.js';
-import { LINE } from '../../core/theme.js';
-import { createProjection, toSegments } from './labels.js';
-import { getPath, type LineChart, type Series } from './series.js';
+import { FONT_SIZE, HEIGHT, MARGIN, MARKER, WIDTH } from '../../core/theme.js';
+import { createProjection } from './labels.js';
+import { type ChartPoint, type Cluster, getPath, type LineChart, type Series } from './series.js';
 
-/** A line is hidden if others cover this share of it. Most curves share their ends, and can still be followed. */
-const HIDDEN_SHARE = 0.75;
-/** In pixels: what one layer adds to the width, and the most that all layers add. */
-const LAYER_WIDTH = 7;
-const MAX_WIDENING = 22;
+/** In pixels: lines coincide if they stay within NEAR of each other for REACH. Lines that only meet or cross do not. */
+const NEAR = 4;
+const REACH = 24;
+/** In pixels: from one marker of a cluster to the next, and between the clusters of lines that have no other markers. */
+const PITCH = MARKER + 3;
+const DENSE_SPACING = 90;
+/** A chart has one key and one legend, whatever the size in which it is drawn. */
+const STANDARD_FRAME: Frame = { width: WIDTH, height: HEIGHT, margin: MARGIN, fontSize: FONT_SIZE };
+
+const measureDistance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+
+export const listVertices = ({ points, exact }: Series): readonly Point[] =>
+  points.length > 0 ? points : exact;
 
 /**
- * Computes how many pixels wider the markers of each line must be.
+ * Gives each line the clusters in which its points coincide with those of others, and adds the key that explains them.
  *
- * @param layers the series from back to front
+ * @param panels the panel of each line, if the chart is split
  */
-export function widenHiddenLines(chart: LineChart, layers: readonly Series[], frame: Frame): number[] {
-  const { toPixels, width, height } = createProjection(chart, frame);
-  const paths = layers.map((one) =>
-    chart.x.categories || one.isReference || one.isScattered ? [] : toSegments(getPath(one).map(toPixels)),
-  );
-  const depths = layers.map(() => 0);
-  for (let i = layers.length - 2; i >= 0; i--) {
-    const probes = (paths[i] as Segment[])
-      .flatMap(([from, to]) => [from, { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, to])
-      .filter(({ x, y }) => x >= 0 && x <= width && y >= 0 && y <= height);
-    const covering = probes
-      .map((probe) => paths.findIndex((path, j) => j > i && touches(path, probe)))
-      .filter((j) => j >= 0);
-    if (covering.length > HIDDEN_SHARE * probes.length)
-      depths[i] = 1 + Math.max(...covering.map((j) => depths[j] as number));
+export function findClusters(chart: LineChart, panels: readonly string[] = []): LineChart {
+  if (chart.x.categories) return chart;
+  const { toPixels, width, height } = createProjection(chart, STANDARD_FRAME);
+  const isInside = ({ x, y }: Point): boolean => x >= 0 && x <= width && y >= 0 && y <= height;
+  const lines = chart.series.map((one, index) => ({
+    index,
+    one,
+    segments: listSegments(getPath(one).map(toPixels)),
+    vertices:
+      one.isReference || one.isScattered
+        ? []
+        : listVertices(one).map((point) => ({ point, ...toPixels(point) })),
+    clusters: new Map<Point, Cluster>(),
+  }));
+  for (const line of lines) {
+    const others = lines.filter(({ index }) => index > line.index && panels[index] === panels[line.index]);
+    let last: Point | undefined;
+    for (const vertex of others.length > 0 ? line.vertices : []) {
+      const { point } = vertex;
+      if (line.clusters.has(point) || !isInside(vertex) || (last && measureDistance(last, vertex) < NEAR))
+        continue;
+      last = vertex;
+      const path = (point as ChartPoint).isBound ? [] : getPath(line.one);
+      const move = followPath(path.map(toPixels), vertex);
+      const sides = [move(-REACH), move(REACH)];
+      const partners = others.flatMap(({ index, vertices, segments, clusters }) => {
+        const twin = vertices.find((one) => measureDistance(one, vertex) < NEAR && !clusters.has(one.point));
+        const covers = (side: Point): boolean =>
+          path.length < 2 ? isInside(side) : segments.some((one) => distanceToSegment(side, one) < NEAR);
+        const [before, after] = twin ? sides.map(covers) : [];
+        return twin && (before || after) ? [{ index, point: twin.point, before, after }] : [];
+      });
+      if (partners.length === 0) continue;
+      const members = [{ index: line.index, point }, ...partners];
+      const balance =
+        Number(partners.every(({ before }) => before)) - Number(partners.every(({ after }) => after));
+      const cluster = { members, path, shareBefore: (1 + balance) / 2 };
+      for (const member of members) lines[member.index]?.clusters.set(member.point, cluster);
+    }
   }
-  const step = Math.min(LAYER_WIDTH, MAX_WIDENING / Math.max(...depths));
-  return depths.map((depth) => depth * step);
+  if (lines.every(({ clusters }) => clusters.size === 0)) return chart;
+  return {
+    ...chart,
+    series: lines.map(({ one, clusters }) => (clusters.size > 0 ? { ...one, clusters } : one)),
+    keys: [...(chart.keys ?? []), 'Markers side by side: lines coincide'],
+  };
 }
 
-function touches(path: readonly Segment[], point: Point): boolean {
-  const box = { ...point, width: 0, height: 0, angle: 0 };
-  return path.some((segment) => distanceTo(box, segment, LINE) < LINE);
+/** Large clusters matter most, and then those at which lines join or part. */
+const weigh = ({ members, shareBefore }: Cluster): number => members.length + Math.abs(shareBefore - 0.5);
+
+/** Places the markers of the clusters that have room. */
+export function placeClusters(chart: LineChart, frame: Frame, scale: number): Map<Point, Point> {
+  const { toPixels, toData } = createProjection(chart, frame);
+  const clusters = distinct(chart.series.flatMap(({ clusters }) => [...(clusters?.values() ?? [])]));
+  const least = chart.series.some(({ isDense }) => isDense) ? DENSE_SPACING : 0;
+  const places = new Map<Point, Point>();
+  const centres: (Point & { readonly index: number; readonly room: number })[] = [];
+  for (const { members, path, shareBefore } of clusters.sort((a, b) => weigh(b) - weigh(a))) {
+    const pixels = path.map(toPixels);
+    const move = (point: Point, rank: number): Point =>
+      followPath(pixels, toPixels(point))(scale * PITCH * (rank - shareBefore * (members.length - 1)));
+    const centre = move(members[0]?.point as Point, (members.length - 1) / 2);
+    const room = scale * Math.max(least, PITCH * (members.length + 1));
+    const isCrowded = centres.some(
+      (other) =>
+        members.some(({ index }) => index === other.index) && measureDistance(other, centre) < other.room,
+    );
+    for (const [rank, { index, point }] of isCrowded ? [] : members.entries()) {
+      centres.push({ ...centre, index, room });
+      places.set(point, toData(move(point, rank)));
+    }
+  }
+  return places;
+}
+
+/** Returns a function that moves `start` by a number of pixels parallel to a path, or horizontally if there is none. */
+function followPath(path: readonly Point[], start: Point): (distance: number) => Point {
+  if (measurePath(path) === 0) return (distance) => ({ x: start.x + distance, y: start.y });
+  const distances = path.map((point) => measureDistance(point, start));
+  const nearest = distances.reduce((best, one, i) => (one < (distances[best] as number) ? i : best), 0);
+  const [from, before] = [path[nearest] as Point, measurePath(path.slice(0, nearest + 1))];
+  return (distance) => {
+    const to = walkPath(path, before + distance);
+    return { x: start.x + to.x - from.x, y: start.y + to.y - from.y };
+  };
 }

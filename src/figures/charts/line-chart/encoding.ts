@@ -143,12 +143,18 @@ type CreateItem = (label: string, style: SeriesStyle, series: Series) => LegendI
 function createLegendItem(
   label: string,
   style: SeriesStyle,
-  { isReference, isDense, isScattered, points, exact }: Series,
+  { isReference, isDense, isScattered, points, exact, clusters }: Series,
   { x, y }: LineChart,
 ): LegendItem {
   const isUnjoined = isScattered || x.categories !== undefined || points.length + exact.length === 1;
   const mode =
-    isReference || isDense ? 'lines' : y.hasBars ? 'bar' : isUnjoined ? 'markers' : 'lines+markers';
+    isReference || (isDense && !clusters)
+      ? 'lines'
+      : y.hasBars
+        ? 'bar'
+        : isUnjoined
+          ? 'markers'
+          : 'lines+markers';
   return { label, style, mode, width: isReference ? HAIRLINE : LINE };
 }
 

@@ -7,6 +7,7 @@ import type { Style } from '../../core/options.js';
 import type { Plot, Recipe } from '../../core/redraw.js';
 import { type SeriesStyle, WIDTH } from '../../core/theme.js';
 import { drawPanels } from '../panel-grid.js';
+import { findClusters } from './coinciding-lines.js';
 import { countLevels, encodeSeries, type Factor, listFactors, pairFactors } from './encoding.js';
 import { drawLineChart } from './line-chart.js';
 import type { LineChart } from './series.js';
@@ -23,14 +24,15 @@ interface Facets {
   readonly factors: readonly Factor[];
 }
 
-/** @param chart the result of `resolveAxes` */
-export function createLineChart(chart: LineChart, style: Style, description: Description): Figure {
-  const { guess: _guess, answer: _answer, ...plain } = chart;
+/** @param given the result of `resolveAxes` */
+export function createLineChart(given: LineChart, style: Style, description: Description): Figure {
   // A guess, the user's layout and labels on the lines all refer to one pair of axes.
-  const isSingle = chart.answer !== undefined || style.showlegend === false || hasAttributes(style.layout);
+  const isSingle = given.answer !== undefined || style.showlegend === false || hasAttributes(style.layout);
   const facets = isSingle
     ? undefined
-    : chooseFacets(listFactors(chart.series), chart.x.categories !== undefined);
+    : chooseFacets(listFactors(given.series), given.x.categories !== undefined);
+  const chart = findClusters(given, facets?.titles);
+  const { guess: _guess, answer: _answer, ...plain } = chart;
   const draw = (current: Style): Plot =>
     facets && !current.isPanel
       ? drawFacets(chart, facets, current)

@@ -24,7 +24,7 @@ import { createTrace } from '../../core/traces.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, hasBreak } from './axes.js';
 import { dodgeSeries, drawBarSeries, labelBars, measureBar } from './bars.js';
-import { widenHiddenLines } from './coinciding-lines.js';
+import { listVertices, placeClusters } from './coinciding-lines.js';
 import { drawLegendEntries, type Encoding, encodeSeries } from './encoding.js';
 import { drawIntervals } from './intervals.js';
 import { areEndsApart, labelAlong, labelEnds, THIN_LINE } from './labels.js';
@@ -41,6 +41,8 @@ import {
 
 /** With more lines than this, a legend replaces the labels on the lines. */
 const MAX_LABELS = 4;
+/** A legend also replaces them if a line coincides with others at more than this share of its points. */
+const HIDDEN_SHARE = 0.75;
 
 /**
  * Draws a chart with one pair of axes.
@@ -59,17 +61,10 @@ export function drawLineChart(given: LineChart, style: Style): Plot {
   const plotHeight = measurePlotArea(plan).height;
   const surroundings = { height, plotHeight, axisHeight, notesHeight: notes.height };
   const barWidth = measureBar(given);
-  const layers = [...chart.series.entries()].sort(
-    ([, a], [, b]) => Number(!a.isBehind) - Number(!b.isBehind),
-  );
-  const widenings = widenHiddenLines(
-    chart,
-    layers.map(([, one]) => one),
-    plan,
-  );
-  const series = layers.flatMap(([i, one], layer) => {
+  const places = placeClusters(chart, plan, computeScale(fontSize));
+  const series = chart.series.flatMap((one, i) => {
     const own = encoding.styles[i] as SeriesStyle;
-    if (!chart.y.hasBars) return drawSeries(one, own, i, !chart.x.categories, widenings[layer] as number);
+    if (!chart.y.hasBars) return drawSeries(one, own, !chart.x.categories, places);
     return drawBarSeries(one, barWidth, own, shared?.words);
   });
   return {
@@ -145,10 +140,11 @@ function arrange(
   if (style.showlegend ?? ((hasLabels && prefersLegend) || 'legend' in style.layout)) return use('legend');
   if (!hasLabels) return use('none');
 
-  const plan = planFor('along');
   // A label beside lines that coincide could belong to any of them.
-  if (style.showlegend === undefined && widenHiddenLines(chart, series, plan).some(Boolean))
-    return use('legend');
+  const isHidden = (one: Series): boolean =>
+    (one.clusters?.size ?? 0) > HIDDEN_SHARE * listVertices(one).length;
+  if (style.showlegend === undefined && series.some(isHidden)) return use('legend');
+  const plan = planFor('along');
   const withEnds = planFrame(chart, style, 'ends', plan.fontSize, encoding);
   const hasRoom = measurePlotArea(withEnds).width >= 0.6 * plan.width && withEnds.margin.r > plan.margin.r;
   if (hasRoom && areEndsApart(chart, withEnds)) return use('ends');
@@ -221,15 +217,18 @@ function drawTraces(
   return [
     ...(guess === undefined ? [] : [drawGuess(guess)]),
     ...drawLevel(chart, styles),
-    ...series,
+    // No line may cover the markers of a cluster.
+    ...series.toSorted((a, b) => Number(a.meta === 'coinciding') - Number(b.meta === 'coinciding')),
     ...drawCrossings(chart, styles),
     ...(marks.length === 0 ? [] : [drawMarks(marks)]),
   ];
 }
 
 /** Markers and lines shrink with the font. */
+const computeScale = (fontSize: number): number => Math.min(1, Math.max(0.5, fontSize / FONT_SIZE));
+
 export function scaleTraces(traces: PlotlyPart[], fontSize: number): PlotlyPart[] {
-  const scale = Math.min(1, Math.max(0.5, fontSize / FONT_SIZE));
+  const scale = computeScale(fontSize);
   if (scale === 1) return traces;
   const scaled = mapLeaves(traces, (value, key) =>
     /^(size|width|thickness)$/.test(key) ? (value as number) * scale : value,
@@ -240,15 +239,14 @@ export function scaleTraces(traces: PlotlyPart[], fontSize: number): PlotlyPart[
   );
 }
 
-/** @param widening in pixels, for a line that others would hide */
+/** @param places of the markers that stand side by side */
 function drawSeries(
   series: Series,
   style: SeriesStyle,
-  index: number,
   isJoined: boolean,
-  widening: number,
+  places: ReadonlyMap<Point, Point>,
 ): PlotlyPart[] {
-  const { label, exact, isDense, isScattered } = series;
+  const { label, exact, isDense, isScattered, clusters } = series;
   const points = series.points.filter(({ isBound }) => !isBound);
   const recorded = series.recorded.filter(({ isBound }) => !isBound);
   const bounds = [...series.points, ...series.recorded].filter(({ isBound }) => isBound);
@@ -258,31 +256,32 @@ function drawSeries(
   const { colour, dash, symbol } = style;
   const sampled = points.some(({ low }) => low !== undefined);
   const common = { name: escapeMarkup(label), legendgroup: label, showlegend: false, cliponaxis: false };
-  const drawPoints = (items: readonly ChartPoint[], attributes: PlotlyPart): PlotlyPart[] =>
-    items.length === 0
+  const drawTrace = (
+    items: readonly (Point & { hover?: string })[],
+    attributes: PlotlyPart,
+  ): PlotlyPart[] => {
+    const hover = items.flatMap((item) => item.hover ?? []);
+    const text = hover.length > MAX_HOVER_TEXTS ? { hoverinfo: 'x+y+name' } : hover.length > 0 && { hover };
+    return items.length === 0
       ? []
-      : [
-          createTrace(items, {
-            ...common,
-            mode: 'markers',
-            ...(items.length > MAX_HOVER_TEXTS
-              ? { hoverinfo: 'x+y+name' }
-              : { hover: items.map(({ hover }) => hover) }),
-            ...attributes,
-          }),
-        ];
-  // Without markers, the line itself must show beside those that cover it. It is pale, so that they show on it in grey.
-  const width = isDense ? LINE + 0.6 * widening : LINE;
-  const pale = width > LINE && { opacity: 0.45 };
-  const exactLine = { color: colour, dash, width: series.isReference ? HAIRLINE : width, simplify: false };
-  const line = { color: colour, dash, width: sampled ? HAIRLINE : LINE };
-  const marker = {
-    symbol,
-    size: MARKER + Math.max(widening, series.isBehind ? 6 : 0),
-    color: colour,
-    opacity: 1,
-    line: { color: PAPER, width: 1 },
+      : [createTrace(items, { ...common, mode: 'markers', ...text, ...attributes })];
   };
+  const marker = { symbol, size: MARKER, color: colour, opacity: 1, line: { color: PAPER, width: 1 } };
+  // The line, the intervals and the hover text keep the true values. A copy of the marker takes its place in the cluster.
+  const drawPoints = (items: readonly Point[], attributes: PlotlyPart): PlotlyPart[] => {
+    const own = attributes.marker as PlotlyPart | undefined;
+    const opacity = items.map((point) => (clusters?.has(point) ? 0 : 1));
+    const copies = items.flatMap((point) => (places.has(point) ? { ...point, ...places.get(point) } : []));
+    return [
+      ...drawTrace(items, {
+        ...attributes,
+        ...(own && opacity.includes(0) && { marker: { ...own, opacity } }),
+      }),
+      ...drawTrace(copies, { meta: 'coinciding', marker: { ...(own ?? marker), size: MARKER + 2 } }),
+    ];
+  };
+  const exactLine = { color: colour, dash, width: series.isReference ? HAIRLINE : LINE, simplify: false };
+  const line = { color: colour, dash, width: sampled ? HAIRLINE : LINE };
   const markers = {
     // A white rim would erase the neighbours in a cloud of points.
     marker: isScattered ? { symbol, size: MARKER - 3, color: colour, opacity: 0.6 } : marker,
@@ -291,14 +290,11 @@ function drawSeries(
   // Beside an exact curve, the sampled values are a thin line of their own.
   const dense = {
     mode: 'lines',
-    line: exact.length > 0 ? { color: colour, width: 1 } : { ...line, width },
-    ...pale,
+    line: exact.length > 0 ? { color: colour, width: 1 } : { ...line, width: LINE },
   };
   return [
     ...(isDense && sampled ? stretches.map((some) => drawBand(some, colour, common)) : []),
-    ...(exact.length > 0
-      ? [createTrace(exact, { ...common, meta: 'exact', mode: 'lines', line: exactLine, ...pale })]
-      : []),
+    ...drawPoints(exact, { meta: 'exact', mode: 'lines', line: exactLine }),
     ...stretches.flatMap((some) =>
       drawPoints(some, {
         meta: sampled ? 'sampled' : 'computed',
@@ -309,12 +305,7 @@ function drawSeries(
       points.filter(({ caveat }) => caveat !== undefined),
       {
         meta: 'caveat',
-        marker: {
-          ...marker,
-          size: MARKER + 1 + widening,
-          color: PAPER,
-          line: { color: colour, width: HAIRLINE },
-        },
+        marker: { ...marker, size: MARKER + 1, color: PAPER, line: { color: colour, width: HAIRLINE } },
       },
     ),
     // Small and on top, so that a second set of markers does not bury the curves.
@@ -328,15 +319,9 @@ function drawSeries(
         line: { width: 1, color: colour },
       },
     }),
-    // Series with the same number of trials have the same bound; different sizes keep each one visible.
     ...drawPoints(bounds, {
       meta: 'bound',
-      marker: {
-        symbol: 'triangle-down-open',
-        size: MARKER - 2 + 6 * (index % 4),
-        color: colour,
-        line: { width: THIN_LINE },
-      },
+      marker: { symbol: 'triangle-down-open', size: MARKER, color: colour, line: { width: THIN_LINE } },
     }),
   ];
 }

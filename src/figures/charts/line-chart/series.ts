@@ -48,8 +48,17 @@ export interface Series {
   readonly isScattered?: boolean;
   /** Whether the markers would cover the line. */
   readonly isDense?: boolean;
-  /** Whether it is drawn behind the others, with larger markers, so that both show where they agree. */
-  readonly isBehind?: boolean;
+  /** For each point at which it coincides with other lines, their cluster. */
+  readonly clusters?: ReadonlyMap<Point, Cluster>;
+}
+
+/** Points of several lines that would cover each other. Their markers are drawn side by side, along `path`. */
+export interface Cluster {
+  /** Each with the index of its line. */
+  readonly members: readonly { readonly index: number; readonly point: Point }[];
+  readonly path: readonly Point[];
+  /** The share of the markers that precede the point: 0 where the lines join, and 1 where they part or end. */
+  readonly shareBefore: number;
 }
 
 /** A horizontal line and its crossings, in axis units. */

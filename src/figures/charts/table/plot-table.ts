@@ -284,7 +284,6 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
     gaps: gaps.map((at) => toAxisUnits(x, at)),
     isScattered: table.isScattered ?? false,
     isDense: table.isCumulative ?? false,
-    ...(line.entries[0]?.isOwn && { isBehind: true }),
   };
 }
 
