@@ -1,6 +1,6 @@
 /* What success and failure mean for each built-in protocol. `compare` and `tolerance` judge by this, and the manual's table shows it. */
 
-import type { Specification } from '../engines/specification.js';
+import { endPredicates, type Specification } from '../engines/specification.js';
 import {
   always,
   atEnd,
@@ -28,6 +28,11 @@ const hasOutcome =
 const keeps = (outcome: string): Property => always(outcome, hasOutcome(outcome));
 const avoids = (outcome: string): Property =>
   always(`not ${outcome}`, (end, system) => !hasOutcome(outcome)(end, system));
+/** For an outcome that a correct run may lack on its way. */
+function judgeAtEnd(property: Property): Property {
+  endPredicates.add(property.holds);
+  return property;
+}
 const reaches = (outcome: string): Property => atEnd(outcome, hasOutcome(outcome));
 
 const everyCorrectNode = <State>(
@@ -42,7 +47,7 @@ export const SNAPSHOT: Specification = {
   success: 'every snapshot finishes, is consistent and accounts for all the money',
   unsafe: 'a finished snapshot is inconsistent or has the wrong total',
   undecided: 'a snapshot does not finish',
-  properties: [keeps('consistent'), keeps('conserved'), reaches('finished')],
+  properties: [judgeAtEnd(keeps('consistent')), judgeAtEnd(keeps('conserved')), reaches('finished')],
   closedForm: 'finished',
 };
 
@@ -102,7 +107,7 @@ export const TWO_GENERALS: Specification = {
   success: 'both generals attack',
   unsafe: 'one general attacks alone',
   undecided: 'neither general attacks',
-  properties: [avoids('alone'), reaches('both')],
+  properties: [judgeAtEnd(avoids('alone')), reaches('both')],
   closedForm: 'both',
 };
 

@@ -42,7 +42,7 @@ test('a counterexample has as many sentences as explore() counts steps', () => {
   }).properties;
   const explanation = explain(verdict?.run as never);
   expect(explanation.lines).toHaveLength(verdict?.steps as number);
-  expect(explanation.lines.at(-1)).toMatch(/decides attack\.$/);
+  expect(explanation.lines.at(-1)).toMatch(/decides attack\. This step violates 'both or none'\.$/);
   expect(explanation.closing).toEqual([
     'Still in transit at the end: Acknowledge(number 4) from node 1 to node 0.',
   ]);

@@ -48,10 +48,11 @@ const NO_WITNESS = { steps: null, cycle: null, run: null, moves: null } as const
  */
 export function buildStateVerdict<Outcome extends string>(
   system: System<Outcome>,
-  { name, kind }: Property,
+  property: Property,
   search: BreadthFirstSearch | ParallelSearch,
   before: readonly Move[],
 ): Verdict<Outcome> {
+  const { name, kind } = property;
   const found = search.found.get(name);
   if (found === undefined || !(search instanceof BreadthFirstSearch)) {
     const all = kind === 'always' ? 'holds' : 'never';
@@ -61,22 +62,23 @@ export function buildStateVerdict<Outcome extends string>(
   const moves = reconstructPath(search, found.number);
   const verdict = kind === 'always' ? 'violated' : 'found';
   const run = replay(system, [...before, ...moves]);
-  if (verdict === 'violated') violatedProperties.set(run.events, name);
+  if (verdict === 'violated') violatedProperties.set(run.events, property);
   return { name, kind, verdict, steps: found.depth, cycle: null, run, moves };
 }
 
 /** Builds the verdict for an `eventually` property. */
 export function buildLivenessVerdict<Outcome extends string>(
   system: System<Outcome>,
-  { name, kind, isFinal }: Property,
+  property: Property,
   found: ReturnType<typeof findLasso>,
   before: readonly Move[],
 ): Verdict<Outcome> {
+  const { name, kind, isFinal } = property;
   if (typeof found === 'string') return { name, kind, verdict: found, ...NO_WITNESS };
   const { moves, cycle } = found;
   const steps = moves.length - cycle;
   const run = replay(system, [...before, ...moves]);
-  violatedProperties.set(run.events, name);
+  violatedProperties.set(run.events, property);
   return { name, kind, ...(isFinal && { isFinal }), verdict: 'violated', steps, cycle, run, moves };
 }
 

@@ -166,7 +166,7 @@ export function confirm(system: System, property: Property, moves: readonly Move
   }
   if (hasHeld || holds() !== (property.kind === 'sometimes')) throw createReplayError(property);
   const run = replayed.run();
-  if (property.kind !== 'sometimes') violatedProperties.set(run.events, property.name);
+  if (property.kind !== 'sometimes') violatedProperties.set(run.events, property);
   return run;
 }
 

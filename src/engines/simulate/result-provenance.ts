@@ -1,6 +1,7 @@
 import type { Parameters, System } from '../../model/system.js';
 import { markAsCache } from '../../util/memoize.js';
 import { losesOnlyMarkers } from '../specification.js';
+import type { Property } from '../state-space/properties.js';
 import type { FaultOption } from '../supported-faults.js';
 import type { Seed } from './random-streams.js';
 
@@ -26,8 +27,8 @@ export const forcedChoices = markAsCache(new WeakMap<object, Parameters>());
 /** The system of a run, keyed like `forcedChoices`. */
 export const runSystems = markAsCache(new WeakMap<object, System>());
 
-/** The name of the property to which a run is a counterexample, keyed like `forcedChoices`. */
-export const violatedProperties = markAsCache(new WeakMap<object, string>());
+/** The property to which a run is a counterexample, keyed like `forcedChoices`. */
+export const violatedProperties = markAsCache(new WeakMap<object, Property>());
 
 /** Says which messages the parameter `loss` applies to, unless it applies to all. */
 export const listLossSettings = (system: System): Parameters =>

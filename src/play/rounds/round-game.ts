@@ -96,7 +96,7 @@ export class RoundGame {
 
   /** @throws ProtocolError if a handler fails */
   view(position: Position): RoundView {
-    return viewPosition(this.steps, this, position, (history) => this.judge(history));
+    return viewPosition(this.steps, this, position, (history) => this.judge(history)?.name ?? null);
   }
 
   /** Tries these traitors first, so that a win stays close to the player's attempt. */
@@ -131,19 +131,18 @@ export class RoundGame {
     const run = { ...replay.describePartialRun(), end, outcomes: evaluateOutcomes(system, end) };
     withdrawDecisions(run);
     const violated = this.judge(history);
-    if (violated !== null) violatedProperties.set(run.events, violated);
+    if (violated) violatedProperties.set(run.events, violated);
     attackRecords.set(run.events, {
       times,
       delayBound: this.timing.delay,
-      endsInViolation: false,
       loyalSystem: { ...this.posed.problem.system, inputs: position.inputs },
       values: this.posed.problem.timed?.values ?? position.inputs,
     });
     return run;
   }
 
-  /** Returns the name of the first violated property. One of the user's may read states, and is evaluated after every move. */
-  private judge(history: RoundHistory): string | null {
+  /** Returns the first violated property. One of the user's may read states, and is evaluated after every move. */
+  private judge(history: RoundHistory): Property | undefined {
     const { system, ends } = this.properties.every(judgesOutcomes)
       ? { system: this.buildSystem(history), ends: [describeEnd(history)] }
       : this.replay(history, true);
@@ -152,7 +151,7 @@ export class RoundGame {
       if (property.isFinal || judgesOutcomes(property)) return !holds(ends.at(-1) as End);
       return property.kind === 'always' ? !ends.every(holds) : !ends.some(holds);
     };
-    return this.properties.find(isViolated)?.name ?? null;
+    return this.properties.find(isViolated);
   }
 
   private buildSystem({ nodes }: RoundHistory): System {

@@ -112,7 +112,6 @@ export function replayAttack(posed: RoundProblem, attack: RoundAttack, steps: nu
   attackRecords.set(run.events, {
     times,
     delayBound,
-    endsInViolation: false,
     loyalSystem,
     values,
     posed,
@@ -170,7 +169,7 @@ function replayCrashes(
   for (const [time, move] of moves.entries()) replay.make(move, time);
   const run = { ...replay.describePartialRun(), end, outcomes: evaluateOutcomes(system, end) };
   withdrawDecisions(run);
-  violatedProperties.set(run.events, property.name);
+  violatedProperties.set(run.events, property);
   return run;
 }
 

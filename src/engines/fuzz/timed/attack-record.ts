@@ -18,8 +18,6 @@ export interface AttackRecord {
   /** The simulated time of each step, in ms. */
   readonly times: readonly number[];
   readonly delayBound: number;
-  /** Whether the last step violates an `always` property. */
-  readonly endsInViolation: boolean;
   /** The system in which the traitors that the search chose have their loyal roles. Null if the user listed them. */
   readonly loyalSystem: System | null;
   /** The inputs that loyal nodes may have. */

@@ -77,11 +77,9 @@ export function buildTimedCounterexample(runner: TimedRunner, witness: Witness):
   const times = script.times.slice(0, shown);
   const { delayBound, traitors } = arena.model;
   const loyalSystem = traitors === null ? null : { ...arena.problem.system, inputs: script.cast.inputs };
-  const endsInViolation = property.kind === 'always';
   attackRecords.set(run.events, {
     times,
     delayBound,
-    endsInViolation,
     loyalSystem,
     values: arena.values,
     posed: toRoundProblem(arena.problem),

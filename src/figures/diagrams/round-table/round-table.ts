@@ -74,7 +74,7 @@ export function roundTable(
     names: names === undefined ? null : resolveNodeNames(run.nodes, names),
     values: listDistinctValues(protocol?.values ?? []),
     violated:
-      violatedProperties.get(run.events) ??
+      violatedProperties.get(run.events)?.name ??
       replayRecords.get(run.events)?.trial.verdict.violated[0]?.name ??
       null,
   });

@@ -4,6 +4,7 @@ import type { Value } from '../../../model/values/value.js';
 import { type Box, listSegments, type Point, type Segment } from '../../core/geometry.js';
 import { textWidth } from '../../core/text-layout.js';
 import { getMessageType } from '../../narration/message-labels.js';
+import type { Violation } from '../../narration/violations.js';
 import { isClear, LabelPlacer, type MarkText, type PlacedText } from '../label-placement.js';
 import { isExplored } from '../time-axis.js';
 import { type ArrowLabel, isTag, placeArrowLabels } from './arrow-labels.js';
@@ -28,6 +29,7 @@ export interface Subject extends Emphasis {
   readonly cuts: readonly AnalysedCut[];
   readonly cutTimes: CutTimes;
   readonly notes: readonly Note[];
+  readonly violations: readonly Violation[];
   readonly bars: readonly Bar[];
   readonly partitions: readonly Partition[];
 }
@@ -94,13 +96,17 @@ export function arrangeRow(row: Row, subject: Subject): ArrangedRow {
       note.kind === wanted ? [{ ...note, at: px(note), size: fontSize, mayOverlap: true }] : [],
     );
   const wanted: (MarkText & Pick<NoteLabel, 'kind' | 'size'>)[] = [
+    ...ofKind('violation', SMALL_FONT).map((note) => ({ ...note, frame: 5, stem: STEM_LENGTH })),
     ...ofKind('cut', size),
     ...marks.flatMap(({ text, ...mark }) => {
       if (text === null) return [];
       const at = px(mark);
       const reach = 0.6 * textWidth(text, size);
       const isCrowded = events.some(({ x, y }) => y === at.y && x !== at.x && Math.abs(x - at.x) < reach);
-      return [{ kind: 'event' as const, text, at, size, ...(isCrowded && { stem: STEM_LENGTH }) }];
+      const hasRing = notes.some(({ kind, x, y }) => kind === 'violation' && x === mark.x && y === mark.y);
+      return [
+        { kind: 'event' as const, text, at, size, ...((isCrowded || hasRing) && { stem: STEM_LENGTH }) },
+      ];
     }),
     ...ofKind('self', SMALL_FONT).map((note) => ({ ...note, stem: LOOP_STEM_LENGTH })),
     // These have stems, so they may be further from their events.

@@ -36,11 +36,17 @@ const MARKED = '#b0003a';
 /** Slightly translucent, so that a covered arrow can still be followed. */
 const BACKGROUND = { bgcolor: 'rgba(255,255,255,0.82)', borderpad: 0, borderwidth: 0 };
 
+const MARK_STYLE = {
+  colour: MARKED,
+  box: { ...BACKGROUND, bordercolor: MARKED, borderwidth: 1.5, borderpad: 1 },
+};
+
 const NOTE_STYLES: Record<NoteLabel['kind'], { readonly colour: string; readonly box?: PlotlyPart }> = {
   event: { colour: INK },
   self: { colour: INK },
   state: { colour: INK, box: { ...BACKGROUND, bgcolor: '#ececec', borderpad: 1 } },
-  mark: { colour: MARKED, box: { ...BACKGROUND, bordercolor: MARKED, borderwidth: 1.5, borderpad: 1 } },
+  mark: MARK_STYLE,
+  violation: MARK_STYLE,
   cut: { colour: cutStyle(true).colour, box: { ...BACKGROUND, bgcolor: cutStyle(true).tint, borderpad: 1 } },
   partition: { colour: '#555555' },
 };
@@ -164,7 +170,7 @@ function drawStems({ noteLabels, pixels }: ArrangedRow): PlotlyPart[] {
 
 /** A ring around each marked event. */
 function drawNoteRings({ notes }: ArrangedRow): PlotlyPart[] {
-  const marked = notes.filter(({ kind }) => kind === 'mark');
+  const marked = notes.filter(({ kind }) => kind === 'mark' || kind === 'violation');
   if (marked.length === 0) return [];
   return [
     createTrace(marked, {
@@ -173,7 +179,13 @@ function drawNoteRings({ notes }: ArrangedRow): PlotlyPart[] {
       name: 'mark',
       showlegend: false,
       cliponaxis: false,
-      marker: { symbol: 'circle-open', size: 19, color: MARKED, line: { width: 3 } },
+      // A violation is often a decision, whose star must not hide the ring.
+      marker: {
+        symbol: 'circle-open',
+        size: marked.map(({ kind }) => (kind === 'mark' ? 19 : 29)),
+        color: MARKED,
+        line: { width: 3 },
+      },
       hover: marked.map(({ text }) => text),
     }),
   ];

@@ -1,4 +1,3 @@
-import { attackRecords } from '../../../engines/fuzz/timed/attack-record.js';
 import type { Run, RunEvent } from '../../../engines/simulate/run.js';
 import type { Value } from '../../../model/values/value.js';
 import {
@@ -10,17 +9,19 @@ import {
 } from '../../../util/argument-checks.js';
 import { groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
+import { formatList } from '../../../util/format-text.js';
 import type { Point } from '../../core/geometry.js';
 import { isPlain } from '../../core/theme.js';
 import { formatCompact, listFields, readField } from '../../narration/describe-value.js';
 import { omitSignatures } from '../../narration/message-labels.js';
+import { listInitialStates, type Violation } from '../../narration/violations.js';
 import { isExplored } from '../time-axis.js';
 import type { AnalysedCut, CutTimes } from './cuts.js';
 import type { SpaceTimeOptions } from './options.js';
 
 /** Text that belongs to a point (ms, node) of a node's line. */
 export interface Note extends Point {
-  readonly kind: 'state' | 'mark' | 'cut' | 'self';
+  readonly kind: 'state' | 'mark' | 'violation' | 'cut' | 'self';
   readonly text: string;
   /** For a change of state, the first event that it covers. */
   readonly event?: RunEvent;
@@ -221,25 +222,14 @@ export function listMarkNotes(run: Run, options: SpaceTimeOptions, option: 'mark
   });
 }
 
-/** Marks the last step of an attack if it violates an invariant, unless a decision marks it already. */
-export function listViolationNotes({ events }: Run): Note[] {
-  const endsInViolation = attackRecords.get(events)?.endsInViolation;
-  const last = events.at(-1);
-  if (
-    !endsInViolation ||
-    !last ||
-    events.some(({ time, decided }) => time === last.time && decided !== undefined)
-  )
-    return [];
-  return [{ kind: 'mark', x: last.time, y: last.node, text: 'violation' }];
-}
-
-/** In a run from `explore`, a node that starts without acting has no start event, and perhaps no event at all. */
-export const listInitialStates = ({ events, end, nodes }: Run): Value[] =>
-  Array.from({ length: nodes }, (_, id) => {
-    const first = events.find(({ node }) => node === id);
-    return first === undefined ? ((end?.nodes[id]?.state ?? null) as Value) : first.before;
+/** Properties that fail at the same point share a note. */
+export function listViolationNotes(violations: readonly Violation[]): Note[] {
+  return Array.from(groupBy(violations, ({ event }) => `${event.node} ${event.time}`).values(), (own) => {
+    const { time, node } = (own[0] as Violation).event;
+    const text = wrapNote(`violates ${formatList(own.map(({ name }) => `“${name}”`))}`);
+    return { kind: 'violation', x: time, y: node, text };
   });
+}
 
 /** Lists each node's state at each cut: the recorded one if the cut has it, or else the one before the cut. */
 export function listCutNotes(

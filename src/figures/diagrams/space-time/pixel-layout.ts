@@ -78,6 +78,7 @@ export function chooseDimensions(
   const steps = isExplored(run) ? spaceSteps(window, notes, divisions) : null;
   const times = new Set([...run.events.map(({ time }) => time), ...arrows.map(({ to }) => to.x)]);
   const printed = notes.filter(({ kind }) => kind === 'state');
+  const violations = notes.filter(({ kind }) => kind === 'violation');
   const crowd = Math.max(
     (printed.length > 0 || steps !== null ? 70 : 40) * times.size,
     // A traitor's name is long, and its messages need their labels.
@@ -90,11 +91,18 @@ export function chooseDimensions(
   const noteHeight = (node?: number) =>
     1.3 *
     SMALL_FONT *
-    Math.max(0, ...printed.filter(({ y }) => y === (node ?? y)).map(({ text }) => text.split('\n').length));
+    Math.max(
+      0,
+      ...[...printed, ...violations]
+        .filter(({ y }) => y === (node ?? y))
+
+        // The note of a violation must also clear its ring.
+        .map(({ kind, text }) => text.split('\n').length + (kind === 'violation' ? 0.5 : 0)),
+    );
   const fontSize = steps === null ? FONT_SIZE : SMALL_FONT;
   const spacing = Math.max(
     computeSpacing(run, label, fontSize),
-    printed.length > 0 ? Math.round(noteHeight()) + 62 : 0,
+    printed.length + violations.length > 0 ? Math.round(noteHeight()) + 62 : 0,
   );
   // The bottom row is needed for several cuts, or for one whose upper end may be outside the window.
   const cutRows = {
