@@ -95,7 +95,6 @@ export function chooseDimensions(
       0,
       ...[...printed, ...violations]
         .filter(({ y }) => y === (node ?? y))
-
         // The note of a violation must also clear its ring.
         .map(({ kind, text }) => text.split('\n').length + (kind === 'violation' ? 0.5 : 0)),
     );
