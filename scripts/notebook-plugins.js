@@ -38,6 +38,16 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
       },
     },
     {
+      id: `${name}:kernel-metadata`,
+      description: 'Leaves a notebook saved when its kernel starts.',
+      autoStart: true,
+      activate(/** @type {Lab} */ app) {
+        app.docRegistry.addWidgetExtension('Notebook', {
+          createNew: (/** @type {Lab} */ panel) => ignoreKernelMetadata(panel.context.model),
+        });
+      },
+    },
+    {
       id: `${name}:style`,
       description: 'Sets the font and width of prose, and adapts figures to the dark theme.',
       autoStart: true,
@@ -150,4 +160,26 @@ function onKernelEnd(kernel, owner, listener) {
   };
   kernel?.statusChanged.connect(check, owner);
   kernel?.disposed.connect(check, owner);
+}
+
+/**
+ * JupyterLab copies a starting kernel's description into the notebook, where another release or the site may have
+ * written a different one. That then waits for the next save, since only the choice of another kernel is an edit.
+ * @param {Lab} model
+ */
+function ignoreKernelMetadata(model) {
+  const fromJSON = model.fromJSON.bind(model);
+  model.fromJSON = (/** @type {object} */ content) => {
+    // Loading a file fills in the description if it is missing.
+    fromJSON(content);
+    model.dirty = false;
+  };
+  const setMetadata = model.setMetadata.bind(model);
+  model.setMetadata = (/** @type {string} */ key, /** @type {Lab} */ value) => {
+    const { dirty } = model;
+    const isSameKernel =
+      key === 'kernelspec' && [value?.name, '', undefined].includes(model.getMetadata(key)?.name);
+    setMetadata(key, value);
+    if (key === 'language_info' || isSameKernel) model.dirty = dirty;
+  };
 }

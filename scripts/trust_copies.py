@@ -106,7 +106,7 @@ def normalize_output(output: dict[str, Any]) -> dict[str, Any]:
     bundle = output.get("data", {})
     data = {mime: value if mime.endswith("json") else join_lines(value) for mime, value in bundle.items()}
     if PLOT in data:
-        # JupyterLab adds a PNG to each plot that it draws. A PNG needs no trust.
+        # JupyterLab may have added a PNG to a plot that it drew. A PNG needs no trust.
         data.pop("image/png", None)
     return {**output, "data": data, "text": join_lines(output.get("text"))}
 

@@ -12,12 +12,14 @@ import {
   challenge,
   curve,
   generals,
+  markdown,
   orderTree,
   paxosRound,
   playGenerals,
   run,
   sliders,
   spaceTime,
+  table,
   twoGenerals,
 } from '../../src/index.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
@@ -25,7 +27,7 @@ import { python, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { type Lab, startLab } from './jupyterlab-fixture.js';
 import { openBrowser } from './launch-browser.js';
-import { cellAt, downloadSvg } from './notebook-helpers.js';
+import { cellAt, downloadSvg, exportAs } from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 const PIXEL =
@@ -124,7 +126,7 @@ async function expectSteps(page: Page, figure: Locator): Promise<void> {
 describe('in JupyterLab', () => {
   const bundles = [
     { [PLOT]: livePlot(chart), 'text/plain': chart.alt },
-    // JupyterLab stores a PNG with each plot that it has drawn.
+    // Earlier releases stored a PNG with each plot that JupyterLab had drawn.
     { [PLOT]: livePlot(diagram), 'text/plain': diagram.alt, 'image/png': PIXEL },
     { [PLOT]: livePlot(tree), 'text/plain': tree.alt },
     { [PLOT]: { data: [{ y: [1, 2] }], layout: {} }, 'text/plain': 'Only in the plain text.' },
@@ -239,6 +241,51 @@ describe('in JupyterLab', () => {
     const cell = await scrollTo(1);
     await expectDollars(cell);
     expect((await downloadSvg(cell)).text).toContain('Paxos ($n=3$)');
+  });
+
+  describe('a stored notebook with every kind of output', () => {
+    const FORMULAS = ['from $5 to $9', '$$x$$', '\\(y\\)', '\\[z\\]'];
+    const isUnsaved = () => page.evaluate('jupyterapp.shell.currentWidget.context.model.dirty');
+    const readPngs = (): boolean[] =>
+      JSON.parse(readFileSync(join(folder, 'read.ipynb'), 'utf8'))
+        .cells.slice(0, 4)
+        .map(({ outputs }: { outputs: { data: object }[] }) => 'image/png' in outputs[0]!.data);
+
+    beforeAll(async () => {
+      const shown = [
+        table(FORMULAS.map((text) => ({ 'cost in $ per $': text }))),
+        markdown('$x^2$'),
+        challenge('lone attack'),
+        playGenerals({ nodes: 3, depth: 1, traitors: [0] }),
+        sliders(paxosRound, { nodes: [3, 5] }, { outcomes: ['success'] }),
+      ];
+      const stored = [
+        { ...bundles[0], 'image/svg+xml': await chart.svg() },
+        ...[bundles[1]!, bundles[2]!, bundles[4]!],
+        ...(await Promise.all(shown.map((value) => value[displaySymbol]()))),
+      ];
+      await lab.open(writeOutputs('read.ipynb', stored));
+      await cellAt(page, 0).locator('.main-svg[role=img]').waitFor();
+    });
+
+    test('stays saved while its kernel starts and it is read', async () => {
+      for (let cell = 0; cell < 9; cell++) {
+        await scrollTo(cell);
+        if (cell < 4) await cellAt(page, cell).locator('.main-svg').first().waitFor();
+      }
+      await page.waitForFunction("jupyterapp.shell.currentWidget.model.getMetadata('language_info').version");
+      expect(await isUnsaved()).toBe(false);
+    });
+
+    test('is exported with a picture of each plot, and gains one only where it had none', async () => {
+      const { bytes } = await exportAs(page, 'Markdown');
+      // The archive lists a file for each picture.
+      expect(new Set(String(bytes).match(/_\d_0\.(svg|png)/g))).toEqual(
+        new Set(['_0_0.svg', '_1_0.png', '_2_0.png', '_3_0.png']),
+      );
+      expect(readPngs()).toEqual([false, true, true, true]);
+      expect(await isUnsaved()).toBe(false);
+    });
   });
 });
 
