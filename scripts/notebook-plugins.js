@@ -14,12 +14,24 @@ const WIDGET_VIEW = 'application/vnd.jupyter.widget-view+json';
 export async function createNotebookPlugins(name, getSharedModule, { css, locateFace }) {
   const { INotebookCellExecutor, runCell } = await getSharedModule('@jupyterlab/notebook');
   const { RenderMimeRegistry } = await getSharedModule('@jupyterlab/rendermime');
+  const { PageConfig } = await getSharedModule('@jupyterlab/coreutils');
   return [
     {
       id: `${name}:cell-executor`,
       description: 'Queues the cells that are run while the kernel is starting.',
       provides: INotebookCellExecutor,
       activate: () => ({ runCell: waitForKernel(runCell) }),
+    },
+    {
+      id: `${name}:notebook-path`,
+      description: 'Tells the kernel where its notebook is, so that files are saved beside it.',
+      autoStart: true,
+      activate(/** @type {Lab} */ app) {
+        const root = PageConfig.getOption('serverRoot');
+        app.docRegistry.addWidgetExtension('Notebook', {
+          createNew: (/** @type {Lab} */ panel) => reportPath(panel.context, root),
+        });
+      },
     },
     {
       id: `${name}:saved-widgets`,
@@ -98,6 +110,23 @@ function waitForKernel(runCell) {
     }
     return runCell(options);
   };
+}
+
+/**
+ * Adds the notebook's present path to the metadata of each cell that is sent to its kernel. Jupyter tells a kernel
+ * the path only when it starts.
+ * @param {Lab} context
+ * @param {string} root the folder that the server serves
+ */
+function reportPath(context, root) {
+  context.sessionContext.kernelChanged.connect(
+    (/** @type {Lab} */ _, /** @type {Lab} */ { newValue: kernel }) => {
+      if (!kernel) return;
+      const requestExecute = kernel.requestExecute.bind(kernel);
+      kernel.requestExecute = (/** @type {Lab[]} */ ...[content, disposeOnDone, metadata]) =>
+        requestExecute(content, disposeOnDone, { ...metadata, notebookPath: `${root}/${context.localPath}` });
+    },
+  );
 }
 
 /**

@@ -16,7 +16,12 @@ import { Server } from './protocol/server.js';
 import { type Connection, Wire } from './protocol/wire-format.js';
 import { scheduleSnapshotBuild } from './snapshot/build-in-background.js';
 import { snapshot } from './snapshot/snapshot-contents.js';
-import { locateNotebookFolder, refreshWorkingDirectory } from './util/notebook-folder.js';
+import {
+  describeStrayFolder,
+  followNotebook,
+  locateNotebookFolder,
+  refreshWorkingDirectory,
+} from './util/notebook-folder.js';
 
 const usage =
   'Usage: run quorumlab-kernel install to register the kernel. Jupyter then starts it with: ' +
@@ -38,11 +43,15 @@ const { version } = JSON.parse(readFileSync(new URL('../package.json', import.me
 };
 // The kernelspec names the folder for state that outlives the kernel.
 const state = process.env.QUORUMLAB_STATE;
+// Notes where the notebook is, before anything can move it.
+locateNotebookFolder();
 const handler = new Handler({
-  locateFolder() {
+  locateFolder(notebookPath) {
     refreshWorkingDirectory();
+    if (notebookPath !== undefined) followNotebook(notebookPath);
     return locateNotebookFolder();
   },
+  describeStrayFolder,
   version,
   history: state ? join(state, 'history.sqlite') : undefined,
 });

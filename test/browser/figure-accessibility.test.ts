@@ -1,7 +1,7 @@
 /** Live figures with a keyboard and a screen reader: real key presses, and Chromium's own accessibility tree. */
 // @module-tag browser
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -27,7 +27,7 @@ import { python, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { type Lab, startLab } from './jupyterlab-fixture.js';
 import { openBrowser } from './launch-browser.js';
-import { cellAt, downloadSvg, exportAs } from './notebook-helpers.js';
+import { cellAt, downloadSvg, exportAs, run as runCell, writeNotebook } from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 const PIXEL =
@@ -287,6 +287,26 @@ describe('in JupyterLab', () => {
       expect(await isUnsaved()).toBe(false);
     });
   });
+
+  // Windows does not let a working directory move.
+  test.skipIf(process.platform === 'win32')(
+    'a file is saved beside the open notebook, after its folder has been moved away and replaced',
+    async () => {
+      const unpack = (): void => {
+        mkdirSync(join(folder, 'week1'));
+        writeNotebook(folder, 'week1/lab.ipynb', [
+          "(await import('node:fs')).writeFileSync('result.csv', '')",
+        ]);
+      };
+      unpack();
+      await lab.open('week1/lab.ipynb');
+      renameSync(join(folder, 'week1'), join(folder, 'discarded'));
+      unpack();
+      await runCell(page, 0);
+      expect(existsSync(join(folder, 'week1/result.csv'))).toBe(true);
+      expect(await cellAt(page, 0).locator('.jp-OutputArea-output').count()).toBe(0);
+    },
+  );
 });
 
 describe('in a page without a kernel', () => {

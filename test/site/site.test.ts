@@ -282,6 +282,18 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     ]);
   });
 
+  test('save follows a notebook that is moved to another folder', async () => {
+    const path = await page.evaluate('jupyterapp.shell.currentWidget.context.path');
+    const move = (from: unknown, to: unknown) =>
+      page.evaluate(`jupyterapp.serviceManager.contents.rename('${from}', '${to}').then(() => {})`);
+    await move(path, 'moved.ipynb');
+    await runCode(page, "await (await import('quorumlab')).table([{ a: 1 }]).save('beside.csv');");
+    await move('moved.ipynb', path);
+    expect(await page.evaluate("jupyterapp.serviceManager.contents.get('beside.csv')")).toMatchObject({
+      path: 'beside.csv',
+    });
+  });
+
   test('readRows reads a file that the student has uploaded, in the encoding of Excel', async () => {
     const opened = site.context.waitForEvent('page');
     await choose(page, 'View', 'application:open-tree');

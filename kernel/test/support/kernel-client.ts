@@ -215,8 +215,12 @@ export class Client {
 
   /** Runs a cell with its URI in the metadata, as VS Code's Jupyter extension does. */
   async runAt(cellId: string, code: string): Promise<Answer> {
+    return await this.runWithMetadata({ cellId }, code);
+  }
+
+  async runWithMetadata(metadata: Json, code: string): Promise<Answer> {
     const id = randomUUID();
-    await this.shell.send(this.frames(id, 'execute_request', cellContent(code), { cellId }));
+    await this.shell.send(this.frames(id, 'execute_request', cellContent(code), metadata));
     return await this.answer(id);
   }
 

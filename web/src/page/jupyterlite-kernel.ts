@@ -42,7 +42,8 @@ const REPLIES: Readonly<Record<string, object>> = {
 export class Kernel {
   readonly id: string;
   readonly name: string;
-  readonly location: string;
+  /** The notebook's folder. */
+  location: string;
   readonly disposed: Signal;
   isDisposed = false;
   readonly #send: KernelOptions['sendMessage'];
@@ -69,7 +70,7 @@ export class Kernel {
     this.#helpers = helpers;
     this.#worker = new Worker(new URL('worker.js', base), { type: 'module', name: `kernel ${id}` });
     this.#remote = wrap<KernelWorker>(this.#worker);
-    this.#interrupts = new InterruptSender(id, (path) => helpers.read(location, path));
+    this.#interrupts = new InterruptSender(id, (path) => helpers.read(this.location, path));
     this.ready = new Promise((resolve, reject) => {
       this.#worker.onerror = ({ message }) =>
         reject(new Error(`The kernel did not start: ${message}. Check your connection and reload the page.`));
@@ -92,6 +93,9 @@ export class Kernel {
     const send = (channel: OutgoingMessage['channel'], type: string, content: object): void =>
       this.#answer({ parent: header, channel, type, content: content as OutgoingMessage['content'] });
     const type = header.msg_type;
+    // The notebook or its folder may have been moved. See scripts/notebook-plugins.js.
+    if (typeof metadata.notebookPath === 'string')
+      this.location = metadata.notebookPath.split('/').filter(Boolean).slice(0, -1).join('/');
     send('iopub', 'status', { execution_state: 'busy' });
     const reply = REPLIES[type] ?? (await this.#compiler?.reply(type, content));
     if (reply) {

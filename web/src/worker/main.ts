@@ -32,7 +32,12 @@ Object.assign(globalThis, { __poll: pollInterrupt });
 // The explorer allocates shared memory, but with one thread an ordinary buffer works.
 globalThis.SharedArrayBuffer ??= ArrayBuffer as never;
 
-const handler = new Handler({ locateFolder: () => '', version: '', history: undefined });
+const handler = new Handler({
+  locateFolder: () => '',
+  describeStrayFolder: () => undefined,
+  version: '',
+  history: undefined,
+});
 addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
   handler.reportUncaught('Unhandled rejection', event.reason);
