@@ -77,6 +77,7 @@ await Promise.allSettled([...document.fonts].map((font) => font.load()));
 const config = addSvgButton(${escapeJson(config)}, () => document.querySelector('noscript').textContent);
 const plot = await Plotly.newPlot('plot', ${plot.map(escapeJson).join(', ')}, config);
 makePlotAccessible(plot, name);
+letSwipesScroll(frame);
 if (slider) frame.after(createStepSlider(slider, name, (step) => showStep(Plotly, plot, step)));
 new ResizeObserver(fit).observe(frame);
 </script>

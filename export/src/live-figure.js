@@ -155,6 +155,18 @@ export function addSvgButton(config, getSvg) {
 }
 
 /**
+ * Hides touches from the plots in an element, so that a swipe scrolls the page instead of zooming. A tap still arrives
+ * as a click. Unlike plotly's `dragmode`, this leaves zooming to the mouse of a device that has both.
+ * @param {HTMLElement} container
+ */
+export function letSwipesScroll(container) {
+  container.addEventListener('touchstart', (event) => event.stopPropagation(), {
+    capture: true,
+    passive: true,
+  });
+}
+
+/**
  * Presents a drawn plot as one image with a name, and its toolbar as one tab stop.
  * @param {Plot} plot
  * @param {string} name

@@ -123,6 +123,38 @@ async function expectSteps(page: Page, figure: Locator): Promise<void> {
   expect(await figure.locator('.slider-rail-rect').count()).toBe(0);
 }
 
+/** Checks on one device, as on a laptop with a touch screen, that a finger scrolls the page and a mouse zooms. */
+async function expectSwipeToScroll(figure: Locator): Promise<void> {
+  const page = figure.page();
+  const area = figure.locator('.nsewdrag');
+  const findCentre = async () => {
+    const { x, y, width, height } = (await area.boundingBox())!;
+    return { x: x + width / 2, y: y + height / 2 };
+  };
+  const readTicks = () => figure.locator('.ytick').allTextContents();
+  const [start, ticks] = [await findCentre(), await readTicks()];
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [start] });
+  // The finger rests at the end, so that the page does not coast.
+  for (const distance of [20, 40, 60, 80, 80, 80]) {
+    const touchPoints = [{ x: start.x, y: start.y - distance }];
+    await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints });
+    await page.waitForTimeout(100);
+  }
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  expect(await readTicks()).toEqual(ticks);
+  await expect.poll(async () => (await findCentre()).y).toBeLessThan(start.y - 30);
+
+  const { x, y } = await findCentre();
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y + 40, { steps: 3 });
+  await page.mouse.up();
+  await expect.poll(readTicks).not.toEqual(ticks);
+  await session.detach();
+}
+
 describe('in JupyterLab', () => {
   const bundles = [
     { [PLOT]: livePlot(chart), 'text/plain': chart.alt },
@@ -268,6 +300,9 @@ describe('in JupyterLab', () => {
       await cellAt(page, 0).locator('.main-svg[role=img]').waitFor();
     });
 
+    test('scrolls when a finger swipes over a plot, which a mouse still zooms', () =>
+      expectSwipeToScroll(cellAt(page, 0)));
+
     test('stays saved while its kernel starts and it is read', async () => {
       for (let cell = 0; cell < 9; cell++) {
         await scrollTo(cell);
@@ -341,6 +376,13 @@ describe('in a page without a kernel', () => {
   test('a saved HTML figure shows text with dollar signs and quotation marks', async () => {
     await page.goto(pathToFileURL(await dollars.save(join(folder, 'dollars.html'))).href);
     await expectDollars(page.locator('#plot'));
+  });
+
+  test('a swipe over a saved HTML figure scrolls the page, and a mouse still zooms', async () => {
+    await page.goto(pathToFileURL(await chart.save(join(folder, 'swipe.html'))).href);
+    await page.addStyleTag({ content: 'body { height: 300vh; }' });
+    await page.locator('.main-svg[role=img]').waitFor();
+    await expectSwipeToScroll(page.locator('figure'));
   });
 
   test('the toolbar of a saved HTML figure downloads the same SVG as `save`', async () => {
