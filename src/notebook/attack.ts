@@ -26,6 +26,7 @@ import {
 import { STORY_INDENT, tellAttack } from '../figures/narration/tell-attack.js';
 import type { SaveOptions } from '../figures/saving/save-options.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
+import { createHtmlBundle, disableMath } from '../jupyter/html-bundle.js';
 import type { System } from '../model/system.js';
 import type { Value } from '../model/values/value.js';
 import { checkOptionNames, formatValue } from '../util/argument-checks.js';
@@ -111,10 +112,7 @@ export function attackIn(result: Fuzzing | readonly ToleranceRow[], options: Att
       ) ?? playMoves(more),
     save: async (path, saving) =>
       (isTabular(run) ? roundTable(run, named) : spaceTime(run, named)).save(path, saving),
-    [displaySymbol]: async () => ({
-      'text/html': await renderAttack(run, lines, named),
-      'text/plain': story,
-    }),
+    [displaySymbol]: async () => createHtmlBundle(await renderAttack(run, lines, named), story),
   };
   if (named.names) givenNames.set(attack, named.names);
   return attack;
@@ -168,7 +166,7 @@ export function toleranceTable(results: ToleranceResults): Table {
     [displaySymbol]() {
       const bundle = plain[displaySymbol]() as MimeBundle;
       return {
-        'text/html': `${bundle['text/html']}${renderLines(searched)}`,
+        'text/html': `${bundle['text/html']}${disableMath(renderLines(searched))}`,
         'text/plain': [bundle['text/plain'], ...searched].join('\n'),
       };
     },
@@ -183,7 +181,7 @@ function renderLines(lines: readonly string[]): string {
     if (!isItem(line)) return `<p style="margin:.4em 0">${line.endsWith(':') ? `<b>${text}</b>` : text}</p>`;
     return `${isItem(lines[i - 1]) ? '' : '<ul style="margin:0">'}<li>${text}</li>${isItem(lines[i + 1]) ? '' : '</ul>'}`;
   });
-  return `<div class="tex2jax_ignore mathjax_ignore">${parts.join('')}</div>`;
+  return parts.join('');
 }
 
 /** Shows the map, and under it each attack. All are folded, except for the first table. */
@@ -203,7 +201,7 @@ export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<Mi
     text.push(attack.text.join('\n'));
   }
   if (broken[0]) html.push(renderAdvice(broken[0]));
-  return { 'text/html': html.join(''), 'text/plain': text.join('\n\n') };
+  return createHtmlBundle(html.join(''), text.join('\n\n'));
 }
 
 /** Stands below a `toleranceMap`. */

@@ -1,6 +1,7 @@
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
 import { type Displayable, html } from '../jupyter/display.js';
+import { disableMath } from '../jupyter/html-bundle.js';
 import { checkNumber, checkOptionNames, checkString, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatPercent } from '../util/format-text.js';
@@ -57,7 +58,7 @@ export function guessed(
     }
   }
   const answer = (verdict: string, words: string) =>
-    html(`<b>${verdict}</b>: ${escapeMarkup(why === '' ? `${words}.` : `${words}. ${why}`)}`);
+    html(disableMath(`<b>${verdict}</b>: ${escapeMarkup(why === '' ? `${words}.` : `${words}. ${why}`)}`));
   const format = (value: number | string) => formatGuess(value, unit);
   if (guess === null) return answer('Result', format(actual));
   if (format(guess) === format(actual)) return answer('Right', `it is ${format(actual)}`);

@@ -7,6 +7,7 @@ import { escapeMarkup, formatQuantity } from '../figures/core/format-text.js';
 import { spaceTime } from '../figures/diagrams/space-time/space-time.js';
 import { verdictMatrix } from '../figures/diagrams/verdict-matrix.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
+import { createHtmlBundle } from '../jupyter/html-bundle.js';
 import { ArgumentError } from '../util/errors.js';
 import { type Play, reviewCounterexample } from '../widgets/game/play.js';
 import {
@@ -82,19 +83,18 @@ async function renderFeedback(feedback: Feedback): Promise<MimeBundle> {
   const box =
     `<div style="border-left:6px solid ${colour};padding:.5em 1em;background:#f7f7f7;color:#1a1a1a">` +
     `<strong style="color:${colour}">${mark} ${verdict}</strong> <span>(${score})</span>${isPass ? ' ' : '<br>'}` +
-    `${verdict === 'wrong shape' ? keepDollarSigns(escapeMarkup(headline)) : escapeMarkup(headline)}${where.length > 0 ? renderVerbatim(where) : ''}` +
+    `${escapeMarkup(headline)}${where.length > 0 ? renderVerbatim(where) : ''}` +
     `${isPass ? foldDetails(details, evidence) : ''}</div>`;
   const plain = `${mark} ${verdict} (${score}). ${headline}`;
   return {
-    'text/html': isPass ? box : box + evidence + renderHints(hints),
-    // Plain text cannot be folded.
-    'text/plain': [plain, ...where, ...(isPass ? [] : parts.flatMap(({ text }) => text))].join('\n'),
+    ...createHtmlBundle(
+      isPass ? box : box + evidence + renderHints(hints),
+      // Plain text cannot be folded.
+      [plain, ...where, ...(isPass ? [] : parts.flatMap(({ text }) => text))].join('\n'),
+    ),
     [VERDICT_TYPE]: { id, assignment, verdict, points, of },
   };
 }
-
-/** A student's text, such as an error message or a state, must not be typeset as mathematics. */
-const keepDollarSigns = (html: string): string => `<div class="tex2jax_ignore mathjax_ignore">${html}</div>`;
 
 function foldDetails(details: readonly string[], evidence: string): string {
   const items = details.map((detail) => `<li>${escapeMarkup(detail)}</li>`).join('');
@@ -155,7 +155,7 @@ function renderFinalStates({ witness, run, names, servers }: Feedback): Rendered
   const advice = witness
     ? '<p>To step through this run, add <code>.play()</code> to the call of the check.</p>'
     : '';
-  return { html: keepDollarSigns(rows.html) + advice, text: [rows.text] };
+  return { html: rows.html + advice, text: [rows.text] };
 }
 
 function foldLongText(text: string): string {

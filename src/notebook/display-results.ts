@@ -10,6 +10,7 @@ import { describeMessage } from '../figures/narration/describe-value.js';
 import { formatExploration } from '../figures/narration/format-exploration.js';
 import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { MimeBundle } from '../jupyter/display.js';
+import { createHtmlBundle } from '../jupyter/html-bundle.js';
 import { setProgressDisplay } from '../util/drain-generator.js';
 import { setResultRenderers } from '../util/result-display.js';
 import { renderFirstAttack, renderTolerance } from './attack.js';
@@ -66,10 +67,7 @@ async function renderFailedRun({ run }: FailedRun): Promise<MimeBundle> {
   const figure = drawFailedRun(run, { names: nameNodes(run) });
   if (!figure) return { 'text/plain': 'The run that led to the error cannot be drawn.' };
   const caption = 'The run that led to the error:';
-  return {
-    'text/html': `<p>${caption}</p>${await renderImage(figure)}`,
-    'text/plain': `${caption}\n${figure.alt}`,
-  };
+  return createHtmlBundle(`<p>${caption}</p>${await renderImage(figure)}`, `${caption}\n${figure.alt}`);
 }
 
 /** Draws the first run that violates a property, or else the first that satisfies one. */
@@ -79,12 +77,10 @@ function renderSearch(text: string, verdicts: readonly Verdict[]): Promise<MimeB
 }
 
 async function render(text: string, run: Run | null, caption?: string): Promise<MimeBundle> {
-  const parts = [
-    `<div class="tex2jax_ignore mathjax_ignore" style="white-space:pre-wrap">${escapeMarkup(text)}</div>`,
-  ];
+  const parts = [`<div style="white-space:pre-wrap">${escapeMarkup(text)}</div>`];
   if (run && run.events.length > 0) {
     if (caption) parts.push(`<p>${escapeMarkup(caption)}</p>`);
     parts.push(await renderRun(run));
   }
-  return { 'text/html': parts.join(''), 'text/plain': text };
+  return createHtmlBundle(parts.join(''), text);
 }

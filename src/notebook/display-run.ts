@@ -43,7 +43,7 @@ export async function renderRun(run: Run, options: SpaceTimeOptions = {}): Promi
   return run.events.length === 0 ? '' : renderImage(spaceTime(run, options));
 }
 
-/** Shows text as it is. A notebook does not typeset dollar signs in a `<pre>`. */
+/** Shows text with its spaces and line breaks. */
 export const renderVerbatim = (lines: readonly string[]): string =>
   `<pre style="white-space:pre-wrap;word-break:normal;overflow-wrap:anywhere;margin:.3em 0;background:none;color:inherit">${escapeMarkup(lines.join('\n'))}</pre>`;
 

@@ -5,6 +5,7 @@ import { describeChanges, describeMessage, describeValue } from '../figures/narr
 import { mergeLateStarts } from '../figures/narration/late-starts.js';
 import { describeEvent, groupBySendingEvent, groupCopies } from '../figures/narration/narrate-run.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
+import { createHtmlBundle } from '../jupyter/html-bundle.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
 
 /** Options of {@link eventList}. */
@@ -88,7 +89,7 @@ export class EventList implements Displayable {
   }
 
   [displaySymbol](): MimeBundle {
-    return { 'text/html': this.html, 'text/plain': this.text };
+    return createHtmlBundle(this.html, this.text);
   }
 }
 

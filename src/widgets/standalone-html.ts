@@ -1,3 +1,4 @@
+import { NO_MATH_CLASSES } from '../jupyter/html-bundle.js';
 import type { WidgetOptions } from './widget.js';
 import { type SnapshotWidget, type StaticView, snapshotWidget } from './widget-state-snapshot.js';
 
@@ -14,7 +15,7 @@ export function embedState(
   state: object,
   { about, css, script }: { readonly about: string; readonly css: string; readonly script: string },
 ): string {
-  return `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}'>${escapeHtml(about)}</div>
+  return `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}' class="${NO_MATH_CLASSES}">${escapeHtml(about)}</div>
 <style>${css}</style>
 <script type="module">${script}</script>`;
 }

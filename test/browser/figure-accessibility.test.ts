@@ -303,6 +303,12 @@ describe('in JupyterLab', () => {
     test('scrolls when a finger swipes over a plot, which a mouse still zooms', () =>
       expectSwipeToScroll(cellAt(page, 0)));
 
+    test("shows a table's dollar signs and backslashes as they are", async () => {
+      await (await scrollTo(5)).locator('mjx-container').waitFor();
+      const cell = await scrollTo(4);
+      expect(await cell.locator('th, td').allTextContents()).toEqual(['cost in $ per $', ...FORMULAS]);
+    });
+
     test('stays saved while its kernel starts and it is read', async () => {
       for (let cell = 0; cell < 9; cell++) {
         await scrollTo(cell);

@@ -183,7 +183,7 @@ test('the explanation of a run stopped by `until` ends with the stop time', () =
 test('an explanation is displayed in a cell as a numbered list, with HTML in names escaped', () => {
   const explanation = explain(run(twoGenerals({ messages: 1, loss: 0 })), { names: ['<b>A</b>', 'B'] });
   const bundle = explanation[displaySymbol]() as Record<string, string>;
-  expect(bundle['text/html']).toMatch(/^<ol class="[^"]*mathjax_ignore"><li>.*<\/ol>$/s);
+  expect(bundle['text/html']).toMatch(/^<div [^>]*><ol><li>.*<\/ol><\/div>$/s);
   expect(bundle['text/html']?.match(/<li>/g)).toHaveLength(explanation.lines.length);
   expect(bundle['text/html']).not.toContain('<b>');
   expect(bundle['text/plain']).toBe(String(explanation));

@@ -61,7 +61,8 @@ function renderTable(rows: readonly unknown[]): MimeBundle | undefined {
   );
   const more = rows.length - shown.length;
   const rest = more > 0 ? `<p>and ${more.toLocaleString('en')} more</p>` : '';
-  const html = `<table><thead>${line('th', [...columns])}</thead><tbody>${body.join('')}</tbody></table>${rest}`;
+  // Without these classes, MathJax would typeset the text between two dollar signs.
+  const html = `<table class="tex2jax_ignore mathjax_ignore"><thead>${line('th', [...columns])}</thead><tbody>${body.join('')}</tbody></table>${rest}`;
   return html.length > MAX_HTML ? undefined : { 'text/html': html };
 }
 

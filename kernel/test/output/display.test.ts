@@ -183,7 +183,7 @@ test('displays images, DOM-like elements, Vega-Lite charts and tables with their
     [
       "[{ node: 0, vote: 'yes' }, { node: 1, why: '<late>' }]",
       'text/html',
-      '<table><thead><tr><th>node</th><th>vote</th><th>why</th></tr></thead><tbody>' +
+      '<table class="tex2jax_ignore mathjax_ignore"><thead><tr><th>node</th><th>vote</th><th>why</th></tr></thead><tbody>' +
         '<tr><td>0</td><td>yes</td><td></td></tr><tr><td>1</td><td></td><td>&#60;late&#62;</td></tr></tbody></table>',
     ],
   ] as const) {

@@ -174,6 +174,7 @@ function buildSlides() {
       { left: '$$', right: '$$', display: true },
       { left: '$', right: '$', display: false },
     ],
+    ignoredClasses: ['mathjax_ignore'],
     output: 'mathml',
     throwOnError: false,
   });

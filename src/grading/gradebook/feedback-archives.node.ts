@@ -2,7 +2,9 @@
  * The names follow the platforms' bulk uploads: Moodle's mod/assign/feedback/file/importziplib.php, and Canvas's
  * Assignment#infer_comment_context_from_filename.
  */
+
 import { strToU8, zipSync } from 'fflate';
+import { disableMath } from '../../jupyter/html-bundle.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Warn } from '../settings/read-text.node.js';
@@ -215,7 +217,13 @@ function wrapPage(page: string, name: string): Uint8Array {
     metadata: { jupyter: { source_hidden: true } },
     source: '// Your feedback is below. Running this cell would clear it.',
     execution_count: null,
-    outputs: [{ output_type: 'display_data', metadata: {}, data: { 'text/html': adaptToNotebook(page) } }],
+    outputs: [
+      {
+        output_type: 'display_data',
+        metadata: {},
+        data: { 'text/html': disableMath(adaptToNotebook(page)) },
+      },
+    ],
   };
   // Without a kernel's name, JupyterLab would ask the student to choose one.
   const kernelspec = { name: 'quorumlab', display_name: 'TypeScript (Quorumlab)', language: 'typescript' };
