@@ -14,12 +14,24 @@ const WIDGET_VIEW = 'application/vnd.jupyter.widget-view+json';
 export async function createNotebookPlugins(name, getSharedModule, { css, locateFace }) {
   const { INotebookCellExecutor, runCell } = await getSharedModule('@jupyterlab/notebook');
   const { RenderMimeRegistry } = await getSharedModule('@jupyterlab/rendermime');
+  const { PageConfig } = await getSharedModule('@jupyterlab/coreutils');
   return [
     {
       id: `${name}:cell-executor`,
       description: 'Queues the cells that are run while the kernel is starting.',
       provides: INotebookCellExecutor,
       activate: () => ({ runCell: waitForKernel(runCell) }),
+    },
+    {
+      id: `${name}:notebook-path`,
+      description: 'Tells the kernel where its notebook is, so that files are saved beside it.',
+      autoStart: true,
+      activate(/** @type {Lab} */ app) {
+        const root = PageConfig.getOption('serverRoot');
+        app.docRegistry.addWidgetExtension('Notebook', {
+          createNew: (/** @type {Lab} */ panel) => reportPath(panel.context, root),
+        });
+      },
     },
     {
       id: `${name}:saved-widgets`,
@@ -35,6 +47,16 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
           else warnOfVersion('Saved games and sliders cannot be shown without their kernel');
           return renderer;
         };
+      },
+    },
+    {
+      id: `${name}:kernel-metadata`,
+      description: 'Leaves a notebook saved when its kernel starts.',
+      autoStart: true,
+      activate(/** @type {Lab} */ app) {
+        app.docRegistry.addWidgetExtension('Notebook', {
+          createNew: (/** @type {Lab} */ panel) => ignoreKernelMetadata(panel.context.model),
+        });
       },
     },
     {
@@ -88,6 +110,23 @@ function waitForKernel(runCell) {
     }
     return runCell(options);
   };
+}
+
+/**
+ * Adds the notebook's present path to the metadata of each cell that is sent to its kernel. Jupyter tells a kernel
+ * the path only when it starts.
+ * @param {Lab} context
+ * @param {string} root the folder that the server serves
+ */
+function reportPath(context, root) {
+  context.sessionContext.kernelChanged.connect(
+    (/** @type {Lab} */ _, /** @type {Lab} */ { newValue: kernel }) => {
+      if (!kernel) return;
+      const requestExecute = kernel.requestExecute.bind(kernel);
+      kernel.requestExecute = (/** @type {Lab[]} */ ...[content, disposeOnDone, metadata]) =>
+        requestExecute(content, disposeOnDone, { ...metadata, notebookPath: `${root}/${context.localPath}` });
+    },
+  );
 }
 
 /**
@@ -150,4 +189,26 @@ function onKernelEnd(kernel, owner, listener) {
   };
   kernel?.statusChanged.connect(check, owner);
   kernel?.disposed.connect(check, owner);
+}
+
+/**
+ * JupyterLab copies a starting kernel's description into the notebook, where another release or the site may have
+ * written a different one. That then waits for the next save, since only the choice of another kernel is an edit.
+ * @param {Lab} model
+ */
+function ignoreKernelMetadata(model) {
+  const fromJSON = model.fromJSON.bind(model);
+  model.fromJSON = (/** @type {object} */ content) => {
+    // Loading a file fills in the description if it is missing.
+    fromJSON(content);
+    model.dirty = false;
+  };
+  const setMetadata = model.setMetadata.bind(model);
+  model.setMetadata = (/** @type {string} */ key, /** @type {Lab} */ value) => {
+    const { dirty } = model;
+    const isSameKernel =
+      key === 'kernelspec' && [value?.name, '', undefined].includes(model.getMetadata(key)?.name);
+    setMetadata(key, value);
+    if (key === 'language_info' || isSameKernel) model.dirty = dirty;
+  };
 }

@@ -1,7 +1,7 @@
 /** Live figures with a keyboard and a screen reader: real key presses, and Chromium's own accessibility tree. */
 // @module-tag browser
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -12,12 +12,14 @@ import {
   challenge,
   curve,
   generals,
+  markdown,
   orderTree,
   paxosRound,
   playGenerals,
   run,
   sliders,
   spaceTime,
+  table,
   twoGenerals,
 } from '../../src/index.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
@@ -25,7 +27,7 @@ import { python, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { type Lab, startLab } from './jupyterlab-fixture.js';
 import { openBrowser } from './launch-browser.js';
-import { cellAt, downloadSvg } from './notebook-helpers.js';
+import { cellAt, downloadSvg, exportAs, run as runCell, writeNotebook } from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 const PIXEL =
@@ -121,10 +123,42 @@ async function expectSteps(page: Page, figure: Locator): Promise<void> {
   expect(await figure.locator('.slider-rail-rect').count()).toBe(0);
 }
 
+/** Checks on one device, as on a laptop with a touch screen, that a finger scrolls the page and a mouse zooms. */
+async function expectSwipeToScroll(figure: Locator): Promise<void> {
+  const page = figure.page();
+  const area = figure.locator('.nsewdrag');
+  const findCentre = async () => {
+    const { x, y, width, height } = (await area.boundingBox())!;
+    return { x: x + width / 2, y: y + height / 2 };
+  };
+  const readTicks = () => figure.locator('.ytick').allTextContents();
+  const [start, ticks] = [await findCentre(), await readTicks()];
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [start] });
+  // The finger rests at the end, so that the page does not coast.
+  for (const distance of [20, 40, 60, 80, 80, 80]) {
+    const touchPoints = [{ x: start.x, y: start.y - distance }];
+    await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints });
+    await page.waitForTimeout(100);
+  }
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  expect(await readTicks()).toEqual(ticks);
+  await expect.poll(async () => (await findCentre()).y).toBeLessThan(start.y - 30);
+
+  const { x, y } = await findCentre();
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y + 40, { steps: 3 });
+  await page.mouse.up();
+  await expect.poll(readTicks).not.toEqual(ticks);
+  await session.detach();
+}
+
 describe('in JupyterLab', () => {
   const bundles = [
     { [PLOT]: livePlot(chart), 'text/plain': chart.alt },
-    // JupyterLab stores a PNG with each plot that it has drawn.
+    // Earlier releases stored a PNG with each plot that JupyterLab had drawn.
     { [PLOT]: livePlot(diagram), 'text/plain': diagram.alt, 'image/png': PIXEL },
     { [PLOT]: livePlot(tree), 'text/plain': tree.alt },
     { [PLOT]: { data: [{ y: [1, 2] }], layout: {} }, 'text/plain': 'Only in the plain text.' },
@@ -240,6 +274,80 @@ describe('in JupyterLab', () => {
     await expectDollars(cell);
     expect((await downloadSvg(cell)).text).toContain('Paxos ($n=3$)');
   });
+
+  describe('a stored notebook with every kind of output', () => {
+    const FORMULAS = ['from $5 to $9', '$$x$$', '\\(y\\)', '\\[z\\]'];
+    const isUnsaved = () => page.evaluate('jupyterapp.shell.currentWidget.context.model.dirty');
+    const readPngs = (): boolean[] =>
+      JSON.parse(readFileSync(join(folder, 'read.ipynb'), 'utf8'))
+        .cells.slice(0, 4)
+        .map(({ outputs }: { outputs: { data: object }[] }) => 'image/png' in outputs[0]!.data);
+
+    beforeAll(async () => {
+      const shown = [
+        table(FORMULAS.map((text) => ({ 'cost in $ per $': text }))),
+        markdown('$x^2$'),
+        challenge('lone attack'),
+        playGenerals({ nodes: 3, depth: 1, traitors: [0] }),
+        sliders(paxosRound, { nodes: [3, 5] }, { outcomes: ['success'] }),
+      ];
+      const stored = [
+        { ...bundles[0], 'image/svg+xml': await chart.svg() },
+        ...[bundles[1]!, bundles[2]!, bundles[4]!],
+        ...(await Promise.all(shown.map((value) => value[displaySymbol]()))),
+      ];
+      await lab.open(writeOutputs('read.ipynb', stored));
+      await cellAt(page, 0).locator('.main-svg[role=img]').waitFor();
+    });
+
+    test('scrolls when a finger swipes over a plot, which a mouse still zooms', () =>
+      expectSwipeToScroll(cellAt(page, 0)));
+
+    test("shows a table's dollar signs and backslashes as they are", async () => {
+      await (await scrollTo(5)).locator('mjx-container').waitFor();
+      const cell = await scrollTo(4);
+      expect(await cell.locator('th, td').allTextContents()).toEqual(['cost in $ per $', ...FORMULAS]);
+    });
+
+    test('stays saved while its kernel starts and it is read', async () => {
+      for (let cell = 0; cell < 9; cell++) {
+        await scrollTo(cell);
+        if (cell < 4) await cellAt(page, cell).locator('.main-svg').first().waitFor();
+      }
+      await page.waitForFunction("jupyterapp.shell.currentWidget.model.getMetadata('language_info').version");
+      expect(await isUnsaved()).toBe(false);
+    });
+
+    test('is exported with a picture of each plot, and gains one only where it had none', async () => {
+      const { bytes } = await exportAs(page, 'Markdown');
+      // The archive lists a file for each picture.
+      expect(new Set(String(bytes).match(/_\d_0\.(svg|png)/g))).toEqual(
+        new Set(['_0_0.svg', '_1_0.png', '_2_0.png', '_3_0.png']),
+      );
+      expect(readPngs()).toEqual([false, true, true, true]);
+      expect(await isUnsaved()).toBe(false);
+    });
+  });
+
+  // Windows does not let a working directory move.
+  test.skipIf(process.platform === 'win32')(
+    'a file is saved beside the open notebook, after its folder has been moved away and replaced',
+    async () => {
+      const unpack = (): void => {
+        mkdirSync(join(folder, 'week1'));
+        writeNotebook(folder, 'week1/lab.ipynb', [
+          "(await import('node:fs')).writeFileSync('result.csv', '')",
+        ]);
+      };
+      unpack();
+      await lab.open('week1/lab.ipynb');
+      renameSync(join(folder, 'week1'), join(folder, 'discarded'));
+      unpack();
+      await runCell(page, 0);
+      expect(existsSync(join(folder, 'week1/result.csv'))).toBe(true);
+      expect(await cellAt(page, 0).locator('.jp-OutputArea-output').count()).toBe(0);
+    },
+  );
 });
 
 describe('in a page without a kernel', () => {
@@ -274,6 +382,13 @@ describe('in a page without a kernel', () => {
   test('a saved HTML figure shows text with dollar signs and quotation marks', async () => {
     await page.goto(pathToFileURL(await dollars.save(join(folder, 'dollars.html'))).href);
     await expectDollars(page.locator('#plot'));
+  });
+
+  test('a swipe over a saved HTML figure scrolls the page, and a mouse still zooms', async () => {
+    await page.goto(pathToFileURL(await chart.save(join(folder, 'swipe.html'))).href);
+    await page.addStyleTag({ content: 'body { height: 300vh; }' });
+    await page.locator('.main-svg[role=img]').waitFor();
+    await expectSwipeToScroll(page.locator('figure'));
   });
 
   test('the toolbar of a saved HTML figure downloads the same SVG as `save`', async () => {
