@@ -58,17 +58,26 @@ describe('lines that coincide', () => {
     expect(labelsOf(figure)).toContain(KEY);
   });
 
-  test('in part have their markers on the shared part, with the hover text of the true points', () => {
+  test('do not include lines that share only a part and can be followed', () => {
     const figure = plotLines(['A', 'B'], (nodes, line) => (line === 0 && nodes < 3 ? 5 : 1));
-    const copies = tracesOf(figure, 'coinciding');
-    expect(copies.map(({ y }) => y)).toEqual([
-      [1, 1],
-      [1, 1],
-    ]);
-    expect(copies.flatMap(({ x }) => x).filter((x) => Number(x) < 3 || Number(x) > 4)).toEqual([]);
-    expect(copies.map(({ hovertext }) => hovertext.toSorted())).toEqual(
-      tracesOf(figure, 'computed').map(({ hovertext }) => hovertext.slice(2)),
+    expect(tracesOf(figure, 'coinciding')).toEqual([]);
+    expect(labelsOf(figure)).not.toContain(KEY);
+  });
+
+  test('in turn with a hidden line have their markers on the shared part, with the hover text of the true points', () => {
+    // A is level. B leaves it after the third point, and C joins it at the third.
+    const figure = plotLines(
+      ['A', 'B', 'C'],
+      (nodes, line) => [1, nodes < 4 ? 1 : 5, nodes < 3 ? 5 : 1][line]!,
     );
+    const copies = tracesOf(figure, 'coinciding');
+    expect(copies.map(({ name }) => name)).toEqual(['A', 'B', 'C']);
+    expect(new Set(copies.flatMap(({ y }) => y))).toEqual(new Set([1]));
+    const [, second, third] = copies;
+    expect(second!.x.filter((x) => Number(x) > 3.5)).toEqual([]);
+    expect(third!.x.filter((x) => Number(x) < 2.5)).toEqual([]);
+    const trueTexts = tracesOf(figure, 'computed').flatMap(({ hovertext }) => hovertext);
+    expect(trueTexts).toEqual(expect.arrayContaining(copies.flatMap(({ hovertext }) => hovertext)));
   });
 
   test('stay apart in a narrow panel', () => {

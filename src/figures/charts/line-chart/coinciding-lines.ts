@@ -1,4 +1,7 @@
-/* Keeps lines that coincide visible without moving them: along the part that they share, their markers stand side by side. */
+/*
+ * Keeps a line visible that others cover for most of its course. No line is moved: along the part that they share, their markers stand
+ * side by side. Most curves share only an end or a plateau and can still be followed, so their markers stay on their points.
+ */
 import { distinct } from '../../../util/collections.js';
 import { distanceToSegment, listSegments, measurePath, type Point, walkPath } from '../../core/geometry.js';
 import type { Frame } from '../../core/margins.js';
@@ -9,6 +12,10 @@ import { type ChartPoint, type Cluster, getPath, type LineChart, type Series } f
 /** In pixels: lines coincide if they stay within NEAR of each other for REACH. Lines that only meet or cross do not. */
 const NEAR = 4;
 const REACH = 24;
+/** A line is hidden if others cover more than this share of its points and of the midpoints between them. */
+const HIDDEN_SHARE = 0.75;
+/** Limits the work for a line of many points. */
+const MAX_PROBES = 60;
 /** In pixels: from one marker of a cluster to the next, and between the clusters of lines that have no other markers. */
 const PITCH = MARKER + 3;
 const DENSE_SPACING = 90;
@@ -17,11 +24,10 @@ const STANDARD_FRAME: Frame = { width: WIDTH, height: HEIGHT, margin: MARGIN, fo
 
 const measureDistance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
-export const listVertices = ({ points, exact }: Series): readonly Point[] =>
-  points.length > 0 ? points : exact;
+const listVertices = ({ points, exact }: Series): readonly Point[] => (points.length > 0 ? points : exact);
 
 /**
- * Gives each line the clusters in which its points coincide with those of others, and adds the key that explains them.
+ * Gives each hidden line, and those that cover it, the clusters in which their points coincide, and adds the key that explains them.
  *
  * @param panels the panel of each line, if the chart is split
  */
@@ -39,6 +45,20 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
         : listVertices(one).map((point) => ({ point, ...toPixels(point) })),
     clusters: new Map<Point, Cluster>(),
   }));
+  const isHidden = lines.map(({ index, vertices }) => {
+    const covers = lines.filter(
+      (other) => other.index !== index && other.vertices.length > 0 && panels[other.index] === panels[index],
+    );
+    const probes = listProbes(vertices).filter(isInside);
+    const covered = probes.filter((probe) =>
+      covers.some(
+        ({ segments, vertices }) =>
+          segments.some((segment) => distanceToSegment(probe, segment) < NEAR) ||
+          vertices.some((vertex) => measureDistance(vertex, probe) < NEAR),
+      ),
+    );
+    return covered.length > HIDDEN_SHARE * probes.length;
+  });
   for (const line of lines) {
     const others = lines.filter(({ index }) => index > line.index && panels[index] === panels[line.index]);
     let last: Point | undefined;
@@ -59,6 +79,8 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
       });
       if (partners.length === 0) continue;
       const members = [{ index: line.index, point }, ...partners];
+      // The upper bounds of several lines are equal, and no line leads to them.
+      if (!(point as ChartPoint).isBound && !members.some(({ index }) => isHidden[index])) continue;
       const balance =
         Number(partners.every(({ before }) => before)) - Number(partners.every(({ after }) => after));
       const cluster = { members, path, shareBefore: (1 + balance) / 2 };
@@ -71,6 +93,15 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
     series: lines.map(({ one, clusters }) => (clusters.size > 0 ? { ...one, clusters } : one)),
     keys: [...(chart.keys ?? []), 'Markers are set apart where lines coincide'],
   };
+}
+
+function listProbes(vertices: readonly Point[]): Point[] {
+  const step = Math.ceil(vertices.length / MAX_PROBES);
+  return vertices.flatMap((vertex, i) => {
+    if (i % step !== 0) return [];
+    const next = vertices[i + 1];
+    return next ? [vertex, { x: (vertex.x + next.x) / 2, y: (vertex.y + next.y) / 2 }] : [vertex];
+  });
 }
 
 /** Large clusters matter most, and then those at which lines join or part. */

@@ -24,7 +24,7 @@ import { createTrace } from '../../core/traces.js';
 import { GUESS_LABEL } from '../student-guess.js';
 import { computeRange, hasBreak } from './axes.js';
 import { dodgeSeries, drawBarSeries, labelBars, measureBar } from './bars.js';
-import { listVertices, placeClusters } from './coinciding-lines.js';
+import { placeClusters } from './coinciding-lines.js';
 import { drawLegendEntries, type Encoding, encodeSeries } from './encoding.js';
 import { drawIntervals } from './intervals.js';
 import { areEndsApart, labelAlong, labelEnds, THIN_LINE } from './labels.js';
@@ -41,8 +41,6 @@ import {
 
 /** With more lines than this, a legend replaces the labels on the lines. */
 const MAX_LABELS = 4;
-/** A legend also replaces them if a line coincides with others at more than this share of its points. */
-const HIDDEN_SHARE = 0.75;
 
 /**
  * Draws a chart with one pair of axes.
@@ -141,9 +139,7 @@ function arrange(
   if (!hasLabels) return use('none');
 
   // A label beside lines that coincide could belong to any of them.
-  const isHidden = (one: Series): boolean =>
-    (one.clusters?.size ?? 0) > HIDDEN_SHARE * listVertices(one).length;
-  if (style.showlegend === undefined && series.some(isHidden)) return use('legend');
+  if (style.showlegend === undefined && series.some(({ clusters }) => clusters)) return use('legend');
   const plan = planFor('along');
   const withEnds = planFrame(chart, style, 'ends', plan.fontSize, encoding);
   const hasRoom = measurePlotArea(withEnds).width >= 0.6 * plan.width && withEnds.margin.r > plan.margin.r;
