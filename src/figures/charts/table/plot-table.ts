@@ -248,7 +248,7 @@ function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setti
   };
 }
 
-/** A single line has a label at each of at most this many points, and otherwise at its ends. */
+/** The widest line has a label at each of at most this many points. Otherwise a line has labels at its ends. */
 const MAX_POINT_LABELS = 8;
 
 function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Table): Series {
@@ -265,13 +265,17 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
   }
   const settings: Parameters = { ...line.key, ...table.fixed, [QUANTITY]: line.key[QUANTITY] as string };
   const subject = String(settings.protocol ?? settings[SWEEP] ?? '');
+  const measureWidth = ({ values }: PlottedLine): number => {
+    const [low, high] = findExtent(values.map((value) => value.x));
+    return high - low;
+  };
+  const isWidest =
+    table.result !== undefined && own === lines.reduce((a, b) => (measureWidth(b) > measureWidth(a) ? b : a));
   // No axis shows the parameter along which results are joined.
   const addLabel = (point: ChartPoint, i: number, { length }: readonly ChartPoint[]): ChartPoint => {
     const text = table.result && own.values[i]?.setting;
     const isEnd = lines.length <= 4 && (i === 0 || i === length - 1);
-    return text && (isEnd || (lines.length === 1 && length <= MAX_POINT_LABELS))
-      ? { ...point, label: text }
-      : point;
+    return text && (isEnd || (isWidest && length <= MAX_POINT_LABELS)) ? { ...point, label: text } : point;
   };
   return {
     label,
