@@ -1,8 +1,8 @@
 /* Puts the values of a parameter into words for a caption. */
 
-import { describeDelay, formatChance } from '../../engines/compare/rows/facts.js';
+import { formatChance } from '../../engines/compare/rows/facts.js';
 import { lookUp, type Quantity } from '../../experiments/wording.js';
-import { parseDelay } from '../../model/network.js';
+import { type Delay, parseDelay } from '../../model/network.js';
 import { formatNumeral, isShare } from '../core/format-text.js';
 import { describeColumn, findWords } from './axis-titles.js';
 
@@ -82,14 +82,29 @@ function describeWords(
   };
 }
 
-/** A grid writes a delay as '4' or 'uniform:1:4', and a provenance as 'uniform(1, 4)'. A user's function may take words of its own. */
-function formatDelay(value: string): string {
+/** Puts the text of a delay into words. A user's function may take words of its own, which stay as they are. */
+export function formatDelay(text: string): string {
+  const delay = readDelay(text);
+  switch (delay?.law) {
+    case 'constant':
+      return `delays of ${delay.delay} ms`;
+    case 'uniform':
+      return `uniform delays of ${delay.low} to ${delay.high} ms`;
+    case 'exponential':
+      return `exponential delays of mean ${delay.mean} ms`;
+    case 'pareto':
+      return `Pareto delays of minimum ${delay.least} ms and shape ${delay.shape}`;
+    default:
+      return `${text} delays`;
+  }
+}
+
+/** A grid writes a delay as 'pareto:2:1'. A provenance writes the call that makes it, 'pareto(1, 2)', whose arguments have another order. */
+function readDelay(text: string): Delay | undefined {
+  const [law = '', ...numbers] = text.split(/[(), ]+/).filter(Boolean);
   try {
-    const parts = value.split(/[(), :]+/).filter(Boolean);
-    const delay = parseDelay(Number.isNaN(Number(value)) ? parts.join(':') : Number(value));
-    if (delay.law === 'exponential') return `exponential delays of mean ${delay.mean} ms`;
-    return `${delay.law === 'uniform' ? 'uniform ' : ''}delays of ${describeDelay(delay)}`;
+    return parseDelay([law, ...(law === 'pareto' ? numbers.reverse() : numbers)].join(':'));
   } catch {
-    return `${value} delays`;
+    return undefined;
   }
 }

@@ -11,6 +11,7 @@ import { distinct, groupBy } from '../../../util/collections.js';
 import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatAxisName, formatLineName, formatSetting, formatWord } from '../../core/format-text.js';
 import { labelParameter, nameStatistic } from '../axis-titles.js';
+import { formatDelay } from '../describe-setting.js';
 import type { Exact, Interval } from '../line-chart/series.js';
 import { STATISTIC } from '../percentiles.js';
 import type { Value } from '../row-formula.js';
@@ -155,7 +156,7 @@ function labelValues(
 
 export function labelSetting(column: string, value: number | string, systems: readonly string[]): string {
   if (typeof value === 'number' && column === 'crashed') return `${value} crashed`;
-  if (typeof value === 'string' && column === 'delay' && value.includes(':')) return `delay ${value}`;
+  if (typeof value === 'string' && column === 'delay' && value.includes(':')) return formatDelay(value);
   return formatSetting(labelParameter(column, systems), value);
 }
 
