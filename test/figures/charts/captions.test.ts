@@ -15,6 +15,7 @@ import {
   majorityVote,
   oralMessages,
   panels,
+  pareto,
   paxos,
   paxosRound,
   phaseKing,
@@ -148,6 +149,42 @@ test.each([
   const rows = compare(build, { [name]: [1, 3], loss }, OPTIONS);
   expect(lossCurve(rows).caption).toContain(setting);
   expect(curve(rows, { x: name, y: 'success' }).caption).toContain(`${axis},`);
+});
+
+test('a Pareto delay is described by its minimum and its shape, however it was written', () => {
+  const build = ({ delay }: { delay: string }) => system({ ...announce(4), network: { delay } });
+  const figure = lossCurve(compare(build, { delay: ['pareto:3:2', 'uniform:1:4'], loss }, OPTIONS));
+  const words = 'Pareto delays of minimum 2 ms and shape 3';
+  expect(figure.caption).toContain(words);
+  expect(figure.data.map(({ name }) => name)).toContain(words);
+  expect(spaceTime(run(system({ ...announce(4), network: { delay: pareto(2, 3) } }))).caption).toContain(
+    words,
+  );
+});
+
+test('the diagram of a blocked run names the waiting nodes, and leaves out a long wait for timers that do nothing', () => {
+  const wait = (timeout: number, gives: boolean) => {
+    const role = machine<object, { type: 'Ask' }>({
+      state: () => ({}),
+      start(_, node) {
+        if (node.id === 0) node.decide('go');
+        else node.send(0, { type: 'Ask' });
+        node.setTimer('patience', timeout);
+      },
+      on: { Ask() {} },
+      timer: {
+        patience(_, node) {
+          if (gives && node.id === 1) node.decide('go');
+        },
+      },
+    });
+    const [row] = compare(system({ nodes: 3, role, inputs: ['go', 'go', 'go'] }), {}, OPTIONS);
+    return (to?: number) => spaceTime(row!, { names: ['server', 'A', 'B'], ...(to && { to }) }).caption;
+  };
+  expect(wait(20, false)()).toMatch(/It fails: A and B do not decide\..*of a run of 20 ms/);
+  expect(wait(20, true)()).toContain('It fails: B does not decide.');
+  for (const whole of [wait(20, true)(), wait(2, false)(), wait(20, false)(20)])
+    expect(whole).not.toContain('of a run of');
 });
 
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {
