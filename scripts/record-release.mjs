@@ -32,7 +32,7 @@ function checkEverythingCommitted() {
   if (changes !== '')
     throw new UserError(
       `A release needs a clone without uncommitted changes, but this one has:\n${changes}\n` +
-        'Commit or discard them, then run the same command again. Either is safe for changes that an interrupted release has left.',
+        'Commit them, then run the same command again. If an interrupted release has left them, discard them instead.',
     );
 }
 

@@ -1,6 +1,8 @@
 /** Joins words as an English list: `a`, `a and b`, `a, b and c`. */
-export function formatList(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+export function formatList(words: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
+  return words.length < 2
+    ? words.join('')
+    : `${words.slice(0, -1).join(', ')} ${conjunction} ${words.at(-1)}`;
 }
 
 /** Formats an integer with thousands separators: 1,000,000. */

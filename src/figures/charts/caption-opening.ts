@@ -25,7 +25,7 @@ export function formatScope({ protocols, settings }: Scope, preposition: 'for' |
 export const formatOpening = (opening: Opening): string =>
   `${[opening.plotted, formatScope(opening)].filter(Boolean).join(', ')}.`;
 
-/** Keyed by a figure's rows, which `{ ...figure }` shares, so that the figure itself stays plain data. */
+/** Keyed by `figure.rows`, so that the lookup survives a shallow copy, and a figure needs no extra field. */
 const openings = new WeakMap<object, Opening>();
 
 export function recordOpening<Chart extends FigureParts>(chart: Chart, opening: Opening): Chart {

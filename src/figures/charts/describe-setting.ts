@@ -3,6 +3,7 @@
 import { formatChance } from '../../engines/compare/rows/facts.js';
 import { lookUp, type Quantity } from '../../experiments/wording.js';
 import { type Delay, parseDelay } from '../../model/network.js';
+import { formatList } from '../../util/format-text.js';
 import { formatNumeral, isShare } from '../core/format-text.js';
 import { describeColumn, findWords } from './axis-titles.js';
 
@@ -26,9 +27,6 @@ const SWITCH = { true: 'on', yes: 'on', on: 'on', false: 'off', no: 'off', off: 
 
 type Conjunction = 'or' | 'and';
 
-const joinValues = (texts: readonly string[], conjunction: Conjunction): string =>
-  [texts.slice(0, -1).join(', '), texts.at(-1)].filter(Boolean).join(` ${conjunction} `);
-
 /** Describes the values of a parameter: '3, 5 or 9 nodes', '20% message loss', 'a timeout of 10 ms', 'retries = 3'. */
 export function describeValues(
   parameter: string,
@@ -45,14 +43,14 @@ export function describeValues(
         .map((value) => (areChances ? formatChance(value) : formatNumeral(value)))
     : values.map(String);
   const isRange = areNumbers && texts.length > MAX_VALUES;
-  const listed = isRange ? `${texts[0]} to ${texts.at(-1)}` : joinValues(texts, conjunction);
+  const listed = isRange ? `${texts[0]} to ${texts.at(-1)}` : formatList(texts, conjunction);
 
   const usual = areChances
     ? { text: `${listed} ${quantity.noun}` }
     : areNumbers
       ? { ...describeNumbers(quantity, listed), isSize: parameter === 'nodes' }
       : parameter === 'delay'
-        ? { text: joinValues(texts.map(formatDelay), conjunction) }
+        ? { text: formatList(texts.map(formatDelay), conjunction) }
         : describeWords(quantity, texts, conjunction);
   const phrase = findWords(systems, ({ settings }) => lookUp(settings, parameter));
   return phrase === undefined ? usual : { text: phrase(listed, formatWithArticle(usual)) };
@@ -72,10 +70,10 @@ function describeWords(
   conjunction: Conjunction,
 ): Setting {
   const positions = words.flatMap((word) => lookUp(SWITCH, word) ?? []);
-  if (positions.length === words.length) return { text: `${noun} ${joinValues(positions, conjunction)}` };
-  if (article === 'the') return { article, text: `${joinValues(words, conjunction)} ${noun}` };
+  if (positions.length === words.length) return { text: `${noun} ${formatList(positions, conjunction)}` };
+  if (article === 'the') return { article, text: `${formatList(words, conjunction)} ${noun}` };
   return {
-    text: `${noun} ${joinValues(
+    text: `${noun} ${formatList(
       words.map((word) => `“${word}”`),
       conjunction,
     )}`,
@@ -99,7 +97,7 @@ export function formatDelay(text: string): string {
   }
 }
 
-/** A grid writes a delay as 'pareto:2:1'. A provenance writes the call that makes it, 'pareto(1, 2)', whose arguments have another order. */
+/** Parses a grid's form, 'pareto:SHAPE:LEAST', or a provenance's, 'pareto(LEAST, SHAPE)'. Only the latter is split and reversed. */
 function readDelay(text: string): Delay | undefined {
   const [law = '', ...numbers] = text.split(/[(), ]+/).filter(Boolean);
   try {

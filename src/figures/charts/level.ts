@@ -105,7 +105,7 @@ export function evaluateLevel(given: number | undefined, plotted: Plotted): Leve
 /**
  * Draws the level of a chart whose y is no function of x, and so has no crossings. Those of a distribution are its percentiles.
  *
- * @param unit follows a value of x. It is undefined unless the chart is a distribution, and may be empty
+ * @param unit the unit of x for a distribution, or '' if it has none. For any other chart it is undefined, and no percentiles are reported
  * @throws ArgumentError for an invalid level
  */
 export function drawPlainLevel(given: number | undefined, plotted: Plotted, unit?: string): LevelReport {

@@ -51,7 +51,7 @@ function findCommonParts(openings: readonly Opening[]): Opening | undefined {
     protocols: findShared('protocols'),
     settings: first.settings.filter((text) => openings.every(({ settings }) => settings.includes(text))),
   };
-  // Each panel keeps some words of its own.
+  // If removing the shared parts would empty a panel's sentence, every panel keeps `plotted`.
   const leavesNothing = openings.some((opening) => isEmpty(removeParts(opening, inAll)));
   const common = leavesNothing ? { ...inAll, plotted: '' } : inAll;
   return isEmpty(common) ? undefined : common;

@@ -22,6 +22,7 @@ import {
   raft,
   referencePaxos,
   run,
+  sample,
   spaceTime,
   sweep,
   system,
@@ -157,9 +158,9 @@ test('a Pareto delay is described by its minimum and its shape, however it was w
   const words = 'Pareto delays of minimum 2 ms and shape 3';
   expect(figure.caption).toContain(words);
   expect(figure.data.map(({ name }) => name)).toContain(words);
-  expect(spaceTime(run(system({ ...announce(4), network: { delay: pareto(2, 3) } }))).caption).toContain(
-    words,
-  );
+  const slow = system({ ...announce(4), network: { delay: pareto(2, 3) } });
+  const rows = [1, 2].map((x) => ({ x, ...sample(slow, OPTIONS) }));
+  expect(curve(rows, { x: 'x', y: 'success' }).caption).toContain(words);
 });
 
 test('the diagram of a blocked run names the waiting nodes, and leaves out a long wait for timers that do nothing', () => {
@@ -181,8 +182,8 @@ test('the diagram of a blocked run names the waiting nodes, and leaves out a lon
     const [row] = compare(system({ nodes: 3, role, inputs: ['go', 'go', 'go'] }), {}, OPTIONS);
     return (to?: number) => spaceTime(row!, { names: ['server', 'A', 'B'], ...(to && { to }) }).caption;
   };
-  expect(wait(20, false)()).toMatch(/It fails: A and B do not decide\..*of a run of 20 ms/);
-  expect(wait(20, true)()).toContain('It fails: B does not decide.');
+  expect(wait(20, false)()).toMatch(/violates “termination”: A and B do not decide\..*of a run of 20 ms/);
+  expect(wait(20, true)()).toContain('violates “termination”: B does not decide.');
   for (const whole of [wait(20, true)(), wait(2, false)(), wait(20, false)(20)])
     expect(whole).not.toContain('of a run of');
 });

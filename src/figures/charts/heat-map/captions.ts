@@ -22,8 +22,8 @@ import {
   describeColumn,
   describeMean,
   describeRate,
+  formatNoun,
   formatTitle,
-  nameQuantity,
   renameParameter,
 } from '../axis-titles.js';
 import { formatOpening, type Opening } from '../caption-opening.js';
@@ -149,9 +149,9 @@ export function describeOpening<R>(map: HeatMap<R>, sweep: Sweep | undefined): O
     (heading, i) =>
       map.cells[i]?.length && !subjects.some(({ name }) => [heading, nameProtocol(heading)].includes(name)),
   );
-  const axes = [x, y].map((name) => nameQuantity(describeColumn(name, systems)));
+  const axes = [x, y].map((name) => formatNoun(describeColumn(name, systems)));
   const isRate = scale.isPercent && cells.some(({ estimate }) => isEstimate(estimate));
-  const shown = isRate ? nameRates([label], systems) : capitalize(nameQuantity(describeNumbers(map), false));
+  const shown = isRate ? nameRates([label], systems) : capitalize(formatNoun(describeNumbers(map), false));
   return {
     plotted: `${shown} by ${formatList(axes)}`,
     ...describeScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : []),

@@ -3,7 +3,14 @@
  * side by side. Most curves share only an end or a plateau and can still be followed, so their markers stay on their points.
  */
 import { distinct } from '../../../util/collections.js';
-import { distanceToSegment, listSegments, measurePath, type Point, walkPath } from '../../core/geometry.js';
+import {
+  distanceToSegment,
+  listSegments,
+  measurePath,
+  measureSegment,
+  type Point,
+  walkPath,
+} from '../../core/geometry.js';
 import type { Frame } from '../../core/margins.js';
 import { FONT_SIZE, HEIGHT, MARGIN, MARKER, WIDTH } from '../../core/theme.js';
 import { createProjection } from './labels.js';
@@ -19,10 +26,8 @@ const MAX_PROBES = 60;
 /** In pixels: from one marker of a cluster to the next, and between the clusters of lines that have no other markers. */
 const PITCH = MARKER + 3;
 const DENSE_SPACING = 90;
-/** A chart has one key and one legend, whatever the size in which it is drawn. */
+/** Overlaps are detected at the default size, so that resizing changes neither the key nor the legend. */
 const STANDARD_FRAME: Frame = { width: WIDTH, height: HEIGHT, margin: MARGIN, fontSize: FONT_SIZE };
-
-const measureDistance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 const listVertices = ({ points, exact }: Series): readonly Point[] => (points.length > 0 ? points : exact);
 
@@ -54,7 +59,7 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
       covers.some(
         ({ segments, vertices }) =>
           segments.some((segment) => distanceToSegment(probe, segment) < NEAR) ||
-          vertices.some((vertex) => measureDistance(vertex, probe) < NEAR),
+          vertices.some((vertex) => measureSegment([vertex, probe]) < NEAR),
       ),
     );
     return covered.length > HIDDEN_SHARE * probes.length;
@@ -64,14 +69,14 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
     let last: Point | undefined;
     for (const vertex of others.length > 0 ? line.vertices : []) {
       const { point } = vertex;
-      if (line.clusters.has(point) || !isInside(vertex) || (last && measureDistance(last, vertex) < NEAR))
+      if (line.clusters.has(point) || !isInside(vertex) || (last && measureSegment([last, vertex]) < NEAR))
         continue;
       last = vertex;
       const path = (point as ChartPoint).isBound ? [] : getPath(line.one);
       const move = followPath(path.map(toPixels), vertex);
       const sides = [move(-REACH), move(REACH)];
       const partners = others.flatMap(({ index, vertices, segments, clusters }) => {
-        const twin = vertices.find((one) => measureDistance(one, vertex) < NEAR && !clusters.has(one.point));
+        const twin = vertices.find((one) => measureSegment([one, vertex]) < NEAR && !clusters.has(one.point));
         const covers = (side: Point): boolean =>
           path.length < 2 ? isInside(side) : segments.some((one) => distanceToSegment(side, one) < NEAR);
         const [before, after] = twin ? sides.map(covers) : [];
@@ -79,7 +84,7 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
       });
       if (partners.length === 0) continue;
       const members = [{ index: line.index, point }, ...partners];
-      // The upper bounds of several lines are equal, and no line leads to them.
+      // Markers of upper bounds are always set apart: equal numbers of trials give equal bounds, and no line identifies them.
       if (!(point as ChartPoint).isBound && !members.some(({ index }) => isHidden[index])) continue;
       const balance =
         Number(partners.every(({ before }) => before)) - Number(partners.every(({ after }) => after));
@@ -104,7 +109,7 @@ function listProbes(vertices: readonly Point[]): Point[] {
   });
 }
 
-/** Large clusters matter most, and then those at which lines join or part. */
+/** The priority for placement: larger clusters first, then those where lines merge or diverge. */
 const weigh = ({ members, shareBefore }: Cluster): number => members.length + Math.abs(shareBefore - 0.5);
 
 /** Places the markers of the clusters that have room. */
@@ -122,7 +127,7 @@ export function placeClusters(chart: LineChart, frame: Frame, scale: number): Ma
     const room = scale * Math.max(least, PITCH * (members.length + 1));
     const isCrowded = centres.some(
       (other) =>
-        members.some(({ index }) => index === other.index) && measureDistance(other, centre) < other.room,
+        members.some(({ index }) => index === other.index) && measureSegment([other, centre]) < other.room,
     );
     for (const [rank, { index, point }] of isCrowded ? [] : members.entries()) {
       centres.push({ ...centre, index, room });
@@ -135,7 +140,7 @@ export function placeClusters(chart: LineChart, frame: Frame, scale: number): Ma
 /** Returns a function that moves `start` by a number of pixels parallel to a path, or horizontally if there is none. */
 function followPath(path: readonly Point[], start: Point): (distance: number) => Point {
   if (measurePath(path) === 0) return (distance) => ({ x: start.x + distance, y: start.y });
-  const distances = path.map((point) => measureDistance(point, start));
+  const distances = path.map((point) => measureSegment([point, start]));
   const nearest = distances.reduce((best, one, i) => (one < (distances[best] as number) ? i : best), 0);
   const [from, before] = [path[nearest] as Point, measurePath(path.slice(0, nearest + 1))];
   return (distance) => {

@@ -32,12 +32,20 @@ export function createLineChart(given: LineChart, style: Style, description: Des
     ? undefined
     : chooseFacets(listFactors(given.series), given.x.categories !== undefined);
   const chart = findClusters(given, facets?.titles);
-  const { guess: _guess, answer: _answer, ...plain } = chart;
+  // As a panel of another figure, the chart is not split, so lines of different facets may cover each other.
+  const unsplit = facets ? findClusters(given) : chart;
+  const { guess: _guess, answer: _answer, ...plain } = unsplit;
   const draw = (current: Style): Plot =>
     facets && !current.isPanel
       ? drawFacets(chart, facets, current)
       : drawLineChart(current.isPanel ? plain : chart, current);
-  return createFigure(description, { style, draw, resizable: true, hasFacets: facets !== undefined, chart });
+  return createFigure(description, {
+    style,
+    draw,
+    resizable: true,
+    hasFacets: facets !== undefined,
+    chart: unsplit,
+  });
 }
 
 /** Options that were given through the layout leave empty objects behind. */

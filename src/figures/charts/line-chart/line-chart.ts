@@ -235,7 +235,7 @@ export function scaleTraces(traces: PlotlyPart[], fontSize: number): PlotlyPart[
   );
 }
 
-/** @param places of the markers that stand side by side */
+/** @param places maps a point in a cluster to the position to which its marker is moved, in data coordinates */
 function drawSeries(
   series: Series,
   style: SeriesStyle,
@@ -266,7 +266,9 @@ function drawSeries(
   // The line, the intervals and the hover text keep the true values. A copy of the marker takes its place in the cluster.
   const drawPoints = (items: readonly Point[], attributes: PlotlyPart): PlotlyPart[] => {
     const own = attributes.marker as PlotlyPart | undefined;
-    const opacity = items.map((point) => (clusters?.has(point) ? 0 : 1));
+    // A crowded cluster gets no copies. Its ordinary markers are left out, but nothing else would show a bound or a caveat.
+    const isEssential = attributes.meta === 'bound' || attributes.meta === 'caveat';
+    const opacity = items.map((point) => ((isEssential ? places : clusters)?.has(point) ? 0 : 1));
     const copies = items.flatMap((point) => (places.has(point) ? { ...point, ...places.get(point) } : []));
     return [
       ...drawTrace(items, {

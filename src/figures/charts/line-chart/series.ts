@@ -57,7 +57,7 @@ export interface Cluster {
   /** Each with the index of its line. */
   readonly members: readonly { readonly index: number; readonly point: Point }[];
   readonly path: readonly Point[];
-  /** The share of the markers that precede the point: 0 where the lines join, and 1 where they part or end. */
+  /** Aligns the markers along the path: 0 starts them at the point, as where lines merge, 0.5 centres them on it, and 1 ends them there. */
   readonly shareBefore: number;
 }
 

@@ -248,7 +248,7 @@ function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setti
   };
 }
 
-/** The widest line has a label at each of at most this many points. Otherwise a line has labels at its ends. */
+/** The line with the largest range of x labels every point, up to this many. With at most four lines, each also labels its ends. */
 const MAX_POINT_LABELS = 8;
 
 function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Table): Series {

@@ -69,15 +69,23 @@ export function selectWindow(run: Run, arrows: readonly Arrow[], from?: number, 
 /** A run that is idle for more than this share of its length would squeeze its messages. */
 const MAX_IDLE_SHARE = 2 / 3;
 
-/** Returns a time shortly after the last thing that happens, if the rest of the run is long and has only timers without any effect. */
-export function findIdleEnd(run: Run, arrows: readonly Arrow[], notes: readonly Point[]): number | undefined {
+/**
+ * Returns a time shortly after the last thing that happens, if the rest of the run is long and has only timers without any effect.
+ *
+ * @param moments other times that must be shown, such as those of notes
+ */
+export function findIdleEnd(
+  run: Run,
+  arrows: readonly Arrow[],
+  moments: readonly number[],
+): number | undefined {
   if (isExplored(run)) return undefined;
   const hasEffect = ({ kind, before, after, decided }: RunEvent): boolean =>
     kind !== 'timer' || decided !== undefined || JSON.stringify(before) !== JSON.stringify(after);
   const last = [
     ...run.events.filter(hasEffect).map(({ time }) => time),
     ...arrows.map(({ to }) => to.x),
-    ...notes.map(({ x }) => x),
+    ...moments,
   ].reduce((latest, time) => Math.max(latest, time), 0);
   const length = run.stoppedAt ?? run.events.at(-1)?.time ?? 0;
   return last > 0 && last < (1 - MAX_IDLE_SHARE) * length ? Number((1.25 * last).toPrecision(2)) : undefined;
