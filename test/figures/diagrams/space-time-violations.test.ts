@@ -12,6 +12,7 @@ import {
   inRounds,
   machine,
   type Property,
+  run,
   spaceTime,
   system,
   twoGenerals,
@@ -112,7 +113,39 @@ test.each([
   ['a lone attack', () => the(compare(twoGenerals, { messages: [2], loss: [0.5] }, { trials: 50 })[0])],
 ])('%s is judged at the end, so no step is marked', (_, find) => {
   const row = find();
-  expect(spaceTime(row).caption).toContain('violates');
+  expect(spaceTime(row).caption).toMatch(/It (violates|is unsafe)/);
   expect(listRings(spaceTime(row))).toEqual([]);
   expect(listViolating(explain(row).lines)).toEqual([]);
+});
+
+test('each lost message of a small trial has its label, even on a short arrow', () => {
+  const voter = machine<object, { type: 'Prepare' } | { type: 'Promise' }>({
+    state: () => ({}),
+    start(_, node) {
+      if (node.id === 0) node.broadcast({ type: 'Prepare' });
+      node.setTimer('timeout', 5);
+    },
+    on: { Prepare: (_, _message, from, node) => node.send(from, { type: 'Promise' }), Promise() {} },
+    timer: { timeout: (_, node) => node.decide(node.id) },
+  });
+  const [row] = compare(
+    system({ nodes: 4, role: voter, inputs: [0, 1, 2, 3] }),
+    { loss: 0.6 },
+    { trials: 12 },
+  );
+  let losses = 0;
+  for (let trial = 0; trial < 12; trial++) {
+    const replayed = run(row!, { trial });
+    const labels = labelsOf(spaceTime(replayed));
+    for (const type of ['Prepare', 'Promise']) {
+      const lost = replayed.messages.filter(
+        ({ lost, message }) => lost && JSON.stringify(message).includes(type),
+      );
+      expect(labels.filter((text) => text === type).length, `trial ${trial}`).toBeGreaterThanOrEqual(
+        lost.length,
+      );
+      losses += lost.length;
+    }
+  }
+  expect(losses).toBeGreaterThan(12);
 });

@@ -142,7 +142,11 @@ export function arrangeRow(row: Row, subject: Subject): ArrangedRow {
   const arrowLabels = labelArrows(row, routes, subject, placer, crosses).map((box) => box && toLabel(box));
   const placed = wanted.flatMap(({ kind, text, at, size, stem }, i) => {
     const box = boxes[i];
-    return box ? [toLabel({ ...box, kind, text, at, size, ...(stem && { stem }) })] : [];
+    if (!box) return [];
+    // A label that is not above or below its event needs a line to it.
+    const length =
+      stem ?? (kind === 'event' && Math.abs(box.x - at.x) > 0.7 * box.width ? STEM_LENGTH : undefined);
+    return [toLabel({ ...box, kind, text, at, size, ...(length && { stem: length }) })];
   });
   const omitted = wanted.filter(({ kind }, i) => kind !== 'event' && boxes[i] === null).length;
   return {
@@ -189,6 +193,7 @@ function labelArrows(
       rank: highlighted.has(one) ? 0 : isKey ? 1 : faint.has(one) || receding.has(one) ? 3 : 2,
       text,
       path: routes[index] as Point[],
+      isHighlighted: highlighted.has(one),
       group: standsAlone ? String(one.number) : broadcast,
       mayOverlap: standsAlone || (isSparse && !faint.has(one) && lies.size === 0),
     };

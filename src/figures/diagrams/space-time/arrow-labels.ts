@@ -27,6 +27,8 @@ export interface LabelRequest {
   readonly group: string;
   /** Whether the label may cover other arrows if it has no free position. */
   readonly mayOverlap: boolean;
+  /** Whether the diagram is about this arrow, so that its label is placed before all others. */
+  readonly isHighlighted?: boolean;
 }
 
 export interface ArrowLabel extends PlacedText {
@@ -95,10 +97,25 @@ export function placeArrowLabels(
     );
   };
 
+  // The arrow of a lost message is short, and may have no room along it.
+  const findAtCross = ({ text, path }: LabelRequest, i: number) => {
+    const end = path.at(-1) as Point;
+    if (!crosses.includes(end)) return undefined;
+    const usable = listAround(text, end).filter(
+      (label) => placer.fits(label, crosses) && placer.isOffNodeLines(label),
+    );
+    return findBest(usable, (label) => measureCovering(label, listOthers(i)));
+  };
+
   const attempt = (find: typeof findRoomy) => (request: LabelRequest, i: number) =>
     placer.take(find(request, i));
   const repeat = requests.length <= MAX_REPEATED ? attempt(findRoomy) : null;
-  return placeByGroup(requests, [findRoomy, findTight, findCovering].map(attempt), repeat);
+  const attempts = [findRoomy, findTight, findCovering].map(attempt);
+  // A request without text gets no label, but its arrow remains an obstacle.
+  const select = (isHighlighted: boolean): LabelRequest[] =>
+    requests.map((one) => ((one.isHighlighted ?? false) === isHighlighted ? one : { ...one, text: '' }));
+  const first = placeByGroup(select(true), [...attempts, attempt(findAtCross)], null);
+  return placeByGroup(select(false), attempts, repeat).map((label, i) => first[i] ?? label);
 }
 
 type Lines = readonly (readonly Segment[])[];
@@ -139,6 +156,30 @@ function listAllCandidates({ text, path }: LabelRequest, sizes: readonly number[
   return [false, true].flatMap((overhangs) =>
     texts.flatMap((one) => sizes.flatMap((size) => listCandidates(one, path, size, overhangs))),
   );
+}
+
+/** The distance from the centre of a cross to a label beside it. */
+const CROSS_GAP = 11;
+
+/** Lists upright positions to the right and the left of a cross, and below and above it. */
+function listAround(text: string, { x, y }: Point): ArrowLabel[] {
+  const [width, height] = [textWidth(text, SMALL_FONT), SMALL_FONT];
+  const [across, down] = [width / 2 + CROSS_GAP, height / 2 + CROSS_GAP];
+  const centres = [
+    { x: x + across, y },
+    { x: x - across, y },
+    { x, y: y + down },
+    { x, y: y - down },
+  ];
+  return centres.map((centre) => ({
+    ...centre,
+    text,
+    size: SMALL_FONT,
+    width,
+    height,
+    angle: 0,
+    position: 'beside',
+  }));
 }
 
 /** Breaks a text at the space nearest to its middle that is not inside brackets. */

@@ -1,5 +1,6 @@
 import {
   type Box,
+  distanceTo,
   distanceToSegment,
   interpolate,
   listSegments,
@@ -43,6 +44,8 @@ const CELL_SIZE = 16;
 const CURVE_SEGMENTS = 16;
 /** A conflict that costs less than this is not worth a bend. */
 const TOLERANCE = 1.5;
+/** A cross under a label is worse than one that touches another arrow. */
+const HIDDEN_CROSS_COST = 60;
 
 /** How far each of the two control points moves from the straight line towards a corner of the rectangle. */
 const BENDS: readonly (readonly [number, number])[] = [
@@ -127,7 +130,10 @@ class Router {
     const [from, to] = [path[0] as Point, path.at(-1) as Point];
     const segments = listSegments(path);
     const isLoose = (i: number) => this.requests[i]?.isLoose;
-    let cost = 0;
+    const isCrossHidden =
+      isLoose(owner) &&
+      this.obstacles.labels.some((box) => distanceTo(box, [to, to], SEPARATION) < SEPARATION);
+    let cost = isCrossHidden ? HIDDEN_CROSS_COST : 0;
     for (const event of this.obstacles.events) {
       // Near its ends, an arrow cannot avoid the other events of the same node.
       if (Math.abs(event.y - from.y) > 1 && Math.abs(event.y - to.y) > 1)
