@@ -19,8 +19,8 @@ export interface Setting {
 export const formatWithArticle = ({ article, text }: Setting): string =>
   article ? `${article} ${text}` : text;
 
-/** More numbers than this are given as a range. */
-const MAX_VALUES = 6;
+/** More numbers than this are given as a range. A legend repeats the alternatives, but no axis shows the points that a line joins. */
+const MAX_VALUES = { or: 6, and: 12 };
 
 /** The values of a switch. A sweep stores a boolean as 'true' or 'false'. */
 const SWITCH = { true: 'on', yes: 'on', on: 'on', false: 'off', no: 'off', off: 'off' };
@@ -42,7 +42,7 @@ export function describeValues(
         .toSorted((a, b) => a - b)
         .map((value) => (areChances ? formatChance(value) : formatNumeral(value)))
     : values.map(String);
-  const isRange = areNumbers && texts.length > MAX_VALUES;
+  const isRange = areNumbers && texts.length > MAX_VALUES[conjunction];
   const listed = isRange ? `${texts[0]} to ${texts.at(-1)}` : formatList(texts, conjunction);
 
   const usual = areChances

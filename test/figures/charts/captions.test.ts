@@ -27,6 +27,7 @@ import {
   sweep,
   system,
   table,
+  twoGenerals,
 } from '../../../src/index.js';
 import { captureWarnings } from '../../engines/compare/protocols.js';
 
@@ -186,6 +187,38 @@ test('the diagram of a blocked run names the waiting nodes, and leaves out a lon
   expect(wait(20, true)()).toContain('violates “termination”: B does not decide.');
   for (const whole of [wait(20, true)(), wait(2, false)(), wait(20, false)(20)])
     expect(whole).not.toContain('of a run of');
+});
+
+test('the diagram of the two generals says in words what is unsafe', () => {
+  const [row] = compare(twoGenerals, { messages: 2, loss: 0.5 }, OPTIONS);
+  expect(spaceTime(row!).caption).toContain('It is unsafe: one general attacks alone.');
+});
+
+test('among lines of one result against another, the one with the most room names all its points', () => {
+  const tries = [1, 2, 3, 4, 5, 6, 8];
+  const rows = tries.flatMap((n) => [
+    // This line is the wider one, but its points crowd at one end.
+    { protocol: 'Crowded', tries: n, cost: 100 / n ** 3, gain: 1 },
+    { protocol: 'Spread', tries: n, cost: 10 * n, gain: 10 + 5 * n },
+  ]);
+  const { caption, layout } = curve(rows, { x: 'cost', y: 'gain', along: 'tries' });
+  expect(caption).toContain('Lines join the points for 1, 2, 3, 4, 5, 6 and 8 tries.');
+  const labels = layout.annotations as { text: string; y: number }[];
+  for (const n of [2, 3, 4, 5, 6])
+    expect(labels.filter(({ text }) => text === `${n} tries`).map(({ y }) => y > 10)).toEqual([true]);
+});
+
+test('a caption gives the extreme value of a line that only seems to be at 0% or 100%', () => {
+  const rates = { Safe: [0, 0], Rare: [0.004, 0.019], Often: [0.1, 0.9], Nearly: [1, 0.985], Always: [1, 1] };
+  const rows = Object.entries(rates).flatMap(([protocol, own]) =>
+    own.map((rate, i) => ({ protocol, nodes: 3 + i, rate })),
+  );
+  const plot = (more = {}) => curve(rows, { x: 'nodes', y: 'rate', percent: true, ...more }).caption;
+  expect(plot().match(/The line for .*?%\.(?!\d)/g)).toEqual([
+    'The line for Rare is not at 0%, but reaches 1.9%.',
+    'The line for Nearly is not at 100%, but falls to 98.5%.',
+  ]);
+  expect(plot({ yType: 'log' })).not.toContain('is not at');
 });
 
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {

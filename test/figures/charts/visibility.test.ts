@@ -13,7 +13,7 @@ const plotLines = (names: string[], cost: (nodes: number, line: number) => numbe
   );
 
 describe('lines that coincide', () => {
-  const KEY = 'Markers are set apart where lines coincide';
+  const KEY = 'Markers are set apart where they overlap';
 
   /** The markers that a reader sees, in pixels of their panel. */
   function listMarkers(figure: Figure, axis = '') {

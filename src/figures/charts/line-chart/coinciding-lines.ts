@@ -96,7 +96,7 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
   return {
     ...chart,
     series: lines.map(({ one, clusters }) => (clusters.size > 0 ? { ...one, clusters } : one)),
-    keys: [...(chart.keys ?? []), 'Markers are set apart where lines coincide'],
+    keys: [...(chart.keys ?? []), 'Markers are set apart where they overlap'],
   };
 }
 

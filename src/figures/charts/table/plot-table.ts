@@ -1,4 +1,5 @@
 /* Draws a table as a line chart. */
+
 import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
 import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
@@ -10,6 +11,7 @@ import { ArgumentError } from '../../../util/errors.js';
 import type { Figure } from '../../core/figure.js';
 import { formatNumeral, formatQuantity, isShare, toAxisUnits } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
+import { listSegments, measureSegment } from '../../core/geometry.js';
 import type { Style } from '../../core/options.js';
 import { describeRate, formatTitle, renameParameter } from '../axis-titles.js';
 import { recordOpening } from '../caption-opening.js';
@@ -248,8 +250,23 @@ function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setti
   };
 }
 
-/** The line with the largest range of x labels every point, up to this many. With at most four lines, each also labels its ends. */
+/** The line with the most room labels every point, up to this many. With at most four lines, each also labels its ends. */
 const MAX_POINT_LABELS = 8;
+
+/** Finds the line whose two closest neighbouring points are furthest apart, relative to the ranges of all data. */
+function findRoomiest(lines: readonly PlottedLine[]): PlottedLine | undefined {
+  const [width = 1, height = 1] = (['x', 'y'] as const).map((axis) => {
+    const [low, high] = findExtent(lines.flatMap(({ values }) => values.map((value) => value[axis])));
+    return high - low || 1;
+  });
+  const measureRoom = ({ values }: PlottedLine): number => {
+    const gaps = listSegments(values.map(({ x, y }) => ({ x: x / width, y: y / height }))).map(
+      measureSegment,
+    );
+    return gaps.length > 0 ? findExtent(gaps)[0] : 0;
+  };
+  return lines.toSorted((a, b) => measureRoom(b) - measureRoom(a))[0];
+}
 
 function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Table): Series {
   const { label, factors, gaps } = line;
@@ -265,17 +282,14 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
   }
   const settings: Parameters = { ...line.key, ...table.fixed, [QUANTITY]: line.key[QUANTITY] as string };
   const subject = String(settings.protocol ?? settings[SWEEP] ?? '');
-  const measureWidth = ({ values }: PlottedLine): number => {
-    const [low, high] = findExtent(values.map((value) => value.x));
-    return high - low;
-  };
-  const isWidest =
-    table.result !== undefined && own === lines.reduce((a, b) => (measureWidth(b) > measureWidth(a) ? b : a));
+  const hasAllLabels = table.result !== undefined && own === findRoomiest(lines);
   // No axis shows the parameter along which results are joined.
   const addLabel = (point: ChartPoint, i: number, { length }: readonly ChartPoint[]): ChartPoint => {
     const text = table.result && own.values[i]?.setting;
     const isEnd = lines.length <= 4 && (i === 0 || i === length - 1);
-    return text && (isEnd || (isWidest && length <= MAX_POINT_LABELS)) ? { ...point, label: text } : point;
+    return text && (isEnd || (hasAllLabels && length <= MAX_POINT_LABELS))
+      ? { ...point, label: text }
+      : point;
   };
   return {
     label,
