@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
+  attackIn,
   commit,
   compare,
   consistency,
@@ -10,6 +11,7 @@ import {
   curve,
   distribution,
   heatMap,
+  inRounds,
   lossCurve,
   machine,
   majorityVote,
@@ -27,6 +29,7 @@ import {
   sweep,
   system,
   table,
+  tolerance,
   twoGenerals,
 } from '../../../src/index.js';
 import { captureWarnings } from '../../engines/compare/protocols.js';
@@ -219,6 +222,37 @@ test('a caption gives the extreme value of a line that only seems to be at 0% or
     'The line for Nearly is not at 100%, but falls to 98.5%.',
   ]);
   expect(plot({ yType: 'log' })).not.toContain('is not at');
+});
+
+test('the diagram of an attack does not name the scripted traitors that the search has replaced', () => {
+  const { run: attack } = attackIn(tolerance(oralMessages, { nodes: [3], traitors: [1] }, { workers: 1 }));
+  const { caption } = spaceTime(attack);
+  expect(caption).not.toMatch(/strategy|commander/);
+  const isSilent = attack.messages.every(({ from }) => !attack.byzantine.includes(from));
+  expect(caption.includes('The traitor sends nothing.')).toBe(isSilent);
+});
+
+test('a caption that calls a protocol unsafe also names those whose trials were unsafe', () => {
+  captureWarnings();
+  const flood = (rounds: number) =>
+    system({
+      nodes: 3,
+      inputs: [0, 1, 1],
+      role: inRounds({
+        rounds,
+        values: [0, 1],
+        state: ({ input }) => ({ least: input }),
+        send: (me) => me.least,
+        receive(me, heard, round, node) {
+          if (heard.includes(0)) me.least = 0;
+          if (round === rounds) node.decide(me.least);
+        },
+      }),
+    });
+  // With one round, most runs are unsafe. With eight, hardly any is.
+  const rows = compare({ Hasty: () => flood(1), Patient: () => flood(8) }, { loss }, OPTIONS);
+  expect(lossCurve(rows, { exact: false }).caption).toContain('Hasty and Patient are not safe');
+  expect(lossCurve(rows, { exact: false, outcomes: ['unsafe'] }).caption).toContain('. Patient is not safe');
 });
 
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {

@@ -98,10 +98,20 @@ function namePoint({ label, point }: RowDetails, all: readonly RowDetails[], omi
     .join(', ');
 }
 
-/** Says which protocols are proved safe under any loss, and which have an unsafe run that the trials have missed. */
-export function describeAnyLoss(rows: readonly RowDetails[]): string {
+/**
+ * Says which protocols are proved safe under any loss, and which have an unsafe run that the trials have missed. The search skips those
+ * whose trials were often unsafe. Unless the figure shows that, they are named too, or they would seem to be the safe ones.
+ */
+export function describeAnyLoss(rows: readonly RowDetails[], showsUnsafe: boolean): string {
   const lossy = rows.filter(({ setup }) => setup.system.network.loss !== 0);
-  const sentences = Array.from(groupBy(lossy, describeSafety), ([claim, own]) => {
+  if (lossy.every(({ anyLoss }) => anyLoss === undefined)) return '';
+  const nameLine = (row: RowDetails): string => namePoint(row, lossy, 'loss');
+  const unsafeLines = new Set(
+    lossy.filter((row) => selectHarmful(row).totals.verdicts.unsafe > 0).map(nameLine),
+  );
+  const describe = (row: RowDetails): string =>
+    describeSafety(row) || (!showsUnsafe && unsafeLines.has(nameLine(row)) ? NOT_SAFE : '');
+  const sentences = Array.from(groupBy(lossy, describe), ([claim, own]) => {
     if (claim === '') return '';
     const subjects = [...groupBy(own, ({ label }) => label)].map(([label, claimed]) => {
       const all = lossy.filter((row) => row.label === label);
@@ -135,6 +145,8 @@ const TRAITORS_UNDER_LOSS = {
   crashes: ' and any crashes',
 };
 
+const NOT_SAFE = 'not safe: an unsafe run exists, even where no trial met one';
+
 /** Completes "The protocol is …". Empty if the exact search has not settled the row. */
 function describeSafety({ anyLoss, setup, point }: RowDetails): string {
   if (anyLoss === undefined) return '';
@@ -142,7 +154,7 @@ function describeSafety({ anyLoss, setup, point }: RowDetails): string {
   if (attack)
     return needsOtherInputs
       ? 'not safe: an unsafe run exists with other inputs than those of the trials'
-      : 'not safe: an unsafe run exists, even where no trial met one';
+      : NOT_SAFE;
   const kept = formatInputs(setup.system.inputs);
   const inputs = values
     ? `, for all inputs among ${formatList(values.map(formatInput))}`
