@@ -255,6 +255,23 @@ test('a caption that calls a protocol unsafe also names those whose trials were 
   expect(lossCurve(rows, { exact: false, outcomes: ['unsafe'] }).caption).toContain('. Patient is not safe');
 });
 
+test('a caption with traitors says whether the inputs were searched', () => {
+  const role = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: (_me, _round, node) => node.input,
+    receive: (_me, heard, _round, node) => node.decide(heard.filter(Boolean).length > 1 ? 1 : 0),
+  });
+  const vote = system({ nodes: 4, role, inputs: [1, 1, 1, 1] });
+  const plot = (values: number[] | 'fixed') =>
+    curve(compare(vote, { traitors: [1, 2], strategy: 'silent' }, { ...OPTIONS, values }), {
+      x: 'traitors',
+      y: 'success',
+    }).caption;
+  expect(plot([0, 1])).toContain('Inputs are the worst found.');
+  expect(plot('fixed')).not.toContain('Inputs are the worst');
+});
+
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {
   const swept = (nodes: number) => sweep(paxosRound, { nodes, loss }, OPTIONS);
   expect(lossCurve({ 'paxos-round (small)': swept(3), Large: swept(5) }).caption).toContain(

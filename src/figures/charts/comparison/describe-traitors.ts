@@ -48,6 +48,9 @@ export function describeTraitors(rows: readonly RowDetails[], shown: readonly st
     used.some(([name]) => name === 'strongest') &&
       (isCost ? '; other attacks may cost more' : '; a stronger one may exist'),
     '.',
+    !isCost &&
+      attacked.some(({ setup }) => (setup.values?.length ?? 0) > 1) &&
+      ' Inputs are the worst found.',
     describeFixedInputs(attacked),
     proofs.length > 0 && ` Without loss, ${proofs.join(', and ')}, ${describeScope(proved)}.`,
   ]
