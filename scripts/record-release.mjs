@@ -78,6 +78,8 @@ async function makeRelease(version) {
 
   let commit = findReleasedCommit(version);
   if (commit === undefined) {
+    // The tests check the types too, but only after the notebooks have run for several minutes.
+    runStep('npm run typecheck');
     await raiseVersion(version);
     runStep('npm run notebooks');
     commitChanges(['notebooks'], `Run the notebooks for ${version}`, 'Their figures record the version.');

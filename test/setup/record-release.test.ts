@@ -93,7 +93,7 @@ test('one command raises the version, tests that commit and records it', () => {
   expect(read(FILES.version)).toContain("VERSION = '99.0.0';");
   expect(read('README.md')).toBe('npm install ./quorumlab-export-99.0.0.tgz\n\n### Corrected in 99.0.0\n');
   expect(read('data/README.md')).toContain('1.0.0');
-  expect(read('npm.log')).toMatch(/^run notebooks\ntest -- all\nrun lint\ntest -- .*\n$/);
+  expect(read('npm.log')).toMatch(/^run typecheck\nrun notebooks\ntest -- all\nrun lint\ntest -- .*\n$/);
 
   const [, commit = ''] = /\| 99\.0\.0 \| `(\w+)` \| 4 February 2030 \|\n\n/.exec(read(FILES.versions)) ?? [];
   expect(git('rev-parse', commit)).toBe(git('rev-parse', 'HEAD~'));
