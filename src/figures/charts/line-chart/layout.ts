@@ -111,6 +111,8 @@ interface LegendPlan {
   readonly height: number;
   /** What it adds to the top margin, to the bottom margin and to the height of the plot. */
   readonly above: number;
+  /** Set if the user has put the legend directly above the plot. The keys, which are normally there, then go above the legend. */
+  readonly displacesKeys?: boolean;
   readonly below: number;
   readonly stretch: number;
   /** The minimum right margin. */
@@ -204,7 +206,13 @@ export function planLegend(
   const isAbove = y > 1 || (y === 1 && share === 1);
   const above = isAbove ? Math.ceil((y - 1) * PLOT_HEIGHT + share * outer) : 0;
   const beside = isAbove ? (1 - share) * outer : outer;
-  return { ...plan, right, above, stretch: Math.max(0, Math.ceil(beside - PLOT_HEIGHT)) };
+  return {
+    ...plan,
+    right,
+    above,
+    displacesKeys: isAbove,
+    stretch: Math.max(0, Math.ceil(beside - PLOT_HEIGHT)),
+  };
 }
 
 /** The figure around a planned legend, in pixels. */

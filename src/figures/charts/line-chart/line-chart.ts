@@ -86,7 +86,9 @@ export function drawLineChart(given: LineChart, style: Style): Plot {
       ...(hasBreak(chart.y) && { shapes: [drawAxisBreak(fontSize)] }),
       annotations: [
         ...labels,
-        ...(notes.text === '' ? [] : [annotateAbove(notes, 2)]),
+        ...(notes.text === ''
+          ? []
+          : [annotateAbove(notes, 2 + (plan.legend.displacesKeys ? plan.legend.above : 0))]),
         ...(chart.answer === undefined ? [] : [drawAnswer(chart.answer, plan)]),
       ],
     }),
