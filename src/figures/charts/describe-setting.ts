@@ -19,7 +19,10 @@ export interface Setting {
 export const formatWithArticle = ({ article, text }: Setting): string =>
   article ? `${article} ${text}` : text;
 
-/** More numbers than this are given as a range. A legend repeats the alternatives, but no axis shows the points that a line joins. */
+/**
+ * More numbers than this are given as a range. 'or' lists the values of different lines, which the legend repeats. 'and' lists the
+ * points that one line joins, which no axis shows, so more of them are named.
+ */
 const MAX_VALUES = { or: 6, and: 12 };
 
 /** The values of a switch. A sweep stores a boolean as 'true' or 'false'. */

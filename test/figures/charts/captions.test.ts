@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import {
+  always,
   attackIn,
   commit,
   compare,
@@ -10,12 +11,14 @@ import {
   counterexample,
   curve,
   distribution,
+  fuzz,
   heatMap,
   inRounds,
   lossCurve,
   machine,
   majorityVote,
   oralMessages,
+  type Property,
   panels,
   pareto,
   paxos,
@@ -29,6 +32,7 @@ import {
   sweep,
   system,
   table,
+  termination,
   tolerance,
   twoGenerals,
 } from '../../../src/index.js';
@@ -203,6 +207,8 @@ test('among lines of one result against another, the one with the most room name
     // This line is the wider one, but its points crowd at one end.
     { protocol: 'Crowded', tries: n, cost: 100 / n ** 3, gain: 1 },
     { protocol: 'Spread', tries: n, cost: 10 * n, gain: 10 + 5 * n },
+    // This line has the widest gap, but no points between its ends.
+    ...(n === 1 || n === 8 ? [{ protocol: 'Short', tries: n, cost: 12 * n, gain: 5 }] : []),
   ]);
   const { caption, layout } = curve(rows, { x: 'cost', y: 'gain', along: 'tries' });
   expect(caption).toContain('Lines join the points for 1, 2, 3, 4, 5, 6 and 8 tries.');
@@ -224,12 +230,52 @@ test('a caption gives the extreme value of a line that only seems to be at 0% or
   expect(plot({ yType: 'log' })).not.toContain('is not at');
 });
 
+test('the extreme value of such a line is that of its exact curve, and is never rounded to 0% or 100%', () => {
+  const rows = ['Never', 'Always', 'Often'].flatMap((protocol, i) =>
+    [3, 4].map((nodes) => ({ protocol, nodes, rate: [0, 1, 0.5][i] })),
+  );
+  const exact = [() => 4e-6, () => 0.999996, () => 0.5];
+  const { caption } = curve(rows, { x: 'nodes', y: 'rate', percent: true, exact });
+  expect(caption).toContain('The line for Never is not at 0%, but reaches 0.0004%.');
+  expect(caption).toContain('The line for Always is not at 100%, but falls to 99.9996%.');
+});
+
 test('the diagram of an attack does not name the scripted traitors that the search has replaced', () => {
   const { run: attack } = attackIn(tolerance(oralMessages, { nodes: [3], traitors: [1] }, { workers: 1 }));
-  const { caption } = spaceTime(attack);
-  expect(caption).not.toMatch(/strategy|commander/);
-  const isSilent = attack.messages.every(({ from }) => !attack.byzantine.includes(from));
-  expect(caption.includes('The traitor sends nothing.')).toBe(isSilent);
+  expect(spaceTime(attack).caption).not.toMatch(/strategy|commander/);
+});
+
+test('the diagram of a search names the scripted traitors that it has kept', () => {
+  const scripted = oralMessages({ nodes: 3, commander: 'loyal', strategy: 'split' });
+  const idle = always('nobody decides', ({ nodes }) => nodes.every(({ decided }) => decided === undefined));
+  const found = fuzz(scripted, {
+    timing: 'synchronous',
+    properties: [idle],
+    limits: { steps: 2_000 },
+    workers: 1,
+  });
+  expect(spaceTime(found.properties[0]!.run!).caption).toContain('a loyal commander and the split strategy');
+});
+
+test.each([
+  ['silence', true, (heard: unknown[]) => !heard.includes(null)],
+  ['a lie', false, (heard: unknown[]) => !heard.includes(1)],
+])('the diagram of an attack by %s says whether the traitor sends nothing', (_, isSilent, isContent) => {
+  const role = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: () => 0,
+    receive(_me, heard, _round, node) {
+      if (isContent(heard)) node.decide(0);
+    },
+  });
+  const waiting = ({ nodes }: { nodes: number }) => system({ nodes, role, inputs: Array(nodes).fill(0) });
+  const verdicts = tolerance(
+    waiting,
+    { nodes: [3], traitors: [1] },
+    { properties: [termination], workers: 1 },
+  );
+  expect(spaceTime(attackIn(verdicts).run).caption.includes('The traitor sends nothing.')).toBe(isSilent);
 });
 
 test('a caption that calls a protocol unsafe also names those whose trials were unsafe', () => {
@@ -251,8 +297,32 @@ test('a caption that calls a protocol unsafe also names those whose trials were 
     });
   // With one round, most runs are unsafe. With eight, hardly any is.
   const rows = compare({ Hasty: () => flood(1), Patient: () => flood(8) }, { loss }, OPTIONS);
-  expect(lossCurve(rows, { exact: false }).caption).toContain('Hasty and Patient are not safe');
-  expect(lossCurve(rows, { exact: false, outcomes: ['unsafe'] }).caption).toContain('. Patient is not safe');
+  const hasty = 'Hasty is not safe: some trials were unsafe.';
+  const ofSuccess = lossCurve(rows, { exact: false }).caption;
+  expect(ofSuccess).toContain(hasty);
+  expect(ofSuccess).toContain('Patient is not safe: an unsafe run exists');
+  expect(curve(rows, { x: 'loss', y: (row) => row.unsafe + row.undecided }).caption).toContain(hasty);
+  const ofUnsafe = lossCurve(rows, { exact: false, outcomes: ['unsafe'] }).caption;
+  expect(ofUnsafe).toContain('Patient is not safe');
+  expect(ofUnsafe).not.toContain(hasty);
+});
+
+test('a caption says that a safe run may fail only if one has', () => {
+  // A node decides only if it has heard everyone, and then they all know the same.
+  const role = inRounds({
+    rounds: 1,
+    values: [0, 1],
+    send: (_me, _round, node) => node.input,
+    receive(_me, heard, _round, node) {
+      if (!heard.includes(null)) node.decide(heard.includes(0) ? 0 : 1);
+    },
+  });
+  const careful = system({ nodes: 3, role, inputs: [0, 1, 1] });
+  const plot = (properties: Property[]) =>
+    lossCurve(compare(careful, { loss }, { ...OPTIONS, properties }), { exact: false }).caption;
+  expect(plot([consistency, termination])).toMatch(/proved safe under any loss.*A safe run may still fail/);
+  expect(plot([consistency])).toContain('proved safe under any loss');
+  expect(plot([consistency])).not.toContain('may still fail');
 });
 
 test('a caption with traitors says whether the inputs were searched', () => {
@@ -270,6 +340,14 @@ test('a caption with traitors says whether the inputs were searched', () => {
     }).caption;
   expect(plot([0, 1])).toContain('Inputs are the worst found.');
   expect(plot('fixed')).not.toContain('Inputs are the worst');
+
+  // An outcome `success` may be written for the system's own inputs, so they are kept.
+  captureWarnings();
+  const judged = system({ nodes: 4, role, inputs: [0, 1, 1, 1], outcomes: { success: () => true } });
+  const both = compare({ vote, judged }, { traitors: [1, 2], strategy: 'silent' }, OPTIONS);
+  const { caption } = curve(both, { x: 'traitors', y: 'success' });
+  expect(caption).toContain('For vote, inputs are the worst found.');
+  expect(caption).toContain('the inputs of judged are fixed at');
 });
 
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {

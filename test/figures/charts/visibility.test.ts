@@ -13,7 +13,7 @@ const plotLines = (names: string[], cost: (nodes: number, line: number) => numbe
   );
 
 describe('lines that coincide', () => {
-  const KEY = 'Markers are set apart where they overlap';
+  const KEY = 'Some overlapping markers are set apart';
 
   /** The markers that a reader sees, in pixels of their panel. */
   function listMarkers(figure: Figure, axis = '') {

@@ -48,9 +48,6 @@ export function describeTraitors(rows: readonly RowDetails[], shown: readonly st
     used.some(([name]) => name === 'strongest') &&
       (isCost ? '; other attacks may cost more' : '; a stronger one may exist'),
     '.',
-    !isCost &&
-      attacked.some(({ setup }) => (setup.values?.length ?? 0) > 1) &&
-      ' Inputs are the worst found.',
     describeFixedInputs(attacked),
     proofs.length > 0 && ` Without loss, ${proofs.join(', and ')}, ${describeScope(proved)}.`,
   ]
@@ -63,7 +60,9 @@ function describeFixedInputs(rows: readonly RowDetails[]): string {
   const fixed = rows.filter(({ setup }) => setup.values === null && listInputValues(setup.system).length > 1);
   const inputs = distinct(fixed.map(({ setup }) => formatInputs(setup.system.inputs)));
   if (inputs.length === 0) return '';
-  return ` They take the worst positions found, and the inputs are fixed${inputs.length === 1 ? ` at ${inputs[0]}` : ''}.`;
+  const labels = distinct(fixed.map(({ label }) => label));
+  const whose = rows.every(({ label }) => labels.includes(label)) ? '' : ` of ${formatList(labels)}`;
+  return ` They take the worst positions found, and the inputs${whose} are fixed${inputs.length === 1 ? ` at ${inputs[0]}` : ''}.`;
 }
 
 /**
@@ -113,7 +112,8 @@ export function describeAnyLoss(rows: readonly RowDetails[], showsUnsafe: boolea
     lossy.filter((row) => selectHarmful(row).totals.verdicts.unsafe > 0).map(nameLine),
   );
   const describe = (row: RowDetails): string =>
-    describeSafety(row) || (!showsUnsafe && unsafeLines.has(nameLine(row)) ? NOT_SAFE : '');
+    describeSafety(row) ||
+    (!showsUnsafe && unsafeLines.has(nameLine(row)) ? 'not safe: some trials were unsafe' : '');
   const sentences = Array.from(groupBy(lossy, describe), ([claim, own]) => {
     if (claim === '') return '';
     const subjects = [...groupBy(own, ({ label }) => label)].map(([label, claimed]) => {
@@ -148,8 +148,6 @@ const TRAITORS_UNDER_LOSS = {
   crashes: ' and any crashes',
 };
 
-const NOT_SAFE = 'not safe: an unsafe run exists, even where no trial met one';
-
 /** Completes "The protocol is …". Empty if the exact search has not settled the row. */
 function describeSafety({ anyLoss, setup, point }: RowDetails): string {
   if (anyLoss === undefined) return '';
@@ -157,7 +155,7 @@ function describeSafety({ anyLoss, setup, point }: RowDetails): string {
   if (attack)
     return needsOtherInputs
       ? 'not safe: an unsafe run exists with other inputs than those of the trials'
-      : NOT_SAFE;
+      : 'not safe: an unsafe run exists, even where no trial met one';
   const kept = formatInputs(setup.system.inputs);
   const inputs = values
     ? `, for all inputs among ${formatList(values.map(formatInput))}`

@@ -9,6 +9,7 @@ import {
   measurePath,
   measureSegment,
   type Point,
+  type Segment,
   walkPath,
 } from '../../core/geometry.js';
 import type { Frame } from '../../core/margins.js';
@@ -50,20 +51,15 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
         : listVertices(one).map((point) => ({ point, ...toPixels(point) })),
     clusters: new Map<Point, Cluster>(),
   }));
-  const isHidden = lines.map(({ index, vertices }) => {
-    const covers = lines.filter(
-      (other) => other.index !== index && other.vertices.length > 0 && panels[other.index] === panels[index],
-    );
-    const probes = listProbes(vertices).filter(isInside);
-    const covered = probes.filter((probe) =>
-      covers.some(
-        ({ segments, vertices }) =>
-          segments.some((segment) => distanceToSegment(probe, segment) < NEAR) ||
-          vertices.some((vertex) => measureSegment([vertex, probe]) < NEAR),
+  const isHidden = lines.map(({ index, vertices }) =>
+    isMostlyCovered(
+      listProbes(vertices).filter(isInside),
+      lines.filter(
+        (other) =>
+          other.index !== index && other.vertices.length > 0 && panels[other.index] === panels[index],
       ),
-    );
-    return covered.length > HIDDEN_SHARE * probes.length;
-  });
+    ),
+  );
   for (const line of lines) {
     const others = lines.filter(({ index }) => index > line.index && panels[index] === panels[line.index]);
     let last: Point | undefined;
@@ -96,8 +92,22 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
   return {
     ...chart,
     series: lines.map(({ one, clusters }) => (clusters.size > 0 ? { ...one, clusters } : one)),
-    keys: [...(chart.keys ?? []), 'Markers are set apart where they overlap'],
+    keys: [...(chart.keys ?? []), 'Some overlapping markers are set apart'],
   };
+}
+
+function isMostlyCovered(
+  probes: readonly Point[],
+  covers: readonly { readonly segments: readonly Segment[]; readonly vertices: readonly Point[] }[],
+): boolean {
+  const covered = probes.filter((probe) =>
+    covers.some(
+      ({ segments, vertices }) =>
+        segments.some((segment) => distanceToSegment(probe, segment) < NEAR) ||
+        vertices.some((vertex) => measureSegment([vertex, probe]) < NEAR),
+    ),
+  );
+  return covered.length > HIDDEN_SHARE * probes.length;
 }
 
 function listProbes(vertices: readonly Point[]): Point[] {

@@ -111,10 +111,10 @@ interface LegendPlan {
   readonly height: number;
   /** What it adds to the top margin, to the bottom margin and to the height of the plot. */
   readonly above: number;
-  /** Set if the user has put the legend directly above the plot. The keys, which are normally there, then go above the legend. */
-  readonly displacesKeys?: boolean;
   readonly below: number;
   readonly stretch: number;
+  /** Set if the user has put the legend directly above the plot. The keys, which are normally there, then go above the legend. */
+  readonly displacesKeys?: boolean;
   /** The minimum right margin. */
   readonly right: number;
   /** Whether one entry is wider than the room for a row. */

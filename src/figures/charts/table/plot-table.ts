@@ -250,10 +250,13 @@ function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setti
   };
 }
 
-/** The line with the most room labels every point, up to this many. With at most four lines, each also labels its ends. */
+/** One line of up to this many points labels each of them. With at most four lines, each also labels its ends. */
 const MAX_POINT_LABELS = 8;
 
-/** Finds the line whose two closest neighbouring points are furthest apart, relative to the ranges of all data. */
+/**
+ * Of the lines with the most points to label, finds the one whose two closest neighbouring points are furthest apart, relative to the
+ * ranges of all data.
+ */
 function findRoomiest(lines: readonly PlottedLine[]): PlottedLine | undefined {
   const [width = 1, height = 1] = (['x', 'y'] as const).map((axis) => {
     const [low, high] = findExtent(lines.flatMap(({ values }) => values.map((value) => value[axis])));
@@ -263,9 +266,12 @@ function findRoomiest(lines: readonly PlottedLine[]): PlottedLine | undefined {
     const gaps = listSegments(values.map(({ x, y }) => ({ x: x / width, y: y / height }))).map(
       measureSegment,
     );
-    return gaps.length > 0 ? findExtent(gaps)[0] : 0;
+    return findExtent(gaps)[0];
   };
-  return lines.toSorted((a, b) => measureRoom(b) - measureRoom(a))[0];
+  const candidates = lines.filter(({ values }) => values.length > 1 && values.length <= MAX_POINT_LABELS);
+  return candidates.toSorted(
+    (a, b) => b.values.length - a.values.length || measureRoom(b) - measureRoom(a),
+  )[0];
 }
 
 function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Table): Series {
@@ -287,9 +293,7 @@ function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Tabl
   const addLabel = (point: ChartPoint, i: number, { length }: readonly ChartPoint[]): ChartPoint => {
     const text = table.result && own.values[i]?.setting;
     const isEnd = lines.length <= 4 && (i === 0 || i === length - 1);
-    return text && (isEnd || (hasAllLabels && length <= MAX_POINT_LABELS))
-      ? { ...point, label: text }
-      : point;
+    return text && (isEnd || hasAllLabels) ? { ...point, label: text } : point;
   };
   return {
     label,

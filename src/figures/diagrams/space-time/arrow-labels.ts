@@ -16,8 +16,8 @@ import { SMALL_FONT } from './pixel-layout.js';
 
 /*
  * Places each label so that it can belong to only one arrow. A short label is an upright tag on its arrow, near
- * the sender. A longer one runs along its arrow: beside it if no parallel arrow is near, and otherwise on it. All
- * coordinates are pixels.
+ * the sender. A longer one runs along its arrow: beside it if no parallel arrow is near, and otherwise on it. A
+ * highlighted lost message without room for that is labelled at its cross. All coordinates are pixels.
  */
 
 export interface LabelRequest {
@@ -55,7 +55,7 @@ const MAX_REPEATED = 120;
 export const isTag = (text: string): boolean => text.length <= 3;
 
 /**
- * Labels one arrow of each group, in the order given, and then the others where there is room.
+ * Labels the highlighted arrows first, then one arrow of each group, in the order given, and then the others where there is room.
  *
  * @param crosses the ends of messages that do not arrive, which labels must not cover
  */
