@@ -238,6 +238,13 @@ test('the extreme value of such a line is that of its exact curve, and is never 
   const { caption } = curve(rows, { x: 'nodes', y: 'rate', percent: true, exact });
   expect(caption).toContain('The line for Never is not at 0%, but reaches 0.0004%.');
   expect(caption).toContain('The line for Always is not at 100%, but falls to 99.9996%.');
+
+  const flat = [() => 0, () => 1, () => 0.5];
+  const measured = rows.map((row) => ({ ...row, rate: row.rate || 0.01 }));
+  const missed = curve(measured, { x: 'nodes', y: 'rate', percent: true, exact: flat }).caption;
+  expect(missed.match(/The [^.]* is not at .*?%\.(?!\d)/g)).toEqual([
+    'The measured rate for Never is not at 0%, but reaches 1%.',
+  ]);
 });
 
 test('the diagram of an attack does not name the scripted traitors that the search has replaced', () => {
@@ -307,7 +314,7 @@ test('a caption that calls a protocol unsafe also names those whose trials were 
   expect(ofUnsafe).not.toContain(hasty);
 });
 
-test('a caption says that a safe run may fail only if one has', () => {
+test('a caption says that a safe run may fail only if success demands more than safety', () => {
   // A node decides only if it has heard everyone, and then they all know the same.
   const role = inRounds({
     rounds: 1,

@@ -23,11 +23,23 @@ const CONDUCT = {
   strongest: 'make the strongest attack found',
 };
 
+const listAttacked = (rows: readonly RowDetails[]): RowDetails[] =>
+  rows.filter(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
+
+const listClaims = (shown: readonly string[]): Claim[] =>
+  (Object.keys(CLAIMS) as Claim[]).filter((claim) => shown.includes(claim));
+
+/** Whether some rows have traitors, and each of their shown rates is proved. */
+export function isProvedThroughout(rows: readonly RowDetails[], shown: readonly string[]): boolean {
+  const [attacked, claims] = [listAttacked(rows), listClaims(shown)];
+  const isProved = ({ proved }: RowDetails): boolean => claims.every((claim) => proved.includes(claim));
+  return attacked.length > 0 && claims.length > 0 && attacked.every(isProved);
+}
+
 /** @param shown the columns of the figure. Only those can be called proved. */
 export function describeTraitors(rows: readonly RowDetails[], shown: readonly string[]): string {
-  const attacked = rows.filter(({ point, strategy }) => Number(point.traitors) > 0 && strategy !== 'crash');
-  const claims = (Object.keys(CLAIMS) as Claim[]).filter((claim) => shown.includes(claim));
-  if (claims.length > 0 && attacked.every(({ proved }) => claims.every((claim) => proved.includes(claim)))) {
+  const [attacked, claims] = [listAttacked(rows), listClaims(shown)];
+  if (isProvedThroughout(rows, shown)) {
     const names = capitalize(formatList(claims.map((claim) => CLAIMS[claim].name)));
     return `${names} ${claims.length > 1 ? 'are' : 'is'} proved for each size, ${describeScope(attacked)}.`;
   }
@@ -60,8 +72,9 @@ function describeFixedInputs(rows: readonly RowDetails[]): string {
   const fixed = rows.filter(({ setup }) => setup.values === null && listInputValues(setup.system).length > 1);
   const inputs = distinct(fixed.map(({ setup }) => formatInputs(setup.system.inputs)));
   if (inputs.length === 0) return '';
-  const labels = distinct(fixed.map(({ label }) => label));
-  const whose = rows.every(({ label }) => labels.includes(label)) ? '' : ` of ${formatList(labels)}`;
+  const name = (row: RowDetails): string => nameCompared(row) || row.label;
+  const labels = distinct(fixed.map(name));
+  const whose = rows.every((row) => labels.includes(name(row))) ? '' : ` of ${formatList(labels)}`;
   return ` They take the worst positions found, and the inputs${whose} are fixed${inputs.length === 1 ? ` at ${inputs[0]}` : ''}.`;
 }
 

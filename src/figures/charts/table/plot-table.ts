@@ -254,8 +254,8 @@ function locatePoint({ x, result }: Entry, table: Table): Pick<DataPoint, 'setti
 const MAX_POINT_LABELS = 8;
 
 /**
- * Of the lines with the most points to label, finds the one whose two closest neighbouring points are furthest apart, relative to the
- * ranges of all data.
+ * Finds the line whose two closest neighbouring points are furthest apart, relative to the ranges of all data. A line with points
+ * between its ends comes first.
  */
 function findRoomiest(lines: readonly PlottedLine[]): PlottedLine | undefined {
   const [width = 1, height = 1] = (['x', 'y'] as const).map((axis) => {
@@ -269,9 +269,8 @@ function findRoomiest(lines: readonly PlottedLine[]): PlottedLine | undefined {
     return findExtent(gaps)[0];
   };
   const candidates = lines.filter(({ values }) => values.length > 1 && values.length <= MAX_POINT_LABELS);
-  return candidates.toSorted(
-    (a, b) => b.values.length - a.values.length || measureRoom(b) - measureRoom(a),
-  )[0];
+  const longer = candidates.filter(({ values }) => values.length > 2);
+  return (longer.length > 0 ? longer : candidates).toSorted((a, b) => measureRoom(b) - measureRoom(a))[0];
 }
 
 function buildSeries(line: Line, own: PlottedLine, plotted: Plotted, table: Table): Series {
