@@ -322,5 +322,4 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
       clusterPlan: 'S.1',
     },
   },
-  c065c8da: {},
 };
