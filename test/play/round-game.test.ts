@@ -1,5 +1,7 @@
 /* The game in rounds against the simulator, the exact search and its own stored steps. */
 
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { poseRoundProblem } from '../../src/engines/attacks/tolerance.js';
@@ -145,6 +147,21 @@ const readState = (html: string) =>
       .replaceAll('&lt;', '<')
       .replaceAll('&amp;', '&'),
   );
+
+test('a table and a link that release 1.5.0 saved are still played, and still win', () => {
+  const file = new URL('../stored/2e1f1040/table-of-rounds.json.gz', import.meta.url);
+  const { html, link } = JSON.parse(gunzipSync(readFileSync(file)).toString());
+  const { stored, rules, names, view } = readState(html);
+  const show = (position: Position) =>
+    viewPosition(restoreSteps(stored.steps, rules), { rules, names }, position, (run) =>
+      judgeStored(stored.steps, run),
+    );
+  expect(show(view.position).grid.violated).toBeNull();
+  expect(show(stored.hint.position).grid.violated).toBe('consistency');
+
+  const { end } = play(vote({ nodes: 3 }), { traitors: 1, from: link }).run;
+  expect(end.nodes.flatMap(({ decided }) => decided ?? []).sort()).toEqual([0, 1]);
+});
 
 describe('attack.play()', () => {
   test.each([

@@ -322,4 +322,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
       clusterPlan: 'S.1',
     },
   },
+  '2e1f1040': {},
 };
