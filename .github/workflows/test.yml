@@ -15,8 +15,12 @@ defaults:
     shell: bash
 jobs:
   full:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -26,7 +30,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: bash .ci/run
+      - run: bash .ci/run all --shard=${{ matrix.shard }}/${{ strategy.job-total }}
   quick:
     strategy:
       fail-fast: false

@@ -62,7 +62,7 @@ npm run format applies the fixes.`,
 
 Checks the types of all sources, tests and scripts with tsc, after building the packages that they import.`,
 
-  test: `Usage: npm test -- [quick | all] [filters and options for vitest]
+  test: `Usage: npm test -- [quick | ci | all] [filters and options for vitest]
 
 Runs the tests. Those that need a missing program, such as a browser or Redis, are skipped and listed; see
 test/README.md. A filter searches all tests, and only the selected ones are prepared and run. Ends with a line
@@ -70,7 +70,9 @@ test/README.md. A filter searches all tests, and only the selected ones are prep
 
   npm test                         the library, and each user's task from end to end
   npm test -- quick                format, lint, types and the fast tests of the library
-  npm test -- all                  every check and every test, as in CI (takes much longer)
+  npm test -- ci                   every check, and the tests of every feature, as in CI (takes much longer)
+  npm test -- all                  the same, and the release tier: more seeds, larger sizes and other versions of tools
+  npm test -- all --shard=1/3      the first of three equally long parts of that
   npm test -- test/engines         the test files whose path contains test/engines
   npm test -- -t "replays"         the tests whose name contains "replays"`,
 

@@ -22,7 +22,7 @@ export const REPORTER_OPTIONS = [
  */
 
 /**
- * @param {string[]} rest arguments for Vitest, optionally preceded by `quick` or `all`
+ * @param {string[]} rest arguments for Vitest, optionally preceded by `quick`, `ci` or `all`
  * @returns {Promise<number>} 0 if nothing failed
  */
 export async function test(rest) {
@@ -34,9 +34,12 @@ export async function test(rest) {
   if (plan.checksPython) parts.push('pythonTestTools');
   const tools = await setUp(parts);
 
-  const checks = plan.checksCode ? await runChecks(tools, plan.checksPython) : [];
   const env = { QUORUMLAB_TEST_INSTALL: plan.installsPackages ? '1' : '0', ...tools.env };
-  const tests = await runVitest({ ...tools, env }, plan);
+  // Vitest starts first, so that it is passed a signal before the checks' handler ends this process.
+  const [tests, checks] = await Promise.all([
+    runVitest({ ...tools, env }, plan),
+    plan.checksCode ? runChecks(tools, plan.checksPython) : [],
+  ]);
   if (plan.omissions) console.log(plan.omissions);
   const failed = checks.filter((passed) => !passed).length;
   const counts = {

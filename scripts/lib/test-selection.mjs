@@ -20,6 +20,9 @@ import { WORKBOOK } from './setup.mjs';
 /** The projects of vitest.config.ts that run when no tests are selected. */
 const DEFAULT_PROJECTS = ['main', 'quick'];
 
+/** Only `all`, and a run that selects its own tests, include the release tier. */
+const WITHOUT_RELEASE_TIER = '--tagsFilter=!release';
+
 const QUIET_REPORTER = './test/support/quiet-reporter.ts';
 const SLOWEST_FILES_REPORTER = './test/support/slowest-files-reporter.ts';
 
@@ -28,12 +31,12 @@ const SELECTING_OPTION =
   /^(-t|--(testNamePattern|test-name-pattern|tagsFilter|tags-filter|project|changed))\b/;
 
 /**
- * @param {readonly string[]} words arguments for Vitest, optionally preceded by `quick` or `all`
+ * @param {readonly string[]} words arguments for Vitest, optionally preceded by `quick`, `ci` or `all`
  * @param {(args: string[]) => Promise<TestFile[]>} listFiles asks Vitest which files some arguments select
  * @returns {Promise<Plan>}
  */
 export async function planRun(words, listFiles) {
-  const suite = ['quick', 'all'].find((name) => name === words[0]);
+  const suite = ['quick', 'ci', 'all'].find((name) => name === words[0]);
   const given = words.slice(suite ? 1 : 0);
   const args = suite === 'quick' ? ['--project=quick', ...given] : given;
   const files = await listFiles(args);
@@ -50,17 +53,24 @@ export async function planRun(words, listFiles) {
       'Format, lint and types were not checked. To check them: npm run lint, npm run typecheck';
     return { ...plan, installsPackages: true, omissions };
   }
-  if (suite === 'all') {
-    const reporters = ['default', SLOWEST_FILES_REPORTER];
-    return { ...plan, reporters, checksCode: true, checksPython: true, installsPackages: true };
+  if (suite === 'ci' || suite === 'all') {
+    return {
+      ...plan,
+      args: suite === 'ci' ? [WITHOUT_RELEASE_TIER, ...args] : args,
+      reporters: ['default', SLOWEST_FILES_REPORTER],
+      checksCode: true,
+      checksPython: true,
+      installsPackages: true,
+    };
   }
-  if (suite === 'quick') return { ...plan, reporters: [QUIET_REPORTER], checksCode: true };
+  if (suite === 'quick')
+    return { ...plan, args: [WITHOUT_RELEASE_TIER, ...args], reporters: [QUIET_REPORTER], checksCode: true };
   if (given.some((word) => SELECTING_OPTION.test(word))) return { ...plan, checksCode: true };
 
   const included = files.filter(({ project }) => DEFAULT_PROJECTS.includes(project));
   return {
     ...plan,
-    args: [...DEFAULT_PROJECTS.map((project) => `--project=${project}`), ...given],
+    args: [WITHOUT_RELEASE_TIER, ...DEFAULT_PROJECTS.map((project) => `--project=${project}`), ...given],
     files: included,
     reporters: [QUIET_REPORTER],
     omissions: `Left out ${files.length - included.length} of ${files.length} test files: JupyterLab and the site in a browser, most notebooks,

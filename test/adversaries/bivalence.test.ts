@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import type { Bivalence } from '../../src/adversaries/bivalence/build-results.js';
 import { type BivalenceOptions, bivalence } from '../../src/adversaries/bivalence.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { type Covering, type CoveringOptions, covering } from '../../src/adversaries/covering.js';
 import { type Roles, rerun } from '../../src/adversaries/refutation.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { defeat } from '../../src/adversaries/defeat.js';
 import { type LastMessage, lastMessage } from '../../src/adversaries/last-message.js';

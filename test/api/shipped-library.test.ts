@@ -1,3 +1,4 @@
+// @module-tag quick
 import { expect, test } from 'vitest';
 import * as shipped from '../../dist/index.js';
 import { isBuilt } from '../../scripts/lib/build-inputs.mjs';

@@ -1,4 +1,5 @@
 /** package.json has the version. Other manifests cannot refer to it, so they are checked to agree. */
+// @module-tag quick
 import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { VERSION } from '../../src/util/version.js';

@@ -1,4 +1,5 @@
 /** Answers that are pasted, guessed or read off the feedback, beside the honest ones. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { type Bit, check, machine, todo } from '../../src/index.js';
 

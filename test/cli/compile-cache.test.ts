@@ -1,4 +1,5 @@
 /** Cached bytecode is loaded only from a folder that no other account can write to or replace. */
+// @module-tag long
 import { execFileSync } from 'node:child_process';
 import fs, {
   chmodSync,

@@ -1,3 +1,4 @@
+// @module-tag long
 import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';

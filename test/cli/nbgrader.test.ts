@@ -1,6 +1,7 @@
 /**
  * Tests a course in nbgrader, from release to the table of grades. The points must be those of the sandboxed grader.
  */
+// @module-tag long
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { csvParse } from 'd3-dsv';

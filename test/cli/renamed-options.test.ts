@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { folderWith, GREETING } from '../support/temp-folder.js';
 import { called } from './run-cli.js';

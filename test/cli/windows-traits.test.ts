@@ -1,4 +1,5 @@
 /** The command line with the encodings, file names and missing libraries of Windows. */
+// @module-tag long
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** This tests the built library, which is what workers import. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { serializeClosure } from '../../dist/engines/batches/serializer/closure-serializer.node.js';
 import { importProgram } from '../../dist/engines/batches/serializer/library-modules.js';

@@ -1,4 +1,5 @@
 /** Only the built library inspects closures, so this runs a program of its own. */
+// @module-tag long
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { root } from '../cli/run-cli.js';

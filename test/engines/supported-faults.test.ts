@@ -1,4 +1,5 @@
 /** Checks each entry of the table of supported faults against what the engine does, and against the manual. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { type Engine, type FaultOption, SUPPORTED_FAULTS } from '../../src/engines/supported-faults.js';
 import {

@@ -1,4 +1,5 @@
 /** A protocol behaves the same whatever the unit of its times. The expected results are those with whole numbers. */
+// @module-tag long
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { AuditedSimulation } from '../../dist/engines/simulate/audited-simulation.js';

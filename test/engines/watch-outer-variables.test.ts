@@ -1,4 +1,5 @@
 /** A parameter must not reach the handlers through an outer variable. */
+// @module-tag long
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { watchOuterVariables } from '../../dist/engines/purity/watch-outer-variables.js';

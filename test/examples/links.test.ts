@@ -1,4 +1,5 @@
 /** Checks the links and test commands of the docs, and the links of earlier releases, without building the site. */
+// @module-tag main
 import { globSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -40,7 +41,7 @@ describe('the docs', () => {
     const filters = pages
       .flatMap((page) => [...readPage(page).matchAll(/npm test --((?:\s+[a-z][\w./-]*)+?) *(?:`|#|$)/gm)])
       .flatMap(([, words = '']) => words.trim().split(/\s+/))
-      .filter((filter) => filter !== 'quick' && filter !== 'all');
+      .filter((filter) => !['quick', 'ci', 'all'].includes(filter));
     expect(filters).toContain('test/model');
     expect(filters.filter((filter) => !files.some((file) => file.includes(filter)))).toEqual([]);
   });

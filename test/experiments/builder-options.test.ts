@@ -1,4 +1,5 @@
 /** No exported builder of roles, systems or experiments ignores or misreads an argument or an option. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import type { ParameterSpec } from '../../src/experiments/define-experiment.js';
 import * as library from '../../src/index.js';

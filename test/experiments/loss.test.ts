@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { withoutNotices } from '../../src/engines/results/unproven-results.js';
 import * as library from '../../src/index.js';

@@ -1,4 +1,5 @@
 /** What every built-in experiment must satisfy. The cases come from the registry, so a new experiment needs no entry here. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { withoutNotices } from '../../src/engines/results/unproven-results.js';
 import { specifications } from '../../src/engines/specification.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { type Grid, gridPoints, range, sweep } from '../../src/engines/simulate/sweep.js';
 import { solve } from '../../src/engines/solve/solve.js';

@@ -1,4 +1,5 @@
 /** A result without a failure outside a protocol's proven range comes with a notice. */
+// @module-tag long
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

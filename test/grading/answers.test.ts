@@ -1,3 +1,4 @@
+// @module-tag long
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
 import { listHomes } from '../../src/assignments/editions/editions.js';

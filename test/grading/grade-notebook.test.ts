@@ -1,4 +1,5 @@
 /** The rules of docs/grading.md. differential/ compares the ordinary cases with the kernel. */
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { fingerprint } from '../../export/src/report/select-answers.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import type { ChildProcess } from 'node:child_process';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { GradingJob } from '../../dist/grading/grade.js';

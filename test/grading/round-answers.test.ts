@@ -1,4 +1,5 @@
 /** An answer that `inRounds` has made gets the verdict of a notebook, including its proof. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { Random } from '../../src/engines/state-space/random.js';
 import { type CourseChecks, findCheck } from '../../src/grading/find-assignments.js';

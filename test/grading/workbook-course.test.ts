@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { notebooks } from '../notebooks/load-notebooks.js';
 import { listStatedPoints, setUpWorkbookCourse } from './workbook-course.js';

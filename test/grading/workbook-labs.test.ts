@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import type { CourseGrade } from '../../dist/grading/grade-course.node.js';
 import { PATIENCE } from '../patience.js';

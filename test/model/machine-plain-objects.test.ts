@@ -1,4 +1,5 @@
 /** Generated handlers run as a machine in every engine, and on plain objects. The machine must agree, or be refused. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { explore } from '../../src/engines/explore/explore.js';
 import { fuzz } from '../../src/engines/fuzz/fuzz.js';

@@ -1,4 +1,6 @@
 /** Aliases of the built-in functions are tested on the built library, in `test/engines/refuse-generators.test.ts`. */
+// Its handlers hold the original built-ins, which the build for Node refuses before a run.
+// @module-tag isolated
 import nodeCrypto from 'node:crypto';
 import { runInThisContext } from 'node:vm';
 import { DateTime } from 'luxon';

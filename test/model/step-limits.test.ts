@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { fuzz } from '../../src/engines/fuzz/fuzz.js';
 import { run } from '../../src/engines/simulate/run.js';

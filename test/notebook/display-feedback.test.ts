@@ -1,3 +1,4 @@
+// @module-tag long
 import { parseHTML } from 'linkedom';
 import { describe, expect, test } from 'vitest';
 import type { Feedback, Verdict } from '../../src/assignments/shared/feedback.js';

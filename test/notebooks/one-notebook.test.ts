@@ -1,4 +1,5 @@
 /* The one notebook that `npm test` runs. It has plots, games, saved figures and assignments. */
+// @module-tag main
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** Every public name of every release still imports from where it did: from its entry, and from its path under dist/. */
+// @module-tag main
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

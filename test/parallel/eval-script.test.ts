@@ -1,4 +1,5 @@
 /** Worker threads inherit Node's options, and fail to start if those include `--input-type`. */
+// @module-tag long
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';

@@ -1,4 +1,6 @@
 /** The threads of the worker pool are limited in number, and end when idle. This tests the built library, which they import. */
+// In a shared worker, the library's pool would still have the threads of earlier files.
+// @module-tag isolated
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import threads from 'node:worker_threads';

@@ -1,4 +1,5 @@
 /** Parsers are slow to load, and every thread loads its own. */
+// @module-tag long
 import { execFileSync } from 'node:child_process';
 import * as modules from 'node:module';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** Under a limit on memory or address space, work succeeds with the usual result, or the error names the limit. */
+// @module-tag long
 import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// @module-tag long
 // @module-tag redis
 import { appendFileSync, cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** Workers import a protocol's file themselves, so only re-simulation can show that they got something else. */
+// @module-tag long
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sweepInParallel } from '../../dist/parallel.node.js';

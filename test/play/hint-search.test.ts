@@ -1,4 +1,5 @@
 /** Compares the hint search, which uses the plain successor function, with the explorer's WebAssembly search. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import {
   always,

@@ -1,4 +1,5 @@
 /* The game in rounds against the simulator, the exact search and its own stored steps. */
+// @module-tag long
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';

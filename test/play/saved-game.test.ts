@@ -1,4 +1,5 @@
 /** Games saved as plain data, for pages without a kernel. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { always, broadcast, type Move, possibleMoves, role, setTimer, system } from '../../src/index.js';
 import { gameOf } from '../../src/play/game.js';

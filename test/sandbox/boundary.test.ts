@@ -1,4 +1,5 @@
 /** What the engines see of code in the sandbox. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { type AnyRole, compare, majorityVoter, oralMessages, run, system } from '../../src/index.js';
 import { CPU_LIMITS } from '../../src/sandbox/limits.js';

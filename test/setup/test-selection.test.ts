@@ -10,7 +10,7 @@ const EVERY_FILE = [MODEL, REPORT, NOTEBOOK];
 
 test('by default, the quick and main tests run, and the run says what it leaves out', async () => {
   expect(await planRun([], async () => EVERY_FILE)).toEqual({
-    args: ['--project=main', '--project=quick'],
+    args: ['--tagsFilter=!release', '--project=main', '--project=quick'],
     files: [MODEL, REPORT],
     reporters: [expect.stringContaining('quiet')],
     checksCode: false,
@@ -24,7 +24,7 @@ test.each([[['--maxWorkers', '1']], [['--reporter', 'verbose']]])(
   'the options %j are passed on, and do not change which tests run',
   async (options) => {
     expect(await planRun(options, async () => EVERY_FILE)).toMatchObject({
-      args: ['--project=main', '--project=quick', ...options],
+      args: ['--tagsFilter=!release', '--project=main', '--project=quick', ...options],
       files: [MODEL, REPORT],
     });
   },
@@ -41,9 +41,16 @@ test('`all` runs every test and every check, and is not taken for a part of a pa
   });
 });
 
+test('`ci` differs from `all` only in leaving out the release tier', async () => {
+  expect(await planRun(['ci'], async () => EVERY_FILE)).toEqual({
+    ...(await planRun(['all'], async () => EVERY_FILE)),
+    args: ['--tagsFilter=!release'],
+  });
+});
+
 test('`quick` runs its project, and checks everything but the Python files', async () => {
   expect(await planRun(['quick'], async () => [MODEL])).toMatchObject({
-    args: ['--project=quick'],
+    args: ['--tagsFilter=!release', '--project=quick'],
     checksCode: true,
     checksPython: false,
   });
@@ -54,8 +61,8 @@ test.each([
   [['Snapshots', '--bail', '1']],
   [['./test/notebooks/protocols/01-snapshots.test.ts:12']],
   [[join(places.root, 'test', 'notebooks')]],
-])('the arguments %j select files from any project, without the checks', async (args) => {
-  for (const words of [args, ['all', ...args]]) {
+])('the arguments %j select files with their release tier from any project, without the checks', async (args) => {
+  for (const words of [args, ['ci', ...args], ['all', ...args]]) {
     const plan = await planRun(words, async () => [NOTEBOOK]);
     expect(plan).toMatchObject({ args, files: [NOTEBOOK], checksCode: false, installsPackages: true });
   }

@@ -1,3 +1,4 @@
+// @module-tag long
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { wilson } from '../../src/stats/confidence-interval.js';

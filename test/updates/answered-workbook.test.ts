@@ -1,4 +1,5 @@
 /* The real update: from copies of 448cc3d1 in which everything is answered, to the notebooks of today. */
+// @module-tag long
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/adversaries` refuse. */
+// @module-tag quick
 import * as library from '../../../src/index.js';
 import { paxosRound } from '../../../src/index.js';
 import { call, testRefusals } from './refusals.js';

@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/assignments` refuse. */
+// @module-tag quick
 import { start, talk } from './fixtures.js';
 import { call, testRefusals } from './refusals.js';
 

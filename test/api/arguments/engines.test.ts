@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/engines` refuse. */
+// @module-tag quick
 import * as library from '../../../src/index.js';
 import { paxosRound, role, run, system } from '../../../src/index.js';
 import { asked, explored, few, one, register, start, talk } from './fixtures.js';

@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/experiments` refuse. */
+// @module-tag quick
 import * as library from '../../../src/index.js';
 import { paxosRound, role, run, system } from '../../../src/index.js';
 import { few, labelPattern, one, parts, start, talk, watching } from './fixtures.js';

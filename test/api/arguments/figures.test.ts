@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/figures` refuse. */
+// @module-tag quick
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

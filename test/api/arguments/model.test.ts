@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/model` refuse. */
+// @module-tag quick
 import * as library from '../../../src/index.js';
 import { start } from './fixtures.js';
 import { call, testRefusals } from './refusals.js';

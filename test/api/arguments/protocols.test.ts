@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/protocols` refuse. */
+// @module-tag quick
 import * as library from '../../../src/index.js';
 import { labelPattern, rich, ring, start, watching } from './fixtures.js';
 import { call, type Name, type Refusal, testRefusals } from './refusals.js';

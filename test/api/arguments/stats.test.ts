@@ -1,4 +1,5 @@
 /** The invalid arguments that the functions of `quorumlab/stats` refuse. */
+// @module-tag quick
 import { call, testRefusals } from './refusals.js';
 
 testRefusals('stats', {

@@ -1,3 +1,4 @@
+// @module-tag long
 import type { Roles } from '../../../src/adversaries/refutation.js';
 import { chain } from '../../../src/assignments/asynchronous-consensus/flood-set-crash-chain.js';
 import { learning } from '../../../src/assignments/retired/adaptive-failure-detector.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import type { Roles } from '../../../src/adversaries/refutation.js';
 import { survives } from '../../../src/assignments/shared/impossibility-challenges.js';
 import { broadcast, decide, setTimer } from '../../../src/model/actions.js';

@@ -2,6 +2,7 @@
  * A quick subset. test/grading/workbook-labs.test.ts grades the stages with points, and `npm run bench -- labs` runs
  * every solution and every mistake.
  */
+// @module-tag long
 import { expect, test } from 'vitest';
 import * as library from '../../../src/index.js';
 import { ARGUMENTS, buildCell, evaluateCell, SOLUTIONS, type Stage } from './answers.js';

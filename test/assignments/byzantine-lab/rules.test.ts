@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { check } from '../../../src/index.js';
 import { applyEdits, type Edit, evaluateAfter } from '../shared/edit-cell.js';

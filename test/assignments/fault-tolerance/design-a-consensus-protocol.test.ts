@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { candidate } from '../../../src/assignments/fault-tolerance/design-a-consensus-protocol.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

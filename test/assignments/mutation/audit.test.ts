@@ -1,3 +1,4 @@
+// @module-tag long
 import { assignment } from 'quorumlab';
 import { expect, test } from 'vitest';
 import { compareVerdicts, listDesigns, shuffleMutants } from './audit.ts';

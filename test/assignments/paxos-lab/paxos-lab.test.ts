@@ -2,6 +2,7 @@
  * A quick subset. test/grading/workbook-labs.test.ts grades one solution to each stage, and `npm run bench -- labs` runs
  * every solution and every mistake.
  */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import * as library from '../../../src/index.js';

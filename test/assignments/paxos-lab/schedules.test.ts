@@ -1,4 +1,5 @@
 /* Single checks of the stages, without the searches that precede them. `npm run bench -- labs` runs whole stages. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { storePartitions, storeRecovery } from '../../../src/assignments/paxos-lab/store-stage.js';
 import {

@@ -1,4 +1,5 @@
 /* What separates the graded stages, and what earns nothing in any of them. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import * as library from '../../../dist/index.js';
 import { displaySymbol } from '../../../dist/jupyter/display.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { oneValue } from '../../../src/assignments/paxos-rounds/consistency-property.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

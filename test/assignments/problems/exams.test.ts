@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { designExam, narrowFamily } from '../../../dist/assignments/problems/exam-design.js';
 import { BUILT_IN_FAMILIES, findFamily } from '../../../dist/assignments/problems/families/index.js';

@@ -1,4 +1,5 @@
 /** Repairs that differ from the generator's own, written from the safety arguments of the protocols. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import type { AnyAssignment } from '../../../dist/assignments/authoring/definition.js';
 import {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { acceptorHandlers } from '../../../src/assignments/retired/acceptor-handlers.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

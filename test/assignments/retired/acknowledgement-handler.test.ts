@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { acknowledge } from '../../../src/assignments/retired/acknowledgement-handler.js';
 import { type Feedback, todo } from '../../../src/assignments/shared/feedback.js';

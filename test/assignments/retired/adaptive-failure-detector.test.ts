@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { learning } from '../../../src/assignments/retired/adaptive-failure-detector.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

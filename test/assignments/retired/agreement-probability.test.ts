@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { allAgree } from '../../../src/assignments/retired/agreement-probability.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { harmsFrom } from '../../../src/assignments/retired/break-even-loss-rate.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

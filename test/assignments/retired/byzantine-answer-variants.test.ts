@@ -1,3 +1,4 @@
+// @module-tag long
 import { breakThree } from '../../../src/assignments/retired/break-three-generals.js';
 import { orderVote } from '../../../src/assignments/retired/lieutenant-vote.js';
 import { nodesFor } from '../../../src/assignments/retired/nodes-needed.js';

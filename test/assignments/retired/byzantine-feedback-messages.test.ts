@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { breakThree } from '../../../src/assignments/retired/break-three-generals.js';
 import { orderVote } from '../../../src/assignments/retired/lieutenant-vote.js';

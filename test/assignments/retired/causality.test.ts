@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { recoveryLines } from '../../../src/assignments/retired/recovery-line.js';
 import { lastClocks } from '../../../src/assignments/retired/stamp-vector-clocks.js';

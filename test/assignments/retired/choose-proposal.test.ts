@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { type Opinion, proposal } from '../../../src/assignments/retired/choose-proposal.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { wronglySuspected } from '../../../src/assignments/retired/false-suspicion-probability.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { accepts } from '../../../src/assignments/retired/fencing-tokens.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { isQuorum } from '../../../src/assignments/retired/majority-quorum.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { markerRule } from '../../../src/assignments/retired/marker-rule.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

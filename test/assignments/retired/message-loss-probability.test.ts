@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { neverArrives } from '../../../src/assignments/retired/message-loss-probability.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { cutRole } from '../../../src/assignments/retired/messages-across-a-cut.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

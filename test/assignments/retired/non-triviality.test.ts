@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { type MayDecide, nonTrivial } from '../../../src/assignments/retired/non-triviality.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

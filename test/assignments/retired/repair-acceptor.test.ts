@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { repairAcceptor } from '../../../src/assignments/retired/repair-acceptor.js';
 import { machine } from '../../../src/model/machine/machine.js';

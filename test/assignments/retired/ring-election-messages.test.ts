@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { ringMessages } from '../../../src/assignments/retired/ring-election-messages.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

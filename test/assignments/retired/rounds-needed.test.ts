@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { roundsFor } from '../../../src/assignments/retired/rounds-needed.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

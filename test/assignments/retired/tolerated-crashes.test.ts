@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { mayStop } from '../../../src/assignments/retired/tolerated-crashes.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

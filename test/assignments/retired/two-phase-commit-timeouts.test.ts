@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { onTimeout } from '../../../src/assignments/retired/two-phase-commit-timeouts.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';

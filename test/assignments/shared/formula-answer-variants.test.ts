@@ -1,3 +1,4 @@
+// @module-tag long
 import { allAgree } from '../../../src/assignments/retired/agreement-probability.js';
 import { bothAttack } from '../../../src/assignments/retired/attack-probability.js';
 import { harmsFrom } from '../../../src/assignments/retired/break-even-loss-rate.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { survives } from '../../../src/assignments/shared/impossibility-challenges.js';

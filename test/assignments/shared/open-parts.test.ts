@@ -1,4 +1,5 @@
 /** An unanswered part counts as a wrong one. Each answer is checked as in a notebook, and graded in the sandbox. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import type { Feedback } from '../../../src/assignments/shared/feedback.js';
 import { type CourseChecks, findCheck } from '../../../src/grading/find-assignments.js';

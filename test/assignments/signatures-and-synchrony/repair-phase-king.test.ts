@@ -1,4 +1,5 @@
 /* test/grading/workbook-course.test.ts grades the draft with all its repairs. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import * as library from '../../../src/index.js';
 import { applyEdits, type Edit, evaluateAfter } from '../shared/edit-cell.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { recordedSnapshot } from '../../../src/assignments/snapshots/trace-markers.js';

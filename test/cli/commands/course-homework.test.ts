@@ -1,4 +1,5 @@
 /** Individual copies, from `course release` to the grades. */
+// @module-tag long
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

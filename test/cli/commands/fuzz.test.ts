@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from 'vitest';
 import { replay } from '../../../src/index.js';
 import alternatingBit from '../../engines/models/alternating-bit.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, it } from 'vitest';
 import { rare } from '../../../src/engines/simulate/rare.js';
 import { twoGenerals } from '../../../src/experiments/two-generals.js';

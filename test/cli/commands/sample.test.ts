@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, it } from 'vitest';
 import { solutionToJson } from '../../../src/cli/commands/solve.js';
 import { solve } from '../../../src/engines/solve/solve.js';

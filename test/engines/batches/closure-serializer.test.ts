@@ -2,6 +2,7 @@
  * A serialized protocol, including its functions, must behave like the original. These tests use the built library,
  * because serialized programs import it by its package name.
  */
+// @module-tag long
 
 import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:net';

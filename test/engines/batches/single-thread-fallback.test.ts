@@ -1,4 +1,5 @@
 /** The number of workers never changes a count: what cannot be copied exactly runs on one thread, with a warning. */
+// @module-tag long
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {

@@ -1,4 +1,5 @@
 /** `compare` and `tolerance` on several threads. This tests the built library, which is what workers import. */
+// @module-tag long
 import { availableParallelism } from 'node:os';
 import { expect, test, vi } from 'vitest';
 import {

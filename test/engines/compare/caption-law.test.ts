@@ -1,4 +1,5 @@
 /** A caption defines what is plotted, and names each fault. */
+// @module-tag long
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

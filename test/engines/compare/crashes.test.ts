@@ -1,3 +1,4 @@
+// @module-tag long
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { hasFewAttacks } from '../../../src/figures/charts/few-attacks.js';

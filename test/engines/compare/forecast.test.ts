@@ -1,4 +1,5 @@
 /** The forecast of a comparison's time, on a simulated clock. `compare` reads the clock about once per trial. */
+// @module-tag long
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { compare, compareSteps, paxosRound, phaseKing, range } from '../../../src/index.js';
 

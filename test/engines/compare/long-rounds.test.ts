@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
 import { resolveSettings } from '../../../src/engines/compare/options.js';

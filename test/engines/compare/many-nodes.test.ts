@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { compare, curve, explain, floodSet, heatMap, oralMessages, table } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { compare, curve, type End, machine, raft, run, system, uniform } from '../../../src/index.js';
 import { captureWarnings, expectRate } from './protocols.js';

@@ -1,4 +1,5 @@
 /** Harm that an outcome `unsafe` misses gets a warning, whoever holds the resource at the start. Nodes that merely lag get none. */
+// @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compare, type End, inRounds, machine, system } from '../../../src/index.js';

@@ -1,4 +1,5 @@
 /** What `success`, `unsafe` and `undecided` mean for a lock, an election, a client of replicas and a broadcast. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import {
   always,

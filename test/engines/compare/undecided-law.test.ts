@@ -1,4 +1,5 @@
 /** `undecided` is missing where no run could count, and every figure and table says so. */
+// @module-tag long
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';

@@ -1,4 +1,5 @@
 /** A worst case is no better than any particular case. The protocols have slips that show in only a few cases. */
+// @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {

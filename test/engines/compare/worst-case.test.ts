@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { compare, majorityVote, oralMessages, phaseKing } from '../../../src/index.js';
 import { findWorstKing, findWorstOralMessages, findWorstVote } from './exact-worst-cases.js';

@@ -1,4 +1,5 @@
 /** A zero was looked for: `unsafe` is no lower than under any particular attack, even where silence costs more successes. */
+// @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {

@@ -1,4 +1,5 @@
 /** Compares `explore` with a naive reference search on small random protocols. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { buildEnd } from '../../../src/engines/results/end-state.js';
 import { type End, explore, replay } from '../../../src/index.js';

@@ -1,4 +1,5 @@
 /** The counterexample to a liveness property is a run that terminates or cycles forever. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { buildEnd } from '../../../src/engines/results/end-state.js';
 import { resolveFaults } from '../../../src/engines/state-space/fault-rules.js';

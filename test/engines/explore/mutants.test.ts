@@ -13,6 +13,7 @@
  * have been delayed. So a third Begin must be accepted, which takes its leader's start, q Collects, q Lasts and the
  * Begin itself: 2 + 2q moves.
  */
+// @module-tag long
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
   consistency,

@@ -1,4 +1,5 @@
 /** Lists the possible moves after a prefix of a run, and resumes the search from there. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { initialLocals } from '../../../src/engines/state-space/initial-local-states.js';
 import { Replay } from '../../../src/engines/state-space/replay.js';

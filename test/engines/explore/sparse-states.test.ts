@@ -2,6 +2,7 @@
  * Forces small protocols into sparse states, from the start or after a restart, and compares with the reference
  * search.
  */
+// @module-tag isolated
 import { afterEach, expect, test, vi } from 'vitest';
 import * as walks from '../../../src/engines/explore/packed-states/event-numbering.js';
 import * as widths from '../../../src/engines/explore/packed-states/field-widths.js';

@@ -1,4 +1,5 @@
 /** On small generated protocols, `fuzz` agrees with an exhaustive search under the same faults. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { eventually, explore, fuzz, possibleMoves, replay } from '../../../src/index.js';
 import { requireCases } from '../../support/require-cases.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { consistency, fuzz, machine, stopping, system, termination, tolerance } from '../../../src/index.js';
 import { waiting } from '../models/waiting.js';

@@ -1,4 +1,5 @@
 /** `fuzz` finds planted bugs with default settings, and its counterexamples work in the other tools. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { fuzz, play, replay, spaceTime } from '../../../src/index.js';
 import { BUGGY, CORRECT } from '../models/planted-bugs.js';

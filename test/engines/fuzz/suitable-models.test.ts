@@ -1,4 +1,5 @@
 /** The README's tolerance example, carried over to other protocols, with the mistakes that one makes on the way. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import {
   type AnyRole,

@@ -1,4 +1,5 @@
 /** A verdict without a counterexample says what the search exercised. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import {
   always,

@@ -1,4 +1,5 @@
 /** Worker threads need the built library. */
+// @module-tag long
 import { consistency, fuzz, phaseKing, unanimity } from 'quorumlab';
 import { expect, test } from 'vitest';
 import { waitForWorkers } from '../batches/wait-for-workers.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Call, TimedCall } from '../../../src/index.js';
 import {

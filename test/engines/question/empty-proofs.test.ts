@@ -1,4 +1,5 @@
 /** A proof is not empty, and a caption calls proved only what its figure plots. */
+// @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {

@@ -1,4 +1,5 @@
 /** One question has one answer, whichever function asks it and however the protocol is written. */
+// @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {

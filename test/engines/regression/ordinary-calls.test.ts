@@ -4,6 +4,7 @@
  * `record/ordinary-calls.json` has what the releases gave, right or wrong, with null for a missing number. Never regenerate it.
  * Release 1.1.0 ran with `limits.events` at 1,000, because it follows every endless run up to that limit.
  */
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as library from '../../../dist/index.js';

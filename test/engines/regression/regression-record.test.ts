@@ -13,6 +13,7 @@
  *     npm run setup
  *     npx vitest run regression-record --update
  */
+// @module-tag long
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';

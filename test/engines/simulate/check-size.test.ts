@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from 'vitest';
 import { checkSystemSize } from '../../../src/engines/simulate/check-size.js';
 import { ArgumentError, machine, range, sample, sweep, system } from '../../../src/index.js';

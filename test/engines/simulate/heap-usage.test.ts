@@ -2,6 +2,7 @@
  * A run records every event. If they do not fit in memory, it must throw a catchable error instead of crashing the
  * process.
  */
+// @module-tag long
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 

@@ -1,4 +1,5 @@
 /** Machines that run in place, against the checked path. This tests the built library, since only that can read closures. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { AuditedSimulation } from '../../../dist/engines/simulate/audited-simulation.js';
 import { countOutcomes } from '../../../dist/engines/simulate/count-outcomes.js';

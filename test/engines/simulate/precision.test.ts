@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { sweep } from '../../../src/engines/simulate/sweep.js';

@@ -2,6 +2,7 @@
  * When clocks, terms or logs keep growing, no step recurs. `sample` then calls the handlers directly, with fewer
  * checks, but must keep the same guarantees.
  */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { sample } from '../../../src/engines/simulate/sample.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { solve } from '../../../src/engines/solve/solve.js';
 import type { System } from '../../../src/model/system.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { messagesSent } from '../../../src/engines/solve/event-counts.js';

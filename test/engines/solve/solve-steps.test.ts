@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { messagesSent } from '../../../src/engines/solve/event-counts.js';
 import { solve, solveSteps } from '../../../src/engines/solve/solve.js';

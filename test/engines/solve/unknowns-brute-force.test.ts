@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { evaluate } from '../../../src/engines/solve/algebra/polynomial.js';
 import { rational } from '../../../src/engines/solve/algebra/rational-number.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { solve, solveSteps } from '../../../src/engines/solve/solve.js';
 import { gossip } from '../../../src/experiments/gossip.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { applyFaults, resolveFaults } from '../../../src/engines/state-space/fault-rules.js';
 import { Behaviour } from '../../../src/engines/state-space/local-transitions.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { majorityVote } from '../../../src/experiments/byzantine/majority-vote.js';
 import { oralMessages } from '../../../src/experiments/byzantine/oral-messages.js';

@@ -1,4 +1,5 @@
 /** The wording of the built-in experiments, which a user's system of the same name must not get. */
+// @module-tag long
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { experiments } from '../../../src/experiments/index.js';

@@ -1,4 +1,5 @@
 /** Which rows make a line: the manual's rule, for every kind of chart. */
+// @module-tag long
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';

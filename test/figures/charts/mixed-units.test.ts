@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import {
   curve,

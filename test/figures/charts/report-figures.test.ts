@@ -1,4 +1,5 @@
 /** The figures of a lab report: bars, results on x, distributions, a user's runs, and panels with one legend. */
+// @module-tag long
 import fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { afterAll, beforeEach, describe, expect, test, vi } from 'vitest';

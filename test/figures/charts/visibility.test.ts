@@ -1,4 +1,5 @@
 /** Whatever a chart is given can be seen in it: each line, label and step. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import type { Frame } from '../../../src/figures/core/margins.js';
 import { curve, distribution, type Figure, heatMap, panels, range } from '../../../src/index.js';

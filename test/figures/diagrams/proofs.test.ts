@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { bivalence } from '../../../src/adversaries/bivalence.js';
 import { covering } from '../../../src/adversaries/covering.js';

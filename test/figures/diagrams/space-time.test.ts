@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { replay } from '../../../src/engines/state-space/replay.js';

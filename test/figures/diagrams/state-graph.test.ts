@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { type Exploration, explore, exploreSteps } from '../../../src/engines/explore/explore.js';
 import { consistency } from '../../../src/engines/state-space/properties.js';

@@ -1,4 +1,5 @@
 /** The attacks come from the search, so these tests hold for whichever one it finds. They use the built library. */
+// @module-tag long
 import {
   always,
   attackIn,

@@ -1,4 +1,5 @@
 /* Who handed in what. */
+// @module-tag long
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParseRows } from 'd3-dsv';

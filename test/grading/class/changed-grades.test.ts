@@ -1,4 +1,5 @@
 /* A grade that was final never changes unannounced. */
+// @module-tag long
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

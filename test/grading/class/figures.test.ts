@@ -1,4 +1,5 @@
 /* What the marker sees of a student's figure for the workbook's assignment retransmission-experiment. */
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

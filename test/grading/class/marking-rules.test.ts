@@ -1,4 +1,5 @@
 /* The three rules of docs/grading.md, on generated classes that are graded, marked, changed and graded again. */
+// @module-tag long
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';

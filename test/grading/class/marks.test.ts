@@ -1,4 +1,5 @@
 /* A mark belongs to the answer that was marked. */
+// @module-tag long
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';

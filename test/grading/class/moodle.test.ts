@@ -1,4 +1,5 @@
 /* What is uncertain in Moodle's files is not guessed, and what the grader exports arrives where it should. */
+// @module-tag long
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /* The round trip with Moodle and Canvas: groups, quizzes, worksheets and feedback. */
+// @module-tag long
 import { csvParseRows } from 'd3-dsv';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /* Everything that a student handed in is accounted for. */
+// @module-tag long
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

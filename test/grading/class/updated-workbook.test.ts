@@ -1,4 +1,5 @@
 /** The real notebooks of earlier releases, answered, and graded before and after an update. */
+// @module-tag long
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { upgradeId } from '../../../src/assignments/editions/editions.js';

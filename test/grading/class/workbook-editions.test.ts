@@ -1,4 +1,5 @@
 /** Classes whose copies, handouts and overrides are of different editions of the workbook. */
+// @module-tag isolated
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';

@@ -1,4 +1,5 @@
 /** Compares the grader with the real kernel on generated notebooks. test/README.md says how to try more. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { Client } from '../../../kernel/test/support/kernel-client.js';
 import type { CellGrade } from '../../../src/grading/grade.js';

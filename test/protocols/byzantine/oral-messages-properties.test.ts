@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { everyRun } from '../../../src/engines/simulate/enumerate-runs.js';
 import { type Run, run } from '../../../src/engines/simulate/run.js';

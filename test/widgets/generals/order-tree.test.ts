@@ -1,4 +1,5 @@
 /** The decisions that the generals widget computes match those of a run of the protocol. */
+// @module-tag long
 import { expect, test } from 'vitest';
 import { type Action, type AnyRole, generals, run, type Self } from '../../../src/index.js';
 import { normalizeStep } from '../../../src/model/role.js';

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import { type AnyRole, explore, type System, send, setTimer, system, toss } from '../../../../src/index.js';
 import { requireCases } from '../../../support/require-cases.js';

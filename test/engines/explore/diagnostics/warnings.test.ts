@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { experiments } from '../../../../dist/experiments/registry.js';
 import {

@@ -1,3 +1,4 @@
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { referencePaxos, referencePaxosFaults } from '../../../../src/experiments/paxos/reference-paxos.js';
 import { decide, send, setTimer, toss } from '../../../../src/model/actions.js';

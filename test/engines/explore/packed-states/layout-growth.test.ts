@@ -2,6 +2,7 @@
  * Warm-up walks discover nearly all local states, messages and timers of a small protocol. In a large one, the search
  * itself discovers more. These tests disable the walks, so that small protocols exercise that path.
  */
+// @module-tag isolated
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { explore } from '../../../../src/engines/explore/explore.js';
 import * as walks from '../../../../src/engines/explore/packed-states/event-numbering.js';

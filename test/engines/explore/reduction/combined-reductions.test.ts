@@ -3,6 +3,7 @@
  * partial order may change a trace length. The oracles are an unreduced search, and one that enumerates dead events
  * and node permutations explicitly.
  */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { BreadthFirstSearch } from '../../../../dist/engines/explore/breadth-first-search.js';
 import { planReductions } from '../../../../dist/engines/explore/reduction/plan-reductions.js';

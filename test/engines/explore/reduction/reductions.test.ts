@@ -1,4 +1,5 @@
 /** Reductions must not change any verdict. The oracle is an unreduced search. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import { planReductions } from '../../../../src/engines/explore/reduction/plan-reductions.js';
 import { applyFaults, resolveFaults } from '../../../../src/engines/state-space/fault-rules.js';

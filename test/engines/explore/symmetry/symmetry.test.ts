@@ -1,4 +1,5 @@
 /** Compares symmetry reduction with an explicit enumeration of all states and node permutations. */
+// @module-tag long
 import { describe, expect, test } from 'vitest';
 import {
   ArgumentError,

@@ -1,6 +1,7 @@
 /**
  * Results must not depend on the number of threads. Workers start from a file, so these tests use the built library.
  */
+// @module-tag long
 
 import { once } from 'node:events';
 import type { Worker } from 'node:worker_threads';

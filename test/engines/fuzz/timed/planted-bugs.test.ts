@@ -1,4 +1,5 @@
 /** The benchmark tries every bug with several seeds. This tries those that take a few seconds at most. */
+// @module-tag long
 import { type FuzzVerdict, fuzz, replay, tolerance } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
 import { waitForWorkers } from '../../batches/wait-for-workers.js';

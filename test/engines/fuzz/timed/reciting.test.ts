@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest';
 import * as library from '../../../../src/index.js';
 import { applyEdits, evaluateAfter } from '../../../assignments/shared/edit-cell.js';
