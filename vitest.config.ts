@@ -10,8 +10,9 @@ import {
   shouldSkip,
   shouldSkipInstallTests,
 } from './test/support/external-programs.ts';
+import { listFilesByProject, PROJECTS } from './test/support/projects.ts';
+import { RELEASE_TAG, runsReleaseTier } from './test/support/release-tier.ts';
 import { SEED } from './test/support/seed.ts';
-import { listFilesByProject, PROJECTS, RELEASE_TAG } from './test/support/tiers.ts';
 
 const files = listFilesByProject(import.meta.dirname);
 
@@ -31,7 +32,8 @@ const shared = {
   env: { PATIENCE: String(PATIENCE / 1000), QUORUMLAB_TEST_SEED: String(SEED) },
   setupFiles: [resolve(import.meta.dirname, 'test/support/vitest-setup.ts')],
   tags: [
-    ...[...PROJECTS, RELEASE_TAG].map((name) => ({ name })),
+    ...PROJECTS.map((name) => ({ name })),
+    defineTag(RELEASE_TAG, !runsReleaseTier),
     ...PROGRAM_TAGS.map((name) => defineTag(name, shouldSkip(name))),
     defineTag(INSTALL_TAG, shouldSkipInstallTests()),
   ],

@@ -70,9 +70,9 @@ test/README.md. A filter searches all tests, and only the selected ones are prep
 
   npm test                         the library, and each user's task from end to end
   npm test -- quick                format, lint, types and the fast tests of the library
-  npm test -- ci                   every check, and the tests of every feature, as in CI (takes much longer)
-  npm test -- all                  the same, and the release tier: more seeds, larger sizes and other versions of tools
-  npm test -- all --shard=1/3      the first of three equally long parts of that
+  npm test -- ci                   every check, and the tests of every feature (takes much longer)
+  npm test -- all                  the same, and the release tier, which repeats checks with more and larger cases
+  npm test -- all --shard=1/3      the first third of all test files, by duration
   npm test -- test/engines         the test files whose path contains test/engines
   npm test -- -t "replays"         the tests whose name contains "replays"`,
 

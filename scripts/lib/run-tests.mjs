@@ -19,6 +19,7 @@ export const REPORTER_OPTIONS = [
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
+ * @typedef {{ name: string, passed: boolean }} CheckResult
  */
 
 /**
@@ -34,14 +35,21 @@ export async function test(rest) {
   if (plan.checksPython) parts.push('pythonTestTools');
   const tools = await setUp(parts);
 
-  const env = { QUORUMLAB_TEST_INSTALL: plan.installsPackages ? '1' : '0', ...tools.env };
+  const env = {
+    QUORUMLAB_TEST_INSTALL: plan.installsPackages ? '1' : '0',
+    QUORUMLAB_TEST_RELEASE: plan.runsReleaseTier ? '1' : '0',
+    ...tools.env,
+  };
   // Vitest starts first, so that it is passed a signal before the checks' handler ends this process.
   const [tests, checks] = await Promise.all([
     runVitest({ ...tools, env }, plan),
     plan.checksCode ? runChecks(tools, plan.checksPython) : [],
   ]);
   if (plan.omissions) console.log(plan.omissions);
-  const failed = checks.filter((passed) => !passed).length;
+  // Repeated here, because the tests' output has buried them.
+  const failures = checks.filter(({ passed }) => !passed);
+  for (const { name } of failures) console.log(`FAILED: ${name} (its output is above)`);
+  const failed = failures.length;
   const counts = {
     ...tests,
     passed: tests.passed + checks.length - failed,
@@ -75,7 +83,7 @@ const locateVitest = ({ nodeModules }) => join(nodeModules, 'vitest', 'vitest.mj
 /**
  * @param {import('./setup.mjs').Tools} tools
  * @param {boolean} checksPython
- * @returns {Promise<boolean[]>} whether each check passed
+ * @returns {Promise<CheckResult[]>}
  */
 function runChecks({ places }, checksPython) {
   const checks = ['lint', 'typecheck'].map((command) =>
@@ -98,13 +106,13 @@ export function countLine({ passed, failed, skipped }) {
 /**
  * @param {string} name
  * @param {ReturnType<typeof capture>} check
- * @returns {Promise<boolean>} whether it passed
+ * @returns {Promise<CheckResult>}
  */
 async function report(name, check) {
   const { code, output } = await check;
   if (code !== 0) console.log(output.trimEnd());
   console.log(`${code === 0 ? 'passed' : 'FAILED'}: ${name}`);
-  return code === 0;
+  return { name, passed: code === 0 };
 }
 
 /**

@@ -14,14 +14,12 @@ import { WORKBOOK } from './setup.mjs';
  * @property {boolean} checksCode whether format, lint and types are checked
  * @property {boolean} checksPython whether they are also checked in the Python files
  * @property {boolean} installsPackages whether the tests that install packages from scratch run
+ * @property {boolean} runsReleaseTier whether checks are repeated with more and larger cases
  * @property {string} [omissions] says what the run leaves out
  */
 
 /** The projects of vitest.config.ts that run when no tests are selected. */
 const DEFAULT_PROJECTS = ['main', 'quick'];
-
-/** Only `all`, and a run that selects its own tests, include the release tier. */
-const WITHOUT_RELEASE_TIER = '--tagsFilter=!release';
 
 const QUIET_REPORTER = './test/support/quiet-reporter.ts';
 const SLOWEST_FILES_REPORTER = './test/support/slowest-files-reporter.ts';
@@ -47,30 +45,29 @@ export async function planRun(words, listFiles) {
     checksCode: false,
     checksPython: false,
     installsPackages: false,
+    runsReleaseTier: false,
   };
   if (isNamedBy(files, given)) {
     const omissions =
       'Format, lint and types were not checked. To check them: npm run lint, npm run typecheck';
-    return { ...plan, installsPackages: true, omissions };
+    return { ...plan, installsPackages: true, runsReleaseTier: suite !== 'ci', omissions };
   }
   if (suite === 'ci' || suite === 'all') {
-    return {
-      ...plan,
-      args: suite === 'ci' ? [WITHOUT_RELEASE_TIER, ...args] : args,
-      reporters: ['default', SLOWEST_FILES_REPORTER],
-      checksCode: true,
-      checksPython: true,
-      installsPackages: true,
-    };
+    const reporters = ['default', SLOWEST_FILES_REPORTER];
+    const whole = { ...plan, reporters, checksCode: true, checksPython: true, installsPackages: true };
+    if (suite === 'all') return { ...whole, runsReleaseTier: true };
+    const omissions = `Left out the release tier, which repeats checks with more and larger cases.
+To run it for the code that you have changed, name its tests: npm test -- test/engines`;
+    return { ...whole, omissions };
   }
-  if (suite === 'quick')
-    return { ...plan, args: [WITHOUT_RELEASE_TIER, ...args], reporters: [QUIET_REPORTER], checksCode: true };
-  if (given.some((word) => SELECTING_OPTION.test(word))) return { ...plan, checksCode: true };
+  if (suite === 'quick') return { ...plan, reporters: [QUIET_REPORTER], checksCode: true };
+  if (given.some((word) => SELECTING_OPTION.test(word)))
+    return { ...plan, checksCode: true, runsReleaseTier: true };
 
   const included = files.filter(({ project }) => DEFAULT_PROJECTS.includes(project));
   return {
     ...plan,
-    args: [WITHOUT_RELEASE_TIER, ...DEFAULT_PROJECTS.map((project) => `--project=${project}`), ...given],
+    args: [...DEFAULT_PROJECTS.map((project) => `--project=${project}`), ...given],
     files: included,
     reporters: [QUIET_REPORTER],
     omissions: `Left out ${files.length - included.length} of ${files.length} test files: JupyterLab and the site in a browser, most notebooks,

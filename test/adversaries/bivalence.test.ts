@@ -16,11 +16,12 @@ import {
   waitForAll,
 } from '../../src/protocols/consensus/naive-protocols.js';
 import { paxosLedBy, raftDeciding } from '../../src/protocols/consensus/single-value-paxos-raft.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';
 import { randomTable } from './random-protocols.js';
 
 /** To run more cases: CASES=5000 npx vitest run bivalence. */
-const CASES = Number(process.env.CASES ?? 60);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 30, release: 60 }));
 
 /** Replays the witness, and checks the violation using only the decisions and the messages in transit. */
 function expectViolation({ condition, witness, inputs, circle, moves, crashed }: Bivalence): void {

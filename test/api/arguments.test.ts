@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import * as library from '../../src/index.js';
 import { ArgumentError, ProtocolError, paxosRound, role, run, system } from '../../src/index.js';
+import { addForRelease } from '../support/release-tier.js';
 import { explored, graphed, one, parts, rich, ring, rows, start, swept } from './arguments/fixtures.js';
 import { call, ENTRIES, invalidValues, type Name, silenceConsole, thrownBy } from './arguments/refusals.js';
 
@@ -182,7 +183,7 @@ test.each(['move', 'node', 'from', 'to', 'name', 'message', 'faces', 'place'])(
       ...['crash', 'recover'].map((move) => ({ move, node: 1 })),
     ];
     for (const tried of [
-      paxosRound({ nodes: 3 }),
+      ...addForRelease(paxosRound({ nodes: 3 })),
       system({ nodes: 2, role: coin, network: { fifo: true } }),
     ]) {
       for (const move of moves) {

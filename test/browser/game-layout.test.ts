@@ -7,6 +7,7 @@ import { displaySymbol } from '../../src/jupyter/display.js';
 import { type ChallengeName, challenges } from '../../src/widgets/game/challenges.js';
 import type { PlayGeneralsOptions } from '../../src/widgets/generals/play-generals.js';
 import { PATIENCE } from '../patience.js';
+import { addForRelease } from '../support/release-tier.js';
 import { openBrowser } from './launch-browser.js';
 
 /** The height of JupyterLab's notebook pane in a window of 1366 × 768, in pixels. */
@@ -64,9 +65,8 @@ test.each(Object.keys(challenges) as ChallengeName[])("the challenge '%s' fits t
 
 test.each([
   ['example', 1],
-  ['paxos', 1],
-  ['commit', 1],
   ['broadcast', 1],
+  ...addForRelease<[string, number]>(['paxos', 1], ['commit', 1]),
 ])('the practice game %s %i fits the pane', async (family, number) =>
   expectWholeGameInPane((await practiceProblem(family, number)).play().html),
 );

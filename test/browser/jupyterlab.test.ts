@@ -536,7 +536,7 @@ for (let done = 1; done <= 20; done++) {
   });
 });
 
-test('the page stays responsive after a cell prints 200,000 lines', async () => {
+test('the page stays responsive after a cell prints 200,000 lines', { tags: ['release'] }, async () => {
   const cells = ["for (let i = 0; i < 200_000; i++) console.log('line', i);", '6 * 7'];
   const page = await lab.open(writeNotebook(folder, 'lines.ipynb', cells), { kernel: 'shared' });
   await withScreenshot(page, 'lines', async () => {

@@ -10,10 +10,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { foldSpoiler } from '../../src/assignments/authoring/notebook-text.js';
 import { folder, notebooks, python, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { openBrowser } from './launch-browser.js';
 
 const NOTEBOOK = '04-two-generals';
-const CHAPTERS = notebooks.filter(({ file }) => !file.startsWith('lab-'));
+const CHAPTERS = notebooks.filter(({ file }) => chooseByTier({ ci: /^0[04]?-/, release: /^\d/ }).test(file));
 
 const text = (source: string, slide_type?: string) => ({
   cell_type: 'markdown',

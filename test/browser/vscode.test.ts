@@ -1,6 +1,8 @@
 /** VS Code's debugger on cells: the real VS Code in Chromium, the extension as it is installed, and the real kernel. */
 // @module-tag browser
 // @module-tag code-server
+// CI tests the kernel's side of the same session, in kernel/test/debugger.
+// @module-tag release
 import { execFile, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';

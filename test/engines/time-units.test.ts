@@ -24,6 +24,7 @@ import {
 import { type Delay, getTypicalDelay } from '../../src/model/network.js';
 import { normalizeStep, wrapHandlers } from '../../src/model/role.js';
 import { addTime, roundTime } from '../../src/model/time.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';
 import { SEED } from '../support/seed.js';
 import { systems } from './random-systems.js';
@@ -106,7 +107,9 @@ const WHOLE = 2;
 
 test('generated protocols have the same runs and samples in every unit', () => {
   const meet = requireCases('a tie', 'stopped', 'a recovery', 'a partition');
-  for (const [seed, generated] of fc.sample(systems(), { seed: SEED, numRuns: 150 }).entries()) {
+  for (const [seed, generated] of fc
+    .sample(systems(), { seed: SEED, numRuns: chooseByTier({ ci: 30, release: 150 }) })
+    .entries()) {
     const observe = (unit: number) => {
       const scaled = scaleSystem(generated, WHOLE * unit);
       const options = { seed, until: 18 * unit, limits: { events: 150 } };

@@ -7,6 +7,7 @@ import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
 import type { CellGrade } from '../../src/grading/grade.js';
 import { check } from '../../src/notebook/check-assignments.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { right } from './correct-answers.js';
 import { gradeSources } from './grade-sources.js';
 import { hostile } from './hostile-answers.js';
@@ -113,7 +114,7 @@ check.${name}((...given: any[]) => table[JSON.stringify(given)]);`;
       { verdict: 'right' },
     ]);
     // The same inputs as in the sandbox, which is a hundred times slower.
-    for (let student = 0; student < 20; student++) {
+    for (let student = 0; student < chooseByTier({ ci: 4, release: 20 }); student++) {
       const feedback = withStudentQuestions({ student: `student ${student}` }, () => called(exact));
       expect(feedback, `student ${student}`).toMatchObject({ verdict: 'right' });
     }

@@ -15,6 +15,7 @@ import {
 import { runNotebook } from '../../src/grading/runner/run-notebook.node.js';
 import { parseNotebookCells } from '../../src/jupyter/parse-ipynb.js';
 import { createConflictNote } from '../../src/updates/update-notes.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { gradeSources, type TestCell, toCells } from './grade-sources.js';
 
 const FORMULA = '(m: number, l: number) => (1 - l) ** m';
@@ -259,7 +260,7 @@ test("an answer with a recursive binomial coefficient passes for every student's
     `check.nodesFor((p: number, r: number) => { for (let n = 2; ; n++) {
       let s = 0; for (let k = 0; 3 * k < n; k++) s += ch(n, k) * p ** k * (1 - p) ** (n - k); if (s >= r) return n; } });`,
   ];
-  for (let i = 0; i < 24; i++)
+  for (let i = 0; i < chooseByTier({ ci: 6, release: 24 }); i++)
     expect(await gradeSources(cells, { student: `s${i}` })).toMatchObject([{ verdict: 'right' }]);
 });
 

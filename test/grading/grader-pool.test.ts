@@ -4,6 +4,7 @@ import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { GradingJob } from '../../dist/grading/grade.js';
 import { GraderPool, type Report } from '../../dist/grading/grader-pool.node.js';
 import { CPU_LIMITS } from '../../dist/sandbox/limits.js';
+import { addForRelease } from '../support/release-tier.js';
 import { gradeSources } from './grade-sources.js';
 
 const pool = new GraderPool();
@@ -54,7 +55,7 @@ async function gradeWithSignals(signal: NodeJS.Signals, cell: number, times: num
   return gradeSources(CELLS, {}, own).finally(() => own.end());
 }
 
-test.each(['SIGKILL', 'SIGINT', 'SIGSTOP'] as const)(
+test.each(['SIGKILL', ...addForRelease('SIGINT' as const), 'SIGSTOP'] as const)(
   'a notebook is graded again if its grader process gets %s',
   async (signal) => {
     expect(await gradeWithSignals(signal, 1, 1)).toMatchObject([{ verdict: 'right' }, { verdict: 'right' }]);
@@ -68,7 +69,9 @@ test('a cell that kills two grader processes is flagged for manual grading, and 
   ]);
 });
 
-test('a cell whose process is terminated again and again is flagged for manual grading', async () => {
+test('a cell whose process is terminated again and again is flagged for manual grading', {
+  tags: ['release'],
+}, async () => {
   expect(await gradeWithSignals('SIGTERM', 1, 4)).toMatchObject([
     { verdict: 'by hand', retry: true },
     { verdict: 'right' },
@@ -100,7 +103,7 @@ test.each([
 
 test.each([
   ['one call that never returns', 'Array.prototype.copyWithin.call({ length: 2 ** 52 }, 0, 1);'],
-  ['a loop of slow calls', 'const all = new Float64Array(2e4); for (;;) all.indexOf(1);'],
+  ...addForRelease(['a loop of slow calls', 'const all = new Float64Array(2e4); for (;;) all.indexOf(1);']),
 ])('an answer that stalls in a built-in function is flagged for manual grading: %s', async (_, body) => {
   const own = new GraderPool({ ...CPU_LIMITS, stallMs: 500 });
   const cells = CELLS.with(1, `check.bothAttack(() => { ${body} });`);

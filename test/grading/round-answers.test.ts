@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { Random } from '../../src/engines/state-space/random.js';
 import { type CourseChecks, findCheck } from '../../src/grading/find-assignments.js';
 import * as library from '../../src/index.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';
 import { gradeSources } from './grade-sources.js';
 
@@ -135,7 +136,7 @@ function generateDefinition(random: Random): string {
 test('generated protocols get the same row in the grader, in whichever form they are handed in', async () => {
   const note = requireCases('proved', 'broken', 'proved with a late input');
   const random = new Random(1);
-  for (let i = 0; i < 30; i++) {
+  for (let i = 0; i < chooseByTier({ ci: 15, release: 30 }); i++) {
     const [form, build] = FORMS[i % FORMS.length] as (typeof FORMS)[number];
     const definition = generateDefinition(random);
     const check = `report(attack(${build}, 3, ${Number(random.below(3) === 0)}))`;

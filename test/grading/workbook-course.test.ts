@@ -1,6 +1,7 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import { notebooks } from '../notebooks/load-notebooks.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { listStatedPoints, setUpWorkbookCourse } from './workbook-course.js';
 
 const { listReleased, readRelease, expectFullPoints } = setUpWorkbookCourse('whole', 'sheets');
@@ -9,12 +10,15 @@ const chapters = notebooks
   .map(({ file }) => file)
   .filter((file) => !file.startsWith('lab-') && Object.keys(listStatedPoints([file])).length > 0);
 
-test.each(['whole', 'sheets'])(
-  'correct answers to every chapter assignment earn full points in the "%s" release',
-  async (release) => {
-    await expectFullPoints(release, chapters);
-  },
-);
+test('correct answers to every chapter assignment earn full points in the "whole" release', async () => {
+  await expectFullPoints('whole', chapters);
+});
+
+const sheets = chooseByTier({ ci: chapters.slice(0, 3), release: chapters });
+
+test(`correct answers to ${sheets.length} chapters earn full points in the "sheets" release`, async () => {
+  await expectFullPoints('sheets', sheets);
+});
 
 test('--sheets releases the labs unchanged', () => {
   const labs = listReleased('whole').filter((file) => !chapters.includes(file));

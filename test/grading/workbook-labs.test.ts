@@ -9,18 +9,17 @@ const { expectFullPoints } = setUpWorkbookCourse('whole');
 const getFeedback = (grades: readonly CourseGrade[], id: string): string | undefined =>
   grades.find(({ assignment }) => assignment === id)?.html;
 
-/** Lab 1 takes minutes of CPU time in the sandbox on a slow machine, which may also be busy. */
+/** Lab 1 takes minutes of CPU time in the sandbox on a slow machine, which may also be busy. CI checks a solution without the sandbox, in store-stages.test.ts. */
 const LAB = { timeout: 6 * PATIENCE };
 
-test(
-  'the solution to lab 1 earns full points within the sandbox limits, and the feedback says that its runs are a sample',
-  LAB,
-  async () => {
-    const grades = await expectFullPoints('whole', ['lab-1-paxos.ipynb']);
-    for (const id of ['L1.1', 'L1.2', 'L1.3', 'L1.4'])
-      expect(getFeedback(grades, id)).toContain('not exhaustive');
-  },
-);
+test('the solution to lab 1 earns full points within the sandbox limits, and the feedback says that its runs are a sample', {
+  ...LAB,
+  tags: ['release'],
+}, async () => {
+  const grades = await expectFullPoints('whole', ['lab-1-paxos.ipynb']);
+  for (const id of ['L1.1', 'L1.2', 'L1.3', 'L1.4'])
+    expect(getFeedback(grades, id)).toContain('not exhaustive');
+});
 
 test(
   'the solution to lab 2 earns full points within the sandbox limits, and the feedback says what was searched',

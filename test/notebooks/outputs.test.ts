@@ -3,11 +3,17 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PATIENCE } from '../patience.ts';
+import { runsReleaseTier } from '../support/release-tier.js';
 import { folder, notebooks, python, root, runInBrowser } from './load-notebooks.js';
+
+/** The lecture and the core. CI compiles and grades the other notebooks, and tests their protocols, without running every cell. */
+const CORE = /^0\d?a?-/;
 
 describe('re-running a notebook', () => {
   // The others are compared in `test/browser`, as JupyterLab saves them.
-  const files = notebooks.map(({ file }) => file).filter((file) => !runInBrowser.includes(file));
+  const files = notebooks
+    .map(({ file }) => file)
+    .filter((file) => !runInBrowser.includes(file) && (runsReleaseTier || CORE.test(file)));
   /** The report for each notebook, starting at its name. */
   let reports: readonly string[];
 

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
+import { chooseByTier } from '../support/release-tier.js';
 import { folder, notebooks, type Output, python, root } from './load-notebooks.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
@@ -18,8 +19,8 @@ async function runOnTslab(...args: string[]): Promise<string> {
   return stdout || stderr;
 }
 
-test('three notebooks run on unmodified tslab, with all their figures', async () => {
-  const chosen = notebooks.filter(({ file }) => /^0[05]?-/.test(file));
+test('notebooks run on unmodified tslab, with all their figures', async () => {
+  const chosen = notebooks.filter(({ file }) => chooseByTier({ ci: /^0-/, release: /^0[05]?-/ }).test(file));
   const expected = chosen.map(({ file, cells }) => {
     const figures = cells.flatMap(({ outputs }) => outputs.filter(({ data }) => data?.[PLOT]));
     return `${file}: runs on tslab, with ${figures.length} figures`;

@@ -7,6 +7,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { addTarballUrls } from '../../scripts/lib/step-npm.mjs';
+import { addForRelease } from '../support/release-tier.js';
 import { npm, Project, repository } from './consumer-project.js';
 import { readCommands, Terminal } from './documented-commands.js';
 
@@ -57,9 +58,10 @@ afterAll(() => {
   clone.remove();
 });
 
-test.each([
-  ['docs/library.md', 'Install from git'],
+test.each<[string, string]>([
   ['docs/library.md', 'Install a copy'],
+  // npm packs and installs the clone in the same way, but builds it several times.
+  ...addForRelease<[string, string]>(['docs/library.md', 'Install from git']),
 ])('the commands in %s under "%s" install a working library', async (page, heading) => {
   const project = new Project();
   try {

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { addForRelease, chooseByTier } from '../support/release-tier.js';
 import { nodes, Project, repository } from './consumer-project.js';
 import { readCommands, Terminal } from './documented-commands.js';
 
@@ -139,9 +140,12 @@ export const all: [number, number, unknown, unknown] = [explore(two).states, rat
 send<Hello>(1, { type: 'Bye' });
 `;
 
-test('the types compile in strict mode with the oldest and the newest supported TypeScript', async () => {
+test('the types compile in strict mode with the newest and, for a release, the oldest supported TypeScript', async () => {
   const file = project.write('checked.ts', checked);
-  const compilers = [join(project.folder, 'node_modules'), join(repository, 'node_modules')];
+  const compilers = [
+    ...addForRelease(join(project.folder, 'node_modules')),
+    join(repository, 'node_modules'),
+  ];
   for (const modules of compilers) {
     const tsc = join(modules, 'typescript', 'bin', 'tsc');
     const { version } = JSON.parse(readFileSync(join(modules, 'typescript', 'package.json'), 'utf8'));
@@ -167,27 +171,30 @@ test('the types compile in strict mode with the oldest and the newest supported 
   }
 });
 
-test.each(nodes)('the installed CLI runs its sample, solve and explore commands on %s', async (node) => {
-  const sampled = await project.command(
-    'quorumlab',
-    ['sample', 'paxos-round', '--trials', '100000', '--seed', '7', '--json'],
-    node,
-  );
-  expect(sampled.stderr).toBe('');
-  expect(JSON.parse(sampled.stdout).outcomes.success.rate).toBe(0.74602);
-  const solved = await project.command(
-    'quorumlab',
-    ['solve', 'two-generals', '--messages', '1', '--loss', '0.25'],
-    node,
-  );
-  expect(solved.stdout).toMatch(/both +0\.75/);
-  const explored = await project.command(
-    'quorumlab',
-    ['explore', 'reference-paxos', '--leaders', '1', '--lose', 'any'],
-    node,
-  );
-  expect(explored.stdout).toContain('1,117 states');
-});
+test.each(chooseByTier({ ci: nodes.slice(-1), release: nodes }))(
+  'the installed CLI runs its sample, solve and explore commands on %s',
+  async (node) => {
+    const sampled = await project.command(
+      'quorumlab',
+      ['sample', 'paxos-round', '--trials', '100000', '--seed', '7', '--json'],
+      node,
+    );
+    expect(sampled.stderr).toBe('');
+    expect(JSON.parse(sampled.stdout).outcomes.success.rate).toBe(0.74602);
+    const solved = await project.command(
+      'quorumlab',
+      ['solve', 'two-generals', '--messages', '1', '--loss', '0.25'],
+      node,
+    );
+    expect(solved.stdout).toMatch(/both +0\.75/);
+    const explored = await project.command(
+      'quorumlab',
+      ['explore', 'reference-paxos', '--leaders', '1', '--lose', 'any'],
+      node,
+    );
+    expect(explored.stdout).toContain('1,117 states');
+  },
+);
 
 test('saves figures as CSV and JSON, and as PDF and SVG once quorumlab-export is installed', async () => {
   const file = project.write(

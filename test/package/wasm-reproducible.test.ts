@@ -1,5 +1,6 @@
 /** The WebAssembly modules of `explore` are committed, so compiling their source must reproduce them exactly. */
 // @module-tag install
+// @module-tag release
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';

@@ -8,6 +8,7 @@ import { readInstallEnvironment, restrictToFirstIndex } from '../../scripts/lib/
 import { runPendingSteps } from '../../scripts/lib/setup.mjs';
 import { testStep, venvStep } from '../../scripts/lib/step-python.mjs';
 import { capture } from '../../scripts/lib/subprocess.mjs';
+import { addForRelease } from '../support/release-tier.js';
 import { folderWith } from '../support/temp-folder.js';
 import { refuseLinks } from './file-system-traits.ts';
 import { findText, listen } from './mock-servers.ts';
@@ -90,29 +91,34 @@ function configure({ pip, uv, ...variables }: Record<string, string>): void {
 const MIRROR = 'index-url = http://<mirror>/';
 const CREDENTIALS = { UV_INDEX_MY_CAMPUS_USERNAME: 'student', UV_INDEX_MY_CAMPUS_PASSWORD: PASSWORD };
 
-test.each<[Record<string, string>, string]>([
+type SettingsCase = [Record<string, string>, string];
+
+test.each<SettingsCase>([
   [{ pip: `${MIRROR}\ntimeout = 60.5\nkeyring-provider = import\nno-index = false` }, 'mirror'],
-  [{ pip: `${MIRROR}\nquiet = 1\nfind-links = /missing file:///missing` }, 'mirror'],
   [{ pip: 'no-index = yes\nfind-links = ~/wheels', UV_INDEX: 'http://<other>/' }, ''],
-  [{ PIP_NO_INDEX: '1', PIP_FIND_LINKS: 'http://<mirror>/' }, 'mirror'],
   [{ pip: `${MIRROR}\nproxy = <proxy>`, http_proxy: 'http://<other>', NO_PROXY: '127.0.0.1' }, 'proxy'],
   [{ pip: MIRROR, UV_DEFAULT_INDEX: 'campus=http://<other>/' }, 'other'],
-  [{ UV_INDEX: 'campus=http://<other>/' }, 'other'],
-  [{ pip: MIRROR, UV_OFFLINE: 'true', UV_FIND_LINKS: '<home>/wheels,http://<other>/' }, ''],
   [{ UV_DEFAULT_INDEX: 'my-campus=http://<private>/', ...CREDENTIALS }, 'private'],
-  [
-    { uv: '[[index]]\nname = "my-campus"\nurl = "http://<private>/"\ndefault = true', ...CREDENTIALS },
-    'private',
-  ],
   [
     { uv: 'index-url = "http://<other>/"\n[pip]\nindex-url = "http://<mirror>/"\nrequire-hashes = true' },
     'mirror',
   ],
-  [{ uv: 'index-url = "http://<other>/"', PIP_INDEX_URL: 'http://<mirror>/' }, 'mirror'],
-  [{ uv: 'index-url = "http://<other>/"', pip: MIRROR, UV_NO_CONFIG: '1' }, 'mirror'],
-  [{ uv: 'index-url = "http://<mirror>/"\nhttp-proxy = "http://<proxy>"' }, 'proxy'],
   [{ uv: 'offline = true\nfind-links = ["../wheels"]' }, ''],
-  [{ uv: '[[index]]\nurl = "../wheels"\nformat = "flat"\ndefault = true' }, ''],
+  // The same kinds of setting, from other sources or in other combinations.
+  ...addForRelease<SettingsCase>(
+    [{ pip: `${MIRROR}\nquiet = 1\nfind-links = /missing file:///missing` }, 'mirror'],
+    [{ PIP_NO_INDEX: '1', PIP_FIND_LINKS: 'http://<mirror>/' }, 'mirror'],
+    [{ UV_INDEX: 'campus=http://<other>/' }, 'other'],
+    [{ pip: MIRROR, UV_OFFLINE: 'true', UV_FIND_LINKS: '<home>/wheels,http://<other>/' }, ''],
+    [
+      { uv: '[[index]]\nname = "my-campus"\nurl = "http://<private>/"\ndefault = true', ...CREDENTIALS },
+      'private',
+    ],
+    [{ uv: 'index-url = "http://<other>/"', PIP_INDEX_URL: 'http://<mirror>/' }, 'mirror'],
+    [{ uv: 'index-url = "http://<other>/"', pip: MIRROR, UV_NO_CONFIG: '1' }, 'mirror'],
+    [{ uv: 'index-url = "http://<mirror>/"\nhttp-proxy = "http://<proxy>"' }, 'proxy'],
+    [{ uv: '[[index]]\nurl = "../wheels"\nformat = "flat"\ndefault = true' }, ''],
+  ),
 ])('with %j, both pip and uv find a package and contact only "%s"', async (settings, expected) => {
   await configureWithServers(settings);
   const env = await readInstallEnvironment(places.python, home);

@@ -4,19 +4,22 @@ import { test } from 'vitest';
 import { places } from '../../scripts/lib/paths.mjs';
 import { readInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
 import { capture } from '../../scripts/lib/subprocess.mjs';
+import { addForRelease } from '../support/release-tier.js';
 
-/** The oldest and the newest Python of each system. */
+/** The oldest and the newest Python of each system. CI tries one of the two. */
 test.concurrent.for([
   ['x86_64-pc-windows-msvc', '3.10'],
-  ['x86_64-pc-windows-msvc', '3.15'],
-  ['aarch64-pc-windows-msvc', '3.12'],
   ['aarch64-pc-windows-msvc', '3.15'],
   ['x86_64-apple-darwin', '3.10'],
-  ['x86_64-apple-darwin', '3.15'],
-  ['aarch64-apple-darwin', '3.10'],
   ['aarch64-apple-darwin', '3.15'],
   ['aarch64-unknown-linux-gnu', '3.10'],
-  ['aarch64-unknown-linux-gnu', '3.15'],
+  ...addForRelease(
+    ['x86_64-pc-windows-msvc', '3.15'],
+    ['aarch64-pc-windows-msvc', '3.12'],
+    ['x86_64-apple-darwin', '3.15'],
+    ['aarch64-apple-darwin', '3.10'],
+    ['aarch64-unknown-linux-gnu', '3.15'],
+  ),
 ])(
   'every Python package that npm start installs has a wheel for %s with Python %s',
   async ([platform, python], { expect }) => {

@@ -10,12 +10,13 @@ const EVERY_FILE = [MODEL, REPORT, NOTEBOOK];
 
 test('by default, the quick and main tests run, and the run says what it leaves out', async () => {
   expect(await planRun([], async () => EVERY_FILE)).toEqual({
-    args: ['--tagsFilter=!release', '--project=main', '--project=quick'],
+    args: ['--project=main', '--project=quick'],
     files: [MODEL, REPORT],
     reporters: [expect.stringContaining('quiet')],
     checksCode: false,
     checksPython: false,
     installsPackages: false,
+    runsReleaseTier: false,
     omissions: expect.stringMatching(/^Left out 1 of 3 test files.*npm test -- all$/s),
   });
 });
@@ -24,7 +25,7 @@ test.each([[['--maxWorkers', '1']], [['--reporter', 'verbose']]])(
   'the options %j are passed on, and do not change which tests run',
   async (options) => {
     expect(await planRun(options, async () => EVERY_FILE)).toMatchObject({
-      args: ['--tagsFilter=!release', '--project=main', '--project=quick', ...options],
+      args: ['--project=main', '--project=quick', ...options],
       files: [MODEL, REPORT],
     });
   },
@@ -38,19 +39,30 @@ test('`all` runs every test and every check, and is not taken for a part of a pa
     checksCode: true,
     checksPython: true,
     installsPackages: true,
+    runsReleaseTier: true,
   });
 });
 
-test('`ci` differs from `all` only in leaving out the release tier', async () => {
+test('`ci` differs from `all` only in leaving out the release tier, and says so', async () => {
   expect(await planRun(['ci'], async () => EVERY_FILE)).toEqual({
     ...(await planRun(['all'], async () => EVERY_FILE)),
-    args: ['--tagsFilter=!release'],
+    runsReleaseTier: false,
+    omissions: expect.stringMatching(/^Left out the release tier/),
   });
+});
+
+test.each([
+  [['test/notebooks'], true],
+  [['all', 'test/notebooks'], true],
+  [['-t', 'snapshot'], true],
+  [['ci', 'test/notebooks'], false],
+])('whether the arguments %j run the release tier of the selected tests is %s', async (words, expected) => {
+  expect((await planRun(words, async () => [NOTEBOOK])).runsReleaseTier).toBe(expected);
 });
 
 test('`quick` runs its project, and checks everything but the Python files', async () => {
   expect(await planRun(['quick'], async () => [MODEL])).toMatchObject({
-    args: ['--tagsFilter=!release', '--project=quick'],
+    args: ['--project=quick'],
     checksCode: true,
     checksPython: false,
   });
@@ -61,8 +73,8 @@ test.each([
   [['Snapshots', '--bail', '1']],
   [['./test/notebooks/protocols/01-snapshots.test.ts:12']],
   [[join(places.root, 'test', 'notebooks')]],
-])('the arguments %j select files with their release tier from any project, without the checks', async (args) => {
-  for (const words of [args, ['ci', ...args], ['all', ...args]]) {
+])('the arguments %j select files from any project, without the checks', async (args) => {
+  for (const words of [args, ['all', ...args]]) {
     const plan = await planRun(words, async () => [NOTEBOOK]);
     expect(plan).toMatchObject({ args, files: [NOTEBOOK], checksCode: false, installsPackages: true });
   }

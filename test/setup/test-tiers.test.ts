@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { createVitest } from 'vitest/node';
 import { places } from '../../scripts/lib/paths.mjs';
 import { divideAmongJobs, type TimedFile } from '../support/durations.ts';
+import { listFilesByProject } from '../support/projects.ts';
 import { folderWith } from '../support/temp-folder.js';
-import { listFilesByProject } from '../support/tiers.ts';
 
 describe('a new test file', () => {
   function findProjects(path: string, tags: readonly string[]): string[] {
@@ -51,7 +51,11 @@ test("the workflow's three jobs together run each test file exactly once", async
 
   const run: string[] = [];
   for (const job of jobs) {
-    const vitest = await createVitest('test', { root: places.root, watch: false, shard: `${job}/${jobs.length}` });
+    const vitest = await createVitest('test', {
+      root: places.root,
+      watch: false,
+      shard: `${job}/${jobs.length}`,
+    });
     const sequencer = new vitest.config.sequence.sequencer(vitest);
     const files = await sequencer.shard(await vitest.globTestSpecifications());
     await vitest.close();

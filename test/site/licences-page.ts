@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { site as folder, root } from '../../web/build/paths.mjs';
+import { addForRelease } from '../support/release-tier.js';
 import { ready, type Site } from './site-driver.js';
 
 const normalize = (text: string): string => text.replace(/\s+/g, ' ').trim();
@@ -77,7 +78,7 @@ export function describeLicencesPage(getSite: () => Site): void {
       expect([...new Set(targets)]).toEqual([join(folder, 'licences.html')]);
     });
 
-    test.each(['notebooks', 'lab'])(
+    test.each(['notebooks', ...addForRelease('lab')])(
       'opens from the Help menu of the application in %s/',
       async (application) => {
         const jupyter = await getSite().context.newPage();

@@ -44,11 +44,16 @@ let page: Page;
 
 describe('running a notebook on the site', () => {
   const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(00?|09a)-/.test(one.file)));
-  test.each(chosen)('reproduces the committed outputs of $file', async ({ file, cells }) => {
-    const opened = await site.open(file);
-    onTestFinished(() => opened.close());
-    expect(differences(cells, await runAll(opened))).toEqual([]);
-  });
+  // CI runs the student's chapter, below.
+  test.each(chosen)(
+    'reproduces the committed outputs of $file',
+    { tags: ['release'] },
+    async ({ file, cells }) => {
+      const opened = await site.open(file);
+      onTestFinished(() => opened.close());
+      expect(differences(cells, await runAll(opened))).toEqual([]);
+    },
+  );
 });
 
 // These tests share one page and depend on their order.

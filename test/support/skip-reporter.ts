@@ -6,18 +6,12 @@ import {
   shouldSkip,
   shouldSkipInstallTests,
 } from './external-programs.ts';
-import { RELEASE_TAG } from './tiers.ts';
 
 /** Ends a run with the tests that were skipped because of a tag, and how to run them. */
 export default class SkipReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     const skipped = modules.flatMap((module) => [...module.children.allTests('skipped')]);
     const withTag = (tag: string): TestCase[] => skipped.filter((test) => test.tags.includes(tag));
-    const forRelease = withTag(RELEASE_TAG).length;
-    if (forRelease > 0) {
-      const advice = 'To run them, name their files, or use npm test -- all.';
-      console.log(`${forRelease} of the skipped tests belong to the release tier. ${advice}`);
-    }
     if (shouldSkipInstallTests()) {
       const advice = 'To run them, name their files or set QUORUMLAB_TEST_INSTALL=1.';
       report(withTag(INSTALL_TAG), `packages installed from scratch. ${advice}`);

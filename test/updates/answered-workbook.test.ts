@@ -171,14 +171,17 @@ function toProgram({ cells }: Notebook): string {
   return `import { ${[...new Set(imported)].join(', ')} } from 'quorumlab';\n${blocks.join('\n')}\n${'}'.repeat(blocks.length)}`;
 }
 
+/** The compiler's errors by program. Most notebooks are the same after every update, and are compiled once. */
+const diagnosed = new Map<string, readonly string[] | undefined>();
+
 function expectToCompile(folder: Folder): void {
-  const programs = new Map(
-    Object.entries(folder).map(([name, notebook]) => [
-      join(import.meta.dirname, `${name}.ts`),
-      toProgram(notebook),
-    ]),
+  const programs = Object.entries(folder).map(
+    ([name, notebook]) => [join(import.meta.dirname, `${name}.ts`), toProgram(notebook)] as const,
   );
-  for (const [path, problems] of collectDiagnostics(programs)) expect.soft(problems, path).toEqual([]);
+  const fresh = new Map(programs.filter(([, program]) => !diagnosed.has(program)));
+  const found = collectDiagnostics(fresh);
+  for (const [path, program] of fresh) diagnosed.set(program, found.get(path));
+  for (const [path, program] of programs) expect.soft(diagnosed.get(program), path).toEqual([]);
 }
 
 /** The next test takes all later releases, so that a new one needs no entry. */

@@ -7,6 +7,7 @@ import { parseNotebook } from '../../src/jupyter/parse-ipynb.js';
 import { planUpdate } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { isNote } from '../../src/updates/update-notes.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';
 import { SEED } from '../support/seed.js';
 import { code, createNotebook, text, update } from './sample-notebooks.js';
@@ -279,6 +280,8 @@ describe("a student's notebook file that is not valid JSON", () => {
   });
 });
 
+const RUNS = Number(process.env.QUORUMLAB_MERGE_RUNS ?? chooseByTier({ ci: 100, release: 300 }));
+
 describe('with random edits by both the student and the teacher,', () => {
   const KINDS = ['edit', 'add', 'delete', 'move', 'copy', 'split', 'retype', 'rename', 'drop id'] as const;
   const changes = fc.array(fc.tuple(fc.constantFrom(...KINDS), fc.nat(20), fc.nat(20)), { maxLength: 6 });
@@ -350,7 +353,7 @@ describe('with random edits by both the student and the teacher,', () => {
         expect(again.status).toBe('current');
       }
     });
-    await fc.assert(property, { seed: SEED, numRuns: Number(process.env.QUORUMLAB_MERGE_RUNS ?? 300) });
+    await fc.assert(property, { seed: SEED, numRuns: RUNS });
   });
 
   test('a merged notebook has unique cell ids, and an unedited copy becomes identical to the release', async () => {
@@ -363,6 +366,6 @@ describe('with random edits by both the student and the teacher,', () => {
       expect(untouched.cells).toEqual(released);
       expect(untouched.metadata).toMatchObject(metadata);
     });
-    await fc.assert(property, { seed: SEED, numRuns: Number(process.env.QUORUMLAB_MERGE_RUNS ?? 300) });
+    await fc.assert(property, { seed: SEED, numRuns: RUNS });
   });
 });

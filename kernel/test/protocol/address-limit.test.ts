@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { addForRelease } from '../../../test/support/release-tier.js';
 import { Client } from '../support/kernel-client.js';
 
 const limitTo = (gigabytes: number): string[] => [
@@ -33,7 +34,7 @@ async function saveFigure(gigabytes: number) {
 }
 
 describe.runIf(process.platform === 'linux')('under ulimit -v', () => {
-  test.each([3, 16])('searches and saves a figure in %d GB', async (gigabytes) => {
+  test.each([3, ...addForRelease(16)])('searches and saves a figure in %d GB', async (gigabytes) => {
     const { reply, file } = await saveFigure(gigabytes);
     expect(reply.status, reply.evalue).toBe('ok');
     expect(readFileSync(file, 'latin1')).toContain('font/woff2');

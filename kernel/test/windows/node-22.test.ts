@@ -3,6 +3,7 @@
  * give, and it passes module hooks a set of conditions instead of an array.
  *
  * @module-tag install
+ * @module-tag release
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';

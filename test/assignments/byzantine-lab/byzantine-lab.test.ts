@@ -5,6 +5,7 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import * as library from '../../../src/index.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { ARGUMENTS, buildCell, evaluateCell, SOLUTIONS, type Stage } from './answers.js';
 import { MISTAKES } from './mistakes.js';
 
@@ -12,10 +13,13 @@ const { brachaNode, check, decide, oralGeneral, replay, role, setTimer, silent, 
 
 const checkStage = (stage: Stage, cell: string) => check[stage](evaluateCell(cell, library, stage));
 
-test.each(SOLUTIONS)('the reference solution "%s" splits the vote and implements OM(1)', (name) => {
-  expect(checkStage('splitVote', buildCell(name))).toMatchObject({ verdict: 'right', points: 3 });
-  expect(checkStage('oralOne', buildCell(name))).toMatchObject({ verdict: 'right', points: 4 });
-});
+test.each(SOLUTIONS.slice(0, chooseByTier({ ci: 1, release: Infinity })))(
+  'the reference solution "%s" splits the vote and implements OM(1)',
+  (name) => {
+    expect(checkStage('splitVote', buildCell(name))).toMatchObject({ verdict: 'right', points: 3 });
+    expect(checkStage('oralOne', buildCell(name))).toMatchObject({ verdict: 'right', points: 4 });
+  },
+);
 
 test.each([
   ['oralMany', 5],

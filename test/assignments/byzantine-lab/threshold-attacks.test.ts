@@ -5,6 +5,7 @@ import {
   listThresholdAttacks,
 } from '../../../src/assignments/byzantine-lab/threshold-attacks.js';
 import * as library from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { buildCell, evaluateCell } from './answers.js';
 
 const { range, run, system } = library;
@@ -30,13 +31,7 @@ const survives = (role: library.AnyRole, nodes: number, count: number): boolean 
     return loyal.every(({ decided }) => decided === (value ?? loyal[0]?.decided));
   });
 
-test.each([
-  [4, 1],
-  [5, 1],
-  [6, 1],
-  [7, 2],
-  [8, 2],
-])(
+test.each([[4, 1], [5, 1], [7, 2], ...addForRelease([6, 1], [8, 2])])(
   "with n = %i and k = %i, the attacks break exactly the thresholds that Bracha's proof does not cover",
   (n, k) => {
     const thresholds = range(k, n - k + 1, 1);

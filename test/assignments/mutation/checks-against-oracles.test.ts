@@ -1,9 +1,17 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
+import { listHomes } from '../../../src/assignments/editions/editions.js';
+import { runsReleaseTier } from '../../support/release-tier.js';
 import { compareVerdicts, listDesigns, shuffleMutants } from './audit.ts';
 import { loadSubjects } from './subject.ts';
 
-const subjects = (await loadSubjects()).filter(({ sample }) => sample !== 0);
+/** The stages of the labs and the phase king have the largest searches. Their own tests try right and wrong answers in CI. */
+const isLarge = (id: string): boolean =>
+  id === 'repairedKing' || listHomes(id).some((notebook) => notebook.startsWith('lab-'));
+
+const subjects = (await loadSubjects()).filter(
+  ({ id, sample }) => sample !== 0 && (runsReleaseTier || !isLarge(id)),
+);
 
 describe.each(subjects)('the check $id and its oracle', (subject) => {
   const { sample, sampledDesigns, known = {} } = subject;

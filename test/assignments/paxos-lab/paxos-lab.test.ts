@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import * as library from '../../../src/index.js';
 import { gradeSources } from '../../grading/grade-sources.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { buildCell, evaluateCell, PAXOS_SOLUTIONS, STORE_STAGES, type Stage, WARM_UPS } from './answers.js';
 import { MISTAKES } from './mistakes.js';
 
@@ -17,9 +18,12 @@ const checkStage = (stage: Stage | 'paxosBasic' | 'paxosStore', cell: string) =>
 
 const importAll = `import { decide, paxosNode, raftNode, role, send, todo, together } from 'quorumlab';\n`;
 
-test.each(PAXOS_SOLUTIONS)('the reference solution "%s" passes the first warm-up', (name) => {
-  expect(checkStage('warmUpBasic', buildCell(name))).toMatchObject({ verdict: 'right', of: 0 });
-});
+test.each(chooseByTier({ ci: PAXOS_SOLUTIONS.slice(0, 2), release: [...PAXOS_SOLUTIONS] }))(
+  'the reference solution "%s" passes the first warm-up',
+  (name) => {
+    expect(checkStage('warmUpBasic', buildCell(name))).toMatchObject({ verdict: 'right', of: 0 });
+  },
+);
 
 test('a solution passes the warm-up on safety, whose feedback says which searches were exhaustive', () => {
   const { verdict, details } = checkStage('warmUpSafety', buildCell('classic-paxos'));
@@ -48,21 +52,24 @@ test('the edits that inject each test bug change the source of its reference sol
 
 const QUICK = [
   'waits for every acceptor',
-  'relies on node 0',
   'takes half for a majority',
   'proposes a constant',
   'accepts without raising the promise',
-  'counts a stale promise',
-  'forgets what it accepted',
   'reuses a ballot after a restart',
-  'starts each round from a timer, and forgets its promise',
-  'starts each round from a timer, and forgets its attempts',
   'never retries',
   'always waits ten seconds',
   'reads from a stale leader',
   'applies a retried call twice',
-  'forgets the promises of its slots',
-  'counts a reply for an earlier slot',
+  // Further bugs that violate the same properties.
+  ...addForRelease(
+    'relies on node 0',
+    'counts a stale promise',
+    'forgets what it accepted',
+    'starts each round from a timer, and forgets its promise',
+    'starts each round from a timer, and forgets its attempts',
+    'forgets the promises of its slots',
+    'counts a reply for an earlier slot',
+  ),
 ];
 
 test.each(QUICK)('a solution with the bug "%s" fails, and gets a replayable counterexample', (name) => {

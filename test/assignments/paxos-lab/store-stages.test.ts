@@ -62,6 +62,10 @@ test.each([
     expect(check[stage](store)).toMatchObject({ verdict: 'wrong', points: 0 });
 });
 
+test.each(STORE_STAGES)('a correct store passes the stage %s', (stage) => {
+  expect(check[stage](build()).verdict).toBe('right');
+});
+
 test("a correct store with all the names of the library's Raft is left to the teacher", () => {
   const [raft, own]: [AnyRole, AnyRole] = [raftNode(), build()];
   const similar: AnyRole = {

@@ -18,7 +18,11 @@ function drawExamVariants(name: string) {
 describe.each(BUILT_IN_FAMILIES)('an exam on $name', (family) => {
   const { variants, ideas, vocabularies } = drawExamVariants(family.name);
 
-  test('has different sheets with the same fault, nodes and length of break, none of which lists features', async () => {
+  // Paxos has the largest searches.
+  const tags = family.name === 'paxos' ? ['release'] : [];
+  test('has different sheets with the same fault, nodes and length of break, none of which lists features', {
+    tags,
+  }, async () => {
     const narrowed = narrowFamily(family, await designExam(family, 'final'));
     const [one, other] = [
       await generateProblem(narrowed, 'Ada', 1),

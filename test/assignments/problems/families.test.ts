@@ -9,6 +9,7 @@ import { compileSource, generateProblem, replaceWords } from '../../../dist/assi
 import { addExtraNodes, loadRoles, runScript } from '../../../dist/assignments/problems/problem.js';
 import { createPicker } from '../../../dist/assignments/shared/per-student-questions.js';
 import { root } from '../../cli/run-cli.js';
+import { runsReleaseTier } from '../../support/release-tier.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { isBreak, judgeSource, writeTextbook } from './copied-answers.js';
 
@@ -57,16 +58,24 @@ describe.each(BUILT_IN_FAMILIES)('$name', (family) => {
     expect(others.flat().filter((word) => used.has(word) && !own.includes(word))).toEqual([]);
   });
 
-  test.each(family.ideas)('plants the fault: $fault', async (idea) => {
-    const { problem, key } = await generateProblem({ ...family, ideas: [idea] }, idea.fault);
-    expect(isBreak(problem, key.script)).toBe(true);
-    expect(isBreak(problem, key.script.slice(0, -1))).toBe(false);
-    expect(problem.tests.filter(({ script }) => isBreak(problem, script))).toEqual([]);
-    expect(key.moves).toBeGreaterThanOrEqual(family.moves[0]);
-    expect(key.moves).toBeLessThanOrEqual(family.moves[1]);
-  });
+  // CI plants every third fault.
+  test.each(family.ideas.filter((_, i) => runsReleaseTier || i % 3 === 0))(
+    'plants the fault: $fault',
+    async (idea) => {
+      const { problem, key } = await generateProblem({ ...family, ideas: [idea] }, idea.fault);
+      expect(isBreak(problem, key.script)).toBe(true);
+      expect(isBreak(problem, key.script.slice(0, -1))).toBe(false);
+      expect(problem.tests.filter(({ script }) => isBreak(problem, script))).toEqual([]);
+      expect(key.moves).toBeGreaterThanOrEqual(family.moves[0]);
+      expect(key.moves).toBeLessThanOrEqual(family.moves[1]);
+    },
+  );
 
-  test('a protocol that is unchanged, never decides, always decides the same or is the textbook does not pass', async () => {
+  // Paxos has the largest searches.
+  const tags = family === paxosFamily ? ['release'] : [];
+  test('a protocol that is unchanged, never decides, always decides the same or is the textbook does not pass', {
+    tags,
+  }, async () => {
     const { problem } = await generateProblem(family, 'cheats');
     const decide = (call: string) => problem.source.replaceAll('node.decide(value);', call);
     const sources = [problem.source, decide(''), decide(`node.decide('${problem.values[0]}');`)];

@@ -25,6 +25,7 @@ import {
   practiceProblem,
   problemFamily,
 } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { judgeSource } from './copied-answers.js';
 
 function fixFamily(family: ProblemFamily, variant: ProtocolVariant, fault: RegExp): ProblemFamily {
@@ -74,14 +75,17 @@ function getProblem(name: keyof typeof families) {
   return problem;
 }
 
-test.each<[string, string, keyof typeof families, string | RegExp, string]>([
-  [
+type RepairCase = [string, string, keyof typeof families, string | RegExp, string];
+
+// The release tier has the repairs with the largest searches. Each of their verdicts also has a smaller case.
+test.each<RepairCase>([
+  ...addForRelease<RepairCase>([
     'a retry that adds to its round',
     'right',
     'retry',
     /if \(me.round > 1\) return;\s*me.round = 3;/,
     'me.round += 2;',
-  ],
+  ]),
   [
     'replies in their order of arrival',
     'right',
@@ -127,13 +131,13 @@ test.each<[string, string, keyof typeof families, string | RegExp, string]>([
     'heard.includes(from)',
     'me.votes[value].includes(from)',
   ],
-  [
+  ...addForRelease<RepairCase>([
     'a witness that echoes its value again',
     'not checked',
     'broadcast',
     'S || me.backed !== null',
     'S || (me.backed ?? value) !== value',
-  ],
+  ]),
 ])('a repair with %s is %s', async (_, verdict, name, old, replacement) => {
   const { problem, key } = await getProblem(name);
   const source = key.repair.replace(old, replacement);
@@ -219,15 +223,19 @@ const WRONG_ADOPTIONS = [
   'me.highest ??= accepted;',
 ];
 
-test.each<[PaxosChoices['quorums'], PaxosChoices['setting'], RegExp, boolean]>([
+type AdoptionCase = [PaxosChoices['quorums'], PaxosChoices['setting'], RegExp, boolean];
+
+test.each<AdoptionCase>([
   ['majority of 3', 'restarts', /each report/, false],
   ['majority of 3', 'retries', /by its arrival/, false],
-  ['majority of 3', 'resends', /below its promise/, false],
-  ['majority of 4', 'resends', /each report/, true],
   ['3, then 2 of 4', 'restarts', /each report/, true],
-  ['2, then 3 of 4', 'resends', /each report/, true],
-  ['weighted', 'restarts', /each report/, true],
-  ['grid', 'restarts', /each report/, true],
+  ...addForRelease<AdoptionCase>(
+    ['majority of 3', 'resends', /below its promise/, false],
+    ['majority of 4', 'resends', /each report/, true],
+    ['2, then 3 of 4', 'resends', /each report/, true],
+    ['weighted', 'restarts', /each report/, true],
+    ['grid', 'restarts', /each report/, true],
+  ),
 ])(
   'a Paxos leader that adopts the lowest round, or the last or first report, does not pass with %s, %s and the fault %s',
   async (quorums, setting, fault, skips) => {

@@ -3,10 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { recoveryLines } from '../../../src/assignments/retired/recovery-line.js';
 import { lastClocks } from '../../../src/assignments/retired/stamp-vector-clocks.js';
 import { type Feedback, todo } from '../../../src/assignments/shared/feedback.js';
+import { chooseByTier } from '../../support/release-tier.js';
 
 /* The expected answers come from the table that a student sees, by a search through happens-before. */
 
-const STUDENTS = [undefined, ...Array.from({ length: 15 }, (_, i) => `student ${i}`)];
+const STUDENTS = [
+  undefined,
+  ...Array.from({ length: chooseByTier({ ci: 7, release: 15 }) }, (_, i) => `student ${i}`),
+];
 
 /** Lists an event, such as 'b2', and all that happen before it. */
 function listPast(event: string, task: Feedback['task']): string[] {
@@ -31,7 +35,9 @@ describe('the exercise on vector clocks', () => {
 
   test('accepts the correct vector clocks, which differ between students', () => {
     for (const student of STUDENTS) expect(lastClocks(() => solve(student), student).points, student).toBe(3);
-    expect(new Set(STUDENTS.map((student) => solve(student).join())).size).toBeGreaterThan(12);
+    expect(new Set(STUDENTS.map((student) => solve(student).join())).size).toBeGreaterThan(
+      STUDENTS.length - 4,
+    );
     expect(lastClocks(() => solve('ada'), 'bob').verdict).not.toBe('right');
   });
 

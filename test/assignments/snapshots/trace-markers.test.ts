@@ -2,10 +2,14 @@
 import { expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 import { recordedSnapshot } from '../../../src/assignments/snapshots/trace-markers.js';
+import { chooseByTier } from '../../support/release-tier.js';
 
 /* The expected answers come from the table that a student sees, by arithmetic on its times. */
 
-const STUDENTS = [undefined, ...Array.from({ length: 20 }, (_, i) => `student ${i}`)];
+const STUDENTS = [
+  undefined,
+  ...Array.from({ length: chooseByTier({ ci: 6, release: 20 }) }, (_, i) => `student ${i}`),
+];
 const ACCOUNTS = ['A', 'B', 'C'];
 
 const readMessages = (student?: string) =>
@@ -46,7 +50,9 @@ function solve(student?: string) {
 test('accepts the state at the points where the markers are sent, which differs between students', () => {
   for (const student of STUDENTS)
     expect(recordedSnapshot(() => solve(student), student).points, student).toBe(4);
-  expect(new Set(STUDENTS.map((student) => JSON.stringify(solve(student)))).size).toBeGreaterThan(18);
+  expect(new Set(STUDENTS.map((student) => JSON.stringify(solve(student)))).size).toBeGreaterThan(
+    STUDENTS.length - 3,
+  );
   expect(recordedSnapshot(() => solve('ada'), 'bob').points).toBe(0);
 });
 

@@ -6,6 +6,7 @@ import { todo } from '../../../src/assignments/shared/feedback.js';
 import { check } from '../../../src/notebook/check-assignments.js';
 import { uploadFeedback, uploadWorksheet } from '../../grading/class/moodle-double.js';
 import { right } from '../../grading/correct-answers.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab } from '../run-cli.js';
 
@@ -317,8 +318,9 @@ test("cached grades are reused until an assignment's points change", async () =>
 });
 
 test('a killed grading run resumes and produces identical output', async () => {
+  const count = chooseByTier({ ci: 6, release: 12 });
   const students = Object.fromEntries(
-    Array.from({ length: 12 }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),
+    Array.from({ length: count }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),
   );
   // The run kills itself, because on a busy machine it could finish before this process looked at its journal.
   const killer = `import { existsSync, readFileSync } from 'node:fs';
@@ -335,7 +337,7 @@ test('a killed grading run resumes and produces identical output', async () => {
   });
   expect(stopped.code).toBeNull();
   const before = lines();
-  expect(before).toBeLessThan(12);
+  expect(before).toBeLessThan(count);
   expect(existsSync(join(folder, 'grades.csv'))).toBe(false);
 
   expect(await called(['grade', 'all', '--workers', '1'], folder)).toMatchObject({ code: 0 });

@@ -33,6 +33,7 @@ import {
   termination,
   twoGenerals,
 } from '../../../src/index.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { captureWarnings, listener } from './protocols.js';
@@ -137,7 +138,7 @@ test('every view of a generated protocol defines its column and names its fault'
       expect(distribution(rows, 'messages').caption).toContain(varies ? varied : fixed);
       for (const name of [fault, criterion, view, varies ? 'varied' : 'fixed']) met(name);
     }),
-    { numRuns: 70 },
+    { numRuns: chooseByTier({ ci: 35, release: 70 }) },
   );
 });
 

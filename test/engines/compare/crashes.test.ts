@@ -27,6 +27,7 @@ import {
   termination,
   uniform,
 } from '../../../src/index.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import {
   announce,
@@ -126,7 +127,7 @@ function survivesCrashes({ rounds, speaks, update }: Rules, nodes: number, crash
 }
 
 describe('the worst crashes agree with theory', () => {
-  test.each([4, 5])(
+  test.each([4, ...addForRelease(5)])(
     'FloodSet among %i nodes needs f + 1 rounds, which an exhaustive search shows',
     (nodes) => {
       for (const row of compare(floodSet, { nodes, traitors: [1, 2], rounds: [1, 2, 3], strategy }, QUICK)) {
@@ -181,7 +182,7 @@ test('random protocols get the verdicts of an independent enumeration', () => {
   const random = seedrandom.alea('crashes');
   const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random() * items.length)]!;
   captureWarnings();
-  for (let i = 0; i < 25; i++) {
+  for (let i = 0; i < chooseByTier({ ci: 10, release: 25 }); i++) {
     const phases = Array.from({ length: pick([1, 2, 2, 3]) }, () => ({
       kind: pick(['least', 'zeros', 'king', 'majority']),
       king: pick([0, 1, 2, 3]),

@@ -16,7 +16,7 @@ test('run reaches the last round after more than 100,000 events, unless the user
   expect(run(large(), { limits: { events: 1_000 } }).finished).toBe(false);
 });
 
-test('compare counts a decision after more than 100,000 events as a success', () => {
+test('compare counts a decision after more than 100,000 events as a success', { tags: ['release'] }, () => {
   const [row] = compare({ large }, { loss: [0] }, { ...OPTIONS, values: 'fixed' });
   expect(row?.success.rate).toBe(1);
 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { compare, curve, explain, floodSet, heatMap, oralMessages, table } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { captureWarnings, wordyKing } from './protocols.js';
 
 test("three traitors split the ten generals of notebook 09's OM(2), even in a short search", async () => {
@@ -33,10 +34,10 @@ test.each([
   expect(explain(rows[1]!).attack.includes('limits.steps')).toBe(isMarked);
 });
 
-test.each([
-  [20, 4],
-  [30, 2],
-])('FloodSet among %i nodes fails if %i crashes meet as many rounds', (nodes, rounds) => {
-  const grid = { nodes, rounds, traitors: rounds, strategy: 'crash' };
-  expect(compare(floodSet, grid, { trials: 1, workers: 1, plans: 1 })[0]!.unsafe.rate).toBe(1);
-});
+test.each([[20, 4], ...addForRelease([30, 2])])(
+  'FloodSet among %i nodes fails if %i crashes meet as many rounds',
+  (nodes, rounds) => {
+    const grid = { nodes, rounds, traitors: rounds, strategy: 'crash' };
+    expect(compare(floodSet, grid, { trials: 1, workers: 1, plans: 1 })[0]!.unsafe.rate).toBe(1);
+  },
+);

@@ -19,6 +19,7 @@ import { fitRound } from '../../../src/model/network.js';
 import type { System } from '../../../src/model/system.js';
 import { freezeCanonical } from '../../../src/model/values/freeze-canonical.js';
 import { drain } from '../../../src/util/drain-generator.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { defineProtocol, type RoundTraits, roundTraits } from './generated-rounds.js';
 
@@ -121,7 +122,7 @@ test('on generated protocols, a trial in rounds equals that of the simulation, o
         }
       }
     }),
-    { numRuns: 300 },
+    { numRuns: chooseByTier({ ci: 150, release: 300 }) },
   );
 });
 
@@ -171,7 +172,7 @@ test('the search for scripts takes the same steps and misses a round at a time, 
         meet('overflow', isSmall && byEvents.arena.cache.misses > 200);
       }
     }),
-    { numRuns: 150 },
+    { numRuns: chooseByTier({ ci: 75, release: 150 }) },
   );
 });
 

@@ -9,6 +9,7 @@ import {
   signedMessages,
   termination,
 } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { captureWarnings, expectRate } from './protocols.js';
 import { buildSignedBroadcast, buildSignedEchoes } from './signed-protocols.js';
 
@@ -22,24 +23,22 @@ const search = {
 };
 
 // The k traitors hand a signed order to one loyal lieutenant so late that its n - k - 1 relays must all arrive.
-test.each([
-  [2, 7, 3],
-  [2, 7, 10],
-  [3, 7, 1],
-  [5, 8, 1],
-])('%i traitors find the late order among %i generals, with seed %i', (traitors, nodes, seed) => {
-  const [row] = compare(
-    signedMessages,
-    { nodes, traitors, depth: traitors, loss: 0.3 },
-    { seed, workers: 1 },
-  );
-  expectRate(row!.success, 0.7 ** (nodes - traitors - 1));
-  expect(explain(row!).attack).toMatch(/tells? nodes? .*Order\(bit/);
-});
+test.each([[3, 7, 1], ...addForRelease([2, 7, 3], [2, 7, 10], [5, 8, 1])])(
+  '%i traitors find the late order among %i generals, with seed %i',
+  (traitors, nodes, seed) => {
+    const [row] = compare(
+      signedMessages,
+      { nodes, traitors, depth: traitors, loss: 0.3 },
+      { seed, workers: 1 },
+    );
+    expectRate(row!.success, 0.7 ** (nodes - traitors - 1));
+    expect(explain(row!).attack).toMatch(/tells? nodes? .*Order\(bit/);
+  },
+);
 
 test.each([
   ['Ed25519', { kind: 'ed25519' }],
-  ['relays at once', { isEager: true }],
+  ...addForRelease(['relays at once', { isEager: true }] as const),
   [
     'signatures inside longer strings',
     { encode: (text: string) => `<${text}>`, decode: (text: string) => text.slice(1, -1) },

@@ -26,6 +26,7 @@ import {
   tolerance,
   totality,
 } from '../../../src/index.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import pbft from '../models/byzantine/pbft.mjs';
 import { captureWarnings, expectRate } from './protocols.js';
 
@@ -40,9 +41,10 @@ test.each([
   'without loss, %s succeeds exactly within its threshold, as in tolerance',
   (_, protocol, holds) => {
     const read = captureWarnings();
-    const rows = compare(protocol, { nodes: range(3, 9, 1), traitors: [0, 1, 2, 3] }, { limits, plans: 16 });
+    const sizes = range(3, chooseByTier({ ci: 5, release: 9 }), 1);
+    const rows = compare(protocol, { nodes: sizes, traitors: [0, 1, 2, 3] }, { limits, plans: 16 });
     // Three traitors leave none of three nodes loyal.
-    expect(rows).toHaveLength(7 * 4 - 1);
+    expect(rows).toHaveLength(sizes.length * 4 - 1);
     for (const { nodes, traitors, success } of rows)
       expect(success.rate, `${nodes} nodes, ${traitors} traitors`).toBe(Number(holds(nodes, traitors)));
     expect(read()).toBe('');
@@ -55,7 +57,7 @@ test.each([
   },
 );
 
-test.each([1, 2])('signed messages of depth %i fall to one more traitor', (depth) => {
+test.each([1, ...addForRelease(2)])('signed messages of depth %i fall to one more traitor', (depth) => {
   const rows = compare(signedMessages, { nodes: 5, depth, traitors: [depth, depth + 1] });
   expect(rows.map(({ unsafe }) => unsafe.rate)).toEqual([0, 1]);
 });
@@ -64,21 +66,24 @@ test('a crashed node counts against the threshold like a traitor', () => {
   const read = captureWarnings();
   for (const { traitors, crashed, success } of compare(
     [oralMessages, bracha],
-    { nodes: 7, traitors: [1, 2], crashed: [0, 1] },
+    { nodes: 7, traitors: [...addForRelease(1), 2], crashed: [0, 1] },
     { limits },
   ))
     expect(success.rate).toBe(Number(traitors + crashed <= 2));
   expect(read()).toBe('');
 });
 
-test.each([1, 2])('under loss, OM(1) with a traitor needs all four loyal messages (seed %i)', (seed) => {
-  for (const { loss, success } of compare(
-    oralMessages,
-    { nodes: 4, traitors: 1, loss: [0.05, 0.2, 0.5, 1] },
-    { seed },
-  ))
-    expectRate(success, (1 - loss) ** 4);
-});
+test.each([1, ...addForRelease(2)])(
+  'under loss, OM(1) with a traitor needs all four loyal messages (seed %i)',
+  (seed) => {
+    for (const { loss, success } of compare(
+      oralMessages,
+      { nodes: 4, traitors: 1, loss: [0.05, 0.2, 0.5, 1] },
+      { seed },
+    ))
+      expectRate(success, (1 - loss) ** 4);
+  },
+);
 
 test('a vote survives silent traitors, some random ones, and never the strongest', () => {
   const [silent, random, strongest] = compare(
@@ -91,7 +96,7 @@ test('a vote survives silent traitors, some random ones, and never the strongest
   expect(random).toBeLessThan(0.9);
 });
 
-test('random traitors get equally bad positions and inputs with every seed', () => {
+test('random traitors get equally bad positions and inputs with every seed', { tags: ['release'] }, () => {
   const rates = [1, 4, 5].map(
     (seed) => compare(phaseKing, { nodes: 4, traitors: 1, strategy: 'random' }, { seed })[0]!.success.rate,
   );
@@ -154,7 +159,7 @@ test('an attack on an asynchronous protocol is found, and its correct version is
 
 test('a seed repeats its rows, and another gives others', () => {
   const measure = (seed: number) =>
-    compare(phaseKing, { traitors: 1, loss: [0.05, 0.1] }, { seed, trials: 100, plans: 8 });
+    compare(phaseKing, { traitors: 1, loss: [...addForRelease(0.05), 0.1] }, { seed, trials: 100, plans: 8 });
   expect(measure(1)).toEqual(measure(1));
   expect(measure(2)).not.toEqual(measure(1));
 });

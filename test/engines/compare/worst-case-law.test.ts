@@ -15,6 +15,7 @@ import {
   system,
   uniform,
 } from '../../../src/index.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { captureWarnings, expectRate } from './protocols.js';
 
@@ -126,7 +127,7 @@ test('the worst inputs are as bad as the worst of all given inputs', () => {
       met('only one fails', failing === 1);
       expect(findWorst(design, { loss: 0 }, seed)).toBe(lowest);
     }),
-    { numRuns: 30 },
+    { numRuns: chooseByTier({ ci: 12, release: 30 }) },
   );
 });
 
@@ -145,7 +146,7 @@ test('the worst crash is no better than a given one', () => {
       met(lowest === 0 ? 'harmful' : 'harmless');
       expect(findWorst(design, { traitors: 1, strategy: 'crash' }, seed)).toBeLessThanOrEqual(lowest);
     }),
-    { numRuns: 8 },
+    { numRuns: chooseByTier({ ci: 3, release: 8 }) },
   );
 });
 
@@ -191,10 +192,7 @@ test('inputs that do harm only under loss are found', () => {
   for (const { loss, success } of rows) expectRate(success, (1 - loss) ** 3);
 });
 
-test.each([
-  ['least', 1],
-  ['greatest', uniform(0.5, 1.5)],
-] as const)(
+test.each([['least', 1] as const, ...addForRelease(['greatest', uniform(0.5, 1.5)] as const)])(
   'a chain of crashes hides the %s of the given inputs, unless there is a round to spare',
   (rule, delay) => {
     const inputs = Array.from({ length: 12 }, (_, id) => Number((id === 7) === (rule === 'greatest')));

@@ -1,6 +1,7 @@
 // @module-tag long
 import { expect, test } from 'vitest';
 import { compare, majorityVote, oralMessages, phaseKing } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { findWorstKing, findWorstOralMessages, findWorstVote } from './exact-worst-cases.js';
 import { captureWarnings, wordyKing } from './protocols.js';
 
@@ -19,19 +20,24 @@ test('the exact worst cases agree with what is known by hand', () => {
 
 test.each([
   ['the phase king', 5, phaseKing, findWorstBuiltInKing],
-  ['the phase king', 6, phaseKing, findWorstBuiltInKing],
-  ['the phase king', 7, phaseKing, findWorstBuiltInKing],
+  ...addForRelease(['the phase king', 6, phaseKing, findWorstBuiltInKing] as const),
+  ...addForRelease(['the phase king', 7, phaseKing, findWorstBuiltInKing] as const),
   ['oral messages', 4, oralMessages, findWorstOralMessages],
-  ['oral messages', 5, oralMessages, findWorstOralMessages],
+  ...addForRelease(['oral messages', 5, oralMessages, findWorstOralMessages] as const),
   ['the majority vote', 4, majorityVote, findWorstVote],
-  ['the majority vote', 5, majorityVote, findWorstVote],
-  ['a machine', 5, wordyKing, (nodes: number, loss: number) => findWorstKing(nodes, loss, 'nothing')],
+  ...addForRelease(['the majority vote', 5, majorityVote, findWorstVote] as const),
+  ...addForRelease([
+    'a machine',
+    5,
+    wordyKing,
+    (nodes: number, loss: number) => findWorstKing(nodes, loss, 'nothing'),
+  ] as const),
 ] as const)(
   'the curve of %s with %i nodes is close to the exact worst case',
   (_, nodes, protocol, findWorst) => {
     captureWarnings();
     const exact = loss.map((rate) => findWorst(nodes, rate));
-    const excesses = [1, 2].flatMap((seed) =>
+    const excesses = [1, ...addForRelease(2)].flatMap((seed) =>
       compare(protocol, { nodes, traitors: 1, loss }, { seed }).map(
         ({ success }, i) => success.rate - exact[i]!,
       ),

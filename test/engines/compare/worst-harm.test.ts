@@ -19,6 +19,7 @@ import {
   table,
 } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { captureWarnings, expectRate } from './protocols.js';
 
@@ -71,7 +72,7 @@ test('without options, a broadcast is at least as unsafe as a splitting sender m
         expect(row?.unsafe.rate).toBeGreaterThanOrEqual(least - 4 * Math.sqrt((least * (1 - least)) / 1_000));
       met(least > 0 ? 'broken' : 'right');
     }),
-    { numRuns: 8 },
+    { numRuns: chooseByTier({ ci: 4, release: 8 }) },
   );
 });
 

@@ -4,11 +4,12 @@ import { expect, test } from 'vitest';
 import { buildEnd } from '../../../src/engines/results/end-state.js';
 import { type End, explore, replay } from '../../../src/index.js';
 import { the } from '../../figures/inspect-figure.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { type Found, plainSearch } from './oracles/plain-search.js';
 import { randomCase } from './random-protocols.js';
 
 /** To run more cases: CASES=5000 npx vitest run against-plain. */
-const CASES = Number(process.env.CASES ?? 80);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 40, release: 80 }));
 
 test(`explore matches the reference search in states, transitions, depth and verdicts on ${CASES} random protocols`, () => {
   let large = 0;

@@ -23,6 +23,7 @@ import {
 } from 'quorumlab';
 import { expect, test, vi } from 'vitest';
 import { Random } from '../../../src/engines/state-space/random.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { floodMin, paxosInRounds, twoRoundKing } from '../../support/round-protocols.ts';
 import { captureWarnings } from '../compare/protocols.js';
 
@@ -110,7 +111,7 @@ test('the search agrees with every pattern of loss in the simulator, on generate
   captureWarnings();
   const random = new Random(2, 0);
   const properties = [consistency, validity];
-  const verdicts = Array.from({ length: 40 }, (_, i) => {
+  const verdicts = Array.from({ length: chooseByTier({ ci: 16, release: 40 }) }, (_, i) => {
     const [nodes, rounds] = i % 2 === 0 ? [2, 2] : [3, 1];
     const role = generateProtocol(random, rounds);
     const isSafe = combine(Array(nodes).fill([0, 1]) as number[][]).every((inputs) => {
@@ -141,7 +142,7 @@ function runLosing(built: System, lose: number[]) {
 test('the search agrees with running every crash in the simulator, on generated protocols', () => {
   captureWarnings();
   const random = new Random(3, 0);
-  const verdicts = Array.from({ length: 30 }, (_, i) => {
+  const verdicts = Array.from({ length: chooseByTier({ ci: 10, release: 30 }) }, (_, i) => {
     const [nodes, crashes] = i % 5 === 0 ? [4, 2] : [3, 1];
     const role = generateProtocol(random, random.pick([1, 2, crashes + 1]));
     const properties = i % 2 === 0 ? [consistency, validity] : [consistency, unanimity, termination];

@@ -1,6 +1,7 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import { consistency, fuzz, machine, stopping, system, termination, tolerance } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { waiting } from '../models/waiting.js';
 
 const never = () => undefined;
@@ -46,13 +47,16 @@ describe('fuzz', () => {
 
 describe('tolerance', () => {
   // The exact search declines a timing that is not synchronous.
-  test.each([5_000, 25_000])('finds no attack on a correct protocol in %i steps', (steps) => {
-    const [row] = tolerance(
-      ({ nodes }) => system({ nodes, role: waiting(SIZE.rounds) }),
-      { nodes: [SIZE.nodes], traitors: [1] },
-      { properties: [termination], timing: 'partial', limits: { steps }, workers: 1 },
-    );
-    expect(row?.verdict).toBe('open');
-    expect(row?.caveats).toContain('few runs');
-  });
+  test.each([5_000, ...addForRelease(25_000)])(
+    'finds no attack on a correct protocol in %i steps',
+    (steps) => {
+      const [row] = tolerance(
+        ({ nodes }) => system({ nodes, role: waiting(SIZE.rounds) }),
+        { nodes: [SIZE.nodes], traitors: [1] },
+        { properties: [termination], timing: 'partial', limits: { steps }, workers: 1 },
+      );
+      expect(row?.verdict).toBe('open');
+      expect(row?.caveats).toContain('few runs');
+    },
+  );
 });

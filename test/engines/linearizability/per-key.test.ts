@@ -14,12 +14,13 @@ import {
   send,
   system,
 } from '../../../src/index.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { Draw } from '../draw.js';
 import { hasOrder, isValidOrder } from './random-histories.js';
 import { cell, corruptLastRead, generateHistory, type Use } from './store-histories.js';
 
 /** To run more cases: CASES=50000 npx vitest run per-key. */
-const CASES = Number(process.env.CASES ?? 1500);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 500, release: 1500 }));
 
 const store = perKey(cell, ({ key }) => key);
 const whole: typeof store = { ...store, apply: (state, use) => store.apply(state, use) };

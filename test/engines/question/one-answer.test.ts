@@ -17,6 +17,7 @@ import {
   toleranceMap,
   unanimity,
 } from '../../../src/index.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { relay, twoRoundKing, vote } from '../../support/round-protocols.js';
 import { captureWarnings } from '../compare/protocols.js';
@@ -26,7 +27,13 @@ const CONSENSUS = { properties: [consistency, unanimity, termination], timing: '
 
 test('tolerance and compare give the verdict of a brute force, for rounds and for machines', () => {
   captureWarnings();
-  const met = requireCases('right', 'broken by a traitor', 'words without inputs', 'a marker', 'always 0');
+  const met = requireCases(
+    'right',
+    'broken by a traitor',
+    'words without inputs',
+    ...addForRelease('a marker'),
+    'always 0',
+  );
   fc.assert(
     fc.property(designs(['none', 'none', 'always 0']), (design) => {
       const expected = [0, 1].map((traitors) => reachesConsensus(design, traitors));
@@ -48,7 +55,7 @@ test('tolerance and compare give the verdict of a brute force, for rounds and fo
       met('a marker', design.alphabet === 'bits and a marker' && design.slip === 'none');
       met('always 0', design.slip === 'always 0' && !design.hasInputs);
     }),
-    { numRuns: 20 },
+    { numRuns: chooseByTier({ ci: 8, release: 20 }) },
   );
 });
 

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { addCounts, countOutcomes } from '../../../src/engines/simulate/sample.js';
 import type { System } from '../../../src/model/system.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { systems } from '../random-systems.js';
 import { referenceRun } from './reference-simulator.js';
 
@@ -39,7 +40,7 @@ describe('the simulator on random protocols, networks and faults', () => {
         const { sent, lost, delivered } = expected;
         expect(countMessages(actual)).toEqual({ sent, lost, delivered });
       }),
-      { numRuns: 250 },
+      { numRuns: chooseByTier({ ci: 100, release: 250 }) },
     );
   });
 

@@ -14,6 +14,7 @@ import { strategies } from '../../../src/experiments/byzantine/traitor-strategie
 import { exponential, uniform } from '../../../src/model/network.js';
 import type { System } from '../../../src/model/system.js';
 import type { SignedOrder } from '../../../src/protocols/byzantine/signed-messages.js';
+import { runsReleaseTier } from '../../support/release-tier.js';
 
 const first = ['loyal', 'traitor'] as const;
 const trials = { trials: 100, seed: 9 };
@@ -35,12 +36,13 @@ describe('with enough loyal nodes, the Byzantine protocols', () => {
     const few = strategy !== 'worst';
     for (const one of first) {
       expectAlwaysCorrect(oralMessages({ nodes: 4, commander: one, strategy }));
-      if (few)
+      if (few && runsReleaseTier)
         expectAlwaysCorrect(oralMessages({ nodes: 7, traitors: 2, depth: 2, commander: one, strategy }));
       expectAlwaysCorrect(signedMessages({ nodes: 3, commander: one, strategy }));
       expectAlwaysCorrect(signedMessages({ nodes: 4, traitors: 2, depth: 2, commander: one, strategy }));
       if (few || one === 'loyal') expectAlwaysCorrect(phaseKing({ nodes: 5, king: one, strategy }));
-      if (few) expectAlwaysCorrect(phaseKing({ nodes: 9, traitors: 2, depth: 2, king: one, strategy }));
+      if (few && runsReleaseTier)
+        expectAlwaysCorrect(phaseKing({ nodes: 9, traitors: 2, depth: 2, king: one, strategy }));
       expectAlwaysCorrect(bracha({ nodes: 4, sender: one, strategy }));
       expectAlwaysCorrect(bracha({ nodes: 4, sender: one, strategy, delay: exponential(1) }));
     }

@@ -28,6 +28,7 @@ import { type Job, type QueueWorker, workQueue } from '../../../src/protocols/sn
 import { randomTopology, type Topology, topology } from '../../../src/protocols/topology.js';
 import { ArgumentError } from '../../../src/util/errors.js';
 import { systems } from '../../engines/random-systems.js';
+import { chooseByTier } from '../../support/release-tier.js';
 
 const delays = fc.constantFrom<Delay>(uniform(0, 4), exponential(2), pareto(0.5, 1.2));
 
@@ -120,7 +121,7 @@ function expectCorrectSnapshot(
 }
 
 /** Each run takes up to three snapshots. */
-const RUNS = { numRuns: 50 };
+const RUNS = { numRuns: chooseByTier({ ci: 20, release: 50 }) };
 
 describe('every finished snapshot is a consistent, reachable global state that includes all in-transit messages', () => {
   const digraphs = fc
@@ -176,7 +177,7 @@ describe('every finished snapshot is a consistent, reachable global state that i
       }),
       RUNS,
     );
-    expect(finished).toBeGreaterThan(15);
+    expect(finished).toBeGreaterThan(chooseByTier({ ci: 4, release: 15 }));
   });
 });
 

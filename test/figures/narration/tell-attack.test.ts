@@ -18,6 +18,7 @@ import {
 } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
 import { type ModelName, prepare } from '../../engines/models/byzantine/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 
 function findAttack(target: System, options: FuzzOptions) {
   const found = fuzz(target, { workers: 1, failFast: true, ...options });
@@ -160,7 +161,7 @@ describe('the story of a generated attack', () => {
   ];
 
   test.each(CASES)('on %s with the bug %s is true, in order, and has every lie and decision', (name, bug) => {
-    for (const seed of [1, 2, 3]) {
+    for (const seed of [1, ...addForRelease(2, 3)]) {
       const { story, verdict } = findAttack(...prepare(name, { bug }, { seed }));
       expect(findErrors(story, verdict)).toEqual([]);
       expect(story).not.toMatch(/undefined|NaN|\.signed to|\d signs /);

@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { append, createCopy, createEssayCourse, MISPLACEMENTS, reword, solve } from './essay-course.js';
 
@@ -94,7 +95,10 @@ async function runCourse({ uploads, hasGroups, hasClassList, isReworded, newPoin
   return runs;
 }
 
-const PLANS = fc.sample(plans, { seed: 7, numRuns: Number(process.env.CLASSES ?? 12) });
+const PLANS = fc.sample(plans, {
+  seed: 7,
+  numRuns: Number(process.env.CLASSES ?? chooseByTier({ ci: 4, release: 12 })),
+});
 
 test('the generated classes have the cases that the rules are about', () => {
   const meet = requireCases(

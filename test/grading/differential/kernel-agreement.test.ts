@@ -6,13 +6,15 @@ import type { CellGrade } from '../../../src/grading/grade.js';
 import { gradeNotebook } from '../../../src/grading/grade-notebook.node.js';
 import { fingerprintCell } from '../../../src/grading/handout-cells.node.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { SEED } from '../../support/seed.js';
 import { toCells } from '../grade-sources.js';
 import { ANSWERS, HEADER } from './answers.js';
 import { generateNotebook, REWRITES } from './generate.js';
 
 const LONG_RUN = Number(process.env.QUORUMLAB_TEST_NOTEBOOKS ?? 0);
-const NOTEBOOKS = LONG_RUN || Object.keys(REWRITES).length;
+/** The release tier has a notebook for each rewrite. */
+const NOTEBOOKS = LONG_RUN || chooseByTier({ ci: 16, release: Object.keys(REWRITES).length });
 /** The checks that search state spaces take most of the time. */
 const answers = LONG_RUN
   ? ANSWERS

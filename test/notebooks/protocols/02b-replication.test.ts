@@ -13,6 +13,7 @@ import {
   type TimedCall,
   uniform,
 } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { createOffice, listBuyers, oneWinner, replicate, waitingList, testService, leadership, londonCutOff } =
@@ -67,7 +68,7 @@ describe('ordering updates', () => {
 });
 
 describe('a read after the response to a write', () => {
-  test.each([0.1, 1])('finds Paris behind after %d ms, and only the log passes', (gap) => {
+  test.each([1, ...addForRelease(0.1)])('finds Paris behind after %d ms, and only the log passes', (gap) => {
     expect(testService('local copies', gap)).toMatchObject({ 'Paris was behind': 20, linearizable: 0 });
     expect(testService('log', gap)).toMatchObject({ 'Paris was behind': 20, linearizable: 20 });
   });
@@ -82,7 +83,7 @@ describe('a read after the response to a write', () => {
     expect(() => testService('local copies', 0)).toThrow('overlaps the write');
   });
 
-  test.each([uniform(0.1, 3), exponential(2), constant(2.5)])(
+  test.each([uniform(0.1, 3), ...addForRelease(exponential(2), constant(2.5))])(
     'is stale exactly if a local copy is behind, and never through the log, with the delays %j',
     async (delay) => {
       const cells = await evaluateCells('02b', ['writeThenRead', 'register'], { randomDelays: { delay } });

@@ -16,6 +16,7 @@ import {
   uniform,
   validity,
 } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { waitForAll, deadlineVote, withDeputy, gallery, claims, inputs } = await evaluateCells('03', [
@@ -63,17 +64,20 @@ test.each([
   },
 );
 
-test.each([2, 4])('the candidates violate the same properties with %d nodes as with three', (nodes) => {
-  // With four nodes, the two votes have too many states for a quick test.
-  const candidates = Object.entries(gallery).filter(([name]) => nodes < 4 || !/deadline|wait/.test(name));
-  const listVerdicts = (size: number) =>
-    judge(Object.fromEntries(candidates) as Record<string, AnyRole>, { claims, nodes: size }).map(
-      ({ verdict }) => verdict,
-    );
-  const verdicts = listVerdicts(nodes);
-  expect(verdicts).toEqual(listVerdicts(3));
-  expect(new Set(verdicts)).toEqual(new Set(['holds', 'violated']));
-});
+test.each([2, ...addForRelease(4)])(
+  'the candidates violate the same properties with %d nodes as with three',
+  (nodes) => {
+    // With four nodes, the two votes have too many states for a quick test.
+    const candidates = Object.entries(gallery).filter(([name]) => nodes < 4 || !/deadline|wait/.test(name));
+    const listVerdicts = (size: number) =>
+      judge(Object.fromEntries(candidates) as Record<string, AnyRole>, { claims, nodes: size }).map(
+        ({ verdict }) => verdict,
+      );
+    const verdicts = listVerdicts(nodes);
+    expect(verdicts).toEqual(listVerdicts(3));
+    expect(new Set(verdicts)).toEqual(new Set(['holds', 'violated']));
+  },
+);
 
 test.each([
   [0.5, 1],
@@ -160,11 +164,14 @@ test("the notebook's deadlineVote decides like the library's majorityByDeadline 
   expect(shown).toEqual(library);
 });
 
-test.each([2, 4])('with %d nodes too, the deputy trades agreement for termination after a crash', (nodes) => {
-  const listViolations = (role: AnyRole) =>
-    judge({ role }, { claims, nodes })
-      .filter(({ fault, verdict }) => fault === 'one crash' && verdict === 'violated')
-      .map(({ claim }) => claim);
-  expect(listViolations(gallery['leader decides'])).toEqual(['termination']);
-  expect(listViolations(withDeputy)).toEqual(['agreement']);
-});
+test.each([2, ...addForRelease(4)])(
+  'with %d nodes too, the deputy trades agreement for termination after a crash',
+  (nodes) => {
+    const listViolations = (role: AnyRole) =>
+      judge({ role }, { claims, nodes })
+        .filter(({ fault, verdict }) => fault === 'one crash' && verdict === 'violated')
+        .map(({ claim }) => claim);
+    expect(listViolations(gallery['leader decides'])).toEqual(['termination']);
+    expect(listViolations(withDeputy)).toEqual(['agreement']);
+  },
+);

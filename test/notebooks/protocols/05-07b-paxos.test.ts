@@ -28,6 +28,7 @@ import {
   uniform,
   validity,
 } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const bothDecide = sometimes(
@@ -156,21 +157,22 @@ describe('notebook 05', async () => {
     'progress with C down',
     'each leader can win',
   ];
-  test.each<[string, string[], AnyRole]>([
+  type AcceptorCase = [string, string[], AnyRole];
+  test.each<AcceptorCase>([
     ['the acceptor of Paxos', [], careful],
-    [
+    ...addForRelease<AcceptorCase>([
       'another correct acceptor',
       [],
       createAcceptor((me, one) => one.round >= me.promised && keepsOrder(me, one), true),
-    ],
-    ['the stub', [TWO, THREE], notebook.myAcceptor],
+    ]),
+    ...addForRelease<AcceptorCase>(['the stub', [TWO, THREE], notebook.myAcceptor]),
     ['a promise that only Collect raises', [THREE], notebook.promisesOnCollect],
     ['a promise that only Begin raises', [TWO, THREE], createAcceptor(keepsOrder)],
-    [
+    ...addForRelease<AcceptorCase>([
       'keeping the first value',
       [PROGRESS],
       createAcceptor(({ accepted }, { value }) => (accepted?.value ?? value) === value),
-    ],
+    ]),
     ['accepting only tea', [WIN], createAcceptor((_, { value }) => value === 'tea')],
     ['accepting only round 2', [WIN], createAcceptor((_, { round }) => round === 2)],
     ['accepting nothing', [PROGRESS, WIN], createAcceptor(() => false)],
@@ -226,7 +228,7 @@ describe('notebook 05', async () => {
     },
   );
 
-  test.each([2, 3])(
+  test.each([2, ...addForRelease(3)])(
     'with %i leaders, Paxos succeeds most often at low loss, thanks to later leaders',
     async (LEADERS) => {
       const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS });
@@ -548,15 +550,19 @@ describe('notebook 07', async () => {
     ['less loss', { loss: 0.05, delay: exponential(1) }],
     ['more loss', { loss: 0.2, delay: exponential(1) }],
     ['uniform delays', { loss: 0.1, delay: uniform(0, 2) }],
-  ])('staggered starts expose the first-report bug in a few runs, also with %s', async (_, testNetwork) => {
-    const sampling = { trials: 6_000, seed: 1 };
-    const { countConflicts } = await evaluateCells('07', ['countConflicts'], { testNetwork, sampling });
-    const staggered = countConflicts(keepFirst, 2);
-    expect(staggered).toBeGreaterThan(3 * countConflicts(keepFirst, 0));
-    expect(staggered).toBeLessThan(60);
-    expect(countConflicts({}, 2)).toBe(0);
-    expect(countConflicts(notebook.variants['no promise'], 0)).toBeGreaterThan(600);
-  });
+  ])(
+    'staggered starts expose the first-report bug in a few runs, also with %s',
+    { tags: ['release'] },
+    async (_, testNetwork) => {
+      const sampling = { trials: 6_000, seed: 1 };
+      const { countConflicts } = await evaluateCells('07', ['countConflicts'], { testNetwork, sampling });
+      const staggered = countConflicts(keepFirst, 2);
+      expect(staggered).toBeGreaterThan(3 * countConflicts(keepFirst, 0));
+      expect(staggered).toBeLessThan(60);
+      expect(countConflicts({}, 2)).toBe(0);
+      expect(countConflicts(notebook.variants['no promise'], 0)).toBeGreaterThan(600);
+    },
+  );
 
   const sampleRivals = (rules: string, gap: number, network: object, trials: number) =>
     sample(notebook.rivals(notebook.variants[rules], gap, network) as System<'success' | 'unsafe'>, {

@@ -18,6 +18,7 @@ import {
   uniform,
   validity,
 } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const listVerdicts = (result: { properties: readonly { verdict: string }[] }) =>
@@ -46,7 +47,7 @@ const countUndecided = (paxos: System<'undecided'>, until: number, trials: numbe
 const withDelay = (delay: number) => ({ network: { delay: constant(delay) } });
 
 describe('competing leaders', () => {
-  test.each([3, 5])('%i leaders agree under loss, duplication and restarts', (nodes) => {
+  test.each([3, ...addForRelease(5)])('%i leaders agree under loss, duplication and restarts', (nodes) => {
     const twoDecide = sometimes(
       'two nodes decide',
       (end: End) => end.nodes.filter(({ decided }) => decided !== undefined).length > 1,
@@ -145,10 +146,7 @@ describe('back-off', () => {
     },
   );
 
-  test.each([
-    [5, 1],
-    [7, 0.8],
-  ])(
+  test.each<[number, number]>([[5, 1], ...addForRelease<[number, number]>([7, 0.8])])(
     '%i leaders with random starts and delays of %d ms decide early or never, unless their timeouts are random',
     (leaders, delay) => {
       const starts = Array(leaders).fill(uniform(0, 5));
@@ -161,7 +159,9 @@ describe('back-off', () => {
     },
   );
 
-  test('a range of 2 ms ends livelocks sooner than a narrower one, and than one with timeouts shorter than a round', () => {
+  test('a range of 2 ms ends livelocks sooner than a narrower one, and than one with timeouts shorter than a round', {
+    tags: ['release'],
+  }, () => {
     const starts = Array(7).fill(uniform(0, 5));
     const count = (width: number) =>
       countUndecided(
@@ -172,7 +172,9 @@ describe('back-off', () => {
     expect(count(2) + 10).toBeLessThan(Math.min(count(0.5), count(6)));
   });
 
-  test('with more leaders, random timeouts take longer to end a livelock, and exponential back-off makes up for that', () => {
+  test('with more leaders, random timeouts take longer to end a livelock, and exponential back-off makes up for that', {
+    tags: ['release'],
+  }, () => {
     const count = (leaders: number, timeout: unknown) =>
       countUndecided(cluster(spaceEvenly(leaders, 5), timeout), 20, 60);
     expect(count(9, random)).toBeGreaterThan(count(3, random) + 10);

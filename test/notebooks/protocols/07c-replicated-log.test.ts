@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type End, type Fuzzing, run, sample, uniform } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const {
@@ -87,8 +88,8 @@ describe('the story of a takeover', () => {
 
 describe('random schedules', () => {
   test.each([
-    ['three nodes', ['abc', 'de', 'fg']],
     ['five nodes', ['ab', 'cd', 'e', '', '']],
+    ...addForRelease<[string, string[]]>(['three nodes', ['abc', 'de', 'fg']]),
   ])(
     'keep the logs of %s in agreement under loss, duplication and a crash, with conflicts and gaps',
     (_, inputs) => {
@@ -102,14 +103,14 @@ describe('random schedules', () => {
     },
   );
 
-  test.each([
-    [2, ['xy', 'v', '']],
-    [3, ['x', 'v', 'u']],
-  ])('expose both controls, also with seed %i and the commands %j', (seed, inputs) => {
-    const commands = inputs.map((letters) => [...letters]);
-    for (const control of [keepAnnounced, takeLowest])
-      expect(listVerdicts(fuzzLog(control, { seed, failFast: true }, commands))[0]).toBe('violated');
-  });
+  test.each([[2, ['xy', 'v', '']], ...addForRelease<[number, string[]]>([3, ['x', 'v', 'u']])])(
+    'expose both controls, also with seed %i and the commands %j',
+    (seed, inputs) => {
+      const commands = inputs.map((letters) => [...letters]);
+      for (const control of [keepAnnounced, takeLowest])
+        expect(listVerdicts(fuzzLog(control, { seed, failFast: true }, commands))[0]).toBe('violated');
+    },
+  );
 
   test('leave each text a prefix of the longest, for any start times and varying delays, unless reports are ignored', () => {
     const countBadRuns = (takeover: unknown) => {

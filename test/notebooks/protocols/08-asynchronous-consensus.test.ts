@@ -26,6 +26,7 @@ import { createRandom } from '../../../src/assignments/shared/per-student-questi
 import { gameOf } from '../../../src/play/game.js';
 import { restoreGame, saveGame } from '../../../src/play/saved-game.js';
 import { stageOf } from '../../../src/play/stage-view-model.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const {
@@ -99,7 +100,7 @@ test.each([[[0, 1, 1, 1]], [[1, 0, 1, 1]]])(
   },
 );
 
-test.each([4, 5])(
+test.each([4, ...addForRelease(5)])(
   'among %i nodes, the worst f crashes break FloodSet unless it has f + 1 rounds',
   async (NODES) => {
     const { attackFloodSet } = await evaluateCells('08', ['attackFloodSet'], { NODES });

@@ -22,6 +22,7 @@ import {
   validity,
 } from '../../../dist/index.js';
 import { createRandom } from '../../../src/assignments/shared/per-student-questions.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { benOr, countRounds, chanceUndecided, cluster, lowestUnsuspected, itself, detector, suspects } =
@@ -78,10 +79,7 @@ describe("Ben-Or's protocol", () => {
     expect(bivalence(benOr(1, 0), { nodes: 3, steps: 24 }).verdict).toBe('undecided');
   });
 
-  test.each([
-    { inputs: [1, 1, 0], defeated: 0 },
-    { inputs: [0, 0, 1], defeated: 1 },
-  ])(
+  test.each([{ inputs: [1, 1, 0], defeated: 0 }, ...addForRelease({ inputs: [0, 0, 1], defeated: 1 })])(
     'under one schedule from $inputs, "take $defeated" never decides, and the coin does',
     ({ inputs, defeated }) => {
       const undecided = (fallback: unknown, rounds: number) =>
@@ -204,7 +202,7 @@ describe('Paxos with an elected leader', () => {
   test('every correct node decides, for any size, starts, delays, GST and minority of crashes', () => {
     const random = createRandom('eventual leader');
     const seen = { falseSuspicion: 0, rivals: 0, takeover: 0, decisionAfterGst: 0 };
-    for (let trial = 0; trial < 30; trial++) {
+    for (let trial = 0; trial < chooseByTier({ ci: 10, release: 30 }); trial++) {
       const nodes = 3 + (trial % 3);
       const ids = Array.from({ length: nodes }, (_, id) => id);
       const gst = trial % 5 === 0 ? 0 : 40 * random();
@@ -239,7 +237,8 @@ describe('Paxos with an elected leader', () => {
         gst > 0 && one.events.some(({ time, decided }) => decided && time > gst),
       );
     }
-    for (const [situation, count] of Object.entries(seen)) expect(count, situation).toBeGreaterThan(2);
+    for (const [situation, count] of Object.entries(seen))
+      expect(count, situation).toBeGreaterThan(chooseByTier({ ci: 0, release: 2 }));
   });
 
   test('an election does not help while the timeout of a round is too short', () => {

@@ -17,6 +17,7 @@ import {
   setTimer,
   system,
 } from '../../../dist/index.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { om, commander, lieutenant, voter, runPlot } = await evaluateCells('09', [
@@ -129,11 +130,12 @@ describe('beat the traitor', async () => {
     expect(containsLie(run(attackRule(takeMajority, [3], 'strongest')[0]))).toBe(true);
   });
 
-  test('a traitor defeats each of the 512 rules for three generals', () => {
+  const truthTables = range(0, 511, chooseByTier({ ci: 17, release: 1 }));
+  test(`a traitor defeats each of ${truthTables.length} rules for three generals`, () => {
     // Most rules fail even without a fault, of which `compare` warns.
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
-    for (const truthTable of range(0, 511, 1)) {
+    for (const truthTable of truthTables) {
       // The order and the one relay are each 0, 1 or missing, which makes nine cases.
       const rule: Rule = (order, [relay]) => (truthTable >> (3 * (order ?? 2) + (relay ?? 2))) & 1;
       const [row] = attackRule(rule, [3], 'strongest');
@@ -241,22 +243,30 @@ describe('the experiment', async () => {
   const attack = async (changes: object) =>
     (await evaluateCells('09', ['attacked'], { search: options, ...changes })).attacked;
 
-  test.each([1, 2])('with %i faulty, only 3k generals fail, and only to a lie', async (K) => {
-    const rows = await attack({ K });
-    expect(listRates(rows)).toEqual([1, 0, 1, 1]);
-    expect(rows[1]).toMatchObject({ nodes: 3 * K, strategy: 'strongest' });
-    expect(containsLie(run(rows[1]))).toBe(true);
-  });
+  test.each([1, ...addForRelease(2)])(
+    'with %i faulty, only 3k generals fail, and only to a lie',
+    async (K) => {
+      const rows = await attack({ K });
+      expect(listRates(rows)).toEqual([1, 0, 1, 1]);
+      expect(rows[1]).toMatchObject({ nodes: 3 * K, strategy: 'strongest' });
+      expect(containsLie(run(rows[1]))).toBe(true);
+    },
+  );
 
   test('traitors that only stay silent do not defeat 3k generals', async () => {
     expect(listRates(await attack({ FAULTS: ['silent'] }))).toEqual([1, 1]);
   });
 
-  test.each([1, 2])('if silence counts as retreat, %i crashes defeat 3k generals too', async (K) => {
-    expect(listRates(await attack({ K, PROTOCOL: oral, FAULTS: ['crash'] }))).toEqual([0, 1]);
-  });
+  test.each([1, ...addForRelease(2)])(
+    'if silence counts as retreat, %i crashes defeat 3k generals too',
+    async (K) => {
+      expect(listRates(await attack({ K, PROTOCOL: oral, FAULTS: ['crash'] }))).toEqual([0, 1]);
+    },
+  );
 
-  test('four or five generals withstand two crashes, but not two traitors', async () => {
+  test('four or five generals withstand two crashes, but not two traitors', {
+    tags: ['release'],
+  }, async () => {
     expect(listRates(await attack({ GENERALS: [4, 5] }))).toEqual([1, 0, 1, 0]);
   });
 
@@ -298,16 +308,16 @@ describe('the experiment', async () => {
     for (const { success } of others) expect(success.low).toBeGreaterThan(five!.success.high);
   });
 
-  test.each([
-    ["the notebook's", oral],
-    ["the library's", oralMessages],
-  ])('among seven generals, %s OM(2) beats OM(1) at low loss only', (_, protocol) => {
-    const [low, high] = [0.1, 0.3].map((loss) =>
-      compare(protocol, { nodes: 7, depth: [1, 2], loss }, { ...options, trials: 400 }).map(
-        (row) => row.success,
-      ),
-    );
-    expect(low![1]!.low).toBeGreaterThan(low![0]!.high);
-    expect(high![1]!.low).toBeLessThan(high![0]!.high);
-  });
+  test.each([["the library's", oralMessages], ...addForRelease(["the notebook's", oral])])(
+    'among seven generals, %s OM(2) beats OM(1) at low loss only',
+    (_, protocol) => {
+      const [low, high] = [0.1, 0.3].map((loss) =>
+        compare(protocol, { nodes: 7, depth: [1, 2], loss }, { ...options, trials: 400 }).map(
+          (row) => row.success,
+        ),
+      );
+      expect(low![1]!.low).toBeGreaterThan(low![0]!.high);
+      expect(high![1]!.low).toBeLessThan(high![0]!.high);
+    },
+  );
 });

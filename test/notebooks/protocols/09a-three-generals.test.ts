@@ -13,6 +13,7 @@ import {
   tolerance,
   toleranceMap,
 } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 import { notebooks } from '../load-notebooks.js';
 
@@ -64,7 +65,9 @@ test('an extra round costs a general: against one traitor, OM(2) fails with four
   expect(findViolated(om(5, 2, {}, assumeSame), 1)).toEqual([]);
 });
 
-test('with other sizes and another seed, the search breaks OM(k) exactly where n ≤ 3k, and the control everywhere', () => {
+test('with other sizes and another seed, the search breaks OM(k) exactly where n ≤ 3k, and the control everywhere', {
+  tags: ['release'],
+}, () => {
   const attack = (shortfall: number) =>
     tolerance(
       ({ nodes, traitors }) => om(nodes, traitors - shortfall, {}, assumeSame),
@@ -119,7 +122,7 @@ test("a bug in the notebook's code changes the map: the search breaks a lieutena
 test('under loss, four generals are close to (1 − p)⁴ against a traitor, and more do worse', () => {
   const rows = compare(
     ({ nodes }: { nodes: number }) => om(nodes, 1),
-    { nodes: [4, 5, 6, 7], traitors: 1, loss: [0.15, 0.25] },
+    { nodes: [4, 5, ...addForRelease(6, 7)], traitors: 1, loss: [0.15, ...addForRelease(0.25)] },
     { ...adversary, trials: 500, seed: 2, limits: { steps: 5_000 } },
   );
   for (const { nodes, loss, success, undecided } of rows) {
@@ -143,7 +146,9 @@ test('once a commander has divided five lieutenants three to two, each lost rela
   expect(fatal.map((number) => messages[number - 1]!.from)).toEqual([1, 1, 1, 1, 2, 2, 2, 2, 3, 3, 3, 3]);
 });
 
-test('with seven nodes and two traitors, OM(2) gets at least the runs that break the control, also with other seeds', async () => {
+test('with seven nodes and two traitors, OM(2) gets at least the runs that break the control, also with other seeds', {
+  tags: ['release'],
+}, async () => {
   const SIZES = { nodes: [7], traitors: [2] };
   const attack = async (seed: number, name: string) =>
     (await evaluateCells('09a', [name], { SIZES, adversary: { ...adversary, seed } }))[name][0];

@@ -87,14 +87,18 @@ const isBroken = (nodes: number, rounds: number, rules: unknown[], seed: number,
 
 const without = (removed: unknown) => allRules.filter((rule: unknown) => rule !== removed);
 
-test('with five generals, another seed and more steps, the search breaks the same four variants, and not the protocol', () => {
+test('with five generals, another seed and more steps, the search breaks the same four variants, and not the protocol', {
+  tags: ['release'],
+}, () => {
   for (const rule of [...firstRules, isLongEnough])
     expect(isBroken(5, 3, without(rule), 2, 30_000)).toBe(true);
   expect(isBroken(5, 2, allRules, 2, 30_000)).toBe(true);
   expect(isBroken(5, 3, allRules, 2, 30_000)).toBe(false);
 });
 
-test("with the notebook's budget, the search misses the unchecked length of a chain with some seeds only", () => {
+test("with the notebook's budget, the search misses the unchecked length of a chain with some seeds only", {
+  tags: ['release'],
+}, () => {
   const found = range(1, 10, 1).map((seed) => isBroken(4, 3, without(isLongEnough), seed));
   expect(new Set(found)).toEqual(new Set([true, false]));
 });
@@ -104,7 +108,9 @@ test("with the notebook's budget, the search usually misses the repeated signer"
   expect(found.length).toBeLessThanOrEqual(2);
 });
 
-test('at another loss rate too, the strongest attack found is close to (1 − p)², and harms OM(1) more', () => {
+test('at another loss rate too, the strongest attack found is close to (1 − p)², and harms OM(1) more', {
+  tags: ['release'],
+}, () => {
   const [signed, oral] = compare(
     { signed: () => signedBroadcast(4, 2, allRules), oral: () => oralMessages({ nodes: 4, depth: 1 }) },
     { traitors: 1, loss: 0.4 },

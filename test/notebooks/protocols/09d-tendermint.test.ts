@@ -15,6 +15,7 @@ import {
   uniform,
 } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
+import { addForRelease } from '../../support/release-tier.js';
 
 const ATTEMPTS = ['oneRound', 'withTimeouts', 'withLocks', 'withUnlocking', 'tendermint'];
 const SCENARIOS = ['unseenDecision', 'hiddenDecision', 'dividedLocks', 'hiddenCertificate'];
@@ -174,7 +175,15 @@ test('a round that is shorter than the timeline never decides', async () => {
   expect(listDecisions(played)).toEqual(NOBODY);
 });
 
-test('the search overrides a lock, and neither breaks Tendermint nor makes a handler fail', () => {
+test('a short search neither breaks Tendermint nor makes a handler fail', () => {
+  const { properties, handlerFailure } = search(tendermint(), [consistency, termination], 30_000, 1);
+  expect(properties.map(({ verdict }) => verdict)).toEqual(['open', 'open']);
+  expect(handlerFailure).toBeUndefined();
+});
+
+test('the search overrides a lock, and neither breaks Tendermint nor makes a handler fail', {
+  tags: ['release'],
+}, () => {
   const found = search(tendermint(), [consistency, termination, cells.overrides], 200_000, 1);
   expect(found.properties.map(({ verdict }) => verdict)).toEqual(['open', 'open', 'found']);
   expect({ stopped: found.stopped, warning: found.warning }).toEqual({
@@ -183,7 +192,9 @@ test('the search overrides a lock, and neither breaks Tendermint nor makes a han
   });
 });
 
-test('with another seed, the search finds no attack either, but does not reach an override', () => {
+test('with another seed, the search finds no attack either, but does not reach an override', {
+  tags: ['release'],
+}, () => {
   const found = search(tendermint(), [consistency, termination, cells.overrides], 200_000, 2);
   expect(found.properties.map(({ verdict }) => verdict)).toEqual(['open', 'open', 'open']);
 });
@@ -217,7 +228,7 @@ const UNSAFE = {
 };
 
 test.each(Object.entries(UNSAFE))('the search breaks agreement in a version that %s', (_, rules) => {
-  for (const seed of [2, 3]) {
+  for (const seed of [2, ...addForRelease(3)]) {
     const [verdict] = search(rules, [consistency], 200_000, seed).properties;
     expect(verdict?.verdict).toBe('violated');
     expect(findOverriders(verdict!.run!)).not.toEqual([]);

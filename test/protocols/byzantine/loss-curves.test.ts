@@ -20,9 +20,10 @@ import {
 } from '../../engines/compare/exact-worst-cases.js';
 import { captureWarnings, expectRate } from '../../engines/compare/protocols.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { findWorstBracha, findWorstSignedMessages } from './enumerate-broadcasts.js';
 
-const loss = [0.1, 0.15, 0.5];
+const loss = [0.1, ...addForRelease(0.15), 0.5];
 
 test('the enumerations agree with formulas', () => {
   const [p, q] = [0.1, 0.9];
@@ -71,7 +72,7 @@ test("Bracha's broadcast succeeds as often as against the worst traitor, and is 
   }
 });
 
-test("the notebooks' versions of the protocols have the same curves", async () => {
+test("the notebooks' versions of the protocols have the same curves", { tags: ['release'] }, async () => {
   captureWarnings();
   const { om } = await evaluateCells('09a', ['om']);
   const { signedBroadcast, allRules, kingNode } = await evaluateCells('09b', [

@@ -31,6 +31,7 @@ import {
   type System,
   sometimes,
 } from '../../../../src/index.js';
+import { chooseByTier } from '../../../support/release-tier.js';
 import { plainDead } from '../oracles/plain-dead-events.js';
 import {
   type Faults,
@@ -44,7 +45,7 @@ import { randomSymmetricCase } from '../symmetry/random-symmetric-protocols.js';
 import { withWorkers } from '../workers/with-workers.js';
 
 /** To run more cases: CASES=1000 npx vitest run combined. */
-const CASES = Number(process.env.CASES ?? 10);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 5, release: 10 }));
 
 /** Combinations with symmetry. `reductions.test.ts` and `symmetry.test.ts` cover the others. */
 const COMBINATIONS: readonly Required<ReduceOptions>[] = [

@@ -12,6 +12,7 @@ import {
   verify,
 } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
+import { runsReleaseTier } from '../../../support/release-tier.js';
 import { listMissingChecks } from '../../models/byzantine/missing-checks.mjs';
 
 type Cases = Record<string, { flawed: System; correct: System; property: Property }>;
@@ -28,7 +29,8 @@ const attack = (attacked: System, property: Property, steps: number, options: Fu
 describe('a protocol that lacks one check', () => {
   const cases = listMissingChecks() as Cases;
 
-  test.each(Object.entries(cases))(
+  // CI tries every second flaw.
+  test.each(Object.entries(cases).filter((_, i) => runsReleaseTier || i % 2 === 0))(
     'is broken within the budget of tolerance if %s',
     (_, { flawed, property }) => {
       const found = attack(flawed, property, 250_000);

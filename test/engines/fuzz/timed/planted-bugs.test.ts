@@ -1,7 +1,8 @@
-/** The benchmark tries every bug with several seeds. This tries those that take a few seconds at most. */
+/** The benchmark tries every bug with several seeds. The release tier tries those that take a few seconds at most, and CI the first of each model. */
 // @module-tag long
 import { type FuzzVerdict, fuzz, replay, tolerance } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
+import { chooseByTier, runsReleaseTier } from '../../../support/release-tier.js';
 import { waitForWorkers } from '../../batches/wait-for-workers.js';
 import { MODELS, type ModelName, prepare } from '../../models/byzantine/index.js';
 
@@ -9,7 +10,11 @@ const DEEP: { [name in ModelName]?: string[] } = {
   Tendermint: ['other-view-votes', 'never-unlock', 'leader-unchecked'],
   'synchronous Synod': ['repeated-signers'],
 };
-const NAMES = Object.keys(MODELS) as ModelName[];
+/** Variants of PBFT, whose searches are the longest. */
+const LARGEST: ModelName[] = ['FaB', 'Zyzzyva'];
+const NAMES = (Object.keys(MODELS) as ModelName[]).filter(
+  (name) => runsReleaseTier || !LARGEST.includes(name),
+);
 
 /** Checks a synchronous or unhealed run with a delay bound of 1 ms, using none of the library's own audit. */
 function findCheating({ run, times = [], gst = null }: FuzzVerdict): string[] {
@@ -35,7 +40,7 @@ function findCheating({ run, times = [], gst = null }: FuzzVerdict): string[] {
 describe.each(NAMES)('fuzz on %s', (name) => {
   const bugs = Object.keys(MODELS[name].bugs).filter((bug) => !DEEP[name]?.includes(bug));
 
-  test.each(bugs)(
+  test.each(chooseByTier({ ci: bugs.slice(0, 1), release: bugs }))(
     'finds the bug %s in a replayable run without late messages or forged signatures',
     (bug) => {
       const [system, options] = prepare(name, { bug }, { limits: { steps: 400_000 } });
@@ -110,7 +115,7 @@ test('marks an attack as doubtful if it reuses a signature from inside a longer 
 
 test('the result does not depend on the number of workers', () => {
   const batches = waitForWorkers();
-  const more = { failFast: false, seed: 3, limits: { steps: 60_000 } };
+  const more = { failFast: false, seed: 3, limits: { steps: chooseByTier({ ci: 30_000, release: 60_000 }) } };
   const [alone, shared] = [1, 2].map((workers) =>
     fuzz(...prepare('Dolev-Strong', { bug: 'no-round-rule' }, { ...more, workers })),
   );

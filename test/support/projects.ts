@@ -1,20 +1,18 @@
 /** Assigns each test file to a Vitest project, by the rule in test/README.md. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { RELEASE_TAG } from './release-tier.ts';
 
 /** Each is also a module tag, which puts a file into that project. */
 export const PROJECTS = ['isolated', 'long', 'main', 'quick'] as const;
 export type Project = (typeof PROJECTS)[number];
-
-/** The tag of the tests that CI leaves to a release. It can mark a single test, so it is not a project. */
-export const RELEASE_TAG = 'release';
 
 const TEST_FOLDERS = ['test', 'kernel/test', 'export/test'];
 
 /** Vitest's syntax. It reads the tags itself only after the projects have been defined. */
 const MODULE_TAG = /(?:\/\/|\*)\s*@module-tag\s+([\w/-]+)/g;
 
-/** Lists a project's test files, relative to `root` and with forward slashes. */
+/** Lists each project's test files, relative to `root` and with forward slashes. */
 export function listFilesByProject(root: string): Record<Project, string[]> {
   const files: Record<Project, string[]> = { isolated: [], long: [], main: [], quick: [] };
   for (const folder of TEST_FOLDERS) {
