@@ -1,7 +1,7 @@
 /** VS Code's debugger on cells: the real VS Code in Chromium, the extension as it is installed, and the real kernel. */
 // @module-tag browser
 // @module-tag code-server
-// CI tests the kernel's side of the same session, in kernel/test/debugger.
+// CI runs the extension with a stand-in for the editor, in kernel/test/debugger/vscode-extension.test.ts.
 // @module-tag release
 import { execFile, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
