@@ -40,7 +40,7 @@ export async function test(rest) {
     QUORUMLAB_TEST_RELEASE: plan.runsReleaseTier ? '1' : '0',
     ...tools.env,
   };
-  // Vitest starts first, so that it is passed a signal before the checks' handler ends this process.
+  // Signal handlers run in this order. Vitest's must forward the signal before that of the checks exits.
   const [tests, checks] = await Promise.all([
     runVitest({ ...tools, env }, plan),
     plan.checksCode ? runChecks(tools, plan.checksPython) : [],

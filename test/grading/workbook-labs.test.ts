@@ -9,9 +9,10 @@ const { expectFullPoints } = setUpWorkbookCourse('whole');
 const getFeedback = (grades: readonly CourseGrade[], id: string): string | undefined =>
   grades.find(({ assignment }) => assignment === id)?.html;
 
-/** Lab 1 takes minutes of CPU time in the sandbox on a slow machine, which may also be busy. CI checks a solution without the sandbox, in store-stages.test.ts. */
+/** Lab 1 takes minutes of CPU time in the sandbox on a slow machine, which may also be busy. */
 const LAB = { timeout: 6 * PATIENCE };
 
+// CI checks a solution without the sandbox, in store-stages.test.ts.
 test('the solution to lab 1 earns full points within the sandbox limits, and the feedback says that its runs are a sample', {
   ...LAB,
   tags: ['release'],

@@ -60,7 +60,7 @@ afterAll(() => {
 
 test.each<[string, string]>([
   ['docs/library.md', 'Install a copy'],
-  // npm packs and installs the clone in the same way, but builds it several times.
+  // npm does the same with its own checkout of the clone, which takes twice as long.
   ...addForRelease<[string, string]>(['docs/library.md', 'Install from git']),
 ])('the commands in %s under "%s" install a working library', async (page, heading) => {
   const project = new Project();

@@ -9,7 +9,7 @@ export type Project = (typeof PROJECTS)[number];
 
 const TEST_FOLDERS = ['test', 'kernel/test', 'export/test'];
 
-/** Vitest's syntax. It reads the tags itself only after the projects have been defined. */
+/** Matches Vitest's module tags, which Vitest itself reads too late to choose a project. */
 const MODULE_TAG = /(?:\/\/|\*)\s*@module-tag\s+([\w/-]+)/g;
 
 /** Lists each project's test files, relative to `root` and with forward slashes. */

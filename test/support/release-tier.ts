@@ -3,7 +3,7 @@
 /** The tag of a test, or of a file, that belongs to the release tier as a whole. */
 export const RELEASE_TAG = 'release';
 
-/** A run includes the tier unless it says otherwise, as `npm test` and `npm test -- ci` do. */
+/** True by default. `npm test` and `npm test -- ci` turn it off. */
 export const runsReleaseTier: boolean = process.env.QUORUMLAB_TEST_RELEASE !== '0';
 
 /** Returns these cases in the release tier, and none in CI: `test.each([3, ...addForRelease(5, 7)])`. */

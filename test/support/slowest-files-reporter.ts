@@ -22,7 +22,7 @@ export default class SlowestFilesReporter implements Reporter {
   }
 }
 
-/** Keeps the durations of the other files that still exist, so that a part of the suite can be measured again. */
+/** Keeps the durations of the other files that still exist, so that one shard can be measured at a time. */
 async function recordDurations(files: readonly TimedFile[]): Promise<void> {
   const durations = readDurations();
   for (const { path, seconds } of files) durations[path] = Math.ceil(seconds);

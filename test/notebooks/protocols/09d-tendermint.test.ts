@@ -14,8 +14,8 @@ import {
   termination,
   uniform,
 } from '../../../dist/index.js';
-import { evaluateCells } from '../evaluate-cells.js';
 import { addForRelease } from '../../support/release-tier.js';
+import { evaluateCells } from '../evaluate-cells.js';
 
 const ATTEMPTS = ['oneRound', 'withTimeouts', 'withLocks', 'withUnlocking', 'tendermint'];
 const SCENARIOS = ['unseenDecision', 'hiddenDecision', 'dividedLocks', 'hiddenCertificate'];

@@ -1,4 +1,4 @@
-/** The benchmark tries every bug with several seeds. The release tier tries those that take a few seconds at most, and CI the first of each model. */
+/** The benchmark tries every bug with several seeds. The release tier tries those that take a few seconds at most, and CI the first of each smaller model. */
 // @module-tag long
 import { type FuzzVerdict, fuzz, replay, tolerance } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
