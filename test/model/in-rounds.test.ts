@@ -14,6 +14,7 @@ import {
   uniform,
 } from 'quorumlab';
 import { expect, test } from 'vitest';
+import { waitForWorkers } from '../engines/batches/wait-for-workers.ts';
 import { floodBits, gathering, gradecast, relay, twoRoundKing, vote } from '../support/round-protocols.ts';
 
 /** Says 10 × round + id, and logs what it hears. */
@@ -143,7 +144,21 @@ test('solve and worker threads take the role', () => {
   const lossy = system({ ...vote({ nodes: 3 }), inputs: [1, 1, 1], network: { loss: 0.5 }, outcomes });
   // Node 0 needs one of the two other votes.
   expect(solve(lossy).outcomes.one.at(0.5).value).toBe(0.75);
+  const batches = waitForWorkers();
   const [alone, shared] = [1, 2].map((workers) => sample(lossy, { trials: 20_000, workers }));
+  expect(batches.answered).toBeGreaterThan(0);
   expect(shared?.warning).toBeUndefined();
   expect(shared?.one).toEqual(alone?.one);
+});
+
+test('worker threads take a role whose values differ between rounds', () => {
+  const outcomes = { all: ({ nodes }: End) => !JSON.stringify(nodes[0]?.state).includes('null') };
+  const lossy = system({ nodes: 3, role: createLogger(), network: { loss: 0.2 }, outcomes });
+  const batches = waitForWorkers();
+  const [alone, shared] = [1, 2].map((workers) => sample(lossy, { trials: 5_000, workers }));
+  expect(batches.answered).toBeGreaterThan(0);
+  expect(shared?.warning).toBeUndefined();
+  expect(shared?.all).toEqual(alone?.all);
+  // Node 0 must hear two others in both rounds.
+  expect(shared?.all.rate).toBeCloseTo(0.8 ** 4, 1);
 });

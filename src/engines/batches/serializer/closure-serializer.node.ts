@@ -157,10 +157,14 @@ class Serializer {
       const inside = at.path.endsWith(suffix) ? { ...at, path: at.path.slice(0, -suffix.length) } : at;
       const rounds = findProtocolOfMachine(definition);
       const copy = this.serialize(rounds?.options ?? definition, inside);
+      // `inRounds` reads the values at once, before the variables of a copied function are bound.
+      const call = rounds
+        ? `inRounds({ ...${copy}, values: (round) => ${this.serialize(rounds.values, inside)}[round - 1] })`
+        : `machine(${copy})`;
       this.isInMachine = wasInMachine;
       role = `${copy}$role`;
       this.machines.set(definition, role);
-      this.declarations.push(`const ${role} = quorumlab$.${rounds ? 'inRounds' : 'machine'}(${copy});`);
+      this.declarations.push(`const ${role} = quorumlab$.${call};`);
     }
     return role + path.map((key) => `[${JSON.stringify(key)}]`).join('');
   }
