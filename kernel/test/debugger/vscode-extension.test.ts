@@ -1,9 +1,10 @@
 /** The extension with the real kernel and a stand-in for VS Code's API. The release tier runs it in the real editor. */
 // @module-tag isolated
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as vscode from 'vscode';
-import { folderWith } from '../../../test/support/temp-folder.js';
 import { socketPath } from '../../src/debugger/vscode-socket-path.js';
 import { activate } from '../../vscode/extension.js';
 import type { Session } from '../../vscode/session.js';
@@ -54,7 +55,9 @@ async function startSession(): Promise<Session> {
 test.skipIf(process.platform === 'win32')(
   'debugging a cell stops at its breakpoint, names the cell, and ends with the cell',
   async () => {
-    const folder = folderWith({});
+    // A short name, because macOS limits a socket's path to 104 bytes.
+    const folder = mkdtempSync(join(tmpdir(), 'q-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     vi.stubEnv('TMPDIR', folder);
     const kernel = await Client.start({ cwd: folder, env: { TMPDIR: folder } });
     onTestFinished(() => kernel.close());
