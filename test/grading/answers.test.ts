@@ -1,12 +1,12 @@
 // @module-tag long
 import { transform } from 'sucrase';
 import { expect, test } from 'vitest';
-import { listHomes } from '../../src/assignments/editions/editions.js';
 import { PRACTICE } from '../../src/assignments/practice-exercises.js';
 import { RETIRED } from '../../src/assignments/retired/retired-assignments.js';
 import { withStudentQuestions } from '../../src/assignments/shared/per-student-questions.js';
 import type { CellGrade } from '../../src/grading/grade.js';
 import { check } from '../../src/notebook/check-assignments.js';
+import { isLongAssignment } from '../assignments/shared/long-assignments.js';
 import { chooseByTier } from '../support/release-tier.js';
 import { right } from './correct-answers.js';
 import { gradeSources } from './grade-sources.js';
@@ -21,20 +21,16 @@ const withoutPoints = [
   ...Object.keys(PRACTICE),
 ];
 
-/** The solutions of the labs and of 9b.1 are long, and are checked in their own tests. */
-const isLong = (name: string): boolean =>
-  name === 'repairedKing' || listHomes(name).some((notebook) => notebook.startsWith('lab-'));
-
 test('the fixtures contain a correct answer for every graded assignment, except the labs and repairedKing', () => {
   expect(Object.keys(right).sort()).toEqual(
     Object.keys(check)
-      .filter((name) => !withoutPoints.includes(name) && !isLong(name))
+      .filter((name) => !withoutPoints.includes(name) && !isLongAssignment(name))
       .sort(),
   );
 });
 
 // workbook-course.test.ts grades the answers to the notebooks' assignments.
-test.each(Object.keys(RETIRED).filter((name) => !isLong(name)))(
+test.each(Object.keys(RETIRED).filter((name) => !isLongAssignment(name)))(
   'a correct answer to the retired assignment %s earns full points',
   async (name) => {
     const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);

@@ -1,16 +1,12 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { listHomes } from '../../../src/assignments/editions/editions.js';
 import { runsReleaseTier } from '../../support/release-tier.js';
+import { isLongAssignment } from '../shared/long-assignments.js';
 import { compareVerdicts, listDesigns, shuffleMutants } from './audit.ts';
 import { loadSubjects } from './subject.ts';
 
-/** The stages of the labs and the phase king have the largest searches. Their own tests try right and wrong answers in CI. */
-const isLarge = (id: string): boolean =>
-  id === 'repairedKing' || listHomes(id).some((notebook) => notebook.startsWith('lab-'));
-
 const subjects = (await loadSubjects()).filter(
-  ({ id, sample }) => sample !== 0 && (runsReleaseTier || !isLarge(id)),
+  ({ id, sample }) => sample !== 0 && (runsReleaseTier || !isLongAssignment(id)),
 );
 
 describe.each(subjects)('the check $id and its oracle', (subject) => {
