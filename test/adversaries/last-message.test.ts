@@ -8,10 +8,11 @@ import { cancelTimer, decide, send, setTimer, toss } from '../../src/model/actio
 import { uniform } from '../../src/model/network.js';
 import { role } from '../../src/model/role.js';
 import { acknowledgingGeneral, general, resendingGeneral } from '../../src/protocols/two-generals.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { randomPlan, randomTable } from './random-protocols.js';
 
 /** To run more cases: CASES=5000 npx vitest run last-message. */
-const CASES = Number(process.env.CASES ?? 100);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 50, release: 100 }));
 
 /** Replays the witness, and checks the violation using the generals' final decisions. */
 function isViolated({ condition, witness, chain }: LastMessage): boolean {

@@ -339,7 +339,9 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await game.locator('.said', { hasText: 'is lost' }).waitFor();
 });
 
-test('a report exported from the menu shows the name that the student typed into the notebook', async () => {
+test('a report exported from the menu shows the name that the student typed into the notebook', {
+  tags: ['release'],
+}, async () => {
   const file = writeNotebook(folder, 'named.ipynb', ['1']);
   const notebook = JSON.parse(readFileSync(join(folder, file), 'utf8'));
   const source = '**Name:** *Write your name here.*';

@@ -113,7 +113,9 @@ test.each([
   ]);
 });
 
-test("CPU time spent in a teacher's check counts as neither a stall nor a hang, but is subject to the total time limit", async () => {
+test("CPU time spent in a teacher's check counts as neither a stall nor a hang, but is subject to the total time limit", {
+  tags: ['release'],
+}, async () => {
   const slow = define(
     'slow',
     'const start = process.cpuUsage(); while (process.cpuUsage(start).user < 4e5);',

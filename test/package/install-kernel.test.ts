@@ -94,7 +94,7 @@ describe('the kernel installed with pip', () => {
     expect(figure).toMatchObject([{ data: { 'image/svg+xml': expect.anything() } }]);
   });
 
-  test('runs the introductory notebook inside a clone of the repository', async () => {
+  test('runs the introductory notebook inside a clone of the repository', { tags: ['release'] }, async () => {
     const cwd = createFolder('clone', 'notebooks');
     const notebook = readFileSync(join(repository, 'notebooks', '00-start-here.ipynb'), 'utf8');
     const outputs = (await runNotebook(cwd, notebook)).flat();

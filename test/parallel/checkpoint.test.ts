@@ -11,6 +11,7 @@ import { paxosRound, sample } from '../../dist/index.js';
 import { sweep } from '../../src/engines/simulate/sweep.js';
 import { paxos } from '../../src/experiments/paxos/paxos.js';
 import { called, quorumlab, root } from '../cli/run-cli.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { SEED } from '../support/seed.js';
 import { folderWith, GREETING } from '../support/temp-folder.js';
 
@@ -202,7 +203,7 @@ describe('a checkpoint written by an earlier release (commit d3982ea)', () => {
 });
 
 it('a sweep that is repeatedly killed and resumed writes a byte-identical file', async () => {
-  const line = 'sweep paxos --nodes 5,7 --loss 0.1,0.3 --trials 200000 --seed 2 --workers 1 --out';
+  const line = `sweep paxos --nodes 5,7 --loss 0.1,0.3 --trials ${chooseByTier({ ci: 100_000, release: 200_000 })} --seed 2 --workers 1 --out`;
   const folder = folderWith({});
   const whole = join(folder, 'whole.csv');
   const part = join(folder, 'killed.csv');

@@ -1,4 +1,6 @@
 /** nbgrader scores each cell independently of the others. */
+// CI runs nbgrader on this kernel in test/cli/nbgrader.test.ts.
+// @module-tag release
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

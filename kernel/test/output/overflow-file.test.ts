@@ -33,7 +33,7 @@ test('displays the first 200,000 of 300,000 lines and saves the rest to a file',
   expect(readFileSync(join(folder, file), 'utf8') === lines(200_000, 300_000)).toBe(true);
 });
 
-test('displays exactly 200,000 lines without truncation', async () => {
+test('displays exactly 200,000 lines without truncation', { tags: ['release'] }, async () => {
   const { stdout, stderr } = await kernel.run('for (let i = 0; i < 200_000; i += 1) console.log(i)');
   expect(stdout === lines(0, 200_000)).toBe(true);
   expect(stderr).toBe('');
@@ -80,7 +80,9 @@ test('appends output to the overflow file even after the cell has finished', asy
     await kernel.run('await new Promise((go) => setTimeout(go, 50));');
 });
 
-test('loses no line when a cell is interrupted after exceeding the output limit', async () => {
+test('loses no line when a cell is interrupted after exceeding the output limit', {
+  tags: ['release'],
+}, async () => {
   for (const after of [50, 110]) {
     const id = await kernel.begin('for (let i = 0; ; i += 1) console.log(i)');
     await kernel.until(() => kernel.printed(id).includes('too long to display'));

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { Dealer, Subscriber } from 'zeromq';
+import { addForRelease } from '../../../test/support/release-tier.js';
 import { Client } from '../support/kernel-client.js';
 import {
   type Connection,
@@ -223,10 +224,10 @@ const extremes: readonly (readonly [string, () => readonly string[]])[] = [
     () => [header('execute_request'), '{}', deep('{"a":', '}').replace('}', '1}'), '{"code":"1"}'],
   ],
   ['a message type of 10 MB', () => [header(`${'x'.repeat(1e7)}_request`), '{}', '{}', '{}']],
-  [
+  ...addForRelease([
     'a cell of 10 MB',
     () => [header('execute_request'), '{}', '{}', JSON.stringify({ code: `"${'x'.repeat(1e7)}".length` })],
-  ],
+  ]),
   [
     'an input of 10 MB',
     () => [header('input_reply'), '{}', '{}', JSON.stringify({ value: 'x'.repeat(1e7) })],

@@ -56,7 +56,7 @@ async function run(from: number, to: number, code: (n: number) => string): Promi
   for (let n = from; n < to; n += 1) await kernel.run(code(n));
 }
 
-test('hundreds of varied cells leak no memory, handles or listeners', async () => {
+test('hundreds of varied cells leak no memory, handles or listeners', { tags: ['release'] }, async () => {
   const code = (n: number): string => kinds[n % kinds.length]?.(n) as string;
   await run(0, 150, code);
   const early = await size();

@@ -109,7 +109,9 @@ const READS_LOCALLY: Edit = [
   if (command.op === 'get') return node.send(command.client, toReply(execute(store, command), command));`,
 ];
 
-test('a store that answers a get from its own copy keeps the credit for its writes in every stage', () => {
+test('a store that answers a get from its own copy keeps the credit for its writes in every stage', {
+  tags: ['release'],
+}, () => {
   const store = build([READS_LOCALLY]);
   const results = STORE_STAGES.map((stage) => check[stage](store));
   expect(results.map(({ verdict }) => verdict)).toEqual(STORE_STAGES.map(() => 'wrong'));

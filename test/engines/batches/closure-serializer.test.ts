@@ -17,6 +17,7 @@ import { experiments, recorded, sample, solve } from '../../../dist/index.js';
 import { ed25519 } from '../../../dist/protocols/byzantine/ed25519.js';
 import * as protocols from '../../../dist/protocols/index.js';
 import { root } from '../../cli/run-cli.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { buildClosure, COPYABLE, REFUSED, removeGlobals, shapeChains } from './random-closures.js';
 
@@ -196,7 +197,7 @@ test('a generated closure is either refused or copied exactly', async () => {
       if (typeof copy === 'function') expect(copy()).toBe(value);
       else expect(copy).toBeInstanceOf(SerializationError);
     }),
-    { numRuns: 200 },
+    { numRuns: chooseByTier({ ci: 100, release: 200 }) },
   );
 });
 

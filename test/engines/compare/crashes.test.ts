@@ -230,7 +230,10 @@ describe('a protocol of one’s own', () => {
 
   test('may toss coins, and never fall silent', () => {
     captureWarnings();
-    const [tossing] = compare(textbookBenOr(), ONE, { ...QUICK, plans: 12 });
+    const [tossing] = compare(textbookBenOr(), ONE, {
+      ...QUICK,
+      plans: chooseByTier({ ci: 3, release: 12 }),
+    });
     expect(tossing!.unsafe.rate).toBe(0);
     const [repeating] = compare(system({ nodes: 3, role: beacon }), ONE, QUICK);
     expect(repeating!.undecided.rate).toBe(1);

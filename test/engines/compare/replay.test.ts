@@ -19,6 +19,7 @@ import {
   system,
   twoGenerals,
 } from '../../../src/index.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { announce, captureWarnings, textbookBenOr, voter } from './protocols.js';
 
 const TRIALS = 12;
@@ -42,7 +43,12 @@ describe('the replayed trials of a row add up to its results', () => {
     ['two-phase commit', commit, { nodes: 4, loss: 0.2, crash: 0.3 }],
   ])('%s', (_, protocol, grid) => {
     captureWarnings();
-    const rows = compare(protocol, grid, { trials: TRIALS, seed: 3, plans: 8, limits: { steps: 2_000 } });
+    const rows = compare(protocol, grid, {
+      trials: TRIALS,
+      seed: 3,
+      plans: chooseByTier({ ci: 3, release: 8 }),
+      limits: { steps: 2_000 },
+    });
     for (const row of rows) {
       const runs = replayAll(row);
       // Judged from the recorded ends, and not from the verdicts that the replay carries.

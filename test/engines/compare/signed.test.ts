@@ -37,7 +37,7 @@ test.each([[3, 7, 1], ...addForRelease([2, 7, 3], [2, 7, 10], [5, 8, 1])])(
 );
 
 test.each([
-  ['Ed25519', { kind: 'ed25519' }],
+  ...addForRelease(['Ed25519', { kind: 'ed25519' }] as const),
   ...addForRelease(['relays at once', { isEager: true }] as const),
   [
     'signatures inside longer strings',

@@ -48,7 +48,7 @@ test.each([
   },
 );
 
-test('more plans find stronger attacks', () => {
+test('more plans find stronger attacks', { tags: ['release'] }, () => {
   const measure = (plans: number) =>
     average(
       [1, 2, 3].map(

@@ -127,7 +127,7 @@ const trusting = machine<{ isDone: boolean }, { type: 'Order'; bit: number }, nu
   },
 });
 
-test('an asynchronous machine with its own outcomes is attacked for harm too', () => {
+test('an asynchronous machine with its own outcomes is attacked for harm too', { tags: ['release'] }, () => {
   const outcomes = {
     success: ({ nodes }: End) =>
       nodes[0]!.byzantine || nodes.every((node) => node.byzantine || node.decided === 1),

@@ -24,6 +24,7 @@ import {
   twoGenerals,
 } from '../../../src/index.js';
 import { stronglyConnectedComponents } from '../../../src/util/strongly-connected-components.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { randomCase } from './random-protocols.js';
 
 const only = <T>(items: readonly T[]): T => items[0] as T;
@@ -146,7 +147,7 @@ function buildGraph(system: System, faults: object) {
 }
 type Graph = ReturnType<typeof buildGraph>;
 
-const CASES = Number(process.env.CASES ?? 40);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 20, release: 40 }));
 const SMALL = 150;
 /** Few small protocols have a fair cycle. These do. */
 const CYCLIC_SEEDS = [42, 94, 105, 166, 193];

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { explore, role, setTimer, system } from '../../../src/index.js';
 
-test('explores a node with 70,000 local states', () => {
+test('explores a node with 70,000 local states', { tags: ['release'] }, () => {
   const counter = system({
     nodes: 1,
     role: role<{ n: number }, { type: 'Tick' }>({

@@ -16,6 +16,7 @@ import {
   twoGenerals,
 } from '../../../src/index.js';
 import { canonicalJson } from '../../../src/model/values/value.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { Draw } from '../draw.js';
 import {
@@ -29,7 +30,7 @@ import {
 import { randomCase } from './random-protocols.js';
 
 /** To run more cases: CASES=1000 npx vitest run resume-from-moves. */
-const CASES = Number(process.env.CASES ?? 25);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 12, release: 25 }));
 
 const text = (thing: object) => canonicalJson(thing, 'it');
 

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { TimedCall } from '../../../src/engines/linearizability/history.js';
 import { conflictIn } from '../../../src/engines/linearizability/minimal-conflict.js';
 import type { SequentialObject } from '../../../src/model/sequential-object.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { hasOrder, parseHistory, queue, queues, register, registers, type Use } from './random-histories.js';
 
 /** Returns the conflicting operations in short notation: `A W5`, `B R0`. */
@@ -64,7 +65,7 @@ test.each<[string, fc.Arbitrary<unknown>, unknown]>([
         else expect(isPossible(conflict)).toBe(false);
         for (const one of conflict) expect(isPossible(conflict.filter((other) => other !== one))).toBe(true);
       }),
-      { numRuns: 2000 },
+      { numRuns: chooseByTier({ ci: 1000, release: 2000 }) },
     );
     // Conflicts of several sizes must occur, or the comparison is weak.
     expect(sizes.size).toBeGreaterThan(3);

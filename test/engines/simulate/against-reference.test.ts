@@ -68,7 +68,7 @@ describe('the simulator on random protocols, networks and faults', () => {
           unfinished: count(({ finished }) => !finished),
         });
       }),
-      { numRuns: 60 },
+      { numRuns: chooseByTier({ ci: 30, release: 60 }) },
     );
   });
 
@@ -78,7 +78,7 @@ describe('the simulator on random protocols, networks and faults', () => {
         const once = JSON.stringify(run(system, { ...runId, mostEvents }));
         expect(JSON.stringify(run(system, { ...runId, mostEvents }))).toBe(once);
       }),
-      { numRuns: 60 },
+      { numRuns: chooseByTier({ ci: 30, release: 60 }) },
     );
   });
 
@@ -99,7 +99,7 @@ describe('the simulator on random protocols, networks and faults', () => {
           expect(addCounts(later, earlier)).toEqual(whole);
         },
       ),
-      { numRuns: 50 },
+      { numRuns: chooseByTier({ ci: 25, release: 50 }) },
     );
   });
 
@@ -111,14 +111,17 @@ describe('the simulator on random protocols, networks and faults', () => {
           countOutcomes(system, options),
         );
       }),
-      { numRuns: 40 },
+      { numRuns: chooseByTier({ ci: 20, release: 40 }) },
     );
   });
 });
 
 test('the random systems cover every event kind, message loss, cut-off runs, violations and traitors', () => {
   const seen = new Set<string>();
-  for (const system of fc.sample(systems(), { numRuns: 300, seed: 1 }) as System[]) {
+  for (const system of fc.sample(systems(), {
+    numRuns: chooseByTier({ ci: 150, release: 300 }),
+    seed: 1,
+  }) as System[]) {
     const one = run(system, { mostEvents });
     for (const event of one.events) {
       seen.add(event.kind);

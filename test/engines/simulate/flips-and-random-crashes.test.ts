@@ -11,6 +11,7 @@ import { broadcast, decide, flip, toss } from '../../../src/model/actions.js';
 import type { Crash } from '../../../src/model/faults.js';
 import { type AnyRole, role } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { systems } from '../random-systems.js';
 import { isLikely } from '../statistics.js';
@@ -208,7 +209,7 @@ describe('a random crash', () => {
         const never = sure.map((rest) => ({ ...rest, chance: 0 }));
         expect(text(withCrash(one, never), options)).toBe(text(withCrash(one, []), options));
       }),
-      { numRuns: 100 },
+      { numRuns: chooseByTier({ ci: 50, release: 100 }) },
     );
   });
 

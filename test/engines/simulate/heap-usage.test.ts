@@ -5,6 +5,7 @@
 // @module-tag long
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { addForRelease } from '../../support/release-tier.js';
 
 const library = new URL('../../../dist/index.js', import.meta.url).href;
 
@@ -54,12 +55,17 @@ const TRY_THREE_TIMES = `
 
 test.each([
   ['on the command line', { flags: ['--max-old-space-size=64'], NODE_OPTIONS: '--max-old-space-size=200' }],
-  ['in NODE_OPTIONS', { flags: [], NODE_OPTIONS: '--max_old_space_size=64' }],
+  ...addForRelease([
+    'in NODE_OPTIONS',
+    { flags: [] as string[], NODE_OPTIONS: '--max_old_space_size=64' },
+  ] as const),
 ])('a heap limit %s is respected even if it is smaller than the young generation', (_, options) => {
   expect(runProgram(TRY_THREE_TIMES, options).match(/^Memory is nearly full/gm)).toHaveLength(3);
 });
 
-test('checking the heap does not abort a process whose own data already fills most of it', () => {
+test('checking the heap does not abort a process whose own data already fills most of it', {
+  tags: ['release'],
+}, () => {
   const output = runProgram(
     `import { getHeapStatistics } from 'node:v8';
     globalThis.kept = [];

@@ -267,7 +267,9 @@ const createPicker = ({ chance }: { chance: number }) =>
     outcomes: { first: ({ nodes }: End) => nodes[0]?.decided === 'key 1' },
   });
 
-test('a sample is counted again if a late audit finds that the order of a large dictionary matters', () => {
+test('a sample is counted again if a late audit finds that the order of a large dictionary matters', {
+  tags: ['release'],
+}, () => {
   const build = () => createPicker({ chance: 0.25 });
   const isLate = (seed: number) => [0, 1].every((trial) => !run(build(), { seed, trial }).outcomes.first);
   const options = { trials: 4_000, seed: [1, 2, 3, 4, 5, 6].find(isLate) as number };

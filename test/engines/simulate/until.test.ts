@@ -16,6 +16,7 @@ import { constant, exponential } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { type End, system } from '../../../src/model/system.js';
 import { sampleInParallel, sweepInParallel } from '../../../src/parallel/sample-in-parallel.node.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { systems } from '../random-systems.js';
 import { isLikely } from '../statistics.js';
@@ -133,7 +134,7 @@ test('the run of a random system stopped at `until` matches the reference simula
       expect(found.messages).toEqual(expected.messages);
       expect([found.finished, found.stoppedAt]).toEqual([expected.finished, expected.stoppedAt]);
     }),
-    { numRuns: 150 },
+    { numRuns: chooseByTier({ ci: 75, release: 150 }) },
   );
 });
 

@@ -17,6 +17,7 @@ import { system } from '../../../src/model/system.js';
 import { randomBank } from '../../../src/protocols/snapshots/bank.js';
 import { topology } from '../../../src/protocols/topology.js';
 import { ArgumentError } from '../../../src/util/errors.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { axisOf, labelsOf, pathsOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 
@@ -257,7 +258,7 @@ describe('for random runs and cuts', () => {
           `“cut” is ${listArrows(false).length === 0 ? 'consistent' : 'inconsistent'}`,
         );
       }),
-      { numRuns: 30 },
+      { numRuns: chooseByTier({ ci: 15, release: 30 }) },
     );
   });
 
@@ -295,7 +296,7 @@ describe('for random runs and cuts', () => {
           if (next !== undefined && next !== last?.time) expect(findCrossing(right, id)).toBeLessThan(next);
         }
       }),
-      { numRuns: 30 },
+      { numRuns: chooseByTier({ ci: 15, release: 30 }) },
     );
   });
 });

@@ -197,7 +197,9 @@ describe('faults', () => {
   });
 });
 
-test('a run with hundreds of events gets a wider figure, which still fits a notebook cell, and a legend', () => {
+test('a run with hundreds of events gets a wider figure, which still fits a notebook cell, and a legend', {
+  tags: ['release'],
+}, () => {
   const execution = run(paxosRound({ nodes: 51, loss: 0.05, delay: exponential(1) }), { seed: 7 });
   expect(execution.events.length).toBeGreaterThan(200);
   const figure = spaceTime(execution);

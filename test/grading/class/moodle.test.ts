@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { packMoodleFeedback } from '../../../src/grading/gradebook/feedback-archives.node.js';
 import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
 import { type Gradebook, sumFinal } from '../../../src/grading/gradebook/gradebook.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { generals, grade, HEADER, moodle, paxos } from './grade-class.js';
 import {
@@ -497,6 +498,6 @@ test('in a generated assignment, Moodle ends up with the right grade and page fo
           if (name.startsWith(NAMES[i] as string)) expect([points, null]).toContain(total);
       }
     }),
-    { seed: 1, numRuns: 60 },
+    { seed: 1, numRuns: chooseByTier({ ci: 30, release: 60 }) },
   );
 });

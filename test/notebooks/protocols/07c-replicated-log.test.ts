@@ -88,8 +88,8 @@ describe('the story of a takeover', () => {
 
 describe('random schedules', () => {
   test.each([
-    ['five nodes', ['ab', 'cd', 'e', '', '']],
-    ...addForRelease<[string, string[]]>(['three nodes', ['abc', 'de', 'fg']]),
+    ['three nodes', ['abc', 'de', 'fg']],
+    ...addForRelease<[string, string[]]>(['five nodes', ['ab', 'cd', 'e', '', '']]),
   ])(
     'keep the logs of %s in agreement under loss, duplication and a crash, with conflicts and gaps',
     (_, inputs) => {

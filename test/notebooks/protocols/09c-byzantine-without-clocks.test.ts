@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { brachaNode, constant, type Run, uniform } from '../../../dist/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const cells = await evaluateCells('09c', [
@@ -52,11 +53,7 @@ test('no choice of receivers violates totality with amplification, and some do w
   expect(countPartial(cells.secondAttempt(1))).toBeGreaterThan(0);
 });
 
-test.each([
-  [1, 2],
-  [1, 3],
-  [2, 2],
-])(
+test.each([[1, 2], ...addForRelease([1, 3], [2, 2])])(
   "with k = %i and seed %i, the search violates totality in both attempts, and nothing in Bracha's broadcast",
   (k, seed) => {
     const attack = (createNode: unknown) => cells.attackBroadcast(createNode, k, seed)[0];

@@ -10,6 +10,7 @@ import { benOr, benOrRounds } from '../../../src/experiments/consensus/ben-or.js
 import { exponential } from '../../../src/model/network.js';
 import { type End, system } from '../../../src/model/system.js';
 import { type BenOrNode, benOrNode } from '../../../src/protocols/consensus/ben-or.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 
 type At = End<BenOrNode | null>;
@@ -88,7 +89,7 @@ describe('Ben-Or’s protocol', () => {
         expect(bits).toContain(up[0]);
         expect(new Set(end.nodes.flatMap(({ decisions }) => decisions)).size).toBe(1);
       }),
-      { numRuns: 300 },
+      { numRuns: chooseByTier({ ci: 150, release: 300 }) },
     );
   });
 

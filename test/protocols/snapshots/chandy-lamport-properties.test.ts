@@ -7,6 +7,7 @@ import type { System } from '../../../src/model/system.js';
 import { type Snapshotting, snapshotting } from '../../../src/protocols/snapshots/chandy-lamport.js';
 import { channelsOf, distancesFrom, randomTopology, topology } from '../../../src/protocols/topology.js';
 import { systems } from '../../engines/random-systems.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { createSystem, isMarker, recordingOf } from './talking-nodes.js';
 
@@ -62,6 +63,7 @@ describe('taking snapshots does not affect the computation', () => {
           expect(stripSnapshots(watched, own)).toEqual(stripSnapshots(alone, (state) => state));
         },
       ),
+      { numRuns: chooseByTier({ ci: 30, release: 100 }) },
     );
   });
 });

@@ -7,9 +7,10 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { explore } from '../../../../src/engines/explore/explore.js';
 import * as walks from '../../../../src/engines/explore/packed-states/event-numbering.js';
 import { StateStore } from '../../../../src/engines/explore/packed-states/state-store.js';
+import { chooseByTier } from '../../../support/release-tier.js';
 import { randomCase } from '../random-protocols.js';
 
-const CASES = Number(process.env.CASES ?? 40);
+const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 20, release: 40 }));
 
 function expectAsPlainSearch(): void {
   const numbering = vi.spyOn(walks, 'numberEventsByWalks').mockReturnValue();

@@ -75,7 +75,7 @@ test('idle views do not use up the steps', () => {
   expect(steps / runs).toBeLessThan(5 * 3 * 30);
 });
 
-test('tolerance, with its defaults, finds the attack that fuzz finds', () => {
+test('tolerance, with its defaults, finds the attack that fuzz finds', { tags: ['release'] }, () => {
   const [system, options] = prepare('FaB', { bug: 'fast-quorum' });
   const { properties, timing } = MODELS.FaB;
   const [row] = tolerance(() => system, { nodes: [4], traitors: [1] }, { properties, timing });
@@ -113,7 +113,7 @@ test('marks an attack as doubtful if it reuses a signature from inside a longer 
   expect(found.warning).toMatch(/cannot be checked for forgery with certainty/);
 });
 
-test('the result does not depend on the number of workers', () => {
+test('the result does not depend on the number of workers', { tags: ['release'] }, () => {
   const batches = waitForWorkers();
   const more = { failFast: false, seed: 3, limits: { steps: chooseByTier({ ci: 30_000, release: 60_000 }) } };
   const [alone, shared] = [1, 2].map((workers) =>

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import * as library from '../../../../src/index.js';
 import { applyEdits, evaluateAfter } from '../../../assignments/shared/edit-cell.js';
 import { DRAFT, REPAIRS } from '../../../assignments/signatures-and-synchrony/phase-king-repairs.js';
+import { addForRelease } from '../../../support/release-tier.js';
 
 const { consistency, fuzz, machine, obedience, signingWith, system, termination, tolerance, unanimity } =
   library;
@@ -22,7 +23,7 @@ function attackKing(nodes: number, traitors: number, options: { seed?: number; l
   )[0]!;
 }
 
-test.each([1, 2, 3])(
+test.each([3, ...addForRelease(1, 2)])(
   'two traitors break the three-round phase king among six nodes, with seed %i',
   (seed) => {
     const { verdict, run } = attackKing(6, 2, { seed });
