@@ -224,7 +224,7 @@ const extremes: readonly (readonly [string, () => readonly string[]])[] = [
     () => [header('execute_request'), '{}', deep('{"a":', '}').replace('}', '1}'), '{"code":"1"}'],
   ],
   ['a message type of 10 MB', () => [header(`${'x'.repeat(1e7)}_request`), '{}', '{}', '{}']],
-  ...addForRelease([
+  ...addForRelease<[string, () => string[]]>([
     'a cell of 10 MB',
     () => [header('execute_request'), '{}', '{}', JSON.stringify({ code: `"${'x'.repeat(1e7)}".length` })],
   ]),

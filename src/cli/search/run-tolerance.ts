@@ -1,7 +1,7 @@
 import { extname } from 'node:path';
 import { listSizeParameters, toleranceSteps } from '../../engines/attacks/tolerance.js';
 import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
-import { hasDefaultProperties } from '../../engines/question/tolerance-question.js';
+import { hasDefaultProperties } from '../../engines/question/tolerance-criterion.js';
 import { tabulateToleranceRows, toleranceMap } from '../../figures/diagrams/tolerance-map.js';
 import { describeSearched, describeSize } from '../../figures/narration/format-tolerance.js';
 import { tellAttack } from '../../figures/narration/tell-attack.js';

@@ -3,6 +3,7 @@ import {
   obedience,
   type Property,
   sometimes,
+  survivorAgreement,
   termination,
   totality,
   unanimity,
@@ -89,7 +90,7 @@ function resolveProperties(
     Object.entries(outcomes).map(([outcome, holds]) => [outcome, sometimes(outcome, holds)]),
   );
   // An outcome with one of these names keeps it.
-  for (const property of [obedience, totality, unanimity])
+  for (const property of [obedience, survivorAgreement, totality, unanimity])
     if (!known.has(property.name)) known.set(property.name, property);
   for (const property of [consistency, validity, termination, ...fileProperties])
     known.set(property.name, property);

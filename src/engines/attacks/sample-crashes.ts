@@ -3,12 +3,13 @@
  * because that tries the chain from the proof that consensus needs f + 1 rounds, in which each crashing node reaches only the next. The
  * random crashes of `fuzz` hardly ever form such a chain.
  */
+
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import type { Work } from '../compare/measure/scenario.js';
 import { DEFAULT_PLANS, resolveSettings } from '../compare/options.js';
 import { CrashSearch, crashAtStart } from '../compare/search/crash-search.js';
 import type { Problem } from '../fuzz/options.js';
-import type { ToleranceQuestion } from '../question/tolerance-question.js';
+import type { Question } from '../question/record.js';
 import type { ExactResult } from './rounds/exact-search.js';
 import { endsInViolation, replayAttack, simulateAttack } from './rounds/replay-attack.js';
 import { createRoundModel, NoProof } from './rounds/round-model.js';
@@ -19,7 +20,7 @@ import { createRoundModel, NoProof } from './rounds/round-model.js';
  * @param effort 1 for the default effort of `compare`
  */
 export function* sampleCrashes(
-  question: ToleranceQuestion,
+  question: Question,
   problem: Problem,
   crashes: number,
   effort: number,
@@ -41,7 +42,7 @@ export function* sampleCrashes(
             steps,
             runs: cases,
             attack,
-            verdict: replayAttack({ problem, faults: question }, attack, steps),
+            verdict: replayAttack({ problem, faults: question, question }, attack, steps),
           };
       }
   } catch (error) {

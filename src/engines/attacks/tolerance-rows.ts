@@ -1,4 +1,5 @@
 /* Makes a row of `tolerance` from the question of one size, and the result of the search that has answered it. */
+
 import type { AnyRole } from '../../model/role.js';
 import type { Value } from '../../model/values/value.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
@@ -7,13 +8,16 @@ import { type Caveat, hasTimers } from '../fuzz/diagnostics/caveats.js';
 import { formatCause, UNKNOWN_CAUSE } from '../fuzz/diagnostics/explain-violation.js';
 import type { Fuzzing, FuzzVerdict } from '../fuzz/fuzz.js';
 import type { FuzzOptions, Problem, Timing } from '../fuzz/options.js';
+import { listInputValues } from '../fuzz/timed/inputs.js';
 import { describeBorrowedInputs } from '../question/inputs.js';
-import type { ToleranceQuestion } from '../question/tolerance-question.js';
+import type { Question } from '../question/record.js';
+import { adviseOnDefaults } from '../question/tolerance-criterion.js';
 import type { Run } from '../results/run-record.js';
 import type { Seed } from '../simulate/random-streams.js';
 import { findExperiment } from '../specification.js';
 import { decisionsIn } from '../state-space/properties.js';
 import type { ExactResult } from './rounds/exact-search.js';
+import { listProvisos } from './rounds/round-model.js';
 
 export const DEFAULT_STEPS_PER_SIZE = 250_000;
 
@@ -29,6 +33,8 @@ export interface ToleranceRow extends ProtocolSize {
   readonly verdict: 'violated' | 'open';
   /** Present if no attack exists at this size: the exact search has tried every position of the traitors, every input among `values` and every lie, crash or loss. It is absent if the inputs made no difference, or there were no decisions to judge; see `caveats`. */
   readonly proved?: true;
+  /** Present if a proof leaves something out, such as a fault that the system declares. Each is a sentence of the map's caption. */
+  readonly provisos?: readonly string[];
   /** Present if the exact search for `inRounds` has given the verdict, and not the random one. */
   readonly search?: 'exact';
   /** Says why the row is neither proved nor broken by the exact search, although its roles come from `inRounds`: that search did not apply, gave up, or found its proof empty. */
@@ -79,7 +85,7 @@ export interface ToleranceRow extends ProtocolSize {
 
 export interface AttackedSize {
   readonly size: ProtocolSize;
-  readonly question: ToleranceQuestion;
+  readonly question: Question;
   /** The question and the effort, for either search. */
   readonly options: FuzzOptions;
 }
@@ -87,14 +93,8 @@ export interface AttackedSize {
 const NO_TIMERS_WARNING =
   "The protocol has no timers, so it is asynchronous, but synchronous timing hides the attacks that delay a message. Set timing: 'asynchronous'.";
 
-const DISAGREEMENT_ADVICE =
-  'Different decisions count as unsafe. If the nodes are meant to differ, as in an election, give the system an outcome `unsafe`.';
-
 const TIME_LIMIT_WARNING =
   'The time limit ended the search before it had used up its steps. To search longer, raise `limits.seconds`.';
-
-const OUTCOMES_ALONE_ADVICE =
-  "A protocol in rounds is judged as consensus too. If it decides something other than an input, as a commit does, give the option properties: [consistency, termination]. To judge only an outcome, give the options { properties: [atEnd('success', (end, { outcomes }) => outcomes.success(end))], values: 'fixed' }.";
 
 /** @param whyNoProof the reason why the exact search gave no verdict, if it was tried */
 export function createRandomRow(
@@ -142,12 +142,15 @@ export function createRandomRow(
   };
 }
 
-/** @param sampledRuns given if the exact search gave up, and the search for crashes found the attack in so many runs */
+/**
+ * @param sampledRuns given if the exact search gave up, and the search for crashes found the attack in so many runs
+ * @param doubt a warning about a proof
+ */
 export function createExactRow(
   { size, question }: AttackedSize,
   { system, timed, seed }: Problem,
   result: Exclude<ExactResult, { status: 'unknown' }>,
-  sampledRuns?: number,
+  { sampledRuns, doubt }: { readonly sampledRuns?: number; readonly doubt?: string | null | undefined },
 ): ToleranceRow {
   const attack = result.status === 'broken' ? result.verdict : null;
   const [caveat, vacuity] = result.status === 'vacuous' ? result.finding : [];
@@ -155,11 +158,12 @@ export function createExactRow(
     attack?.withoutTraitors && hasOtherFaults(question)
       ? `'${attack.name}' is violated without any fault. ${attack.cause ?? UNKNOWN_CAUSE}`
       : attack && formatCause(attack, 'synchronous');
-  const warning = printWarnings([cause, vacuity, ...reviewQuestion(question, attack)]).join(' ');
+  const provisos = listProvisos(question);
+  const warning = printWarnings([cause, vacuity, doubt, ...reviewQuestion(question, attack)]).join(' ');
   return {
     ...size,
     ...describeVerdict(attack),
-    ...(result.status === 'proved' && { proved: true }),
+    ...(result.status === 'proved' && { proved: true, ...(provisos.length > 0 && { provisos }) }),
     ...(sampledRuns === undefined && { search: 'exact' }),
     steps: result.steps,
     runs: sampledRuns ?? (attack === null ? 0 : 1),
@@ -173,10 +177,10 @@ export function createExactRow(
   };
 }
 
-const hasOtherFaults = ({ conduct, isLossy }: ToleranceQuestion): boolean => conduct === 'crashes' || isLossy;
+const hasOtherFaults = ({ conduct, isLossy }: Question): boolean => conduct === 'crashes' || isLossy;
 
 /** `fuzz` marks a run without traitors, whereas a crash or a loss that was asked for is no sign of a mistake either. */
-function markFaultFree(attack: FuzzVerdict | null, question: ToleranceQuestion): FuzzVerdict | null {
+function markFaultFree(attack: FuzzVerdict | null, question: Question): FuzzVerdict | null {
   if (attack === null || !hasOtherFaults(question)) return attack;
   const { withoutTraitors: _, cause: __, ...plain } = attack;
   const hasFault =
@@ -195,29 +199,29 @@ const describeVerdict = (attack: FuzzVerdict | null) => ({
   attack,
 });
 
-const describeQuestion = (
-  { criterion, timing, outcomes, ownInputs, conduct, isLossy }: ToleranceQuestion,
-  values: ToleranceRow['values'],
-) => ({
-  properties: criterion.properties.map(({ name }) => name),
-  timing,
-  values,
-  ...(conduct === 'crashes' && { strategy: 'crash' as const }),
-  ...(isLossy && { faults: { lose: 'any' as const } }),
-  ...(outcomes.length > 0 && { outcomes }),
-  ...(ownInputs !== null && { inputs: ownInputs }),
-});
+function describeQuestion(question: Question, values: ToleranceRow['values']) {
+  const { system, criterion, timing, conduct, isLossy } = question;
+  const outcomes = criterion.properties.flatMap(({ name, outcome }) => (outcome ? name : []));
+  const keepsInputs = question.values === null || criterion.properties.some(({ onlyFor }) => onlyFor);
+  return {
+    properties: criterion.properties.map(({ name }) => name),
+    timing,
+    values,
+    ...(conduct === 'crashes' && { strategy: 'crash' as const }),
+    ...(isLossy && { faults: { lose: 'any' as const } }),
+    ...(outcomes.length > 0 && { outcomes }),
+    ...(keepsInputs && listInputValues(system).length > 0 && { inputs: system.inputs }),
+  };
+}
 
 /** Lists the warnings on the defaults. A violation without traitors may mean that one of them does not suit the protocol. */
-function reviewQuestion(question: ToleranceQuestion, attack: FuzzVerdict | null): (string | false | null)[] {
-  const { warning, inputSource, outcomes } = question;
-  if (!attack?.withoutTraitors) return [warning];
+function reviewQuestion(question: Question, attack: FuzzVerdict | null): readonly (string | false)[] {
+  const { criterion, inputSource, values } = question;
+  if (!attack?.withoutTraitors) return criterion.omissions;
   return [
-    warning,
-    inputSource === 'messages' && (question.values?.length ?? 0) > 2 && describeBorrowedInputs(question),
-    hasOtherFaults(question)
-      ? attack.name === 'consistency' && 'success' in question.system.outcomes && DISAGREEMENT_ADVICE
-      : outcomes.includes('success') && !outcomes.includes(attack.name) && OUTCOMES_ALONE_ADVICE,
+    ...criterion.omissions,
+    inputSource === 'messages' && (values?.length ?? 0) > 2 && describeBorrowedInputs(question),
+    adviseOnDefaults(question, attack.name),
   ];
 }
 

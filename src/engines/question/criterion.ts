@@ -1,4 +1,5 @@
 /* What success means for a system, and how a run is judged by it. */
+
 import type { End, NodeEnd, System } from '../../model/system.js';
 import { formatList } from '../../util/format-text.js';
 import { callPredicate } from '../results/end-state.js';
@@ -16,66 +17,80 @@ import {
   unanimity,
   validity,
 } from '../state-space/properties.js';
+import { describeVerdicts } from './criterion-wording.js';
 import { markStoppedNodes } from './faulty-nodes.js';
-
-export interface Criterion {
-  /**
-   * Where the properties come from. The first that applies is used: the option `properties`, the specification of a built-in protocol,
-   * the system's outcome `success`, or else the properties of consensus.
-   */
-  readonly source: 'properties' | 'built-in' | 'outcome' | 'consensus';
-  /** Completes "Success means that …". */
-  readonly description: string;
-  /** Replaces the description in a caption. Empty if the caption is better without one. */
-  readonly caption?: string;
-  readonly properties: readonly Property[];
-  /**
-   * Those of `properties` that must be evaluated in every state, because the end of a run does not show their verdict. Empty unless
-   * `source` is 'properties'.
-   */
-  readonly transient: readonly Property[];
-  /** Whether the nodes are meant to decide different values, as in an election. Present only if `source` is 'outcome'. */
-  readonly allowsDisagreement?: boolean;
-  /** The nodes that an outcome `success` does not expect to decide, such as the replicas of a client. */
-  readonly passiveNodes?: readonly number[];
-}
-
-/** What the grid and a protocol's runs without faults say about its problem. */
-export interface ProblemTraits extends Pick<Criterion, 'allowsDisagreement' | 'passiveNodes'> {
-  /** Whether traitors may lie, which weakens validity. False if they only crash. */
-  readonly hasTraitors: boolean;
-}
+import type { Asked, Condition, Criterion, ProblemTraits, Rules } from './record.js';
 
 /** Whether the user has given the system this outcome. Those of a built-in protocol are part of its properties. */
 export const hasOwnOutcome = ({ outcomes }: System, name: string): boolean =>
   name in outcomes && !specifications.has(outcomes);
 
-/** The outcome `success`. It is written for the end of a run, and may throw earlier. `judgeEnd` reports what it throws there. */
-export const successOutcome = atEnd('success', (end, { outcomes }) => {
-  try {
-    return outcomes.success?.(end) === true;
-  } catch {
-    return false;
-  }
-});
+/**
+ * Makes a property of an outcome, which holds if that gives the wanted answer. An outcome is written for the end of a run, and may throw
+ * or return anything earlier. `judgeEnd` and `evaluateOutcomes` report what it does at the end.
+ */
+function requireOutcome(name: string, outcome: 'success' | 'unsafe', wanted: boolean) {
+  const property = atEnd(name, (end, { outcomes }) => {
+    try {
+      return outcomes[outcome]?.(end) === wanted;
+    } catch {
+      return false;
+    }
+  });
+  return { ...property, outcome };
+}
 
-/** The outcome `unsafe`, as a property that the searches can try to violate. An outcome that throws does not show a run to be safe. */
-export const safeOutcome = atEnd('not unsafe', (end, { outcomes }) => {
-  try {
-    return outcomes.unsafe?.(end) !== true;
-  } catch {
-    return false;
-  }
-});
+export const successOutcome = requireOutcome('success', 'success', true);
+export const safeOutcome = requireOutcome('not unsafe', 'unsafe', false);
 
 /** Beside the user's properties, one of which may be called 'success' too. */
 const addedOutcome = { ...successOutcome, name: 'outcomes.success' };
 
-export function chooseCriterion(
+/** Names a property for a reader. Data keeps the name 'not unsafe'. */
+export const nameProperty = (name: string): string => (name === safeOutcome.name ? 'safety' : name);
+
+/** Completes "The run violates …". */
+export const quoteProperty = (name: string, [open, close] = "''"): string =>
+  name === safeOutcome.name
+    ? `safety, as the outcome ${open}unsafe${close} defines it`
+    : `${open}${name}${close}`;
+
+export const needsSuccessOutcome = ({ properties }: Rules): boolean =>
+  properties.some(({ outcome }) => outcome === 'success');
+
+export const keepsDecisions = always('unchanged decisions', ({ nodes }) => !nodes.some(hasChangedDecision));
+
+export const broadcastAgreement: Condition = { ...consistency, sees: 'decisions', excusesSender: true };
+
+/** The agreement that is checked by default. The textbook's broadcast asks nothing of a sender that crashes. */
+export function chooseAgreement({ inputs }: System, conduct: Asked['conduct']): Condition {
+  const isBroadcast = inputs.filter((input) => input !== null).length === 1;
+  return isBroadcast && conduct === 'crashes' ? broadcastAgreement : consistency;
+}
+
+export function chooseCriterion(system: System, asked: Asked, traits: ProblemTraits): Criterion {
+  const agreement = chooseAgreement(system, asked.conduct);
+  const rules = chooseRules(system, asked.properties, agreement, traits);
+  const { source, properties, allowsDisagreement } = rules;
+  const own = VERDICTS.filter((name) => hasOwnOutcome(system, name));
+  const invariants = properties.filter(({ kind }) => kind === 'always');
+  const usual = source === 'outcome' ? [allowsDisagreement ? keepsDecisions : agreement] : invariants;
+  return {
+    ...rules,
+    safety: own.includes('unsafe') ? [...(source === 'properties' ? invariants : []), safeOutcome] : usual,
+    transient: asked.properties?.filter((one) => !one.isFinal && !judgesOutcomes(one)) ?? [],
+    isSettledByProperties: own.length === 0,
+    wording: describeVerdicts(rules, system, own),
+    omissions: [],
+  };
+}
+
+function chooseRules(
   system: System,
   given: readonly Property[] | undefined,
+  agreement: Condition,
   { hasTraitors, allowsDisagreement = false, passiveNodes = [] }: ProblemTraits,
-): Criterion {
+): Rules {
   if (given !== undefined) {
     const added = hasOwnOutcome(system, 'success') ? [addedOutcome] : [];
     const names = formatList(given.map(({ name }) => `“${name}”`));
@@ -83,7 +98,6 @@ export function chooseCriterion(
       source: 'properties',
       description: `the run satisfies ${names}${added.length > 0 ? ', as well as the system’s outcome “success”' : ''}`,
       properties: added.length > 0 ? [...given, ...added] : given,
-      transient: given.filter((one) => !one.isFinal && !judgesOutcomes(one)),
       passiveNodes,
     };
   }
@@ -94,7 +108,6 @@ export function chooseCriterion(
       description: declared.success,
       ...(declared.isTextbook && { caption: '' }),
       properties: declared.properties,
-      transient: [],
     };
   if ('success' in system.outcomes)
     return {
@@ -103,7 +116,6 @@ export function chooseCriterion(
       // Only its author can put it into words.
       caption: '',
       properties: [successOutcome],
-      transient: [],
       allowsDisagreement,
       passiveNodes,
     };
@@ -118,8 +130,7 @@ export function chooseCriterion(
     source: 'consensus',
     description: `consensus is reached (${names})${isAmbiguous ? ', because no outcome is named “success”' : ''}`,
     caption: isAmbiguous ? `${names} hold` : '',
-    properties: [consistency, ...(hasInputs ? valid : []), termination],
-    transient: [],
+    properties: [agreement, ...(hasInputs ? valid : []), termination],
   };
 }
 
@@ -153,13 +164,13 @@ export type Verdict = { readonly [name in (typeof VERDICTS)[number]]: boolean } 
  * @param settled the verdicts that earlier states have given to transient properties
  */
 export function judgeEnd(
-  { source, properties, allowsDisagreement, passiveNodes = [] }: Criterion,
+  { source, properties, safety, passiveNodes = [] }: Criterion,
   system: System,
   end: End,
   settled?: ReadonlyMap<Property, boolean>,
 ): Verdict {
   const holds = (property: Property): boolean =>
-    settled?.get(property) ?? evaluatePredicate(property, end, system);
+    (settled?.get(property) ?? evaluatePredicate(property, end, system)) || isExcused(property, system, end);
   const [ownSuccess, ownUnsafe, ownUndecided] = VERDICTS.map((name) =>
     hasOwnOutcome(system, name)
       ? callPredicate(`The outcome '${name}'`, system.outcomes[name] as (end: End) => boolean, end)
@@ -167,13 +178,12 @@ export function judgeEnd(
   );
   const failsForLackOfDecision = ownSuccess === false && lacksDecision(end, passiveNodes);
   if (source === 'outcome') {
-    const unsafe =
-      ownUnsafe ?? (allowsDisagreement ? end.nodes.some(hasChangedDecision) : !holds(consistency));
+    const unsafe = ownUnsafe ?? !safety.every(holds);
     const undecided = ownUndecided ?? (!unsafe && failsForLackOfDecision);
     return { success: ownSuccess === true, unsafe, undecided, violated: [] };
   }
   const violated = properties.filter((property) =>
-    property === addedOutcome ? !ownSuccess : !holds(property) && !isExcused(property, system, end),
+    property === addedOutcome ? !ownSuccess : !holds(property),
   );
   const isAbandoned = properties.includes(termination) && haveAllFailedUndecided(end);
   const success = violated.length === 0 && !isAbandoned;
@@ -187,15 +197,11 @@ export function judgeEnd(
     : { success, unsafe: isHarmful, undecided: isStuck || ownUndecided === true, violated };
 }
 
-export const keepsDecisions = always('unchanged decisions', ({ nodes }) => !nodes.some(hasChangedDecision));
-
-/** Lists the properties whose violation makes `judgeEnd` count a run as unsafe. */
-export function listSafetyProperties(criterion: Criterion, system: System): Property[] {
-  const { source, properties, allowsDisagreement } = criterion;
-  const invariants = properties.filter(({ kind }) => kind === 'always');
-  if (hasOwnOutcome(system, 'unsafe')) return [...(source === 'properties' ? invariants : []), safeOutcome];
-  return source === 'outcome' ? [allowsDisagreement ? keepsDecisions : consistency] : invariants;
-}
+/** Lists the conditions behind a verdict. A run that is judged by outcomes violates none of `properties` when it is unsafe. */
+export const listViolated = (
+  { source, safety }: Criterion,
+  { unsafe, violated }: Verdict,
+): readonly Property[] => (source === 'outcome' && unsafe ? safety : violated);
 
 /**
  * Whether a property still judges nodes when they are faulty, so that their fault alone violates it.
@@ -231,14 +237,6 @@ export function countsFaultyNodes(
 
 export const SKIP_FAULTY_NODES = 'Skip them, as in (node) => node.crashed || node.byzantine || …';
 
-/** Whether any run could count as undecided: a decision is awaited, or there is a liveness property or an outcome `undecided`. */
-export function canBeUndecided({ properties, passiveNodes = [] }: Criterion, system: System): boolean {
-  const awaitsDecision = hasOwnOutcome(system, 'success') && passiveNodes.length < system.nodes;
-  const isLiveness = ({ kind, holds }: Property): boolean =>
-    kind !== 'always' && holds !== successOutcome.holds;
-  return awaitsDecision || properties.some(isLiveness) || hasOwnOutcome(system, 'undecided');
-}
-
 /** If the only node that decides without faults has crashed, another must take its place. */
 function lacksDecision(end: End, passiveNodes: readonly number[]): boolean {
   if (passiveNodes.length === end.nodes.length) return false;
@@ -256,8 +254,13 @@ export function isTrueOf(property: Property, end: End, system: System): boolean 
   }
 }
 
-/** Whether a property is violated only because it demands the input of a sender that has crashed, which nobody may have heard. */
-export function isExcused(property: Property, system: System, { nodes }: End): boolean {
+/** Whether a property is violated only because it demands the input or the decision of a crashed sender, which nobody may have heard. */
+export function isExcused(property: Condition, system: System, { nodes }: End): boolean {
+  if (property.excusesSender)
+    return (
+      decisionsIn({ nodes: nodes.filter(({ crashed }, id) => !crashed || system.inputs[id] === null) })
+        .length <= 1
+    );
   if (property === unanimity || property === validity)
     return (
       system.inputs.includes(null) &&

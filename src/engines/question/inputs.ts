@@ -1,4 +1,5 @@
 /* Chooses the inputs that a search tries. The manual's reference for `compare` has the same rules in the same order. */
+
 import { findRoundProtocol } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
@@ -9,45 +10,81 @@ import { isInRounds } from '../attacks/rounds/round-model.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import type { Run } from '../results/run-record.js';
 import { type ProbeLimits, probe } from '../simulate/check-setup.js';
+import type { Specification } from '../specification.js';
 import { decisionsIn, type Property } from '../state-space/properties.js';
 import { hasOwnOutcome, isTrueOf, successOutcome } from './criterion.js';
 import { markStoppedNodes } from './faulty-nodes.js';
+import type { Asked, Conditions, Inputs } from './record.js';
+import { listConditions } from './tolerance-criterion.js';
 
-/** The inputs of a question, as plain data. */
-export interface Inputs {
-  /** The values of which every combination is an input. Null if the system keeps its own inputs. */
-  readonly values: readonly Value[] | null;
-  /** Where they come from: the option `values`, the system's `inputs`, the values of its messages in round 1, or a pair of bits. */
-  readonly inputSource: 'option' | 'system' | 'messages' | 'bits';
-}
-
-export interface InputRequest {
-  /** The options of that name. */
-  readonly values?: readonly Value[] | 'fixed' | undefined;
-  readonly properties?: readonly Property[] | undefined;
-  /** Whether a system's own inputs are varied without the option `values`. */
-  readonly variesInputs: boolean;
-  /** Whether traitors may lie. */
-  readonly hasTraitors: boolean;
+interface InputRequest {
+  readonly asked: Asked;
+  readonly conditions: Conditions;
+  /** Present for a built-in protocol whose model applies. */
+  readonly model: Specification | undefined;
   readonly limits: ProbeLimits;
 }
 
 const KEPT: Inputs = { values: null, inputSource: 'system' };
+const KEPT_FOR_OUTCOME: Inputs = { values: null, inputSource: 'outcome' };
 
 const PAIRS: readonly Inputs[] = [BITS, [false, true]].map((values) => ({ values, inputSource: 'bits' }));
 
-export function chooseInputs(system: System, request: InputRequest): Inputs {
-  const { values, properties, variesInputs, hasTraitors, limits } = request;
-  if (values !== undefined) return { values: values === 'fixed' ? null : values, inputSource: 'option' };
-  // An outcome does not see the inputs, so it may count on the system's own.
+const fromOption = (values: NonNullable<Asked['values']>): Inputs => ({
+  values: values === 'fixed' ? null : values,
+  inputSource: 'option',
+});
+
+/** Chooses the inputs of `compare`. */
+export function chooseTrialInputs(
+  system: System,
+  { asked, conditions, model, limits }: InputRequest,
+): Inputs {
+  const { values, properties } = asked;
+  const hasInputs = listInputValues(system).length > 0;
+  // The option is for all protocols of a call, so a built-in one takes only what suits it.
+  if (model?.needsWorstInputs?.(system.parameters))
+    return fromOption(Array.isArray(values) && values.every((value) => BITS.includes(value)) ? values : BITS);
+  if (model && !(model.timing && hasInputs)) return fromOption('fixed');
+  if (values !== undefined) return fromOption(values);
+  if (hasInputs && !conditions.variesInputs) return KEPT;
+
   const hasOutcome = hasOwnOutcome(system, 'success');
-  if (hasOutcome && !properties) return KEPT;
-  const possible = listPossibleInputs(system);
-  if (listInputValues(system).length === 0)
-    return findReadInputs(system, limits) ?? (hasTraitors && isConstant(system, limits) ? possible : KEPT);
-  if (!variesInputs) return KEPT;
-  const needsOwn = hasOutcome && needsOwnInputs(system, possible.values ?? [], properties ?? [], limits);
-  return needsOwn ? KEPT : possible;
+  if (hasOutcome && !properties) return KEPT_FOR_OUTCOME;
+  const varied = varyInputs(system, { exposesConstant: conditions.hasTraitors }, limits);
+  if (!hasOutcome || !properties) return varied;
+  const keepsOwn =
+    varied.values === null || (hasInputs && needsOwnInputs(system, varied.values, properties, limits));
+  return keepsOwn ? KEPT_FOR_OUTCOME : varied;
+}
+
+/** Chooses the inputs of `tolerance`. */
+export function chooseSearchInputs(
+  system: System,
+  { asked, conditions, model, limits }: InputRequest,
+): Inputs {
+  const values = asked.values ?? (model?.needsWorstInputs && BITS);
+  if (values !== undefined) return fromOption(values);
+  if (listInputValues(system).length > 0 && listConditions(system, asked, conditions).properties.length === 0)
+    return KEPT_FOR_OUTCOME;
+  const varied = varyInputs(system, { exposesConstant: true }, limits);
+  // Consensus in rounds must respect its inputs, even if the nodes never read them.
+  return varied.values === null && isInRounds(system) ? listPossibleInputs(system) : varied;
+}
+
+/**
+ * Returns the possible inputs, unless the system has none and no candidates make a difference to it.
+ *
+ * @param exposesConstant whether a protocol that always decides the same gets inputs even then
+ */
+export function varyInputs(
+  system: System,
+  { exposesConstant }: { readonly exposesConstant: boolean },
+  limits: ProbeLimits,
+): Inputs {
+  if (listInputValues(system).length > 0) return listPossibleInputs(system);
+  const read = findReadInputs(system, limits);
+  return read ?? (exposesConstant && isConstant(system, limits) ? listPossibleInputs(system) : KEPT);
 }
 
 /** Lists what a protocol's inputs may be, the likeliest first. A protocol in rounds often starts by sending its input. */
@@ -108,6 +145,12 @@ function findReadInputs(system: System, limits: ProbeLimits): Inputs | undefined
   }
   // A handler fails on some values only. The search then reports that, with the run that leads there.
   return candidates.find((inputs) => listRuns(inputs).includes(null) && listRuns(inputs).some(Boolean));
+}
+
+/** Whether the nodes of a system without inputs act differently when they get one. */
+export function noticesInputs(system: System, limits: ProbeLimits): boolean {
+  const [without, given] = [null, 1].map((input) => probeWith(system, input, 0, limits));
+  return JSON.stringify([without?.messages, without?.end]) !== JSON.stringify([given?.messages, given?.end]);
 }
 
 /** Whether every node decides the same value even if it hears nothing, as in "always decide 0". Only inputs can expose that. */

@@ -1,42 +1,82 @@
 /*
- * Resolves a call of `compare` or `tolerance` into the question that it asks of one system. The searches and the captions read that
- * record, and have no defaults of their own. The command line and the grader call these two functions, so they ask the same.
+ * Resolves a call of `compare` or `tolerance` into the question that it asks of one system. The command line, the table and the
+ * grader ask the same as these two functions.
  */
+
 import { longestDelay } from '../../model/network.js';
 import type { System } from '../../model/system.js';
 import { checkPlainValue, type Value } from '../../model/values/value.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import type { RoundFaults } from '../attacks/rounds/round-model.js';
+import { isInRounds } from '../attacks/rounds/round-model.js';
 import { hasTimers } from '../fuzz/diagnostics/caveats.js';
-import type { FuzzOptions, Timing } from '../fuzz/options.js';
+import type { FuzzOptions } from '../fuzz/options.js';
 import { fillInputs, listInputValues } from '../fuzz/timed/inputs.js';
 import type { ProbeLimits } from '../simulate/check-setup.js';
 import { expectsMalformed, specifications } from '../specification.js';
-import { checkProperties, type Property } from '../state-space/properties.js';
-import { type Criterion, chooseCriterion, type ProblemTraits } from './criterion.js';
-import { chooseInputs, type Inputs } from './inputs.js';
+import { checkProperties } from '../state-space/properties.js';
+import { chooseCriterion } from './criterion.js';
+import { chooseSearchInputs, chooseTrialInputs } from './inputs.js';
+import type { Asked, Conditions, Question } from './record.js';
+import { chooseToleranceCriterion } from './tolerance-criterion.js';
 
-/** The inputs, what is judged, the faults and the timing. Only the number of traitors is left to each search. */
-export interface Question extends Inputs {
-  /** It has the faults that need no adversary, such as loss. */
-  readonly system: System;
-  readonly criterion: Criterion;
-  /** What the faulty nodes do: say anything, say nothing, or follow the protocol until they crash. */
-  readonly conduct: RoundFaults['conduct'];
-  /** Whether traitors may send malformed messages. */
-  readonly malformed: boolean;
-  readonly timing: Timing;
+/** Every way in which the two functions differ. "How `compare` and `tolerance` differ" in docs/compare-reference.md has the same table. */
+const DEFAULTS = {
+  /** Whether a built-in protocol keeps its timing and its inputs if the user replaces its properties. */
+  keepsModel: { compare: true, tolerance: false },
+  isSynchronous: {
+    compare: (system: System): boolean => hasTimers(system) && longestDelay(system.network.delay) < Infinity,
+    tolerance: isInRounds,
+  },
+  chooseInputs: { compare: chooseTrialInputs, tolerance: chooseSearchInputs },
+  /** Whether a system without inputs gets the first of the values, for runs outside a search. */
+  fillsInputs: { compare: true, tolerance: false },
+  chooseCriterion: { compare: chooseCriterion, tolerance: chooseToleranceCriterion },
+};
+
+export function resolveQuestion(
+  caller: 'compare' | 'tolerance',
+  built: System,
+  asked: Asked,
+  given: Conditions,
+  limits: ProbeLimits = {},
+): Question {
+  const keepsModel = DEFAULTS.keepsModel[caller] || !asked.properties;
+  const model = keepsModel ? specifications.get(built.outcomes) : undefined;
+  const hasTraitors = given.hasTraitors || Object.keys(built.faults.byzantine).length > 0;
+  const conditions = { ...given, hasTraitors };
+  const { values, inputSource } =
+    given.inputs ?? DEFAULTS.chooseInputs[caller](built, { asked, conditions, model, limits });
+  const needsInputs = DEFAULTS.fillsInputs[caller] && values !== null && listInputValues(built).length === 0;
+  const system = needsInputs ? { ...built, inputs: fillInputs(built, values[0] as Value) } : built;
+  const timing = DEFAULTS.isSynchronous[caller](system) ? 'synchronous' : 'asynchronous';
+  return {
+    system,
+    values,
+    inputSource,
+    criterion: DEFAULTS.chooseCriterion[caller](system, asked, conditions),
+    conduct: asked.conduct ?? 'lies',
+    isLossy: asked.isLossy ?? false,
+    malformed: asked.malformed ?? (!keepsModel || expectsMalformed(system)),
+    timing: asked.timing ?? model?.timing ?? timing,
+  };
 }
 
-/** The options that shape a question, as the user has given them. */
-export interface Asked {
-  readonly properties?: readonly Property[] | undefined;
-  readonly values?: readonly Value[] | 'fixed' | undefined;
-  readonly timing?: Timing | undefined;
-  readonly malformed?: boolean | undefined;
-  /** Default: 'lies'. */
-  readonly conduct?: Question['conduct'] | undefined;
+/** Puts a question into the terms of `fuzz`, whose problem the exact search takes too. */
+export const toFuzzOptions = ({ criterion, values, timing, malformed }: Question, traitors: number) =>
+  ({
+    properties: criterion.properties,
+    faults: { byzantine: traitors },
+    values: values ?? 'fixed',
+    timing,
+    malformed,
+  }) satisfies FuzzOptions;
+
+/** Leaves out values that `fuzz` takes from the system by itself, because it then warns if there is none, or only one. */
+export function toToleranceOptions(question: Question, traitors: number): FuzzOptions {
+  const { values, ...options } = toFuzzOptions(question, traitors);
+  const isOrdered = isInRounds(question.system) && (question.values?.length ?? 0) > 1;
+  return question.inputSource === 'system' && !isOrdered ? options : { ...options, values };
 }
 
 /** @param caller names the public function in errors */
@@ -64,45 +104,3 @@ export function checkViolableProperties(caller: string, given: unknown): void {
     );
   }
 }
-
-/** What the rest of a call says about its question. */
-export interface Conditions extends ProblemTraits {
-  /** Whether a system's own inputs are varied without the option `values`. */
-  readonly variesInputs: boolean;
-  /** Set once the inputs have been chosen, so that all loss rates and threads have the same. */
-  readonly inputs?: Inputs;
-}
-
-export function resolveQuestion(
-  built: System,
-  asked: Asked,
-  conditions: Conditions,
-  limits: ProbeLimits = {},
-): Question {
-  const specification = specifications.get(built.outcomes);
-  const hasTraitors = conditions.hasTraitors || Object.keys(built.faults.byzantine).length > 0;
-  const { values, inputSource } =
-    conditions.inputs ?? chooseInputs(built, { ...asked, ...conditions, hasTraitors, limits });
-  const needsInputs = values !== null && listInputValues(built).length === 0;
-  const system = needsInputs ? { ...built, inputs: fillInputs(built, values[0] as Value) } : built;
-  const isSynchronous = hasTimers(system) && longestDelay(system.network.delay) < Infinity;
-  return {
-    system,
-    values,
-    inputSource,
-    criterion: chooseCriterion(system, asked.properties, { ...conditions, hasTraitors }),
-    conduct: asked.conduct ?? 'lies',
-    malformed: asked.malformed ?? expectsMalformed(system),
-    timing: asked.timing ?? specification?.timing ?? (isSynchronous ? 'synchronous' : 'asynchronous'),
-  };
-}
-
-/** Puts a question into the terms of `fuzz`, whose problem the exact search takes too. */
-export const toFuzzOptions = ({ criterion, values, timing, malformed }: Question, traitors: number) =>
-  ({
-    properties: criterion.properties,
-    faults: { byzantine: traitors },
-    values: values ?? 'fixed',
-    timing,
-    malformed,
-  }) satisfies FuzzOptions;

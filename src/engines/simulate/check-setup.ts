@@ -80,19 +80,21 @@ function findMisnamedParameter(source: string, grid: object): string | null {
   return `The grid has ${formatNames(unread)}, which your function does not read, and lacks ${formatNames(absent)}, which it does. Use the same names in both.`;
 }
 
-/** Calls `build` once. Prints and returns a warning if it draws random numbers, which the trials would then share. */
-export function warnOfRandomSystem(build: () => System): string | null {
-  let warning: string | null = null;
+/** Calls `build`, and warns if it draws random numbers, which the trials would then share. */
+export function watchRandomness<Built>(build: () => Built, warn: (warning: string) => void): Built {
+  let source: string | undefined;
   const mark = wrapSources();
   try {
-    watchSources(build, ({ path }) => {
-      if (getSourceKind(path) !== 'random') return;
-      warning = `Your function calls ${path}() while it builds a system. It runs for each point of the grid, not for each trial, so the trials share what it draws, and the seed does not repeat it. Use constant inputs, or let each node draw its own with node.toss.`;
+    return watchSources(build, ({ path }) => {
+      if (getSourceKind(path) === 'random') source = path;
     });
   } finally {
     restoreSources(mark);
+    if (source !== undefined)
+      warn(
+        `Your function calls ${source}() while it builds a system. It runs for each point of the grid, not for each trial, so the trials share what it draws, and the seed does not repeat it. Use constant inputs, or let each node draw its own with node.toss.`,
+      );
   }
-  return print(warning);
 }
 
 function print(warning: string | null): string | null {

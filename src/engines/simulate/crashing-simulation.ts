@@ -3,8 +3,10 @@
  * runs with different crashes share one step cache.
  */
 
-import type { Local } from '../../model/step/local-step.js';
+import type { NodeEvent } from '../../model/event.js';
+import { countSendsBeforeDecision, type Local, localStep } from '../../model/step/local-step.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
+import { runMuted } from '../../util/mute-console.js';
 import type { Run, RunEvent, Writable } from '../results/run-record.js';
 import { typeOf } from '../state-space/handler-activity.js';
 import type { StreamState } from './random-streams.js';
@@ -13,8 +15,8 @@ import { Simulation, type TrialObserver } from './simulation.js';
 import { isSend } from './step-cache.js';
 
 /**
- * A point at which a node can crash: one of its broadcasts, a step in which it starts or decides without sending, or the end of a
- * step in which it decides. A step's consecutive sends of one type to different nodes count as one broadcast.
+ * A point at which a node can crash: one of its broadcasts, a start without any, and the moments just before and just after a decision,
+ * unless a broadcast of the same step stands there. A step's consecutive sends of one type to different nodes count as one broadcast.
  */
 export interface CrashPoint {
   readonly node: number;
@@ -28,7 +30,7 @@ export interface CrashPoint {
   readonly time: number;
 }
 
-/** A node stops for good at one of its crash points. A decision of the interrupted step does not take effect. */
+/** A node stops for good at one of its crash points. A decision of the interrupted step stands if it came before that point. */
 export interface Stop extends Pick<CrashPoint, 'node' | 'index'> {
   /** The nodes to which the interrupted broadcast is still sent. */
   readonly reached: readonly number[];
@@ -37,6 +39,8 @@ export interface Stop extends Pick<CrashPoint, 'node' | 'index'> {
 /** A stop that has happened. */
 export interface Interruption extends Stop, Pick<CrashPoint, 'recipients' | 'isAfterDecision'> {
   readonly time: number;
+  /** Whether it has decided earlier in the interrupted step. */
+  readonly keepsDecision: boolean;
   /** What it was sending: to a node that it still reached, if there is one. Null without recipients. */
   readonly message: Value;
 }
@@ -48,6 +52,7 @@ export class CrashingSimulation extends Simulation {
   laterPoints: CrashPoint[] = [];
   interruptions: Interruption[] = [];
   private readonly passed = new Int32Array(this.system.nodes);
+  private readonly sendsBeforeDecision = new WeakMap<Local, Map<NodeEvent, number>>();
 
   override trial(stream: StreamState, observer: TrialObserver | null = null, maxEvents?: number): boolean {
     this.passed.fill(0);
@@ -58,16 +63,26 @@ export class CrashingSimulation extends Simulation {
 
   protected override takeStep(node: number, local: number, event: number): void {
     const { cache } = this.steps;
-    const { started, decisions } = cache.locals[local] as Local;
+    const before = cache.locals[local] as Local;
+    const cause = cache.events[event] as NodeEvent;
     const result = this.steps.execute(node, local, event, this.eventCount);
     this.states[node] = cache.next[result] as number;
-
+    const after = cache.locals[this.states[node] as number] as Local;
+    const hasDecided = after.decisions.length > before.decisions.length;
     const first = cache.effectsFrom[result] as number;
     const end = cache.effectsFrom[result + 1] as number;
+    const decidedAfter = !hasDecided
+      ? Infinity
+      : first === end
+        ? 0
+        : this.locateDecision(node, before, cause);
+
+    let stop = decidedAfter === 0 ? this.passPoint(node, []) : undefined;
+    let keepsDecision = false;
     let recipients: number[] | undefined;
     let type: string | undefined;
-    let stop: Stop | undefined;
     let message: Value = null;
+    let sends = 0;
     for (let i = first; i < end; i++) {
       const effect = cache.effects[i] as number;
       if (!isSend(effect)) {
@@ -76,29 +91,33 @@ export class CrashingSimulation extends Simulation {
       }
       const to = cache.to[effect] as number;
       const { message: next } = cache.events[effect] as { message: Value };
-      if (recipients === undefined || typeOf(next) !== type || recipients.includes(to)) {
+      if (
+        recipients === undefined ||
+        typeOf(next) !== type ||
+        recipients.includes(to) ||
+        sends === decidedAfter
+      ) {
         if (stop) break;
         type = typeOf(next);
         recipients = [];
+        keepsDecision = sends >= decidedAfter;
         stop = this.passPoint(node, recipients);
       }
+      sends++;
       recipients.push(to);
       const isSent = stop === undefined || stop.reached.includes(to);
       if (stop && (isSent || message === null)) message = next;
       if (isSent) this.sendMessage(node, effect, i - first);
     }
-    const after = cache.locals[this.states[node] as number] as Local;
-    const hasDecided = after.decisions.length > decisions.length;
-    if (recipients === undefined && (hasDecided || after.started !== started))
-      stop = this.passPoint(node, []);
-    const isAfterDecision = hasDecided && stop === undefined;
-    if (isAfterDecision) {
+    const isAfterDecision = stop === undefined && sends === decidedAfter;
+    if (isAfterDecision || (sends === 0 && !hasDecided && after.started !== before.started)) {
       recipients = [];
-      stop = this.passPoint(node, recipients, true);
+      keepsDecision = isAfterDecision;
+      stop = this.passPoint(node, recipients, isAfterDecision);
     }
     if (stop === undefined) return;
 
-    if (hasDecided && !isAfterDecision) this.replaceLocal(node, { ...after, decisions });
+    if (hasDecided && !keepsDecision) this.replaceLocal(node, { ...after, decisions: before.decisions });
     const { index, reached } = stop;
     this.interruptions.push({
       node,
@@ -106,11 +125,23 @@ export class CrashingSimulation extends Simulation {
       reached,
       recipients: recipients ?? [],
       isAfterDecision,
+      keepsDecision,
       time: this.clock,
       message,
     });
     this.immediate.unshift(cache.event(node, { event: 'crash' }));
     this.laterPoints = [];
+  }
+
+  /** Counts the sends of a step before its decision. The step cache does not keep that order, so the step is repeated once. */
+  private locateDecision(node: number, before: Local, event: NodeEvent): number {
+    const known = this.sendsBeforeDecision.get(before) ?? new Map<NodeEvent, number>();
+    this.sendsBeforeDecision.set(before, known);
+    if (!known.has(event)) {
+      const step = runMuted(() => localStep(this.system, node, before, event));
+      known.set(event, countSendsBeforeDecision(step, node));
+    }
+    return known.get(event) as number;
   }
 
   /** Records a crash point, and returns the stop that is planned for it. */

@@ -58,6 +58,10 @@ export function listSettings(system: System): Parameters {
   return { nodes, ...Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== null)) };
 }
 
+/** Counts the faulty nodes in a setting that `listSettings` has made, as in '[0, 2]'. Null for any other value. */
+export const countListedNodes = (setting: unknown): number | null =>
+  typeof setting === 'string' && /^\[\d+(, \d+)*\]$/.test(setting) ? JSON.parse(setting).length : null;
+
 export function recordOrigin(
   sample: {
     readonly outcomes: object;

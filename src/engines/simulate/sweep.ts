@@ -5,8 +5,9 @@ import { drainVisibly } from '../../util/drain-generator.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatCount, formatList } from '../../util/format-text.js';
 import { markAsCache } from '../../util/memoize.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { findUnproven, printNotice } from '../results/unproven-results.js';
-import { warnOfGrid, warnOfRandomSystem, warnOfSweep } from './check-setup.js';
+import { warnOfGrid, warnOfSweep, watchRandomness } from './check-setup.js';
 import { resolveSampleOptions } from './count-outcomes.js';
 import type { Seed } from './random-streams.js';
 import { buildSample, type Counts, type Sample, type SampleOptions, simulatePointSteps } from './sample.js';
@@ -150,8 +151,16 @@ export function* sweepSteps<Outcome extends string>(
     return system;
   };
   const of = combinations.length;
-  const randomness = warnOfRandomSystem(() => systemAt(0));
-  const steps = simulatePointSteps('sweep', systemAt, [...combinations.keys()], given);
+  let randomness: string | null = null;
+  const watchBuild = (point: number): System =>
+    watchRandomness(
+      () => systemAt(point),
+      (warning) => {
+        if (randomness === null) printWarning(warning);
+        randomness ??= warning;
+      },
+    );
+  const steps = simulatePointSteps('sweep', systemAt, [...combinations.keys()], given, watchBuild);
   let done = 0;
   let lastYield = performance.now();
   let step = steps.next();

@@ -123,7 +123,8 @@ function markDecisionsOnly(property: Property): Property {
 
 /** Whether a property is a built-in one, whose answer changes only when a node decides, crashes or recovers. */
 export const judgesOutcomes = ({ holds }: Property): boolean =>
-  decisionPredicates.has(holds) || holds === termination.holds || holds === totality.holds;
+  decisionPredicates.has(holds) ||
+  [termination, totality, survivorAgreement].some((one) => one.holds === holds);
 
 /** A plain copy, with `sees` if the property declares it or merely renames a built-in one. */
 export function resolveSees(property: Property): Property {
@@ -154,7 +155,7 @@ export function decisionsIn({ nodes }: End): Value[] {
 
 /**
  * Consistency (also called agreement), as on the slide "Fault Tolerance": non-Byzantine nodes decide at most one
- * value.
+ * value. A node that crashes after its decision counts too, so this is *uniform* agreement. See also {@link survivorAgreement}.
  *
  * @example
  * explore(paxosRound({ nodes: 3, loss: 0 }), { properties: [consistency] }).properties[0].verdict   // 'holds'
@@ -162,6 +163,23 @@ export function decisionsIn({ nodes }: End): Value[] {
 export const consistency: Property = markDecisionsOnly(
   always('consistency', (at) => decisionsIn(at).length <= 1),
 );
+
+/**
+ * Agreement among the survivors: the nodes that are neither crashed nor Byzantine decide at most one value. It is weaker than
+ * {@link consistency}, and all that protocols such as early-stopping consensus promise.
+ *
+ * @example
+ * const pair = system({ nodes: 2, role: ownBit, inputs: [0, 1], faults: { crash: [{ node: 0, at: 1 }] } });
+ * const { end } = run(pair);
+ * [consistency.holds(end, pair), survivorAgreement.holds(end, pair)]   // [false, true]
+ */
+export const survivorAgreement: Property = always(
+  'survivorAgreement',
+  ({ nodes }) => decisionsIn({ nodes: nodes.filter(({ crashed }) => !crashed) }).length <= 1,
+);
+
+export const isAgreement = ({ holds }: Property): boolean =>
+  holds === consistency.holds || holds === survivorAgreement.holds;
 
 /**
  * Validity: every decided value is some node's input. That includes a traitor's, so with traitors use {@link unanimity}

@@ -1,4 +1,5 @@
 import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
+import { nameProperty } from '../../engines/question/criterion.js';
 import { checkFunction, checkString, formatValue, isRecord } from '../../util/argument-checks.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -6,7 +7,7 @@ import { formatList } from '../../util/format-text.js';
 import { attachBelow } from '../../util/result-display.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
 import { nameSystem } from '../charts/captions.js';
-import { nameProtocol } from '../charts/describe-scope.js';
+import { nameProtocol } from '../charts/describe-subject.js';
 import { isSweep } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { FigureSource } from '../core/figure-types.js';
@@ -215,7 +216,7 @@ function styleCell(row: NamedRow): CellStyle {
   return {
     ...STYLES[classify(row)],
     texts: [
-      row.property === null ? word : `${row.property} ${word}`,
+      row.property === null ? word : `${nameProperty(row.property)} ${word}`,
       word,
       isOpen ? `none found${getMark(row)}` : word,
       getMark(row),

@@ -3,6 +3,7 @@
 import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
 import { formatInputs } from '../../engines/compare/rows/facts.js';
 import type { Caveat } from '../../engines/fuzz/diagnostics/caveats.js';
+import { nameProperty, safeOutcome } from '../../engines/question/criterion.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { formatQuantity, formatSpan } from '../core/format-text.js';
@@ -149,6 +150,7 @@ export function describeProofs(rows: readonly NamedRow[]): string[] {
   return [
     `"Proved" holds for that size only: ${formatList(tried)} was tried${inputs}${exception}.`,
     ...(isAgreementOnly ? [AGREEMENT_ONLY] : []),
+    ...distinct(proved.flatMap(({ provisos = [] }) => provisos)),
   ];
 }
 
@@ -163,7 +165,7 @@ export const describeMissingProofs = (rows: readonly NamedRow[]): string[] =>
 /** Says which property the attacks violate at which sizes. */
 export function describeViolations(rows: readonly NamedRow[]): string[] {
   const broken = rows.filter(({ verdict }) => verdict === 'violated');
-  const groups = [...groupBy(broken, ({ property }) => property)];
+  const groups = [...groupBy(broken, ({ property }) => nameProperty(property ?? ''))];
   const clauses = groups.map(([property, own]) =>
     groups.length === 1 ? property : `${property} ${locate(own, rows)}`,
   );
@@ -209,12 +211,16 @@ export function describeModels(
   const known = rows.filter(({ properties }) => properties !== undefined);
   const models = [...groupBy(known, describeModel)];
   return models.map(([model, own]) => {
-    const lists = [...groupBy(own, ({ properties }) => formatList(properties))];
+    const lists = [...groupBy(own, ({ properties }) => formatList(properties.map(nameChecked)))];
     const isUniform = models.length === 1 && lists.length === 1;
     const checked = lists.map(([names, some]) => (isUniform ? names : `${names} ${locate(some, known)}`));
     return format(checked.join('; '), model);
   });
 }
+
+/** Says of the outcome `unsafe` where its name in the rest of a figure comes from. */
+const nameChecked = (name: string): string =>
+  name === safeOutcome.name ? `${nameProperty(name)} (as the outcome “unsafe” defines it)` : name;
 
 function describeModel({
   timing,
@@ -230,7 +236,7 @@ function describeModel({
       ? 'fixed inputs'
       : values.length === 0
         ? 'no inputs'
-        : `${values.length === 1 ? 'input' : 'inputs'} ${formatList(values.map(describeNested))}${own ? ` (for ${formatList(outcomes)}, the system's own)` : ''}`;
+        : `${values.length === 1 ? 'input' : 'inputs'} ${formatList(values.map(describeNested))}${own ? ` (for ${formatList(outcomes.map(nameProperty))}, the system's own)` : ''}`;
   const clock = timing === 'partial' ? 'partially synchronous' : timing;
   const network = faults
     ? `${strategy ? 'crashes and ' : ''}any loss of messages, under which only safety is judged`

@@ -1,5 +1,6 @@
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
+import { quoteProperty } from '../../engines/question/criterion.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Value } from '../../model/values/value.js';
 import { groupBy, listNodes } from '../../util/collections.js';
@@ -12,6 +13,7 @@ import { SceneTeller } from './attack/tell-scene.js';
 import { Wording } from './attack/wording.js';
 import { getMessageType } from './message-labels.js';
 import { findRoundAt, findRounds, formatTimes, nameRound, type Round } from './rounds.js';
+import { tellSurvivors } from './tell-survivors.js';
 
 /** What the lines under a heading begin with. */
 export const STORY_INDENT = '  ';
@@ -160,8 +162,9 @@ function tellEnding({ name, kind, cycle, run, cause }: FuzzVerdict, words: Wordi
   return joinSentences([
     ...(clauses.length > 0 ? [`${clauses.join('; ')}.`] : []),
     kind === 'eventually'
-      ? `${ending}, which violates '${name}'.`
+      ? `${ending}, which violates ${quoteProperty(name)}.`
       : `this ${kind === 'always' ? 'violates' : 'satisfies'} '${name}'.`,
+    ...tellSurvivors([name], nodes),
     ...(cause === undefined ? [] : [cause]),
   ]);
 }

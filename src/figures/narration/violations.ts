@@ -1,6 +1,6 @@
 /* Finds the steps at which a run first violates its invariants. */
 import { replayRecords } from '../../engines/compare/rows/replay-trial.js';
-import { listSafetyProperties } from '../../engines/question/criterion.js';
+import { listViolated } from '../../engines/question/criterion.js';
 import { markStoppedNodes } from '../../engines/question/faulty-nodes.js';
 import { runSystems, violatedProperties } from '../../engines/simulate/result-provenance.js';
 import type { Run, RunEvent } from '../../engines/simulate/run.js';
@@ -26,7 +26,7 @@ export function findViolations(run: Run, ordered = run): Violation[] {
   const system = runSystems.get(run.events);
   if (system === undefined) return [];
   const isTrial = replayRecords.has(run.events);
-  return listViolated(run).flatMap(({ name, kind, holds }) => {
+  return listKnownViolations(run).flatMap(({ name, kind, holds }) => {
     if (kind !== 'always' || endPredicates.has(holds)) return [];
     const isViolated = (end: End): boolean => {
       try {
@@ -41,12 +41,10 @@ export function findViolations(run: Run, ordered = run): Violation[] {
   });
 }
 
-function listViolated({ events }: Run): readonly Property[] {
+function listKnownViolations({ events }: Run): readonly Property[] {
   const record = replayRecords.get(events);
   if (record === undefined) return [violatedProperties.get(events) ?? []].flat();
-  const { criterion, system } = record.row.setup;
-  const { unsafe, violated } = record.trial.verdict;
-  return criterion.source === 'outcome' && unsafe ? listSafetyProperties(criterion, system) : violated;
+  return listViolated(record.row.setup.criterion, record.trial.verdict);
 }
 
 /** Finds the first step after which a condition holds, and in it the event that makes it true. */

@@ -40,6 +40,8 @@ export interface HandlerResult {
   readonly state: Value;
   readonly decisions: readonly Value[];
   readonly effects: readonly Effect[];
+  /** The number of effects that come before its first new decision. Null without one. */
+  readonly decidedAfter: number | null;
 }
 
 /**
@@ -77,7 +79,7 @@ export function parseHandlerResult(
       `returned the action ${state.action} instead of the next state. Return [me, ${state.action}(…)].`,
     );
   }
-  const result: PartialResult = { state, decisions: earlier, effects: [] };
+  const result: PartialResult = { state, decisions: earlier, effects: [], decidedAfter: null };
   if (isList) for (let i = 1; i < returned.length; i++) readAction(context, returned[i], i, result);
   return result;
 }
@@ -94,6 +96,7 @@ interface PartialResult {
   readonly state: Value;
   decisions: readonly Value[];
   readonly effects: Effect[];
+  decidedAfter: number | null;
 }
 
 /** Validates the action at a 1-based position and appends its effects or decision. */
@@ -154,8 +157,9 @@ function readAction(context: HandlerContext, given: unknown, number: number, res
       return;
     case 'decide': {
       const value = checkPlain(context, action.value, `in action ${number}, the decided value`);
-      if (!result.decisions.some((other) => deepEqual(other, value)))
-        result.decisions = [...result.decisions, value];
+      if (result.decisions.some((other) => deepEqual(other, value))) return;
+      result.decisions = [...result.decisions, value];
+      result.decidedAfter ??= effects.length;
       return;
     }
     default:

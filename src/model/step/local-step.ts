@@ -31,6 +31,8 @@ export interface HandlerCall {
   readonly before: Local;
   readonly after: Local;
   readonly effects: readonly Effect[];
+  /** The number of `effects` that come before its first new decision. Null without one. */
+  readonly decidedAfter: number | null;
   /** The lines that the handler printed. */
   readonly printed: readonly string[];
   /** The name of the handler that ran; null if none did. */
@@ -82,6 +84,15 @@ export function findKeyOrderHandlers({ calls }: LocalStep): string[] {
   return calls.filter((call) => call.dependsOnKeyOrder).map((call) => call.handler as string);
 }
 
+/** Counts the messages that node `id` sends to others in a step before it decides. */
+export function countSendsBeforeDecision({ calls }: LocalStep, id: number): number {
+  const deciding = calls.findIndex(({ decidedAfter }) => decidedAfter !== null);
+  return calls
+    .slice(0, deciding + 1)
+    .flatMap(({ effects, decidedAfter }) => effects.slice(0, decidedAfter ?? effects.length))
+    .filter((effect) => effect.action === 'send' && effect.to !== id).length;
+}
+
 /** Completes a step by delivering the messages that the node sends itself, in FIFO order. */
 function deliverSelfMessages(system: System, id: number, first: HandlerCall): LocalStep {
   const calls: HandlerCall[] = [];
@@ -128,7 +139,7 @@ function handle(system: System, id: number, before: Local, event: NodeEvent): Ha
   const recording = new Recording();
   try {
     const { answer, dependsOnKeyOrder } = callChecked(system, id, before, bound, handler, recording);
-    const { state, decisions, effects } = answer;
+    const { state, decisions, effects, decidedAfter } = answer;
     const after = { state, decisions, up: true, started: true };
     const restarts = called.event === 'recover' && system.roles[id]?.recover === undefined;
     const printed = recording.lines.length > 0 ? recording.lines : NOTHING_PRINTED;
@@ -137,6 +148,7 @@ function handle(system: System, id: number, before: Local, event: NodeEvent): Ha
       before,
       after,
       effects,
+      decidedAfter,
       printed,
       handler: restarts ? 'start' : handler,
       dependsOnKeyOrder,
@@ -156,6 +168,7 @@ const skipHandler = (event: NodeEvent, before: Local, after: Local): HandlerCall
   before,
   after,
   effects: [],
+  decidedAfter: null,
   printed: NOTHING_PRINTED,
   handler: null,
   dependsOnKeyOrder: false,

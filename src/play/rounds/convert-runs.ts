@@ -23,9 +23,7 @@ export function findPosition({ nodes }: RoundHistory): Position {
       for (const [from, value] of values.entries()) {
         const round = index + 1;
         const { isTraitor, starts } = nodes[from] as NodeHistory;
-        const isCutOff = crashes.some(
-          (one) => one.node === from && one.round === round && one.reached !== 'all',
-        );
+        const isCutOff = crashes.some((one) => one.node === from && one.round === round);
         if (isTraitor && value !== null) lies[formatLink({ round, from, to })] = value;
         else if (value === null && (starts[index]?.said ?? null) !== null && !isCutOff)
           losses.push(formatLink({ round, from, to }));
@@ -37,10 +35,8 @@ export function findPosition({ nodes }: RoundHistory): Position {
 function findCrash(nodes: readonly NodeHistory[], node: NodeHistory, id: number): Crash[] {
   const round = findCrashRound(node);
   if (round === null) return [];
-  const hasDecided =
-    (node.starts.at(-1)?.decisions.length ?? 0) > (node.starts.at(-2)?.decisions.length ?? 0);
   const reached = nodes.flatMap(({ heard }, to) => ((heard[round - 1]?.[id] ?? null) === null ? [] : to));
-  return [{ node: id, round, reached: hasDecided ? 'all' : reached }];
+  return [{ node: id, round, reached }];
 }
 
 export interface LockstepMoves {

@@ -36,11 +36,8 @@ export function playOut(steps: Steps, rules: RoundRules, position: Position): Ro
 
   function begin(id: number, round: number, state: number): void {
     const node = nodes[id] as (typeof nodes)[number];
-    const start = steps.states[state] as RoundStart;
-    const crash = findCrash(id, round);
-    const isInterrupted = crash !== undefined && crash.reached !== 'all';
-    node.starts.push(isInterrupted ? { ...start, decisions: node.starts.at(-1)?.decisions ?? [] } : start);
-    node.isCrashed = crash !== undefined;
+    node.starts.push(steps.states[state] as RoundStart);
+    node.isCrashed = findCrash(id, round) !== undefined;
     current[id] = state;
   }
 
@@ -77,7 +74,7 @@ export const describeEnd = ({ nodes }: RoundHistory): End => ({
   }),
 });
 
-/** As in the exact search, nobody need obey a sender that has crashed. */
+/** As in the exact search, nobody need obey, or by default agree with, a sender that has crashed. */
 export const holdsAt = (property: Property, end: End, system: System): boolean =>
   evaluatePredicate(property, end, system) ||
   (end.nodes.some(({ crashed }) => crashed) && isExcused(property, system, end));

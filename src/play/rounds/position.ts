@@ -18,12 +18,12 @@ export interface RoundRules {
   readonly isLossy: boolean;
 }
 
-/** A node stops in the step that begins a round. That step may also decide, as it ends the round before. */
+/** A node stops while it sends in a round. It keeps its decisions of earlier rounds. */
 export interface Crash {
   readonly node: number;
   /** It may be one more than the last round. */
   readonly round: number;
-  /** A list interrupts the step: only these nodes get its message, and its decision does not count. With 'all', the step is complete. */
+  /** The nodes that get its message. Only stored positions have 'all'. */
   readonly reached: readonly number[] | 'all';
 }
 

@@ -7,11 +7,12 @@
  */
 import { searchRounds, toWork } from '../../engines/attacks/rounds/exact-search.js';
 import { createRoundModel, NoProof, type RoundProblem } from '../../engines/attacks/rounds/round-model.js';
+import { checkOtherInputs } from '../../engines/attacks/tolerance.js';
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import { takesInput } from '../../engines/fuzz/timed/inputs.js';
+import { broadcastAgreement } from '../../engines/question/criterion.js';
 import { evaluateOutcomes } from '../../engines/results/end-state.js';
 import type { Run } from '../../engines/results/run-record.js';
-import { withdrawDecisions } from '../../engines/simulate/crashing-simulation.js';
 import { violatedProperties } from '../../engines/simulate/result-provenance.js';
 import { silenceNodes } from '../../engines/state-space/fault-rules.js';
 import { initialLocals } from '../../engines/state-space/initial-local-states.js';
@@ -101,20 +102,29 @@ export class RoundGame {
 
   /** Tries these traitors first, so that a win stays close to the player's attempt. */
   findHint(firstTraitors: readonly number[], work = toWork(0)): RoundHint {
-    const { problem, faults } = this.posed;
-    const result = drain(searchRounds(problem, { ...faults, firstTraitors }, work));
+    const { problem, faults, question } = this.posed;
+    const result = drain(searchRounds({ problem, faults: { ...faults, firstTraitors } }, work));
     if (result.status === 'unknown') return result;
     if (result.status === 'vacuous') return { status: 'impossible', caveat: result.finding[1] };
-    if (result.status === 'proved') return { status: 'impossible' };
+    if (result.status === 'proved') {
+      const caveat = question && drain(checkOtherInputs(question, problem.timed?.traitors ?? 0, work));
+      return { status: 'impossible', ...(caveat && { caveat }) };
+    }
     const history = readHistory(result.verdict.run as Run, result.attack.cast.inputs) as RoundHistory;
     return { status: 'win', position: findPosition(history) };
   }
 
   store(position: Position): { readonly steps: StoredSteps; readonly isComplete: boolean } {
     const { isComplete, ...steps } = this.steps.store(position);
-    const isBuiltIn = this.properties.every((one) => BUILT_IN_PROPERTIES.includes(one));
+    const isBuiltIn = this.properties.every(
+      (one) => one === broadcastAgreement || BUILT_IN_PROPERTIES.includes(one),
+    );
     return {
-      steps: { ...steps, properties: isBuiltIn ? this.properties.map(({ name }) => name) : null },
+      steps: {
+        ...steps,
+        properties: isBuiltIn ? this.properties.map(({ name }) => name) : null,
+        ...(this.properties.includes(broadcastAgreement) && { excusesSender: true }),
+      },
       isComplete,
     };
   }
@@ -129,7 +139,6 @@ export class RoundGame {
     const { system, replay, ends, times } = this.replay(history, false);
     const end = ends.at(-1) as End;
     const run = { ...replay.describePartialRun(), end, outcomes: evaluateOutcomes(system, end) };
-    withdrawDecisions(run);
     const violated = this.judge(history);
     if (violated) violatedProperties.set(run.events, violated);
     attackRecords.set(run.events, {
@@ -166,19 +175,12 @@ export class RoundGame {
   ): { system: System; replay: Replay; ends: End[]; times: readonly number[] } {
     const system = this.buildSystem(history);
     const { moves, times } = listMoves(history, this.timing);
-    const final = describeEnd(history).nodes;
     return silenceHandlers(() => {
       const replay = new Replay(system, initialLocals(system));
       const ends: End[] = [];
       for (const [i, move] of moves.entries()) {
         replay.make(move, i);
-        if (!keepsAllEnds && i < moves.length - 1) continue;
-        // A move is a whole step, whereas a crash may have prevented its decision.
-        const nodes = replay.end().nodes.map((node, id) => {
-          const decisions = node.decisions.slice(0, final[id]?.decisions.length);
-          return { ...node, decisions, decided: decisions[0] };
-        });
-        ends.push({ nodes });
+        if (keepsAllEnds || i === moves.length - 1) ends.push(replay.end());
       }
       return { system, replay, ends, times };
     });

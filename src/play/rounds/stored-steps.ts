@@ -1,8 +1,10 @@
 /* What a page without a kernel knows of a game in rounds. Notebooks store this format, so it must stay readable. */
+import { broadcastAgreement } from '../../engines/question/criterion.js';
 import {
   consistency,
   obedience,
   type Property,
+  survivorAgreement,
   termination,
   totality,
   unanimity,
@@ -22,6 +24,8 @@ export interface StoredSteps {
   readonly next: readonly Readonly<Record<string, number>>[];
   /** The names of the properties, in the order in which they are judged. Null if one of them is not built in, and so needs the kernel. */
   readonly properties: readonly string[] | null;
+  /** Present if `consistency` does not count the sender of a broadcast once that has crashed. */
+  readonly excusesSender?: true;
 }
 
 export const BUILT_IN_PROPERTIES: readonly Property[] = [
@@ -31,6 +35,7 @@ export const BUILT_IN_PROPERTIES: readonly Property[] = [
   obedience,
   termination,
   totality,
+  survivorAgreement,
 ];
 
 export const formatStart = (node: number, input: Value): string => `${node} ${JSON.stringify(input)}`;
@@ -60,11 +65,15 @@ export function restoreSteps({ states, starts, next }: StoredSteps, rules: Round
 }
 
 /** Returns the name of the first property that a run violates, or undefined if only the kernel can tell. */
-export function judgeStored({ properties }: StoredSteps, history: RoundHistory): string | null | undefined {
+export function judgeStored(
+  { properties, excusesSender }: StoredSteps,
+  history: RoundHistory,
+): string | null | undefined {
   if (properties === null) return undefined;
   // The built-in properties read nothing else of a system.
   const system = { inputs: history.nodes.map(({ input }) => input) } as unknown as System;
+  const known = excusesSender ? [broadcastAgreement, ...BUILT_IN_PROPERTIES] : BUILT_IN_PROPERTIES;
   const isViolated = (name: string): boolean =>
-    !holdsAt(BUILT_IN_PROPERTIES.find((one) => one.name === name) as Property, describeEnd(history), system);
+    !holdsAt(known.find((one) => one.name === name) as Property, describeEnd(history), system);
   return properties.find(isViolated) ?? null;
 }

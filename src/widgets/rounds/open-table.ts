@@ -102,9 +102,13 @@ export function playAttackOnTable(run: Run, options: PlayOptions, original: () =
     ...posed.problem,
     ...(properties && { properties, judgesOnlyOutcomes: properties.every(judgesOutcomes) }),
   };
+  const question = posed.question && {
+    ...posed.question,
+    criterion: { ...posed.question.criterion, properties: problem.properties },
+  };
   let game: RoundGame;
   try {
-    game = new RoundGame({ ...posed, problem }, checkNames(run, names));
+    game = new RoundGame({ ...posed, problem, ...(question && { question }) }, checkNames(run, names));
   } catch (error) {
     if (error instanceof NoProof) return null;
     throw error;

@@ -1,9 +1,11 @@
 /* Opens a game in rounds as a widget, and answers the requests of its page. */
+
 import { toWork } from '../../engines/attacks/rounds/exact-search.js';
-import { restrictedInputs } from '../../engines/question/tolerance-question.js';
+import { listProvisos, type RoundProblem } from '../../engines/attacks/rounds/round-model.js';
+import { nameProperty } from '../../engines/question/criterion.js';
+import type { Condition } from '../../engines/question/record.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Move } from '../../engines/state-space/moves.js';
-import type { Property } from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { drawGrid, formatCaption, givenNames } from '../../figures/diagrams/round-table/round-table.js';
 import { describeNested } from '../../figures/narration/describe-value.js';
@@ -63,11 +65,18 @@ export function parseTableLink({ rules }: RoundGame, link: string): Position {
 const formatTableLink = (position: Position): string =>
   LINK_PREFIX + btoa(JSON.stringify(position).replace(/[^ -$&-~]+/gu, encodeURIComponent));
 
-function describeRestriction(properties: readonly Property[]): string {
-  const restricted = properties.filter((one) => restrictedInputs.has(one));
-  if (restricted.length === 0) return '';
-  const inputs = describeNested(restrictedInputs.get(restricted[0] as Property) ?? []);
-  return `${formatList(restricted.map(({ name }) => `'${name}'`))} can be violated only with the system's own inputs, ${inputs}.`;
+/** Says what the game leaves out, for its goal and for the answer that no win exists. */
+function describeRestriction({ problem, question }: RoundProblem): string {
+  const properties: readonly Condition[] = problem.properties;
+  const restricted = properties.filter(({ onlyFor }) => onlyFor);
+  const names = formatList(restricted.map(({ name }) => `'${nameProperty(name)}'`));
+  const inputs = restricted[0]?.onlyFor;
+  return [
+    ...(inputs
+      ? [`${names} can be violated only with the system's own inputs, ${describeNested(inputs)}.`]
+      : []),
+    ...(question ? listProvisos(question) : []),
+  ].join(' ');
 }
 
 /** Nobody has asked for the hint that a notebook stores, so its search gets a hundredth of the usual work. */
@@ -75,13 +84,13 @@ const STORED_HINT_WORK = toWork(0) / 100;
 
 export function playRounds({ game, position: first, goal, hints = true, attack }: TableSetup): Play {
   const { rules, names } = game;
-  const quoted = game.properties.map(({ name }) => `'${name}'`);
+  const quoted = game.properties.map(({ name }) => `'${nameProperty(name)}'`);
   const violable = [quoted.slice(0, -1).join(', '), quoted.at(-1)].filter(Boolean).join(' or ');
   const state: RoundsState = {
     rules,
     names,
     goal: goal ?? `Find a run that violates ${violable}.`,
-    restriction: describeRestriction(game.properties),
+    restriction: describeRestriction(game.posed),
     hasHints: hints,
     start: game.findStart(first.traitors, first.inputs),
     request: null,

@@ -180,7 +180,9 @@ test('a client of lying replicas is judged by its outcomes, under the default ti
     system({ nodes, role: (id) => (id === 0 ? client : store) as never, outcomes });
   const rows = tolerance(build, { nodes: [4], traitors: [0, 1] }, { limits: { steps: 10_000 } });
   expect(rows.map(({ property }) => property)).toEqual([null, 'not unsafe']);
-  expect(toleranceMap(rows).caption).toContain('checks not unsafe and success, assuming asynchronous timing');
+  expect(toleranceMap(rows).caption).toContain(
+    'checks safety (as the outcome “unsafe” defines it) and success, assuming asynchronous timing',
+  );
 });
 
 test('outcomes do not narrow the inputs of the default properties', () => {

@@ -53,12 +53,11 @@ const TRY_THREE_TIMES = `
     }
   }`;
 
-test.each([
+type Limit = [place: string, options: { flags: string[]; NODE_OPTIONS: string }];
+
+test.each<Limit>([
   ['on the command line', { flags: ['--max-old-space-size=64'], NODE_OPTIONS: '--max-old-space-size=200' }],
-  ...addForRelease([
-    'in NODE_OPTIONS',
-    { flags: [] as string[], NODE_OPTIONS: '--max_old_space_size=64' },
-  ] as const),
+  ...addForRelease<Limit>(['in NODE_OPTIONS', { flags: [], NODE_OPTIONS: '--max_old_space_size=64' }]),
 ])('a heap limit %s is respected even if it is smaller than the young generation', (_, options) => {
   expect(runProgram(TRY_THREE_TIMES, options).match(/^Memory is nearly full/gm)).toHaveLength(3);
 });

@@ -3,7 +3,6 @@ import { longestDelay } from '../../../model/network.js';
 import { roundTime } from '../../../model/time.js';
 import { freezeCanonical } from '../../../model/values/freeze-canonical.js';
 import type { Value } from '../../../model/values/value.js';
-import { sum } from '../../../util/collections.js';
 import type { Cast } from '../../fuzz/timed/arena.js';
 import type { Stop } from '../../simulate/crashing-simulation.js';
 import type { Lie } from '../../simulate/simulation.js';
@@ -92,9 +91,7 @@ export function chooseFaults(search: WorldSearch, cast: Cast, violation: Violati
 /** Lists the traitors that a node has heard, and the senders whose message to it was lost. One that is crashing may just not have sent it. */
 function listFaultySenders({ traitors }: Cast, { sets }: World, hearing: Hearing): number[] {
   const speakers = sets.map(({ states }) => states[0] as State);
-  const unheard = speakers.filter(
-    (one) => one.said !== 0 && hearing[one.id] === null && !(isCrashed(one) && one.isPartial),
-  );
+  const unheard = speakers.filter((one) => one.said !== 0 && hearing[one.id] === null && !isCrashed(one));
   return [...traitors.filter((from) => hearing[from] !== null), ...unheard.map(({ id }) => id)];
 }
 
@@ -118,8 +115,7 @@ function findCheapestPath(
   const mayCrash = (): boolean => isCrashed([...wanted][0] as State);
   /** Takes a step to `after`, or crashes in it. */
   const take = (after: NodeState, earlier: number, path: Path, crashes: boolean): void => {
-    if (!crashes)
-      offer(after, { ...path, points: path.points + sum(listCrashPoints(after, earlier).map(Number)) });
+    if (!crashes) offer(after, { ...path, points: path.points + listCrashPoints(after, earlier).length });
     else
       for (const [offset, state] of crashed.list(after, earlier).entries())
         offer(state, { ...path, points: path.points + offset, crashRound: after.round });

@@ -28,19 +28,20 @@ import { takesInput } from '../../fuzz/timed/inputs.js';
 import { isTrueOf } from '../../question/criterion.js';
 import { buildEnd } from '../../results/end-state.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
-import { consistency, judgesOutcomes, type Property, validity } from '../../state-space/properties.js';
+import { isAgreement, judgesOutcomes, type Property, validity } from '../../state-space/properties.js';
 import { chooseFaults, type RoundAttack } from './choose-faults.js';
 import { CrashedStates } from './crashed-states.js';
 import { WorldJudge } from './judge-worlds.js';
 import { InputNeeded, NodeStates } from './node-states.js';
 import { WorldSearch } from './reachable-worlds.js';
-import { replayAttack, shrinkLosses } from './replay-attack.js';
+import { InvalidOutcome, replayAttack, shrinkLosses } from './replay-attack.js';
 import {
   type Adversary,
   createRoundModel,
   NoProof,
   type RoundFaults,
   type RoundModel,
+  type RoundProblem,
   TOO_MANY_STATES,
 } from './round-model.js';
 import { COST, WorkBudget } from './work-budget.js';
@@ -83,21 +84,24 @@ const VIOLATIONS = { compared: 256, shrunk: 4 };
  *
  * @param work the limit of its `WorkBudget`. If that runs out, the status is 'unknown'.
  */
-export function* searchRounds(problem: Problem, faults: RoundFaults, work: number): Paced<ExactResult> {
+export function* searchRounds(posed: RoundProblem, work: number): Paced<ExactResult> {
   const refuseChance = (): never => {
     throw new NoProof('a handler or a property uses chance or a clock');
   };
   try {
     return yield* resumeWithin(
       (resume) => silenceHandlers(() => watchSources(resume, refuseChance)),
-      searchUntilInputsSuffice(problem, faults, createRoundModel(problem), new WorkBudget(work)),
+      searchUntilInputsSuffice(posed, createRoundModel(posed.problem), new WorkBudget(work)),
     );
   } catch (error) {
     if (error instanceof NoProof) return { status: 'unknown', reason: error.message };
     // The search keeps all its states, so a full heap is no sign that one of them grows.
     if (error instanceof MemoryError) return { status: 'unknown', reason: TOO_MANY_STATES };
     // The random search reports a user's mistake with the run that leads to it.
-    if (error instanceof ProtocolError || error instanceof ArgumentError)
+    if (
+      error instanceof ProtocolError ||
+      (error instanceof ArgumentError && !(error instanceof InvalidOutcome))
+    )
       return {
         status: 'unknown',
         reason: `a check failed (${error.message.split('\n')[0]?.replace(/\.$/, '')})`,
@@ -111,16 +115,15 @@ export function* searchRounds(problem: Problem, faults: RoundFaults, work: numbe
  * handler throws `InputNeeded`, it starts again and keeps the inputs apart up to that round. All attempts share one budget.
  */
 function* searchUntilInputsSuffice(
-  problem: Problem,
-  faults: RoundFaults,
+  posed: RoundProblem,
   model: RoundModel,
   budget: WorkBudget,
 ): Paced<ExactResult> {
   for (let lastRoundWithInput = 0; ; ) {
     const nodes = new NodeStates(model, budget, lastRoundWithInput);
-    const crashed = new CrashedStates(budget, !problem.judgesOnlyOutcomes);
+    const crashed = new CrashedStates(budget, !posed.problem.judgesOnlyOutcomes);
     try {
-      return yield* search(problem, faults, new WorldSearch(model, nodes, crashed, budget), budget);
+      return yield* search(posed, new WorldSearch(model, nodes, crashed, budget), budget);
     } catch (error) {
       if (!(error instanceof InputNeeded)) throw error;
       lastRoundWithInput = error.round;
@@ -128,12 +131,8 @@ function* searchUntilInputsSuffice(
   }
 }
 
-function* search(
-  problem: Problem,
-  faults: RoundFaults,
-  worldSearch: WorldSearch,
-  budget: WorkBudget,
-): Paced<ExactResult> {
+function* search(posed: RoundProblem, worldSearch: WorldSearch, budget: WorkBudget): Paced<ExactResult> {
+  const { problem, faults } = posed;
   const { system, timed } = problem;
   const { nodes } = worldSearch;
   // An attack on safety says more than one on liveness.
@@ -166,7 +165,7 @@ function* search(
           status: 'broken',
           steps: nodes.calls,
           attack,
-          verdict: replayAttack({ problem, faults }, attack, nodes.calls),
+          verdict: replayAttack(posed, attack, nodes.calls),
         };
     }
   }
@@ -202,7 +201,7 @@ function findVacuity(
 ): Finding | null {
   const { mostDeciders, decisionReaders, dependsOnInputs } = judge;
   if (mostDeciders === 0 && decisionReaders.size > 0) return describeNoDecisions([...decisionReaders]);
-  if (mostDeciders === 1 && properties.some(({ holds }) => holds === consistency.holds)) return ONE_DECIDER;
+  if (mostDeciders === 1 && properties.some(isAgreement)) return ONE_DECIDER;
   return variesInputs && !dependsOnInputs ? INPUTS_IGNORED : null;
 }
 

@@ -1,13 +1,16 @@
 /* Runs an attack of the exact search in the simulator, which confirms it, and describes it as `fuzz` would. */
+
 import { longestDelay } from '../../../model/network.js';
-import type { System } from '../../../model/system.js';
+import type { End, System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
+import { ArgumentError } from '../../../util/errors.js';
 import { confirm } from '../../fuzz/counterexamples.js';
 import { findModelMistake } from '../../fuzz/diagnostics/explain-violation.js';
 import type { FuzzVerdict } from '../../fuzz/fuzz.js';
 import { attackRecords, type RoundCrash } from '../../fuzz/timed/attack-record.js';
 import { isExcused } from '../../question/criterion.js';
-import { evaluateOutcomes } from '../../results/end-state.js';
+import type { Condition } from '../../question/record.js';
+import { callPredicate, evaluateOutcomes } from '../../results/end-state.js';
 import type { Run } from '../../results/run-record.js';
 import {
   CrashingSimulation,
@@ -96,6 +99,7 @@ export function replayAttack(posed: RoundProblem, attack: RoundAttack, steps: nu
   const simulated = simulateAttack(problem.system, attack);
   const { system, interruptions } = simulated;
   if (!endsInViolation(simulated, property)) throw new NoProof('the simulator does not confirm the attack');
+  checkOutcome(property, system, simulated.run.end);
 
   const timed = listMoves(simulated);
   const moves = timed.map(({ move }) => move);
@@ -151,6 +155,18 @@ export function replayAttack(posed: RoundProblem, attack: RoundAttack, steps: nu
   return cause === null ? verdict : { ...verdict, cause };
 }
 
+/** An outcome has returned no boolean. This ends the call, whereas the search leaves other mistakes to the random search, which `compare` does not always run. */
+export class InvalidOutcome extends ArgumentError {}
+
+function checkOutcome({ outcome }: Condition, { outcomes }: System, end: End): void {
+  try {
+    if (outcome) callPredicate(`The outcome '${outcome}'`, outcomes[outcome] as (end: End) => unknown, end);
+  } catch (error) {
+    // One that throws may be written for other runs.
+    throw 'cause' in (error as Error) ? error : new InvalidOutcome((error as Error).message);
+  }
+}
+
 function holdsOnce(system: System, property: Property, moves: readonly Move[]): boolean {
   const replay = new Replay(system, initialLocals(system));
   return moves.some((move, time) => {
@@ -159,7 +175,7 @@ function holdsOnce(system: System, property: Property, moves: readonly Move[]): 
   });
 }
 
-/** A move is a whole step, so the decision of one that a crash interrupts must be taken out of the run afterwards. */
+/** The moves lack a step that a crash cuts off before it has any effect, whereas the properties have seen its state. */
 function replayCrashes(
   { system, run: { end } }: SimulatedAttack,
   property: Property,
@@ -168,7 +184,6 @@ function replayCrashes(
   const replay = new Replay(system, initialLocals(system));
   for (const [time, move] of moves.entries()) replay.make(move, time);
   const run = { ...replay.describePartialRun(), end, outcomes: evaluateOutcomes(system, end) };
-  withdrawDecisions(run);
   violatedProperties.set(run.events, property);
   return run;
 }
@@ -196,7 +211,7 @@ interface TimedMove {
 function listMoves({ run: { events, messages, byzantine }, interruptions }: SimulatedAttack): TimedMove[] {
   const steps = events.flatMap(({ kind, time, node, from, message, name }): TimedMove[] => {
     const crash = interruptions.find((one) => one.node === node && one.time === time);
-    // A step that would only decide has no effect if it is interrupted.
+    // A step has no effect if the crash comes before its decision and its broadcast.
     const isVoid = crash !== undefined && crash.recipients.length === 0 && !crash.isAfterDecision;
     if (kind === 'start')
       return byzantine.includes(node) || isVoid ? [] : [{ move: { move: 'start', node }, time }];

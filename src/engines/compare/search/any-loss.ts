@@ -2,18 +2,19 @@
  * Settles whether a protocol in rounds is safe under any loss. Trials cannot tell a safe protocol from a lucky one: an unsafe run may
  * need a dozen particular messages to be lost, or other inputs than those of the trials.
  */
-import { deepEqual, type Value } from '../../../model/values/value.js';
+import type { Value } from '../../../model/values/value.js';
 import { formatPrinted } from '../../../util/format-printed.js';
 import type { RoundAttack } from '../../attacks/rounds/choose-faults.js';
 import type { ExactResult } from '../../attacks/rounds/exact-search.js';
 import { isInRounds } from '../../attacks/rounds/round-model.js';
-import { hasOwnOutcome, keepsDecisions, listSafetyProperties } from '../../question/criterion.js';
-import { chooseInputs, describeBorrowedInputs, type Inputs } from '../../question/inputs.js';
-import { createProblem } from '../measure/attack-trials.js';
+import { keepsDecisions, nameProperty } from '../../question/criterion.js';
+import { describeBorrowedInputs } from '../../question/inputs.js';
+import { findHiddenDisagreement, widenInputs } from '../../question/other-inputs.js';
 import type { Work } from '../measure/scenario.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
+import { OTHER_INPUTS } from './confirm-claims.js';
 import type { Line } from './line.js';
-import { findIgnoredInputs, runExactSearch } from './lossless-search.js';
+import { findIgnoredInputs, runExactSearch, withProperties } from './lossless-search.js';
 
 export interface AnyLossResult {
   /** The values of which every combination was tried as inputs. Null if the system kept its own. */
@@ -45,7 +46,7 @@ export function* settleAnyLoss(line: Line, unsafeTrials: number): Work<Map<Setup
   );
   for (const setup of lossy) {
     const [known] = line.sharesHandlers ? results.values() : [];
-    const result = known ?? (yield* proveOrRefute(setup, line.traitors));
+    const result = known ?? (yield* proveOrRefute(setup, line));
     if (result === undefined || (result.attack === null && unsafeTrials > 0)) break;
     if (result.attack && !known) {
       const warning = formatWarning(result, result.attack, setup, unsafeTrials > 0);
@@ -57,43 +58,30 @@ export function* settleAnyLoss(line: Line, unsafeTrials: number): Work<Map<Setup
 }
 
 /** Returns undefined if the search gives no verdict, or its proof would be empty. */
-function* proveOrRefute(lossy: Setup, traitors: number): Work<AnyLossResult | undefined> {
-  const { system, criterion, conduct } = lossy;
-  const properties = listSafetyProperties(criterion, system);
+function* proveOrRefute(lossy: Setup, { traitors, warn }: Line): Work<AnyLossResult | undefined> {
+  const { system, criterion, settings } = lossy;
+  const { safety } = criterion;
   // An election that only keeps its decisions may still have two leaders.
-  if (properties.every((one) => one === keepsDecisions)) return undefined;
+  if (safety.every((one) => one === keepsDecisions)) return undefined;
 
-  const plotted: Setup = {
-    ...lossy,
-    system: { ...system, network: { ...system.network, loss: 0 } },
-    criterion: { ...criterion, properties },
-  };
-  const search = (setup: Setup): Work<ExactResult> =>
-    runExactSearch(createProblem(setup, traitors), { conduct, isLossy: true }, PROOF_WORK_LIMIT);
+  const network = { ...system.network, loss: 0 };
+  const plotted = withProperties({ ...lossy, system: { ...system, network }, isLossy: true }, safety);
+  const search = (setup: Setup): Work<ExactResult> => runExactSearch(setup, traitors, PROOF_WORK_LIMIT);
 
   // The inputs of the trials come first, because a run with those explains the plot best.
-  let result = yield* search(plotted);
-  if (result.status === 'broken') return { values: plotted.values, attack: result.attack };
-  const widest = { ...plotted, ...chooseProofInputs(lossy) };
-  if (result.status !== 'unknown' && !deepEqual(widest.values, plotted.values))
-    result = yield* search(widest);
+  const own = yield* search(plotted);
+  if (own.status === 'broken') return { values: plotted.values, attack: own.attack };
+  const wide = own.status === 'unknown' ? 'unknown' : widenInputs(plotted, safety, readProbeLimits(settings));
+  if (wide === 'unknown') return undefined;
+  const other = wide && (yield* search(wide));
+  if (wide && other?.status === 'broken')
+    return { values: wide.values, attack: other.attack, needsOtherInputs: true };
 
-  const { values } = widest;
-  if (result.status === 'broken') return { values, attack: result.attack, needsOtherInputs: true };
-  return result.status === 'proved' && findIgnoredInputs(widest) === null
-    ? { values, attack: null }
-    : undefined;
-}
-
-/**
- * The trials may have kept the system's inputs, but a broken protocol is safe on many inputs, so the proof varies them. The exception is
- * an outcome `unsafe`: it does not see the inputs, and may be written for the system's own.
- */
-function chooseProofInputs({ system, values, inputSource, settings }: Setup): Inputs {
-  if (values !== null || inputSource === 'option' || hasOwnOutcome(system, 'unsafe'))
-    return { values, inputSource };
-  const request = { variesInputs: true, hasTraitors: true, limits: readProbeLimits(settings) };
-  return chooseInputs({ ...system, outcomes: {} }, request);
+  const isWhole = wide && other && wide.criterion.properties.length === safety.length;
+  const [proved, { status }] = isWhole ? [wide, other] : [plotted, own];
+  if (status !== 'proved' || findIgnoredInputs(proved) !== null) return undefined;
+  warn(yield* findHiddenDisagreement(plotted, safety, search), OTHER_INPUTS);
+  return { values: proved.values, attack: null };
 }
 
 function formatWarning(
@@ -109,7 +97,7 @@ function formatWarning(
       : `with ${losses.length} lost message${losses.length === 1 ? '' : 's'}`;
   const mayHaveMarkers = setup.inputSource === 'messages' && (setup.values?.length ?? 0) > 2;
   return [
-    `An unsafe run exists, although ${hasUnsafeTrial ? 'few trials met one' : 'no trial met it'}: among ${nodes} nodes, it violates '${property.name}' ${cause}.`,
+    `An unsafe run exists, although ${hasUnsafeTrial ? 'few trials met one' : 'no trial met it'}: among ${nodes} nodes, it violates '${nameProperty(property.name)}' ${cause}.`,
     needsOtherInputs &&
       `It has other inputs than the trials: ${formatPrinted([cast.inputs], 80)}. If those cannot occur, list the possible inputs in the option \`values\`, or set values: 'fixed'.`,
     losses.length === 0 && mayHaveMarkers && describeBorrowedInputs(setup),

@@ -1,7 +1,8 @@
 /* Runs the search of `tolerance` on a setup without loss: the exact one where it gives a verdict, and otherwise the random one. */
 
+import { ArgumentError } from '../../../util/errors.js';
 import { type ExactResult, searchRounds, toWork } from '../../attacks/rounds/exact-search.js';
-import { isInRounds, type RoundFaults } from '../../attacks/rounds/round-model.js';
+import { isInRounds } from '../../attacks/rounds/round-model.js';
 import { DEFAULT_STEPS_PER_SIZE } from '../../attacks/tolerance-rows.js';
 import { type Finding, findInputCaveat, getMinimumRuns } from '../../fuzz/diagnostics/caveats.js';
 import type { Problem } from '../../fuzz/options.js';
@@ -9,9 +10,8 @@ import { Pacer } from '../../fuzz/pacer.js';
 import { FuzzSearch } from '../../fuzz/search.js';
 import { listInputValues } from '../../fuzz/timed/inputs.js';
 import { getTieTopic } from '../../fuzz/timed/timed-runner.js';
-import { hasOwnOutcome } from '../../question/criterion.js';
 import { listPossibleInputs } from '../../question/inputs.js';
-import { consistency } from '../../state-space/properties.js';
+import { consistency, type Property } from '../../state-space/properties.js';
 import { createProblem } from '../measure/attack-trials.js';
 import { type Attack, omitEmptyScript, type Scenario, type Work } from '../measure/scenario.js';
 import type { Setup } from '../setup/set-up.js';
@@ -67,20 +67,33 @@ const STEPS_PER_TRIAL = 4;
 const TRIALS_PER_PAUSE = 100;
 
 /** Runs the exact search, and reports its progress in trials. */
-export function* runExactSearch(problem: Problem, faults: RoundFaults, work: number): Work<ExactResult> {
-  const search = searchRounds(problem, faults, work);
+export function* runExactSearch(
+  setup: Setup,
+  traitors: number,
+  work = toWork(setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE),
+): Work<ExactResult> {
+  let problem: Problem;
+  try {
+    problem = createProblem(setup, traitors);
+  } catch (error) {
+    // The trials take systems that the searches refuse, such as one with a delay of 0.
+    if (error instanceof ArgumentError) return { status: 'unknown', reason: error.message };
+    throw error;
+  }
+  const search = searchRounds({ problem, faults: setup }, work);
   let step = search.next();
   for (; !step.done; step = search.next()) yield TRIALS_PER_PAUSE;
   return step.value;
 }
 
+export const withProperties = (setup: Setup, properties: readonly Property[]): Setup => ({
+  ...setup,
+  criterion: { ...setup.criterion, properties },
+});
+
 /** Returns null if the search gives no verdict. */
 function* searchExactly(setup: Setup, traitors: number): Work<LosslessResult | null> {
-  const work = toWork(setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE);
-  const search = (problem: Problem): Work<ExactResult> =>
-    runExactSearch(problem, { conduct: setup.conduct, isLossy: false }, work);
-  const problem = createProblem(setup, traitors);
-  const first = yield* search(problem);
+  const first = yield* runExactSearch(setup, traitors);
   if (first.status === 'unknown') return null;
   if (first.status !== 'broken') {
     const vacuity = first.status === 'vacuous' ? first.finding : findIgnoredInputs(setup);
@@ -89,9 +102,9 @@ function* searchExactly(setup: Setup, traitors: number): Work<LosslessResult | n
     return { ...NOTHING_FOUND, warnings: new Map(vacuity ? [vacuity] : []), exact };
   }
 
-  const invariants = problem.properties.filter(({ kind }) => kind === 'always');
+  const invariants = setup.criterion.properties.filter(({ kind }) => kind === 'always');
   const needsMore = first.attack.property.kind !== 'always' && invariants.length > 0;
-  const second = needsMore ? yield* search({ ...problem, properties: invariants }) : first;
+  const second = needsMore ? yield* runExactSearch(withProperties(setup, invariants), traitors) : first;
   const { cast, lies, stops, property } = second.status === 'broken' ? second.attack : first.attack;
   const attack: Scenario =
     setup.conduct === 'crashes'
@@ -104,7 +117,7 @@ function* searchExactly(setup: Setup, traitors: number): Work<LosslessResult | n
 /** The exact search sees only the inputs that it is given. If `compare` has kept them unasked, others must make a difference. */
 export function findIgnoredInputs(setup: Setup): Finding | null {
   const { system, values, inputSource } = setup;
-  const needsNone = listInputValues(system).length === 0 && hasOwnOutcome(system, 'success');
+  const needsNone = inputSource === 'outcome' && listInputValues(system).length === 0;
   if (values !== null || inputSource === 'option' || needsNone) return null;
   return findInputCaveat(createProblem({ ...setup, ...listPossibleInputs(system) }, 0));
 }
@@ -162,7 +175,7 @@ export function* explainAttack(
     return null;
   // Every kind of consensus promises agreement. If the traitors can break that too, the choice of properties is not to blame.
   if (violates === 'unanimity') {
-    const agreement = { ...lossless, criterion: { ...criterion, properties: [consistency] } };
+    const agreement = withProperties(lossless, [consistency]);
     if ((yield* searchLossless(agreement, traitors)).violates !== undefined) return null;
   }
   const control = yield* searchLossless(lossless, 0);

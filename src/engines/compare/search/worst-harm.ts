@@ -6,7 +6,6 @@
  * costs little more. Only if there is one are the stages of `worst-case.ts` repeated, with setups that have `seeksHarm`.
  */
 import { distinct } from '../../../util/collections.js';
-import { hasOwnOutcome, listSafetyProperties } from '../../question/criterion.js';
 import { omitEmptyScript, type Scenario, type Work } from '../measure/scenario.js';
 import type { Totals } from '../measure/totals.js';
 import type { Setup } from '../setup/set-up.js';
@@ -20,7 +19,7 @@ import {
 import type { Measured } from './competition.js';
 import { exceeds } from './harm.js';
 import { needsSearch } from './line.js';
-import { type LosslessResult, searchLossless } from './lossless-search.js';
+import { type LosslessResult, searchLossless, withProperties } from './lossless-search.js';
 
 export interface WorstHarm {
   /** By the index of a point. It has only the points at which a scenario makes more runs unsafe than that of the row. */
@@ -42,9 +41,8 @@ export function* findWorstHarm(
   known: Scenario[],
 ): Work<WorstHarm> {
   const harms = new Map<number, Measured>();
-  const { criterion, system, settings } = given.lossless;
-  if (!needsSearch(given) || listSafetyProperties(criterion, system).length === 0)
-    return { harms, isProvedSafe: false };
+  const { criterion, settings } = given.lossless;
+  if (!needsSearch(given) || criterion.safety.length === 0) return { harms, isProvedSafe: false };
 
   const line = seekHarm(given);
   const { attacks, isProvedSafe } = yield* searchSafety(line, found.lossless);
@@ -97,16 +95,12 @@ function* searchSafety(
   first: LosslessResult | undefined,
 ): Work<{ readonly attacks: Scenario[]; readonly isProvedSafe: boolean }> {
   if (first === undefined) return { attacks: [], isProvedSafe: false };
-  const { criterion, system } = lossless;
-  const properties = listSafetyProperties(criterion, system);
+  const { criterion } = lossless;
+  const properties = criterion.safety;
   const isCovered = properties.every((property) => criterion.properties.includes(property));
   const result = isCovered
     ? first
-    : yield* searchLossless(
-        { ...lossless, criterion: { ...criterion, properties } },
-        traitors,
-        LOSSLESS_SHARE,
-      );
+    : yield* searchLossless(withProperties(lossless, properties), traitors, LOSSLESS_SHARE);
   const isHarm = (violates: string | undefined): boolean => properties.some(({ name }) => name === violates);
   const { exact, attacks, violates } = result;
   return {
@@ -123,8 +117,8 @@ function* searchSafety(
  * unsafe run normally fails, so its failures bound the unsafe runs of any other. With a system's own outcomes, an unsafe run may
  * succeed, and there is no such bound.
  */
-function mayHideHarm({ verdicts }: Totals, { criterion, system, settings: { trials } }: Setup): boolean {
-  const maySucceed = criterion.source === 'outcome' || hasOwnOutcome(system, 'unsafe');
+function mayHideHarm({ verdicts }: Totals, { criterion, settings: { trials } }: Setup): boolean {
+  const maySucceed = criterion.safety.some((one) => !criterion.properties.includes(one));
   return exceeds(maySucceed ? trials : trials - verdicts.success, verdicts.unsafe, trials);
 }
 

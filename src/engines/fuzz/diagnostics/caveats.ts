@@ -2,7 +2,7 @@
 import type { System } from '../../../model/system.js';
 import { formatList } from '../../../util/format-text.js';
 import type { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
-import { consistency, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
+import { isAgreement, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
 import { chooseDefaultFaults, type FuzzOptions, type Problem } from '../options.js';
 import type { FuzzSearch, Stop } from '../search.js';
 import { dependsOnInputs } from './fault-free-runs.js';
@@ -102,7 +102,7 @@ export function* findCaveats(
   } else if (
     hasTraitors &&
     search.mostDeciders === 1 &&
-    open.some(({ predicate }) => predicate.holds === consistency.holds)
+    open.some(({ predicate }) => isAgreement(predicate))
   ) {
     yield ONE_DECIDER;
   } else if (
@@ -122,8 +122,7 @@ export function* findCaveats(
 export const isAboutInputs = ({ name, holds }: Property): boolean =>
   name === obedience.name || holds === unanimity.holds || holds === validity.holds;
 
-const isAboutDecisions = (property: Property): boolean =>
-  property.holds === consistency.holds || isAboutInputs(property);
+const isAboutDecisions = (property: Property): boolean => isAgreement(property) || isAboutInputs(property);
 
 /** Finds out whether the inputs that a search is meant to vary have any effect. */
 export function findInputCaveat(problem: Problem): Finding | null {

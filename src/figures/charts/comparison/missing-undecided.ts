@@ -10,8 +10,12 @@ import { annotateAbove, wrapText } from '../../core/text-layout.js';
 import { applyTheme, FONT_SIZE, HEIGHT, MARGIN, pixelCanvas, WIDTH } from '../../core/theme.js';
 import { type Drawn, readQuantity } from '../row-formula.js';
 import { addEvidence } from './comparison-sweep.js';
-import { defineFailures, listShownColumns } from './describe-method.js';
-import { formatUndecidedWarning, lacksUndecided } from './describe-verdicts.js';
+import {
+  defineFailures,
+  formatUndecidedWarning,
+  lacksUndecided,
+  listShownColumns,
+} from './describe-method.js';
 
 /** Returns a figure that shows the line to write, if everything that is drawn needs the `undecided` that these rows lack. */
 export function drawMissingUndecided(

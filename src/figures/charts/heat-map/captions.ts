@@ -28,7 +28,8 @@ import {
 } from '../axis-titles.js';
 import { formatOpening, type Opening } from '../caption-opening.js';
 import { formatCutoffNote, nameRates, UNPROVEN_KEY } from '../captions.js';
-import { describeScope, listSubjects, nameProtocol } from '../describe-scope.js';
+import { describeScope, listSubjects } from '../describe-scope.js';
+import { nameProtocol } from '../describe-subject.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { formatInterval } from '../line-chart/series.js';
 import { countTrials, FEW_RUNS_KEY, FEW_RUNS_PERCENTILE_KEY } from '../table/table.js';

@@ -1,8 +1,10 @@
 /* Says in one sentence how a run in rounds ends, and which decisions show its violation. */
+import { quoteProperty } from '../../../engines/question/criterion.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { describeNested } from '../../narration/describe-value.js';
+import { tellSurvivors } from '../../narration/tell-survivors.js';
 import { isUnfinished, type NodeHistory, type RoundHistory } from './round-history.js';
 
 export interface Result {
@@ -43,8 +45,16 @@ export function describeResult(
   if (violated === null)
     return { text: `${listDecisions(ended, ', and ') || 'No node decides'}.`, violating: [] };
   const [text, violating] = explainViolation(violated, loyal) ?? [listDecisions(ended, ', and '), loyal];
+  const ends = loyal.map(({ decisions, isCrashed }) => ({
+    state: null,
+    decided: decisions[0],
+    decisions,
+    crashed: isCrashed,
+    byzantine: false,
+  }));
+  const verdict = [`This violates ${quoteProperty(violated)}.`, ...tellSurvivors([violated], ends)].join(' ');
   return {
-    text: `${text ? `${text}. ` : ''}This violates '${violated}'.`,
+    text: `${text ? `${text}. ` : ''}${verdict}`,
     violating: violating.map(({ id }) => id),
   };
 }
@@ -53,6 +63,9 @@ export function describeResult(
 function explainViolation(violated: string, loyal: readonly LoyalNode[]): [string, LoyalNode[]] | null {
   const deciders = loyal.filter(({ decisions }) => decisions.length > 0);
   if (violated === 'consistency' && deciders.length > 0) return [listDecisions(deciders, ', but '), deciders];
+  const survivors = deciders.filter(({ isCrashed }) => !isCrashed);
+  if (violated === 'survivorAgreement' && survivors.length > 0)
+    return [listDecisions(survivors, ', but '), survivors];
   if (violated === 'termination') {
     const waiting = loyal.filter(({ isCrashed, decisions }) => !isCrashed && decisions.length === 0);
     return waiting.length > 0 ? [listDecisions(waiting, ''), waiting] : null;

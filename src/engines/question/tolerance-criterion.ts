@@ -1,0 +1,113 @@
+/* What `tolerance` judges: a list of properties, among which a system's outcomes count as two more. */
+
+import type { End, System } from '../../model/system.js';
+import { deepEqual } from '../../model/values/value.js';
+import { isInRounds } from '../attacks/rounds/round-model.js';
+import { listInputValues } from '../fuzz/timed/inputs.js';
+import { probe } from '../simulate/check-setup.js';
+import { specifications } from '../specification.js';
+import { judgesOutcomes, termination, unanimity, validity } from '../state-space/properties.js';
+import {
+  chooseAgreement,
+  chooseCriterion,
+  countsFaultyNodes,
+  hasOwnOutcome,
+  SKIP_FAULTY_NODES,
+  safeOutcome,
+  successOutcome,
+} from './criterion.js';
+import type { Asked, Condition, Criterion, ProblemTraits, Question } from './record.js';
+
+/** @param traits its `hasTraitors` is true if any node is faulty, even if that only crashes */
+export function chooseToleranceCriterion(system: System, asked: Asked, traits: ProblemTraits): Criterion {
+  const { properties, outcomes, omissions } = listConditions(system, asked, traits);
+  const keepsInputs = asked.values === undefined && listInputValues(system).length > 0;
+  const judged = outcomes.map((one) => (keepsInputs ? restrictToInputs(one, system) : one));
+  const criterion = chooseCriterion(system, { properties }, traits);
+  return { ...criterion, properties: [...properties, ...judged], omissions };
+}
+
+/** Lists the properties and the outcomes that are judged, and a warning for each condition of the user's that is not. */
+export function listConditions(
+  system: System,
+  { properties: given, conduct = 'lies', isLossy = false }: Asked,
+  { hasTraitors }: ProblemTraits,
+): { properties: Condition[]; outcomes: Condition[]; omissions: string[] } {
+  // No protocol makes progress if every message is lost.
+  const isJudged = (one: Condition): boolean => !isLossy || one.kind === 'always' || one === safeOutcome;
+  // Harm comes first, because an attack on it says more.
+  const own = (given ? [safeOutcome] : [safeOutcome, successOutcome])
+    .filter((one) => hasOwnOutcome(system, one.outcome) && isJudged(one))
+    .filter(({ name }) => !given?.some((other) => other.name === name));
+  const fault = conduct === 'crashes' ? 'crashed' : 'byzantine';
+  // An outcome that was written for runs without faulty nodes would call every size broken.
+  const end = own.length > 0 && hasTraitors ? probe({ ...system, outcomes: {} }, 0, {})?.end : undefined;
+  const unsuitable = own.filter((one) => end && countsFaultyNodes(one, system, end, fault));
+
+  const hasLies = conduct === 'lies' && (hasTraitors || !isLossy);
+  const replacesConsensus =
+    (conduct === 'crashes' || isLossy) && hasOwnOutcome(system, 'success') && unsuitable.length === 0;
+  const properties = given ?? listDefaultProperties(system, conduct, { hasLies, replacesConsensus });
+  const dropped = properties.filter((one) => !isJudged(one) && one.isFinal && !judgesOutcomes(one));
+  return {
+    properties: properties.filter(isJudged),
+    outcomes: own.filter((one) => !unsuitable.includes(one)),
+    omissions: [
+      ...unsuitable.map(
+        ({ outcome }) =>
+          `The outcome \`${outcome}\` also counts ${FAULTY_NODES[fault]}, so it is not judged with them. ${SKIP_FAULTY_NODES}`,
+      ),
+      ...dropped.map(
+        ({ name }) =>
+          `Under any loss, only safety is judged, so the atEnd() property '${name}' is left out. If it must hold whatever is lost, make it with always().`,
+      ),
+    ],
+  };
+}
+
+const FAULTY_NODES = {
+  crashed: 'crashed nodes, which may never decide',
+  byzantine: 'traitors, which never decide and have no state',
+};
+
+function listDefaultProperties(
+  system: System,
+  conduct: Asked['conduct'],
+  { hasLies = true, replacesConsensus = false } = {},
+): readonly Condition[] {
+  const specification = specifications.get(system.outcomes);
+  if (!isInRounds(system)) return specification?.timing ? specification.properties : [];
+  const agreement = chooseAgreement(system, conduct);
+  if (replacesConsensus) return hasOwnOutcome(system, 'unsafe') ? [] : [agreement];
+  return [agreement, ...(hasLies ? [] : [validity]), unanimity, termination];
+}
+
+/** Whether `tolerance` has something to judge without the option `properties`. */
+export const hasDefaultProperties = (system: System): boolean =>
+  listDefaultProperties(system, 'lies').length > 0 ||
+  hasOwnOutcome(system, 'success') ||
+  hasOwnOutcome(system, 'unsafe');
+
+/** An outcome does not see the inputs, so it may count on the system's own. On others, it holds. */
+const restrictToInputs = (condition: Condition, { inputs: own }: System): Condition => ({
+  ...condition,
+  onlyFor: own,
+  holds: (end: End, system) =>
+    end.nodes.some(({ byzantine }, id) => !byzantine && !deepEqual(system.inputs[id], own[id])) ||
+    condition.holds(end, system),
+});
+
+/** Says which default may not suit a protocol that violates a property without any fault. */
+export function adviseOnDefaults(question: Question, violated: string): string | false {
+  const { system, criterion, conduct, isLossy } = question;
+  if (conduct === 'crashes' || isLossy)
+    return violated === 'consistency' && hasOwnOutcome(system, 'success') && DISAGREEMENT_ADVICE;
+  const outcomes = criterion.properties.flatMap(({ name, outcome }) => (outcome ? name : []));
+  return outcomes.includes('success') && !outcomes.includes(violated) && OUTCOMES_ALONE_ADVICE;
+}
+
+const DISAGREEMENT_ADVICE =
+  'Different decisions count as unsafe. If the nodes are meant to differ, as in an election, give the system an outcome `unsafe`.';
+
+const OUTCOMES_ALONE_ADVICE =
+  "A protocol in rounds is judged as consensus too. If it decides something other than an input, as a commit does, give the option properties: [consistency, termination]. To judge only the outcomes, give the options { properties: [atEnd('success', (end, { outcomes }) => outcomes.success(end))], values: 'fixed' }.";

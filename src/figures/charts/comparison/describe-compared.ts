@@ -1,0 +1,81 @@
+/* Names one protocol of a comparison, with the settings that all its rows share. */
+import type { RowDetails } from '../../../engines/compare/rows/rows.js';
+import { listLossSettings } from '../../../engines/simulate/result-provenance.js';
+import { specifications } from '../../../engines/specification.js';
+import { lookUp, WORDING } from '../../../experiments/wording.js';
+import { serializeDelay } from '../../../model/network.js';
+import { distinct } from '../../../util/collections.js';
+import { describeColumn, listMarkers } from '../axis-titles.js';
+import { describeValues } from '../describe-setting.js';
+import { describeSubject, type Subject, type Values } from '../describe-subject.js';
+import { describeFaults } from './describe-faults.js';
+import { identifyRow } from './name-rows.js';
+
+/** An experiment's own values of these need not apply, so they are described from the system or the grid. */
+const FAULT_PARAMETERS = ['commander', 'king', 'sender', 'loss'];
+
+/** @param isAlone false among several protocols, whose labels stand for the arguments that the user gave them */
+export function describeCompared(
+  rows: readonly RowDetails[],
+  shown: readonly string[],
+  isAlone: boolean,
+): Subject {
+  const first = rows[0] as RowDetails;
+  const systems = [identifyRow(first), ...listMarkers(rows)] as const;
+  const all = rows.map((row) => listValues(row, isAlone));
+  const values = select(all[0] as Values, (name, value) => all.every((own) => own[name] === value));
+  const subject = describeSubject(
+    { label: first.subject, systems, values, chosen: listChosen(first) },
+    shown,
+  );
+
+  const faults = describeFaults(rows, values).map((text) => ({ text }));
+  const sizes = distinct(rows.map(({ setup }) => setup.system.nodes));
+  const varied = sizes.length > 1 && !('nodes' in first.point) ? [describeValues('nodes', sizes, [])] : [];
+  return {
+    name: subject.name,
+    settings: [...varied, ...subject.settings, ...faults],
+    design: shown.includes('depth') ? '' : describeDesign(rows),
+  };
+}
+
+const select = (values: Values, isKept: (name: string, value: unknown) => boolean): Values =>
+  Object.fromEntries(Object.entries(values).filter(([name, value]) => isKept(name, value)));
+
+const listChosen = ({ point, ignored }: RowDetails): Values =>
+  select(point, (name) => !ignored.includes(name));
+
+function listValues(row: RowDetails, isAlone: boolean): Values {
+  const { system } = row.setup;
+  const chosen = listChosen(row);
+  const all = {
+    ...(isAlone ? system.parameters : row.defaults),
+    ...listLossSettings(system),
+    ...chosen,
+    nodes: system.nodes,
+    delay: serializeDelay(system.network.delay),
+  };
+  const hasOwnTraitors =
+    specifications.has(system.outcomes) || Object.keys(system.faults.byzantine).length > 0;
+  const replaced = [...FAULT_PARAMETERS, ...(hasOwnTraitors ? ['traitors'] : [])];
+  const statedElsewhere = [
+    'strategy',
+    ...(row.depth === undefined ? [] : ['depth']),
+    ...(lookUp(WORDING, identifyRow(row))?.statesSize ? ['nodes'] : []),
+  ];
+  return select(
+    all,
+    (name) => !statedElsewhere.includes(name) && (name in chosen || !replaced.includes(name)),
+  );
+}
+
+function describeDesign(rows: readonly RowDetails[]): string {
+  const depths = distinct(rows.flatMap(({ depth }) => depth ?? []));
+  if (depths.length === 0) return '';
+  const markers = listMarkers(rows);
+  if (depths.length > 1 && rows.every(({ point }) => point.depth === 'traitors'))
+    return `as many ${describeColumn('traitors', markers).noun} as it faces`;
+  const { text } = describeValues('traitors', depths, markers);
+  const isChosen = depths.length === 1 || rows.some(({ point }) => 'depth' in point);
+  return isChosen ? text : `${text}, the most for its number of nodes`;
+}

@@ -1,0 +1,32 @@
+/* Names rows of `compare` in a caption. */
+import type { RowDetails } from '../../../engines/compare/rows/rows.js';
+import { findExperiment } from '../../../engines/specification.js';
+import { distinct } from '../../../util/collections.js';
+import { formatList } from '../../../util/format-text.js';
+import { formatSettings } from '../../core/format-text.js';
+import { OWN_SYSTEM } from '../axis-titles.js';
+import { nameProtocol } from '../describe-subject.js';
+
+/** Returns the name of a row's built-in experiment, or `OWN_SYSTEM`. */
+export const identifyRow = ({ setup }: RowDetails): string => findExperiment(setup.system) ?? OWN_SYSTEM;
+
+/** Empty if the user has given the protocol no name. */
+export const nameCompared = (row: RowDetails): string => nameProtocol(row.subject, identifyRow(row));
+
+export const listLabels = (rows: readonly RowDetails[]): string =>
+  formatList(distinct(rows.map((row) => nameCompared(row) || row.label)));
+
+/** Names a row by what tells it from the others, such as 'Paxos, 5 nodes'. */
+export function namePoint(
+  { label, point }: RowDetails,
+  all: readonly RowDetails[],
+  omitted?: string,
+): string {
+  const varies = (read: (row: RowDetails) => unknown): boolean => distinct(all.map(read)).length > 1;
+  const settings = Object.entries(point).filter(
+    ([name]) => name !== omitted && varies((row) => row.point[name]),
+  );
+  return [varies((row) => row.label) && label, formatSettings(Object.fromEntries(settings))]
+    .filter(Boolean)
+    .join(', ');
+}
