@@ -108,9 +108,7 @@ test('reports an inconclusive result when the search reaches its state limit', (
   expect(wayOn(game, [], 100)).toMatchObject({ moves: null, never: false });
 });
 
-test('does not report a goal as unreachable when a node has more than 65,536 states', {
-  tags: ['release'],
-}, () => {
+test('does not report a goal as unreachable when a node has more than 65,536 states', () => {
   const counter = role<{ n: number }, never>({
     start: () => [{ n: 0 }, setTimer('tick', 1)],
     timer: { tick: ({ n }) => [{ n: n + 1 }, setTimer('tick', 1)] },

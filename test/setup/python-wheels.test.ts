@@ -9,11 +9,11 @@ import { addForRelease } from '../support/release-tier.js';
 /** The oldest and the newest Python of each system. CI tries one of the two. */
 test.concurrent.for([
   ['x86_64-pc-windows-msvc', '3.10'],
+  ['aarch64-pc-windows-msvc', '3.15'],
+  ['x86_64-apple-darwin', '3.10'],
   ['aarch64-apple-darwin', '3.15'],
   ['aarch64-unknown-linux-gnu', '3.10'],
   ...addForRelease(
-    ['aarch64-pc-windows-msvc', '3.15'],
-    ['x86_64-apple-darwin', '3.10'],
     ['x86_64-pc-windows-msvc', '3.15'],
     ['aarch64-pc-windows-msvc', '3.12'],
     ['x86_64-apple-darwin', '3.15'],

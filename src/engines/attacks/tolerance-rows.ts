@@ -9,6 +9,7 @@ import { formatCause, UNKNOWN_CAUSE } from '../fuzz/diagnostics/explain-violatio
 import type { Fuzzing, FuzzVerdict } from '../fuzz/fuzz.js';
 import type { FuzzOptions, Problem, Timing } from '../fuzz/options.js';
 import { listInputValues } from '../fuzz/timed/inputs.js';
+import { nameProperty } from '../question/criterion.js';
 import { describeBorrowedInputs } from '../question/inputs.js';
 import type { Question } from '../question/record.js';
 import { adviseOnDefaults } from '../question/tolerance-criterion.js';
@@ -156,7 +157,7 @@ export function createExactRow(
   const [caveat, vacuity] = result.status === 'vacuous' ? result.finding : [];
   const cause =
     attack?.withoutTraitors && hasOtherFaults(question)
-      ? `'${attack.name}' is violated without any fault. ${attack.cause ?? UNKNOWN_CAUSE}`
+      ? `'${nameProperty(attack.name)}' is violated without any fault. ${attack.cause ?? UNKNOWN_CAUSE}`
       : attack && formatCause(attack, 'synchronous');
   const provisos = listProvisos(question);
   const warning = printWarnings([cause, vacuity, doubt, ...reviewQuestion(question, attack)]).join(' ');

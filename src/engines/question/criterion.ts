@@ -70,15 +70,32 @@ export function chooseAgreement({ inputs }: System, conduct: Asked['conduct']): 
 
 export function chooseCriterion(system: System, asked: Asked, traits: ProblemTraits): Criterion {
   const agreement = chooseAgreement(system, asked.conduct);
-  const rules = chooseRules(system, asked.properties, agreement, traits);
-  const { source, properties, allowsDisagreement } = rules;
   const own = VERDICTS.filter((name) => hasOwnOutcome(system, name));
+  return completeRules(chooseRules(system, asked.properties, agreement, traits), system, own, agreement);
+}
+
+/** Returns the criterion of these conditions alone. An outcome of the system counts only if it is among them. */
+export function requireAll(system: System, properties: readonly Condition[]): Criterion {
+  const description = `the run satisfies ${formatList(properties.map(({ name }) => `“${name}”`))}`;
+  const own = properties.flatMap(({ outcome }) => outcome ?? []);
+  return completeRules({ source: 'properties', description, properties }, system, own, consistency);
+}
+
+/** @param own the names of the user's outcomes that take part in the verdicts */
+function completeRules(
+  rules: Rules,
+  system: System,
+  own: readonly string[],
+  agreement: Condition,
+): Criterion {
+  const { source, properties, allowsDisagreement } = rules;
   const invariants = properties.filter(({ kind }) => kind === 'always');
   const usual = source === 'outcome' ? [allowsDisagreement ? keepsDecisions : agreement] : invariants;
   return {
     ...rules,
     safety: own.includes('unsafe') ? [...(source === 'properties' ? invariants : []), safeOutcome] : usual,
-    transient: asked.properties?.filter((one) => !one.isFinal && !judgesOutcomes(one)) ?? [],
+    transient:
+      source === 'properties' ? properties.filter((one) => !one.isFinal && !judgesOutcomes(one)) : [],
     isSettledByProperties: own.length === 0,
     wording: describeVerdicts(rules, system, own),
     omissions: [],

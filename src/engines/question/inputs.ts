@@ -1,6 +1,7 @@
 /* Chooses the inputs that a search tries. The manual's reference for `compare` has the same rules in the same order. */
 
 import { findRoundProtocol } from '../../model/in-rounds.js';
+import { detectInputRead } from '../../model/machine/input-reads.js';
 import type { AnyRole } from '../../model/role.js';
 import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
@@ -14,12 +15,12 @@ import type { Specification } from '../specification.js';
 import { decisionsIn, type Property } from '../state-space/properties.js';
 import { hasOwnOutcome, isTrueOf, successOutcome } from './criterion.js';
 import { markStoppedNodes } from './faulty-nodes.js';
-import type { Asked, Conditions, Inputs } from './record.js';
+import type { Asked, CallTraits, Inputs } from './record.js';
 import { listConditions } from './tolerance-criterion.js';
 
 interface InputRequest {
   readonly asked: Asked;
-  readonly conditions: Conditions;
+  readonly conditions: CallTraits;
   /** Present for a built-in protocol whose model applies. */
   readonly model: Specification | undefined;
   readonly limits: ProbeLimits;
@@ -147,10 +148,14 @@ function findReadInputs(system: System, limits: ProbeLimits): Inputs | undefined
   return candidates.find((inputs) => listRuns(inputs).includes(null) && listRuns(inputs).some(Boolean));
 }
 
-/** Whether the nodes of a system without inputs act differently when they get one. */
-export function noticesInputs(system: System, limits: ProbeLimits): boolean {
-  const [without, given] = [null, 1].map((input) => probeWith(system, input, 0, limits));
-  return JSON.stringify([without?.messages, without?.end]) !== JSON.stringify([given?.messages, given?.end]);
+/** Whether the nodes of a system without inputs read them. For a role that is no machine, only their effect shows that. */
+export function readsInputs(system: System, limits: ProbeLimits): boolean {
+  const effects = new Set<string>();
+  const isRead = detectInputRead(() => {
+    for (const run of [null, 1].map((input) => probeWith(system, input, 0, limits)))
+      effects.add(JSON.stringify([run?.messages, run?.end]));
+  });
+  return isRead || effects.size > 1;
 }
 
 /** Whether every node decides the same value even if it hears nothing, as in "always decide 0". Only inputs can expose that. */

@@ -17,10 +17,10 @@ import { expectsMalformed, specifications } from '../specification.js';
 import { checkProperties } from '../state-space/properties.js';
 import { chooseCriterion } from './criterion.js';
 import { chooseSearchInputs, chooseTrialInputs } from './inputs.js';
-import type { Asked, Conditions, Question } from './record.js';
+import type { Asked, CallTraits, Question } from './record.js';
 import { chooseToleranceCriterion } from './tolerance-criterion.js';
 
-/** Every way in which the two functions differ. "How `compare` and `tolerance` differ" in docs/compare-reference.md has the same table. */
+/** Every way in which the two functions differ. "How `compare` and `tolerance` differ" in docs/compare-reference.md has those that show. */
 const DEFAULTS = {
   /** Whether a built-in protocol keeps its timing and its inputs if the user replaces its properties. */
   keepsModel: { compare: true, tolerance: false },
@@ -38,7 +38,7 @@ export function resolveQuestion(
   caller: 'compare' | 'tolerance',
   built: System,
   asked: Asked,
-  given: Conditions,
+  given: CallTraits,
   limits: ProbeLimits = {},
 ): Question {
   const keepsModel = DEFAULTS.keepsModel[caller] || !asked.properties;

@@ -92,7 +92,7 @@ export interface Asked {
 }
 
 /** What the rest of a call says about its question. */
-export interface Conditions extends ProblemTraits {
+export interface CallTraits extends ProblemTraits {
   /** Whether a system's own inputs are varied without the option `values`. */
   readonly variesInputs: boolean;
   /** Set once the inputs have been chosen, so that all loss rates and threads have the same. */

@@ -9,9 +9,9 @@ import { specifications } from '../specification.js';
 import { judgesOutcomes, termination, unanimity, validity } from '../state-space/properties.js';
 import {
   chooseAgreement,
-  chooseCriterion,
   countsFaultyNodes,
   hasOwnOutcome,
+  requireAll,
   SKIP_FAULTY_NODES,
   safeOutcome,
   successOutcome,
@@ -21,10 +21,11 @@ import type { Asked, Condition, Criterion, ProblemTraits, Question } from './rec
 /** @param traits its `hasTraitors` is true if any node is faulty, even if that only crashes */
 export function chooseToleranceCriterion(system: System, asked: Asked, traits: ProblemTraits): Criterion {
   const { properties, outcomes, omissions } = listConditions(system, asked, traits);
-  const keepsInputs = asked.values === undefined && listInputValues(system).length > 0;
-  const judged = outcomes.map((one) => (keepsInputs ? restrictToInputs(one, system) : one));
-  const criterion = chooseCriterion(system, { properties }, traits);
-  return { ...criterion, properties: [...properties, ...judged], omissions };
+  // Without properties, the inputs are not varied in the first place.
+  const needsRestriction =
+    asked.values === undefined && properties.length > 0 && listInputValues(system).length > 0;
+  const judged = outcomes.map((one) => (needsRestriction ? restrictToInputs(one, system) : one));
+  return { ...requireAll(system, [...properties, ...judged]), omissions };
 }
 
 /** Lists the properties and the outcomes that are judged, and a warning for each condition of the user's that is not. */
@@ -59,7 +60,7 @@ export function listConditions(
       ),
       ...dropped.map(
         ({ name }) =>
-          `Under any loss, only safety is judged, so the atEnd() property '${name}' is left out. If it must hold whatever is lost, make it with always().`,
+          `Under any loss, only safety is judged, so the atEnd() property '${name}' is left out. If it must hold whatever is lost, give the system an outcome \`unsafe\` that says when it fails.`,
       ),
     ],
   };

@@ -10,6 +10,7 @@ import { ActionCounter, countCopiedValues, runningHandler } from '../step/step-l
 import { copyData, copyOwnData, type Fields, isObject } from '../values/copy-data.js';
 import type { Value } from '../values/value.js';
 import type { Memory } from './hidden-facts.js';
+import { observeInput } from './input-reads.js';
 
 /**
  * A node's identity, its input and what it can do. Every handler of a `machine` gets one, which is valid until it returns.
@@ -64,7 +65,7 @@ export function createState(
   stable: readonly string[] = [],
 ): Memory {
   const input = copyData(self.input, 'input');
-  const initial = state({ ...self, input });
+  const initial = state(observeInput({ ...self, input }));
   if (typeof initial !== 'object' || initial === null || Array.isArray(initial) || isThenable(initial)) {
     throw new HandlerMistake(
       `\`state\` returned ${formatValue(initial)}, but must return an object. Note the parentheses in state: () => ({ round: 0 }).`,
@@ -97,7 +98,7 @@ export function callMachineHandler(
   lastAction.name = null;
   let returned: unknown;
   try {
-    returned = handle(me, node, copies);
+    returned = handle(me, observeInput(node), copies);
   } catch (error) {
     // The error's stack refers to `node`, and would keep the actions of an endless loop in memory.
     step.result.length = 1;

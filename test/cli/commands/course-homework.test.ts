@@ -112,9 +112,7 @@ test('a counterexample is shown only after a right break, and the marker gets a 
   expect(text).toContain('A bare majority elects a candidate.');
 });
 
-test('a course without common notebooks gets no zip or commit, and a run to an error is withheld', {
-  tags: ['release'],
-}, async () => {
+test('a course without common notebooks gets no zip or commit, and a run to an error is withheld', async () => {
   const course = createCourse(
     { hw: 'election' },
     { 'assignments/election.ts': family, 'roster.csv': 'Name\nAda\n' },

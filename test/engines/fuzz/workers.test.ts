@@ -16,9 +16,7 @@ test('the result does not depend on the number of workers', () => {
   expect(batches.answered).toBeGreaterThan(0);
 });
 
-test('nor do the coverage and the count of decided runs in a search with traitors', {
-  tags: ['release'],
-}, () => {
+test('nor do the coverage and the count of decided runs in a search with traitors', () => {
   const batches = waitForWorkers();
   const options = {
     properties: [consistency, unanimity],

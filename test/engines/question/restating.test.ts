@@ -23,7 +23,6 @@ import {
   termination,
   tolerance,
   toleranceMap,
-  toleranceTable,
   validity,
 } from '../../../src/index.js';
 import { RoundGame } from '../../../src/play/rounds/round-game.js';
@@ -86,15 +85,18 @@ describe('a system without inputs', () => {
   const voter = (readVote: (input: unknown) => string) =>
     machine<object, never>({ state: () => ({}), start: (_me, node) => node.decide(readVote(node.input)) });
 
-  test('has no claim if its nodes read inputs whose values cannot be told', () => {
+  test.each([
+    ['tell null from a number', (input: unknown) => (input === null || input === 'yes' ? 'commit' : 'abort')],
+    ['look for one word', (input: unknown) => (input === 'no' ? 'abort' : 'commit')],
+  ])('has no claim if its nodes read inputs whose values cannot be told: they %s', (_, readVote) => {
     captureWarnings();
-    const role = voter((input) => (input === null || input === 'yes' ? 'commit' : 'abort'));
+    const role = voter(readVote);
     expect(compareCrashes(() => system({ nodes: 3, role, outcomes })).caption).not.toContain('exhaustive');
   });
 
   test('needs no other inputs if its nodes ignore them', () => {
     const warnings = captureWarnings();
-    const role = voter(() => 'commit');
+    const role = machine<object, never>({ state: () => ({}), start: (_me, node) => node.decide('commit') });
     expect(compareCrashes(() => system({ nodes: 3, role, outcomes })).caption).toContain('exhaustive');
     expect(warnings()).toBe('');
   });
@@ -102,7 +104,7 @@ describe('a system without inputs', () => {
 
 describe("a proof on the system's own inputs", () => {
   const build = floodSet(3, { inputs: [1, 1, 1], outcomes: { success, unsafe } });
-  const NAMES_OTHERS = /with the inputs \[[01], [01], [01]\], a run violates 'consistency'.*option `values`/;
+  const NAMES_OTHERS = /with the inputs \[[01], [01], [01]\], a run violates safety.*option `values`/;
 
   test('names the inputs on which the nodes disagree, in tolerance, compare and the hint', () => {
     const warnings = captureWarnings();
@@ -121,6 +123,44 @@ describe("a proof on the system's own inputs", () => {
     compare(build, { loss: [0, 0.02] }, { ...QUICK, values: 'fixed' });
     expect(warnings()).toBe('');
     expect(proveUnderLoss(build, { values: [0, 1] })[0]?.property).toBe('not unsafe');
+  });
+
+  test("checks agreement in place of an outcome that is right only for the system's own inputs", () => {
+    const decidesZero = (end: End) => decisionsIn(end).includes(0);
+    const own = floodSet(3, { inputs: [1, 1, 1], outcomes: { success, unsafe: decidesZero } });
+    expect(proveUnderLoss(own)[0]?.warning).toContain("a run violates 'consistency'");
+  });
+
+  test('of 2-set agreement is warned of exactly if it has too few rounds for other inputs', () => {
+    const decideLeast = (rounds: number) =>
+      inRounds({
+        rounds,
+        values: [0, 1, 2],
+        state: ({ input }) => ({ least: input }),
+        send: (me) => me.least,
+        receive(me, heard, round, node) {
+          me.least = Math.min(...heard.filter((value) => value !== null));
+          if (round === rounds) node.decide(me.least);
+        },
+      });
+    const outcomes = { success, unsafe: (end: End) => decisionsIn(end).length > 2 };
+    const prove = (rounds: number) => {
+      const built = system({ nodes: 5, role: decideLeast(rounds), inputs: [0, 1, 2, 0, 1], outcomes });
+      return tolerance(() => built, { nodes: [5], traitors: [2] }, { strategy: 'crash' })[0];
+    };
+    expect(prove(1)).toMatchObject({ proved: true, warning: expect.stringContaining('violates safety') });
+    expect(prove(2)).not.toHaveProperty('warning');
+  });
+
+  test('that are all equal is warned of if no others are known', () => {
+    const role = inRounds({
+      rounds: 1,
+      values: [['a'], ['b']],
+      send: (_me, _round, node) => node.input,
+      receive: (_me, heard, _round, node) => node.decide(heard[0] ?? node.input),
+    });
+    const built = system({ nodes: 3, role, inputs: [['b'], ['b'], ['b']], outcomes: { success, unsafe } });
+    expect(proveUnderLoss(() => built)[0]?.warning).toContain('are all equal');
   });
 
   test('gets no warning if the nodes are meant to differ, as in an election', () => {
@@ -157,7 +197,6 @@ describe('the conditions of tolerance', () => {
     const figures = [toleranceMap(rows), roundTable(attack), spaceTime(attack.run)];
     const texts = [
       ...figures.flatMap(({ caption, alt, data, layout }) => [caption, alt, JSON.stringify([data, layout])]),
-      toleranceTable(rows).caption,
       attack.story,
       attack.play().html.match(/"goal":"[^"]*/)![0],
     ];

@@ -385,8 +385,7 @@ for (const row of ROWS) {
         test.each(engines)(`with ${name}, %s neither refuses it nor calls it broken`, (_, ask) => {
           const { claim, warning } = collectAnswer(ask, row, restated);
           expect(claim, warning).toBeOneOf(['holds', 'none']);
-          // On other inputs, the library looks for uniform agreement, which such a protocol does not promise.
-          if (row.problem !== 'survivors') expect(warning).not.toMatch(/a run violates|An unsafe run exists/);
+          expect(warning).not.toMatch(/a run violates|An unsafe run exists/);
         });
       else
         test.each(engines)(`with ${name}, %s does not prove it silently`, (_, ask) => {

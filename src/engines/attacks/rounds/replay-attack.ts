@@ -163,7 +163,8 @@ function checkOutcome({ outcome }: Condition, { outcomes }: System, end: End): v
     if (outcome) callPredicate(`The outcome '${outcome}'`, outcomes[outcome] as (end: End) => unknown, end);
   } catch (error) {
     // One that throws may be written for other runs.
-    throw 'cause' in (error as Error) ? error : new InvalidOutcome((error as Error).message);
+    const hasThrown = 'cause' in (error as Error);
+    throw hasThrown ? error : new InvalidOutcome((error as Error).message);
   }
 }
 

@@ -19,21 +19,13 @@ import type { Lie, Simulation } from '../../simulate/simulation.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import type { Setup } from '../setup/set-up.js';
 import { RunJudge } from './run-judge.js';
-import type {
-  Attack,
-  Crashes,
-  PreparedScenario,
-  Scenario,
-  Trial,
-  TrialContext,
-  TrialSource,
-} from './scenario.js';
+import type { Attack, Crashes, PreparedScenario, Scenario, Trial, TrialContext } from './scenario.js';
 import { readEnding } from './survey.js';
 
 /** Each has a step cache, and a search may try thousands of casts. */
 const MAX_SIMULATIONS = 128;
 
-export class SimulatedTrials implements TrialSource<Exclude<Scenario, Attack | Crashes>> {
+export class SimulatedTrials {
   private readonly context: TrialContext;
   /** Asking V8 is slow, and all scenarios have the same handlers. */
   private readonly getConstants = (): readonly object[] | null => {

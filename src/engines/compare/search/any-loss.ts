@@ -9,10 +9,10 @@ import type { ExactResult } from '../../attacks/rounds/exact-search.js';
 import { isInRounds } from '../../attacks/rounds/round-model.js';
 import { keepsDecisions, nameProperty } from '../../question/criterion.js';
 import { describeBorrowedInputs } from '../../question/inputs.js';
-import { findHiddenDisagreement, widenInputs } from '../../question/other-inputs.js';
+import { reviewOwnInputs, widenInputs } from '../../question/other-inputs.js';
 import type { Work } from '../measure/scenario.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
-import { OTHER_INPUTS } from './confirm-claims.js';
+import { warnOnce } from './confirm-claims.js';
 import type { Line } from './line.js';
 import { findIgnoredInputs, runExactSearch, withProperties } from './lossless-search.js';
 
@@ -58,7 +58,7 @@ export function* settleAnyLoss(line: Line, unsafeTrials: number): Work<Map<Setup
 }
 
 /** Returns undefined if the search gives no verdict, or its proof would be empty. */
-function* proveOrRefute(lossy: Setup, { traitors, warn }: Line): Work<AnyLossResult | undefined> {
+function* proveOrRefute(lossy: Setup, line: Line): Work<AnyLossResult | undefined> {
   const { system, criterion, settings } = lossy;
   const { safety } = criterion;
   // An election that only keeps its decisions may still have two leaders.
@@ -66,22 +66,25 @@ function* proveOrRefute(lossy: Setup, { traitors, warn }: Line): Work<AnyLossRes
 
   const network = { ...system.network, loss: 0 };
   const plotted = withProperties({ ...lossy, system: { ...system, network }, isLossy: true }, safety);
-  const search = (setup: Setup): Work<ExactResult> => runExactSearch(setup, traitors, PROOF_WORK_LIMIT);
+  const search = (setup: Setup): Work<ExactResult> => runExactSearch(setup, line.traitors, PROOF_WORK_LIMIT);
 
   // The inputs of the trials come first, because a run with those explains the plot best.
   const own = yield* search(plotted);
   if (own.status === 'broken') return { values: plotted.values, attack: own.attack };
-  const wide = own.status === 'unknown' ? 'unknown' : widenInputs(plotted, safety, readProbeLimits(settings));
+  if (own.status === 'unknown') return undefined;
+  const wide = widenInputs(plotted, safety, readProbeLimits(settings));
   if (wide === 'unknown') return undefined;
-  const other = wide && (yield* search(wide));
-  if (wide && other?.status === 'broken')
-    return { values: wide.values, attack: other.attack, needsOtherInputs: true };
-
-  const isWhole = wide && other && wide.criterion.properties.length === safety.length;
-  const [proved, { status }] = isWhole ? [wide, other] : [plotted, own];
-  if (status !== 'proved' || findIgnoredInputs(proved) !== null) return undefined;
-  warn(yield* findHiddenDisagreement(plotted, safety, search), OTHER_INPUTS);
-  return { values: proved.values, attack: null };
+  let proof = { setup: plotted, status: own.status as ExactResult['status'] };
+  if (wide !== null) {
+    const other = yield* search(wide);
+    if (other.status === 'broken')
+      return { values: wide.values, attack: other.attack, needsOtherInputs: true };
+    // If an outcome was left out there, the proof is that on the system's own inputs.
+    if (wide.criterion.properties.length === safety.length) proof = { setup: wide, status: other.status };
+  }
+  if (proof.status !== 'proved' || findIgnoredInputs(proof.setup) !== null) return undefined;
+  warnOnce(line, yield* reviewOwnInputs(plotted, safety, search));
+  return { values: proof.setup.values, attack: null };
 }
 
 function formatWarning(

@@ -1,13 +1,16 @@
 /* Tries other inputs before a row without loss is called proved or exhaustive. `question/other-inputs.ts` has the rules. */
-import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import { distinct } from '../../../util/collections.js';
 import { isInRounds } from '../../attacks/rounds/round-model.js';
 import { fillInputs, listInputValues } from '../../fuzz/timed/inputs.js';
 import {
   type Answer,
-  findHiddenDisagreement,
+  EQUAL_INPUTS,
+  reviewOwnInputs,
   warnOfOtherInputs,
   widenInputs,
 } from '../../question/other-inputs.js';
+import type { Condition } from '../../question/record.js';
+import { isUserError } from '../../shrink/goals.js';
 import type { Work } from '../measure/scenario.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
 import { CrashSearch, crashAtStart } from './crash-search.js';
@@ -17,30 +20,40 @@ import { runExactSearch } from './lossless-search.js';
 /** 'success' stands for a rate of 100%, and 'unsafe' for one of 0%. */
 export type Claim = 'success' | 'unsafe';
 
-/** The topic of the warning, which a protocol gets once. */
-export const OTHER_INPUTS = 'other inputs';
+/** A protocol gets one warning that names other inputs, however many of its lines have some. */
+export const warnOnce = ({ warn }: Line, text: string | null): void =>
+  warn(text, text === EQUAL_INPUTS ? text : 'other inputs');
 
-/** Returns the claims that stand. One about a system's own inputs always does, because the caption names those, but it may be warned of. */
-export function* confirmClaims(
-  { lossless, traitors, warn }: Line,
-  claims: readonly Claim[],
-): Work<readonly Claim[]> {
+/** Returns the claims that stand. */
+export function* confirmClaims(line: Line, claims: readonly Claim[]): Work<readonly Claim[]> {
+  const { lossless, traitors } = line;
+  if (traitors === 0 || claims.length === 0) return claims;
   const { system, criterion, inputSource, settings } = lossless;
-  const hasInputs = listInputValues(system).length > 0;
-  if (traitors === 0 || claims.length === 0 || (hasInputs && inputSource !== 'outcome')) return claims;
-  const search = (setup: Setup): Work<Answer> => searchAllCases(setup, traitors);
   const conditions = { success: criterion.properties, unsafe: criterion.safety };
+  const search = (setup: Setup): Work<Answer> => searchAllCases(setup, traitors);
+  const searchWidely = function* (judged: readonly Condition[]): Work<Answer> {
+    const wide = widenInputs(lossless, judged, readProbeLimits(settings));
+    if (wide === null) return { status: 'proved' };
+    return wide === 'unknown' ? { status: 'unknown' } : yield* search(wide);
+  };
+
+  if (listInputValues(system).length > 0) {
+    // The caption names the system's own inputs, so the claims stand. Without an outcome, the grid has chosen those inputs.
+    if (inputSource !== 'outcome') return claims;
+    const proved = distinct(claims.flatMap((claim) => conditions[claim]));
+    const answer = yield* searchWidely(proved);
+    if (answer.status === 'broken') warnOnce(line, warnOfOtherInputs(lossless, answer.attack));
+    else warnOnce(line, yield* reviewOwnInputs(lossless, proved, search));
+    return claims;
+  }
   const confirmed: Claim[] = [];
   for (const claim of claims) {
-    const wide = widenInputs(lossless, conditions[claim], readProbeLimits(settings));
-    const answer = wide !== null && wide !== 'unknown' ? yield* search(wide) : undefined;
-    // Null may stand for the only input with which the outcome `success` is meant to hold.
-    if (answer?.status === 'broken' && (hasInputs || claim === 'unsafe'))
-      warn(warnOfOtherInputs(lossless, answer.attack), OTHER_INPUTS);
-    if (hasInputs || wide === null || answer?.status === 'proved') confirmed.push(claim);
+    const answer = yield* searchWidely(conditions[claim]);
+    if (answer.status === 'proved') confirmed.push(claim);
+    // A failure is no mistake, because null may be the only input with which the protocol is meant to succeed.
+    if (answer.status === 'broken' && claim === 'unsafe')
+      warnOnce(line, warnOfOtherInputs(lossless, answer.attack));
   }
-  const proved = claims.flatMap((claim) => conditions[claim]);
-  warn(yield* findHiddenDisagreement(lossless, proved, search), OTHER_INPUTS);
   return confirmed;
 }
 
@@ -55,7 +68,7 @@ function* searchAllCases(setup: Setup, traitors: number): Work<Answer> {
     ({ isExhaustive } = yield* search.findWorst([crashAtStart([], inputs)]));
   } catch (error) {
     // A handler need not work on inputs that the user has never given it.
-    if (!(error instanceof ProtocolError || error instanceof ArgumentError)) throw error;
+    if (!isUserError(error)) throw error;
   }
   if (search.violation) return { status: 'broken', attack: search.violation };
   return { status: isExhaustive ? 'proved' : 'unknown' };
