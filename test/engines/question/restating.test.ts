@@ -72,6 +72,7 @@ describe('a system without inputs', () => {
     const { rows, caption } = compareCrashes(floodSet(1, { outcomes }));
     expect(rows.map((row) => row.success.rate)).toEqual([1, 1]);
     expect(caption).not.toContain('exhaustive');
+    expect(caption).toContain('read inputs but were given none');
     expect(explain(rows[1]!).attack).not.toMatch(/exhaustive|exact/);
     expect(warnings()).toMatch(/An unsafe run exists: with the inputs \[[01], [01], [01]\]/);
   });

@@ -57,11 +57,16 @@ export function* confirmClaims(line: Line, claims: readonly Claim[]): Work<reado
   return confirmed;
 }
 
+/** The share of its usual effort that a search for crashes gets if it can only add a warning, and no claim depends on it. */
+const WARNING_EFFORT = 0.03;
+
 function* searchAllCases(setup: Setup, traitors: number): Work<Answer> {
   const { system, values, conduct } = setup;
   const exact: Answer = isInRounds(system) ? yield* runExactSearch(setup, traitors) : { status: 'unknown' };
   if (exact.status !== 'unknown' || conduct !== 'crashes') return exact;
-  const search = new CrashSearch(setup, traitors, () => {});
+  const share = listInputValues(system).length > 0 ? WARNING_EFFORT : 1;
+  const settings = { ...setup.settings, plans: share * setup.settings.plans };
+  const search = new CrashSearch({ ...setup, settings }, traitors, () => {});
   let isExhaustive = false;
   try {
     const inputs = values ? fillInputs(system, values[0] ?? null) : system.inputs;

@@ -50,6 +50,7 @@ function listValues(row: RowDetails, isAlone: boolean): Values {
   const chosen = listChosen(row);
   const all = {
     ...(isAlone ? system.parameters : row.defaults),
+    // Faults come before the other parameters of the grid.
     ...select(chosen, (name) => FAULT_PARAMETERS.includes(name)),
     ...listLossSettings(system),
     ...chosen,
