@@ -60,7 +60,10 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ['explore reference-paxos --mutant half', ['mutant', 'half-quorum', "'half'"]],
   [
     'explore reference-paxos --property agreement',
-    ["'agreement'", 'consistency, obedience, success, termination, totality, unanimity, validity'],
+    [
+      "'agreement'",
+      'consistency, obedience, success, survivorAgreement, termination, totality, unanimity, validity',
+    ],
   ],
   ['explore two-generals --property both,both', ["Two properties are named 'both'"]],
   ['explore reference-paxos --crash any', ['--crash', "'any'"]],

@@ -189,7 +189,7 @@ describe('the command line, given invalid arguments for a protocol file,', () =>
     ['explore ./greet.ts --loss 0.2', "unknown option '--loss' (Did you mean --lose?)"],
     [
       'explore ./greet.ts --property agreement',
-      "greet has no property 'agreement'. Choose from consistency, met, obedience, termination, totality, unanimity, validity.",
+      "greet has no property 'agreement'. Choose from consistency, met, obedience, survivorAgreement, termination, totality, unanimity, validity.",
     ],
     ['sample paxos --watch', "--watch needs a file, but 'paxos' is a built-in experiment. Remove --watch."],
   ])('refuses "%s" with an explanation', async (line, message) => {

@@ -309,6 +309,7 @@ testRefusals('engines', {
   eventually: propertyRefusals('eventually'),
   atEnd: propertyRefusals('atEnd'),
   obedience: 'a property',
+  survivorAgreement: 'a property',
   totality: 'a property',
   unanimity: 'a property',
   obedienceTo: [
