@@ -12,7 +12,7 @@ import { listInputValues } from '../fuzz/timed/inputs.js';
 import { nameProperty } from '../question/criterion.js';
 import { describeBorrowedInputs } from '../question/inputs.js';
 import type { Question } from '../question/record.js';
-import { adviseOnDefaults } from '../question/tolerance-criterion.js';
+import { adviseOnDefaults, listOutcomeNames } from '../question/tolerance-criterion.js';
 import type { Run } from '../results/run-record.js';
 import type { Seed } from '../simulate/random-streams.js';
 import { findExperiment } from '../specification.js';
@@ -202,7 +202,7 @@ const describeVerdict = (attack: FuzzVerdict | null) => ({
 
 function describeQuestion(question: Question, values: ToleranceRow['values']) {
   const { system, criterion, timing, conduct, isLossy } = question;
-  const outcomes = criterion.properties.flatMap(({ name, outcome }) => (outcome ? name : []));
+  const outcomes = listOutcomeNames(criterion);
   const keepsInputs = question.values === null || criterion.properties.some(({ onlyFor }) => onlyFor);
   return {
     properties: criterion.properties.map(({ name }) => name),

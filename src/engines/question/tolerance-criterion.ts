@@ -98,12 +98,16 @@ const restrictToInputs = (condition: Condition, { inputs: own }: System): Condit
     condition.holds(end, system),
 });
 
+/** Lists the names of the properties that stand for the system's outcomes. */
+export const listOutcomeNames = ({ properties }: Criterion): string[] =>
+  properties.flatMap(({ name, outcome }) => (outcome ? name : []));
+
 /** Says which default may not suit a protocol that violates a property without any fault. */
 export function adviseOnDefaults(question: Question, violated: string): string | false {
   const { system, criterion, conduct, isLossy } = question;
   if (conduct === 'crashes' || isLossy)
     return violated === 'consistency' && hasOwnOutcome(system, 'success') && DISAGREEMENT_ADVICE;
-  const outcomes = criterion.properties.flatMap(({ name, outcome }) => (outcome ? name : []));
+  const outcomes = listOutcomeNames(criterion);
   return outcomes.includes('success') && !outcomes.includes(violated) && OUTCOMES_ALONE_ADVICE;
 }
 

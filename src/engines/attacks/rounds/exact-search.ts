@@ -10,7 +10,6 @@
  */
 import { UNSTARTED } from '../../../model/step/local-step.js';
 import type { Value } from '../../../model/values/value.js';
-import { ArgumentError, ProtocolError } from '../../../util/errors.js';
 import { MemoryError } from '../../../util/heap.js';
 import { silenceHandlers } from '../../../util/mute-console.js';
 import { watchSources } from '../../../util/nondeterminism.js';
@@ -27,6 +26,7 @@ import { type Paced, resumeWithin } from '../../fuzz/pacer.js';
 import { takesInput } from '../../fuzz/timed/inputs.js';
 import { isTrueOf } from '../../question/criterion.js';
 import { buildEnd } from '../../results/end-state.js';
+import { isUserError } from '../../shrink/goals.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import { isAgreement, judgesOutcomes, type Property, validity } from '../../state-space/properties.js';
 import { chooseFaults, type RoundAttack } from './choose-faults.js';
@@ -98,10 +98,7 @@ export function* searchRounds(posed: RoundProblem, work: number): Paced<ExactRes
     // The search keeps all its states, so a full heap is no sign that one of them grows.
     if (error instanceof MemoryError) return { status: 'unknown', reason: TOO_MANY_STATES };
     // The random search reports a user's mistake with the run that leads to it.
-    if (
-      error instanceof ProtocolError ||
-      (error instanceof ArgumentError && !(error instanceof InvalidOutcome))
-    )
+    if (isUserError(error) && !(error instanceof InvalidOutcome))
       return {
         status: 'unknown',
         reason: `a check failed (${error.message.split('\n')[0]?.replace(/\.$/, '')})`,
