@@ -204,10 +204,14 @@ export async function renderTolerance(rows: readonly ToleranceRow[]): Promise<Mi
   return createHtmlBundle(html.join(''), text.join('\n\n'));
 }
 
-/** Stands below a `toleranceMap`. */
-export async function renderFirstAttack(row: NamedRow): Promise<MimeBundle> {
-  const { html, text } = await renderFolded(row, true, renderAdvice(row));
-  return { 'text/html': `${OPENING_TAG}${html}</div>`, 'text/plain': text.join('\n') };
+/** Stands below a `toleranceMap`, whose caption a cell does not show: what its proofs leave out, and its first attack. */
+export async function renderBelowMap(broken: NamedRow | undefined, provisos: string[]): Promise<MimeBundle> {
+  const { html = '', text = [] } = broken ? await renderFolded(broken, true, renderAdvice(broken)) : {};
+  const notes = provisos.length > 0 ? renderLines(provisos) : '';
+  return {
+    'text/html': `${OPENING_TAG}${notes}${html}</div>`,
+    'text/plain': [...provisos, ...text].join('\n'),
+  };
 }
 
 /** @param opensTable whether to leave it open if it is a table, which is short enough */

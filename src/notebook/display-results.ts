@@ -13,7 +13,7 @@ import type { MimeBundle } from '../jupyter/display.js';
 import { createHtmlBundle } from '../jupyter/html-bundle.js';
 import { setProgressDisplay } from '../util/drain-generator.js';
 import { setResultRenderers } from '../util/result-display.js';
-import { renderFirstAttack, renderTolerance } from './attack.js';
+import { renderBelowMap, renderTolerance } from './attack.js';
 import { renderComparison } from './compare.js';
 import { drawFailedRun, renderImage, renderRun } from './display-run.js';
 import { renderEvidence } from './evidence.js';
@@ -23,7 +23,7 @@ import { drainWithProgress, hasProgressBar, refreshProgress } from './progress-b
 export function enableResultDisplays(): void {
   setProgressDisplay({ drain: drainWithProgress, refresh: refreshProgress, isShown: hasProgressBar });
   setResultRenderers({
-    attack: renderFirstAttack,
+    attack: renderBelowMap,
     compare: renderComparison,
     defeat: (found: Defeat, goal: string | null) =>
       render([describeDefeat(found, goal), ...formatPrintingSteps(found.run)].join('\n'), found.run),

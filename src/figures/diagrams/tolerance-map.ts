@@ -111,7 +111,8 @@ export function toleranceMap(results: ToleranceResults, options: ToleranceMapOpt
     sources: describeSources(rows),
   });
   const broken = rows.find(({ attack }) => attack?.run);
-  return broken ? attachBelow('attack', map, broken) : map;
+  const provisos = distinct(rows.flatMap((row) => row.provisos ?? []));
+  return broken || provisos.length > 0 ? attachBelow('attack', map, broken, provisos) : map;
 }
 
 /** One source for each protocol and seed. Its trials are the runs of the search at each size. */

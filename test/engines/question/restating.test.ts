@@ -240,12 +240,14 @@ describe('a fault that the system declares', () => {
     ['losses', { network: { loss: 0.2 } }],
     ['crashes', { faults: { crash: [{ node: 0, at: 1 }] } }],
     ['partitions', { network: { partitions: [{ groups: [[0], [1, 2]], from: 0, until: 5 }] } }],
-  ])('is named beside the proof and the hint that leave it out: %s', (name, parts) => {
+  ])('is named beside the proof and the hint that leave it out: %s', async (name, parts) => {
     const build = floodSet(2, parts);
     const sentence = `The ${name} that the system declares are left out.`;
     const rows = tolerance(build, { nodes: [3], traitors: [0] });
     expect([rows[0]?.proved, rows[0]?.warning]).toEqual([true, undefined]);
     expect(toleranceMap(rows).caption).toContain(sentence);
+    const below = await Reflect.get(toleranceMap(rows), Symbol.for('quorumlab.display.below'))();
+    expect(below['text/html']).toContain(sentence);
     expect(play(build(), { traitors: 0 }).html).toContain(`"restriction":"${sentence}"`);
   });
 
