@@ -24,12 +24,15 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
     },
     {
       id: `${name}:notebook-path`,
-      description: 'Tells the kernel where its notebook is, so that files are saved beside it.',
+      description: 'Tells the kernel where its notebook is, and which cells stand above the one that is run.',
       autoStart: true,
       activate(/** @type {Lab} */ app) {
         const root = PageConfig.getOption('serverRoot');
         app.docRegistry.addWidgetExtension('Notebook', {
-          createNew: (/** @type {Lab} */ panel) => reportPath(panel.context, root),
+          createNew(/** @type {Lab} */ { context }) {
+            reportNotebook(context, root);
+            omitTransientOutputs(context.model);
+          },
         });
       },
     },
@@ -114,21 +117,60 @@ function waitForKernel(runCell) {
 
 /**
  * Adds the notebook's present path to the metadata of each cell and widget message that is sent to its kernel. Jupyter tells a
- * kernel the path only when it starts.
+ * kernel the path only when it starts. A cell also gets the cells above it, so that the kernel can first run the lines that it needs.
  * @param {Lab} context
  * @param {string} root the folder that the server serves
  */
-function reportPath(context, root) {
+function reportNotebook(context, root) {
   context.sessionContext.kernelChanged.connect(
     (/** @type {Lab} */ _, /** @type {Lab} */ { newValue: kernel }) => {
       if (!kernel) return;
       const send = kernel.sendShellMessage.bind(kernel);
       kernel.sendShellMessage = (/** @type {Lab[]} */ ...[message, ...rest]) => {
         message.metadata = { ...message.metadata, notebookPath: `${root}/${context.localPath}` };
+        if (message.header.msg_type === 'execute_request')
+          message.metadata.cells = listCodeCells(context.model, message.metadata.cellId);
         return send(message, ...rest);
       };
     },
   );
+}
+
+/**
+ * Lists the code cells up to and including the one with `lastId`, or returns undefined if there is none.
+ * @param {Lab} model
+ * @param {string | undefined} lastId
+ */
+function listCodeCells(model, lastId) {
+  const cells = [];
+  let heading;
+  for (const { id, type, sharedModel } of model.cells) {
+    const source = sharedModel.getSource();
+    if (type === 'markdown') {
+      const prose = source.replace(/^```.*?^```/gms, '');
+      heading = [...prose.matchAll(/^#+ +(.+)/gm)].at(-1)?.[1] ?? heading;
+    }
+    if (type !== 'code') continue;
+    cells.push({ id, source, heading, isCollapsed: sharedModel.getMetadata('jupyter')?.source_hidden });
+    if (id === lastId) return cells;
+  }
+  return undefined;
+}
+
+/**
+ * Keeps the outputs that the kernel marks as transient out of the saved notebook, and so out of reports and hand-ins.
+ * @param {Lab} model
+ */
+function omitTransientOutputs(model) {
+  const toJSON = model.toJSON.bind(model);
+  model.toJSON = () => {
+    const notebook = toJSON();
+    for (const cell of notebook.cells)
+      cell.outputs &&= cell.outputs.filter(
+        (/** @type {Lab} */ { metadata }) => !metadata?.quorumlab?.transient,
+      );
+    return notebook;
+  };
 }
 
 /**

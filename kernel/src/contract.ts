@@ -1,14 +1,19 @@
-/** The interface between the kernel and cell code. Only types are imported: the kernel runs no code of the library. */
+/** The interface between the kernel and cell code. Only types are imported, so the kernel works without the library. */
 import type { MimeBundle } from '../../src/jupyter/kernel-contract.js';
 
 export type {
+  CellPlan,
+  CellPlanner,
   Comm,
   CommBridge,
   CommMessage,
   DisplayOptions,
+  HiddenRun,
   KernelBridge,
   MimeBundle,
+  PageCell,
   ProgressArea,
+  SuppliedLines,
 } from '../../src/jupyter/kernel-contract.js';
 
 export const displaySymbol: unique symbol = Symbol.for('Jupyter.display') as never;

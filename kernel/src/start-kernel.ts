@@ -7,7 +7,7 @@ import { guardProcessExit } from './interrupt/guard-process-exit.js';
 import { guardTimers } from './interrupt/interruptible-timers.js';
 import { guardWorkers } from './interrupt/terminate-workers.js';
 import { applyHeapSettings } from './memory-settings.js';
-import { providePackages } from './modules/provided-packages.js';
+import { loadProvidedPlanner, providePackages } from './modules/provided-packages.js';
 import { captureChildOutput } from './output/capture-child-output.js';
 import { captureStreams } from './output/capture-streams.js';
 import { IoThread } from './protocol/io-thread-client.js';
@@ -52,6 +52,7 @@ const handler = new Handler({
     return locateNotebookFolder();
   },
   describeStrayFolder,
+  loadPlanner: loadProvidedPlanner,
   version,
   history: state ? join(state, 'history.sqlite') : undefined,
 });

@@ -31,6 +31,7 @@ export const LAYERS = {
     'jupyter',
     'widgets',
   ],
+  prerequisites: ['syntax', 'jupyter'],
   sandbox: ['protocols', 'engines', 'play', 'assignments'],
   parallel: ['stats', 'syntax', 'engines', 'experiments', 'loader', 'sandbox'],
   grading: [

@@ -32,26 +32,39 @@ export function splitStatements(source: string): TypeScriptStatement[] {
   return text === '' ? statements : [...statements, { text, declares: [], uses: findErasedNames(text, '') }];
 }
 
-function analyzeStatement(text: string): TypeScriptStatement | undefined {
+/** TypeScript source, parsed without its types. */
+export interface ParsedSource {
+  readonly body: readonly SyntaxNode[];
+  /** The names that may occur in its types. */
+  readonly erased: readonly string[];
+}
+
+/** Returns undefined if `text` has a syntax error. */
+export function parseTypeScript(text: string): ParsedSource | undefined {
   // Type imports are read as ordinary ones, so that they are not stripped.
   const source = /^import\b/.test(text) ? text.replace(/\btype\s+(?=[{\w$])/g, '') : text;
-  let code: string;
-  let body: SyntaxNode[];
   try {
-    code = transform(source, {
+    const { code } = transform(source, {
       transforms: ['typescript'],
       disableESTransforms: true,
       keepUnusedImports: true,
-    }).code;
+    });
     // Not parsed as a module, which would reject an `export { name }` of an earlier statement's variable.
-    body = parse(code, {
+    const { body } = parse(code, {
       ecmaVersion: 'latest',
       allowImportExportEverywhere: true,
       allowAwaitOutsideFunction: true,
-    }).body as unknown as SyntaxNode[];
+    });
+    return { body: body as unknown as SyntaxNode[], erased: findErasedNames(source, code) };
   } catch {
     return undefined;
   }
+}
+
+function analyzeStatement(text: string): TypeScriptStatement | undefined {
+  const parsed = parseTypeScript(text);
+  if (parsed === undefined) return undefined;
+  const { body, erased } = parsed;
   const type = /^(?:export )?(?:type|interface) ([\w$]+)/.exec(text)?.slice(1) ?? [];
   const [first] = body;
   const isPlainImport =
@@ -63,7 +76,7 @@ function analyzeStatement(text: string): TypeScriptStatement | undefined {
   return {
     text,
     declares: [...type, ...body.flatMap(findDeclaredVariables)],
-    uses: [...body.flatMap((node) => [...findFreeVariables(node).keys()]), ...findErasedNames(source, code)],
+    uses: [...body.flatMap((node) => [...findFreeVariables(node).keys()]), ...erased],
     ...(isPlainImport && { importsFrom: (first.source as SyntaxNode).value as string }),
   };
 }

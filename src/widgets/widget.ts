@@ -8,6 +8,7 @@ import {
   isRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { requireOwnCell } from '../util/require-own-cell.js';
 import { withErrorBoundary } from './error-boundary.js';
 import { isSamePacked, type Packed, pack, unpack } from './serialize-state.js';
 import { WidgetComm } from './widget-protocol.js';
@@ -87,6 +88,7 @@ export function widget<State extends object>(options: WidgetOptions<State>): Wid
   for (const [name, given] of Object.entries({ css, about })) {
     if (given !== undefined) checkString(`${name} of widget()`, given);
   }
+  requireOwnCell('creates a game or another widget');
   const values = packAll('`state` of widget()', state);
   return new SharedState(esm, css ?? '', about, values) as unknown as Widget<State>;
 }

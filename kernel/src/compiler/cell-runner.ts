@@ -9,7 +9,7 @@ import {
   plainError,
   runtimeError,
 } from '../diagnostics/format-errors.js';
-import { Redefinitions } from '../diagnostics/redefinitions.js';
+import { type OutdatedCode, Redefinitions } from '../diagnostics/redefinitions.js';
 import { installStackFormatter } from '../diagnostics/stack-traces.js';
 import type { Interruption } from '../interrupt/interruptible-tasks.js';
 import { extractNpmMagics, runNpm } from '../magics/npm.js';
@@ -27,6 +27,13 @@ import { createScope, type Scope } from './shared-scope.js';
 export type Outcome =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: CellError; readonly thrown?: unknown };
+
+export interface RunListener {
+  /** Called when the code has compiled, and is about to run. */
+  onStart?(): void;
+  /** Called after the code has run. */
+  onOutdated?(warnings: readonly OutdatedCode[]): void;
+}
 
 /** The global `__tslab__`, through which compiled cells talk to the kernel. */
 interface TslabGlobal {
@@ -80,7 +87,7 @@ export class CellRunner {
   }
 
   /** Runs a cell, including its magics. `label` names it in errors. */
-  async run(source: string, label: string): Promise<Outcome> {
+  async run(source: string, label: string, listener: RunListener = {}): Promise<Outcome> {
     const { code: rest, requested: listed } = extractWhoMagics(source);
     const { code, requested } = extractNpmMagics(rest);
     for (const one of requested) {
@@ -98,7 +105,7 @@ export class CellRunner {
       this.compiler.recordOutcome({ label, code: source }, false);
       return { ok: false, error: compileError('SyntaxError', syntax, script) };
     }
-    this.compiler.begin(label, source);
+    this.compiler.begin(label, source, listener.onStart);
     this.#tslabGlobal.result = undefined;
     let done: boolean;
     try {
@@ -126,8 +133,8 @@ export class CellRunner {
     this.compiler.recordOutcome({ label, code: source }, diagnostics.length === 0);
     if (diagnostics.length > 0)
       return { ok: false, error: compileError('TypeScriptError', diagnostics, script) };
-    const notice = this.#redefinitions.record(outlineCell(this.#tslab, code), label);
-    if (notice) currentOutput()?.write('stderr', notice);
+    const outdated = this.#redefinitions.record(outlineCell(this.#tslab, code), label);
+    listener.onOutdated?.(outdated);
     if (!done) {
       this.#scope.failed();
       const thrown = (this.#thrown as { value: unknown } | undefined)?.value;
@@ -141,6 +148,11 @@ export class CellRunner {
       return { ok: false, error: plainError('Error', (error as Error).message) };
     }
     return this.#takeResult();
+  }
+
+  /** Makes variables unreadable until they are declared again. */
+  discard(names: readonly string[]): void {
+    this.#scope.discard(names);
   }
 
   /** Formats a thrown value in an interruptible task, because its getters are user code. */

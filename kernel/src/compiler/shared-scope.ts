@@ -16,6 +16,8 @@ export interface Scope {
   add(name: string, value: unknown): void;
   /** Records that the last cell failed, so some of its variables may be uninitialized. */
   failed(): void;
+  /** Makes variables unreadable until they are declared again, because their values are unfinished. */
+  discard(names: readonly string[]): void;
 }
 
 export function createScope(): Scope {
@@ -45,6 +47,13 @@ export function createScope(): Scope {
       }
       last = {};
     },
+    discard(names) {
+      for (const name of names.filter((one) => one in shared)) {
+        const refuse = () => throwUninitialized(name);
+        Object.defineProperty(shared, name, { get: refuse, set: refuse });
+        delete last[name];
+      }
+    },
   };
 }
 
@@ -52,10 +61,14 @@ function readOrExplain(name: string, { get }: PropertyDescriptor): unknown {
   try {
     return get?.();
   } catch {
-    throw new ReferenceError(
-      `'${name}' is not initialized, because the cell that declares it stopped early. Run that cell again.`,
-    );
+    return throwUninitialized(name);
   }
+}
+
+function throwUninitialized(name: string): never {
+  throw new ReferenceError(
+    `'${name}' is not initialized, because the cell that declares it stopped early. Run that cell again.`,
+  );
 }
 
 /**

@@ -23,6 +23,12 @@ interface Binding {
 /** Bindings that each keep the next. The last has been replaced. */
 type Chain = readonly Binding[];
 
+/** A warning that a variable holds outdated code. */
+export interface OutdatedCode {
+  readonly name: string;
+  readonly text: string;
+}
+
 export class Redefinitions {
   readonly #variables: Readonly<Record<string, unknown>>;
   readonly #current = new Map<string, Binding>();
@@ -31,8 +37,8 @@ export class Redefinitions {
     this.#variables = variables;
   }
 
-  /** Records a cell that has run. Returns a warning if it uses outdated code, or replaces a function that other code keeps. */
-  record({ declarations, reads, assigns }: CellOutline, cell: string): string | undefined {
+  /** Records a cell that has run. Returns warnings if it uses outdated code, or replaces a function that other code keeps. */
+  record({ declarations, reads, assigns }: CellOutline, cell: string): OutdatedCode[] {
     for (const name of assigns) {
       const assigned = this.#current.get(name);
       if (assigned) assigned.keeps = [];
@@ -43,14 +49,15 @@ export class Redefinitions {
     const neighbours = [...this.#current.values()].filter((one) =>
       one.keeps.some((kept) => kept.cell === one.cell && kept.holdsCode && replaced.includes(kept)),
     );
-    const warnings = new Map<Binding, string>();
+    const warnings = new Map<Binding, OutdatedCode>();
     for (const binding of [...this.#findReachable(reads), ...neighbours]) {
       // What this cell has just built is outdated only through an older value, which is among those that it reads.
       const chain = binding.cell === cell ? undefined : this.#findOutdated(binding, new Set());
       const old = chain?.at(-1);
-      if (chain && old && !warnings.has(old)) warnings.set(old, this.#explain(chain));
+      if (chain && old && !warnings.has(old))
+        warnings.set(old, { name: binding.name, text: this.#explain(chain) });
     }
-    return warnings.size === 0 ? undefined : [...warnings.values()].join('');
+    return [...warnings.values()];
   }
 
   #declare(declarations: readonly Declaration[], cell: string): void {
@@ -131,14 +138,14 @@ export class Redefinitions {
   #explain(chain: Chain): string {
     const [user] = chain as [Binding];
     const [keeper, old] = chain.slice(-2) as [Binding, Binding];
-    const fact = `Warning: \`${user.name}\` still uses the \`${old.name}\` of ${old.cell}, and not the one of ${this.#current.get(old.name)?.cell}.`;
+    const fact = `\`${user.name}\` still uses the \`${old.name}\` of ${old.cell}, and not the one of ${this.#current.get(old.name)?.cell}.`;
     // Values that have been built again since then are up to date.
     const outdated = chain.filter((one) => this.#current.get(one.name) === one).reverse();
     const cells = [...new Set(outdated.map(({ cell }) => cell))].join(', then ');
     // Running that cell unchanged would bring the old definition back.
     const isInOwnCell = keeper.cell === old.cell && outdated.includes(keeper);
     const edit = isInOwnCell ? `change \`${old.name}\` in ${old.cell} or delete it there, and ` : '';
-    return `${fact} To use the new one, ${edit}run ${cells} again. To keep both, give them different names.\n`;
+    return `${fact} To use the new one, ${edit}run ${cells} again. To keep both, give them different names.`;
   }
 }
 

@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Ts } from '../compiler/typescript-api.js';
+import type { CellPlanner } from '../contract.js';
 import { toPosixPath } from '../util/posix-path.js';
 
 interface ProvidedPackage {
@@ -15,6 +16,8 @@ interface ProvidedPackage {
   readonly folder: string;
   /** The declaration file named in its package.json. */
   readonly types: string | undefined;
+  /** The module that plans what must run before a cell. */
+  readonly cellPlanner: string | undefined;
 }
 
 let provided: readonly ProvidedPackage[] = [];
@@ -22,14 +25,16 @@ let provided: readonly ProvidedPackage[] = [];
 /** Registers the packages in `folders`. Throws if a folder has no package.json. */
 export function providePackages(folders: readonly string[]): void {
   provided = folders.map((folder) => {
-    const { name, types } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
+    const { name, types, cellPlanner } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
       readonly name: string;
       readonly types?: string;
+      readonly cellPlanner?: string;
     };
     return {
       name,
       folder: toPosixPath(folder).replace(/\/$/, ''),
       types: types && join(folder, types),
+      cellPlanner,
     };
   });
 }
@@ -67,6 +72,13 @@ export function requireProvided(specifier: string): unknown {
   const { folder } = provided.find((one) => one.name === name) as ProvidedPackage;
   // Node finds the enclosing package only in a path with the system's separators.
   return createRequire(join(folder, 'package.json'))(specifier);
+}
+
+/** Creates the planner of the first package that has one. */
+export function loadProvidedPlanner(): CellPlanner | undefined {
+  const owner = provided.find(({ cellPlanner }) => cellPlanner);
+  if (!owner?.cellPlanner) return undefined;
+  return createRequire(join(owner.folder, 'package.json'))(owner.cellPlanner).createPlanner();
 }
 
 /** Loads the packages ahead of the first cell that imports them. */

@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto';
 import type { MimeBundle, ProgressArea } from '../contract.js';
 import { critical } from '../interrupt/shared-state.js';
 import { readClock } from '../util/native-timers.js';
-import type { Publish } from './output-queue.js';
+import { type Publish, TRANSIENT } from './output-queue.js';
 
 const FIRST_DRAW_MS = 1000;
 const REDRAW_MS = 200;
@@ -75,6 +75,6 @@ export class CellProgress implements ProgressArea {
   #display(data: MimeBundle): void {
     const type = this.#displayId === undefined ? 'display_data' : 'update_display_data';
     this.#displayId ??= randomUUID();
-    this.#send(type, { data, metadata: {}, transient: { display_id: this.#displayId } });
+    this.#send(type, { data, metadata: TRANSIENT, transient: { display_id: this.#displayId } });
   }
 }

@@ -7,6 +7,7 @@ import {
   type DisplayOptions,
   displaySymbol,
   getDisplayMethod,
+  type HiddenRun,
   type KernelBridge,
   type MimeBundle,
   type ProgressArea,
@@ -32,6 +33,7 @@ export const isDisplayedIn = (output: object, value: unknown): boolean =>
 export function installBridge(
   getFailureHandler: () => OnFailure,
   getProgressArea: () => ProgressArea | undefined,
+  getHiddenRun: () => HiddenRun | undefined,
   comms: CommBridge,
 ): KernelBridge {
   const bridge: KernelBridge = {
@@ -70,6 +72,7 @@ export function installBridge(
     inspect: inspectText,
     inStep,
     getProgressArea,
+    getHiddenRun,
     quoteSource,
     comms,
   };

@@ -13,6 +13,9 @@ import type { Overflow } from './overflow-file.js';
 /** Publishes a message with the cell as its parent. */
 export type Publish = (type: string, content: Content, extra?: Extra) => void;
 
+/** The metadata of a display that only says what the kernel is doing. The workbook's JupyterLab does not save it. */
+export const TRANSIENT = { quorumlab: { transient: true } } as const;
+
 export type StreamName = 'stdout' | 'stderr';
 
 interface Chunk {

@@ -176,13 +176,14 @@ export class Server {
 
   async #execute(message: Message, aborted: boolean, reply: Reply): Promise<void> {
     if (aborted) return reply('execute_reply', this.#handler.aborted());
-    const { cellId, notebookPath } = message.metadata;
+    const { cellId, notebookPath, cells } = message.metadata;
     if (typeof cellId === 'string' && cellId.startsWith('vscode-notebook-cell:'))
       this.#io.offerDebugger(cellId);
     const content = await this.#handler.execute(message.content, {
       publish: (...args) => this.#publish(message, ...args),
       input: (question) => this.#io.input(question, message),
       notebookPath: typeof notebookPath === 'string' ? notebookPath : undefined,
+      cells,
     });
     if (content.status === 'error' && message.content.stop_on_error !== false) await this.#abortQueue();
     reply('execute_reply', content);

@@ -1,5 +1,6 @@
 import { checkArray, checkOptionNames, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { requireOwnCell } from '../../util/require-own-cell.js';
 import type { SaveOptions } from '../saving/save-options.js';
 import type { FigureParts, FigureProvenance, LevelCrossing, PlotlyPart, Row } from './figure-types.js';
 import { applyFontSize, registerRelayout } from './redraw.js';
@@ -113,6 +114,7 @@ export class Figure implements FigureParts {
    *   written, or a picture format if the package `quorumlab-export` is not installed
    */
   async save(path: string, options: SaveOptions = {}): Promise<string> {
+    requireOwnCell('saves a file');
     const { saveFigure } = await import('../saving/save.node.js');
     return saveFigure(this, path, options);
   }

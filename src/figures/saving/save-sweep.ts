@@ -3,6 +3,7 @@ import type { RecordedSweep } from '../../sweep-files/recorded-types.js';
 import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep.js';
 import { checkString, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { requireOwnCell } from '../../util/require-own-cell.js';
 import { expandPath } from '../../util/user-path.js';
 import { VERSION } from '../../util/version.js';
 import { checkSweep } from '../core/check-arguments.js';
@@ -30,6 +31,7 @@ export async function saveSweep<Outcome extends string>(
       `The path of a sweep must end in .csv, .json or .parquet, but is ${formatValue(path)}.`,
     );
   }
+  requireOwnCell('saves a file');
   const { saveFile } = await import('./save.node.js');
   const expanded = expandPath(path);
   const files = await serializeSweep(sweep, expanded, format, deriveProvenance(sweep, VERSION));

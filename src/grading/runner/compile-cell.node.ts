@@ -3,7 +3,7 @@ import { type ImportDeclaration, parse } from 'acorn';
 import { transform } from 'sucrase';
 import { type CellImport, HOOKS, type SandboxCell } from '../../sandbox/cell-format.js';
 import { findDeclaredVariables, mapParents, type SyntaxNode } from '../../syntax/free-variables.js';
-import { analyzeStatements, assumeEffects, type Statement } from './statement-effects.node.js';
+import { analyzeStatements, assumeEffects, type Statement } from '../../syntax/statement-effects.js';
 
 export interface CompiledCell extends SandboxCell {
   readonly statements: readonly Statement[];

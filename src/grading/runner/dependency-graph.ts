@@ -1,5 +1,5 @@
 /** Finds the statements of a notebook on which the result of another statement may depend. */
-import type { Statement } from './statement-effects.node.js';
+import type { Statement } from '../../syntax/statement-effects.js';
 
 /** A statement, and the index of its cell. */
 export interface Located extends Statement {

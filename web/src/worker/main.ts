@@ -1,5 +1,6 @@
 /** The kernel's worker. It answers the page with the same request handler as the Node kernel. */
 import { expose } from 'comlink';
+import { createPlanner } from '../../../dist/prerequisites/planner.js';
 import { log } from '../../../kernel/src/output/capture-streams.js';
 import type { Publish } from '../../../kernel/src/output/output-queue.js';
 import { Handler } from '../../../kernel/src/protocol/request-handler.js';
@@ -35,6 +36,7 @@ globalThis.SharedArrayBuffer ??= ArrayBuffer as never;
 const handler = new Handler({
   locateFolder: () => '',
   describeStrayFolder: () => undefined,
+  loadPlanner: createPlanner,
   version: '',
   history: undefined,
 });
@@ -72,7 +74,8 @@ async function serve({ header, content, metadata, buffers }: Request): Promise<v
       // A busy worker cannot receive input, so `prompt()` reports that it is unavailable.
       reply(
         'execute_reply',
-        (await answerHelpRequest(content.code)) ?? (await handler.execute(content, { publish })),
+        (await answerHelpRequest(content.code)) ??
+          (await handler.execute(content, { publish, cells: metadata.cells })),
       );
     } else if (header.msg_type === 'comm_info_request') reply('comm_info_reply', handler.comms.info(content));
     else if (header.msg_type === 'history_request') reply('history_reply', handler.history(content));

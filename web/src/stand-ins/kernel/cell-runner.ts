@@ -1,5 +1,5 @@
 /** Runs cells, one at a time. */
-import type { Outcome } from '../../../../kernel/src/compiler/cell-runner.js';
+import type { Outcome, RunListener } from '../../../../kernel/src/compiler/cell-runner.js';
 import type { CellDiagnostic, CellSource } from '../../../../kernel/src/compiler/cell-source.js';
 import { createScope } from '../../../../kernel/src/compiler/shared-scope.js';
 import {
@@ -13,7 +13,6 @@ import { Redefinitions } from '../../../../kernel/src/diagnostics/redefinitions.
 import { originalPosition, type SourceMapChain } from '../../../../kernel/src/diagnostics/source-map.js';
 import { installStackFormatter } from '../../../../kernel/src/diagnostics/stack-traces.js';
 import type { Interruption } from '../../../../kernel/src/interrupt/interruptible-tasks.js';
-import { currentOutput } from '../../../../kernel/src/output/capture-streams.js';
 import { compile } from '../../worker/compile-cell.js';
 import { load } from '../../worker/importable-modules.js';
 import { explainUncheckedName, requestOutline, typeCheck } from '../../worker/type-check-client.js';
@@ -44,16 +43,16 @@ export class CellRunner {
   }
 
   /** Runs `code`. Errors refer to the cell as `label`. */
-  async run(code: string, label: string): Promise<Outcome> {
+  async run(code: string, label: string, listener: RunListener = {}): Promise<Outcome> {
     const source = { label, code };
     try {
       const typeErrors = await this.#interruption.waitFor(typeCheck(source));
       if (typeErrors)
         return { ok: false, error: compileError(typeErrors.ename, typeErrors.diagnostics, source) };
       try {
-        return { ok: true, value: await this.#interruption.task(() => this.#run(source)) };
+        return { ok: true, value: await this.#interruption.task(() => this.#run(source, listener)) };
       } finally {
-        await this.#warnAboutRedefinitions(source);
+        await this.#warnAboutRedefinitions(source, listener);
       }
     } catch (error) {
       this.#scope.failed();
@@ -68,21 +67,26 @@ export class CellRunner {
     }
   }
 
-  #run(source: CellSource): Promise<unknown> {
+  #run(source: CellSource, listener: RunListener): Promise<unknown> {
     const script = `cell-${this.#ran.size + 1}.js`;
     const { body, chain, names } = compileOrThrow(source.code, this.#names);
     const run = new AsyncFunction('require', '__load', '__share', `${body}\n//# sourceURL=${script}`);
     this.#ran.set(script, { source, chain });
     for (const name of names) this.#names.add(name);
+    listener.onStart?.();
     return run(() => this.#scope.exports, load, this.#scope.share);
   }
 
-  #warnAboutRedefinitions({ code, label }: CellSource): Promise<void> | undefined {
-    const output = currentOutput();
+  #warnAboutRedefinitions({ code, label }: CellSource, listener: RunListener): Promise<void> | undefined {
     return requestOutline(code, (outline) => {
-      const notice = this.#redefinitions.record(outline, label);
-      if (notice) output?.write('stderr', notice);
+      const outdated = this.#redefinitions.record(outline, label);
+      listener.onOutdated?.(outdated);
     });
+  }
+
+  /** Makes variables unreadable until they are declared again. */
+  discard(names: readonly string[]): void {
+    this.#scope.discard(names);
   }
 
   async formatError(thrown: unknown): Promise<CellError> {

@@ -1,10 +1,10 @@
 /**
- * Finds what each top-level statement of a cell declares, uses and may change. The result decides only which cells run
- * and which answers are flagged, so it errs on the side of reporting too much.
+ * Finds what each top-level statement of a cell declares, uses and may change. It errs on the side of reporting too much,
+ * which suits the grader. The planner of a cell's prerequisites narrows the result.
  */
-import { analyze, type Reference, type Scope } from 'eslint-scope';
-import type { Parents, SyntaxNode } from '../../syntax/free-variables.js';
-import { findModifiedByCall, isWritten, readMethodCall } from '../../syntax/mutations.js';
+import { analyze, type Reference, type Scope, type Variable } from 'eslint-scope';
+import type { Parents, SyntaxNode } from './free-variables.js';
+import { findModifiedByCall, isWritten, readMethodCall } from './mutations.js';
 
 /** A change of a top-level variable, of the object in it, or (without a name) of an object that it got indirectly. */
 export interface Mutation {
@@ -42,10 +42,9 @@ export function analyzeStatements(
   const statements = nodes.map((node, index) => createStatement(index, classify(node)));
   const findStatement = ({ start }: SyntaxNode): Statement =>
     statements[nodes.findLastIndex((node) => node.start <= start)] as Statement;
-  const { scopes } = analyze(program as never, { ecmaVersion: 2026, sourceType: 'module', ignoreEval: true });
-  const top = scopes.find(({ type }) => type === 'module') as Scope;
+  const { variables, uses, writes } = findEffects(program, parents, omitted);
   const imports: Statement[] = [];
-  for (const { name, defs } of top.variables) {
+  for (const { name, defs } of variables) {
     for (const definition of defs) {
       const node = definition.node as unknown as SyntaxNode;
       const statement = findStatement(node);
@@ -56,37 +55,72 @@ export function analyzeStatements(
       }
     }
   }
+  const isInRole = (node: SyntaxNode): boolean => hasAncestor(node, parents, isRoleCall);
+  for (const node of uses) {
+    findStatement(node).uses.add(node.name as string);
+    if (!isInRole(node)) findStatement(node).usesOutsideRoles.add(node.name as string);
+  }
+  for (const { node, name, isDeferred } of writes)
+    if (name !== null || !isInRole(node)) findStatement(node).mutations.push({ name, isDeferred });
+  for (const node of parents.keys())
+    if (node.name === 'check' && !omitted.includes(node)) findStatement(node).mentionsCheck = true;
+  return [...imports, ...statements.filter(({ kind }) => kind !== 'import')];
+}
+
+/** A mutation, with its place in the syntax. */
+export interface Write extends Mutation {
+  readonly node: SyntaxNode;
+  /** The expression whose object changes. An assignment to a variable has none. */
+  readonly target: SyntaxNode | undefined;
+  /** Whether it changes only what a function or block has created. That can outlast a call, but only in a closure. */
+  readonly isLocal: boolean;
+}
+
+export interface Effects {
+  /** The top-level variables that the code declares. */
+  readonly variables: readonly Variable[];
+  /** The identifiers that refer to top-level and global variables. */
+  readonly uses: readonly SyntaxNode[];
+  readonly writes: readonly Write[];
+}
+
+/** @param omitted identifiers that are not evaluated */
+export function findEffects(
+  program: SyntaxNode,
+  parents: Parents,
+  omitted: readonly SyntaxNode[] = [],
+): Effects {
+  const { scopes } = analyze(program as never, { ecmaVersion: 2026, sourceType: 'module', ignoreEval: true });
+  const top = scopes.find(({ type }) => type === 'module') as Scope;
   const references = new Map<unknown, Reference>(
     scopes.flatMap((scope) => scope.references.map((one) => [one.identifier, one] as const)),
   );
   const isTopLevel = ({ resolved }: Reference): boolean => !resolved || resolved.scope === top;
+  const uses: SyntaxNode[] = [];
+  const writes: Write[] = [];
 
   for (const node of parents.keys()) {
     if (node === program || omitted.includes(node)) continue;
-    const statement = findStatement(node);
     const reference = references.get(node);
-    const isInRole = () => hasAncestor(node, parents, isRoleCall);
-    if (reference && isTopLevel(reference) && !reference.init) {
-      statement.uses.add(node.name as string);
-      if (!isInRole()) statement.usesOutsideRoles.add(node.name as string);
-    }
-    statement.mentionsCheck ||= node.name === 'check';
-    const add = (name: string | null, isDeferred = hasAncestor(node, parents, isFunction)): void => {
-      if (name !== null || !isInRole()) statement.mutations.push({ name, isDeferred });
+    if (reference && isTopLevel(reference) && !reference.init) uses.push(node);
+    const target = findMutatedObject(node, parents);
+    const add = (name: string | null, isLocal: boolean): void => {
+      const isDeferred = isFunction(node) || hasAncestor(node, parents, isFunction);
+      writes.push({ node, name, target, isLocal, isDeferred });
     };
     // Consuming a generator's iterator changes it.
     if (node.generator === true) add(null, true);
     if (reference?.isWrite() && !reference.init) {
-      if (isTopLevel(reference)) add(node.name as string);
-      else if (isCaptured(reference)) add(null);
+      if (isTopLevel(reference)) add(node.name as string, false);
+      else if (isCaptured(reference)) add(null, true);
     }
-    const target = findMutatedObject(node, parents);
     if (target === undefined || isFresh(target)) continue;
     const root = references.get(findRoot(target));
-    if (root && isTopLevel(root)) add(root.identifier.name);
-    else if (!root || root.identifier !== (target as unknown) || !holdsFreshObject(root)) add(null);
+    if (!root) add(null, false);
+    else if (isTopLevel(root)) add(root.identifier.name, false);
+    else if (root.identifier !== (target as unknown) || !holdsFreshObject(root)) add(null, startsFresh(root));
   }
-  return [...imports, ...statements.filter(({ kind }) => kind !== 'import')];
+  return { variables: top.variables, uses, writes };
 }
 
 /** Describes a cell that could not be parsed: it may declare and change whatever it names. */
@@ -107,7 +141,7 @@ export function assumeEffects(source: string): Statement {
   };
 }
 
-function classify(statement: SyntaxNode): Statement['kind'] {
+export function classify(statement: SyntaxNode): Statement['kind'] {
   const node = (statement.declaration as SyntaxNode | null | undefined) ?? statement;
   if (node.type === 'ImportDeclaration') return 'import';
   if (node.type === 'FunctionDeclaration') return 'function';
@@ -136,14 +170,14 @@ function findMutatedObject(node: SyntaxNode, parents: Parents): SyntaxNode | und
   return name === undefined || STATEFUL_METHOD.test(name) ? receiver : findModifiedByCall(node);
 }
 
-const findRoot = (node: SyntaxNode): SyntaxNode =>
+export const findRoot = (node: SyntaxNode): SyntaxNode =>
   node.type === 'MemberExpression' ? findRoot(node.object as SyntaxNode) : node;
 
 const CREATES_ARRAY =
   /^(Array|from|map|filter|slice|concat|flat|flatMap|split|keys|values|entries|range|structuredClone)$/;
 
 /** Whether an expression creates the object that it returns. */
-function isFresh({ type, callee }: SyntaxNode): boolean {
+export function isFresh({ type, callee }: SyntaxNode): boolean {
   if (type !== 'CallExpression') return /^(Array|Object|New)Expression$/.test(type);
   const { name, property } = callee as SyntaxNode;
   return CREATES_ARRAY.test(String(name ?? (property as SyntaxNode | undefined)?.name));
@@ -153,17 +187,22 @@ const isCaptured = ({ from, resolved }: Reference): boolean =>
   from.variableScope !== resolved?.scope.variableScope;
 
 /** Whether a local variable always holds an object that its own call of the function has created. */
-function holdsFreshObject(reference: Reference): boolean {
-  const [definition] = reference.resolved?.defs ?? [];
-  if (definition?.type !== 'Variable' || definition.parent.kind !== 'const' || isCaptured(reference))
-    return false;
+const holdsFreshObject = (reference: Reference): boolean =>
+  startsFresh(reference) &&
+  !isCaptured(reference) &&
+  (reference.resolved?.defs[0]?.parent as { kind?: string } | undefined)?.kind === 'const';
+
+/** Whether a variable is initialized with a new object. */
+function startsFresh({ resolved }: Reference): boolean {
+  const [definition] = resolved?.defs ?? [];
+  if (definition?.type !== 'Variable') return false;
   const { id, init } = definition.node as unknown as { id: SyntaxNode; init: SyntaxNode | null };
   return id.type === 'Identifier' && init !== null && isFresh(init);
 }
 
-const isFunction = ({ type }: SyntaxNode): boolean => /Function|^PropertyDefinition$/.test(type);
+export const isFunction = ({ type }: SyntaxNode): boolean => /Function|^PropertyDefinition$/.test(type);
 
-function hasAncestor(
+export function hasAncestor(
   node: SyntaxNode,
   parents: Parents,
   matches: (ancestor: SyntaxNode) => boolean,

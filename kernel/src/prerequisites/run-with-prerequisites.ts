@@ -1,0 +1,101 @@
+/** Runs a cell after the lines above it that it needs. A provided package decides which those are. */
+import { randomUUID } from 'node:crypto';
+import type { CellRunner, Outcome } from '../compiler/cell-runner.js';
+import type { CellSource } from '../compiler/cell-source.js';
+import type { CellPlan, CellPlanner, PageCell } from '../contract.js';
+import { type CellError, InterruptedError } from '../diagnostics/format-errors.js';
+import type { Interruption } from '../interrupt/interruptible-tasks.js';
+import { critical } from '../interrupt/shared-state.js';
+import { log, withOutput } from '../output/capture-streams.js';
+import { type CellOutput, TRANSIENT } from '../output/output-queue.js';
+import { createPrerequisiteError, SuppliedRun } from './supplied-run.js';
+
+export class Prerequisites {
+  readonly #loadPlanner: () => CellPlanner | undefined;
+  readonly #interruption: Interruption;
+  #planner: CellPlanner | undefined;
+  /** The code that has run since the last plan. It waits here, because most front ends never need the planner. */
+  readonly #unplanned: string[] = [];
+  /** Set while lines of a cell above are running. */
+  hiddenRun: SuppliedRun | undefined;
+
+  constructor(loadPlanner: () => CellPlanner | undefined, interruption: Interruption) {
+    this.#loadPlanner = loadPlanner;
+    this.#interruption = interruption;
+  }
+
+  /** @param page the code cells up to the requested one, as the front end has sent them */
+  async run(
+    runner: CellRunner,
+    { code, label }: CellSource,
+    page: unknown,
+    output: CellOutput,
+  ): Promise<Outcome> {
+    const plan = Array.isArray(page) ? await this.#plan(page, code) : undefined;
+    if (plan?.refusal) return { ok: false, error: createPrerequisiteError(plan.refusal) };
+    const warn = (text: string): void => output.write('stderr', `Warning: ${text}\n`);
+    const mismatch = plan?.warning;
+    const further: string[] = [];
+    try {
+      const error = plan?.supplied.length ? await this.#supply(runner, plan, output) : undefined;
+      if (error) return { ok: false, error };
+      return await withOutput(output, () =>
+        runner.run(code, label, {
+          onStart: () => (plan ? plan.record() : this.#unplanned.push(code)),
+          onOutdated(warnings) {
+            for (const { name, text } of warnings) {
+              if (!mismatch) warn(text);
+              else if (!mismatch.names.includes(name)) further.push(text);
+            }
+          },
+        }),
+      );
+    } finally {
+      // After the cell, which may clear its output.
+      if (mismatch) warn([mismatch.text, ...further].join(' '));
+    }
+  }
+
+  async #plan(page: readonly PageCell[], code: string): Promise<CellPlan | undefined> {
+    // An extension may send only a part of the cell.
+    if (page.at(-1)?.source !== code) return undefined;
+    try {
+      critical(() => {
+        this.#planner ??= this.#loadPlanner();
+        while (this.#planner && this.#unplanned.length > 0)
+          this.#planner.recordUnplanned(this.#unplanned.shift() as string);
+      });
+      return await this.#interruption.task(() => this.#planner?.plan(page));
+    } catch (error) {
+      if (error instanceof InterruptedError) throw error;
+      log(`ran a cell without the lines above it, because planning failed: ${error}`);
+      return undefined;
+    }
+  }
+
+  async #supply(
+    runner: CellRunner,
+    { supplied, summary }: CellPlan,
+    output: CellOutput,
+  ): Promise<CellError | undefined> {
+    const transient = { display_id: randomUUID() };
+    const showNote = (type: string, text: string): void => {
+      const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+      const data = { 'text/plain': text, 'text/html': `<small style="opacity: 0.75">${escaped}</small>` };
+      output.message(type, { data, metadata: TRANSIENT, transient });
+    };
+    showNote('display_data', `Running first, from the cells above: ${summary}…`);
+    let error: CellError | undefined;
+    try {
+      for (const lines of supplied) {
+        this.hiddenRun = new SuppliedRun(lines, output);
+        error = await this.hiddenRun.run(runner);
+        if (error) break;
+      }
+    } finally {
+      this.hiddenRun = undefined;
+    }
+    showNote('update_display_data', `${error ? 'Needed' : 'Ran'} first, from the cells above: ${summary}.`);
+    return error;
+  }
+}

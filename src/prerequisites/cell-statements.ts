@@ -1,0 +1,250 @@
+/** Describes a cell's statements for the planner. It sorts the effects that the grader's analysis finds by when they happen. */
+import { mapParents, type Parents, type SyntaxNode } from '../syntax/free-variables.js';
+import { readMethodCall } from '../syntax/mutations.js';
+import {
+  assumeEffects,
+  classify,
+  findEffects,
+  findRoot,
+  hasAncestor,
+  isFresh,
+  isFunction,
+} from '../syntax/statement-effects.js';
+import { type Piece, splitCell } from './split-cell.js';
+
+/** One occurrence of a top-level variable. */
+export interface Use {
+  readonly name: string;
+  /** When it is read: as its statement runs, in a function that anything may call, or in a handler, which the engines call. */
+  readonly time: 'now' | 'function' | 'handler';
+  /** Whether it or one of its methods is called. */
+  readonly isCalled: boolean;
+  /** Whether its value is put into a variable or a literal as it is. */
+  readonly isStored: boolean;
+  /** Whether it is made part of a role as it is, like `adopt` in `machine({ Vote: adopt })`. */
+  readonly isPartOfRole: boolean;
+}
+
+export interface Change {
+  /** Null for an object that is reached indirectly, such as a parameter. */
+  readonly name: string | null;
+  /** What changes: the variable, its object, an object within that, or the state of a closure. */
+  readonly of: 'variable' | 'object' | 'part' | 'closure';
+  readonly time: Use['time'];
+  /** Whether it is in a function that another function creates. */
+  readonly isInner: boolean;
+}
+
+export interface CellStatement {
+  /** The offset in the cell at which `text` belongs. */
+  readonly start: number;
+  readonly text: string;
+  /** Equal for statements that differ only in comments and layout. */
+  readonly signature: string;
+  /** A 'definition' of functions, classes, constants or types runs no other code. */
+  readonly kind: 'import' | 'definition' | 'code' | 'unparsable';
+  readonly declares: readonly string[];
+  readonly uses: readonly Use[];
+  /** The other names that its types mention. */
+  readonly types: readonly string[];
+  readonly changes: readonly Change[];
+  /** What it calls as it runs. */
+  readonly calls: 'nothing' | 'constructors' | 'functions';
+  /** Whether what it declares is a new object, to which no other variable refers. */
+  readonly isFresh: boolean;
+  /** Whether calling it may create something that has code of its own: a closure, an instance or an iterator. */
+  readonly isFactory: boolean;
+  /** Whether it may throw on purpose, which also narrows the types of the statements after it. */
+  readonly isGuard: boolean;
+}
+
+const INERT = {
+  uses: [],
+  types: [],
+  changes: [],
+  calls: 'nothing',
+  isFresh: false,
+  isFactory: false,
+  isGuard: false,
+} as const;
+
+/** The library's functions that store handlers without calling them. */
+export const ROLE_BUILDERS: readonly string[] = ['role', 'machine', 'inRounds'];
+
+/** The methods that call their callback before they return. */
+const ITERATING_METHOD =
+  /^(forEach|map|flatMap|filter|find(Last)?(Index)?|some|every|reduce|sort|toSorted|from)$/;
+const LITERAL = /^(ArrayExpression|ObjectExpression|Property|SpreadElement)$/;
+/** A declaration that vanishes with the types. */
+const ERASED_DECLARATION =
+  /^(?:export |declare |async )*(?:type|interface|function|const|let|var|class|namespace) (\S+)/;
+
+export const blankOut = (text: string): string => text.replace(/[^\n]/g, ' ');
+
+export function readStatements(cellSource: string): CellStatement[] {
+  // Such a cell defines a module to import, and declares nothing.
+  if (/^\s*\/\*\*(?:(?!\*\/).)*@module\b/s.test(cellSource)) return [];
+  const source = cellSource.replace(/^[ \t]*%(npm|whos?)\b.*$/gm, blankOut);
+  const pieces = splitCell(source);
+  const statements = pieces.flatMap((piece, index) => {
+    // A comment such as @ts-expect-error belongs to the statement below it.
+    const above = pieces[index - 1]?.end ?? 0;
+    const start = source.slice(above, piece.start).includes('@ts-') ? above : piece.start;
+    return describePiece(piece, start, source.slice(start, piece.end));
+  });
+  // Overloads, or a type and a value of one name, are edited as one.
+  return statements.map((one) => {
+    const parts = statements.filter((other) => other === one || areNamesakes(one, other));
+    return { ...one, signature: parts.map(({ signature }) => signature).join('\n') };
+  });
+}
+
+export const areNamesakes = (one: CellStatement, other: CellStatement): boolean =>
+  one.declares.some((name) => other.declares.includes(name));
+
+function describePiece({ tokens, parsed }: Piece, start: number, text: string): CellStatement[] {
+  // Its names must fail when they are needed, and not give way to earlier ones.
+  if (!parsed)
+    return [
+      {
+        ...INERT,
+        start,
+        text,
+        signature: tokens,
+        kind: 'unparsable',
+        declares: assumeEffects(text).declares,
+      },
+    ];
+  const { body, erased } = parsed;
+  const [first] = body;
+  if (first?.type === 'ImportDeclaration' && body.length === 1)
+    return splitImport(first, tokens, start, text);
+
+  const program: SyntaxNode = { type: 'Program', sourceType: 'module', start: 0, end: text.length, body };
+  const parents = mapParents(program);
+  const nodes = [...parents.keys()];
+  const { variables, uses, writes } = findEffects(program, parents);
+  const declares =
+    variables.length > 0
+      ? variables.map(({ name }) => name)
+      : (ERASED_DECLARATION.exec(tokens)?.slice(1) ?? []);
+  const runs = (type: RegExp): boolean =>
+    nodes.some((node) => type.test(node.type) && findTime(node, parents) === 'now');
+  const construction = runs(/^NewExpression/) ? 'constructors' : 'nothing';
+  const calls = runs(/^(Call|TaggedTemplate)Expression/) ? 'functions' : construction;
+  const isDefinition = (node: SyntaxNode): boolean =>
+    classify(node) !== 'code' || /^(Class|Empty)/.test(node.type);
+  const declarators = (first?.declarations ?? []) as { id: SyntaxNode; init: SyntaxNode | null }[];
+  const spaced = ` ${tokens} `;
+  // The erased words also include those of comments, and keys that are named like a local variable.
+  const isType = (name: string): boolean =>
+    nodes.some((node) => node.name === name)
+      ? spaced.includes(` typeof ${name} `) || /^[A-Z]/.test(name)
+      : spaced.includes(` ${name} `);
+  return [
+    {
+      start,
+      text,
+      // A line break can end a statement, and so change the syntax without changing a token.
+      signature: `${tokens} ${nodes.length}`,
+      kind: calls === 'nothing' && body.every(isDefinition) ? 'definition' : 'code',
+      declares,
+      uses: uses.map((node) => describeUse(node, parents)),
+      types: erased.filter((name) => !declares.includes(name) && isType(name)),
+      changes: writes.map(({ node, name, target, isLocal }): Change => {
+        const isInner = hasAncestor(node, parents, (one) => isInnerFunction(one, parents));
+        const place = { name, time: findTime(node, parents), isInner };
+        if (isLocal) return { ...place, of: 'closure' };
+        if (!target) return { ...place, of: 'variable' };
+        return { ...place, of: findRoot(target) === target ? 'object' : 'part' };
+      }),
+      calls,
+      isFresh: declarators.every(
+        ({ id, init }) => id.type === 'Identifier' && init !== null && isFresh(init),
+      ),
+      isFactory: nodes.some((node) => /^(Class|New|Yield)/.test(node.type) || isInnerFunction(node, parents)),
+      isGuard: (first?.type === 'IfStatement' && runs(/^ThrowStatement/)) || tokens.startsWith('assert '),
+    },
+  ];
+}
+
+/** Gives each name a statement of its own, because an import is the same whichever names stand beside it. */
+function splitImport(node: SyntaxNode, tokens: string, start: number, text: string): CellStatement[] {
+  const module = JSON.stringify((node.source as SyntaxNode).value);
+  const specifiers = node.specifiers as {
+    type: string;
+    local: { name: string };
+    imported?: { name?: string; raw?: string };
+  }[];
+  if ((node.attributes as unknown[] | undefined)?.length || text.includes('@ts-'))
+    return [
+      {
+        ...INERT,
+        start,
+        text,
+        signature: tokens,
+        kind: 'import',
+        declares: specifiers.map(({ local }) => local.name),
+      },
+    ];
+  return specifiers.map(({ type, local: { name }, imported }) => {
+    const original = imported?.name ?? imported?.raw;
+    const whole = type === 'ImportNamespaceSpecifier' ? `* as ${name}` : name;
+    const clause = imported ? `{ ${original === name ? name : `${original} as ${name}`} }` : whole;
+    const isType = tokens.startsWith('import type ') || tokens.includes(` type ${original} `);
+    const signature = `${clause} from ${module}`;
+    return {
+      ...INERT,
+      start,
+      text: `import ${isType ? 'type ' : ''}${signature};`,
+      signature,
+      kind: 'import',
+      declares: [name],
+    };
+  });
+}
+
+function describeUse(node: SyntaxNode, parents: Parents): Use {
+  const climb = (from: SyntaxNode, isPassed: (parent: SyntaxNode) => boolean): SyntaxNode => {
+    const parent = parents.get(from) as SyntaxNode;
+    return isPassed(parent) ? climb(parent, isPassed) : from;
+  };
+  const member = climb(node, (parent) => parent.type === 'MemberExpression' && findRoot(parent) === node);
+  const literal = climb(node, ({ type }) => LITERAL.test(type));
+  const holder = parents.get(literal) as SyntaxNode;
+  const isAssigned = holder.init === literal || (holder.operator === '=' && holder.right === literal);
+  return {
+    name: node.name as string,
+    time: findTime(node, parents),
+    isCalled: parents.get(member)?.callee === member || isCallback(node, parents),
+    isStored: isAssigned && parents.get(node)?.type !== 'SpreadElement',
+    isPartOfRole: buildsRole(holder) && holder.callee !== node,
+  };
+}
+
+function isCallback(node: SyntaxNode, parents: Parents): boolean {
+  const parent = parents.get(node) as SyntaxNode;
+  return ITERATING_METHOD.test(readMethodCall(parent)?.name ?? '');
+}
+
+const buildsRole = ({ callee }: SyntaxNode): boolean =>
+  ROLE_BUILDERS.includes((callee as SyntaxNode | undefined)?.name as string);
+
+/** Whether a node is a function that runs later than the code around it. */
+const isDeferred = (node: SyntaxNode, parents: Parents): boolean =>
+  isFunction(node) &&
+  node.static !== true &&
+  !isCallback(node, parents) &&
+  parents.get(node)?.callee !== node;
+
+const isInnerFunction = (node: SyntaxNode, parents: Parents): boolean =>
+  isDeferred(node, parents) && findTime(node, parents) !== 'now';
+
+function findTime(node: SyntaxNode, parents: Parents): Use['time'] {
+  const holdsHandlers = (one: SyntaxNode): boolean =>
+    buildsRole(one) || (one.key as SyntaxNode | undefined)?.name === 'outcomes';
+  const isHandler = (one: SyntaxNode): boolean =>
+    isDeferred(one, parents) && hasAncestor(one, parents, holdsHandlers);
+  if (hasAncestor(node, parents, isHandler)) return 'handler';
+  return hasAncestor(node, parents, (one) => isDeferred(one, parents)) ? 'function' : 'now';
+}

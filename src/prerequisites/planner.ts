@@ -1,0 +1,238 @@
+/**
+ * Decides which statements of the cells above run before a cell. It simulates the cell in the kernel's state, compares that
+ * with Run All, and adds the statements that mend each difference. The user's own values are never mended, only reported.
+ */
+import type { CellPlan, CellPlanner, PageCell, SuppliedLines } from '../jupyter/kernel-contract.js';
+import { areNamesakes, blankOut, type CellStatement, readStatements } from './cell-statements.js';
+import { describeCell, describeMismatches, describeRefusal, summarizeSupply } from './describe-plan.js';
+import { type Changes, findChanges } from './evident-changes.js';
+import { findMismatches, type Mismatch, type Moment } from './find-mismatches.js';
+import { type Binding, type Execution, NotebookState, type Step } from './notebook-state.js';
+
+export const createPlanner = (): CellPlanner => new Planner();
+
+/** A cell in Run All. */
+interface ExpectedCell extends PageCell {
+  readonly statements: readonly CellStatement[];
+  readonly steps: readonly Step[];
+  readonly moments: ReadonlyMap<Step, Moment>;
+  readonly after: NotebookState;
+}
+
+/** The steps of one cell in a simulation. */
+interface Batch {
+  readonly cell: number;
+  readonly steps: readonly Step[];
+  /** The variables that they declare or change. */
+  readonly names: readonly string[];
+  readonly before: NotebookState;
+  readonly after: NotebookState;
+}
+
+interface Simulation {
+  readonly supplied: readonly Batch[];
+  readonly after: NotebookState;
+  readonly mismatches: readonly Mismatch[];
+  /** Describes all that the requested cell can reach. */
+  readonly inputs: string;
+  /** The supplied steps that would change a value of the user's. */
+  readonly intruders: readonly Step[];
+}
+
+/** The version of a step that did not finish. It equals no other. */
+const UNFINISHED = Number.NaN;
+
+class Planner implements CellPlanner {
+  readonly #versions = new Map<string, number>();
+  /** The page at the last plan. The cells above an edit need not be simulated again. */
+  #page: readonly ExpectedCell[] = [];
+  #kernel = new NotebookState();
+
+  plan(cells: readonly PageCell[]): CellPlan | undefined {
+    const page = this.#readPage(cells);
+    const requested = page.at(-1)?.steps;
+    if (!requested || requested.some(({ kind }) => kind === 'unparsable')) return undefined;
+    const alone = this.#simulate(page, new Set(requested));
+    const { simulation, conflicts } = this.#mend(page, requested, alone);
+    const label = (cell: number): string => describeCell(cells[cell] as PageCell, page[cell]?.steps ?? []);
+    const missing = conflicts.find(({ cause }) => cause === 'missing');
+    if (missing) return { supplied: [], summary: '', refusal: describeRefusal(missing, label), record() {} };
+
+    // Work that would give the same values is not repeated.
+    const { supplied, after } = simulation.inputs === alone.inputs ? alone : simulation;
+    return {
+      supplied: supplied.map((batch) =>
+        this.#toLines(batch, cells[batch.cell] as PageCell, label(batch.cell)),
+      ),
+      summary: summarizeSupply(supplied),
+      warning: describeMismatches(conflicts, this.#kernel, page.length - 1, label),
+      record: () => {
+        this.#kernel = after;
+      },
+    };
+  }
+
+  recordUnplanned(source: string): void {
+    const steps = readStatements(source).map((one) => ({ ...one, cell: -1, cellId: '' }));
+    this.#kernel = runSteps(this.#kernel, steps, true, (execution, state) =>
+      this.#findVersion(execution, state),
+    );
+  }
+
+  #readPage(cells: readonly PageCell[]): readonly ExpectedCell[] {
+    const edited = cells.findIndex(
+      ({ id, source }, index) => this.#page[index]?.id !== id || this.#page[index].source !== source,
+    );
+    if (edited < 0) return this.#page.slice(0, cells.length);
+    const known = new Map(this.#page.map(({ source, statements }) => [source, statements]));
+    const page = this.#page.slice(0, edited);
+    for (const { id, source } of cells.slice(edited)) {
+      const statements = known.get(source) ?? readStatements(source);
+      const steps = statements.map((one) => ({ ...one, cell: page.length, cellId: id }));
+      const moments = new Map<Step, Moment>();
+      const after = runSteps(page.at(-1)?.after ?? new NotebookState(), steps, false, (execution, state) => {
+        moments.set(execution.step, { execution, state });
+        return this.#findVersion(execution, state);
+      });
+      page.push({ id, source, statements, steps, moments, after });
+    }
+    this.#page = page;
+    return page;
+  }
+
+  /** Adds steps until every difference is mended, or is a conflict: mending it would touch a value of the user's. */
+  #mend(
+    page: readonly ExpectedCell[],
+    requested: readonly Step[],
+    alone: Simulation,
+  ): { simulation: Simulation; conflicts: Mismatch[] } {
+    const kernel = this.#kernel;
+    const intruders = new Set<Step>();
+    // The requested cell is about to replace its own names anyway.
+    const isProtected = (name: string): boolean =>
+      kernel.isOwn(kernel.names.get(name)) && !requested.some(({ declares }) => declares.includes(name));
+    const listRemedy = ({ steps, keepers }: Mismatch): Step[] =>
+      [...steps, ...keepers.map(({ step }) => step)]
+        .filter((step) => !requested.includes(step))
+        .flatMap((step) => listCompanions(step, page[step.cell]?.steps ?? []));
+    const isConflict = (mismatch: Mismatch): boolean =>
+      mismatch.keepers.some(({ held, step }) => kernel.isOwn(held) && !requested.includes(step)) ||
+      listRemedy(mismatch).some((step) => intruders.has(step) || step.declares.some(isProtected));
+
+    let due = new Set(requested);
+    let simulation = alone;
+    for (;;) {
+      const more = simulation.mismatches.filter((one) => !isConflict(one)).flatMap(listRemedy);
+      if (more.some((step) => !due.has(step))) {
+        due = new Set([...due, ...more]);
+        simulation = this.#simulate(page, due);
+      } else if (simulation.intruders.length > 0) {
+        for (const step of simulation.intruders) intruders.add(step);
+        due = new Set(requested);
+        simulation = alone;
+      } else return { simulation, conflicts: simulation.mismatches.filter(isConflict) };
+    }
+  }
+
+  #simulate(page: readonly ExpectedCell[], due: ReadonlySet<Step>): Simulation {
+    const supplied: Batch[] = [];
+    const mismatches: Mismatch[] = [];
+    const intruders: Step[] = [];
+    let inputs = '';
+    let after = this.#kernel;
+    for (const [cell, { steps: all, moments }] of page.entries()) {
+      const steps = all.filter((step) => due.has(step));
+      if (steps.length === 0) continue;
+      const isRequested = cell === page.length - 1;
+      const names = new Set(steps.flatMap(({ declares }) => declares));
+      const before = after;
+      after = runSteps(before, steps, isRequested, (execution, state, changes) => {
+        const expected = moments.get(execution.step) as Moment;
+        const found = findMismatches(expected, { execution, state });
+        mismatches.push(...found);
+        for (const one of [...changes.assigned, ...changes.modified])
+          if (state.names.get(one.name) === one) names.add(one.name);
+        if (isRequested) inputs += `${describeReach(execution, state)};`;
+        else if (touchesOwnValue(changes, state)) intruders.push(execution.step);
+        // The user's further changes are no mismatch, so they outdate nothing.
+        return found.length === 0
+          ? (expected.execution.version as number)
+          : this.#findVersion(execution, state);
+      });
+      if (!isRequested) supplied.push({ cell, steps, names: [...names], before, after });
+    }
+    return { supplied, after, mismatches, inputs, intruders };
+  }
+
+  #toLines({ steps, names, before, after }: Batch, { source }: PageCell, label: string): SuppliedLines {
+    const record = (hasFinished: boolean): void => {
+      this.#kernel = hasFinished ? after : runSteps(before, steps, false, () => UNFINISHED).forget(names);
+    };
+    return { label, code: extractSteps(source, steps), names, record };
+  }
+
+  #findVersion(execution: Execution, state: NotebookState): number {
+    const key = `${execution.step.signature}\n${state.describe(state.listInputs(execution))}`;
+    if (!this.#versions.has(key)) this.#versions.set(key, this.#versions.size);
+    return this.#versions.get(key) as number;
+  }
+}
+
+/**
+ * Returns the state after some steps of one cell.
+ * @param getVersion is called for each step in turn, with the state before it
+ */
+function runSteps(
+  before: NotebookState,
+  steps: readonly Step[],
+  isOwn: boolean,
+  getVersion: (execution: Execution, state: NotebookState, changes: Changes) => number,
+): NotebookState {
+  let { state, executions } = before.declare(steps, isOwn);
+  for (const execution of executions) {
+    const changes = findChanges(execution, state);
+    execution.version = getVersion(execution, state, changes);
+    state = state.change([...changes.assigned, ...changes.modified], execution);
+  }
+  return state;
+}
+
+/** Lists a step with the statements of its cell without which it may not compile. */
+function listCompanions(step: Step, all: readonly Step[]): Step[] {
+  const guards = (other: Step): boolean =>
+    other.isGuard &&
+    other.start < step.start &&
+    other.uses.some(({ name }) => step.uses.some((use) => use.name === name));
+  return all.filter((other) => other === step || areNamesakes(step, other) || guards(other));
+}
+
+/** Describes all the values and types that an execution can reach. */
+function describeReach(root: Execution, state: NotebookState): string {
+  const found = new Set<Binding | undefined>([...root.kept.values(), ...state.reach(root)]);
+  for (const one of found)
+    for (const type of one?.declaration.step.types ?? []) found.add(one?.declaration.kept.get(type));
+  return state.describe([...found].filter((one) => one !== undefined));
+}
+
+function touchesOwnValue({ assigned, modified }: Changes, state: NotebookState): boolean {
+  if ([...assigned, ...modified].some((one) => state.isOwn(one))) return true;
+  if (modified.length === 0) return false;
+  // After `const mine = list`, a change to the list is a change to `mine`.
+  return [...state.names.values()]
+    .filter((one) => state.isOwn(one))
+    .flatMap((one) => state.listMakers(one))
+    .flatMap((maker) => state.reach(maker, ({ time, isStored }) => isStored && time === 'now'))
+    .some((one) => modified.includes(one));
+}
+
+/** Returns the steps at their lines and columns, so that errors name the right place. */
+function extractSteps(source: string, steps: readonly Step[]): string {
+  let code = '';
+  for (const { start, text } of steps) {
+    const above = source.slice(0, start).split('\n');
+    const breaks = above.length - code.split('\n').length;
+    if (breaks > 0 || code === '') code += '\n'.repeat(breaks) + blankOut(above.at(-1) ?? '');
+    code += text.endsWith(';') ? text : `${text};`;
+  }
+  return code;
+}
