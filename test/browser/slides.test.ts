@@ -40,6 +40,7 @@ const SAMPLES = {
     code({ 'text/plain': 'Result: 2.' }),
     text(foldSpoiler('Two, because of the loss.')),
     text('## 2 In practice\n\nOnly prose.'),
+    text('### Prove or refute\n\n**Claim 1.** All arrive.\n\n<details>\n\n**False.**\n\n</details>'),
     text('## Assignments\n\n**1.1 (2 points).** Not in the lecture.'),
   ],
   text: [
@@ -173,6 +174,7 @@ test('prose becomes notes, a caption gives the title, and a guess comes before i
     { title: 'Guess', text: 'How many?' },
     { title: 'Guess', text: 'How many?', notes: 'Two, because of the loss.' },
     { title: '2 In practice', text: '', notes: 'Only prose.' },
+    { title: 'Claim 1', text: 'All arrive.', notes: expect.stringContaining('False.') },
   ]);
 });
 

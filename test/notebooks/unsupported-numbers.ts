@@ -22,7 +22,7 @@ const NO_CLAIM = [
   /^#+ .*$/gm,
   /^[\s>]*\d+[.)]\s/gm,
   /\*[^*\n]*\d+ minutes\b.*\*/g,
-  /\b(figures?|sections?|assignments?|notebooks?|steps?|slides?|lines?|rules?|theorems?|lemmas?|definitions?|tables?|phases?|cases?)\s+\d+\w?(\.\d+)*((, | and | to )\d+(\.\d+)*)*/gi,
+  /\b(figures?|sections?|assignments?|notebooks?|steps?|slides?|lines?|rules?|theorems?|lemmas?|definitions?|tables?|phases?|cases?|claims?)\s+\d+\w?(\.\d+)*((, | and | to )\d+(\.\d+)*)*/gi,
   /(?<![.,\d])0\d\w?\b(?!\.)/g,
   /\b(1[89]|20)\d\d\b/g,
 ];

@@ -25,7 +25,7 @@
 const WIDGET = '.ql-page, [data-ql-saved], [data-ql-generals], [data-ql-rounds], [data-ql-sliders]';
 const CAPTION = /^Fig(?:ure|\.) \w+(?:\.\w+)*[.:]\s/;
 /** The bold words that give a paragraph a slide of its own. */
-const LEAD = /^(Guess|(Learning o|O)bjectives|(System m|M)odel)\b/;
+const LEAD = /^(Guess|Claim \d+|(Learning o|O)bjectives|(System m|M)odel)\b/;
 /** These sections are worked through in the notebook. */
 const OMITTED_SECTION = /^[\d.\s]*(Assignments|Further exercises)$/;
 /** The summary of the fold that hides the result of a guess in a student's copy. */

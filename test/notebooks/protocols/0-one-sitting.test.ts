@@ -134,6 +134,12 @@ describe('the assignment clusterPlan', () => {
     });
   });
 
+  test('accepts the simulated dot that its hint tells the student to read', async () => {
+    const { once } = await evaluateCells('0', ['once'], { NODES: [3, 4] });
+    const dot = once.find(({ nodes, loss }: Record<string, number>) => nodes === 4 && loss === 0.3);
+    expect(check.clusterPlan(() => ({ ...right, percent: 100 * dot.success.rate })).points).toBe(3);
+  });
+
   test('gives a point for each right number while a todo() is left', () => {
     expect(check.clusterPlan(() => ({ ...right, percent: todo() })).points).toBe(2);
   });

@@ -86,8 +86,8 @@ describe('notebook 05', async () => {
       notebook
         .testQuorum((acceptors: number) => quorumSize(acceptors) + more)
         .map((row: object) => !Object.values(row).includes('violated'));
-    expect([3, 4, 5].map(quorumSize)).toEqual([2, 3, 3]);
-    expect(listPasses(0)).toEqual([true, true, true]);
+    expect([3, 4, 5, 6].map(quorumSize)).toEqual([2, 3, 3, 4]);
+    expect(listPasses(0)).toEqual([true, true, true, true]);
     expect([...listPasses(-1), ...listPasses(1)]).not.toContain(true);
   });
 
@@ -107,9 +107,8 @@ describe('notebook 05', async () => {
     ]);
   });
 
-  test('the exercise on reports accepts the highest round, in both cells that define it', async () => {
-    const solution = await evaluateCells('05', ['conflict-solution']);
-    for (const rule of [pickHighest, solution.pickHighest])
+  test('the exercise on reports accepts the highest round, whether it is found by a loop or by sorting', () => {
+    for (const rule of [pickHighest, pickBy((a, b) => b.round - a.round)])
       expect(listEntries(notebook.testRule(rule)).join()).not.toContain('wrong');
   });
 
@@ -128,6 +127,14 @@ describe('notebook 05', async () => {
       'the most frequent value',
       pickBy((a, b, all) => countVotes(all, b) - countVotes(all, a) || b.round - a.round),
     ],
+    ['ignoring a third report', (reports, own) => pickHighest(reports.slice(0, 2), own)],
+    ['ignoring the first of three reports', (reports, own) => pickHighest(reports.slice(-2), own)],
+    [
+      'comparing each report only with the first',
+      (reports, own) =>
+        reports.findLast(({ round }) => round > reports[0]!.round)?.value ?? pickFirst(reports, own),
+    ],
+    ['a preference for round 2', pickBy((a, b) => Math.abs(a.round - 2) - Math.abs(b.round - 2))],
     ['a constant', () => 'coffee'],
     ['ignoring a single report', (reports, own) => (reports.length < 2 ? own : pickHighest(reports, own))],
   ])('the exercise on reports rejects %s', (_, rule) => {
