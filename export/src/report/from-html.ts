@@ -80,6 +80,8 @@ const CONTAINERS =
   /^(p|div|section|article|aside|header|footer|center|figure|figcaption|caption|summary|details|dl|dt|dd|li|blockquote)$/;
 /** The labels of folded sections that a report leaves out. The story repeats a table of rounds, and the last holds the details of a check that passed. */
 const LEFT_FOLDED = /^((hint|solution)s?[\s\d.:]*|How to win|The story, round by round|What was checked)$/i;
+/** The label and the verdict of the folded answer to a claim. */
+const CLAIM_ANSWER = /^\s*Answer\s*(True|False)\./;
 const UNPRINTABLE = /^(script|iframe|object|embed|video|audio|canvas|input|select|progress|meter|math)$/;
 
 export function convertHtml(
@@ -267,7 +269,8 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
         const blocks = await convertBlocks(content, nest(context));
         return [{ type: 'quote', color: COLORS.rule, summary: restore(label) || 'Details', blocks }];
       }
-      if (LEFT_FOLDED.test(label) && !element.properties.open) return readMacros(element, context);
+      const isLeftFolded = LEFT_FOLDED.test(label) || CLAIM_ANSWER.test(getText(element));
+      if (isLeftFolded && !element.properties.open) return readMacros(element, context);
       // A released handout folds the discussion of a result, including its figure's caption.
       if (label === 'Run the cell above, then open this') return convertBlocks(content, context);
     }

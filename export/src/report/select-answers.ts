@@ -20,13 +20,17 @@ const EMPTY_ANSWER = /^[\s*_.]*(Write your answer here[\s*_.]*)?$/;
 const CHECKS_CELL = 'quorumlab-checks';
 const AWAITING = 'awaits the teacher';
 const SPOILER = '<details><summary>Run the cell above, then open this</summary>';
-const FOLDED = /<details>\s*<summary>\s*(hint|solution|how to win)s?[\s\d.:]*</i;
+const FOLDED =
+  /<details>\s*<summary>\s*((hint|solution|how to win)s?[\s\d.:]*<|answer\s*<\/summary>[\s*_]*(true|false)[*_]*\.)/i;
+/** A cell that is only a guess, such as `const rate = 0.5; // yours: a fraction`. The groups surround its value. */
+const BARE_GUESS = /^\s*(const [^=\n]+=)(?:(?!\/[/*])[^;\n])+(?:; *)?(\/\/ yours.*)\s*$/;
 
 export const fingerprint = (source: string): string =>
   createHash('sha256').update(source.normalize().replace(/\s+/g, ' ').trim()).digest('base64url').slice(0, 8);
 
 /**
- * The cells that the student added or changed; undefined if no cell matches the handout.
+ * The cells that the student added or changed; undefined if no cell matches the handout. Filling in a guess is no change,
+ * because its value means nothing without the question.
  *
  * @param handout a teacher's own handout, in place of the workbook's notebooks
  */
@@ -36,20 +40,27 @@ export function findOwnCells(notebook: Notebook, handout: Notebook | undefined):
     ? [handout.cells.map(({ source }) => fingerprint(source))]
     : readWorkbookFingerprints();
   const fingerprints = cells.map(({ source }) => fingerprint(source));
+  const withoutGuesses = cells.map((cell) => fingerprint(clearGuess(cell).source));
+  const present = new Set([...fingerprints, ...withoutGuesses]);
   // Only the best match counts: a cell copied from another notebook is the student's addition.
   const [known = new Set()] = candidates
-    .map((list) => new Set(list.filter((entry) => fingerprints.includes(entry))))
+    .map((list) => new Set(list.filter((entry) => present.has(entry))))
     .sort((a, b) => b.size - a.size);
   const received = findReceivedCells(notebook);
   if (known.size + received.size === 0) return undefined;
   return new Set(
     cells.filter((cell, index) => {
       if (received.has(cell) || isFromUpdate(cell)) return false;
-      const entry = fingerprints[index] ?? '';
-      return !known.has(entry) || fingerprints.indexOf(entry) < index;
+      const isKnown = [fingerprints, withoutGuesses].some((list) => known.has(list[index] ?? ''));
+      return !isKnown || fingerprints.indexOf(fingerprints[index] ?? '') < index;
     }),
   );
 }
+
+const clearGuess = (cell: Cell): Cell => ({
+  ...cell,
+  source: cell.source.replace(BARE_GUESS, '$1 null; $2'),
+});
 
 /** The same as in the library's cell-fingerprint.ts, because neither package may need the other. */
 const fingerprintReleased = ({ type, source }: Cell): string =>
@@ -63,9 +74,8 @@ function findReceivedCells({ cells, metadata }: Notebook): Set<Cell> {
   const stamp = asObject(metadata.quorumlab_release);
   const entries = new Set(asText(stamp.originCells ?? stamp.cells).split(' '));
   const isCovered = ({ source }: Cell): boolean => stamp.course === true || source.startsWith(SPOILER);
-  return new Set(
-    cells.filter((cell) => isCovered(cell) && entries.has(`${cell.id}:${fingerprintReleased(cell)}`)),
-  );
+  const isRecorded = (cell: Cell): boolean => entries.has(`${cell.id}:${fingerprintReleased(cell)}`);
+  return new Set(cells.filter((cell) => isCovered(cell) && [cell, clearGuess(cell)].some(isRecorded)));
 }
 
 /** Whether a cell is a note or a restored definition, as an update wrote it. Its id holds its fingerprint. */

@@ -69,6 +69,49 @@ it.each(['02-consensus-problem', '02b-replication', '03-fault-tolerance', '05-pa
   },
 );
 
+const replaceInCells = ({ cells }: Notebook, pattern: string | RegExp, text: string) =>
+  cells.map((cell) => ({ ...cell, source: asText(cell.source).replace(pattern, text) }));
+
+it.each(["'fewer';", '1 / 3;', '0.5'])(
+  'an answers-only report leaves out the bare guess %s',
+  async (guess) => {
+    const cells = replaceInCells(createStudentCopy(generals), 'null; // yours', `${guess} // yours`);
+    expect(JSON.stringify(cells)).toContain(`const joint = ${guess}`);
+    expect((await openReport(cells, { answers: true })).text).not.toContain('// yours');
+  },
+);
+
+it.each(['1; $1 myReason', '1; $1\nmyReason();', '1 /* myReason */; $1', '1; myReason(); $1'])(
+  'an answers-only report keeps a guess to which the student has added something: %j',
+  async (edit) => {
+    const cells = replaceInCells(generals, /null; (\/\/ yours.*)/, edit);
+    expect((await openReport(cells, { answers: true })).text).toContain('myReason');
+  },
+);
+
+it("an answers-only report of a teacher's notebook keeps only the guess that belongs to an assignment", async () => {
+  const handout = {
+    cells: [
+      code('const early = null; // yours'),
+      markdown('**1.1 (2 points).** Estimate it.'),
+      code('const graded = null; // yours'),
+    ],
+  };
+  const cells = replaceInCells(handout as Notebook, 'null', '7');
+  const { text } = await openReport(cells, { answers: true, handout });
+  expect(text).toContain('graded = 7');
+  expect(text).not.toContain('early');
+});
+
+it("a report prints the claims without their answers, and warns if such an answer is the student's", async () => {
+  const claims = generals.cells.filter(({ id }) => id === 'prove-or-refute');
+  const fold = (text: string) => markdown(`<details><summary>Answer</summary>\n\n${text}\n\n</details>`);
+  const { text, warnings } = await openReport([...claims, fold('My proof.'), fold('**True.** Mine.')]);
+  expect(text).toMatch(/Claim 1.*Claim 3.*My proof/s);
+  expect(text).not.toMatch(/True\.|False\./);
+  expect(warnings).toEqual([expect.stringContaining('write <details open>')]);
+});
+
 it.each(['in the cell for it', 'in a new cell'])(
   'an answers-only report has the figure that the student drew %s, and the text',
   async (place) => {
