@@ -40,6 +40,31 @@ const combine = <Item>(lists: Item[][]): Item[][] =>
 const listSubsets = (count: number): number[][] =>
   Array.from({ length: 2 ** count }, (_, mask) => [...Array(count).keys()].filter((i) => mask & (1 << i)));
 
+test('sizes with one survivor follow the others, and only with crashes', () => {
+  const sizes = { nodes: [1, 2, 3, 4], traitors: [1, 2] };
+  const listSizes = (options: object) =>
+    tolerance(floodMin(3), sizes, options).map(({ nodes, traitors }) => `${traitors} of ${nodes}`);
+  const usual = ['1 of 3', '1 of 4', '2 of 4'];
+  expect(listSizes({})).toEqual(usual);
+  expect(listSizes(CRASH)).toEqual([...usual, '1 of 2', '2 of 3']);
+  expect(toleranceMap(tolerance(floodMin(3), { ...sizes, ...CRASH })).alt).toContain('at 2, 3 and 4 nodes');
+  expect(() => tolerance(floodMin(3), { nodes: [2], traitors: [2] }, CRASH)).toThrow('leaves a survivor');
+});
+
+test.each([2, 3])('with one survivor, FloodSet needs only k rounds against k = %i crashes', (crashes) => {
+  const size = { nodes: [crashes + 1], traitors: [crashes] };
+  const rows = [crashes - 1, crashes].map((rounds) => tolerance(floodMin(rounds), size, CRASH));
+  expect(rows.flatMap(listResults)).toEqual(['broken', 'proved']);
+});
+
+test('the random search also takes a size with one survivor', () => {
+  const options = { ...CRASH, bound: { rounds: 60 }, limits: { steps: 5_000 } };
+  const rows = [1, 2].flatMap((rounds) =>
+    tolerance(floodMin(rounds), { nodes: [3], traitors: [2] }, options),
+  );
+  expect(rows.map(({ verdict }) => verdict)).toEqual(['violated', 'open']);
+});
+
 test('FloodSet needs k + 1 rounds against k crashes', () => {
   for (const crashes of [1, 2, 3]) {
     const size = { nodes: [crashes + 2], traitors: [crashes] };

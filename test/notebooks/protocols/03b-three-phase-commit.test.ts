@@ -98,6 +98,16 @@ test('the second repair refuses a deputy that commits at once if two nodes are r
     reports.filter((one) => one === 'ready').length >= 2 ? 'commit' : careful(reports);
   const { carefulRows } = await evaluateCells('03b', ['carefulRows'], { myCarefulDeputy });
   expect(carefulRows.map(summarize)).toContain('consistency');
+  expect(carefulRows.at(-1)).toMatchObject({ nodes: 4, traitors: 3, property: 'consistency' });
+});
+
+const countReady = (reports: string[]): number => reports.filter((one) => one === 'ready').length;
+
+test.each([
+  ['commits if most are ready', (all: string[]) => (countReady(all) > all.length / 2 ? hasty : careful)(all)],
+  ['becomes ready only if two are', readyIf((all) => countReady(all) >= 2)],
+])('four nodes and three crashes break a deputy that %s', (_, deputy) => {
+  expect(searchCrashes(threePhase(4, 3, deputy), 3)).toBe('consistency');
 });
 
 test('the partition splits three-phase commit, and blocks two-phase commit', () => {
