@@ -244,9 +244,15 @@ const hasDistinctLetters = (given: unknown): boolean =>
 function checkWitnesses(answer: () => unknown, histories: readonly History[]): Finding {
   requireFunction(answer, 'witnesses()');
   const given = ignoreRejection(answer());
-  if (!Array.isArray(given) || given.length !== histories.length || ![...given].every(hasDistinctLetters)) {
+  if (!Array.isArray(given) || given.length !== histories.length) {
     const expected = "four strings, each an order such as 'badce' or conflicting reads such as 'ce'";
     throw wrongResult('witnesses()', expected, given);
+  }
+  const malformed = given.findIndex((entry) => !hasDistinctLetters(entry));
+  if (malformed >= 0) {
+    const expected =
+      "an order such as 'badce' or conflicting reads such as 'ce', with each of the letters a to e at most once";
+    throw wrongResult(`Your answer for history ${malformed + 1}`, expected, given[malformed]);
   }
   if (histories.every((history, i) => isWitness(history, given[i])))
     return { verdict: 'right', message: 'Each order is valid, and each set of reads rules out every order.' };

@@ -46,6 +46,6 @@ export const phaseSuccess = assignment({
       ],
       right:
         'Replies to different copies count together, whereas a new round discards the replies to the old one.',
-      hint: 'Start with one other node. What must happen to every copy for the leader not to hear from it?',
+      hint: 'Check two steps. What is the probability that the leader hears from one given node? And does your sum cover every set of other nodes that forms a majority with the leader?',
     }),
 });

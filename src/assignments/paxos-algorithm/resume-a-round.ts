@@ -36,12 +36,18 @@ const acceptor = machine<Acceptor, PaxosMessage, Proposal | null>({
 
 type Crash = { readonly node: number; readonly at: number; readonly recoverAfter?: number };
 
-const createCluster = (leader: AnyRole, past: Past, crash: readonly Crash[] = []): System =>
+type Faults = { readonly crash: readonly Crash[]; readonly duplication?: number };
+
+const createCluster = (
+  leader: AnyRole,
+  past: Past,
+  { crash, duplication = 0 }: Faults = { crash: [] },
+): System =>
   system({
     nodes: NAMES.length,
     role: (id) => (id === 0 ? leader : acceptor),
     inputs: [OWN_VALUE, ...past],
-    network: { fifo: true },
+    network: { fifo: true, duplication },
     faults: { crash },
   });
 
@@ -58,8 +64,8 @@ const OUTAGES = [
   [2.5, 2.5],
 ] as const;
 
-/** Each list of crashes leaves one acceptor down for good: from the start, or once it has answered the first Collect. */
-const PROGRESS_FAULTS = ACCEPTORS.flatMap((dead): Crash[][] => {
+/** Each entry leaves one acceptor down for good: from the start, or once it has answered the first Collect. */
+const PROGRESS_FAULTS = ACCEPTORS.flatMap((dead): Faults[] => {
   const others = ACCEPTORS.filter((node) => node !== dead);
   const restarts = [0, 2.5].flatMap((death) =>
     OUTAGES.map((times) => [
@@ -68,7 +74,9 @@ const PROGRESS_FAULTS = ACCEPTORS.flatMap((dead): Crash[][] => {
       ...times.map((at, i) => ({ node: others[i] as number, at, recoverAfter: 9 - at })),
     ]),
   );
-  return [[{ node: dead, at: 0 }], ...restarts];
+  const down = { node: dead, at: 0 };
+  const crashes = [[down], ...restarts, [{ node: dead, at: 2.5 }]];
+  return [...crashes.map((crash) => ({ crash })), { crash: [down], duplication: 1 }];
 });
 
 /** Puts `single` at each acceptor in turn, so that no rule about their ids will do. */
@@ -83,8 +91,8 @@ const PROGRESS_PASTS: readonly Past[] = [
   [TEA, COFFEE, COFFEE],
 ];
 
-function findStall(leader: AnyRole, past: Past, crashes: readonly Crash[]): Finding | undefined {
-  const tried = run(createCluster(leader, past, crashes), { until: 30 });
+function findStall(leader: AnyRole, past: Past, faults: Faults): Finding | undefined {
+  const tried = run(createCluster(leader, past, faults), { until: 30 });
   const fail = (message: string): Finding => ({ verdict: 'wrong', message, run: tried, names: NAMES });
   const foreign = tried.messages
     .map(({ message }) => message as PaxosMessage)
@@ -95,8 +103,11 @@ function findStall(leader: AnyRole, past: Past, crashes: readonly Crash[]): Find
     );
   const live = tried.end.nodes.slice(1).filter(({ crashed }) => !crashed);
   if (live.some(({ state }) => (state as Acceptor).proposed.length === 0)) {
-    const when = crashes.includes(RESTART) ? 'After your leader restarts, two' : 'Two';
-    return fail(`${when} acceptors are up and no message is lost, but its proposal does not reach both.`);
+    const when = faults.crash.includes(RESTART) ? 'After your leader restarts, two' : 'Two';
+    const duplicates = faults.duplication ? ' Every message of this run arrives twice.' : '';
+    return fail(
+      `${when} acceptors are up and no message is lost, but its proposal does not reach both.${duplicates}`,
+    );
   }
   const known = [OWN_VALUE, ...past.map((proposal) => proposal?.value)];
   if (listProposed(tried.end).every((value) => known.includes(value))) return undefined;
@@ -106,14 +117,14 @@ function findStall(leader: AnyRole, past: Past, crashes: readonly Crash[]): Find
 /** A leader that stays silent, or that moves on to a new round, would pass the search. */
 function checkProgress(leader: AnyRole): Finding {
   for (const past of PROGRESS_PASTS) {
-    for (const crashes of PROGRESS_FAULTS) {
-      const stall = findStall(leader, past, crashes);
+    for (const faults of PROGRESS_FAULTS) {
+      const stall = findStall(leader, past, faults);
       if (stall !== undefined) return stall;
     }
   }
   return {
     verdict: 'right',
-    message: `A value is chosen in each of ${PROGRESS_PASTS.length * PROGRESS_FAULTS.length} runs with an acceptor down, with and without a restart.`,
+    message: `A value is chosen in each of ${PROGRESS_PASTS.length * PROGRESS_FAULTS.length} runs with an acceptor down, with a restart, with duplicates, or with neither.`,
   };
 }
 

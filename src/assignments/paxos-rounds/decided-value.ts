@@ -92,7 +92,11 @@ export const decidedValue = assignment({
       );
     }
     const matches = (rule: Rule) => CASES.every(({ accepts, nodes }, i) => given[i] === rule(accepts, nodes));
-    if (matches(inOneRound)) return { verdict: 'right', message: RIGHT };
+    if (matches(inOneRound))
+      return {
+        verdict: 'right',
+        message: `Your function is right in all ${CASES.length} cases, with up to seven acceptors. ${RIGHT}`,
+      };
     const mistake = MISTAKES.find(({ rule }) => matches(rule));
     if (mistake !== undefined)
       return { verdict: 'known mistake', message: mistake.message, ...mistake.findEvidence?.() };
@@ -129,6 +133,12 @@ const parseCase = (text: string, nodes: number): Case => ({
   })),
 });
 
+/** Lists a case for each number of acceptors that may accept in one round. */
+function listSingleRounds(nodes: number): Case[] {
+  const accepts = [...'ABCDEFG'].slice(0, nodes).map((acceptor) => ({ acceptor, round: 1, value: 'tea' }));
+  return accepts.map((_, last) => ({ nodes, accepts: accepts.slice(0, last + 1) }));
+}
+
 /** Each case can occur in Paxos, where messages may arrive twice and in any order. */
 const CASES: readonly Case[] = [
   parseCase('', 3),
@@ -153,6 +163,12 @@ const CASES: readonly Case[] = [
   parseCase('A1 tea, B1 tea, A1 tea', 5),
   parseCase('A1 tea, C2 tea, B1 tea', 3),
   parseCase('A2 tea, A1 tea, B1 tea', 3),
+  parseCase('A1 tea, B1 tea, C1 tea', 3),
+  parseCase('A1 tea, A1 tea, B1 tea', 3),
+  parseCase('A1 tea, A1 tea, A1 tea, B2 coffee, C2 coffee', 3),
+  parseCase('A1 tea, A2 tea, A3 tea, B4 coffee, C4 coffee', 3),
+  parseCase('A1 tea, B2 water, C2 water, A3 water', 3),
+  ...[2, 4, 5, 6, 7].flatMap(listSingleRounds),
 ];
 
 const describeCase = (at: number): string => {

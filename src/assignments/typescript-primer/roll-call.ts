@@ -58,6 +58,11 @@ export const rollCall = assignment<AnyRole>({
         ],
         { properties: [waits], faults: { duplicate: 2 } },
       ),
+    // Among three or four nodes, a majority or two thirds are the same as all the others.
+    'one of six nodes is silent': (caller) =>
+      verify(createRollCall(caller, ['present', 'present', 'present', 'present', 'absent']), {
+        properties: [waits],
+      }),
   },
   mistakes: [
     {

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { linearizations } from '../../../src/assignments/consensus-problem/judge-histories.js';
+import {
+  historyWitnesses,
+  linearizations,
+} from '../../../src/assignments/consensus-problem/judge-histories.js';
 import { todo } from '../../../src/assignments/shared/feedback.js';
 
 const permute = <Item>(items: Item[]): Item[][] =>
@@ -47,4 +50,11 @@ test.each([
 
 test('a linearization order that repeats an operation is reported as malformed', () => {
   expect(linearizations(() => ['none', 'dcbaa', 'cbeda', 'none']).verdict).toBe('wrong shape');
+});
+
+test.each(['none', 'aa', '', 3])('the malformed witness %j is named with its history', (entry) => {
+  expect(historyWitnesses(() => ['adcbe', entry as string, 'de', 'cbade'])).toMatchObject({
+    verdict: 'wrong shape',
+    message: expect.stringMatching(`history 2 must be .* but is '?${entry}`),
+  });
 });

@@ -31,6 +31,19 @@ test.each<[string, Edit, string]>([
     ],
     'After your leader restarts',
   ],
+  [
+    'sends its first Begin only to the acceptors that have replied',
+    ['node.input; node.broadcast(', 'node.input; for (const to of me.lasts) node.send(to, '],
+    'Two acceptors are up',
+  ],
+  [
+    'gives up if its second Last is a duplicate',
+    [
+      'if (me.lasts.includes(from)) return; me.lasts.push(from);',
+      'if (me.lasts.length === 2) return; me.lasts.push(from); if (me.lasts[0] === me.lasts[1]) return;',
+    ],
+    'arrives twice',
+  ],
   ['waits for all acceptors', ['length < 2', 'length < 3'], 'Two acceptors are up'],
   [
     'does not repeat its Begin',

@@ -189,3 +189,26 @@ test('a learner that discards an older round once it has seen a newer one earns 
   });
   expect(points).toBe(0);
 });
+
+test.each<[string, (voters: number, nodes: number) => boolean]>([
+  ['exactly a bare majority', (voters, nodes) => voters === Math.floor(nodes / 2) + 1],
+  ['a bare majority or all', (voters, nodes) => [Math.floor(nodes / 2) + 1, nodes].includes(voters)],
+  ['a majority or three', (voters, nodes) => voters > nodes / 2 || voters >= 3],
+  ['three fifths', (voters, nodes) => voters >= 0.6 * nodes],
+])('a learner that needs %s of the acceptors earns nothing', (_, isEnough) => {
+  const learner: Answer = (accepts, nodes) =>
+    accepts.find(({ round }) => isEnough(countVoters(inRound(accepts, round)), nodes))?.value ?? null;
+  expect(check(learner)).toMatchObject({ verdict: 'wrong', points: 0 });
+});
+
+test.each(['round', 'value'] as const)(
+  'a learner that examines only the most frequent %s earns nothing',
+  (key) => {
+    const learner: Answer = (accepts, nodes) => {
+      const groups = accepts.map((one) => accepts.filter((other) => other[key] === one[key]));
+      const [most = []] = groups.sort((a, b) => b.length - a.length);
+      return most.find(({ round }) => countVoters(inRound(most, round)) > nodes / 2)?.value ?? null;
+    };
+    expect(check(learner)).toMatchObject({ verdict: 'wrong', points: 0 });
+  },
+);

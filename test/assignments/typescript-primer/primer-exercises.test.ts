@@ -94,6 +94,14 @@ describe('the roll call exercise', () => {
     expect(found.message).not.toContain('counts the caller');
   });
 
+  test.each<[string, (replies: number, nodes: number) => boolean]>([
+    ['a majority', (replies, nodes) => replies > nodes / 2],
+    ['two thirds', (replies, nodes) => replies >= (2 * nodes) / 3],
+  ])('rejects a caller that is content with %s', (_, isEnough) => {
+    const caller = createCaller((senders, nodes) => isEnough(new Set(senders).size, nodes));
+    expect(rollCall(caller)).toMatchObject({ points: 0, property: 'no decision while a node is silent' });
+  });
+
   test('rejects a fixed number of replies, and treats a stub as not started', () => {
     expect(rollCall(createCaller((senders) => new Set(senders).size === 2)).points).toBe(0);
     expect(rollCall(createCaller(todo)).verdict).toBe('not started');
