@@ -41,10 +41,13 @@ export function runChecks(
   of = definition.points,
 ): Feedback {
   return silenceSearch(
-    () => scoreChecks(definition, given, of),
+    () => appendCaution(scoreChecks(definition, given, of)),
     ({ run }) => [run],
   );
 }
+
+const appendCaution = (feedback: Feedback): Feedback =>
+  feedback.caution ? { ...feedback, message: `${feedback.message} ${feedback.caution}` } : feedback;
 
 function scoreChecks(definition: Definition, given: readonly unknown[], of: number): Feedback {
   const checks = [...listChecks(definition.checks, false), ...listChecks(definition.hidden, true)];
@@ -86,7 +89,8 @@ function scoreChecks(definition: Definition, given: readonly unknown[], of: numb
   const assignment = getLatestNumber(id);
   if (failed === undefined) {
     // A pass reveals nothing about the hidden checks, which a teacher may want to use again.
-    const shown: Partial<Finding> = passed.findLast(({ hidden }) => !hidden)?.finding ?? {};
+    const visible = passed.flatMap(({ hidden, finding }) => (hidden ? [] : finding));
+    const shown: Partial<Finding> = visible.find(({ caution }) => caution) ?? visible.at(-1) ?? {};
     const { share: _, ...last } = shown;
     return { ...last, verdict: 'right', id, assignment, of, points: of, ...describePass(definition, passed) };
   }

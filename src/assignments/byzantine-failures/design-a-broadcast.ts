@@ -1,14 +1,15 @@
-import { tolerance } from '../../engines/attacks/tolerance.js';
+import { poseRoundProblem, tolerance } from '../../engines/attacks/tolerance.js';
 import type { ProtocolSize, ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
 import { run as simulate } from '../../engines/simulate/run.js';
 import { consistency, termination, unanimity } from '../../engines/state-space/properties.js';
 import { findRoundProtocol } from '../../model/in-rounds.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
-import { isSystem, system } from '../../model/system.js';
+import { isSystem, type System, system } from '../../model/system.js';
 import { listNodes } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import { attackFurtherSizes, type FurtherSize } from '../shared/further-sizes.js';
 
 /** With five nodes, a threshold that is right only for n = 3k + 1 fails. */
 const ONE_TRAITOR = [
@@ -16,6 +17,13 @@ const ONE_TRAITOR = [
   { nodes: 5, traitors: 1 },
 ];
 const TWO_TRAITORS = [{ nodes: 7, traitors: 2 }];
+/** These earn no points. With eight nodes, 2k + 1 votes are too few in the first vote. With ten, only thresholds of exactly 7 work. */
+const FURTHER_SIZES = [
+  { nodes: 8, traitors: 2 },
+  { nodes: 10, traitors: 3 },
+];
+
+const QUESTION = { properties: [consistency, unanimity, termination], values: [0, 1] };
 
 /** What a violation of each property means in a broadcast, in which the commander decides too. */
 const VIOLATIONS: { readonly [property: string]: string } = {
@@ -37,15 +45,19 @@ function createGeneral(answer: unknown, size: ProtocolSize): { role: AnyRole; ro
   throw new AnswerError('The check can prove only a role that inRounds() has made. Return inRounds({ … }).');
 }
 
+const listInputs = (nodes: number, order: number): (number | null)[] =>
+  listNodes(nodes).map((id) => (id === 0 ? order : null));
+
+const createGenerals = (role: AnyRole, nodes: number, order = 1): System =>
+  system({ name: 'your broadcast', nodes, role, inputs: listInputs(nodes, order) });
+
 function attackSize(role: AnyRole, { nodes, traitors }: ProtocolSize): ToleranceRow {
-  const inputs = listNodes(nodes).map((id): number | null => (id === 0 ? 1 : null));
-  const generals = system({ name: 'your broadcast', nodes, role, inputs });
   // A handler that fails without any lie is reported at once, with its own error.
-  for (const order of [0, 1]) simulate(system({ ...generals, inputs: inputs.with(0, order) }));
+  for (const order of [0, 1]) simulate(createGenerals(role, nodes, order));
   const [row] = tolerance(
-    () => generals,
+    () => createGenerals(role, nodes),
     { nodes: [nodes], traitors: [traitors] },
-    { properties: [consistency, unanimity, termination], values: [0, 1], workers: 1 },
+    { ...QUESTION, workers: 1 },
   );
   return row as ToleranceRow;
 }
@@ -74,10 +86,31 @@ function checkRoundCount(answer: unknown): Finding {
     const { rounds } = createGeneral(answer, size);
     const allowed = 3 * size.traitors + 1;
     if (rounds <= allowed) continue;
-    const message = `Your protocol is correct, but takes ${rounds} rounds with ${describeSize(size)}. The last point needs at most ${allowed}.`;
+    const message = `Your protocol takes ${rounds} rounds with ${describeSize(size)}. The last point needs at most ${allowed}.`;
     return { verdict: 'wrong', message };
   }
   return { verdict: 'right', message: 'It takes at most 3k + 1 rounds at these sizes.' };
+}
+
+/** Traitors do most harm as kings, which most designs take from the first or the last lieutenants. */
+function planAttacks(answer: unknown, size: ProtocolSize): FurtherSize {
+  const { nodes, traitors } = size;
+  const lieutenants = listNodes(nodes).slice(1);
+  const plans = [lieutenants.slice(0, traitors), lieutenants.toReversed().slice(0, traitors)].flatMap(
+    (kings) => [
+      { inputs: listInputs(nodes, 1), faulty: kings },
+      { inputs: listInputs(nodes, 0), faulty: kings },
+      { inputs: listInputs(nodes, 1), faulty: [0, ...kings.slice(0, -1)] },
+    ],
+  );
+  const pose = () =>
+    poseRoundProblem(
+      'The check',
+      createGenerals(createGeneral(answer, size).role, nodes),
+      traitors,
+      QUESTION,
+    );
+  return { description: describeSize(size), pose, plans };
 }
 
 /** A protocol in rounds that solves Byzantine broadcast for n > 3k. */
@@ -87,6 +120,12 @@ export const broadcastInRounds = assignment<(size: ProtocolSize) => AnyRole>({
   checks: {
     'one traitor': { points: 1, run: (answer) => proveSizes(answer, ONE_TRAITOR) },
     'two traitors': { points: 2, run: (answer) => proveSizes(answer, TWO_TRAITORS) },
-    'few rounds': checkRoundCount,
+    'few rounds': (answer) => ({
+      ...checkRoundCount(answer),
+      ...attackFurtherSizes(
+        FURTHER_SIZES.map((size) => planAttacks(answer, size)),
+        VIOLATIONS,
+      ),
+    }),
   },
 });

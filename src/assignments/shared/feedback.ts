@@ -25,6 +25,8 @@ export interface Finding {
   readonly verdict: Verdict;
   /** The explanation, in one to three sentences. */
   readonly message: string;
+  /** A flaw that costs no points, such as a failure at a size that is not graded. It is added to the message, and `run` is shown even after a pass. */
+  readonly caution?: string;
   /** The part of `message` that comes from the assignment's `mistakes`. Only its mathematics is typeset. */
   readonly mistake?: string;
   /** Where the answer threw an exception: the cell or file, the line and the function, and then its callers. */

@@ -1,15 +1,15 @@
-import { type ExactResult, searchRounds, toWork } from '../../engines/attacks/rounds/exact-search.js';
 import { poseRoundProblem, tolerance } from '../../engines/attacks/tolerance.js';
-import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
+import type { ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
 import { run as simulate } from '../../engines/simulate/run.js';
 import { always, consistency, decisionsIn, termination } from '../../engines/state-space/properties.js';
 import { findRoundProtocol, type RoundState } from '../../model/in-rounds.js';
 import { type AnyRole, checkRole } from '../../model/role.js';
 import { isSystem, type System, system } from '../../model/system.js';
-import { drain } from '../../util/drain-generator.js';
+import { listNodes } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import { attackFurtherSizes, type FurtherSize } from '../shared/further-sizes.js';
 
 interface Size {
   readonly nodes: number;
@@ -27,6 +27,12 @@ const MORE_CRASHES = [
   { nodes: 4, crashes: 3 },
   { nodes: 5, crashes: 3 },
 ];
+/** These earn no points. A majority and two further nodes can crash among seven, and more than two thirds and two further among ten. */
+const FURTHER_SIZES = [
+  { nodes: 7, crashes: 6 },
+  { nodes: 10, crashes: 9 },
+  { nodes: 3, crashes: 0 },
+];
 
 const REQUIREMENTS = [
   always('commit or abort', (end) => decisionsIn(end).every((one) => one === 'commit' || one === 'abort')),
@@ -38,6 +44,8 @@ const REQUIREMENTS = [
   }),
   termination,
 ];
+
+const QUESTION = { strategy: 'crash', properties: REQUIREMENTS, values: ['yes', 'no'] } as const;
 
 const VIOLATIONS: { readonly [property: string]: string } = {
   'commit or abort': "a node decides something other than 'commit' or 'abort'",
@@ -65,29 +73,19 @@ function createBanks(answer: unknown, { nodes, crashes }: Size): { banks: System
   return { banks, rounds: protocol.options.rounds };
 }
 
-/** Calls the exact search itself, because `tolerance` skips the sizes with a single survivor. */
-function searchCrashes(
-  banks: System,
-  { nodes, crashes }: Size,
-): ExactResult | { status: 'broken'; verdict: FuzzVerdict } {
+function searchCrashes(banks: System, { nodes, crashes }: Size): ToleranceRow {
   // A handler that fails without any crash is reported at once, with its own error.
   for (const vote of ['yes', 'no']) simulate(system({ ...banks, inputs: banks.inputs.with(0, vote) }));
-  const asked = { strategy: 'crash', properties: REQUIREMENTS, values: ['yes', 'no'] } as const;
-  const result = drain(searchRounds(poseRoundProblem('The check', banks, crashes, asked), toWork(0)));
-  if (result.status !== 'unknown') return result;
-  // The random search may still find a violation, and reports a handler's error with its run.
-  const size = { nodes: [nodes], traitors: [Math.min(crashes, nodes - 2)] };
-  const verdict = tolerance(() => banks, size, { ...asked, workers: 1 })[0]?.attack;
-  return verdict ? { status: 'broken', verdict } : result;
+  const [row] = tolerance(() => banks, { nodes: [nodes], traitors: [crashes] }, { ...QUESTION, workers: 1 });
+  return row as ToleranceRow;
 }
 
 function proveSizes(answer: unknown, sizes: readonly Size[]): Finding {
   for (const size of sizes) {
     const { banks, rounds } = createBanks(answer, size);
-    const result = searchCrashes(banks, size);
+    const { proved, property, run, whyNoProof, warning } = searchCrashes(banks, size);
     const opening = `With ${describeSize(size)}`;
-    if (result.status === 'broken') {
-      const { name: property, run } = result.verdict;
+    if (property !== null) {
       const message = `${opening}, ${VIOLATIONS[property] ?? `a run violates '${property}'`}.`;
       return { verdict: 'wrong', message, property, run };
     }
@@ -96,8 +94,8 @@ function proveSizes(answer: unknown, sizes: readonly Size[]): Finding {
       const message = `${opening}, your protocol takes ${rounds} rounds, but at most ${allowed} are allowed.`;
       return { verdict: 'wrong', message };
     }
-    if (result.status !== 'proved') {
-      const reason = result.status === 'unknown' ? `, because ${result.reason}.` : `. ${result.finding[1]}`;
+    if (!proved) {
+      const reason = whyNoProof ? `, because ${whyNoProof}.` : `. ${warning}`;
       const message = `${opening}, there is no proof${reason}`;
       return { verdict: 'not checked', message };
     }
@@ -123,6 +121,20 @@ function checkQuickCommit(answer: unknown): Finding {
   };
 }
 
+/** The nodes crash from the first to the last, or the other way round, as leaders take turns in most designs. */
+function planAttacks(answer: unknown, size: Size): FurtherSize {
+  const ids = listNodes(size.nodes);
+  const allYes = ids.map(() => 'yes');
+  const plans = [
+    { inputs: allYes, faulty: ids.slice(0, size.crashes) },
+    { inputs: allYes.with(-1, 'no'), faulty: [] },
+  ];
+  // The largest size is slow, and is there for thresholds, to which the order does not matter.
+  if (size.nodes < 10) plans.push({ inputs: allYes, faulty: ids.toReversed().slice(0, size.crashes) });
+  const pose = () => poseRoundProblem('The check', createBanks(answer, size).banks, size.crashes, QUESTION);
+  return { description: describeSize(size), pose, plans };
+}
+
 /** A protocol that solves non-blocking atomic commit in f + 2 rounds. */
 export const commitInRounds = assignment<(nodes: number, crashes: number) => AnyRole>({
   name: 'commitInRounds',
@@ -130,6 +142,12 @@ export const commitInRounds = assignment<(nodes: number, crashes: number) => Any
   checks: {
     'one crash': { points: 1, run: (answer) => proveSizes(answer, ONE_CRASH) },
     'more crashes': { points: 2, run: (answer) => proveSizes(answer, MORE_CRASHES) },
-    'quick commit': checkQuickCommit,
+    'quick commit': (answer) => ({
+      ...checkQuickCommit(answer),
+      ...attackFurtherSizes(
+        FURTHER_SIZES.map((size) => planAttacks(answer, size)),
+        VIOLATIONS,
+      ),
+    }),
   },
 });

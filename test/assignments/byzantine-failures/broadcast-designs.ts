@@ -73,3 +73,22 @@ export const BROADCAST_DESIGNS = {
   'proposals with other thresholds': PROPOSALS,
   'relays against one traitor': RELAYS,
 };
+
+const withThresholds = (first: string, second: string): string =>
+  COMMANDER_FIRST.replace('quorum ? winner', `${first} ? winner`).replace(
+    'votes >= quorum;',
+    `votes >= ${second};`,
+  );
+
+/** These are right at the sizes that earn points, but not at all sizes. */
+export const BROADCAST_RIVALS = {
+  'needs n / 2 + 1 in both votes': withThresholds('nodes / 2 + 1', 'nodes / 2 + 1'),
+  'needs 2k + 1 in the first vote': withThresholds('2 * traitors + 1', 'quorum'),
+  'needs (n + k) / 2 in the first vote': withThresholds('(nodes + traitors) / 2', 'quorum'),
+  'needs half and k more in the first vote': withThresholds('Math.floor(nodes / 2) + traitors', 'quorum'),
+  'needs n / 2 + 1 in the second vote': withThresholds('quorum', 'nodes / 2 + 1'),
+  'has the last nodes as kings, and needs 2k + 1 in the first vote': PROPOSALS.replace(
+    '(nodes + traitors) / 2',
+    'traitors === 1 ? nodes - 2 : 2 * traitors',
+  ),
+};

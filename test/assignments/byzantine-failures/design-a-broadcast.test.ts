@@ -14,8 +14,9 @@ const checkCell = (cell: string) =>
 const checkEdited = (...edits: Edit[]) => checkCell(applyEdits(COMMANDER_FIRST, edits));
 
 test.each(Object.entries(BROADCAST_DESIGNS))('a broadcast with %s is proved', (_, cell) => {
-  const { verdict, details } = checkCell(cell);
+  const { verdict, message, details } = checkCell(cell);
   expect(verdict).toBe('right');
+  expect(message).toBe('All 3 checks passed.');
   expect(details?.[1]).toContain('Proved for n = 7 and k = 2');
 });
 

@@ -48,7 +48,7 @@ export function compareVerdicts(
   } catch (error) {
     return { name, outcome: 'wrong', explanation: `The cell throws ${error}` };
   }
-  const { verdict, message } = library.check[id]!(answer);
+  const { verdict, message, caution } = library.check[id]!(answer);
   let truth: ReturnType<typeof oracle>;
   try {
     // A second copy, in case the check has changed the first.
@@ -58,6 +58,7 @@ export function compareVerdicts(
   }
   const explanation = `Check: ${verdict}. ${message}\nOracle: ${truth}`;
   if (verdict === 'not checked' || truth === null) return { name, outcome: 'open', explanation };
-  if ((verdict === 'right') !== (truth === true)) return { name, outcome: 'disagreement', explanation };
+  const isApproved = verdict === 'right' && caution === undefined;
+  if (isApproved !== (truth === true)) return { name, outcome: 'disagreement', explanation };
   return { name, outcome: truth === true ? 'right' : 'wrong', explanation };
 }

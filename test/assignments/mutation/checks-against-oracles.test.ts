@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runsReleaseTier } from '../../support/release-tier.js';
 import { isLongAssignment } from '../shared/long-assignments.js';
 import { compareVerdicts, listDesigns, shuffleMutants } from './audit.ts';
+import { toScript } from './mutate.ts';
 import { loadSubjects } from './subject.ts';
 
 const subjects = (await loadSubjects()).filter(
@@ -10,13 +11,19 @@ const subjects = (await loadSubjects()).filter(
 );
 
 describe.each(subjects)('the check $id and its oracle', (subject) => {
-  const { sample, sampledDesigns, known = {} } = subject;
+  const { sample, sampledDesigns, rivals = {}, known = {} } = subject;
   const designs = listDesigns(subject).filter(({ name }) => sampledDesigns?.includes(name) ?? true);
 
   test.each(designs)('pass the design $name', (design) => {
     const { outcome, explanation } = compareVerdicts(subject, design);
     expect(outcome, explanation).toBe('right');
   });
+
+  for (const [name, cell] of Object.entries(rivals))
+    test(`refute the rival that ${name}`, { tags: ['release'] }, () => {
+      const { outcome, explanation } = compareVerdicts(subject, { name, code: toScript(cell) });
+      expect(outcome, explanation).toBe('wrong');
+    });
 
   test('agree on a sample of mutants, some of which are wrong', () => {
     const results = shuffleMutants(designs)

@@ -9,6 +9,8 @@ export interface Subject {
   readonly id: string;
   /** Right answers by the name of their design, as cells. The library's names need no import. */
   readonly designs: Readonly<Record<string, string>>;
+  /** Wrong answers that no small mutation yields, such as formulas that equal the right one at small sizes. */
+  readonly rivals?: Readonly<Record<string, string>>;
   /** The expression that follows the cell, as the argument of the check. It is not mutated. Default: 'answer'. */
   readonly argument?: string;
   /**

@@ -45,3 +45,13 @@ export const COMMIT_DESIGNS = {
   'spreads doubt': SPREAD_DOUBT,
   'follows one leader in each round': FOLLOW_LEADERS,
 };
+
+/** Commits in round 2 if it hears more nodes that are ready than `threshold`. */
+export const commitAbove = (threshold: string): string =>
+  SPREAD_READY.replace('2 && isUnanimous', `2 && heard.filter(Boolean).length > ${threshold}`);
+
+/** These are right at the sizes that earn points, but not at all sizes. */
+export const COMMIT_RIVALS = {
+  'commits if most are ready': commitAbove('nodes / 2'),
+  'takes at most four rounds': SPREAD_READY.replaceAll('crashes + 2', 'Math.min(crashes + 2, 4)'),
+};

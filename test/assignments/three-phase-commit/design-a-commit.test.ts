@@ -14,8 +14,9 @@ const checkCell = (cell: string) =>
   check.commitInRounds(evaluateAfter(cell, library, '(...size) => library.inRounds(define(...size))'));
 
 test.each(Object.entries(COMMIT_DESIGNS))('a protocol that %s is proved', (_, cell) => {
-  const { verdict, details } = checkCell(cell);
+  const { verdict, message, details } = checkCell(cell);
   expect(verdict).toBe('right');
+  expect(message).toBe('All 3 checks passed.');
   expect(details?.[1]).toContain('for n = 5 and f = 3');
 });
 

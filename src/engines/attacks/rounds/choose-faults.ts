@@ -146,7 +146,7 @@ function findCheapestPath(
 }
 
 /** A lie leaves when its round begins, and takes as long as the slowest loyal message. */
-function createLie(
+export function createLie(
   { system, roundLength }: RoundModel,
   { round, from, to }: RoundLink,
   value: Value,

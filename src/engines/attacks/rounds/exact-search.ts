@@ -7,6 +7,7 @@
  *   through all rounds.
  * - `judge-worlds.ts` evaluates the properties. `choose-faults.ts` turns a violation into an attack, and `replay-attack.ts` confirms
  *   that in the simulator.
+ * - `two-camps.ts` is no part of it. It reuses these parts for a quick search that proves nothing.
  */
 import { UNSTARTED } from '../../../model/step/local-step.js';
 import type { Value } from '../../../model/values/value.js';

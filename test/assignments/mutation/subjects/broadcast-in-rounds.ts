@@ -1,4 +1,4 @@
-import { BROADCAST_DESIGNS } from '../../byzantine-failures/broadcast-designs.ts';
+import { BROADCAST_DESIGNS, BROADCAST_RIVALS } from '../../byzantine-failures/broadcast-designs.ts';
 import type { Subject } from '../subject.ts';
 import { listIds } from './byzantine-runs.ts';
 
@@ -19,6 +19,10 @@ type Local = string;
 const combine = <Item>(choices: readonly (readonly Item[])[]): Item[][] =>
   choices.reduce<Item[][]>((all, items) => all.flatMap((head) => items.map((item) => [...head, item])), [[]]);
 
+const dedupe = <Item>(items: Item[]): Item[] => [
+  ...new Map(items.map((one) => [JSON.stringify(one), one])).values(),
+];
+
 /** Lists the loyal nodes' decisions in every run, by calling the handlers with every combination of lies. */
 function listDecisions(options: Options, nodes: number, traitors: readonly number[], order: number) {
   const loyal = listIds(nodes).filter((id) => !traitors.includes(id));
@@ -31,7 +35,9 @@ function listDecisions(options: Options, nodes: number, traitors: readonly numbe
   });
   let worlds: Local[][] = [loyal.map((id) => JSON.stringify([options.state(createNode(id)), []]))];
   for (let round = 1; round <= options.rounds; round++) {
-    const next = worlds.flatMap((world) => {
+    // Many worlds share a node's state and what was said, and many have the same successors.
+    const known = new Map<string, Local[]>();
+    const choices = worlds.map((world) => {
       const said = loyal.map(
         (id, i) => options.send(JSON.parse(world[i]!)[0], round, createNode(id)) ?? null,
       );
@@ -46,11 +52,23 @@ function listDecisions(options: Options, nodes: number, traitors: readonly numbe
           options.receive(me, heard, round, createNode(id, decisions));
           return JSON.stringify([me, decisions]);
         });
-      return combine(loyal.map((id, i) => [...new Set(listSuccessors(id, i))]));
+      return loyal.map((id, i) => {
+        const key = `${id} ${world[i]} ${JSON.stringify(said)}`;
+        if (!known.has(key)) known.set(key, [...new Set(listSuccessors(id, i))].sort());
+        return known.get(key)!;
+      });
     });
-    worlds = [...new Map(next.map((world) => [world.join(), world])).values()];
+    worlds = dedupe(dedupe(choices).flatMap((successors) => combine(successors)));
   }
   return worlds.map((world) => world.map((local): unknown[] => JSON.parse(local)[1]));
+}
+
+/** Lists every choice of traitors. Beyond seven nodes, it keeps only neighbours around the commander, to save time. */
+function listTraitors(nodes: number, count: number): number[][] {
+  if (nodes > 7)
+    return [0, 1, nodes + 1 - count].map((first) => listIds(count).map((i) => (first + i) % nodes));
+  const choices = combine(Array(count).fill(listIds(nodes)) as number[][]);
+  return choices.filter(([first, second = nodes]) => first! < second);
 }
 
 function judgeBroadcast({ define }: { define(size: object): Options }): true | string {
@@ -58,12 +76,13 @@ function judgeBroadcast({ define }: { define(size: object): Options }): true | s
     [4, 1],
     [5, 1],
     [7, 2],
+    [8, 2],
+    [10, 3],
   ] as const) {
     const options = define({ nodes, traitors: count });
     if (!(Number.isInteger(options.rounds) && options.rounds <= 3 * count + 1))
       return 'It takes too many rounds.';
-    const choices = combine(Array(count).fill(listIds(nodes)) as number[][]);
-    for (const traitors of choices.filter(([first, second = nodes]) => first! < second))
+    for (const traitors of listTraitors(nodes, count))
       for (const order of traitors.includes(0) ? [0] : [0, 1])
         for (const decisions of listDecisions(options, nodes, traitors, order)) {
           const expected = traitors.includes(0) ? decisions[0]![0] : order;
@@ -78,6 +97,7 @@ export const subjects: Subject[] = [
   {
     id: 'broadcastInRounds',
     designs: BROADCAST_DESIGNS,
+    rivals: BROADCAST_RIVALS,
     argument: 'Object.assign((size) => inRounds(define(size)), { define })',
     oracle: judgeBroadcast,
     sampledDesigns: ['the commander as the first king'],

@@ -1,4 +1,4 @@
-import { COMMIT_DESIGNS } from '../../three-phase-commit/commit-designs.ts';
+import { COMMIT_DESIGNS, COMMIT_RIVALS } from '../../three-phase-commit/commit-designs.ts';
 import type { Subject } from '../subject.ts';
 import { listIds } from './byzantine-runs.ts';
 
@@ -23,6 +23,9 @@ const dedupe = <Item>(items: Item[]): Item[] => [
   ...new Map(items.map((one) => [JSON.stringify(one), one])).values(),
 ];
 
+/** Beyond this many nodes, all vote yes, and they crash in the order of their ids, to save time. */
+const MAX_EXHAUSTIVE = 5;
+
 /** Lists the ends of all runs, by calling the handlers with every subset of the messages of the nodes that crash. */
 function listEnds(options: Options, votes: string[], crashes: number, rounds: number): Local[][] {
   const ids = listIds(votes.length);
@@ -37,7 +40,7 @@ function listEnds(options: Options, votes: string[], crashes: number, rounds: nu
     if (said.some((one) => one !== null && !options.values.includes(one)))
       throw new Error('It sends an undeclared value.');
     const listSuccessors = (id: number, crashing: number[]): Local[] =>
-      listSubsets(crashing).map((missed) => {
+      listSubsets(world[id]!.me && !crashing.includes(id) ? crashing : []).map((missed) => {
         const [me, decisions] = [{ ...world[id]!.me }, [...world[id]!.decisions]];
         if (world[id]!.me === null || crashing.includes(id)) return { me: null, decisions };
         const heard = said.map((value, from) => (missed.includes(from) ? null : value));
@@ -45,7 +48,9 @@ function listEnds(options: Options, votes: string[], crashes: number, rounds: nu
         return { me, decisions };
       });
     const running = ids.filter((id) => world[id]!.me);
-    return listSubsets(running)
+    const choices =
+      ids.length > MAX_EXHAUSTIVE ? running.map((_, count) => running.slice(0, count)) : listSubsets(running);
+    return choices
       .filter(({ length }) => running.length - length >= ids.length - crashes)
       .flatMap((crashing) => combine(ids.map((id) => dedupe(listSuccessors(id, crashing)))));
   }
@@ -63,13 +68,15 @@ function judgeCommit({ define }: { define(nodes: number, crashes: number): Optio
     [4, 2],
     [4, 3],
     [5, 3],
+    [3, 0],
+    [7, 6],
   ] as const) {
     const options = define(nodes, crashes);
     if (!(Number.isInteger(options.rounds) && options.rounds <= crashes + 2))
       return 'It takes too many rounds.';
     const [usual] = listEnds(options, Array(nodes).fill('yes'), 0, Math.min(2, options.rounds));
     if (usual!.some(({ decisions }) => decisions[0] !== 'commit')) return 'It does not commit quickly.';
-    for (const votes of combine<string>(Array(nodes).fill(['yes', 'no'])))
+    for (const votes of combine<string>(Array(nodes).fill(nodes > MAX_EXHAUSTIVE ? ['yes'] : ['yes', 'no'])))
       for (const end of listEnds(options, votes, crashes, options.rounds)) {
         const decided = dedupe(end.flatMap(({ decisions }) => decisions)).join();
         const isAllowed = decided === 'abort' || (decided === 'commit' && !votes.includes('no'));
@@ -84,6 +91,7 @@ export const subjects: Subject[] = [
   {
     id: 'commitInRounds',
     designs: COMMIT_DESIGNS,
+    rivals: COMMIT_RIVALS,
     argument: 'Object.assign((...size) => inRounds(define(...size)), { define })',
     oracle: judgeCommit,
     sample: 9,
