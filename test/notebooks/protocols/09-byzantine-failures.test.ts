@@ -178,6 +178,28 @@ describe('the repairs', () => {
     const { abstainRows } = await evaluateCells('09', ['abstainRows'], { myFirstVote });
     expect(listUnproved(abstainRows)).toEqual(broken);
   });
+
+  function decideWithThreeTraitors(protocol: System, inputs: number[], told: number[]) {
+    const liar = lying(protocol.roles[0]!, (_, to) => told[to]!);
+    const faults = { byzantine: { 0: liar, 1: liar, 2: liar } };
+    return listLoyalDecisions(run(system({ ...protocol, inputs, faults })));
+  }
+
+  test('more than two thirds are too low a threshold for three traitors among thirteen', () => {
+    const inputs = range(0, 12, 1).map((id) => Number(id >= 7));
+    const decide = (threshold: number) =>
+      new Set(decideWithThreeTraitors(overruleKings({ nodes: 13, traitors: 3 }, threshold), inputs, inputs));
+    expect([decide(9).size, decide(10).size]).toEqual([2, 1]);
+  });
+
+  test('eight votes are too many in the first vote for three traitors among ten', () => {
+    const decide = (needed: number) => {
+      const firstVote = (winner: number, votes: number) => (votes >= needed ? winner : null);
+      const protocol = voteTwice({ nodes: 10, traitors: 3 }, firstVote);
+      return decideWithThreeTraitors(protocol, Array(10).fill(1), Array(10).fill(0));
+    };
+    expect([decide(8), decide(7)]).toEqual([Array(7).fill(0), Array(7).fill(1)]);
+  });
 });
 
 describe('the experiment', () => {
