@@ -16,7 +16,7 @@ import { clusterPlan } from './cluster-plan.js';
 import { historyWitnesses } from './consensus-problem/judge-histories.js';
 import { EXPERIMENT_QUESTIONS } from './experiment-questions.js';
 import { breakRelayVote } from './fault-tolerance/break-the-relay-vote.js';
-import { brokenLink } from './fault-tolerance/design-a-consensus-protocol.js';
+import { sparseRelay } from './fault-tolerance/design-a-sparse-relay.js';
 import { phaseSuccess } from './paxos-algorithm/repeated-requests.js';
 import { resumeRound } from './paxos-algorithm/resume-a-round.js';
 import { PAXOS_EXPERIMENTS } from './paxos-experiments.js';
@@ -80,8 +80,8 @@ const CURRENT = {
   recordedSnapshot,
   /** A linearization or the conflicting reads of four histories. */
   historyWitnesses,
-  /** A consensus protocol that tolerates a broken link. */
-  brokenLink,
+  /** A relaying rule that tolerates lost messages within a budget. */
+  sparseRelay,
   /** The lost messages that break a vote in two rounds. */
   breakRelayVote,
   /** Non-blocking atomic commit in few rounds. */

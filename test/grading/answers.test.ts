@@ -16,6 +16,7 @@ import { hostile } from './hostile-answers.js';
 const withoutPoints = [
   'survives',
   'brokenLink',
+  'sparseRelay',
   'splitEarlyStopping',
   'breakThresholds',
   ...Object.keys(PRACTICE),
@@ -30,7 +31,7 @@ test('the fixtures contain a correct answer for every graded assignment, except 
 });
 
 // workbook-course.test.ts grades the answers to the notebooks' assignments.
-test.each(Object.keys(RETIRED).filter((name) => !isLongAssignment(name)))(
+test.each(Object.keys(RETIRED).filter((name) => !withoutPoints.includes(name) && !isLongAssignment(name)))(
   'a correct answer to the retired assignment %s earns full points',
   async (name) => {
     const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);

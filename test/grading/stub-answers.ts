@@ -70,6 +70,10 @@ const ANSWERS: Record<string, { readonly right?: Filling; readonly wrong: Fillin
     wrong: "['none', 'none', 'none', 'none']",
   },
   breakRelayVote: { right: "['BC1', 'BC2', 'AC2']", wrong: "['BC1']" },
+  sparseRelay: {
+    right: 'Array.from({ length: losses }, (_, step) => 1 + ((id + step) % (nodes - 1)))',
+    wrong: '[(id + 1) % nodes]',
+  },
   brokenLink: {
     right: [
       "if (node.id === 0) node.toEveryone({ type: 'Vote', bit: node.input })",

@@ -206,7 +206,7 @@ test.each(listReleasesWith('notebooks.json.gz').filter((commit) => !BEFORE_1_2.i
   },
 );
 
-test('a student of 1.6.0 gets a note only below those exercises whose sizes or grids have changed', async () => {
+test('a student of 1.6.0 gets a note only below those exercises whose sizes, grids or protocols have changed', async () => {
   const isExercise = (cell: Cell) =>
     isCode(cell) && /todo\(\)|\/\/ (Change|Replace|[Yy]our)|\.save\(|const UPDATES/.test(getSource(cell));
   const edit = (cell: Cell) => getSource(cell) + (isExercise(cell) ? '\n// tried' : '');
@@ -214,7 +214,13 @@ test('a student of 1.6.0 gets a note only below those exercises whose sizes or g
   const noted = Object.values(after).flatMap(({ cells }) =>
     cells.flatMap((cell, i) => (isNote(cell) ? cells[i - 1]?.id : [])),
   );
-  expect(noted).toEqual(['experiment-run', 'threshold-yours', 'abstain-yours', 'loss-experiment-code']);
+  expect(noted).toEqual([
+    'often-loss',
+    'experiment-run',
+    'threshold-yours',
+    'abstain-yours',
+    'loss-experiment-code',
+  ]);
 });
 
 test('updated notebooks that keep unfinished answers from the old release compile, and import each name before using it', async () => {

@@ -95,7 +95,6 @@ test('a question that shares a cell with the second fold keeps that cell', () =>
 });
 
 test.each([
-  ['01', 'break-fifo', 'break-fifo-read'],
   ['05', 'overwrite-run', 'overwrite-read'],
   ['08', 'endless-code', 'fair-run'],
 ])(
@@ -111,6 +110,16 @@ test.each([
     expect(getSource(cells.find(({ id }) => id === text)!)).toMatch(/^<details>/);
   },
 );
+
+test.each([
+  ['01', 'marker-repair'],
+  ['03', 'relaying-repair'],
+])('in a copy of %s, the repair does not show the run that wins the game above it', (chapter, repair) => {
+  const { cells } = hideGuessResults(
+    notebooks.find(({ file }) => file.startsWith(`${chapter}-`)) as never as Notebook,
+  );
+  expect(cells.find(({ id }) => id === repair)?.outputs).toEqual([]);
+});
 
 test.each(notebooks)('a copy of $file shows no result of a guess', (notebook) => {
   const copy = hideGuessResults(notebook as never as Notebook);

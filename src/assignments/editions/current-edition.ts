@@ -38,7 +38,7 @@ export const CURRENT_EDITION: Edition = {
     breakRelayVote: '3.1',
     'classify-properties': '3.2',
     'deputy-experiment': '3.3',
-    brokenLink: null,
+    sparseRelay: null,
   },
 
   '03b-three-phase-commit': {

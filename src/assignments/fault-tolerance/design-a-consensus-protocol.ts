@@ -34,7 +34,7 @@ export const candidate = assignment({
   checks: (answer: AnyRole, others: readonly Judgement[] = []) => judgeAnswer(answer, others, toFinding),
 });
 
-/** Like the retired {@link candidate}, but it must be valid, and terminate if one link loses every message. */
+/** Like {@link candidate}, but it must be valid, and terminate if one link loses every message. */
 export const brokenLink = assignment({
   name: 'brokenLink',
   points: 0,

@@ -2,7 +2,7 @@ import { valencesOf } from '../asynchronous-consensus/classify-valence.js';
 import { arrivalOrder } from '../consensus-problem/break-write-fencing.js';
 import { afterAsking } from '../consensus-problem/cooperative-termination.js';
 import { linearizations } from '../consensus-problem/judge-histories.js';
-import { candidate } from '../fault-tolerance/design-a-consensus-protocol.js';
+import { brokenLink, candidate } from '../fault-tolerance/design-a-consensus-protocol.js';
 import { mustPropose } from '../paxos-idea/name-the-proposal.js';
 import { stillDuelling } from '../paxos-leaders/duelling-leaders-probability.js';
 import { nextRound } from '../paxos-leaders/next-round-number.js';
@@ -100,6 +100,8 @@ export const RETIRED = {
   linearizations,
   /** Retired. A consensus protocol that tolerates one lost message. */
   candidate,
+  /** Retired. A consensus protocol that tolerates a broken link. */
+  brokenLink,
   /** Retired. What a leader proposes in five situations. */
   mustPropose,
   /** Retired. The number of rounds for a required probability. */

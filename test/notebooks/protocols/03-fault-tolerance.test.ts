@@ -103,7 +103,7 @@ async function createSolver(inputs: number[], candidate: string) {
 
 const LOSSES = [0.01, 0.1, 0.3, 0.5, 0.7, 0.9, 0.99];
 
-test.each(['deadline vote', 'leader decides', 'wait for all'])(
+test.each(['deadline vote', 'leader decides', 'wait for all', 'relaying'])(
   'the plotted inputs are a worst case for "%s" at every loss rate, and only the deadline vote disagrees',
   async (candidate) => {
     const plotted = await createSolver(inputs, candidate);
@@ -144,7 +144,7 @@ test.each(['10', '1100', '1011', '10101'])(
     const { candidates } = await evaluateCells('03', ['candidates'], { INPUTS: [...bits].map(Number) });
     for (const { protocol, unsafe, undecided } of compare(
       candidates,
-      { loss: [0.2, 0.6] },
+      { loss: [0.4, 0.6] },
       { trials: 100 },
     )) {
       const isVote = protocol === 'deadline vote';

@@ -116,11 +116,6 @@ describe('03: the deputy', async () => {
     expectCurve(solveFor(connect(inputs), disagree), (p) => p);
   });
 
-  test('the bars can show a loss that the curves leave out', async () => {
-    const { barRows } = await evaluateCells('03', ['barRows'], { LOSS: [0, 0.5], BAR_LOSS: 0.07 });
-    expect(barRows).toMatchObject(Array(3).fill({ loss: 0.07 }));
-  });
-
   test('equal inputs hide the harm', () => {
     expectCurve(solveFor(connect([1, 1, 1]), isAgreed), (p, q) => q * q + p * (1 - p * p));
     expectCurve(solveFor(connect([1, 1, 1]), disagree), () => 0);
