@@ -206,7 +206,7 @@ test.each(listReleasesWith('notebooks.json.gz').filter((commit) => !BEFORE_1_2.i
   },
 );
 
-test('a student of 1.6.0 gets a note only below those exercises whose sizes, grids or protocols have changed', async () => {
+test('a student of 1.6.0 gets a note only below those exercises that have changed or were removed', async () => {
   const isExercise = (cell: Cell) =>
     isCode(cell) && /todo\(\)|\/\/ (Change|Replace|[Yy]our)|\.save\(|const UPDATES/.test(getSource(cell));
   const edit = (cell: Cell) => getSource(cell) + (isExercise(cell) ? '\n// tried' : '');
@@ -215,7 +215,9 @@ test('a student of 1.6.0 gets a note only below those exercises whose sizes, gri
     cells.flatMap((cell, i) => (isNote(cell) ? cells[i - 1]?.id : [])),
   );
   expect(noted).toEqual([
+    'literal-guess',
     'often-loss',
+    'assignment-3',
     'experiment-run',
     'threshold-yours',
     'abstain-yours',
