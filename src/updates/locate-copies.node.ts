@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Notebook } from '../jupyter/notebook.js';
-import { ensureWritable, moveFile } from '../util/atomic-write.node.js';
+import { ensureWritable, moveFile, removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
 import { ArgumentError } from '../util/errors.js';
 import { isSameFile } from '../util/same-file.node.js';
 import {
@@ -14,7 +14,7 @@ import {
 } from './identify-copies.js';
 import { listFiles } from './read-release.node.js';
 import { isOlderRelease, stampRelease } from './release-stamp.js';
-import { parseLeniently, readIfPresent } from './update-copy.node.js';
+import { getRecoveryPath, parseLeniently, readIfPresent } from './update-copy.node.js';
 
 /** Paths are relative to the student's folder. */
 export interface Location {
@@ -111,7 +111,9 @@ function listNotebooks(folder: string, subfolder: string, depth: number): string
 /** Returns nothing for a file that cannot be read. If it has a release's name, the update reports or repairs it. */
 function readCopy(folder: string, path: string): Identity[] {
   try {
-    const notebook = parseLeniently(readIfPresent(join(folder, path)));
+    const file = join(folder, path);
+    const notebook =
+      parseLeniently(readIfPresent(file)) ?? parseLeniently(readIfPresent(getRecoveryPath(file)));
     return notebook === undefined ? [] : [readIdentity(path, notebook)];
   } catch (error) {
     if (error instanceof ArgumentError) return [];
@@ -133,12 +135,16 @@ async function followRenames(
     if (existsSync(to)) continue;
     try {
       await ensureWritable(to);
+      const beforeSave = readIfPresent(getRecoveryPath(from));
+      // Copied first, so that a damaged notebook has it under either name.
+      if (beforeSave) await writeFileAtomically(getRecoveryPath(to), beforeSave);
       await moveFile(from, to);
     } catch (error) {
       // The copy can be updated under its old name.
       if (error instanceof ArgumentError) continue;
       throw error;
     }
+    await removeFile(getRecoveryPath(from));
     print(`${from} was renamed to ${to}, as in the release.`);
     owners.delete(copy);
     owners.set({ ...copy, path: release.path }, release);

@@ -3,20 +3,22 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { type Notebook, serializeNotebook } from '../jupyter/notebook.js';
 import { decodeTextFile, tryParseNotebook } from '../jupyter/parse-ipynb.js';
-import { writeFileAtomically } from '../util/atomic-write.node.js';
+import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
 import { ArgumentError } from '../util/errors.js';
 import { planUpdate, type UpdatePlan, type UpdateRequest } from './plan-update.js';
 
-export type CopyRequest = Omit<UpdateRequest, 'copy' | 'loadHistory'>;
+export type CopyRequest = Omit<UpdateRequest, 'copy' | 'beforeSave' | 'loadHistory'>;
 
 /** Adds the copy at `path` and its history to a request. */
 export const completeRequest = (
   path: string,
   request: CopyRequest,
   bytes = readIfPresent(path),
+  beforeSave = readBeforeSave(path, bytes),
 ): UpdateRequest => ({
   ...request,
   copy: bytes && decodeLeniently(bytes),
+  beforeSave: beforeSave && decodeLeniently(beforeSave),
   loadHistory: async () => readHistory()[basename(request.name ?? path)] ?? [],
 });
 
@@ -28,13 +30,26 @@ export const completeRequest = (
  */
 export async function updateCopy(path: string, request: CopyRequest): Promise<UpdatePlan> {
   const bytes = readIfPresent(path);
-  const plan = await planUpdate(completeRequest(path, request, bytes));
+  const beforeSave = readBeforeSave(path, bytes);
+  const plan = await planUpdate(completeRequest(path, request, bytes, beforeSave));
   if (!('notebook' in plan)) return plan;
+  if (beforeSave) await writeFileAtomically(chooseBackupPath(path), beforeSave);
   if (bytes && plan.needsBackup) await writeFileAtomically(chooseBackupPath(path), bytes);
   // An editor may have saved the file meanwhile.
   if (!isSameContent(bytes, readIfPresent(path))) return updateCopy(path, request);
   await writeFileAtomically(path, serializeNotebook(plan.notebook));
+  // It would be out of date if the copy were damaged again.
+  if (beforeSave) await removeFile(getRecoveryPath(path));
   return plan;
+}
+
+/** Jupyter keeps a notebook's previous version here until a save is complete. */
+export const getRecoveryPath = (path: string): string => join(dirname(path), `.~${basename(path)}`);
+
+/** Reads the version that an interrupted save has left, unless the copy itself is whole. */
+function readBeforeSave(path: string, copy: Buffer | undefined): Buffer | undefined {
+  const previous = readIfPresent(getRecoveryPath(path));
+  return previous && !parseLeniently(copy) ? previous : undefined;
 }
 
 /** The extension keeps a backup from being graded or counted as a notebook. */

@@ -107,6 +107,11 @@ export const createMoveNote = (notebook: string): Cell =>
 export const createAlternativeNote = (other: Cell): Cell =>
   createQuotingNote('you have two versions of the cell above. The other one is below.', other);
 
+export const createRestoreNote = (): Cell =>
+  createNote(
+    'the last save of this file was interrupted, so the one before it has been restored, with any later edits that could be read. Check your latest answers. Both files are in the folder `backups`.',
+  );
+
 export const createRepairNote = (): Cell =>
   createNote(
     'this file was damaged, and has been rebuilt from the cells that could be read. Check your answers. The damaged file is in the folder `backups`.',
