@@ -12,6 +12,7 @@ import { FOREIGN_MEMBERS } from './foreign-members.js';
 import { FOREIGN_NAMES } from './foreign-names.js';
 import { FOREIGN_SYNTAX } from './foreign-syntax.js';
 import { type Finding, fillIn, type Habit, type TextHabit, type TreeHabit } from './habit.js';
+import { dropUninferredState, MISSING_FIELDS } from './missing-fields.js';
 import { MISSING_VALUES } from './missing-values.js';
 import { STATEMENTS } from './statements.js';
 import { STRINGS } from './strings.js';
@@ -31,6 +32,7 @@ const HABITS: readonly Habit[] = [
   ...COMPARISONS,
   ...MISSING_VALUES,
   ...COLLECTIONS,
+  ...MISSING_FIELDS,
   ...UNDECLARED_STATE,
   ...TYPE_MISMATCHES,
 ];
@@ -113,7 +115,7 @@ export function reviewFile(
   visit(file);
   const others = errors.filter((error) => !explained.has(error));
   const all = advice.length > 0 ? [...selectFirst(advice), ...others].sort(byPosition) : others;
-  return { errors: all, warnings: selectFirst(warnings) };
+  return { errors: dropUninferredState(ts, all), warnings: selectFirst(warnings) };
 }
 
 /** Replaces syntax errors with advice. Errors after the first mistake are dropped, because the parser has lost its way. */
