@@ -35,8 +35,16 @@ export interface DisplayableFeedback extends Feedback, Displayable {
 /** The MIME type under which a notebook stores a verdict for `myPoints`. */
 export const VERDICT_TYPE = 'application/vnd.quorumlab.verdict+json';
 
-function chooseStyle(heading: Verdict | 'incomplete'): { readonly mark: string; readonly colour: string } {
+const MISTAKES: readonly string[] = ['wrong', 'wrong shape', 'known mistake'] satisfies Verdict[];
+
+/** Returns the words in which a student reads a verdict. Notebooks and gradebooks store the verdict itself. */
+export const describeVerdict = (verdict: string, points: number): string =>
+  points > 0 && MISTAKES.includes(verdict) ? 'partly right' : verdict;
+
+/** Reports and slides recognize a verdict by one of these three marks. */
+function chooseStyle(heading: string): { readonly mark: string; readonly colour: string } {
   if (heading === 'right') return { mark: '✓', colour: '#00674d' };
+  if (heading === 'partly right') return { mark: '○', colour: '#7a5600' };
   if (['not started', 'not checked', 'incomplete'].includes(heading)) return { mark: '○', colour: '#595959' };
   return { mark: '✗', colour: '#a33b00' };
 }
@@ -71,7 +79,7 @@ async function renderFeedback(feedback: Feedback): Promise<MimeBundle> {
   const score = isExercise
     ? 'not graded'
     : `assignment ${assignment}, ${points} of ${of} ${of === 1 ? 'point' : 'points'}`;
-  const heading = feedback.incomplete ? 'incomplete' : verdict;
+  const heading = feedback.incomplete ? 'incomplete' : describeVerdict(verdict, points);
   const { mark, colour } = chooseStyle(heading);
   const [headline = '', ...more] = message.split('\n');
   const where = location === undefined ? more : [location, ...more];

@@ -10,7 +10,7 @@ import { twoGenerals } from '../../src/experiments/two-generals.js';
 import { displaySymbol, type MimeBundle } from '../../src/jupyter/display.js';
 import { decide, send } from '../../src/model/actions.js';
 import { check } from '../../src/notebook/check-assignments.js';
-import { toDisplayable } from '../../src/notebook/display-feedback.js';
+import { toDisplayable, VERDICT_TYPE } from '../../src/notebook/display-feedback.js';
 import { ownBit } from '../../src/protocols/consensus/naive-protocols.js';
 import { acceptor } from '../../src/protocols/paxos/paxos.js';
 
@@ -44,6 +44,16 @@ describe('the feedback display', () => {
     expect(body.textContent).toContain('Because.');
     expect(body.querySelector('img')).toBeNull();
   });
+
+  test.each<Verdict>(['wrong', 'wrong shape', 'known mistake'])(
+    'shows "%s" with some points as partly right, and stores the verdict',
+    async (verdict) => {
+      const bundle = await bundleOf(createFeedback(verdict, 'Because.', { points: 0.5 }));
+      expect(bundle['text/plain']).toBe('○ partly right (assignment 4.2, 0.5 of 3 points). Because.');
+      expect(page(bundle).querySelector('strong')?.textContent).toBe('○ partly right');
+      expect(bundle).toMatchObject({ [VERDICT_TYPE]: { verdict, points: 0.5 } });
+    },
+  );
 
   test('escapes HTML in the message', async () => {
     const message = 'It is <img src=x onerror="alert(1)"> & more.';

@@ -1,7 +1,7 @@
 import { escapeMarkup, unescapeMarkup } from '../../figures/core/format-text.js';
 import { replaceMathText } from '../../jupyter/html-bundle.js';
 import { joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
-import { renderMessage } from '../../notebook/display-feedback.js';
+import { describeVerdict, renderMessage } from '../../notebook/display-feedback.js';
 import type { Fields } from '../../util/argument-checks.js';
 import type { AnswerVersion, ShownCell } from '../marking/review.js';
 import type { CourseGrade } from './gradebook.js';
@@ -70,7 +70,7 @@ export const renderGrade = ({
   html,
 }: Pick<CourseGrade, 'verdict' | 'points' | 'of' | 'message' | 'mistake' | 'html'>): string =>
   html ??
-  `<p><strong>${verdict}</strong> (${points} of ${of} points). ${renderMessage(message, mistake)}</p>`;
+  `<p><strong>${describeVerdict(verdict, points)}</strong> (${points} of ${of} points). ${renderMessage(message, mistake)}</p>`;
 
 export const renderCode = (source: string): string => `<pre>${escapeMarkup(source)}</pre>`;
 

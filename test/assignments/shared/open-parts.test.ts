@@ -423,9 +423,9 @@ test('a deeply nested open function is named by its check, beside an open field'
 
 test.for([
   ['clusterPlan', '() => ({ forCrashes: todo(), forTraitors: 13, percent: 24 })', '○ incomplete'],
-  ['clusterPlan', '() => ({ forCrashes: todo(), forTraitors: 13, percent: 99 })', '✗ wrong'],
+  ['clusterPlan', '() => ({ forCrashes: todo(), forTraitors: 13, percent: 99 })', '○ partly right'],
   ['own', '() => [todo(), 1, 2]', '○ incomplete'],
-  ['own', '() => [todo(), 1, 99]', '✗ wrong'],
+  ['own', '() => [todo(), 1, 99]', '○ partly right'],
 ] as const)("%s(%s) is headed '%s', and stores the verdict 'wrong'", async ([name, answer, heading]) => {
   const checks = [0, 1, 2].map((i) => `part${i}: { points: 1, run: (f) => f()[${i}] === ${i} }`);
   const course = defineCourse(`points: 3, checks: { ${checks} }`);

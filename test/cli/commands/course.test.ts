@@ -146,7 +146,7 @@ test('the two-phase commit example of docs/course.md is released, answered and g
     outputs.flatMap(({ data }) => (data ? [data] : [])),
   );
   expect(shown).toHaveLength(2);
-  expect(String(shown[0]?.['text/plain'])).toContain(quote(/^> (✗.*)/m));
+  expect(String(shown[0]?.['text/plain'])).toContain(quote(/^> (○.*)/m));
   expect(String(shown[0]?.['text/html'])).toMatch(/<img alt="Space-time diagram.*final state.*Hint 2/s);
   expect(String(shown[1]?.['text/plain'])).toContain('5 of 5 points');
   const bytes = new TextEncoder().encode(JSON.stringify(executed));
