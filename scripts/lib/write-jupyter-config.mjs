@@ -116,6 +116,7 @@ function listExtensionFiles(share) {
     'figure-font.js',
     'fit-figures.js',
     'complete-svg.js',
+    'answer-plugin.js',
     '../export/src/live-figure.js',
     '../export/src/position-text.js',
   ];
