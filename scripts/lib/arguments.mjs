@@ -34,8 +34,9 @@ command that needs them.`,
   start: `Usage: npm start -- [options]
 
 Copies the notebooks to work/, or merges their new versions into your copies there. Then starts JupyterLab and
-opens work/0-one-sitting.ipynb. The server listens only on 127.0.0.1 and requires a token, which is included
-in the URL that it prints. Press Ctrl-C to stop it. Its log is .setup/logs/jupyterlab.log.
+opens the notebook in which you last worked, or work/0-one-sitting.ipynb at the first start. The server
+listens only on 127.0.0.1 and requires a token, which is included in the URL that it prints.
+Press Ctrl-C to stop it. Its log is .setup/logs/jupyterlab.log.
 
   --no-browser   print the URL without opening a browser (on a remote machine, combine it with
                  --port 8899 and ssh -L 8899:127.0.0.1:8899)

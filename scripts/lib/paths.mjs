@@ -33,7 +33,7 @@ export function resolvePaths(root) {
     state,
     jupyterState: join(state, 'jupyter'),
     jupyterData: join(state, 'jupyter', 'data'),
-    /** What `npm start` opens, without and with `--originals`. */
+    /** What the first `npm start` opens, and what `--originals` does. */
     startNotebook: 'work/0-one-sitting.ipynb',
     startOriginal: 'notebooks/0-one-sitting.ipynb',
   };

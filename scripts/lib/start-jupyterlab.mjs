@@ -1,12 +1,13 @@
-/** `npm start`: JupyterLab on the first notebook. */
+/** `npm start`: JupyterLab on the notebook that was last in use. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { dirname, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { adviseOnFailedStart } from './diagnose-failure.mjs';
+import { chooseStartPath } from './last-notebook.mjs';
 import { preparePrivateFolder } from './private-folder.mjs';
 import { signalCode, signals } from './subprocess.mjs';
 
@@ -25,6 +26,8 @@ const jupyterEnvironment = ({ jupyterState, jupyterData }, privateFolder) => ({
   JUPYTER_RUNTIME_DIR: process.env.JUPYTER_RUNTIME_DIR || privateFolder,
 });
 
+const encodePath = (/** @type {string} */ path) => path.split('/').map(encodeURIComponent).join('/');
+
 /**
  * @param {import('./paths.mjs').Places} places
  * @param {Options} options
@@ -35,7 +38,7 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
   '--ServerApp.ip=127.0.0.1',
   `--ServerApp.root_dir=${root}`,
   '--ServerApp.contents_manager_class=trust_copies.TrustingContentsManager', // beside lab.py
-  `--LabApp.default_url=/lab/tree/${originals ? startOriginal : startNotebook}`,
+  `--LabApp.default_url=/lab/tree/${encodePath(originals ? startOriginal : startNotebook)}`,
   // Try other ports only if none was requested.
   ...(port === undefined ? [] : [`--ServerApp.port=${port}`, '--ServerApp.port_retries=0']),
   ...(browser ? [] : ['--no-browser']),
@@ -58,9 +61,7 @@ export const jupyterArguments = ({ root, startNotebook, startOriginal }, { brows
 export async function start({ python, places, env }, options) {
   const privateFolder = await preparePrivateFolder(places);
   console.error('Starting JupyterLab ...');
-  // The student may have renamed the first notebook.
-  const hasStart = existsSync(join(places.root, places.startNotebook));
-  const startNotebook = hasStart ? places.startNotebook : dirname(places.startNotebook);
+  const startNotebook = chooseStartPath(places);
   const child = spawn(python, jupyterArguments({ ...places, startNotebook }, options), {
     cwd: places.root,
     env: { ...env, ...jupyterEnvironment(places, privateFolder) },

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UserError } from './errors.mjs';
 import { replaceFile } from './file-operations.mjs';
+import { listWorkspaces } from './last-notebook.mjs';
 import { foreground } from './subprocess.mjs';
 
 /**
@@ -32,9 +33,7 @@ export async function updateCopies({ node, places, env }, reset) {
  * @param {string} folder
  */
 export async function redirectTabs(folder) {
-  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
-    if (!name.endsWith('.jupyterlab-workspace')) continue;
-    const file = join(folder, name);
+  for (const file of listWorkspaces(folder)) {
     await replaceFile(file, readFileSync(file, 'utf8').replace(/(?<=[":])notebooks(?=\/|"\s*})/g, 'work'));
   }
 }

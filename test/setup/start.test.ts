@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { chooseStartPath } from '../../scripts/lib/last-notebook.mjs';
 import { resolvePaths } from '../../scripts/lib/paths.mjs';
 import {
   createLogFilter,
@@ -26,6 +27,54 @@ test('JupyterLab opens the notebook copies in work/ by default, and the original
     jupyterArguments(resolvePaths('/clone'), { browser: true, port: undefined, originals });
   expect(list(false)).toContain('--LabApp.default_url=/lab/tree/work/0-one-sitting.ipynb');
   expect(list(true)).toContain('--LabApp.default_url=/lab/tree/notebooks/0-one-sitting.ipynb');
+});
+
+const formatLayout = (current: string, ...opened: string[]): string =>
+  JSON.stringify({
+    data: {
+      'layout-restorer:data': { main: { current } },
+      'docmanager:recents': { opened: opened.map((path) => ({ path })) },
+    },
+  });
+const [LECTURE, COMMIT, ORIGINAL] = ['work/0-one-sitting.ipynb', 'work/03b.ipynb', 'notebooks/04.ipynb'];
+
+test.each([
+  ['the lecture at the first start', [], LECTURE],
+  ['the notebook that was in front', [formatLayout(`notebook:${COMMIT}`, LECTURE, COMMIT)], COMMIT],
+  [
+    'the last opened notebook if none was in front',
+    [formatLayout('terminal:1', 'work', COMMIT, LECTURE)],
+    COMMIT,
+  ],
+  [
+    'the notebook of the latest browser tab',
+    [LECTURE, COMMIT].map((path) => formatLayout(`notebook:${path}`)),
+    COMMIT,
+  ],
+  ['no original', [formatLayout(`notebook:${ORIGINAL}`, ORIGINAL, COMMIT)], COMMIT],
+  ['the folder if the notebook is gone', [formatLayout('notebook:work/gone.ipynb')], 'work'],
+  ['a notebook despite a damaged layout', [formatLayout(`notebook:${COMMIT}`), '{'], COMMIT],
+])('npm start opens %s', (_, layouts, expected) => {
+  const places = resolvePaths(mkdtempSync(join(tmpdir(), 'quorumlab-start-')));
+  onTestFinished(() => rmSync(places.root, { recursive: true }));
+  const write = (path: string, content: string, time: number): void => {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, content);
+    utimesSync(path, time, time);
+  };
+  // An update has written the lecture last.
+  for (const [time, path] of [COMMIT, ORIGINAL, LECTURE].entries())
+    write(join(places.root, path), '{}', time);
+  for (const [time, layout] of layouts.entries())
+    write(join(places.jupyterState, 'lab', 'workspaces', `${time}.jupyterlab-workspace`), layout, time);
+  expect(chooseStartPath(places)).toBe(expected);
+});
+
+test("a notebook's name is escaped in the URL", () => {
+  const places = { ...resolvePaths('/clone'), startNotebook: 'work/Zoë #2.ipynb' };
+  expect(jupyterArguments(places, { browser: true, port: undefined })).toContain(
+    '--LabApp.default_url=/lab/tree/work/Zo%C3%AB%20%232.ipynb',
+  );
 });
 
 test('redirectTabs() points the saved JupyterLab tabs and file browser from notebooks/ to the copies in work/', async () => {
