@@ -10,7 +10,7 @@ const BARS_HEIGHT = 130;
 const CAPTION_HEIGHT = 9;
 const SLIDER_HEIGHT = 5;
 /** A figure that is too tall for the window shrinks at most to this share, so that it stays legible. */
-const MIN_SHARE = 0.6;
+const MIN_SHARE = 0.85;
 
 /** The description of a `roundTable` begins so. It is read row by row, so it need not fit the window's height. */
 const TABLE_OPENING = /^(\(a\) )?Table of rounds\./;

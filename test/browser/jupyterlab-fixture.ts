@@ -13,6 +13,8 @@ const root = resolve(import.meta.dirname, '..', '..');
 const venv = join(root, '.venv', process.platform === 'win32' ? 'Scripts' : 'bin');
 
 export interface Lab {
+  /** The folder of Jupyter's settings and layouts. */
+  readonly home: string;
   /**
    * Opens a notebook from the served folder, and closes the previous one without prompting.
    * @param options `kernel: 'shared'` uses one kernel for all such notebooks, which saves starting it and its renderer
@@ -58,7 +60,7 @@ export async function startLab(folder: string): Promise<Lab> {
         JUPYTER_CONFIG_DIR: home,
         JUPYTER_RUNTIME_DIR: join(home, 'run'),
         JUPYTERLAB_SETTINGS_DIR: join(home, 'settings'),
-        JUPYTERLAB_WORKSPACES_DIR: join(home, 'workspaces'),
+        JUPYTERLAB_WORKSPACES_DIR: join(home, 'lab', 'workspaces'),
       },
     },
   );
@@ -68,6 +70,7 @@ export async function startLab(folder: string): Promise<Lab> {
   page.context().setDefaultTimeout(PATIENCE);
   let shared: Kernel | undefined;
   return {
+    home,
     async open(notebook, { kernel = 'new' } = {}) {
       if (kernel === 'shared') shared = await open(page, address, notebook, shared);
       else await open(page, address, notebook, undefined);

@@ -4,13 +4,16 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { chooseStartPath } from '../../scripts/lib/last-notebook.mjs';
+import { resolvePaths } from '../../scripts/lib/paths.mjs';
+import { ANSWER_PLACEHOLDER } from '../../src/assignments/authoring/notebook-text.js';
 import { FONT, FONT_SIZE } from '../../src/figures/core/theme.js';
 import { livePlot } from '../../src/figures/core/to-plotly.js';
 import { Figure, roundTable, run } from '../../src/index.js';
 import { renderImage } from '../../src/notebook/display-run.js';
-import { folder as committed, root } from '../notebooks/load-notebooks.js';
+import { folder as committed, notebooks, root } from '../notebooks/load-notebooks.js';
 import { floodMin } from '../support/round-protocols.js';
-import { type Lab, startLab } from './jupyterlab-fixture.js';
+import { type Lab, openDocument, startLab } from './jupyterlab-fixture.js';
 import { downloadSvg } from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
@@ -77,8 +80,8 @@ describe('in a notebook with figures and captions', () => {
     const bundles = [
       { [PLOT]: livePlot(chart), 'image/svg+xml': await chart.svg() },
       { 'text/html': await renderImage(chart) },
-      { [PLOT]: livePlot(createChart('tall', 800)) },
-      { [PLOT]: livePlot(createChart('steps', 700, { sliders })) },
+      { [PLOT]: livePlot(createChart('tall', 680)) },
+      { [PLOT]: livePlot(createChart('steps', 570, { sliders })) },
       { [PLOT]: livePlot(createChart('endless', 3000)) },
       { [PLOT]: livePlot(tallTable) },
       { 'text/html': await renderImage(tallTable) },
@@ -152,7 +155,7 @@ describe('in a notebook with figures and captions', () => {
   });
 
   test('a figure that cannot fit keeps legible text', async () => {
-    await expect.poll(() => measureText(4)).toBeCloseTo(0.6 * PROSE_SIZE, 1);
+    await expect.poll(() => measureText(4)).toBeCloseTo(0.85 * PROSE_SIZE, 1);
   });
 
   test.each([
@@ -207,7 +210,7 @@ describe('in a notebook with figures and captions', () => {
           ['x', 'y'].map((attribute) => Number(span.getAttribute(attribute))),
         );
       }, svg);
-    const saved = await readTitle(await createChart('tall', 800).svg());
+    const saved = await readTitle(await createChart('tall', 680).svg());
     const downloaded = await readTitle(text);
     expect(saved.length).toBeGreaterThan(4);
     expect(downloaded).toHaveLength(saved.length);
@@ -263,4 +266,112 @@ test("the file browser shows a notebook's whole name", async () => {
   const name = page.locator('.jp-DirListing-itemText', { hasText: file });
   expect(await name.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   expect((await measure(name)).width).toBeGreaterThan(0);
+});
+
+describe('on a page of 1366 by 657 pixels', () => {
+  beforeAll(() => page.setViewportSize({ width: 1366, height: 657 }));
+
+  let opened = 0;
+  /** Opens cells in a trusted notebook without a kernel, and returns its name. */
+  async function openCells(...cells: object[]): Promise<string> {
+    const file = `laptop-${++opened}.ipynb`;
+    const trusted = cells.map((cell, i) => ({ ...cell, id: `cell-${i}`, metadata: { trusted: true } }));
+    const content = { cells: trusted, metadata: {}, nbformat: 4, nbformat_minor: 5 };
+    const model = JSON.stringify({ type: 'notebook', format: 'json', content });
+    await page.evaluate(`jupyterapp.serviceManager.contents.save('${file}', ${model})`);
+    await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
+    return file;
+  }
+
+  const listCells = (chapter: string) => notebooks.find(({ file }) => file.startsWith(`${chapter}-`))!.cells;
+  const openOutputs = ({ outputs }: { outputs: unknown }) =>
+    openCells({ cell_type: 'code', source: '', execution_count: 1, outputs });
+  const openTexts = (...sources: string[]) =>
+    openCells(...sources.map((source) => ({ cell_type: 'markdown', source })));
+  const readSources = () =>
+    page.evaluate('jupyterapp.shell.currentWidget.model.toJSON().cells.map((cell) => cell.source)');
+
+  test('the labels of Figure 6.1 have at least 11 pixels', async () => {
+    await openOutputs(listCells('06').find(({ outputs }) => outputs?.[0]?.data?.[PLOT])!);
+    const plot = page.locator('.js-plotly-plot[style*="scale"]');
+    await plot.locator('text').first().waitFor();
+    const sizes = await plot.evaluate((one: HTMLElement) => {
+      const scale = one.getBoundingClientRect().width / one.offsetWidth;
+      return [...one.querySelectorAll('text')].map(
+        (text) => scale * Number.parseFloat(getComputedStyle(text).fontSize),
+      );
+    });
+    expect(Math.min(...sizes)).toBeGreaterThanOrEqual(11);
+  });
+
+  // A key is a message's round, sender and receiver.
+  test.each([
+    ['03b', 'abort-play', ['2 0 0']],
+    ['03b', 'hasty-play', ['2 0 0', '2 0 1', '5 1 1']],
+    ['09', 'overrule-play', ['1 0 3', '1 0 4', '3 0 3', '3 0 4']],
+  ])('in notebook %s, the game %s is won without scrolling its table', async (chapter, id, keys) => {
+    await openOutputs(listCells(chapter).find((cell) => cell.id === id)!);
+    const board = page.locator('.board');
+    await board.waitFor();
+    await page.evaluate('document.fonts.ready');
+    for (const key of keys) {
+      const square = page.locator(`[data-key="${key}"]`);
+      const round = await measure(page.locator('.strip', { has: square }));
+      expect(round.right).toBeLessThanOrEqual((await measure(page.locator('th.decision'))).left);
+      expect(await board.evaluate((one) => [one.scrollLeft, one.scrollHeight - one.clientHeight])).toEqual([
+        0, 0,
+      ]);
+      await square.click();
+    }
+    const banner = await measure(page.locator('.won'));
+    expect(banner.bottom - (await measure(board)).top).toBeLessThan((await measurePane()).height);
+    expect(await page.locator('.ql-unsaved').textContent()).toContain('These moves are not saved');
+  });
+
+  test("a win in the lecture's table does not warn of unsaved moves", async () => {
+    await openOutputs(listCells('0').find(({ id }) => id === 'traitor-game')!);
+    await page.locator('[data-key="2 2 1"]').click();
+    await page.locator('.won').waitFor();
+    expect(await page.locator('.ql-unsaved').count()).toBe(0);
+  });
+
+  test.each(['click', 'dblclick'] as const)(
+    'after a %s on an unanswered cell, typing replaces its placeholder',
+    async (action) => {
+      await openTexts('Why?', `**Answer 9.3.**\n\n${ANSWER_PLACEHOLDER}`, 'The end');
+      await page.locator('.jp-RenderedMarkdown em')[action]();
+      await page.keyboard.type('For example, add');
+      expect(await readSources()).toEqual(['Why?', '**Answer 9.3.**\n\nFor example, add', 'The end']);
+    },
+  );
+
+  test('a click opens the placeholder under it, but neither a hint nor other text', async () => {
+    const question = `<details><summary>Hint</summary>Count.</details>\n\n(a) ${ANSWER_PLACEHOLDER}\n\n(b) `;
+    await openTexts('Why?', question + ANSWER_PLACEHOLDER);
+    const rendered = page.locator('.jp-RenderedMarkdown');
+    for (const text of ['Why?', 'Hint']) {
+      await rendered.getByText(text).click();
+      expect(await page.evaluate('jupyterapp.shell.currentWidget.content.mode')).toBe('command');
+    }
+    await rendered.locator('em').last().click();
+    await page.keyboard.type('Two');
+    expect(await readSources()).toEqual(['Why?', `${question}Two`]);
+  });
+
+  test('the next start finds the last notebook in the layout that JupyterLab saves', async () => {
+    const findStart = () => chooseStartPath({ ...resolvePaths(folder), jupyterState: lab.home });
+    const first = await openTexts('First');
+    const second = await openTexts('Second');
+    await execute('docmanager:open', {
+      path: first,
+      kernelPreference: { shouldStart: false, canStart: false },
+    });
+    await page.locator('.lm-TabBar-tab', { hasText: second }).click();
+    await expect.poll(findStart).toBe(second);
+    await execute('docmanager:open', { path: first });
+    await expect.poll(findStart).toBe(first);
+    const third = await openTexts('Third');
+    await execute('application:close-all', {});
+    await expect.poll(findStart).toBe(third);
+  });
 });
