@@ -41,7 +41,7 @@ for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
   el.removeAttribute('data-ql-${kind}');
   const model = createLocalModel(state);
   render({ model, el });
-  warnOfUnsavedMoves?.(el, model, '${input}');
+  if (!state.isChallenge) warnOfUnsavedMoves?.(el, model, '${input}');
 }
 `;
   return embedState(kind, options.state, { ...options, script });

@@ -319,10 +319,10 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
   const warning = (index: number) => cellAt(page, index).locator('.ql-unsaved');
   await withScreenshot(page, 'next-day', async () => {
-    expect(await warning(0).textContent()).toBe('');
     await win();
-    expect(await warning(0).textContent()).toContain('These moves are not saved');
+    expect(await warning(0).count()).toBe(0);
   });
+  expect(await warning(1).textContent()).toBe('');
   await page.locator('.ql-generals .told').click();
   await page.locator('.ql-generals .won').waitFor();
   expect(await warning(1).textContent()).toContain('These moves are not saved');

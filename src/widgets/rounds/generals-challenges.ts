@@ -32,12 +32,16 @@ function playGeneralsTable(nodes: number): Play {
     (_, id) => `${id === COMMANDER ? 'commander' : 'lieutenant'} ${'ABCD'[id]}`,
   );
   const inputs = names.map((_, id) => (id === COMMANDER ? 'attack' : null));
-  return playTable(system({ nodes, role: general, inputs }), {
-    traitors: [nodes - 1],
-    properties: [obedience, consistency],
-    names,
-    goal: 'Make a loyal lieutenant disobey a loyal commander, or make two of them disagree.',
-  });
+  return playTable(
+    system({ nodes, role: general, inputs }),
+    {
+      traitors: [nodes - 1],
+      properties: [obedience, consistency],
+      names,
+      goal: 'Make a loyal lieutenant disobey a loyal commander, or make two of them disagree.',
+    },
+    { isChallenge: true },
+  );
 }
 
 export const tableChallenges = {

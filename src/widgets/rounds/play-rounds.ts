@@ -30,6 +30,7 @@ export interface TableSetup {
   /** Default: to violate one of the properties. */
   readonly goal?: string | undefined;
   readonly hints?: boolean | undefined;
+  readonly isChallenge?: boolean;
   readonly attack?: KnownAttack;
 }
 
@@ -82,7 +83,14 @@ function describeRestriction({ problem, question }: RoundProblem): string {
 /** Nobody has asked for the hint that a notebook stores, so its search gets a hundredth of the usual work. */
 const STORED_HINT_WORK = toWork(0) / 100;
 
-export function playRounds({ game, position: first, goal, hints = true, attack }: TableSetup): Play {
+export function playRounds({
+  game,
+  position: first,
+  goal,
+  hints = true,
+  isChallenge,
+  attack,
+}: TableSetup): Play {
   const { rules, names } = game;
   const quoted = game.properties.map(({ name }) => `'${nameProperty(name)}'`);
   const violable = [quoted.slice(0, -1).join(', '), quoted.at(-1)].filter(Boolean).join(' or ');
@@ -92,6 +100,7 @@ export function playRounds({ game, position: first, goal, hints = true, attack }
     goal: goal ?? `Find a run that violates ${violable}.`,
     restriction: describeRestriction(game.posed),
     hasHints: hints,
+    ...(isChallenge && { isChallenge }),
     start: game.findStart(first.traitors, first.inputs),
     request: null,
     reply: null,

@@ -118,11 +118,11 @@ describe('a sender that decides before it sends', () => {
     expect(toleranceMap(rows).caption).toContain('A sender that crashes need not agree.');
   });
 
-  test('violates a given `consistency`, and the story and the table name the weaker property', () => {
+  test('violates a given `consistency`, and only the story names the weaker property', () => {
     const attack = attackIn(proveBroadcast({ properties: [consistency] }));
     expect(String(attack.story)).toContain(ONLY_CRASHED);
-    expect(roundTable(attack).caption).toContain(ONLY_CRASHED);
-    expect(roundTable(attack.play()).caption).toContain(ONLY_CRASHED);
+    for (const source of [attack, attack.play()])
+      expect(roundTable(source).caption).toMatch(/This violates 'consistency'\.$/);
   });
 
   const position = {

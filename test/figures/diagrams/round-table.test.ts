@@ -164,6 +164,10 @@ test('an attack, the rows of tolerance and their map all display the table', asy
   ]);
   expect(bundles[1]['text/html'].match(/<details open>/g)).toHaveLength(1);
   expect(bundles[2]['text/html']).toContain('attackIn(rows, { nodes: 3, traitors: 1 }).play()');
+  for (const bundle of bundles) {
+    const unfolded = bundle['text/html'].replace(/<details>.*?<\/details>|<img[^>]*>/gs, '');
+    expect(unfolded).not.toMatch(/This violates|attackIn/);
+  }
 });
 
 test('what is not a run in rounds is refused with advice', () => {

@@ -4,7 +4,6 @@ import { deepEqual, type Value } from '../../../model/values/value.js';
 import { groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { describeNested } from '../../narration/describe-value.js';
-import { tellSurvivors } from '../../narration/tell-survivors.js';
 import { isUnfinished, type NodeHistory, type RoundHistory } from './round-history.js';
 
 export interface Result {
@@ -45,16 +44,8 @@ export function describeResult(
   if (violated === null)
     return { text: `${listDecisions(ended, ', and ') || 'No node decides'}.`, violating: [] };
   const [text, violating] = explainViolation(violated, loyal) ?? [listDecisions(ended, ', and '), loyal];
-  const ends = loyal.map(({ decisions, isCrashed }) => ({
-    state: null,
-    decided: decisions[0],
-    decisions,
-    crashed: isCrashed,
-    byzantine: false,
-  }));
-  const verdict = [`This violates ${quoteProperty(violated)}.`, ...tellSurvivors([violated], ends)].join(' ');
   return {
-    text: `${text ? `${text}. ` : ''}${verdict}`,
+    text: `${text ? `${text}. ` : ''}This violates ${quoteProperty(violated)}.`,
     violating: violating.map(({ id }) => id),
   };
 }

@@ -17,5 +17,5 @@ for (const el of document.querySelectorAll<HTMLElement>('[data-ql-saved]')) {
     model.set('wantsRepair', true);
     model.set('moves', saved.repair.moves);
   }
-  warnOfUnsavedMoves(el, model, 'moves');
+  if (!saved.challenge) warnOfUnsavedMoves(el, model, 'moves');
 }
