@@ -82,7 +82,7 @@ export function warnOfUnsavedMoves<State>(
   if (!el.closest('.jp-NotebookPanel')) return;
   const warning = html('div', 'ql-unsaved');
   warning.setAttribute('role', 'status');
-  warning.style.cssText = 'padding: 0 8px; font: italic 14px / 18px var(--jp-content-font-family)';
+  warning.style.cssText = 'padding: 0 8px; font: italic 14px / 21px var(--jp-content-font-family)';
   el.after(warning);
   model.on(`change:${input}`, () => {
     if (el.querySelector('.won, .over')) setText(warning, UNSAVED_MOVES);
