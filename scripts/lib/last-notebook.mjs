@@ -29,17 +29,19 @@ export const listWorkspaces = (folder) =>
     .map((name) => join(folder, name));
 
 /**
- * Lists the notebook in front, and then those that were opened, latest first.
+ * Lists the notebook in front, the other open ones, and then the recent ones, latest first.
  * @param {string} workspace
  * @returns {string[]}
  */
 function listUsedNotebooks(workspace) {
   try {
     const { data } = JSON.parse(readFileSync(workspace, 'utf8'));
-    const current = /^notebook:(.*)/.exec(data['layout-restorer:data']?.main?.current)?.[1] ?? '';
+    // Each open tab has a key. Only that follows when its notebook is renamed.
+    const tabs = [data['layout-restorer:data']?.main?.current, ...Object.keys(data).reverse()];
+    const open = tabs.flatMap((tab) => /^notebook:(.*)/.exec(tab)?.[1] ?? []);
     /** @type {{ path: string }[]} */
-    const opened = data['docmanager:recents']?.opened ?? [];
-    return [current, ...opened.map(({ path }) => path)].filter((path) => path.endsWith('.ipynb'));
+    const recent = data['docmanager:recents']?.opened ?? [];
+    return [...open, ...recent.map(({ path }) => path)].filter((path) => path.endsWith('.ipynb'));
   } catch {
     // A damaged layout must not stop the start.
     return [];

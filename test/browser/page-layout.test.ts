@@ -370,6 +370,8 @@ describe('on a page of 1366 by 657 pixels', () => {
     await expect.poll(findStart).toBe(second);
     await execute('docmanager:open', { path: first });
     await expect.poll(findStart).toBe(first);
+    await page.evaluate("jupyterapp.shell.currentWidget.context.rename('renamed.ipynb')");
+    await expect.poll(findStart).toBe('renamed.ipynb');
     const third = await openTexts('Third');
     await execute('application:close-all', {});
     await expect.poll(findStart).toBe(third);
