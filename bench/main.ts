@@ -22,12 +22,15 @@ import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
 import { benchSite } from './site.ts';
 import { benchSolve } from './solve.ts';
+import { benchStepCache } from './step-cache.ts';
+import { benchTwoCores } from './two-cores.ts';
 import { benchWorkers } from './workers.ts';
 import { benchWorstCase } from './worst-case.ts';
 
 const topics: Record<string, () => Promise<void>> = {
   own: async () => benchOwnCurves(),
   'own-rounds': async () => benchOwnRounds(),
+  'step-cache': async () => benchStepCache(),
   proofs: async () => benchProofs(),
   'worst-case': async () => benchWorstCase(),
   crashes: async () => benchCrashes(),
@@ -49,6 +52,7 @@ const onDemand: typeof topics = {
   'explore-large': async () => benchLarge(),
   'explore-models': async () => benchModels(),
   'own-attacks': async () => benchOwnAttacks(),
+  'two-cores': async () => benchTwoCores(),
   byzantine: async () => benchByzantine(),
   checks: async () => await benchChecks(),
   footprint: async () => {

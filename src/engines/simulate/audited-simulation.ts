@@ -9,6 +9,7 @@ import { AuditHistory, Auditor, copyCounts, summarizeTrial } from './auditor.js'
 import { type Attempt, InPlaceRunner, listConstants, type SimulateTrial } from './in-place-runner.js';
 import { createStream, type StreamState } from './random-streams.js';
 import { Simulation, type SimulationOptions } from './simulation.js';
+import type { StepCache } from './step-cache.js';
 
 /** A step that misses the cache costs as much as this many that are found there save. */
 const MISS_COST = 100;
@@ -31,6 +32,8 @@ interface AuditOptions extends SimulationOptions {
   readonly getConstants?: () => readonly object[] | null;
   /** Shared by the simulations of a job. */
   readonly history?: AuditHistory | undefined;
+  /** The steps that other simulations of the same handlers have taken on the checked path. */
+  readonly cache?: StepCache;
 }
 
 export class AuditedSimulation {
@@ -55,7 +58,7 @@ export class AuditedSimulation {
     this.system = system;
     this.options = options;
     this.hasRunInPlace = options.isLaterPoint === true;
-    this.checked = new Simulation(system, options);
+    this.checked = new Simulation(system, options, undefined, options.cache);
     this.machines = listSystemMachines(system);
     this.auditor = new Auditor(this.machines, options.history ?? new AuditHistory());
     if (options.checksAll || !this.auditor.allowsInPlace) this.inPlace = null;

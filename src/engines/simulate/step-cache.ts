@@ -44,7 +44,7 @@ export const isSend = (effect: number): boolean => effect >= 0;
 
 /**
  * Memoizes a system's steps. Local states and events are interned as integers, and a handler runs once for each
- * distinct (node, state, event).
+ * distinct (node, input, state, event). Simulations of the same handlers may take turns with one cache: see {@link serve}.
  *
  * The simulation and the solver read the typed arrays directly:
  *
@@ -77,7 +77,13 @@ export class StepCache {
   /** By result, the handlers that depend on key order; null as long as there are none. */
   keyOrder: Map<number, readonly string[]> | null = null;
 
-  private readonly system: System;
+  /** Set once a simulation has given up on the cache, so that no other begins with it. */
+  isRetired = false;
+
+  private system: System;
+  /** For each node of `system`, a number for all that its handlers depend on besides their state and event. */
+  private selves: readonly number[];
+  private readonly selfNumbers = new Map<string, number>();
   private readonly maxCells: number;
   private readonly step: typeof localStep;
   private readonly localNumbers = new Interner<number>();
@@ -99,6 +105,7 @@ export class StepCache {
   constructor(system: System, maxCells: number = 1 << 24, step = localStep) {
     this.step = step;
     this.system = system;
+    this.selves = this.numberSelves();
     this.maxCells = maxCells;
     // Column 0 is shared by all uncached messages, and always misses.
     this.columns = new Int32Array(system.nodes).fill(1);
@@ -111,9 +118,25 @@ export class StepCache {
     return this.cells > this.maxCells || this.results > this.maxCells || this.events.length > this.maxCells;
   }
 
+  /** Switches to a system that differs at most in its loss, its inputs and its silenced nodes. The known steps stay valid. */
+  serve(system: System): void {
+    if (system === this.system) return;
+    this.system = system;
+    this.selves = this.numberSelves();
+  }
+
+  private numberSelves(): number[] {
+    const { system, selfNumbers } = this;
+    return system.roles.map((_, node) => {
+      const key = JSON.stringify([node, system.inputs[node], node in system.faults.byzantine]);
+      if (!selfNumbers.has(key)) selfNumbers.set(key, selfNumbers.size);
+      return selfNumbers.get(key) as number;
+    });
+  }
+
   /** Interns a node's local state. */
   local(node: number, local: Local): number {
-    const key = `${node}:${serializeLocal(local)}`;
+    const key = `${this.selves[node]}:${serializeLocal(local)}`;
     return this.localNumbers.intern(key, () => this.newLocal(node, Object.freeze(local)));
   }
 

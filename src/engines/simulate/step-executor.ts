@@ -47,11 +47,13 @@ export class StepExecutor {
   declare private uncached: UncachedSteps;
   declare private lifecycles: readonly Lifecycle[];
 
-  constructor(system: System, maxCells: number | undefined, step: typeof localStep) {
+  /** @param shared the cache to begin with, which other simulations may use between the trials of this one */
+  constructor(system: System, maxCells: number | undefined, step: typeof localStep, shared?: StepCache) {
     this.system = system;
     this.maxCells = maxCells;
     this.step = step;
-    this.cache = new StepCache(system, maxCells, step);
+    this.cache = shared ?? new StepCache(system, maxCells, step);
+    this.cache.serve(system);
     this.uncached = new UncachedSteps(system, this.cache, step);
     this.lifecycles = this.internLifecycles();
   }
@@ -68,6 +70,7 @@ export class StepExecutor {
   beginTrial(trialNumber: number): void {
     this.trialNumber = trialNumber;
     this.reportedSteps = 0;
+    this.cache.serve(this.system);
     // A pause can end only between trials, because the states and messages of a trial without caching are not interned.
     this.isCaching ||= this.policy.isCaching;
     if (this.isCaching) return;
@@ -104,6 +107,7 @@ export class StepExecutor {
   /** Switches to an empty cache and returns it. All numbers of the old one become invalid. */
   replaceCache(): StepCache {
     this.needsNewCache = false;
+    this.cache.isRetired = true;
     this.isCaching &&= this.policy.isCaching;
     this.cache = new StepCache(this.system, this.maxCells, this.step);
     this.uncached = new UncachedSteps(this.system, this.cache, this.step);

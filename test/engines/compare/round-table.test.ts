@@ -197,7 +197,7 @@ test('the table of a protocol that keeps its history is given up early, and the 
   expect(trials.at(-1)).toBeNull();
 
   const [mixed, simulated] = [deferTable(setup), () => null].map((getTable) =>
-    drain(new TrialRunner(setup, 0, () => {}, false, getTable).measure(scenario, 200)),
+    drain(new TrialRunner(setup, 0, () => {}, false, { getTable }).measure(scenario, 200)),
   );
   expect(mixed).toEqual(simulated);
 });

@@ -18,11 +18,12 @@ import { resolveRunLimits } from '../../simulate/run-limits.js';
 import type { Lie, Simulation } from '../../simulate/simulation.js';
 import { silenceNodes } from '../../state-space/fault-rules.js';
 import type { Setup } from '../setup/set-up.js';
+import type { GetCache } from './known-steps.js';
 import { RunJudge } from './run-judge.js';
 import type { Attack, Crashes, PreparedScenario, Scenario, Trial, TrialContext } from './scenario.js';
 import { readEnding } from './survey.js';
 
-/** Each has a step cache, and a search may try thousands of casts. */
+/** Each may come to have its own step cache, and a search may try thousands of casts. */
 const MAX_SIMULATIONS = 128;
 
 export class SimulatedTrials {
@@ -39,8 +40,10 @@ export class SimulatedTrials {
   /** The simulations take their lies from here. */
   private readonly script = { lies: [] as readonly Lie[] };
   private readonly skipsAudits: boolean;
+  private readonly getCache: GetCache;
 
-  constructor(context: TrialContext, skipsAudits: boolean) {
+  constructor(context: TrialContext, skipsAudits: boolean, getCache: GetCache) {
+    this.getCache = getCache;
     this.context = context;
     this.skipsAudits = skipsAudits;
   }
@@ -71,6 +74,7 @@ export class SimulatedTrials {
       ...limits,
       getConstants: this.getConstants,
       history: this.history,
+      cache: this.getCache(),
       script: this.script,
       skipsAudits: this.skipsAudits,
     });

@@ -55,7 +55,7 @@ export function* chooseCasts(line: LineSearch, toScenario: (cast: Cast) => Scena
   // Under loss, a built-in protocol's worst casts are among the usual ones.
   const rates = specifications.has(lossless.system.outcomes) ? [0] : listSearchRates(line);
   const runners = rates.map(
-    (loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true, line.getTable),
+    (loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true, line.knownSteps),
   );
   const missed = yield* findMissedCasts(runners, usual, toScenario);
   for (const { unsafe } of runners) line.unsafe.addAll(unsafe.entries);

@@ -1,6 +1,6 @@
 /* A line is the unit of the search: the points of one protocol that differ only in their loss. */
 import type { SpareCores } from '../../batches/spare-cores.js';
-import type { GetTable } from '../measure/rounds/round-trials.js';
+import type { KnownSteps } from '../measure/known-steps.js';
 import type { Warn, Work } from '../measure/scenario.js';
 import type { Strategy } from '../options.js';
 import type { Recipe, Setup } from '../setup/set-up.js';
@@ -27,10 +27,10 @@ export interface Line {
   readonly isSearched: boolean;
   /** Whether the grid has `traitors`, and `explainObstacle` finds nothing that keeps the adversary from the system. Scripts need it. */
   readonly isAttackable: boolean;
-  /** Whether the handlers are the same at every loss rate, so that they can share a step cache. */
+  /** Whether the loss rates share the table of rounds and the searches' transitions. The step cache has a stricter rule: `shareCache`. */
   readonly sharesHandlers: boolean;
-  /** Gives the table of rounds that all loss rates share. `findWorstCases` sets it, and only if `sharesHandlers`. */
-  readonly getTable?: GetTable | undefined;
+  /** The steps that all loss rates share. `findWorstCases` sets it. */
+  readonly knownSteps?: KnownSteps | undefined;
   /** The result of the lossless search, if the search for `depth` has already run it. */
   readonly knownSearch: LosslessResult | undefined;
   readonly recipe: Recipe;
@@ -64,14 +64,14 @@ export type RateCores = SpareCores<RateTask, RateResult>;
 
 /** Runs tasks here or on spare cores, and prints their warnings. */
 export function* runTasks(
-  { setups, lossless, warn, getTable }: Line,
+  { setups, lossless, warn, knownSteps }: Line,
   cores: RateCores,
   tasks: readonly RateTask[],
 ): Work<RateResult[]> {
   cores.offer(tasks);
   const results: RateResult[] = [];
   for (const [index, task] of tasks.entries()) {
-    const work = cores.complete(index, runRateTask(task, setups.get(task.loss) ?? lossless, getTable));
+    const work = cores.complete(index, runRateTask(task, setups.get(task.loss) ?? lossless, knownSteps));
     let reported = 0;
     let step = work.next();
     for (; !step.done; step = work.next()) {

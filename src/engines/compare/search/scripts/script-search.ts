@@ -27,7 +27,7 @@ import { type Competition, selectLowest } from '../../../attacks/successive-halv
 import type { Cast } from '../../../fuzz/timed/arena.js';
 import { specifications } from '../../../specification.js';
 import { Random } from '../../../state-space/random.js';
-import type { GetTable } from '../../measure/rounds/round-trials.js';
+import type { KnownSteps } from '../../measure/known-steps.js';
 import type { Script, Work } from '../../measure/scenario.js';
 import type { UnsafeScenarios } from '../../measure/unsafe-scenarios.js';
 import { DEFAULT_PLANS } from '../../options.js';
@@ -44,8 +44,8 @@ export interface ScriptProblem extends WordsProblem {
   readonly setups: ReadonlyMap<number, Setup>;
   /** Whether all rates have the same handlers. */
   readonly sharesHandlers: boolean;
-  /** Gives the table that they then share, for a protocol in rounds. */
-  readonly getTable?: GetTable | undefined;
+  /** As in `Line`. */
+  readonly knownSteps?: KnownSteps | undefined;
   /** The loss rates of stages 2 and 3, in ascending order. The first is 0, even if `setups` lacks it. */
   readonly rates: readonly number[];
   /** The positions and inputs at which silent traitors are tried. The first wins ties. */
@@ -135,7 +135,7 @@ export function* searchScripts(problem: ScriptProblem): Work<FoundScripts | null
   const { lossless, traitors, mayLie } = problem;
   const random = new Random(lossless.settings.seed, PURPOSES.writer);
   const shared = problem.sharesHandlers ? lossless : null;
-  const scorer = new ScriptScorer(traitors, shared, problem.unsafe, problem.getTable);
+  const scorer = new ScriptScorer(traitors, shared, problem.unsafe, problem.knownSteps);
   const words = yield* collectWords(problem, scorer.getCache(lossless), random);
   if (words === null) return null;
   const exceedsScripts = lossless.timing !== 'synchronous' || words.hasCoins || words.isSigned;

@@ -1,0 +1,54 @@
+/* Lets the trials of a line reuse each other's steps, across casts and loss rates. */
+import type { System } from '../../../model/system.js';
+import { deepEqual } from '../../../model/values/value.js';
+import { originalRoles } from '../../attacks/restore-protocol.js';
+import { StepCache } from '../../simulate/step-cache.js';
+import { experimentCalls, specifications } from '../../specification.js';
+import type { Setup } from '../setup/set-up.js';
+import type { GetTable } from './rounds/round-trials.js';
+
+export type GetCache = () => StepCache;
+
+/** What the loss rates of a line share. A `TrialRunner` creates its own in place of a missing part. */
+export interface KnownSteps {
+  readonly getTable?: GetTable | undefined;
+  readonly getCache?: GetCache | undefined;
+}
+
+/** Creates a cache when it is first needed, and again after a simulation has retired it. */
+export function deferCache({ system }: Setup): GetCache {
+  let cache: StepCache | undefined;
+  return () => {
+    if (cache === undefined || cache.isRetired) cache = new StepCache(system);
+    return cache;
+  };
+}
+
+/** Returns one cache for all these setups, or undefined unless it is certain that they take the same steps. */
+export function shareCache(first: Setup, others: Iterable<Setup>): GetCache | undefined {
+  return [...others].every(({ system }) => haveSameSteps(first.system, system))
+    ? deferCache(first)
+    : undefined;
+}
+
+/** A user's role that is built anew for each loss rate may have captured that rate, even if no run has shown it yet. */
+function haveSameSteps(a: System, b: System): boolean {
+  // The delay sets the length of a round.
+  if (a.nodes !== b.nodes || !deepEqual(a.network.delay, b.network.delay)) return false;
+  if (a.roles.every((role, node) => role === b.roles[node])) return true;
+  const [first, second] = [a, b].map(findBuiltInCall);
+  return (
+    first !== undefined && first.experiment === second?.experiment && deepEqual(first.given, second.given)
+  );
+}
+
+/** Finds the call of a built-in experiment that made a system's roles, without its loss. Undefined if they may depend on the loss. */
+function findBuiltInCall({ roles, faults }: System): { experiment: object; given: object } | undefined {
+  const call = experimentCalls.get(originalRoles.get(roles) ?? roles);
+  const specification = call && specifications.get(call.experiment);
+  // An experiment may choose its own traitors' strategy by the loss.
+  const hasTraitors = Object.keys(faults.byzantine).length > 0;
+  if (!call || !specification || specification.faultInRoles?.parameter === 'loss' || hasTraitors)
+    return undefined;
+  return { experiment: call.experiment, given: { ...call.given, loss: 0 } };
+}
