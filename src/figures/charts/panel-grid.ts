@@ -1,5 +1,6 @@
 /* Arranges plots in a grid below one title and one legend. */
 import { sum } from '../../util/collections.js';
+import { ArgumentError } from '../../util/errors.js';
 import type { PlotlyPart, Size } from '../core/figure-types.js';
 import { escapeMarkup } from '../core/format-text.js';
 import type { Point } from '../core/geometry.js';
@@ -74,7 +75,16 @@ export function drawPanels(
     ),
   );
   const headingHeights = headings.map((row) => 6 + Math.max(...row.map((heading) => heading.height)));
-  const rowHeights = rows.map((row) => measure(row, 'height'));
+  const common = { width: columnWidth, ...(style.fontSize !== undefined && { fontSize }) };
+  // A chart that has a row to itself already grows with its text. A given height is divided in proportion to the rows' needs.
+  const mayGrow = columns > 1 && (style.height === undefined || rows.length > 1);
+  const fitted = rows.map((row): FittedRow => {
+    const usual = measure(row, 'height');
+    return mayGrow && row.every((one) => one.style.height === undefined)
+      ? fitRow(row, usual, common)
+      : { height: usual };
+  });
+  const rowHeights = fitted.map((row) => row.height);
   const reserved = title.height + header + sum(headingHeights);
   const height = style.height ?? reserved + sum(rowHeights);
 
@@ -107,12 +117,8 @@ export function drawPanels(
     }
     top += headingHeights[i] as number;
     const rowHeight = ((rowHeights[i] as number) * (height - reserved)) / sum(rowHeights);
-    const shared = {
-      width: columnWidth,
-      height: rowHeight,
-      ...(style.fontSize !== undefined && { fontSize }),
-    };
-    for (const [j, panel] of drawRow(row, shared).entries()) {
+    const drawn = rowHeight === rowHeights[i] ? fitted[i]?.plots : undefined;
+    for (const [j, panel] of (drawn ?? drawRow(row, { ...common, height: rowHeight })).entries()) {
       whole = embedPanel(whole, panel, i * columns + j, { x: j * columnWidth, y: top });
     }
     top += rowHeight;
@@ -123,6 +129,40 @@ export function drawPanels(
     data: [...whole.data, ...scaleTraces(drawLegendEntries(entries), fontSize)],
     layout: applyLayout(whole.layout, { annotations: labels }),
   };
+}
+
+/** In pixels: a row whose plots are lower than `least` grows in steps, until they are as high as `grown`. */
+const PLOT_HEIGHT = { least: 130, grown: 200, step: 60 };
+const MAX_GROWTH_STEPS = 12;
+
+interface FittedRow {
+  readonly height: number;
+  /** Present if the row has been drawn at that height. */
+  readonly plots?: readonly Plot[];
+}
+
+/** Finds a height that leaves room for the plots. It has to draw the row, because the height decides between labels and a legend. */
+function fitRow(row: readonly Recipe[], usual: number, shared: Partial<Style>): FittedRow {
+  for (let steps = 0; steps <= MAX_GROWTH_STEPS; steps++) {
+    const height = usual + steps * PLOT_HEIGHT.step;
+    const least = steps === 0 ? PLOT_HEIGHT.least : PLOT_HEIGHT.grown;
+    try {
+      const plots = drawRow(row, { ...shared, height });
+      const fits = plots.every((plot, i) => row[i]?.chart === undefined || hasRoom(plot, least));
+      if (fits || steps === MAX_GROWTH_STEPS) return { height, plots };
+    } catch (error) {
+      // A chart with a given font size refuses to be drawn too small. If no height helps, the caller meets the error again.
+      if (!(error instanceof ArgumentError)) throw error;
+    }
+  }
+  return { height: usual };
+}
+
+/** A chart shrinks its font before it gives up its plot, so small text that fills half of the panel shows a lack of room too. */
+function hasRoom(plot: Plot, least: number): boolean {
+  const frame = readFrame(plot);
+  const { height } = measurePlotArea(frame);
+  return height >= least && (readPlotFontSize(plot) >= 0.8 * FONT_SIZE || height >= frame.height / 2);
 }
 
 function drawPanel({ draw, style }: Recipe, changes: Partial<Style>): Plot {

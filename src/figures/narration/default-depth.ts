@@ -4,13 +4,18 @@ import type { Run } from '../../engines/simulate/run.js';
 import { experimentCalls } from '../../engines/specification.js';
 import { formatQuantity } from '../core/format-text.js';
 
-/** Says that a run has more traitors than its protocol is built for, unless the user has chosen that depth. */
-export function tellDefaultDepth(run: Run): string[] {
+/**
+ * Says that a run has more traitors than its protocol is built for, unless the user has chosen that depth.
+ *
+ * @param advises whether to say how to change the depth, which is of no use to the reader of a figure
+ */
+export function tellDefaultDepth(run: Run, { advises = true } = {}): string[] {
   const depth = findDefaultDepth(run);
   const traitors = run.byzantine.length;
   if (depth === undefined || traitors <= depth) return [];
   // Each relay needs another lieutenant.
-  const advice = traitors <= run.nodes - 2 ? ` To build it for ${traitors}, give depth: ${traitors}.` : '';
+  const advice =
+    advises && traitors <= run.nodes - 2 ? ` To build it for ${traitors}, give depth: ${traitors}.` : '';
   return [
     `With its default depth of ${depth}, the protocol is built for ${formatQuantity(depth, 'traitor')}, but it faces ${traitors}.${advice}`,
   ];

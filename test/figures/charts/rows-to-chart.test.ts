@@ -314,7 +314,7 @@ test('lines that are too close to label directly get a legend, and no leader lin
   }));
   const figure = curve(rows, BY_LOSS);
   expect(readLegend(figure)).toEqual(['first', 'second', 'third']);
-  expect(figure.layout.annotations).toMatchObject([{ text: expect.stringContaining('overlapping markers') }]);
+  expect(figure.layout.annotations).toEqual([]);
 });
 
 test('a loss axis ends near its data', () => {

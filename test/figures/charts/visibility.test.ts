@@ -14,7 +14,7 @@ const plotLines = (names: string[], cost: (nodes: number, line: number) => numbe
   );
 
 describe('lines that coincide', () => {
-  const KEY = 'Some overlapping markers are set apart';
+  const NOTE = 'Overlapping markers are set apart.';
 
   /** The markers that a reader sees, in pixels of their panel. */
   function listMarkers(figure: Figure, axis = '') {
@@ -56,13 +56,14 @@ describe('lines that coincide', () => {
     expect(listClear(markers)).toHaveLength(markers.length);
     expect(new Set(listClear(markers))).toEqual(new Set(names));
     expect(tracesOf(figure, 'computed')[0]).toMatchObject({ x: [1, 2, 3, 4], y: [1, 2, 3, 4] });
-    expect(labelsOf(figure)).toContain(KEY);
+    expect(figure.caption).toContain(NOTE);
+    expect(labelsOf(figure).join()).not.toContain('markers');
   });
 
   test('do not include lines that share only a part and can be followed', () => {
     const figure = plotLines(['A', 'B'], (nodes, line) => (line === 0 && nodes < 3 ? 5 : 1));
     expect(tracesOf(figure, 'coinciding')).toEqual([]);
-    expect(labelsOf(figure)).not.toContain(KEY);
+    expect(figure.caption).not.toContain(NOTE);
   });
 
   test('in turn with a hidden line have their markers on the shared part, with the hover text of the true points', () => {
@@ -98,7 +99,7 @@ describe('lines that coincide', () => {
   test('do not include lines that only meet', () => {
     const figure = plotLines(['A', 'B', 'C'], (nodes, line) => (nodes - 1) * line);
     expect(tracesOf(figure, 'coinciding')).toEqual([]);
-    expect(labelsOf(figure)).not.toContain(KEY);
+    expect(figure.caption).not.toContain(NOTE);
   });
 });
 

@@ -158,10 +158,15 @@ describe('a default depth that the traitors exceed', () => {
   test('is named in the picture, the caption and the story', () => {
     const [oral] = compare(oralMessages, { nodes: 3, traitors: 1 }, OPTIONS);
     const [king] = compare(phaseKing, { nodes: 4, traitors: 1 }, OPTIONS);
-    for (const text of [...tell(oral!), ...tell(king!)])
-      expect(text).toMatch(/default depth of 0.*give depth: 1/);
+    for (const text of [...tell(oral!), ...tell(king!)]) expect(text).toMatch(/default depth of 0.*faces 1/);
     for (const text of tell(run(oralMessages({ nodes: 4, traitors: 2 }))))
-      expect(text).toMatch(/default depth of 1.*give depth: 2/);
+      expect(text).toMatch(/default depth of 1.*faces 2/);
+  });
+
+  test('comes with advice only in the story', () => {
+    const [row] = compare(oralMessages, { nodes: 4, traitors: 2 }, OPTIONS);
+    for (const source of [row!, run(oralMessages({ nodes: 4, traitors: 2 }))])
+      expect(tell(source).map((text) => text.includes('give depth: 2'))).toEqual([false, false, true]);
   });
 
   test('is not mentioned if the user gave it, or if it suffices', () => {

@@ -27,13 +27,13 @@ const MAX_PROBES = 60;
 /** In pixels: from one marker of a cluster to the next, and between the clusters of lines that have no other markers. */
 const PITCH = MARKER + 3;
 const DENSE_SPACING = 90;
-/** Overlaps are detected at the default size, so that resizing changes neither the key nor the legend. */
+/** Overlaps are detected at the default size, so that resizing changes neither the caption nor the legend. */
 const STANDARD_FRAME: Frame = { width: WIDTH, height: HEIGHT, margin: MARGIN, fontSize: FONT_SIZE };
 
 const listVertices = ({ points, exact }: Series): readonly Point[] => (points.length > 0 ? points : exact);
 
 /**
- * Gives each hidden line, and those that cover it, the clusters in which their points coincide, and adds the key that explains them.
+ * Gives each hidden line, and those that cover it, the clusters in which their points coincide.
  *
  * @param panels the panel of each line, if the chart is split
  */
@@ -92,8 +92,15 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
   return {
     ...chart,
     series: lines.map(({ one, clusters }) => (clusters.size > 0 ? { ...one, clusters } : one)),
-    keys: [...(chart.keys ?? []), 'Some overlapping markers are set apart'],
   };
+}
+
+const CLUSTER_NOTE = 'Overlapping markers are set apart.';
+
+/** Adds to a caption that markers were moved, if any of its charts has clusters. */
+export function noteClusters(caption: string, charts: readonly LineChart[]): string {
+  const hasClusters = charts.some(({ series }) => series.some(({ clusters }) => clusters));
+  return hasClusters && !caption.includes(CLUSTER_NOTE) ? `${caption} ${CLUSTER_NOTE}` : caption;
 }
 
 function isMostlyCovered(

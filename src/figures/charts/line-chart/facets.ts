@@ -7,7 +7,7 @@ import type { Style } from '../../core/options.js';
 import type { Plot, Recipe } from '../../core/redraw.js';
 import { type SeriesStyle, WIDTH } from '../../core/theme.js';
 import { drawPanels } from '../panel-grid.js';
-import { findClusters } from './coinciding-lines.js';
+import { findClusters, noteClusters } from './coinciding-lines.js';
 import { countLevels, encodeSeries, type Factor, listFactors, pairFactors } from './encoding.js';
 import { drawLineChart } from './line-chart.js';
 import type { LineChart } from './series.js';
@@ -24,8 +24,16 @@ interface Facets {
   readonly factors: readonly Factor[];
 }
 
-/** @param given the result of `resolveAxes` */
-export function createLineChart(given: LineChart, style: Style, description: Description): Figure {
+/**
+ * @param given the result of `resolveAxes`
+ * @param feedback on a guess; it must end the caption
+ */
+export function createLineChart(
+  given: LineChart,
+  style: Style,
+  description: Description,
+  feedback = '',
+): Figure {
   // A guess, the user's layout and labels on the lines all refer to one pair of axes.
   const isSingle = given.answer !== undefined || style.showlegend === false || hasAttributes(style.layout);
   const facets = isSingle
@@ -39,13 +47,17 @@ export function createLineChart(given: LineChart, style: Style, description: Des
     facets && !current.isPanel
       ? drawFacets(chart, facets, current)
       : drawLineChart(current.isPanel ? plain : chart, current);
-  return createFigure(description, {
-    style,
-    draw,
-    resizable: true,
-    hasFacets: facets !== undefined,
-    chart: unsplit,
-  });
+  const caption = noteClusters(description.caption, [chart]) + feedback;
+  return createFigure(
+    { ...description, caption },
+    {
+      style,
+      draw,
+      resizable: true,
+      hasFacets: facets !== undefined,
+      chart: unsplit,
+    },
+  );
 }
 
 /** Options that were given through the layout leave empty objects behind. */

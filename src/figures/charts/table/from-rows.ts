@@ -113,6 +113,7 @@ export function tabulateRows(
       const { length } = point.indices;
       return {
         key: { ...point.key, [QUANTITY]: label },
+        rows: point.indices.map((index) => rows[index] as PointRow),
         ...locate(point, i),
         value: results[i] === null ? null : (values[quantity]?.[i] ?? null),
         ...(length > 1

@@ -29,7 +29,7 @@ import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixe
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
-import { chooseExactSources, type ExactAt, type ExactSource, readParameter } from './solve-lines.js';
+import { chooseExactSources, type ExactFormula, type ExactSource, readParameter } from './solve-lines.js';
 import { type Entry, QUANTITY, SWEEP, type Table } from './table.js';
 
 /** A sweep in a plot. The label is empty if there is no other sweep to tell it from. */
@@ -53,7 +53,7 @@ export interface Recorded<Outcome extends string = string> {
 /** The options of `lossCurve` that choose what to take from the sweeps. */
 export interface Selection {
   readonly outcomes?: string | readonly string[];
-  readonly exact?: false | ExactAt<string>;
+  readonly exact?: false | ExactFormula<string>;
   readonly recorded?: Recorded;
   readonly failure?: boolean;
   readonly level?: number;
@@ -142,7 +142,7 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
     const groups = [
       ...groupBy(sweep.points, (point) => JSON.stringify(pickOthers(sweep, point, x))).values(),
     ].map((points) => points.sort((a, b) => readParameter(a, x) - readParameter(b, x)));
-    const sources = chooseExactSources(sweep, x, groups, selection.exact);
+    const sources = chooseExactSources(sweep, x, groups, selection.exact, outcomes[0] as string);
     for (const outcome of outcomes) {
       for (const [i, group] of groups.entries()) {
         const points = group.filter(({ sample }) => Object.hasOwn(sample, outcome));

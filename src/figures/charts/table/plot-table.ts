@@ -69,6 +69,8 @@ export interface TableOptions {
   readonly marks?: readonly Mark[] | undefined;
   /** A user's formulas, in place of the table's exact values. */
   readonly formulas?: readonly (((x: number) => number) | null)[];
+  /** Replaces the first formula. It also gets the columns in which all rows of a line agree. */
+  readonly lineFormula?: ((columns: Parameters, x: number) => number) | undefined;
   readonly evaluateGuess?: (lines: readonly Line[], series: readonly Series[]) => Feedback;
 }
 
@@ -132,19 +134,16 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const empty = split.filter((line) => !lines.includes(line));
   const description = { table, lines, empty, chart, style, quantities: { x: table.xQuantity, y: yQuantity } };
   const opening = describeOpening(description);
-  const figure = createLineChart(chart, style, {
+  const feedback = guessed.answer === undefined ? '' : ` ${guessed.answer}${more}`;
+  const parts = {
     name: options.name ?? table.name,
     alt: formatAltText(description) + level.alt + notice,
-    caption:
-      formatCaption(description, opening) +
-      level.caption +
-      notice +
-      (guessed.answer === undefined ? '' : ` ${guessed.answer}${more}`),
+    caption: formatCaption(description, opening) + level.caption + notice,
     crossings: level.crossings,
     rows: table.rows,
     sources: table.sources,
-  });
-  return recordOpening(figure, opening);
+  };
+  return recordOpening(createLineChart(chart, style, parts, feedback), opening);
 }
 
 const FAILURE_PROBABILITY: Quantity = { noun: 'failure probability' };
@@ -166,7 +165,7 @@ function renameAsFailure(entry: Entry): Entry {
 }
 
 /** A formula belongs to a quantity, unless there are more formulas than quantities: then each belongs to a line. */
-function applyFormulas(lines: readonly Line[], { formulas = [] }: TableOptions): Line[] {
+function applyFormulas(lines: readonly Line[], { formulas = [], lineFormula }: TableOptions): Line[] {
   if (formulas.length > lines.length) {
     throw new ArgumentError(
       `The option \`exact\` has ${formulas.length} functions, but curve() draws ${formatQuantity(lines.length, 'line')}. Give at most one per line.`,
@@ -174,12 +173,21 @@ function applyFormulas(lines: readonly Line[], { formulas = [] }: TableOptions):
   }
   const quantities = distinct(lines.map(({ key }) => key[QUANTITY]));
   return lines.map((line, i) => {
-    const at = formulas[formulas.length > quantities.length ? i : quantities.indexOf(line.key[QUANTITY])];
+    const index = formulas.length > quantities.length ? i : quantities.indexOf(line.key[QUANTITY]);
+    const at = lineFormula && index === 0 ? lineFormula.bind(null, findCommonColumns(line)) : formulas[index];
     if (at) return { ...line, exact: { at, isContinuous: true, origin: 'given' } };
     // A closed form may cover only some outcomes or sizes.
     const known = line.entries.map(({ x }) => Number.isFinite(line.exact?.at(x)));
     return known.includes(false) ? { ...line, exact: undefined } : line;
   });
+}
+
+function findCommonColumns({ entries }: Line): Parameters {
+  const [first = {}, ...others] = entries.flatMap(({ rows = [] }) => rows);
+  const common = Object.entries(first).filter(([name, value]) =>
+    others.every((row) => Reflect.get(row, name) === value),
+  );
+  return Object.fromEntries(common) as Parameters;
 }
 
 /**

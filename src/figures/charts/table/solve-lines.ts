@@ -16,6 +16,15 @@ export type ExactAt<Outcome extends string> = (parameters: Parameters) => {
   readonly [name in Outcome]?: number;
 };
 
+/** A user's formula for the probability of the first plotted outcome, or for that of each outcome by its name. */
+export type ExactFormula<Outcome extends string> = {
+  // Method syntax is bivariant, so the argument may be declared as { loss: number }.
+  bivarianceHack(parameters: {
+    // biome-ignore lint/suspicious/noExplicitAny: a parameter is a number or a word, and `1 - row.loss` must compile
+    readonly [name: string]: any;
+  }): number | { readonly [name in Outcome]?: number };
+}['bivarianceHack'];
+
 /** Exact probabilities with their origin: the solved protocol, a closed form, or the option `exact`. */
 export interface ExactSource {
   readonly origin: Exact['origin'];
@@ -36,11 +45,12 @@ export function chooseExactSources(
   sweep: Sweep,
   x: string,
   lines: readonly Points[],
-  exact: false | ExactAt<string> | undefined,
+  exact: false | ExactFormula<string> | undefined,
+  firstOutcome: string,
 ): ExactSource[] {
   if (exact === false) return [];
   if (exact !== undefined) {
-    const exactAt = validateExact(exact);
+    const exactAt = validateExact(exact, firstOutcome);
     return lines.map(() => ({ origin: 'given', exactAt, between: true }));
   }
   const { exactAt } = sweep;
@@ -51,18 +61,21 @@ export function chooseExactSources(
   });
 }
 
-function validateExact(exact: ExactAt<string>): ExactAt<string> {
+/** Wraps a user's formula so that it checks its results, and gives a plain number to `outcome`. */
+export function validateExact(exact: ExactFormula<string>, outcome: string): ExactAt<string> {
   checkFunction('exact', exact, 'of the parameters, or false');
   return (parameters) => {
     const answer: unknown = exact(parameters);
-    const wanted = '`exact` must return a probability for each outcome, such as { success: 0.9 }';
-    if (typeof answer !== 'object' || answer === null) {
-      throw new ArgumentError(`${wanted}, but returned ${formatValue(answer)}.`);
-    }
-    for (const [outcome, value] of Object.entries(answer)) {
-      if (value === undefined || Number.isFinite(value)) continue;
-      throw new ArgumentError(`${wanted}, but returned ${formatValue(value)} for '${outcome}'.`);
-    }
+    const refuse = (returned: string): never => {
+      const given = Object.entries(parameters).map(([name, value]) => `${name}: ${formatValue(value)}`);
+      throw new ArgumentError(
+        `\`exact\` must return a probability, as in (row) => 1 - row.loss, or one for each outcome, such as { success: 0.9 }, but returned ${returned}. Its argument was { ${given.join(', ')} }.`,
+      );
+    };
+    if (Number.isFinite(answer)) return { [outcome]: answer as number };
+    if (typeof answer !== 'object' || answer === null) return refuse(formatValue(answer));
+    for (const [name, value] of Object.entries(answer))
+      if (value !== undefined && !Number.isFinite(value)) refuse(`${formatValue(value)} for '${name}'`);
     return answer as ReturnType<ExactAt<string>>;
   };
 }

@@ -43,6 +43,8 @@ export interface Entry {
   readonly isOwn?: boolean;
   /** The sample or row that has the value. */
   readonly source: object;
+  /** All rows of the point, unless the table comes from a sweep. */
+  readonly rows?: readonly object[];
   readonly exact?: Exact | undefined;
   /** Whether it belongs to an earlier sweep with more trials. */
   readonly isRecorded?: boolean;
