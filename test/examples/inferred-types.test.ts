@@ -5,6 +5,7 @@ import { prepareReview } from '../../kernel/test/diagnostics/review-cells.js';
 const SETUP = `
 import { always, atEnd, booksAgree, compare, cutAt, cutWhen, eventually, explore, historyOf, machine, moneyIn, readRows, role, run } from 'quorumlab';
 import { sample, snapshot, snapshotIn, snapshotOf, sometimes, sweep, system, table, tolerance, totalIn, type End, type System } from 'quorumlab';
+import { lossCurve, type Outcomes, twoGeneralsResend } from 'quorumlab';
 type Worker = { served: boolean };
 const worker = machine<Worker, never>({ state: () => ({ served: true }) });
 const bank = run(snapshot({ nodes: 3, loss: 0 }));
@@ -15,7 +16,49 @@ const READS_STATE = '({ nodes }) => nodes.every((node) => node.state.served)';
 const SYSTEM = `system({ nodes: 2, role: worker, outcomes: { done: ${READS_STATE} } })`;
 const BUILDER = `({ nodes }) => ${SYSTEM.replace('nodes: 2', 'nodes')}`;
 
+const declareOutcome = (outcome: string): string =>
+  `const typed: Outcomes<'some', unknown> = { some: ${outcome} };`;
+
+const OUTCOMES_OF_1_6 = [
+  'typed.some(bank.end)',
+  'Object.values(typed).every((holds) => holds(bank.end))',
+  'const plain: { some: (end: End) => boolean } = typed;',
+  `${SYSTEM}.outcomes.done(bank.end)`,
+].map((use) => declareOutcome('(end) => end.nodes.length > 0') + use);
+
+const OUTCOMES_OF_1_7 = [
+  '(end, { inputs }) => inputs.length === end.nodes.length',
+  '(end, given) => given.nodes === end.nodes.length',
+  '(end: End, given: System) => given.nodes === end.nodes.length',
+  '(end: End, given?: System) => given?.nodes === end.nodes.length',
+  '(end: End, quorum?: number) => end.nodes.length >= (quorum ?? 2)',
+].map(
+  (outcome) =>
+    `${declareOutcome(outcome)} const own = system({ nodes: 2, role: worker, outcomes: typed }); typed.some(bank.end, own); own.outcomes.some(bank.end, own); sample({ ...own, outcomes: { ...own.outcomes, more: (end, given) => given?.nodes === 2 } })`,
+);
+
+/** The rewrites in the upgrade steps. */
+const UPGRADED_OUTCOMES = [
+  'system({ nodes: 2, role: worker, outcomes: { enough: (end: End, quorum: number = 3) => end.nodes.length >= quorum } })',
+  `[bank.end].filter((end) => ${SYSTEM}.outcomes.done(end))`,
+];
+
+const FORMULAS = [
+  'exact: (row) => 1 - row.loss ** row.tries',
+  "exact: ({ loss }) => 1 - loss, outcomes: 'success'",
+  'exact: () => 0.5',
+  'exact: (row: { loss: number; tries: number }) => 1 - row.loss ** row.tries',
+  "exact: (row) => (row.protocol === 'mine' ? 1 - row.loss : {})",
+  'exact: (row) => ({ success: 1 - row.loss })',
+  'exact: ({ loss }) => ({ success: 1 - (loss as number) })',
+].map((options) => `lossCurve(compare(twoGeneralsResend, { tries: [1, 3], loss: [0, 1] }), { ${options} })`);
+
 const ACCEPTED = [
+  ...OUTCOMES_OF_1_6,
+  ...OUTCOMES_OF_1_7,
+  ...UPGRADED_OUTCOMES,
+  ...FORMULAS,
+  'lossCurve(sweep(twoGeneralsResend, { loss: [0, 1] }), { exact: (row) => 1 - row.loss })',
   'system({ nodes: 2, role: worker, outcomes: { valid: ({ nodes }, { inputs }) => inputs.some((one) => one === nodes[0].decided) } })',
   'const enough = (end: End, quorum = 2) => end.nodes.length >= quorum; sample(system({ nodes: 2, role: worker, outcomes: { enough } })).enough.rate',
   `compare(${BUILDER}, { nodes: 2 })`,
@@ -47,6 +90,7 @@ const ACCEPTED = [
 ];
 
 const MISSPELT = [
+  declareOutcome('(end, given) => given.inputss.length > 0'),
   `sweep(${BUILDER}, { nodes: 2 }).points[0].sample.donne`,
   `sample(${SYSTEM}).donne`,
   `system<'done', Worker>({ nodes: 2, role: worker, outcomes: { done: (end) => end.nodes[0].state.serve } })`,
