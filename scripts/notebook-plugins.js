@@ -1,4 +1,5 @@
 /** JupyterLab plugins for `npm start` and the site. They run as they are, without a build. */
+import { createAnswerPlugin } from './answer-plugin.js';
 import { createFigurePlugin } from './figure-plugin.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
@@ -70,6 +71,7 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
         document.head.append(Object.assign(document.createElement('style'), { textContent: css }));
       },
     },
+    createAnswerPlugin(name),
     await createFigurePlugin(name, getSharedModule, locateFace),
   ];
 }

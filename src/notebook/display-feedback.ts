@@ -93,17 +93,18 @@ async function renderFeedback(feedback: Feedback): Promise<MimeBundle> {
   ]);
   const evidence = parts.map(({ html }) => html).join('');
   const isPass = verdict === 'right';
+  const foldsEvidence = isPass && !feedback.caution;
   const box =
     `<div style="border-left:6px solid ${colour};padding:.5em 1em;background:#f7f7f7;color:#1a1a1a">` +
     `<strong style="color:${colour}">${mark} ${heading}</strong> <span>(${score})</span>${isPass ? ' ' : '<br>'}` +
     `${renderMessage(headline, feedback.mistake)}${where.length > 0 ? renderVerbatim(where) : ''}` +
-    `${isPass ? foldDetails(details, evidence) : ''}</div>`;
+    `${isPass ? foldDetails(details, foldsEvidence ? evidence : '') : ''}</div>`;
   const plain = `${mark} ${heading} (${score}). ${headline}`;
   return {
     ...createHtmlBundle(
-      isPass ? box : box + evidence + renderHints(hints),
+      foldsEvidence ? box : box + evidence + renderHints(hints),
       // Plain text cannot be folded.
-      [plain, ...where, ...(isPass ? [] : parts.flatMap(({ text }) => text))].join('\n'),
+      [plain, ...where, ...(foldsEvidence ? [] : parts.flatMap(({ text }) => text))].join('\n'),
     ),
     [VERDICT_TYPE]: { id, assignment, verdict, points, of },
   };

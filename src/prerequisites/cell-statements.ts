@@ -12,11 +12,16 @@ import {
 } from '../syntax/statement-effects.js';
 import { type Piece, splitCell } from './split-cell.js';
 
+/**
+ * When code runs: with its statement, in a function of the statement, in a function that such a function creates, or in a
+ * handler, which only the engines call.
+ */
+export type Time = 'now' | 'function' | 'inner function' | 'handler';
+
 /** One occurrence of a top-level variable. */
 export interface Use {
   readonly name: string;
-  /** When it is read: as its statement runs, in a function that anything may call, or in a handler, which the engines call. */
-  readonly time: 'now' | 'function' | 'handler';
+  readonly time: Time;
   /** Whether it or one of its methods is called. */
   readonly isCalled: boolean;
   /** Whether its value is put into a variable or a literal as it is. */
@@ -30,9 +35,7 @@ export interface Change {
   readonly name: string | null;
   /** What changes: the variable, its object, an object within that, or the state of a closure. */
   readonly of: 'variable' | 'object' | 'part' | 'closure';
-  readonly time: Use['time'];
-  /** Whether it is in a function that another function creates. */
-  readonly isInner: boolean;
+  readonly time: Time;
 }
 
 export interface CellStatement {
@@ -152,11 +155,10 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
       uses: uses.map((node) => describeUse(node, parents)),
       types: erased.filter((name) => !declares.includes(name) && isType(name)),
       changes: writes.map(({ node, name, target, isLocal }): Change => {
-        const isInner = hasAncestor(node, parents, (one) => isInnerFunction(one, parents));
-        const place = { name, time: findTime(node, parents), isInner };
-        if (isLocal) return { ...place, of: 'closure' };
-        if (!target) return { ...place, of: 'variable' };
-        return { ...place, of: findRoot(target) === target ? 'object' : 'part' };
+        const time = findTime(node, parents);
+        if (isLocal) return { name, time, of: 'closure' };
+        if (!target) return { name, time, of: 'variable' };
+        return { name, time, of: findRoot(target) === target ? 'object' : 'part' };
       }),
       calls,
       isFresh: declarators.every(
@@ -238,13 +240,14 @@ const isDeferred = (node: SyntaxNode, parents: Parents): boolean =>
   parents.get(node)?.callee !== node;
 
 const isInnerFunction = (node: SyntaxNode, parents: Parents): boolean =>
-  isDeferred(node, parents) && findTime(node, parents) !== 'now';
+  isDeferred(node, parents) && hasAncestor(node, parents, (one) => isDeferred(one, parents));
 
-function findTime(node: SyntaxNode, parents: Parents): Use['time'] {
+function findTime(node: SyntaxNode, parents: Parents): Time {
   const holdsHandlers = (one: SyntaxNode): boolean =>
     buildsRole(one) || (one.key as SyntaxNode | undefined)?.name === 'outcomes';
   const isHandler = (one: SyntaxNode): boolean =>
     isDeferred(one, parents) && hasAncestor(one, parents, holdsHandlers);
   if (hasAncestor(node, parents, isHandler)) return 'handler';
+  if (hasAncestor(node, parents, (one) => isInnerFunction(one, parents))) return 'inner function';
   return hasAncestor(node, parents, (one) => isDeferred(one, parents)) ? 'function' : 'now';
 }

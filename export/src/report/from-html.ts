@@ -79,7 +79,8 @@ const TAG_STYLES: readonly [RegExp, TextStyle][] = [
 const CONTAINERS =
   /^(p|div|section|article|aside|header|footer|center|figure|figcaption|caption|summary|details|dl|dt|dd|li|blockquote)$/;
 /** The labels of folded sections that a report leaves out. The story repeats a table of rounds, and the last holds the details of a check that passed. */
-const LEFT_FOLDED = /^((hint|solution)s?[\s\d.:]*|How to win|The story, round by round|What was checked)$/i;
+const LEFT_FOLDED =
+  /^((hint|solution)s?[\s\d.:]*|How to win|Play or save an attack|The story, round by round|What was checked)$/i;
 /** The label and the verdict of the folded answer to a claim. */
 const CLAIM_ANSWER = /^\s*Answer\s*(True|False)\./;
 const UNPRINTABLE = /^(script|iframe|object|embed|video|audio|canvas|input|select|progress|meter|math)$/;

@@ -4,7 +4,7 @@ import * as library from '../../../dist/index.js';
 import { displaySymbol } from '../../../dist/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
 import { applyEdits, type Edit, evaluateAfter } from '../shared/edit-cell.js';
-import { BROADCAST_DESIGNS, COMMANDER_FIRST } from './broadcast-designs.js';
+import { BROADCAST_DESIGNS, BROADCAST_RIVALS, COMMANDER_FIRST } from './broadcast-designs.js';
 
 const { check, machine } = library;
 type Size = library.ProtocolSize;
@@ -67,4 +67,10 @@ test('a value that is not declared is an error in the answer', () => {
 test('an attack is shown as a table of rounds', async () => {
   const shown = await checkEdited(['else if (!me.isSure)', 'else'])[displaySymbol]();
   expect(shown['text/plain']).toMatch(/With n = 4 and k = 1, .*\nTable of rounds/);
+});
+
+test('an attack at a larger size is shown below the tick, and is not folded', async () => {
+  const shown = await checkCell(BROADCAST_RIVALS['needs n / 2 + 1 in both votes'])[displaySymbol]();
+  expect(shown['text/plain']).toMatch(/^✓ right .*With n = 8 and k = 2, .*\nTable of rounds/);
+  expect(String(shown['text/html']).replace(/<details>.*?<\/details>/gs, '')).toContain('Table of rounds');
 });
