@@ -68,3 +68,6 @@ export function alignColumns(rows: readonly (readonly string[])[], right: readon
       .trimEnd(),
   );
 }
+
+/** Sets off a user's label in a sentence, where one such as "No deputy" would change the meaning. */
+export const quoteLabel = (label: string): string => `“${label}”`;

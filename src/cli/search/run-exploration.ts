@@ -55,7 +55,8 @@ export async function runExploration(
   return {
     text: flags.json
       ? `${JSON.stringify(toJson(result, seconds, showsCoverage))}\n`
-      : formatExploration(result, faults, seconds, reduce) + (showsCoverage ? formatCoverage(result) : ''),
+      : formatExploration(result, faults, seconds, reduce, { explored: system }) +
+        (showsCoverage ? formatCoverage(result) : ''),
     stopped: exploration.stopped === 'interrupted' ? formatStopReason(exploration) : '',
     open: isOpen ? `${cutOff}. Some verdicts are open${advice}.` : '',
   };

@@ -350,6 +350,7 @@ function* runSearch<Outcome extends string>(
   const found = attachDisplay('explore', warning === '' ? result : { warning, ...result }, {
     ...options,
     reduce,
+    explored: given,
   });
   const isWhole = !isSymmetric && reduce.partialOrder !== true;
   return rememberSetup(found, { system, rules, reductionOf, isWhole, constraint: givenConstraint });

@@ -30,6 +30,8 @@ export interface UnprovenPoint extends Unproven {
   /** The values that differ from their defaults. */
   readonly given: Parameters;
   readonly defaults: Parameters;
+  /** For a row of `compare`: the call that searches for an attack at this size. */
+  readonly search?: string;
 }
 
 /** A result outside the proven range. */
@@ -114,9 +116,14 @@ const MAX_LISTED_POINTS = 8;
 export const removeNotice = (warning: string): string => (warning.split(NOTICE_START)[0] as string).trim();
 
 const ADVICE = '; compare() tests it against the faults that you name';
+const SEARCH_ADVICE = ' To search for an attack, run ';
 
 /** The notice for the reader of a report: on one line, and without the advice for its author. */
-export const removeAdvice = (notice: string): string => notice.replaceAll(ADVICE, '').replace(/\n */g, ' ');
+export const removeAdvice = (notice: string): string =>
+  notice
+    .replaceAll(ADVICE, '')
+    .replace(new RegExp(`${SEARCH_ADVICE}.*`, 'g'), '')
+    .replace(/\n */g, ' ');
 
 /** One sentence for each experiment with results that show no failure, or null if there are none. */
 export function formatNotice(results: readonly UnprovenResult[]): string | null {
@@ -135,9 +142,13 @@ function describeExperiment(results: readonly UnprovenResult[]): string {
   const points = results.map(({ point }) => point);
   const checked = distinct(results.flatMap(({ failed }) => Object.keys(failed)));
   const subject = results.some(isPartial) ? `of ${formatList(checked.map((name) => `'${name}'`))} ` : '';
+  const compared = points.filter((point) => point.search);
+  // A single loyal node cannot disagree, so there may be no attack at such a size.
+  const { search } =
+    compared.find(({ given }) => Number(given.nodes) - Number(given.traitors) > 1) ?? compared[0] ?? {};
   return (
     `${NOTICE_START}${subject}was found in ${points[0]?.experiment}${describePoints(points)}, but that is outside its proven range ` +
-    `(${distinct(points.map(({ range }) => range)).join('; ')})${ADVICE}.`
+    `(${distinct(points.map(({ range }) => range)).join('; ')})${search ? `.${SEARCH_ADVICE}${search}` : ADVICE}.`
   );
 }
 

@@ -25,6 +25,7 @@ import { warnOfFraction } from './check-units.js';
 import {
   type DataPoint,
   type Level,
+  mentionLine,
   type Plotted,
   type PlottedLine,
   spreadValues,
@@ -42,6 +43,7 @@ export interface LevelReport {
 /** How a line relates to the level. */
 interface Finding {
   readonly label: string;
+  readonly namesProtocol: boolean;
   readonly isExact: boolean;
   readonly points: readonly GridPoint[];
   readonly passages: readonly Passage[];
@@ -129,7 +131,9 @@ export function drawPlainLevel(given: number | undefined, plotted: Plotted, unit
   });
   const reached = found.flatMap(({ x, ...spot }) => (x === undefined ? [] : { ...spot, x, low: x, high: x }));
   const text = found.map(({ hover }) => ` ${hover}.`).join('');
-  const places = reached.map(({ x, series }) => `${format(x)} for ${lines[series]?.label}`);
+  const places = reached.map(
+    ({ x, series }) => `${format(x)} for ${mentionLine(lines[series] as PlottedLine)}`,
+  );
   const others = reached.length < found.length ? '; no other line reaches it' : '';
   const crossings = reached.map(({ line: _, ...spot }) => ({
     ...spot,
@@ -186,7 +190,11 @@ const SCAN_POINTS = 101;
 /** The chance of rejecting a user's formula although it is right. */
 const FORMULA_RISK = 1e-4;
 
-function findPassages({ label, values, exact }: PlottedLine, level: number, { x, style }: Plotted): Finding {
+function findPassages(
+  { label, namesProtocol = false, values, exact }: PlottedLine,
+  level: number,
+  { x, style }: Plotted,
+): Finding {
   // A formula that misses the data must not stand in for them.
   const isKnown =
     exact !== undefined &&
@@ -209,7 +217,7 @@ function findPassages({ label, values, exact }: PlottedLine, level: number, { x,
       joint: widenInterval(value, (risk) => risk / values.length),
     }));
   const { y: farthest } = points.reduce((a, b) => (Math.abs(b.y - level) > Math.abs(a.y - level) ? b : a));
-  const finding = { label, points, farthest };
+  const finding = { label, namesProtocol, points, farthest };
   if (isKnown && exact.isContinuous) {
     const places = values.map((value) => value.x);
     const spread = spreadValues(places[0] as number, places.at(-1) as number, SCAN_POINTS, false);
@@ -250,11 +258,13 @@ function summarizeCrossings(
 ): string | null {
   if (findings.length < 2) return null;
   const simple = findings.filter(({ passages }) => passages.length === 1);
-  const places = simple.map((one) => `${describePlace(one.passages[0] as Passage, x, one)} for ${one.label}`);
+  const places = simple.map(
+    (one) => `${describePlace(one.passages[0] as Passage, x, one)} for ${mentionLine(one)}`,
+  );
   const rings = places.length > 0 ? ` Rings mark where the lines cross ${label}: ${formatList(places)}.` : '';
   const others = findings
     .filter((one) => !simple.includes(one))
-    .map((one) => ` The line for ${one.label} ${describeFinding(one, x, level, label)}.`);
+    .map((one) => ` The line for ${mentionLine(one)} ${describeFinding(one, x, level, label)}.`);
   return rings + others.join('');
 }
 

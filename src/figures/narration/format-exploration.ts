@@ -1,12 +1,15 @@
+import { hasTossingRoles, tossesInputs } from '../../engines/changed-copies.js';
 import type { Exploration, Verdict } from '../../engines/explore/explore.js';
 import type { ReduceOptions } from '../../engines/explore/reduction/plan-reductions.js';
 import { formatPrintedLines, listSteps } from '../../engines/results/list-steps.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
+import type { System } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
 import { formatCount, formatList } from '../../util/format-text.js';
 import { formatHeading, formatQuantity } from '../core/format-text.js';
+import { describeScope } from './describe-scope.js';
 import { describeMessage, describeValue } from './describe-value.js';
 
 /** Formats the result of an exploration as text, with its duration if that is known. */
@@ -15,13 +18,13 @@ export function formatExploration(
   faults: ExploreFaults,
   seconds: number | null,
   reduce: ReduceOptions = {},
-  from: readonly Move[] = [],
+  { from = [], explored }: { readonly from?: readonly Move[] | undefined; readonly explored?: System } = {},
 ): string {
   const { system, parameters, states, transitions, depth, properties } = exploration;
   const lines = [
     formatHeading({ name: system, parameters }, formatFaults(faults)),
     '',
-    ...formatSearched(exploration, from.length > 0),
+    ...formatSearched(exploration, from.length > 0, explored),
     `${formatQuantity(states, 'state')}, ${formatQuantity(transitions, 'transition')}, ` +
       `depth ${formatCount(depth)}${formatElapsedTime(seconds)}`,
     `${formatStopReason(exploration)}.`,
@@ -37,6 +40,7 @@ export function formatExploration(
 function formatSearched(
   { properties, faults, ownTraitors, coverage, hasDecision }: Exploration,
   isResumed: boolean,
+  explored: System | undefined,
 ): string[] {
   const passes = properties.filter(({ moves }) => moves === null);
   if (passes.length === 0) return [];
@@ -51,9 +55,17 @@ function formatSearched(
       : `Never ran${scope}: ${coverage.neverRan.join('; ')}`;
   const isVacuous =
     !hasDecision && !isResumed && passes.some(({ name }) => DECISION_PROPERTIES.includes(name));
+  const mayCrash = formatFaults({ crash: faults.crash ?? 0 }).length > 0;
   return [
-    `Searched with any delays and timer lengths, and ${allowed.join(' and ') || 'no faults'}. ${handlers}.${isVacuous ? ' No node decided.' : ''}`,
+    `Searched with any delays and timer lengths, and ${allowed.join(' and ') || 'no faults'}${explored ? describeInputs(explored) : ''}. ` +
+      `${mayCrash ? 'Crashes come between steps, never inside a handler. ' : ''}${handlers}.${isVacuous ? ' No node decided.' : ''}`,
   ];
+}
+
+function describeInputs(system: System): string {
+  if (tossesInputs(system) || hasTossingRoles(system)) return ', for all inputs that the nodes can toss';
+  const { inputs } = system;
+  return inputs.every((input) => input === null) ? '' : `, ${describeScope({ values: null, inputs })}`;
 }
 
 export function describeOwnTraitors(nodes: readonly number[] = []): string[] {

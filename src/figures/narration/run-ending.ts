@@ -5,7 +5,7 @@ import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import { markStoppedNodes } from '../../engines/question/faulty-nodes.js';
 import { runSystems } from '../../engines/simulate/result-provenance.js';
 import { createRunner, type Run, type RunEvent } from '../../engines/simulate/run.js';
-import { experimentCalls, specifications } from '../../engines/specification.js';
+import { experimentCalls, listOwnOutcomes, specifications } from '../../engines/specification.js';
 import { findLoyalRole } from '../../engines/state-space/loyal-roles.js';
 import { measureDeclaredLength } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
@@ -215,9 +215,9 @@ export function nameNodes(nodes: readonly number[], names: readonly string[]): s
 /** A trial of `compare` has its verdict instead, and an outcome says nothing about a run that was cut off. */
 function describeOutcomes({ events, outcomes, finished }: Run): string[] {
   const system = runSystems.get(events);
-  if (!finished || !system || specifications.has(system.outcomes) || replayRecords.has(events)) return [];
-  const verdicts = Object.entries(outcomes).map(
-    ([name, holds]) => `“${name}” ${holds ? 'holds' : 'does not hold'}`,
+  if (!finished || !system || replayRecords.has(events)) return [];
+  const verdicts = listOwnOutcomes(system).map(
+    (name) => `“${name}” ${outcomes[name] ? 'holds' : 'does not hold'}`,
   );
   return verdicts.length > 0 ? [`The condition ${formatList(verdicts)}.`] : [];
 }

@@ -27,7 +27,7 @@ import { phaseKing, type RoundDefinition } from './textbook-protocols.js';
 
 const QUICK = { trials: 20, workers: 1 };
 const VOTES = ['yes', 'no'];
-const ONE_ASSIGNMENT = /only one assignment of inputs.*second argument.*values: \[/;
+const ONE_ASSIGNMENT = /only one assignment of inputs.*second argument.*option `values`/;
 
 const prove = (built: System, options: object = {}) =>
   tolerance(() => built, { nodes: [built.nodes], traitors: [1] }, { strategy: 'crash', ...options });

@@ -29,7 +29,7 @@ import { RoundGame } from '../../../src/play/rounds/round-game.js';
 import { captureWarnings } from '../compare/protocols.js';
 
 const ANY_LOSS = { faults: { lose: 'any' } } as const;
-const ONE_ASSIGNMENT = /only one assignment of inputs.*second argument.*values: \[/;
+const ONE_ASSIGNMENT = /only one assignment of inputs.*second argument.*option `values`/;
 const QUICK = { trials: 20, workers: 1 };
 
 const flooding = (rounds: number) =>

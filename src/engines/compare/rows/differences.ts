@@ -6,7 +6,7 @@
 import { parseDelay, serializeDelay } from '../../../model/network.js';
 import type { End, NodeEnd, System } from '../../../model/system.js';
 import { distinct, groupBy } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatList, quoteLabel } from '../../../util/format-text.js';
 import { runMuted } from '../../../util/mute-console.js';
 import { judgeEnd } from '../../question/criterion.js';
 import { probe } from '../../simulate/check-setup.js';
@@ -36,6 +36,8 @@ export interface Difference {
   readonly labels: readonly string[];
   /** A clause, such as 'the delays differ (Paxos: 1 ms; Raft: 5 to 15 ms)'. */
   readonly text: string;
+  /** Replaces the clause in a caption, whose first sentence has the details. */
+  readonly summary?: string;
 }
 
 const REMEDIES: Record<FactName, string> = {
@@ -83,7 +85,7 @@ function findMislabelled(rows: readonly RowDetails[]): Difference[] {
   const mismatches = rows.map((row) => describeMismatches(row, followsDelay));
   return FACTS.flatMap((fact) => {
     const text = mismatches.find((one) => fact in one)?.[fact];
-    return text ? { fact, labels: [label], text: `${label} has ${text}` } : [];
+    return text ? { fact, labels: [label], text: `${quoteLabel(label)} has ${text}` } : [];
   });
 }
 
@@ -161,7 +163,13 @@ function describeUnequalFact(fact: keyof typeof PHRASES, group: readonly Describ
   const formatFact = ({ key, text }: Fact) => (fact === 'success' ? `${key} ms` : text);
   const byText = groupBy(group, ({ facts }) => formatFact(facts[fact]) || 'no further faults');
   const parts = Array.from(byText, ([text, rows]) => `${formatList(listLabels(rows))}: ${text}`);
-  return { fact, labels: listLabels(group), text: `${PHRASES[fact]} (${parts.join('; ')})` };
+  const isInOpening = fact === 'nodes' || fact === 'network' || fact === 'faulty nodes';
+  return {
+    fact,
+    labels: listLabels(group),
+    text: `${PHRASES[fact]} (${parts.join('; ')})`,
+    ...(isInOpening && { summary: PHRASES[fact] }),
+  };
 }
 
 /** Unlike the other facts, this may also differ between the rows of one protocol, as when only a crash keeps it talking. */
@@ -232,7 +240,7 @@ function compareCriteria(rows: readonly RowDetails[], other: RowDetails): Differ
     const isOwnSuccess = accepts(own, witness.system, witness.end);
     if (isOwnSuccess === accepts(other.setup, witness.system, witness.end)) continue;
     const [lenient, strict] = isOwnSuccess ? [label, other.label] : [other.label, label];
-    const text = `a run in which ${witness.description} is a success for ${lenient}, but not for ${strict}`;
+    const text = `a run in which ${witness.description} is a success for ${quoteLabel(lenient)}, but not for ${quoteLabel(strict)}`;
     return { fact: 'success', labels: [label, other.label], text };
   }
   return undefined;

@@ -1,4 +1,7 @@
 /* Names one protocol of a comparison, with the settings that all its rows share. */
+
+import { findBuilder } from '../../../engines/changed-copies.js';
+import { FAULTS } from '../../../engines/compare/options.js';
 import type { RowDetails } from '../../../engines/compare/rows/rows.js';
 import { listLossSettings } from '../../../engines/simulate/result-provenance.js';
 import { specifications } from '../../../engines/specification.js';
@@ -39,6 +42,17 @@ export function describeCompared(
   };
 }
 
+/** Whether no row has a fault, although a protocol has one by default, which it keeps in `sample`. */
+export function omitsDefaultFaults(rows: readonly RowDetails[]): boolean {
+  const hasDefaultFault = ({ setup }: RowDetails): boolean => {
+    const parameters = findBuilder(setup.system)?.parameters;
+    return [...FAULTS, 'crash', 'probability'].some((name) => Number(parameters?.[name]?.default) > 0);
+  };
+  const isFaultless = (row: RowDetails): boolean =>
+    FAULTS.every((name) => !row.point[name]) && describeFaults([{ ...row, point: {} }], {}).length === 0;
+  return rows.some(hasDefaultFault) && rows.every(isFaultless);
+}
+
 const select = (values: Values, isKept: (name: string, value: unknown) => boolean): Values =>
   Object.fromEntries(Object.entries(values).filter(([name, value]) => isKept(name, value)));
 
@@ -72,6 +86,8 @@ function listValues(row: RowDetails, isAlone: boolean): Values {
 }
 
 function describeDesign(rows: readonly RowDetails[]): string {
+  const design = specifications.get(findBuilder((rows[0] as RowDetails).setup.system) ?? {})?.design;
+  if (design) return design;
   const depths = distinct(rows.flatMap(({ depth }) => depth ?? []));
   if (depths.length === 0) return '';
   const markers = listMarkers(rows);

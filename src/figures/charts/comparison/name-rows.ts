@@ -2,7 +2,7 @@
 import type { RowDetails } from '../../../engines/compare/rows/rows.js';
 import { findExperiment } from '../../../engines/specification.js';
 import { distinct } from '../../../util/collections.js';
-import { formatList } from '../../../util/format-text.js';
+import { formatList, quoteLabel } from '../../../util/format-text.js';
 import { formatSettings } from '../../core/format-text.js';
 import { OWN_SYSTEM } from '../axis-titles.js';
 import { nameProtocol } from '../describe-subject.js';
@@ -10,11 +10,15 @@ import { nameProtocol } from '../describe-subject.js';
 /** Returns the name of a row's built-in experiment, or `OWN_SYSTEM`. */
 export const identifyRow = ({ setup }: RowDetails): string => findExperiment(setup.system) ?? OWN_SYSTEM;
 
-/** Empty if the user has given the protocol no name. */
-export const nameCompared = (row: RowDetails): string => nameProtocol(row.subject, identifyRow(row));
+/** Names a protocol in a sentence, in quotes if the name is the user's. Empty if it has none. */
+export function nameCompared(row: RowDetails): string {
+  const experiment = identifyRow(row);
+  const name = nameProtocol(row.subject, experiment);
+  return name === '' || row.subject === experiment ? name : quoteLabel(name);
+}
 
 export const listLabels = (rows: readonly RowDetails[]): string =>
-  formatList(distinct(rows.map((row) => nameCompared(row) || row.label)));
+  formatList(distinct(rows.map((row) => nameCompared(row) || quoteLabel(row.label))));
 
 /** Names a row by what tells it from the others, such as 'Paxos, 5 nodes'. */
 export function namePoint(

@@ -1,5 +1,6 @@
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { distinct } from '../../../util/collections.js';
+import { quoteLabel } from '../../../util/format-text.js';
 import {
   formatNumeral,
   formatSetting,
@@ -165,6 +166,8 @@ export interface PlottedLine {
   /** Identifies the line in `crossings`. */
   readonly name: string;
   readonly label: string;
+  /** Whether the label has the name of a protocol. */
+  readonly namesProtocol?: boolean;
   /** In the order in which they are joined. */
   readonly values: readonly DataPoint[];
   readonly exact: Exact | undefined;
@@ -292,3 +295,9 @@ export function complementValue(value: Value): Value {
 
 export const nameFailure = (outcome: string): string =>
   outcome === 'success' ? 'failure' : `not ${outcome}`;
+
+/** Names a line in a sentence. */
+export const mentionLine = ({
+  label,
+  namesProtocol,
+}: Pick<PlottedLine, 'label' | 'namesProtocol'>): string => (namesProtocol ? quoteLabel(label) : label);

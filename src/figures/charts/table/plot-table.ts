@@ -198,7 +198,7 @@ function findUnproven(entries: readonly Entry[]): Map<Entry, UnprovenResult[]> {
 }
 
 function readLine(
-  { name, label, entries, exact }: Line,
+  { name, label, namesProtocol, entries, exact }: Line,
   table: Table,
   failure: boolean,
   unproven: ReadonlyMap<Entry, unknown>,
@@ -209,7 +209,13 @@ function readLine(
     ...(hasFewAttacks(entry.value) && { caveat: FEW_ATTACKS_KEY }),
     ...(unproven.has(entry) && { caveat: UNPROVEN_KEY }),
   }));
-  return { name, label, values, exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact };
+  return {
+    name,
+    label,
+    namesProtocol,
+    values,
+    exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact,
+  };
 }
 
 function readPoint({ x, value: given, interval, source, runs, isOwn }: Entry, failure: boolean): DataPoint {

@@ -90,6 +90,7 @@ export interface Line {
   readonly name: string;
   /** The parts of the label, one for each column of the key in which the lines differ. */
   readonly factors: readonly string[];
+  readonly namesProtocol: boolean;
   readonly label: string;
   /** The x values at which it has no value. */
   readonly gaps: readonly number[];
@@ -125,6 +126,7 @@ export function splitLines(entries: readonly Entry[], systems: readonly string[]
       key,
       name: formatLineName(varies(QUANTITY) ? key : { ...key, [QUANTITY]: '' }) || quantity,
       factors,
+      namesProtocol: varies('protocol'),
       label: factors.filter(Boolean).join(', ') || quantity,
       gaps: group.flatMap(({ x, value, result }) => (value === null && !result ? x : [])),
       entries: drawn.filter(({ isRecorded }) => !isRecorded),

@@ -1,0 +1,51 @@
+/* The sentence of a caption that says on which inputs the results of `compare` were measured. */
+
+import { hasChosenInputs, tossesInputs } from '../../../engines/changed-copies.js';
+import { formatInputs, isTooLongToShow } from '../../../engines/compare/rows/facts.js';
+import type { RowDetails } from '../../../engines/compare/rows/rows.js';
+import { listOwnOutcomes } from '../../../engines/specification.js';
+import { distinct, groupBy } from '../../../util/collections.js';
+import { formatAssignments } from '../../narration/describe-scope.js';
+
+/**
+ * Completes "Inputs are …" for each row. The text is empty where the inputs need no mention.
+ *
+ * @param claims the caption's sentences on attacks and proofs, which may name a single protocol's fixed inputs already
+ */
+export function describeInputs(
+  rows: readonly RowDetails[],
+  shown: readonly string[],
+  claims: string,
+): Map<RowDetails, string> {
+  const groups = [...groupBy(rows, (row) => `${row.label} ${hasWorstInputs(row)}`).values()];
+  return new Map(
+    groups.flatMap((own) => {
+      const text = describeGroup(own, shown, groups.length === 1 ? claims : '');
+      return own.map((row) => [row, text] as const);
+    }),
+  );
+}
+
+const hasWorstInputs = ({ setup }: RowDetails): boolean => (setup.values?.length ?? 0) > 1;
+
+function describeGroup(rows: readonly RowDetails[], shown: readonly string[], claims: string): string {
+  const first = rows[0] as RowDetails;
+  const { system } = first.setup;
+  if (tossesInputs(system)) return 'random bits';
+  const used = distinct(
+    rows.map(({ totals, setup }) => formatInputs(totals.cast?.inputs ?? setup.system.inputs)),
+  );
+  const list = formatAssignments(used);
+  const outcomes = shown
+    .map((name) => name.replace(/ \(outcome\)$/, ''))
+    .filter((name) => name in first.totals.outcomes);
+  // The search does not look at an outcome, so the inputs need not be the worst for it.
+  if (hasWorstInputs(first))
+    return outcomes.length > 0
+      ? `the worst found for success (${used.length > 1 ? 'depending on the point, ' : ''}${list})`
+      : 'the worst found';
+
+  const showsOwnOutcome = outcomes.some((name) => listOwnOutcomes(system).includes(name));
+  const isNeeded = hasChosenInputs(system) || (showsOwnOutcome && !system.inputs.some(isTooLongToShow));
+  return isNeeded && list !== 'none' && !claims.includes(list) ? `fixed (${list})` : '';
+}
