@@ -340,7 +340,7 @@ test("a protocol that keeps another size than the grid's is pointed out", () => 
   const read = captureWarnings();
   compare({ paxos, referencePaxos, sized: () => paxos({ nodes: 9 }) }, { nodes: 9 }, { trials: 1 });
   // Two leaders and three acceptors.
-  expect(read()).toMatch(/^Warning: .*referencePaxos has 5 nodes where its label says 9[^\n]*$/);
+  expect(read()).toMatch(/^Warning: .*“referencePaxos” has 5 nodes where its label says 9[^\n]*$/);
 });
 
 test('a single input and an unread delay are pointed out', () => {
@@ -348,6 +348,6 @@ test('a single input and an unread delay are pointed out', () => {
   const mine = announce({ inputs: ['retreat', null, null] });
   compare({ mine, paxos }, { nodes: 3, traitors: 0, delay: 'constant:5' }, { limits: { steps: 100 } });
   expect(read()).toMatch(
-    /mine: The result covers only one assignment.*\n.*mine has delays of 1 ms where its label says constant:5/,
+    /mine: The result covers only one assignment.*\n.*“mine” has delays of 1 ms where its label says constant:5/,
   );
 });

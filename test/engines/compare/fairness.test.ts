@@ -56,7 +56,7 @@ test.each([
   [
     { mine: ({ delay }: { delay: number }) => vote({ until: 10 * delay })(five) },
     { delay: 5 },
-    'mine has delays of 1 ms where its label says 5',
+    '“mine” has delays of 1 ms where its label says 5',
   ],
   [{ paxos, raft }, five, 'the delays differ (paxos: 1 ms; raft: 5 to 15 ms)'],
   [{ oralMessages, phaseKing }, {}, 'the numbers of nodes differ (oralMessages: 4; phaseKing: 5)'],
@@ -89,28 +89,28 @@ test.each([
   [
     { broadcast, paxos },
     five,
-    'a run in which 4 of 5 nodes decide is a success for paxos, but not for broadcast',
+    'a run in which 4 of 5 nodes decide is a success for “paxos”, but not for “broadcast”',
   ],
   [
     { some: twoPhaseCommit({ success: someCommit }), all: twoPhaseCommit({ success: allCommit }) },
     {},
-    'a run in which 3 of 4 nodes decide is a success for some, but not for all',
+    'a run in which 3 of 4 nodes decide is a success for “some”, but not for “all”',
   ],
   [
     { mine: twoPhaseCommit({ success: allCommit }), commit },
     { nodes: 4 },
-    "a run in which all nodes decide 'abort' is a success for commit, but not for mine",
+    "a run in which all nodes decide 'abort' is a success for “commit”, but not for “mine”",
   ],
-  [{ fixed: () => vote()({ nodes: 3 }), sized: vote() }, five, 'fixed has 3 nodes where its label says 5'],
+  [{ fixed: () => vote()({ nodes: 3 }), sized: vote() }, five, '“fixed” has 3 nodes where its label says 5'],
   [
     { mine: vote({ faults: { crash: [{ node: 0, at: 0 }] } }) },
     { ...five, crashed: 1 },
-    'mine has 2 crashing nodes where its label says 1',
+    '“mine” has 2 crashing nodes where its label says 1',
   ],
   [
     { mine: ({ delay }: { delay: number }) => vote({ until: 10 * delay })(five) },
     { delay: [1, 2] },
-    'mine has delays of 1 ms where its label says 2',
+    '“mine” has delays of 1 ms where its label says 2',
   ],
 ])('one warning and the caption state a difference: %#', (protocols, grid, text) => {
   const read = captureWarnings();
@@ -120,7 +120,10 @@ test.each([
     .filter((line) => line.includes('Not like for like'));
   expect(warnings).toHaveLength(1);
   expect(warnings[0]).toContain(text);
-  expect(lossCurve(rows, { exact: false }).caption).toContain(text);
+  // The caption's first sentence already has each protocol's size and faults.
+  expect(lossCurve(rows, { exact: false }).caption).toContain(
+    text.replace(/((?:nodes|networks) differ) .*/, '$1.'),
+  );
 });
 
 test.each([

@@ -113,7 +113,7 @@ test('traitors against inputs that are kept and all equal get a warning', () => 
 test("failures that come from a system's own chances or crashes get no warning", () => {
   const read = captureWarnings();
   compare(
-    deliver(() => true, { delay: exponential(1e6) }),
+    deliver(() => true, { delay: exponential(20) }),
     {},
     { ...OPTIONS, until: 1 },
   );

@@ -58,7 +58,7 @@ describe("a system's own outcomes and measures", () => {
       heatMap(rows, { value: 'reached' }),
     ];
     for (const { caption } of figures)
-      expect(caption).toMatch(/Rows of paxos have no (reached|alone), and are left out/);
+      expect(caption).toMatch(/Rows of “paxos” have no (reached|alone), and are left out/);
     expect(Reflect.get(table(rows), Symbol.for('Jupyter.display'))()['text/plain']).toMatch(
       /Alone \(%\) +Mean reached/,
     );

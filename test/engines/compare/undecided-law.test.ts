@@ -156,7 +156,7 @@ test('a protocol without undecided runs is left out beside one that has them', (
     curve(rows, { x: 'protocol', y: 'undecided' }),
     heatMap(rows, { value: 'undecided' }),
   ]) {
-    expect(figure.caption).toContain('For Lock, undecided runs are not measured');
+    expect(figure.caption).toContain('For “Lock”, undecided runs are not measured');
     expect(figure.caption + figure.alt + JSON.stringify(figure.data)).not.toContain('NaN');
     expect(figure.rows.flatMap(Object.values)).not.toContain(Number.NaN);
   }

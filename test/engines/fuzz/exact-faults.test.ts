@@ -243,7 +243,7 @@ test('a commit is judged by its outcome and by agreement, in compare and in tole
     )?.[0],
   ];
   expect(lossCurve(compare(commit(null), { loss: [0, 0.1] }, QUICK)).caption).toContain(
-    'validity is not checked',
+    'covers agreement only',
   );
   expect([judge(null), judge('abort')]).toEqual([
     ['proved', 'proved safe'],
@@ -265,7 +265,7 @@ test('an outcome that cannot be judged with crashes leaves consensus in place', 
   const blocking = () => system({ nodes: 3, role, inputs: [0, 1, 1], outcomes: { success } });
   expect(tolerance(blocking, { nodes: [3], traitors: [1] }, CRASH)[0]?.property).toBe('termination');
   expect(toleranceMap(tolerance(blocking, { nodes: [3] }, ANY_LOSS)).caption).toContain(
-    'validity is not checked',
+    'covers agreement only',
   );
 });
 

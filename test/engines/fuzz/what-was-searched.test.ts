@@ -77,7 +77,7 @@ describe('tolerance', () => {
     expect(JSON.stringify(toleranceMap(idle).data)).toContain('Never ran: on Cancel; timer retry.');
     expect(await display(toleranceTable(idle))).toMatch(/Never ran: on Cancel; timer retry\.$/);
     expect(await display(toleranceTable({ king: rows, hasty: idle }))).toMatch(
-      /Never ran in hasty: on Cancel; timer retry\.$/,
+      /Never ran in “hasty”: on Cancel; timer retry\.$/,
     );
   });
 

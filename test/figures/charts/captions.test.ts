@@ -24,11 +24,11 @@ import {
   pareto,
   paxos,
   paxosRound,
-  phaseKing,
   raft,
   referencePaxos,
   run,
   sample,
+  signedMessages,
   spaceTime,
   sweep,
   system,
@@ -227,8 +227,8 @@ test('a caption gives the extreme value of a line that only seems to be at 0% or
   );
   const plot = (more = {}) => curve(rows, { x: 'nodes', y: 'rate', percent: true, ...more }).caption;
   expect(plot().match(/The line for .*?%\.(?!\d)/g)).toEqual([
-    'The line for Rare is not at 0%, but reaches 1.9%.',
-    'The line for Nearly is not at 100%, but falls to 98.5%.',
+    'The line for “Rare” is not at 0%, but reaches 1.9%.',
+    'The line for “Nearly” is not at 100%, but falls to 98.5%.',
   ]);
   expect(plot({ yType: 'log' })).not.toContain('is not at');
 });
@@ -239,14 +239,14 @@ test('the extreme value of such a line is that of its exact curve, and is never 
   );
   const exact = [() => 4e-6, () => 0.999996, () => 0.5];
   const { caption } = curve(rows, { x: 'nodes', y: 'rate', percent: true, exact });
-  expect(caption).toContain('The line for Never is not at 0%, but reaches 0.0004%.');
-  expect(caption).toContain('The line for Always is not at 100%, but falls to 99.9996%.');
+  expect(caption).toContain('The line for “Never” is not at 0%, but reaches 0.0004%.');
+  expect(caption).toContain('The line for “Always” is not at 100%, but falls to 99.9996%.');
 
   const flat = [() => 0, () => 1, () => 0.5];
   const measured = rows.map((row) => ({ ...row, rate: row.rate || 0.01 }));
   const missed = curve(measured, { x: 'nodes', y: 'rate', percent: true, exact: flat }).caption;
   expect(missed.match(/The [^.]* is not at .*?%\.(?!\d)/g)).toEqual([
-    'The measured rate for Never is not at 0%, but reaches 1%.',
+    'The measured rate for “Never” is not at 0%, but reaches 1%.',
   ]);
 });
 
@@ -307,13 +307,13 @@ test('a caption that calls a protocol unsafe also names those whose trials were 
     });
   // With one round, most runs are unsafe. With eight, hardly any is.
   const rows = compare({ Hasty: () => flood(1), Patient: () => flood(8) }, { loss }, OPTIONS);
-  const hasty = 'Hasty is not safe: some trials were unsafe.';
+  const hasty = '“Hasty” is not safe: some trials were unsafe.';
   const ofSuccess = lossCurve(rows, { exact: false }).caption;
   expect(ofSuccess).toContain(hasty);
-  expect(ofSuccess).toContain('Patient is not safe: an unsafe run exists');
+  expect(ofSuccess).toContain('“Patient” is not safe: an unsafe run exists');
   expect(curve(rows, { x: 'loss', y: (row) => row.unsafe + row.undecided }).caption).toContain(hasty);
   const ofUnsafe = lossCurve(rows, { exact: false, outcomes: ['unsafe'] }).caption;
-  expect(ofUnsafe).toContain('Patient is not safe');
+  expect(ofUnsafe).toContain('“Patient” is not safe');
   expect(ofUnsafe).not.toContain(hasty);
 });
 
@@ -356,8 +356,8 @@ test('a caption with traitors says whether the inputs were searched', () => {
   const judged = system({ nodes: 4, role, inputs: [0, 1, 1, 1], outcomes: { success: () => true } });
   const both = compare({ vote, judged }, { traitors: [1, 2], strategy: 'silent' }, OPTIONS);
   const { caption } = curve(both, { x: 'traitors', y: 'success' });
-  expect(caption).toContain('For vote, inputs are the worst found.');
-  expect(caption).toContain('the inputs of judged are fixed at');
+  expect(caption).toContain('For “vote”, inputs are the worst found.');
+  expect(caption).toContain('the inputs of “judged” are fixed at');
 });
 
 test('a label of a sweep is kept although it starts with the experiment’s name', () => {
@@ -398,8 +398,8 @@ test('a failing run has neither its steps nor a truncated value', async () => {
   expect(html.replace(/<img [^>]*>/, '')).not.toMatch(/…|<ol/);
 });
 
-test('success is defined only where it is not the textbook’s agreement', () => {
-  const { caption } = lossCurve(compare({ oralMessages, phaseKing }, { nodes: 5, loss }, OPTIONS), {
+test('success is not defined if all protocols solve the same textbook problem', () => {
+  const { caption } = lossCurve(compare({ oralMessages, signedMessages }, { nodes: 5, loss }, OPTIONS), {
     exact: false,
   });
   expect(caption).not.toMatch(/success means/i);

@@ -24,7 +24,7 @@ const readLines = ({ alt }: Figure) => /lines \((.*?)\)/.exec(alt)?.[1];
 test('each protocol gets a line for each parameter that it takes, and the caption says what success means', () => {
   const figure = lossCurve(rows);
   expect(readLines(figure)).toBe('Paxos, 1 round, Paxos, 2 rounds and Mine');
-  expect(figure.caption).toMatch(/Paxos, success means that the leader/);
+  expect(figure.caption).toMatch(/“Paxos”, success means that the leader/);
   expect(curve(rows, { x: 'loss', y: 'success' }).data).toEqual(figure.data);
 });
 
