@@ -8,7 +8,7 @@ import {
 import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { formatList } from '../../util/format-text.js';
+import { formatList, quoteLabel } from '../../util/format-text.js';
 import { warnInCell } from '../../util/warn-in-cell.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
@@ -144,7 +144,7 @@ function describeSearched(judgements: readonly Judgement[]): string[] {
       passes.map(({ states }) => states),
       'state',
     )}.`,
-    ...(idle.length > 0 ? [`Some handlers of ${formatList(idle)} never ran.`] : []),
+    ...(idle.length > 0 ? [`Some handlers of ${formatList(idle.map(quoteLabel))} never ran.`] : []),
   ];
 }
 

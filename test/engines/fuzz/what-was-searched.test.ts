@@ -248,7 +248,7 @@ describe('explore', () => {
       neverRan: ['on Cancel', 'timer retry'],
     });
     const matrix = verdictMatrix(judged);
-    expect(matrix.caption).toMatch(/states\. Some handlers of hasty never ran\.$/);
+    expect(matrix.caption).toMatch(/states\. Some handlers of “hasty” never ran\.$/);
     expect(JSON.stringify(matrix.data)).toContain('never ran: on Cancel; timer retry');
   });
 });
