@@ -69,9 +69,8 @@ function listCalls(build: Builder): Call[] {
     if (name === 'delay' || name === 'signatures') return [];
     const usual = base[name] ?? spec.default;
     const nearby = Number(usual) > 20 ? [Number(usual) / 2] : [Number(usual) - 1, Number(usual) + 1];
-    const values: readonly (number | string)[] =
-      spec.choices ?? (spec.kind === 'probability' ? [0, 0.2] : nearby);
-    return values.flatMap((value) => (value === usual ? [] : { ...base, [name]: value }));
+    const values = spec.choices ?? (spec.kind === 'probability' ? [0, 0.2] : nearby);
+    return [...values].filter((value) => value !== usual).map((value) => ({ ...base, [name]: value }));
   });
   const defaults = 'signatures' in base ? { signatures: 'symbolic' } : {};
   return [
