@@ -21,19 +21,12 @@ interface Answer<Result> {
 interface Request<Task> {
   readonly id: number;
   readonly task: Task;
-  /** The caller writes the id of the first task that it still needs, and a sign of life. The workers write one too. */
+  /** The caller writes the id of the first task that it still needs, and a sign of life. */
   readonly control: Int32Array;
 }
 
 const FIRST_NEEDED = 0;
 const HEARTBEAT = 1;
-const WORKER_HEARTBEAT = 2;
-
-/** Long tasks have ids from here on, so that they are always still needed. */
-const FIRST_LONG_ID = 2 ** 30;
-
-/** The caller waits for a long task in pauses of this length. After this many without a sign of life, it takes the worker for dead. */
-const WAITING = { pauseMs: 10, silentPauses: 1_000 };
 
 /** An interrupted cell cannot tell the workers, so they give up after this long without a sign of life. */
 const PATIENCE_MS = 5_000;
@@ -48,7 +41,6 @@ export function createTaskWorker<Task, Result>(
       let heartbeat = { count: -1, time: 0 };
       for (let step = work.next(); Atomics.load(control, FIRST_NEEDED) <= id; step = work.next()) {
         if (step.done) return step.value === null ? null : { result: step.value, probed: runner.probe(task) };
-        Atomics.add(control, WORKER_HEARTBEAT, 1);
         const count = Atomics.load(control, HEARTBEAT);
         if (count !== heartbeat.count) heartbeat = { count, time: performance.now() };
         else if (performance.now() - heartbeat.time > PATIENCE_MS) break;
@@ -66,15 +58,13 @@ const START_AFTER_MS = { usually: 1_000, withOneSpareCore: 7_000 };
 /**
  * Lets other threads run some independent tasks of a long call. The caller works through its list from the front, and never waits,
  * while they take tasks from the back. Nobody has asked for them, so the caller silently does without if they cannot be used.
- *
- * *Long* tasks are beside that list, and workers prefer them. They cost too much to do twice, so the caller waits for one that a worker has begun.
  */
-export class SpareCores<Task, Result, LongTask = never, LongResult = never> {
-  private readonly begin: () => TaskRunner<Task | LongTask, Result | LongResult>;
+export class SpareCores<Task, Result> {
+  private readonly begin: () => TaskRunner<Task, Result>;
   private readonly size: number;
   private readonly startsAt: number;
   /** Undefined until the threads are needed. Null if there are none. */
-  private threads: Threads<Task | LongTask, Result | LongResult> | null | undefined;
+  private threads: Threads<Task, Result> | null | undefined;
   private tasks: readonly Task[] = [];
   /** The task that the caller has reached, and the first that a worker has been given. */
   private front = 0;
@@ -82,19 +72,13 @@ export class SpareCores<Task, Result, LongTask = never, LongResult = never> {
   /** The id of the request for the first task. */
   private firstId = 0;
   private running = 0;
-  private readonly answers = new Map<number, Answer<unknown>>();
-  private readonly longStartsAt = performance.now() + START_AFTER_MS.usually;
-  private readonly longTasks: LongTask[] = [];
-  /** The tickets of those that nobody has begun. */
-  private unclaimed: number[] = [];
-  /** By ticket. Null if the worker has failed or given up. */
-  private readonly longAnswers = new Map<number, Answer<unknown> | null>();
+  private readonly answers = new Map<number, Answer<Result>>();
 
   /**
    * @param begin called once in each thread, including this one
    * @param workers the number of threads, including this one. Default: one per core, up to {@link MAX_UNREQUESTED_THREADS}.
    */
-  constructor(begin: () => TaskRunner<Task | LongTask, Result | LongResult>, workers?: number) {
+  constructor(begin: () => TaskRunner<Task, Result>, workers?: number) {
     this.begin = begin;
     const { count } = chooseWorkerCount('simulation', workers, 1);
     this.size = Math.min(count, workers ?? MAX_UNREQUESTED_THREADS) - 1;
@@ -131,92 +115,34 @@ export class SpareCores<Task, Result, LongTask = never, LongResult = never> {
     }
   }
 
-  /** Adds a long task, and returns its ticket for {@link claimLong}. */
-  offerLong(task: LongTask): number {
-    const ticket = this.longTasks.push(task) - 1;
-    this.unclaimed.push(ticket);
-    return ticket;
-  }
-
-  /** Waits for a long task if a worker has begun it. Returns null if the caller must run it itself. */
-  *claimLong(ticket: number): Generator<0, LongResult | null, undefined> {
-    if (this.unclaimed.includes(ticket)) {
-      this.unclaimed = this.unclaimed.filter((one) => one !== ticket);
-      return null;
-    }
-    let heartbeat = 0;
-    for (let silence = 0; silence < WAITING.silentPauses; silence++) {
-      this.supervise();
-      const answer = this.longAnswers.get(ticket);
-      if (answer !== undefined) return this.verify<LongResult>(this.longTasks[ticket] as LongTask, answer);
-      if (!this.threads?.pool.isCurrent()) break;
-      const { control } = this.threads;
-      const count = Atomics.load(control, WORKER_HEARTBEAT);
-      if (count !== heartbeat) silence = 0;
-      heartbeat = count;
-      // Only this thread changes that cell, so this sleeps.
-      Atomics.wait(control, HEARTBEAT, Atomics.load(control, HEARTBEAT), WAITING.pauseMs);
-      yield 0;
-    }
-    return null;
-  }
-
-  /** Runs the caller's own work, and meanwhile keeps the workers going on long tasks. */
-  *superviseDuring<Progress, Own>(
-    work: Generator<Progress, Own, undefined>,
-  ): Generator<Progress, Own, undefined> {
-    if (this.longTasks.length === 0) return yield* work;
-    for (let step = work.next(); ; step = work.next()) {
-      if (step.done) return step.value;
-      this.supervise();
-      yield step.value;
-    }
-  }
-
   private takeResult(index: number): Result | null {
-    this.supervise();
-    const answer = this.answers.get(index) ?? null;
-    this.answers.delete(index);
-    return this.verify<Result>(this.tasks[index] as Task, answer);
-  }
-
-  /** Starts the threads when they are due, collects their answers, and gives tasks to the idle ones. */
-  private supervise(): void {
-    const hasSpareTasks = (): boolean => this.unclaimed.length > 0 || this.back - 1 > this.front;
-    const startsAt = this.unclaimed.length > 0 ? this.longStartsAt : this.startsAt;
-    if (this.threads === undefined && hasSpareTasks() && performance.now() > startsAt)
+    const hasSpareTasks = (): boolean => this.back - 1 > this.front;
+    if (this.threads === undefined && hasSpareTasks() && performance.now() > this.startsAt)
       this.threads = tryInNode(() => this.startThreads()) ?? null;
     // Another job may have taken over the threads while this one was paused.
-    if (!this.threads?.pool.isCurrent()) return;
-    const { pool, size, control } = this.threads;
+    if (!this.threads?.pool.isCurrent()) return null;
+    const { pool, size, findChange, own, control } = this.threads;
     Atomics.add(control, HEARTBEAT, 1);
     for (const { id, result } of pool.collect()) {
       this.running--;
-      if (id >= FIRST_LONG_ID) this.longAnswers.set(id - FIRST_LONG_ID, result?.[0] ?? null);
-      else if (result?.[0]) this.answers.set(id - this.firstId, result[0]);
+      if (result?.[0]) this.answers.set(id - this.firstId, result[0]);
     }
-    const submit = (id: number, task: Task | LongTask): void => pool.submit(id, [{ id, task, control }]);
     for (; this.running < size && hasSpareTasks(); this.running++) {
-      const ticket = this.unclaimed.pop();
-      if (ticket !== undefined) submit(FIRST_LONG_ID + ticket, this.longTasks[ticket] as LongTask);
-      else {
-        this.back--;
-        submit(this.firstId + this.back, this.tasks[this.back] as Task);
-      }
+      this.back--;
+      const id = this.firstId + this.back;
+      pool.submit(id, [{ id, task: this.tasks[this.back] as Task, control }]);
     }
-  }
 
-  /** Returns a worker's result if its copy of the protocol behaves like the caller's. Otherwise, stops using the threads. */
-  private verify<Wanted>(task: Task | LongTask, answer: Answer<unknown> | null): Wanted | null {
-    if (answer === null || !this.threads) return null;
-    const { own, findChange } = this.threads;
-    const probed = runMuted(() => own.probe(task));
-    if (deepEqual(probed, answer.probed) && findChange() === undefined) return answer.result as Wanted;
+    const answer = this.answers.get(index);
+    this.answers.delete(index);
+    if (answer === undefined) return null;
+    const probed = runMuted(() => own.probe(this.tasks[index] as Task));
+    if (deepEqual(probed, answer.probed) && findChange() === undefined) return answer.result;
     this.threads = null;
     return null;
   }
 
-  private startThreads(): Threads<Task | LongTask, Result | LongResult> | null {
+  private startThreads(): Threads<Task, Result> | null {
     const { begin, size } = this;
     const library = size > 0 ? loadWorkerPool() : undefined;
     const copy = library?.serializeTask(() => createTaskWorker(begin()));
@@ -226,7 +152,7 @@ export class SpareCores<Task, Result, LongTask = never, LongResult = never> {
       size,
       findChange: copy.findChange,
       own: begin(),
-      control: new Int32Array(new SharedArrayBuffer(12)),
+      control: new Int32Array(new SharedArrayBuffer(8)),
     };
   }
 }

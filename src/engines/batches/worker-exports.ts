@@ -31,7 +31,7 @@ export * from '../../util/format-text.js';
 export * from '../../util/mute-console.js';
 export * from '../../util/option-aliases.js';
 export { createSizeRunner } from '../attacks/size-tasks.js';
-export { createComparisonRunner } from '../compare/search/series-tasks.js';
+export { createRateRunner } from '../compare/search/rate-tasks.js';
 export { createBatchRunner } from '../fuzz/batches.js';
 export * from '../results/end-state.js';
 export * from '../simulate/count-outcomes.js';

@@ -5,14 +5,12 @@ import { expect, test, vi } from 'vitest';
 import {
   compare,
   consistency,
-  explain,
   machine,
   oralMessages,
   system,
   together,
   tolerance,
 } from '../../../dist/index.js';
-import { SpareCores } from '../../../src/engines/batches/spare-cores.js';
 import { waitForWorkers } from './wait-for-workers.js';
 
 /** Node 0 tells the others its input, and they decide what they hear, which a traitor can exploit. */
@@ -44,38 +42,6 @@ test.each([
   expect(JSON.stringify(compare(protocol, grid, { ...small, workers: 3 }))).toBe(JSON.stringify(alone));
   expect(batches.answered).toBeGreaterThan(2);
 });
-
-test.each([
-  ['a built-in protocol', oralMessages],
-  ["a user's machines", build],
-])(
-  'a worker searches another size of %s once, with the same rows, warnings and replays',
-  async (_, protocol) => {
-    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-    const offer = vi.spyOn(SpareCores.prototype, 'offer');
-    const measure = (workers: number) => {
-      warn.mockClear();
-      offer.mockClear();
-      const rows = compare(protocol, { ...grid, nodes: [4, 3] }, { ...small, workers });
-      const tasks = offer.mock.calls.flat(2) as { recipe: { point: { nodes: number } } }[];
-      return {
-        shown: [JSON.stringify(rows), warn.mock.calls.join(), ...rows.map((row) => String(explain(row)))],
-        searchedHere: [...new Set(tasks.map(({ recipe }) => recipe.point.nodes))],
-      };
-    };
-    const alone = measure(1);
-    expect(alone.searchedHere).toEqual([4, 3]);
-    // A warning is printed only once until the caller yields.
-    await Promise.resolve();
-    // The clock jumps, so that the worker starts at once. The caller is not blocked, and keeps it alive on a machine of any speed.
-    let now = performance.now();
-    const jumpsUntil = now + 2_000;
-    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += now < jumpsUntil ? 25 : 0));
-    const shared = measure(2);
-    clock.mockRestore();
-    expect(shared).toEqual({ shown: alone.shown, searchedHere: [4] });
-  },
-);
 
 test('compare silently stays on one thread if a protocol cannot be copied', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});

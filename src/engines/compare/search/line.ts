@@ -60,7 +60,7 @@ export const listCastRates = (line: Line): number[] => [
   ...new Set([...listSearchRates(line), Math.max(...line.setups.keys())]),
 ];
 
-export type RateCores = Pick<SpareCores<RateTask, RateResult>, 'offer' | 'complete'>;
+export type RateCores = SpareCores<RateTask, RateResult>;
 
 /** Runs tasks here or on spare cores, and prints their warnings. */
 export function* runTasks(
