@@ -16,6 +16,7 @@ import { benchByzantineLab } from './labs/byzantine-lab.ts';
 import { benchPaxosLab } from './labs/paxos-lab.ts';
 import { benchLinearize } from './linearize.ts';
 import { benchOwnAttacks, benchOwnCurves, benchOwnRounds } from './own.ts';
+import { benchPrerequisites } from './prerequisites.ts';
 import { benchProblems } from './problems.ts';
 import { benchProofs } from './proofs.ts';
 import { benchReport } from './report.ts';
@@ -41,6 +42,7 @@ const topics: Record<string, () => Promise<void>> = {
   generals: async () => benchGeneralsSampling(),
   sample: async () => benchSample(await benchPython('sample', ['simpy==4.1.2'])),
   diagrams: async () => await benchDiagrams(),
+  prerequisites: async () => await benchPrerequisites(),
   report: async () => benchReport(),
   workers: async () => await benchWorkers(),
   growing: async () => benchGrowing(await benchPython('sample', ['simpy==4.1.2'])),

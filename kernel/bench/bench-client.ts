@@ -166,7 +166,7 @@ export class Client {
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  send(type: string, content: Json, on: 'shell' | 'control' = 'shell'): Request {
+  send(type: string, content: Json, on: 'shell' | 'control' = 'shell', metadata: Json = {}): Request {
     const id = randomUUID();
     const date = new Date().toISOString();
     const header = {
@@ -177,7 +177,7 @@ export class Client {
       date,
       version: '5.3',
     };
-    const parts = [header, {}, {}, content].map((part) => JSON.stringify(part));
+    const parts = [header, {}, metadata, content].map((part) => JSON.stringify(part));
     const request: MutableRequest = { id, sentAt: performance.now(), lines: 0, published: [] };
     this.#requests.set(id, request);
     void this.#sockets[on].send(signed(this.#key, parts));

@@ -56,15 +56,11 @@ interface RunningCode {
  * @param includesCallbacks whether to add the functions that it passes to the library, which get the library's objects
  */
 function followCalls(root: Execution, state: NotebookState, includesCallbacks: boolean): RunningCode {
+  const isAllOwnCode = isPlain(root, state);
   const isRunning = (time: Time, user: Execution): boolean => {
     if (time === 'now') return user === root;
     if (time === 'handler' || root.step.calls === 'nothing') return false;
-    return (
-      (time === 'function' && user !== root) ||
-      includesCallbacks ||
-      isPlain(root, state) ||
-      factories.has(user)
-    );
+    return (time === 'function' && user !== root) || includesCallbacks || isAllOwnCode || factories.has(user);
   };
   /** The definitions whose closures or instances are called. */
   const factories = new Set<Execution>();
@@ -79,9 +75,9 @@ function followCalls(root: Execution, state: NotebookState, includesCallbacks: b
       return !use.isCalled || declaration.step.isFactory;
     }
     if (!isRunning(use.time, user)) return false;
-    if (!isValue(binding)) return use.isCalled || includesCallbacks || isPlain(user, state);
+    if (!isValue(binding)) return use.isCalled || includesCallbacks || isAllOwnCode;
     values.push({ binding, isCalled: use.isCalled });
-    if (!use.isCalled) return callsNotebook(root) && isPlain(user, state);
+    if (!use.isCalled) return callsNotebook(root) && isAllOwnCode;
     return declaration.step.calls !== 'functions' || isPlain(declaration, state);
   });
   const changes = [root, ...reached.flatMap((one) => state.listMakers(one))].flatMap((user) =>

@@ -338,6 +338,34 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     expect(await explain('const quorum = () => 3;')).toContain('`isEnough` still uses the `quorum` of Cell');
   });
 
+  test('a cell gets the lines above that it needs, as in JupyterLab, and an answer opens on one click', async () => {
+    const sources = [
+      "import { challenge, range, type Run } from 'quorumlab';\nconst steps = range(1, 2, 1);\nconsole.log('above');",
+      "steps.push(7);\nconst unplayed = challenge('three generals');",
+      'const noRun: Run | null = null;\nsteps',
+      'unplayed.script',
+    ];
+    const cells = [
+      { cell_type: 'markdown', source: '*Write your answer here.*' },
+      ...sources.map((source) => ({ cell_type: 'code', source })),
+    ];
+    const notebook = 'jupyterapp.shell.currentWidget.content';
+    const runCell = (index: number) =>
+      page.evaluate(`(async () => {
+        ${notebook}.activeCellIndex = ${index};
+        await jupyterapp.commands.execute('notebook:run-cell');
+        return ${notebook}.activeCell.model.outputs.toJSON().map((one) => one.evalue ?? one.text ?? one.data['text/plain']);
+      })()`);
+    await page.evaluate(`void ${notebook}.model.sharedModel.insertCells(0, ${JSON.stringify(cells)})`);
+    expect(await runCell(3)).toEqual([expect.stringMatching(/^Ran first.* steps/), '[ 1, 2, 7 ]']);
+    expect(await runCell(4)).toContainEqual(expect.stringMatching(/line 2 of .* creates a game/));
+    await page.evaluate(`${notebook}.widgets[0].rendered = true; ${notebook}.scrollToItem(0)`);
+    await page.locator('.jp-Cell').first().locator('em').click();
+    await page.keyboard.type('For example');
+    expect(await page.evaluate(`${notebook}.widgets[0].model.sharedModel.source`)).toBe('For example');
+    await page.evaluate(`${notebook}.model.sharedModel.deleteCellRange(0, ${cells.length})`);
+  });
+
   test('a cell that is run while the kernel starts is queued', async () => {
     // A service worker would answer the requests that are held here.
     const fresh = await site.context.browser()!.newPage({ serviceWorkers: 'block' });

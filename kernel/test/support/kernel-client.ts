@@ -219,9 +219,13 @@ export class Client {
   }
 
   async runWithMetadata(metadata: Json, code: string): Promise<Answer> {
+    return await this.answer(await this.beginWithMetadata(metadata, code));
+  }
+
+  async beginWithMetadata(metadata: Json, code: string, options: Json = {}): Promise<string> {
     const id = randomUUID();
-    await this.shell.send(this.frames(id, 'execute_request', cellContent(code), metadata));
-    return await this.answer(id);
+    await this.shell.send(this.frames(id, 'execute_request', { ...cellContent(code), ...options }, metadata));
+    return id;
   }
 
   async answer(id: string): Promise<Answer> {
