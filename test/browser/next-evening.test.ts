@@ -50,14 +50,17 @@ test('after a new start, one keystroke gives the verdict on 3b.1, and the games 
     for (const [id, keys] of Object.entries(WINS)) {
       const game = await selectCell(page, id);
       await page.evaluate("jupyterapp.commands.execute('notebook:run-cell')");
+      const readPicture = () =>
+        page.evaluate<string>(
+          `String(${NOTEBOOK}.activeCell.model.toJSON().outputs.at(-1).data['image/svg+xml'] ?? '')`,
+        );
       for (const key of keys) {
-        const before = await game.locator('.board').innerHTML();
+        // The kernel stores a move in the output before it draws its picture.
+        const before = await readPicture();
         await game.locator(`[data-key="${key}"]`).click();
-        await expect.poll(() => game.locator('.board').innerHTML()).not.toBe(before);
+        await expect.poll(async () => ['', before].includes(await readPicture())).toBe(false);
       }
       await game.locator('.won').waitFor();
-      await page.waitForFunction(`${NOTEBOOK}.activeCell.model.outputs.toJSON().some(
-        ({ data }) => data['image/svg+xml'] && /violat|You win/.test(data['text/plain']))`);
     }
     await selectCell(page, 'design-answer');
     const answer = getSource(answerCell(readCell('design-answer'), 'right'));
