@@ -120,9 +120,9 @@ test.each([
     .filter((line) => line.includes('Not like for like'));
   expect(warnings).toHaveLength(1);
   expect(warnings[0]).toContain(text);
-  // The caption's first sentence already has each protocol's size and faults.
+  // The caption's other sentences already have each protocol's size and faults, and any random or worst inputs.
   expect(lossCurve(rows, { exact: false }).caption).toContain(
-    text.replace(/((?:nodes|networks) differ) .*/, '$1.'),
+    text.replace(/((?:nodes|networks) differ) .*/, '$1.').replace(/(inputs differ \(mine: [^;]*);.*/, '$1)'),
   );
 });
 

@@ -18,6 +18,7 @@ import {
   paxosRound,
   type System,
   system,
+  table,
   termination,
   tolerance,
   toleranceMap,
@@ -112,6 +113,50 @@ describe('a caption', () => {
       expect(caption.match(fact)).toHaveLength(1);
   });
 
+  test('states the loss once if only some of the protocols are proved', () => {
+    const search = (property: typeof consistency) =>
+      tolerance(
+        () => twoPhases,
+        { nodes: [3] },
+        { faults: { lose: 'any' }, properties: [property], values: 'fixed' },
+      );
+    const neverAborts = always('no abort', ({ nodes }) => nodes.every(({ decided }) => decided !== 'abort'));
+    const { caption } = toleranceMap({ A: search(consistency), B: search(neverAborts) });
+    expect(caption).toContain('"Proved" holds');
+    expect(caption.match(/los[st]/g)).toEqual(['loss']);
+  });
+
+  test.each(['committed', 'success', 'messages'])('of %s states unequal inputs once each', (y) => {
+    captureWarnings();
+    const No = system({ ...twoPhases, inputs: ['no', 'no', 'no'] });
+    const rows = compare({ Yes: twoPhases, No }, LOSSES, { ...problem, values: 'fixed' });
+    const { caption } = curve(rows, { x: 'loss', y });
+    for (const fact of [/the inputs differ/g, /all 'yes'/g, /all 'no'/g])
+      expect(caption.match(fact), caption).toHaveLength(1);
+  });
+
+  test('of a table gives the sizes and faults of an unfair comparison', () => {
+    captureWarnings();
+    const rows = compare(
+      { A: paxosRound({ nodes: 3, loss: 0.1 }), B: paxosRound({ nodes: 7, loss: 0.3 }) },
+      {},
+      OPTIONS,
+    );
+    const text = Reflect.get(table(rows), Symbol.for('Jupyter.display'))()['text/plain'];
+    expect(text).toMatch(/A\b.*3.*10%.*B\b.*30%/);
+  });
+
+  test('claims no formula if that gives no number', () => {
+    const read = captureWarnings();
+    const rows = compare(paxosRound, LOSSES, OPTIONS);
+    const exact = (row: { loss: number }) => 1 - row.loss;
+    expect(curve(rows, { x: 'loss', y: 'success', exact: exact as never }).caption).not.toContain('formula');
+    expect(read()).toContain('use lossCurve()');
+    const own = rows.map(({ loss, success }) => ({ loss, success: success.rate }));
+    expect(lossCurve(own, { exact: () => ({}) }).caption).not.toContain('formula');
+    expect(lossCurve(own, { exact }).caption).toContain('formula');
+  });
+
   test('states the faults of an unfair comparison once', () => {
     captureWarnings();
     const rows = compare({ A: paxosRound({ loss: 0.1 }), B: paxosRound({ loss: 0.3 }) }, {}, OPTIONS);
@@ -186,6 +231,16 @@ describe('the warning about runs without faults', () => {
     const Broken = system({ nodes: 2, role: down, network: { delay: 'uniform:1:10' } });
     compare({ Sound: store, Broken }, { q: [1, 0.5, 0] }, isUp);
     expect(read().match(/\w+: .*violates 'up'/g)).toEqual([expect.stringMatching(/^Warning: Broken/)]);
+  });
+
+  test.each([
+    [[0, 0.5, 1], false],
+    [[1], true],
+  ])('for an outcome and the failure probabilities %j is given: %s', (q, isGiven) => {
+    const read = captureWarnings();
+    const success = ({ nodes }: End<{ up: boolean }>) => nodes[0]?.state.up === true;
+    compare((point: { q: number }) => system({ ...store(point), outcomes: { success } }), { q }, OPTIONS);
+    expect(read().includes('violates')).toBe(isGiven);
   });
 
   test('is not given for a rare success', () => {

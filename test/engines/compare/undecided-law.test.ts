@@ -140,11 +140,12 @@ test.each([
   ['a result on x', () => curve(locked, { x: 'undecided', y: 'success' })],
   ['heatMap', () => heatMap(locked, { value: 'undecided' })],
   ['panels', () => panels([lossCurve(locked), lossCurve(locked, { outcomes: 'undecided' })])],
-])('a figure with nothing else to draw shows the line to write: %s', (_, draw) => {
+])('a figure with nothing else to draw says why, and leaves the advice to a warning: %s', (_, draw) => {
   const readWarnings = captureWarnings();
   const { caption, layout } = draw();
   expect(caption).toMatch(NOT_MEASURED);
-  expect(JSON.stringify(layout)).toContain('outcomes.success(end,');
+  expect(JSON.stringify(layout)).toContain('Undecided runs');
+  expect(JSON.stringify(layout)).not.toContain('outcomes.success');
   expect(readWarnings().match(/outcomes\.success\(end, system\)/g)).toHaveLength(1);
 });
 

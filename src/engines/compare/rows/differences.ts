@@ -36,8 +36,14 @@ export interface Difference {
   readonly labels: readonly string[];
   /** A clause, such as 'the delays differ (Paxos: 1 ms; Raft: 5 to 15 ms)'. */
   readonly text: string;
-  /** Replaces the clause in a caption, whose first sentence has the details. */
-  readonly summary?: string;
+  /** What the clause lists in parentheses, if the protocols differ at a point. */
+  readonly sides?: readonly Side[];
+}
+
+/** Some protocols, and the value that a fact has for them. */
+export interface Side {
+  readonly labels: readonly string[];
+  readonly value: string;
 }
 
 const REMEDIES: Record<FactName, string> = {
@@ -162,14 +168,24 @@ function describeUnequalFact(fact: keyof typeof PHRASES, group: readonly Describ
   const listLabels = (rows: readonly DescribedRow[]): string[] => distinct(rows.map(({ row }) => row.label));
   const formatFact = ({ key, text }: Fact) => (fact === 'success' ? `${key} ms` : text);
   const byText = groupBy(group, ({ facts }) => formatFact(facts[fact]) || 'no further faults');
-  const parts = Array.from(byText, ([text, rows]) => `${formatList(listLabels(rows))}: ${text}`);
-  const isInOpening = fact === 'nodes' || fact === 'network' || fact === 'faulty nodes';
-  return {
-    fact,
-    labels: listLabels(group),
-    text: `${PHRASES[fact]} (${parts.join('; ')})`,
-    ...(isInOpening && { summary: PHRASES[fact] }),
-  };
+  const sides = Array.from(byText, ([value, rows]) => ({ labels: listLabels(rows), value }));
+  return { fact, labels: listLabels(group), text: formatSides(fact, sides), sides };
+}
+
+function formatSides(fact: keyof typeof PHRASES, sides: readonly Side[]): string {
+  const parts = sides.map(({ labels, value }) => `${formatList(labels)}: ${value}`);
+  return parts.length > 0 ? `${PHRASES[fact]} (${parts.join('; ')})` : PHRASES[fact];
+}
+
+/** Removes from a difference's clause the values that the rest of a caption gives. */
+export function omitStatedSides(
+  difference: Difference,
+  isStated: (fact: FactName, side: Side) => boolean,
+): Difference {
+  const { fact, sides } = difference;
+  if (sides === undefined || fact === 'messages') return difference;
+  const remaining = sides.filter((side) => !isStated(fact, side));
+  return { ...difference, text: formatSides(fact, remaining) };
 }
 
 /** Unlike the other facts, this may also differ between the rows of one protocol, as when only a crash keeps it talking. */

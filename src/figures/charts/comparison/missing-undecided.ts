@@ -10,14 +10,9 @@ import { annotateAbove, wrapText } from '../../core/text-layout.js';
 import { applyTheme, FONT_SIZE, HEIGHT, MARGIN, pixelCanvas, WIDTH } from '../../core/theme.js';
 import { type Drawn, readQuantity } from '../row-formula.js';
 import { addEvidence } from './comparison-sweep.js';
-import {
-  defineFailures,
-  formatUndecidedWarning,
-  lacksUndecided,
-  listShownColumns,
-} from './describe-method.js';
+import { defineFailures, lacksUndecided, listShownColumns } from './describe-method.js';
 
-/** Returns a figure that shows the line to write, if everything that is drawn needs the `undecided` that these rows lack. */
+/** Returns a figure that says why it is empty, if everything that is drawn needs the `undecided` that these rows lack. */
 export function drawMissingUndecided(
   rows: unknown,
   drawn: readonly unknown[],
@@ -26,20 +21,18 @@ export function drawMissingUndecided(
 ): Figure | undefined {
   if (!Array.isArray(rows) || drawn.length === 0) return undefined;
   const details = listRowDetails(rows);
-  const [first] = details;
-  if (first === undefined || !details.every(lacksUndecided)) return undefined;
+  if (details.length === 0 || !details.every(lacksUndecided)) return undefined;
   // A user's own rows may have values, and a formula may have a default.
   if (!drawn.every((one) => listShownColumns(rows, [one]).includes('undecided') && hasNoValue(rows, one)))
     return undefined;
-  const text = formatUndecidedWarning(first).replaceAll('`', '');
+  const caption = defineFailures(details, ['undecided']);
   const draw = ({ width = WIDTH, height = HEIGHT, fontSize = FONT_SIZE }: Style): Plot => {
-    const note = wrapText(escapeMarkup(text), 0.8 * fontSize, width - 2 * MARGIN.r);
+    const note = wrapText(escapeMarkup(caption), 0.8 * fontSize, width - 2 * MARGIN.r);
     const annotation = { ...annotateAbove(note, 0), y: 0.5, yanchor: 'middle', xshift: MARGIN.r };
     const layout = { ...pixelCanvas(width, height), font: { size: fontSize }, annotations: [annotation] };
     return { data: [{ type: 'scatter', x: [], y: [] }], layout: applyTheme(layout) };
   };
-  const caption = defineFailures(details, ['undecided']);
-  const description = { name, alt: text, caption, rows: [], sources: describeRowSources(rows) };
+  const description = { name, alt: caption, caption, rows: [], sources: describeRowSources(rows) };
   return addEvidence(createFigure(description, { style, draw, resizable: true }), rows, drawn);
 }
 

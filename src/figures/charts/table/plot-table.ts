@@ -8,6 +8,7 @@ import { isMeasured } from '../../../stats/histogram.js';
 import { suggestFraction } from '../../../util/argument-checks.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { ArgumentError } from '../../../util/errors.js';
+import { printWarning } from '../../../util/warn-in-cell.js';
 import type { Figure } from '../../core/figure.js';
 import { formatNumeral, formatQuantity, isShare, toAxisUnits } from '../../core/format-text.js';
 import type { Point } from '../../core/geometry.js';
@@ -172,15 +173,25 @@ function applyFormulas(lines: readonly Line[], { formulas = [], lineFormula }: T
     );
   }
   const quantities = distinct(lines.map(({ key }) => key[QUANTITY]));
-  return lines.map((line, i) => {
+  const applied = lines.map((line, i): Line => {
     const index = formulas.length > quantities.length ? i : quantities.indexOf(line.key[QUANTITY]);
     const at = lineFormula && index === 0 ? lineFormula.bind(null, findCommonColumns(line)) : formulas[index];
-    if (at) return { ...line, exact: { at, isContinuous: true, origin: 'given' } };
+    if (at) {
+      // Without any value, the points are joined, which must not pass for a perfect match with the theory.
+      const hasValue = line.entries.some(({ x }) => Number.isFinite(at(x)));
+      return { ...line, exact: hasValue ? { at, isContinuous: true, origin: 'given' } : undefined };
+    }
     // A closed form may cover only some outcomes or sizes.
     const known = line.entries.map(({ x }) => Number.isFinite(line.exact?.at(x)));
     return known.includes(false) ? { ...line, exact: undefined } : line;
   });
+  if (!lineFormula && formulas.some(Boolean) && applied.every(({ exact }) => exact?.origin !== 'given'))
+    printWarning(NO_FORMULA_WARNING);
+  return applied;
 }
+
+const NO_FORMULA_WARNING =
+  'The option `exact` gives no number at any point, so it is not drawn. In curve(), it is a function of x alone, as in (loss) => 1 - loss. For a function of the row, use lossCurve().';
 
 function findCommonColumns({ entries }: Line): Parameters {
   const [first = {}, ...others] = entries.flatMap(({ rows = [] }) => rows);
