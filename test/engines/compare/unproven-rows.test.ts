@@ -13,6 +13,7 @@ import {
   oralMessages,
   phaseKing,
   signedMessages,
+  sweep,
   table,
 } from '../../../src/index.js';
 import { captureWarnings } from './protocols.js';
@@ -63,6 +64,17 @@ test('bars, curves, maps and tables have the notice, and only for the rows outsi
 
   expect(curve(rows, { x: 'nodes', y: 'messages' }).caption).not.toContain(NOTICE);
   expect(lossCurve(rows.filter(({ nodes }) => nodes === 4)).caption).not.toContain(NOTICE);
+});
+
+test('a table marks the rows outside the range, from compare and from sweep', () => {
+  captureWarnings();
+  const listMarked = (shown: object): string[] =>
+    Reflect.get(shown, Symbol.for('Jupyter.display'))()['text/plain'].match(/\d(?=.*† *$)/gm) ?? [];
+  const compared = compare(oralMessages, { nodes: [4, 3], traitors: 1, strategy: 'silent' }, OPTIONS);
+  const swept = sweep(oralMessages, { nodes: 6, traitors: [1, 2] }, OPTIONS);
+  expect(listMarked(table(compared, { columns: ['nodes'] }))).toEqual(['3']);
+  // A sweep has a row for each of the three outcomes.
+  expect(listMarked(table(swept, { columns: ['traitors'] }))).toEqual(['2', '2', '2']);
 });
 
 test('stating the properties keeps the notice', () => {
