@@ -27,8 +27,9 @@ import { writeJupyterFiles } from './write-jupyter-config.mjs';
  *   options?: { cwd?: string, env?: Record<string, string | undefined> }) => Promise<string>} Exec
  *   runs a program; resolves to its output, throws a CommandError if its exit code is not 0
  *
- * @typedef {{ name: string, isDone: () => boolean, run: (exec: Exec) => Promise<void> }} Step
- *   `isDone` runs at every start, so it must be fast; `run` must be safe to repeat after an interruption
+ * @typedef {{ name: string, isDone: () => boolean, run: (exec: Exec) => Promise<void>, advice?: string | undefined }} Step
+ *   `isDone` runs at every start, so it must be fast; `run` must be safe to repeat after an interruption;
+ *   `advice` is shown after a failure whose cause is not recognized
  *
  * @typedef {import('./build-inputs.mjs').PackageName | keyof typeof TOOLS | 'jupyter' | 'pythonTestTools' | 'nbgrader'
  *   | 'siteGenerators'} Part something that a command can ask for
@@ -144,7 +145,7 @@ async function runStages(stages, places, execute) {
  * @param {import('./paths.mjs').Places} places
  * @param {typeof capture} execute
  */
-async function runStep({ name, run }, { root, lock, logs }, execute) {
+async function runStep({ name, run, advice }, { root, lock, logs }, execute) {
   const log = join(logs, `${name.replace(/:.*/, '').toLowerCase().replaceAll(' ', '-')}.log`);
   await remove(log);
   const ended = startProgress(name);
@@ -167,7 +168,7 @@ async function runStep({ name, run }, { root, lock, logs }, execute) {
 ${last.map((line) => `  | ${line.slice(0, 200)}`).join('\n')}
 
 The step "${name}" failed (${error.message}).
-${diagnose(error.output) ?? 'Fix the error shown above, then run the same command again.'}
+${diagnose(error.output) ?? advice ?? 'Fix the error shown above, then run the same command again.'}
 The full output is in ${relative(process.cwd(), log) || log}`);
   }
 }

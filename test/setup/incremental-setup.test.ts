@@ -129,6 +129,21 @@ test('the build step names the packages that are out of date', async () => {
   expect(step.name).toBe('Build: quorumlab-export, quorumlab-kernel');
 });
 
+test('a failed build of a ZIP download says how to start afresh and keep the answers', async () => {
+  put('work/04.ipynb', 'my answers');
+  failing = ['build'];
+  await expect(run()).rejects.toThrow(/it broke.*Do not delete.*into an empty folder,\scopy "work" there/s);
+  expect(readFileSync(join(places.root, 'work/04.ipynb'), 'utf8')).toBe('my answers');
+});
+
+test('a ZIP download is not blamed for a failed installation, or for a failed build of a clone', async () => {
+  failing = ['ci'];
+  await expect(run()).rejects.toThrow(/\)\.\nFix the error shown above/);
+  put('.git/HEAD', '');
+  failing = ['build'];
+  await expect(run()).rejects.toThrow(/"Build.*\nFix the error shown above/);
+});
+
 test('set-up runs every step in a fresh checkout, and no step when it is run again', async () => {
   expect(await run()).toEqual(all);
   expect(await run()).toEqual([]);
