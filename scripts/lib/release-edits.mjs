@@ -52,9 +52,7 @@ export function setVersion(file, version) {
   if (name === 'pyproject.toml') return replaceVersion(/(?<=^version = ")[^"]+/m);
   if (name === 'package-lock.json') return setLockfileVersion(readProjectFile(file), version);
   if (!name.endsWith('.md')) return undefined;
-  return readProjectFile(file)
-    .replace(/(?<=quorumlab[\w-]*-)\d+\.\d+\.\d+/g, version)
-    .replace(/^### Corrected since \d+\.\d+\.\d+$/m, `### Corrected in ${version}`);
+  return readProjectFile(file).replace(/(?<=quorumlab[\w-]*-)\d+\.\d+\.\d+/g, version);
 }
 
 /**

@@ -36,7 +36,7 @@ function createProject() {
     'package.json': formatJson({ version: '1.0.0', exports: {} }),
     'package-lock.json': createLockfile('1.0.0'),
     'kernel/pyproject.toml': 'version = "1.0.0"\n',
-    'README.md': 'npm install ./quorumlab-export-1.0.0.tgz\n\n### Corrected since 1.0.0\n',
+    'README.md': 'npm install ./quorumlab-export-1.0.0.tgz\n',
     'data/README.md': 'Written by quorumlab 1.0.0.\n',
     'docs/redirects.json': '{}',
     // The standard check value of CRC-32 is that of this text: cbf43926.
@@ -91,7 +91,7 @@ test('one command raises the version, tests that commit and records it', () => {
   expect(read('package-lock.json')).toBe(createLockfile('99.0.0'));
   expect(read('kernel/pyproject.toml')).toBe('version = "99.0.0"\n');
   expect(read(FILES.version)).toContain("VERSION = '99.0.0';");
-  expect(read('README.md')).toBe('npm install ./quorumlab-export-99.0.0.tgz\n\n### Corrected in 99.0.0\n');
+  expect(read('README.md')).toBe('npm install ./quorumlab-export-99.0.0.tgz\n');
   expect(read('data/README.md')).toContain('1.0.0');
   expect(read('npm.log')).toMatch(/^run typecheck\nrun notebooks\ntest -- all\nrun lint\ntest -- .*\n$/);
 
