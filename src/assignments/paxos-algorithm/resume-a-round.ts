@@ -148,12 +148,25 @@ const FAULTS = { duplicate: 1, crash: { nodes: [0], atMost: 1 }, recover: 1 };
 /** A leader that repeats its Begin after every Last is right too, and has many more states. */
 const LIMITS = { states: 3_000_000 };
 
+/** Has losses in place of duplicates. A search that does not finish claims nothing, and costs no points. */
+function attackWithTwoRestarts(leader: AnyRole): Finding | undefined {
+  const found = verify(createCluster(leader, [TEA, null, null]), {
+    properties: [oneProposal],
+    faults: { lose: 'any', crash: { nodes: [0], atMost: 2 }, recover: 2 },
+    limits: { states: 100_000 },
+    names: NAMES,
+  });
+  return found.verdict === 'wrong' ? found : undefined;
+}
+
 function checkSafety(leader: AnyRole): Finding {
   for (const [pasts, property] of SEARCHES) {
     const clusters = pasts.map((past) => createCluster(leader, past));
     const found = verify(clusters, { properties: [property], faults: FAULTS, limits: LIMITS, names: NAMES });
     if (found.verdict !== 'right') return found;
   }
+  const failure = attackWithTwoRestarts(leader);
+  if (failure !== undefined) return failure;
   return {
     verdict: 'right',
     message: `The leader proposes one value, and the chosen one if there is any, in every run with a duplicate and a restart, from ${SEARCHES.flatMap(([pasts]) => pasts).length} states of the acceptors.`,

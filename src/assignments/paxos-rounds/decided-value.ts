@@ -168,6 +168,10 @@ const CASES: readonly Case[] = [
   parseCase('A1 tea, A1 tea, A1 tea, B2 coffee, C2 coffee', 3),
   parseCase('A1 tea, A2 tea, A3 tea, B4 coffee, C4 coffee', 3),
   parseCase('A1 tea, B2 water, C2 water, A3 water', 3),
+  parseCase('A1 tea, B3 tea', 3),
+  parseCase('A1 tea, B2 tea', 3),
+  parseCase('A1 tea, B3 tea, C5 tea', 3),
+  parseCase('A1 tea, B1 tea, C2 tea, C3 tea', 3),
   ...[2, 4, 5, 6, 7].flatMap(listSingleRounds),
 ];
 

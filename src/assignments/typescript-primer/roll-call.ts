@@ -59,10 +59,11 @@ export const rollCall = assignment<AnyRole>({
         { properties: [waits], faults: { duplicate: 2 } },
       ),
     // Among three or four nodes, a majority or two thirds are the same as all the others.
-    'one of six nodes is silent': (caller) =>
-      verify(createRollCall(caller, ['present', 'present', 'present', 'present', 'absent']), {
-        properties: [waits],
-      }),
+    'one of six nodes is silent': (caller) => {
+      const members = Array<'present' | 'absent'>(5).fill('present');
+      const rollCalls = members.map((_, silent) => createRollCall(caller, members.with(silent, 'absent')));
+      return verify(rollCalls, { properties: [waits] });
+    },
   },
   mistakes: [
     {

@@ -1,7 +1,7 @@
 /*
  * The fallback of `tolerance` for crashes, at a size for which the exact search has no verdict. It runs the crash search of `compare`,
- * because that tries the chain from the proof that consensus needs f + 1 rounds, in which each crashing node reaches only the next. The
- * random crashes of `fuzz` hardly ever form such a chain.
+ * because that tries the chain from the proof that consensus needs f + 1 rounds if n ≥ f + 2, in which each crashing node reaches only
+ * the next. The random crashes of `fuzz` hardly ever form such a chain.
  */
 
 import { ArgumentError, ProtocolError } from '../../util/errors.js';

@@ -44,6 +44,14 @@ test.each<[string, Edit, string]>([
     ],
     'arrives twice',
   ],
+  [
+    'remembers its proposal for only one restart',
+    [
+      "else node.broadcast({ type: 'Begin', round: 3, value: me.proposed });",
+      "else { node.broadcast({ type: 'Begin', round: 3, value: me.proposed }); me.proposed = null; me.lasts = [1, 2, 3]; }",
+    ],
+    'one value in a round',
+  ],
   ['waits for all acceptors', ['length < 2', 'length < 3'], 'Two acceptors are up'],
   [
     'does not repeat its Begin',

@@ -212,3 +212,27 @@ test.each(['round', 'value'] as const)(
     expect(check(learner)).toMatchObject({ verdict: 'wrong', points: 0 });
   },
 );
+
+const findChosen = (accepts: Accepts, nodes: number) =>
+  accepts.find(({ round }) => countVoters(inRound(accepts, round)) > nodes / 2)?.value ?? null;
+
+test.each<[string, (same: Accepts, accepts: Accepts, nodes: number) => boolean]>([
+  ['no other value is accepted', (same, accepts) => same.length === accepts.length],
+  ['all acceptors have the value', (same, _, nodes) => countVoters(same) === nodes],
+  ['they are consecutive', (same) => same.every(({ round }) => round >= newestRound(same) - 1)],
+])('a learner that adds up rounds if %s earns nothing', (_, mayAdd) => {
+  const learner: Answer = (accepts, nodes) => {
+    const groups = accepts.map(({ value }) => byValue(accepts, value));
+    const added = groups.find((same) => mayAdd(same, accepts, nodes) && countVoters(same) > nodes / 2);
+    return added?.[0]?.value ?? findChosen(accepts, nodes);
+  };
+  expect(check(learner).points).toBe(0);
+});
+
+test('a learner that keeps only the two newest rounds earns nothing', () => {
+  const learner: Answer = (accepts, nodes) => {
+    const recent = accepts.filter(({ round }) => round >= newestRound(accepts) - 1);
+    return findChosen(recent, nodes);
+  };
+  expect(check(learner).points).toBe(0);
+});

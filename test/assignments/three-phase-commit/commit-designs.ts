@@ -54,4 +54,5 @@ export const commitAbove = (threshold: string): string =>
 export const COMMIT_RIVALS = {
   'commits if most are ready': commitAbove('nodes / 2'),
   'takes at most four rounds': SPREAD_READY.replaceAll('crashes + 2', 'Math.min(crashes + 2, 4)'),
+  'spreads doubt for at most four rounds': SPREAD_DOUBT.replace(/crashes(?!:)/g, 'Math.min(crashes, 3)'),
 };

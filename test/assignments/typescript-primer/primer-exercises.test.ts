@@ -102,6 +102,11 @@ describe('the roll call exercise', () => {
     expect(rollCall(caller)).toMatchObject({ points: 0, property: 'no decision while a node is silent' });
   });
 
+  test('rejects a caller that waits only for the first and the last node', () => {
+    const caller = createCaller((senders, nodes) => senders.includes(1) && senders.includes(nodes - 1));
+    expect(rollCall(caller).points).toBe(0);
+  });
+
   test('rejects a fixed number of replies, and treats a stub as not started', () => {
     expect(rollCall(createCaller((senders) => new Set(senders).size === 2)).points).toBe(0);
     expect(rollCall(createCaller(todo)).verdict).toBe('not started');

@@ -42,7 +42,7 @@ interface Path {
 /** The faults of one round. */
 interface Split {
   readonly before: Path;
-  /** How many of the live nodes crash while they send. Only the first camp hears them. */
+  /** How many of the live nodes crash while they send. Only one camp hears them. */
   readonly crashes: number;
   /** What each camp hears. */
   readonly hearings: readonly [Hearing, Hearing];
@@ -138,6 +138,8 @@ class TwoCampSearch {
       const partial = this.hear(survivors, alphabet, null);
       const largestCut = partial === whole ? 0 : survivors.length;
       for (let cut = 0; cut <= largestCut; cut++) yield { before, crashes, hearings: [whole, partial], cut };
+      // A silence is news too, so a chain can begin with a message that only the next node misses.
+      if (crashes === 1 && largestCut > 1) yield { before, crashes, hearings: [partial, whole], cut: 1 };
     }
   }
 
@@ -197,13 +199,16 @@ class TwoCampSearch {
     );
   }
 
-  private toStops({ before: { live }, crashes, cut }: Split): Stop[] {
-    const firstCamp = live.slice(crashes, crashes + cut).map(({ state }) => state.id);
-    return live.slice(0, crashes).map(({ state, points }) => ({
+  private toStops(split: Split): Stop[] {
+    const { before, crashes } = split;
+    const survivors = before.live.slice(crashes).map(({ state }) => state.id);
+    const listHearers = (from: number): number[] =>
+      survivors.filter((_, position) => selectHearing(split, position)[from] !== null);
+    return before.live.slice(0, crashes).map(({ state, points }) => ({
       node: state.id,
       index: points - 1,
       // The last crash point of a silent node may be an earlier broadcast, which everybody has heard.
-      reached: state.said === 0 ? this.ids.filter((id) => id !== state.id) : firstCamp,
+      reached: state.said === 0 ? this.ids.filter((id) => id !== state.id) : listHearers(state.id),
     }));
   }
 }
