@@ -9,20 +9,49 @@ export const disableMath = (html: string): string => `<div class="${NO_MATH_CLAS
 const MATH_START = '<span class="tex2jax_process mathjax_process">';
 const MATH_END = '</span>';
 
-/** A dollar sign before a digit is a price if the next one is missing, or starts another price or a formula. */
-const PRICE = String.raw`\$(?=\d[^$]*(?:$|\$\d|[\s(]\$[\w\\$(]))`;
-const DOLLAR_TOKEN = new RegExp(String.raw`\\.|\$\$[^]*?\$\$|(${PRICE})|\$(?:\\.|[^$\\])*\$`, 'g');
+/** As in Markdown, code ends with as many backticks as it starts with. */
+const CODE = /(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/gs;
 
 /**
- * Lets MathJax 2 and 3, reports and the grader's pages typeset a teacher's text, also within {@link disableMath}. The
- * dollar sign of a price is left out of the marked parts, so that it pairs with no other.
+ * A dollar sign before a digit or a brace starts a price or a template's placeholder if the next one is missing, or
+ * starts another of these or a formula.
+ */
+const LITERAL_DOLLAR = String.raw`\$(?=[\d{][^$]*(?:$|\$[\d{]|[\s(]\$[\w\\$(]))`;
+const FORMULA = [
+  String.raw`\$\$.*?\$\$`,
+  String.raw`\$(?:\\.|[^$\\])*\$`,
+  String.raw`\\\(.*?\\\)`,
+  String.raw`\\\[.*?\\\]`,
+  String.raw`\\begin\s*\{(?<environment>[a-zA-Z]+\*?)\}.*?\\end\{\k<environment>\}`,
+].join('|');
+const MATH_TOKEN = new RegExp(String.raw`(${LITERAL_DOLLAR})|${FORMULA}|\\.`, 'gs');
+
+/** LaTeX would take a bare `%` for the start of a comment. */
+const escapePercent = (latex: string): string =>
+  latex.replace(/\\.|%/g, (token) => (token === '%' ? '\\%' : token));
+
+const markProse = (html: string): string =>
+  MATH_START +
+  html.replace(MATH_TOKEN, (token, dollar) =>
+    dollar ? MATH_END + dollar + MATH_START : escapePercent(token),
+  ) +
+  MATH_END;
+
+/**
+ * Lets MathJax 2 and 3, reports and the grader's pages typeset a teacher's text, also within {@link disableMath}. Code in
+ * backticks and the dollar sign of a price are left out of the marked parts, so that they start and end no formula.
  *
  * @param html escaped text, without elements
  */
-export const enableMath = (html: string): string =>
-  MATH_START +
-  html.replace(DOLLAR_TOKEN, (token, price) => (price ? MATH_END + price + MATH_START : token)) +
-  MATH_END;
+export function enableMath(html: string): string {
+  let marked = '';
+  let done = 0;
+  for (const { 0: code, index } of html.matchAll(CODE)) {
+    marked += markProse(html.slice(done, index)) + code;
+    done = index + code.length;
+  }
+  return marked + markProse(html.slice(done));
+}
 
 /** Replaces each part of a page that {@link enableMath} has marked. */
 export const replaceMathText = (page: string, replace: (html: string) => string): string =>
