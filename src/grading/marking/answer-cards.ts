@@ -17,7 +17,14 @@ import {
 import { renderCells, renderVersion } from '../gradebook/html-page.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { FieldValues, MarkingItem } from './page-data.js';
-import { type AnswerVersion, listFingerprints, type Mark, type Review, WRITTEN } from './review.js';
+import {
+  type AnswerVersion,
+  createAnswerId,
+  listFigures,
+  type Mark,
+  type Review,
+  WRITTEN,
+} from './review.js';
 
 /** The characters of all answers together. A browser cannot open a much larger page, nor can Node build it. */
 const MAX_TOTAL_LENGTH = 200_000_000;
@@ -105,8 +112,9 @@ export class AnswerCards {
         key: formatRowKey({ student, notebook, id: getLastingName(grade) }),
         of,
         versions: (versions.length > 0 ? versions : unplaced).map((one) =>
-          listFingerprints([one, ...unplaced]),
+          createAnswerId([one, ...unplaced]),
         ),
+        figures: listFigures(versions),
         filed: toFieldValues(mark),
         earlier: earlier && toFieldValues(earlier),
         isAwaited: awaitsMark(grade),
@@ -138,6 +146,7 @@ export class AnswerCards {
         key: formatRowKey({ student, notebook, id: undefined }),
         of: undefined,
         versions: [],
+        figures: [],
         filed: toFieldValues(undefined),
         earlier: undefined,
         isAwaited: true,

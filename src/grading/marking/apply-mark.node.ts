@@ -4,7 +4,17 @@ import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
-import { type AnswerVersion, isCovered, listFingerprints, type Mark, type Review } from './review.js';
+import { hasChangedFigure } from './marked-figures.js';
+import {
+  type AnswerVersion,
+  createAnswerId,
+  isChosen,
+  isCovered,
+  listFigures,
+  listFingerprints,
+  type Mark,
+  type Review,
+} from './review.js';
 
 export interface MarkingContext {
   readonly record: MarkRecord;
@@ -46,14 +56,12 @@ export function applyMark(
 ): GradebookRow {
   const row = findMarkRow(rows);
   const mark: Mark = { points: row?.points, comment: rows.find(({ comment }) => comment)?.comment };
-  // An answer id starts with the version that the teacher chose.
-  const chosen = attempts.filter(({ review }) => {
-    const first = review?.versions[0]?.fingerprints[0];
-    return first !== undefined && first === row?.answerId?.[0];
-  });
+  const chosen = attempts.filter(({ review }) =>
+    isChosen(createAnswerId(review?.versions ?? []), row?.answerId),
+  );
   const best = pickBest(attempts);
   const versions = collectVersions(best, attempts);
-  const shown = listFingerprints([...versions, ...(best.review?.unplaced ?? [])]);
+  const shown = createAnswerId([...versions, ...(best.review?.unplaced ?? [])]);
   const marked = record.bind(best, shown, row, [
     listFingerprints(versions),
     listFormerFingerprints(versions),
@@ -62,7 +70,7 @@ export function applyMark(
   const isGone = (one: string): boolean =>
     isUnplacedFingerprint(one) && !best.review?.placedFigures?.includes(one);
   const isWithdrawn = !awaitsMark(best) && Boolean(mark.points) && marked.some(isGone);
-  const holds = isCovered(shown, marked) && !isWithdrawn;
+  const holds = isCovered(shown, marked) && !isWithdrawn && !hasChangedFigure(listFigures(versions), marked);
 
   const counted = holds && mark.points !== undefined && chosen.length > 0 ? pickBest(chosen) : best;
   const { review: own, ...grade } = counted;
@@ -139,7 +147,8 @@ function collectVersions(first: GradebookRow, attempts: readonly GradebookRow[])
         (version): AnswerVersion => ({ ...version, late: lateUnknown ? 'unknown' : late }),
       ),
   );
-  return all.filter(
-    ({ fingerprints }, i) => !all.slice(0, i).some((seen) => isCovered(fingerprints, seen.fingerprints)),
-  );
+  const repeats = (version: AnswerVersion, seen: AnswerVersion): boolean =>
+    isCovered(version.fingerprints, seen.fingerprints) &&
+    !hasChangedFigure(listFigures([version]), createAnswerId([seen]));
+  return all.filter((version, i) => !all.slice(0, i).some((seen) => repeats(version, seen)));
 }

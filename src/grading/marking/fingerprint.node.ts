@@ -9,6 +9,13 @@ export const fingerprintUnplaced = (parts: readonly unknown[]): string => `b${fi
 
 export const isUnplacedFingerprint = (text: string): boolean => text.startsWith('b');
 
+/** Hashes a cell's id, source and pictures separately, so that an edited figure can be told from a cleared or an added one. */
+export function fingerprintFigure(id: string, source: string, pictures: readonly unknown[]): string {
+  const hash = (part: unknown): string => fingerprint([part]).slice(1);
+  const text = normalizeSource(source);
+  return `c${hash(id || text)}-${hash(text)}-${pictures.length > 0 ? hash(pictures) : ''}`;
+}
+
 /** Removes the differences that editors introduce: trailing spaces, blank lines and the encoding of accents. */
 export const normalizeSource = (source: string): string =>
   source

@@ -8,6 +8,7 @@ import { formatAnswerKey } from '../gradebook/gradebook.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
+import { omitFigures } from './marked-figures.js';
 import { isCovered } from './review.js';
 
 /** Format 1 has numbers in place of the ids of built-in assignments. */
@@ -92,7 +93,7 @@ export class MarkRecord {
       !isCovered(shown, marked) &&
       !marked.some(isUnplacedFingerprint) &&
       former.some((one) => isCovered(one, marked));
-    const upgrade = isFormer ? { from: marked.join(' '), to: shown } : (entry?.upgrade ?? null);
+    const upgrade = isFormer ? { from: marked.join(' '), to: omitFigures(shown) } : (entry?.upgrade ?? null);
     this.current.set(key, { shown, typed, upgrade });
     return upgrade?.from === marked.join(' ') && !isCovered(shown, marked)
       ? [...marked, ...upgrade.to]
@@ -128,8 +129,9 @@ export class MarkRecord {
     );
   }
 
+  /** Leaves out the figures from elsewhere, since adding one does not change the answer. */
   getShown(target: RowTarget): readonly string[] {
-    return this.current.get(formatRowKey(target))?.shown ?? [];
+    return omitFigures(this.current.get(formatRowKey(target))?.shown ?? []);
   }
 
   /** Keeps the entries of the students and notebooks that this run has not graded. */

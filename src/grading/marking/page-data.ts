@@ -1,5 +1,6 @@
 /** What the class page's script knows. The page holds it as JSON. */
 import type { RowTarget } from '../settings/override-rows.js';
+import type { Figures } from './marked-figures.js';
 
 /** The text of a form's fields. */
 export interface FieldValues {
@@ -14,6 +15,8 @@ export interface MarkingItem extends RowTarget {
   readonly key: string;
   /** The maximum points. Undefined for days late. */
   readonly of: number | undefined;
+  /** The figures of the versions, which tell whether a draft from an earlier page still applies. */
+  readonly figures: readonly Figures[];
   /** The fingerprints of each version. */
   readonly versions: readonly (readonly string[])[];
   /** The mark that the overrides file has for the current version of the answer. */

@@ -1,5 +1,6 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
+import { type Figures, isFigureFingerprint, omitFigures } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
 export interface ShownCell {
@@ -15,6 +16,8 @@ export interface AnswerVersion {
   readonly file: string;
   /** The first identifies the text or code. A second identifies the plots, if there are any. */
   readonly fingerprints: readonly string[];
+  /** Only a written answer has them. */
+  readonly figures?: Figures;
   /** As earlier releases computed them, which took a reworded question for the student's work. */
   readonly formerFingerprints?: readonly string[];
   /** Lists the other fingerprints that the same work may have had up to 1.6.0, when they covered the handout's code. */
@@ -74,6 +77,25 @@ export const listFingerprints = (versions: readonly Pick<AnswerVersion, 'fingerp
   ...new Set(versions.flatMap(({ fingerprints }) => fingerprints)),
 ];
 
-/** A mark holds while the teacher has seen all that there is. Removing a draft or clearing the outputs adds nothing. */
+export const listFigures = (versions: readonly AnswerVersion[]): Figures[] =>
+  versions.flatMap(({ figures }) => figures ?? []);
+
+/** Lists the fingerprints that a new mark for this work records. */
+export const createAnswerId = (versions: readonly AnswerVersion[]): string[] => [
+  ...listFingerprints(versions),
+  ...new Set(listFigures(versions).flatMap(({ shown }) => shown)),
+];
+
+/** Whether the teacher chose a version. An answer id has that version's text first, and its figures before any others. */
+export function isChosen(version: readonly string[], answerId: readonly string[] = []): boolean {
+  const figures = answerId.filter(isFigureFingerprint);
+  const own = figures.filter((one) => version.includes(one));
+  return version.length > 0 && version[0] === answerId[0] && own.every((one, i) => one === figures[i]);
+}
+
+/**
+ * A mark holds while the teacher has seen all that there is. Removing a draft or clearing the outputs adds nothing.
+ * Figures from elsewhere in the notebook are left to `hasChangedFigure`.
+ */
 export const isCovered = (current: readonly string[], marked: readonly string[]): boolean =>
-  current.every((one) => marked.includes(one));
+  omitFigures(current).every((one) => marked.includes(one));

@@ -31,8 +31,16 @@ export interface UnplacedCells {
   readonly positions: readonly number[];
   /** The fingerprints of the student's figures that an answer shows. */
   readonly figures: readonly string[];
+  /** Whether the student has only entered a guess into a cell, whose other code an update may replace. */
+  readonly isGuess: (cell: FileCell) => boolean;
   /** Finds the cells outside a written answer that may hold it, or a part of it. */
-  readonly findFor: (answer: FoundWrittenAnswer, isBlank: boolean) => AnswerVersion[];
+  readonly findFor: (answer: FoundWrittenAnswer, isBlank: boolean) => UnplacedWork;
+}
+
+interface UnplacedWork {
+  readonly cells: readonly FileCell[];
+  /** The same cells as the card shows them. Empty if there are none. */
+  readonly versions: readonly AnswerVersion[];
 }
 
 /** Sorts out the student's cells in one notebook. */
@@ -83,7 +91,7 @@ export function findUnplacedCells(
     listOwnLines(cell).every((line) => line.includes(GUESS_MARK));
   const own = cells.filter(isOwn);
 
-  function findFor(answer: FoundWrittenAnswer, isBlank: boolean): AnswerVersion[] {
+  function findFor(answer: FoundWrittenAnswer, isBlank: boolean): UnplacedWork {
     const number = `(?<![\\w.])${answer.assignment.replaceAll('.', '\\.')}(?!\\.?\\d)`;
     const [citation, heading] = [new RegExp(number, 'i'), new RegExp(`^\\W{0,9}(\\p{L}+ )?${number}`, 'iu')];
     const hasLine = (cell: FileCell, pattern: RegExp): boolean =>
@@ -104,7 +112,8 @@ export function findUnplacedCells(
     const binding = found.filter(
       (cell) => isBlank || hasLine(cell, heading) || (!cell.isCode && isAdded(cell) && !isQuestion(cell)),
     );
-    return found.length === 0 ? [] : [createVersion(file, binding.map(fingerprintUnplacedCell), found)];
+    const version = createVersion(file, binding.map(fingerprintUnplacedCell), found);
+    return { cells: found, versions: found.length === 0 ? [] : [version] };
   }
 
   return {
@@ -112,6 +121,7 @@ export function findUnplacedCells(
       isOwn(cell) && !placed.has(cell) && !beside.has(cell) && !figures.has(cell) ? i + 1 : [],
     ),
     figures: [...figures].map(fingerprintUnplacedCell),
+    isGuess,
     findFor,
   };
 }

@@ -62,7 +62,10 @@ export const formatOverrideRow = (
 /** `none` is for a mark that was given although nothing was handed in. */
 export const formatAnswerId = (fingerprints: readonly string[]): string => fingerprints.join(' ') || 'none';
 
-export const isAnswerId = (text: string): boolean => /^(none|[ab][\da-f]{10}( [ab][\da-f]{10})*)$/.test(text);
+const FINGERPRINT = /^([ab][\da-f]{10}|c[\da-f]{10}(-[\da-f]{10}){2})$/;
+
+export const isAnswerId = (text: string): boolean =>
+  text === 'none' || text.split(' ').every((one) => FINGERPRINT.test(one));
 
 /** Parses a number of at least 0, also with a decimal comma. Returns undefined for '', and NaN for other text. */
 export function parseAmount(text: string, unit: RegExp): number | undefined {

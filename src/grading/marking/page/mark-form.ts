@@ -1,7 +1,8 @@
 import type { OverrideEdit } from '../../settings/edit-overrides.js';
 import { DAYS_UNIT, formatAnswerId, POINTS_UNIT, parseAmount } from '../../settings/override-rows.js';
+import { hasChangedFigure } from '../marked-figures.js';
 import type { FieldValues, MarkingItem } from '../page-data.js';
-import { isCovered } from '../review.js';
+import { isChosen, isCovered } from '../review.js';
 import type { CourseStorage } from './storage.js';
 
 /** What the teacher has entered, until a later run finds it in the overrides file. */
@@ -168,12 +169,12 @@ export class MarkForm {
   private findVersion(draft: Draft | undefined): number {
     return Math.max(
       0,
-      this.item.versions.findIndex(([first]) => first === draft?.answerId[0]),
+      this.item.versions.findIndex((version) => isChosen(version, draft?.answerId)),
     );
   }
 
   private isCurrent({ answerId }: Draft): boolean {
-    return isCovered(this.item.versions.flat(), answerId);
+    return isCovered(this.item.versions.flat(), answerId) && !hasChangedFigure(this.item.figures, answerId);
   }
 
   private isFiled(draft: Draft): boolean {

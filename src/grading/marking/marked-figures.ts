@@ -1,0 +1,45 @@
+/**
+ * Ties a mark to the student's figures that its card shows from elsewhere in the notebook. Unlike other work, a figure
+ * that is missing from the answer id reopens nothing: it was added later, or the mark is from a release up to 1.7.0.
+ * The class page runs this in the browser too.
+ */
+import { groupBy } from '../../util/collections.js';
+
+/** The figures of one version of an answer, as fingerprints of the form `cCELL-SOURCE-PICTURES`. */
+export interface Figures {
+  /** The student's figures on the card, other than those beside the answer. */
+  readonly shown: readonly string[];
+  /** All cells that the student has added or edited. `PICTURES` is empty for one that has none. */
+  readonly edited: readonly string[];
+}
+
+export const isFigureFingerprint = (text: string): boolean => text.startsWith('c');
+
+export const omitFigures = (fingerprints: readonly string[]): string[] =>
+  fingerprints.filter((one) => !isFigureFingerprint(one));
+
+function parseFigure(fingerprint: string) {
+  const [cell, source, pictures] = fingerprint.split('-');
+  return { cell, source, pictures };
+}
+
+/** Whether a figure is among some cells, perhaps with its output cleared. Ids are ignored, since moving a cell may change its id. */
+function containsFigure(cells: readonly string[], figure: string): boolean {
+  const { source, pictures } = parseFigure(figure);
+  const same = cells.map(parseFigure).filter((one) => one.source === source);
+  return (
+    same.some((one) => one.pictures === pictures) || (same.length > 0 && same.every((one) => !one.pictures))
+  );
+}
+
+/** Whether a figure of an answer id has been edited, or replaced by another. Merely removing it adds nothing to mark. */
+export function hasChangedFigure(versions: readonly Figures[], answerId: readonly string[]): boolean {
+  const marked = answerId.filter(isFigureFingerprint);
+  // The teacher may have seen several versions of one cell.
+  return [...groupBy(marked, (one) => parseFigure(one).cell)].some(([cell, seen]) => {
+    const lacking = versions.filter(({ edited }) => !seen.some((one) => containsFigure(edited, one)));
+    const isReplaced = lacking.some(({ shown }) => shown.some((one) => !containsFigure(marked, one)));
+    const isEdited = lacking.some(({ edited }) => edited.some((one) => parseFigure(one).cell === cell));
+    return isReplaced || (isEdited && lacking.length === versions.length);
+  });
+}

@@ -1,0 +1,139 @@
+/* A mark follows the student's figures that its card shows from elsewhere in the notebook. */
+// @module-tag long
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { isPending } from '../../../src/grading/gradebook/gradebook.js';
+import { AnswerCards } from '../../../src/grading/marking/answer-cards.js';
+import { readPackedFile } from '../../support/releases.js';
+import { grader } from './stand-in.js';
+import { type Files, notebook } from './support.js';
+import { createCourse, plot, text } from './written-course.js';
+
+const ADA = 'submitted/ada/hw.ipynb';
+const SOURCE = 'source/hw/hw.ipynb';
+
+const draw = (id: string, colour: string, source = `draw('${colour}');`) => ({ ...plot(colour), id, source });
+const GIVEN = draw('experiment', 'grey');
+
+const createSheet = (cells: readonly object[], answer = 'It rises.', hasFigureCell = true): string =>
+  notebook([
+    ...cells,
+    text('**Figure 1.** The experiment.', { id: 'caption' }),
+    text('**W.2 (4 points).** Why?', { id: 'question' }),
+    ...(hasFigureCell ? ['// Draw your figure here.'] : []),
+    text(`**Answer W.2.**\n\n${answer}`, { id: 'answer' }),
+  ]);
+
+function setUp(files: Files) {
+  const course = createCourse({ [SOURCE]: createSheet([GIVEN], ''), ...files });
+  async function grade() {
+    const results = await gradeClass(join(course.folder, 'submitted'), { grader });
+    await results.recordAnswers(expect.fail);
+    return results;
+  }
+  /** Gives 3 points to a version, with the answer id of the class page or in a typed row. */
+  async function mark(how = 'saved', version = 0): Promise<void> {
+    const cards = new AnswerCards(await grade(), () => undefined);
+    cards.render();
+    const { versions } = cards.items[0]!;
+    const id = how === 'saved' ? [...new Set([...versions[version]!, ...versions.flat()])] : [];
+    course.write('overrides.csv', `student,assignment,points,answer id\nada,W.2,3,${id.join(' ')}\n`);
+  }
+  const listPoints = async () => (await grade()).grades.map((one) => (isPending(one) ? 'open' : one.points));
+  return { ...course, grade, mark, listPoints };
+}
+
+describe.each([
+  ["the handout's cell", 'typed', 'experiment', (cells: object[]) => createSheet(cells)],
+  ['a copy of that cell', 'saved', 'copy', (cells: object[]) => createSheet([GIVEN, ...cells])],
+  ['a cited cell', 'saved', 'experiment', (cells: object[]) => createSheet(cells, 'See Figure 1.', false)],
+  ['unplaced work', 'typed', 'copy', (cells: object[]) => createSheet([GIVEN, ...cells], 'It rises.', false)],
+])('a figure in %s, with a %s mark', (_, how, id, submit) => {
+  const red = draw(id, 'red');
+  const other = draw('other', 'green');
+
+  async function expectAfterMark(points: number | string, resubmissions: Record<string, object[]>) {
+    const { write, mark, listPoints } = setUp({ [ADA]: submit([red]) });
+    await mark(how);
+    expect(await listPoints()).toEqual([3]);
+    for (const [name, cells] of Object.entries(resubmissions)) {
+      write(ADA, submit(cells));
+      expect(await listPoints(), name).toEqual([points]);
+    }
+  }
+
+  test('reopens the mark when it changes', () =>
+    expectAfterMark('open', {
+      corrected: [draw(id, 'blue')],
+      'other data from the same code': [draw(id, 'blue', red.source)],
+      'other axes for the same data': [draw(id, 'red', "draw('red', { log: true });")],
+      'corrected and cleared': [{ ...draw(id, 'blue'), outputs: [] }],
+      'replaced by a new cell': [other],
+    }));
+
+  test('keeps the mark otherwise', () =>
+    expectAfterMark(3, {
+      'run again': [{ ...red, execution_count: 9, source: `${red.source}  \r\n\r\n` }],
+      'cut and pasted': [{ ...red, id: 'pasted' }],
+      'another figure added': [other, red],
+      'that figure changed': [draw('other', 'black'), red],
+      'cleared, and another added': [other, { ...red, outputs: [] }],
+      removed: [],
+    }));
+});
+
+test("an update of the handout's figure, or of the code around a guess, keeps the mark", async () => {
+  const create = (colour: string, guess: string, answer: string): string =>
+    createSheet(
+      [
+        draw('guess', colour, `const rate = ${guess}; // yours\ndraw('${colour}');`),
+        draw('experiment', colour),
+      ],
+      answer,
+    );
+  const { write, mark, listPoints } = setUp({
+    [SOURCE]: create('grey', 'null', ''),
+    [ADA]: create('grey', '1', 'See Figure 1.'),
+  });
+  await mark();
+  write(SOURCE, create('black', 'null', ''));
+  write(ADA, create('black', '1', 'See Figure 1.'));
+  expect(await listPoints()).toEqual([3]);
+});
+
+test('a late version with a corrected figure reopens the mark, and gets its penalty if the teacher chooses it', async () => {
+  const { write, mark, listPoints } = setUp({
+    'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+    [ADA]: createSheet([draw('experiment', 'red')]),
+    'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
+  });
+  await mark();
+  write('submitted/ada/again/hw.ipynb', createSheet([draw('experiment', 'blue')]));
+  write('submitted/ada/again/timestamp.txt', '2020-01-02 09:00 UTC');
+  expect(await listPoints()).toEqual(['open']);
+  await mark('saved', 0);
+  expect(await listPoints()).toEqual([3]);
+  await mark('saved', 1);
+  expect(await listPoints()).toEqual([1.5]);
+});
+
+test('the warning about a corrected figure gives the answer id that confirms the mark', async () => {
+  const { write, mark, grade, listPoints } = setUp({ [ADA]: createSheet([draw('experiment', 'red')]) });
+  await mark();
+  write(ADA, createSheet([draw('experiment', 'blue')]));
+  const [, id] = /has changed since your mark of 3.* answer id with '(.*?)'/.exec(
+    (await grade()).warnings.join(),
+  )!;
+  write('overrides.csv', `student,assignment,points,answer id\nada,W.2,3,${id}\n`);
+  expect(await listPoints()).toEqual([3]);
+});
+
+test('the marks of 1.7.0 hold, even when a figure from elsewhere changes', async () => {
+  const { folder, write, grade, listPoints } = setUp(readPackedFile('1492f71f', 'marked-figures.json.gz'));
+  expect(await grade()).toMatchObject({ changes: [], warnings: [] });
+  for (const path of [ADA, 'submitted/bob/hw.ipynb'])
+    write(path, readFileSync(join(folder, path), 'utf8').replaceAll('crimson', 'blue'));
+  expect(await listPoints()).toEqual([3, 2]);
+});
