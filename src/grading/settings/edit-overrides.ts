@@ -70,7 +70,7 @@ export function editOverrides(text: string, name: string, edits: readonly Overri
       rows.push({ row, spelling: '', key });
     }
     write(row, escapeCells(cells));
-    // The grader refuses two rows that set the same thing.
+    // The grader refuses two rows that disagree.
     for (const other of others)
       write(
         other.row,

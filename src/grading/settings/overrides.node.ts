@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { hasMoved, listHomes, type Numbered } from '../../assignments/editions/editions.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -62,29 +63,58 @@ export function readOverrides(path: string, context: OverridesContext): Override
     (column) => `there are two columns named ${column}. Keep one of them.`,
   );
   const overrides: Override[] = [];
-  const decided = new Map<string, number>();
+  const decided = new Map<string, Decision>();
   for (const { line, cells } of table.slice(at + 1)) {
     if (cells.map(normalizeTitle).join() === titles.join()) continue;
     const parse = (): void => {
       const row = nameCells(cells, titles);
       if (!row.points && !row.extension && !row['days late'] && !row.comment) return;
       const override = parseRow(row, context);
-      if (override === undefined) return;
-      for (const column of ['points', 'extension', 'days late', 'comment'] as const) {
-        if (row[column] === '') continue;
-        const key = JSON.stringify([override.student, override.notebook, override.id, column]);
-        if (decided.has(key))
-          throw new ArgumentError(
-            `line ${decided.get(key)} already sets this student's ${column} here. Keep one of them.`,
-          );
-        decided.set(key, line);
-      }
-      overrides.push(override);
+      if (override !== undefined) overrides.push(omitRepeated(override, line, decided));
     };
     collectProblem(problems, parse, `line ${line}: `);
   }
   throwProblems(path, problems);
   return overrides;
+}
+
+/** The first row that sets one column for a student and a notebook or assignment. */
+interface Decision {
+  readonly line: number;
+  readonly override: Override;
+}
+
+const DECIDING_COLUMNS = [
+  ['points', 'points'],
+  ['extension', 'extension'],
+  ['days late', 'daysLate'],
+  ['comment', 'comment'],
+] as const;
+
+/**
+ * Adds a row's values to `decided`, and returns the row without those that are there already, as when two markers' files
+ * are joined.
+ *
+ * @throws ArgumentError if an earlier row disagrees
+ */
+function omitRepeated(override: Override, line: number, decided: Map<string, Decision>): Override {
+  const rest = { ...override };
+  for (const [column, field] of DECIDING_COLUMNS) {
+    if (override[field] === undefined) continue;
+    const key = formatRowKey(override) + column;
+    const first = decided.get(key);
+    if (first === undefined) {
+      decided.set(key, { line, override });
+      continue;
+    }
+    const conflict = `line ${first.line} already sets this student's ${column} here`;
+    if (!isDeepStrictEqual(first.override[field], override[field]))
+      throw new ArgumentError(`${conflict}, to another value. Keep one of them.`);
+    if (column !== 'extension' && !isDeepStrictEqual(first.override.answerId, override.answerId))
+      throw new ArgumentError(`${conflict}, with another answer id. Keep one of them.`);
+    rest[field] = undefined;
+  }
+  return rest;
 }
 
 function parseRow(row: Record<Column, string>, context: OverridesContext): Override | undefined {

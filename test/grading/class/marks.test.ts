@@ -11,6 +11,7 @@ import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { type Gradebook, isPending } from '../../../src/grading/gradebook/gradebook.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { renderAnswers } from '../../../src/grading/marking/render-answers.node.js';
+import { readPackedFile } from '../../support/releases.js';
 import { grader } from './stand-in.js';
 import { type Files, notebook } from './support.js';
 import { createCourse, homework, plot, text } from './written-course.js';
@@ -143,6 +144,43 @@ test('answer ids stored by an earlier run still match their answers', async () =
     'overrides.csv': 'student,assignment,points,answer id\nada,4.1,1,adfae3ad66b\nada,W.2,3,af3eb605026\n',
   });
   expect(await listPoints()).toEqual([1, 3]);
+});
+
+test("marks of a release (5e66c656) that took a reworded question for the student's work hold until the work changes", async () => {
+  const files = readPackedFile<string>('5e66c656', 'reworded-question.json.gz');
+  const { write, listPoints } = setUp(files);
+  expect(await listPoints()).toEqual([3, 2]);
+  // The second run reads the record that the first has upgraded.
+  expect(await listPoints()).toEqual([3, 2]);
+  for (const path of [ADA, 'submitted/bob/hw.ipynb']) write(path, files[path]!.replace('overlap', 'differ'));
+  expect(await listPoints()).toEqual(['open', 'open']);
+});
+
+describe("two markers' files, joined", () => {
+  const header = HEADER.replace('\n', ',answer id\n');
+  const shared = `${header}ada,hw,#W.2,2.5,,,Say which.,af3eb605026\nada,hw,,,2020-02-01 12:00 UTC,0,Well done.,\n`;
+  const joinWith = (second: string) =>
+    setUp({ [ADA]: homework('First.'), 'overrides.csv': `${shared}${second}ada,hw,#4.1,1\n` });
+
+  test.each([
+    ['are identical', shared],
+    ['a spreadsheet has saved', `\ufeff${shared.replace('2.5', '"2,50"').replaceAll('\n', '\r\n')}`],
+    ['spell their targets differently', shared.replace('ada,hw,#W.2', 'Ada,,W.2')],
+  ])('may share rows that %s, which count once', async (_, second) => {
+    const gradebook = await joinWith(second).grade();
+    expect(gradebook.grades.map(({ points }) => points)).toEqual([1, 2.5]);
+    expect(renderStudentPage('ada', gradebook).match(/Well done|Say which/g)).toHaveLength(2);
+  });
+
+  test.each([
+    ['2.5', '3', 'points here, to another value'],
+    ['Say which', 'Say why', 'comment here, to another value'],
+    ['12:00', '13:00', 'extension here, to another value'],
+    ['UTC,0', 'UTC,1', 'days late here, to another value'],
+    ['af3eb605026', 'a0123456789', 'points here, with another answer id'],
+  ])('are refused if one has %s where the other has %s', async (one, other, problem) => {
+    await expect(joinWith(shared.replace(one, other)).grade()).rejects.toThrow(problem);
+  });
 });
 
 test('a manually entered `days late` value causes a warning after a resubmission, until the teacher confirms it', async () => {
