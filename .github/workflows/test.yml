@@ -20,7 +20,8 @@ jobs:
       matrix:
         shard: [1, 2, 3]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # A file cannot be split between jobs, so allow at least twice the longest in test/durations.json.
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

@@ -77,7 +77,10 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
 
   /** Gives three students their copies. One leaves them untouched, one answers wrongly, and one correctly. */
   function answerCopies(origin: Origin, files: readonly string[]) {
-    const submitted = mkdtempSync(join(folder, 'course', 'submitted-'));
+    // Only a course's own `submitted` has a cache, without which the run after marking would check every answer again.
+    const course = mkdtempSync(join(folder, 'course-'));
+    cpSync(join(folder, 'course'), course, { recursive: true });
+    const submitted = join(course, 'submitted');
     const copies = STUDENTS.flatMap((student) =>
       files.map((file) => ({ student, file, path: join(submitted, student, file) })),
     );
@@ -167,7 +170,7 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
       const { code, stderr } = await quorumlab([
         ...[
           'grade',
-          submitted,
+          course,
           '--workers',
           '1',
           '--out',
