@@ -5,7 +5,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { called } from '../cli/run-cli.js';
 import { type Files, notebook } from '../grading/class/support.js';
-import { createCourse, text } from '../grading/class/written-course.js';
+import { createCourse, plot, text } from '../grading/class/written-course.js';
 import { PATIENCE } from '../patience.js';
 import { downloadOverrides, enterMark, findCard, findPoints, openPage } from './class-page.js';
 import { openBrowser } from './launch-browser.js';
@@ -101,6 +101,23 @@ test('the grading page saves marks directly to overrides.csv, keeping edits made
   await enterMark(page, 'bob', '4');
   await save();
   expect(read('overrides.csv')).toMatch(/\nada,hw,#W\.2,2,,,,a\w+\nbob,hw,#W\.2,4,,,,a\w+\nbob,hw,,,3,,,\n$/);
+});
+
+test('a figure that is corrected elsewhere in the notebook empties the saved mark, until the teacher keeps it', async () => {
+  const draw = (colour: string): string =>
+    notebook([plot(colour), text('**W.2 (4 points).** Why?'), text('**Answer W.2.**\n\nIt rises.')]);
+  const { page, locate, read, write, gradeAndOpen } = await setUp({ 'submitted/ada/hw.ipynb': draw('red') });
+  await gradeAndOpen();
+  await enterMark(page, 'ada', '1', 'Wrong outcome.');
+  await downloadOverrides(page, locate('overrides.csv'));
+  write('submitted/ada/hw.ipynb', draw('blue'));
+  await gradeAndOpen();
+  expect(await findPoints(page, 'ada').inputValue()).toBe('');
+  expect(read('results/students/ada.html')).not.toContain('Wrong outcome.');
+  await page.getByText('Keep this mark').click();
+  await downloadOverrides(page, locate('overrides.csv'));
+  await gradeAndOpen();
+  expect(read('results/totals.csv')).toContain('\nada,1,1,\n');
 });
 
 test('the late penalty follows the submitted version that the teacher selects on the grading page', async () => {

@@ -454,6 +454,21 @@ describe('answers typed into the tracked notebooks of a git clone', { tags: ['gi
     expect(await update('clone/notebooks')).not.toContain('git');
     expect(readCopy()).toEqual(['Newer', 'check.sum(43);']);
   });
+
+  test('are not affected by stashing a changed lockfile that blocks a pull', async () => {
+    write('origin/package-lock.json', 'old');
+    publish('Old', 1);
+    git('.', 'clone origin clone');
+    write(ORIGINAL, format(createLab('Old', '42')));
+    git('clone', 'stash');
+    write('clone/package-lock.json', 'rewritten by npm');
+    write('origin/package-lock.json', 'new');
+    publish('New', 1);
+    expect(git('clone', 'pull')).not.toBe(0);
+    for (const command of ['stash', 'pull']) expect(git('clone', command)).toBe(0);
+    await update('clone/notebooks');
+    expect(readCopy()).toEqual(['New', 'check.sum(42);']);
+  });
 });
 
 test('a second copy of a notebook without release metadata is reported once and left unchanged', async () => {
