@@ -114,11 +114,12 @@ export function findEffects(
       if (isTopLevel(reference)) add(node.name as string, false);
       else if (isCaptured(reference)) add(null, true);
     }
-    if (target === undefined || isFresh(target)) continue;
+    if (target === undefined || createsObject(target)) continue;
     const root = references.get(findRoot(target));
-    if (!root) add(null, false);
+    if (!root) add(null, isFresh(target) || isUnderConstruction(target, parents));
     else if (isTopLevel(root)) add(root.identifier.name, false);
-    else if (root.identifier !== (target as unknown) || !holdsFreshObject(root)) add(null, startsFresh(root));
+    else if (root.identifier !== (target as unknown)) add(null, startsFresh(root));
+    else if (!holdsFreshObject(root)) add(null, startsFresh(root) || isFreshAccumulator(root, parents));
   }
   return { variables: top.variables, uses, writes };
 }
@@ -177,10 +178,35 @@ const CREATES_ARRAY =
   /^(Array|from|map|filter|slice|concat|flat|flatMap|split|keys|values|entries|range|structuredClone)$/;
 
 /** Whether an expression creates the object that it returns. */
-export function isFresh({ type, callee }: SyntaxNode): boolean {
+function createsObject({ type, callee }: SyntaxNode): boolean {
   if (type !== 'CallExpression') return /^(Array|Object|New)Expression$/.test(type);
   const { name, property } = callee as SyntaxNode;
   return CREATES_ARRAY.test(String(name ?? (property as SyntaxNode | undefined)?.name));
+}
+
+/** Whether an expression returns a new object, which it may first have changed in place, as `Array(3).fill(0)` does. */
+export function isFresh(node: SyntaxNode): boolean {
+  const call = readMethodCall(node);
+  return call && /^(fill|sort|reverse)$/.test(call.name ?? '') ? isFresh(call.receiver) : createsObject(node);
+}
+
+/** Whether an expression is the `this` of a running constructor. */
+function isUnderConstruction(node: SyntaxNode, parents: Parents): boolean {
+  if (node.type !== 'ThisExpression') return false;
+  let owner = parents.get(node);
+  while (owner && !isFunction(owner)) owner = parents.get(owner);
+  return owner !== undefined && parents.get(owner)?.kind === 'constructor';
+}
+
+/** Whether a variable is the accumulator of a `reduce` that starts with a new object. */
+function isFreshAccumulator({ resolved }: Reference, parents: Parents): boolean {
+  const [definition] = resolved?.defs ?? [];
+  if (definition?.type !== 'Parameter') return false;
+  const callback = definition.node as unknown as SyntaxNode;
+  const call = parents.get(callback) as SyntaxNode;
+  if (readMethodCall(call)?.name !== 'reduce') return false;
+  const [, initial] = call.arguments as SyntaxNode[];
+  return (callback.params as unknown[])[0] === definition.name && initial !== undefined && isFresh(initial);
 }
 
 const isCaptured = ({ from, resolved }: Reference): boolean =>
@@ -197,7 +223,7 @@ function startsFresh({ resolved }: Reference): boolean {
   const [definition] = resolved?.defs ?? [];
   if (definition?.type !== 'Variable') return false;
   const { id, init } = definition.node as unknown as { id: SyntaxNode; init: SyntaxNode | null };
-  return id.type === 'Identifier' && init !== null && isFresh(init);
+  return id.type === 'Identifier' && init !== null && createsObject(init);
 }
 
 export const isFunction = ({ type }: SyntaxNode): boolean => /Function|^PropertyDefinition$/.test(type);
