@@ -26,6 +26,8 @@ export interface Use {
   readonly isCalled: boolean;
   /** Whether its value is put into a variable or a literal as it is. */
   readonly isStored: boolean;
+  /** Whether only its elements or properties are read. */
+  readonly isOpened: boolean;
   /** Whether it is made part of a role as it is, like `adopt` in `machine({ Vote: adopt })`. */
   readonly isPartOfRole: boolean;
 }
@@ -55,6 +57,8 @@ export interface CellStatement {
   readonly calls: 'nothing' | 'constructors' | 'functions';
   /** Whether what it declares is a new object, to which no other variable refers. */
   readonly isFresh: boolean;
+  /** What it declares, as far as the syntax shows. A 'flat' list or object holds only primitives. */
+  readonly shape: 'primitive' | 'flat' | 'any';
   /** Whether calling it may create something that has code of its own: a closure, an instance or an iterator. */
   readonly isFactory: boolean;
   /** Whether it may throw on purpose, which also narrows the types of the statements after it. */
@@ -67,6 +71,7 @@ const INERT = {
   changes: [],
   calls: 'nothing',
   isFresh: false,
+  shape: 'any',
   isFactory: false,
   isGuard: false,
 } as const;
@@ -149,7 +154,7 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
       start,
       text,
       // A line break can end a statement, and so change the syntax without changing a token.
-      signature: `${tokens} ${nodes.length}`,
+      signature: `${tokens.replace(/ ;$/, '')} ${nodes.length}`,
       kind: calls === 'nothing' && body.every(isDefinition) ? 'definition' : 'code',
       declares,
       uses: uses.map((node) => describeUse(node, parents)),
@@ -164,10 +169,22 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
       isFresh: declarators.every(
         ({ id, init }) => id.type === 'Identifier' && init !== null && isFresh(init),
       ),
+      shape: first?.kind === 'const' && declarators.length === 1 ? findShape(declarators[0]?.init) : 'any',
       isFactory: nodes.some((node) => /^(Class|New|Yield)/.test(node.type) || isInnerFunction(node, parents)),
       isGuard: (first?.type === 'IfStatement' && runs(/^ThrowStatement/)) || tokens.startsWith('assert '),
     },
   ];
+}
+
+function findShape(node: SyntaxNode | null | undefined): CellStatement['shape'] {
+  if (!node || node.regex) return 'any';
+  if (/Literal$|^(Binary|Unary)/.test(node.type)) return 'primitive';
+  if ((node.callee as SyntaxNode | undefined)?.name === 'range') return 'flat';
+  const parts = (node.elements ?? (node.properties as SyntaxNode[] | undefined)?.map(({ value }) => value)) as
+    | SyntaxNode[]
+    | undefined;
+  // An empty one is there to be filled.
+  return parts?.length && parts.every((one) => findShape(one) === 'primitive') ? 'flat' : 'any';
 }
 
 /** Gives each name a statement of its own, because an import is the same whichever names stand beside it. */
@@ -220,6 +237,7 @@ function describeUse(node: SyntaxNode, parents: Parents): Use {
     time: findTime(node, parents),
     isCalled: parents.get(member)?.callee === member || isCallback(node, parents),
     isStored: isAssigned && parents.get(node)?.type !== 'SpreadElement',
+    isOpened: /^(MemberExpression|ForOfStatement|SpreadElement)$/.test(parents.get(node)?.type ?? ''),
     isPartOfRole: buildsRole(holder) && holder.callee !== node,
   };
 }

@@ -11,7 +11,7 @@ const MAX_CELLS = 2;
 
 const CAUSES: Readonly<Record<Mismatch['cause'], string>> = {
   missing: 'has not been declared',
-  edited: 'was made before its line was edited',
+  edited: 'was made before a line behind it was edited',
   redeclared: 'is declared more than once, and its value is not from the nearest declaration above',
   outdated: 'was made from values that differ from those on the page',
   skipped: 'lacks a change from a line above, which was skipped or edited',
@@ -24,7 +24,7 @@ export function describeCell({ source, heading, isCollapsed }: PageCell, steps: 
   const start = isCollapsed ? 0 : (steps.find(({ kind }) => kind !== 'import')?.start ?? 0);
   const [line = ''] = source.slice(start).trim().split(/\r?\n/);
   const cell = `the ${isCollapsed ? 'collapsed ' : ''}cell with ${quote(line)}`;
-  return heading ? `${cell} under ${quote(heading)}` : cell;
+  return heading ? `${cell} under ${quote(heading.replace(/[*`$]/g, ''))}` : cell;
 }
 
 function quote(text: string): string {

@@ -76,7 +76,7 @@ function followCalls(root: Execution, state: NotebookState, includesCallbacks: b
     }
     if (!isRunning(use.time, user)) return false;
     if (!isValue(binding)) return use.isCalled || includesCallbacks || isAllOwnCode;
-    values.push({ binding, isCalled: use.isCalled });
+    if (mayHoldObject(binding, !use.isOpened, state)) values.push({ binding, isCalled: use.isCalled });
     if (!use.isCalled) return callsNotebook(root) && isAllOwnCode;
     return declaration.step.calls !== 'functions' || isPlain(declaration, state);
   });
@@ -84,6 +84,12 @@ function followCalls(root: Execution, state: NotebookState, includesCallbacks: b
     user.step.changes.filter(({ time }) => isRunning(time, user)).map((one) => [one, user] as const),
   );
   return { changes: new Map(changes), values };
+}
+
+/** Whether a use of a variable can lead to an object. Settings such as `[3, 5]` have none within them. */
+function mayHoldObject(binding: Binding, isWhole: boolean, state: NotebookState): boolean {
+  const { shape } = binding.declaration.step;
+  return shape === 'any' || (shape === 'flat' && (isWhole || state.listChanges(binding).length > 0));
 }
 
 const callsNotebook = ({ step, kept }: Execution): boolean =>
@@ -96,9 +102,17 @@ function listAliases(binding: Binding, isPart: boolean, state: NotebookState): B
     step.changes.some(({ name, of }) => name === binding.name && of === 'variable'),
   );
   if (!isPart && binding.declaration.step.isFresh && !isReassigned) return [binding];
-  const mayShare = (use: Use, user: Execution): boolean =>
-    use.isStored ||
-    !user.step.uses.some(({ name }) => user.kept.get(name)?.declaration.step.kind === 'import');
+  const mayShare = (use: Use, user: Execution): boolean => {
+    const used = state.resolve(user, use);
+    // `all.push(list)` stores its argument, whereas `const table = tabulate(SIZES)` is taken to make something new.
+    const isWhole =
+      use.isStored || (!use.isOpened && (user.step.calls !== 'functions' || user.step.declares.length === 0));
+    if (!used || !mayHoldObject(used, isWhole, state)) return false;
+    return (
+      use.isStored ||
+      !user.step.uses.some(({ name }) => user.kept.get(name)?.declaration.step.kind === 'import')
+    );
+  };
   return [binding, ...makers.flatMap((maker) => state.reach(maker, mayShare)).filter(isValue)];
 }
 

@@ -24,7 +24,18 @@ export interface Moment {
   readonly state: NotebookState;
 }
 
-export function findMismatches(expected: Moment, actual: Moment): Mismatch[] {
+/** Whether a line can give another value each time, as a call, a class or the import of the user's file can. */
+const mayVary = ({ calls, kind, signature }: Step): boolean =>
+  calls !== 'nothing' ||
+  signature.startsWith('class ') ||
+  (kind === 'import' && signature.includes(' from ".'));
+
+/** @param isWithdrawn whether the user has removed a step from its cell since that last ran */
+export function findMismatches(
+  expected: Moment,
+  actual: Moment,
+  isWithdrawn: (step: Step) => boolean,
+): Mismatch[] {
   const [page, kernel] = [expected.state, actual.state];
   const found: Mismatch[] = [];
   const visited = new Map<Binding, { held: Binding | undefined; isKeptByUser: boolean }[]>();
@@ -53,6 +64,8 @@ export function findMismatches(expected: Moment, actual: Moment): Mismatch[] {
       // Whatever keeps a variable sees the changes to it.
       const isShared = !difference.steps.includes(step) && held === kernel.names.get(name);
       found.push({ name, held, ...difference, keepers: isShared ? [] : keepers });
+    } else if (!isKeptByUser && mayVary(step) && hasUserRemade(held)) {
+      found.push({ name, cause: 'outdated', held, steps: [], keepers });
     }
     if (held.declaration.step.signature !== step.signature) return;
 
@@ -73,6 +86,14 @@ export function findMismatches(expected: Moment, actual: Moment): Mismatch[] {
     }
   }
 
+  /** Whether the user has run a variable's line again, and has not changed the new value since. */
+  function hasUserRemade(held: Binding): boolean {
+    const current = kernel.names.get(held.name);
+    if (!current?.declaration.isOwn || current === held) return false;
+    const isSameLine = current.declaration.step.cellId === held.declaration.step.cellId;
+    return isSameLine && kernel.describe([current]) === kernel.describe([held]);
+  }
+
   function compareHistories(wanted: Binding, held: Binding): Pick<Mismatch, 'cause' | 'steps'> | undefined {
     const { step, version } = wanted.declaration;
     const due = page.listChanges(wanted);
@@ -87,6 +108,7 @@ export function findMismatches(expected: Moment, actual: Moment): Mismatch[] {
     if (!isOnTrack) {
       if (isElsewhere) return remake('redeclared');
       if (!kernel.isOwn(held)) return remake('changed');
+      if (made.some((one) => isWithdrawn(one.step))) return remake('edited');
       const isForeign = (one: Execution): boolean =>
         !due.some((other) => other.step.signature === one.step.signature);
       if (suppliedInputs.has(held) && made.some(isForeign)) return remake('changed');

@@ -76,6 +76,11 @@ export class NotebookState {
     );
   }
 
+  restore(bindings: readonly Binding[]): NotebookState {
+    const restored = bindings.map((one) => [one.name, one] as const);
+    return new NotebookState(new Map([...this.names, ...restored]), this.#changes);
+  }
+
   listChanges(binding: Binding): readonly Execution[] {
     return this.#changes.get(binding) ?? [];
   }

@@ -47,27 +47,45 @@ class Planner implements CellPlanner {
   /** The page at the last plan. The cells above an edit need not be simulated again. */
   #page: readonly ExpectedCell[] = [];
   #kernel = new NotebookState();
+  /** The steps of each cell, by its id, when the user last ran it. */
+  readonly #lastRuns = new Map<string, readonly Step[]>();
 
   plan(cells: readonly PageCell[]): CellPlan | undefined {
     const page = this.#readPage(cells);
-    const requested = page.at(-1)?.steps;
-    if (!requested || requested.some(({ kind }) => kind === 'unparsable')) return undefined;
+    const { id, steps: requested } = page.at(-1) as ExpectedCell;
+    if (requested.some(({ kind }) => kind === 'unparsable')) return undefined;
     const alone = this.#simulate(page, new Set(requested));
     const { simulation, conflicts } = this.#mend(page, requested, alone);
     const label = (cell: number): string => describeCell(cells[cell] as PageCell, page[cell]?.steps ?? []);
     const missing = conflicts.find(({ cause }) => cause === 'missing');
-    if (missing) return { supplied: [], summary: '', refusal: describeRefusal(missing, label), record() {} };
+    if (missing)
+      return {
+        supplied: [],
+        summary: '',
+        borrowed: [],
+        refusal: describeRefusal(missing, label),
+        record() {},
+        giveBack() {},
+      };
 
     // Work that would give the same values is not repeated.
     const { supplied, after } = simulation.inputs === alone.inputs ? alone : simulation;
+    const borrowed = supplied
+      .flatMap(({ names }) => names.flatMap((name) => this.#kernel.names.get(name) ?? []))
+      .filter((one) => this.#kernel.isOwn(one));
     return {
       supplied: supplied.map((batch) =>
         this.#toLines(batch, cells[batch.cell] as PageCell, label(batch.cell)),
       ),
       summary: summarizeSupply(supplied),
       warning: describeMismatches(conflicts, this.#kernel, page.length - 1, label),
+      borrowed: borrowed.map(({ name }) => name),
       record: () => {
         this.#kernel = after;
+        this.#lastRuns.set(id, requested);
+      },
+      giveBack: () => {
+        this.#kernel = this.#kernel.restore(borrowed);
       },
     };
   }
@@ -148,7 +166,7 @@ class Planner implements CellPlanner {
       const before = after;
       after = runSteps(before, steps, isRequested, (execution, state, changes) => {
         const expected = moments.get(execution.step) as Moment;
-        const found = findMismatches(expected, { execution, state });
+        const found = findMismatches(expected, { execution, state }, (step) => this.#isWithdrawn(step, page));
         mismatches.push(...found);
         for (const one of [...changes.assigned, ...changes.modified])
           if (state.names.get(one.name) === one) names.add(one.name);
@@ -162,6 +180,12 @@ class Planner implements CellPlanner {
       if (!isRequested) supplied.push({ cell, steps, names: [...names], before, after });
     }
     return { supplied, after, mismatches, inputs, intruders };
+  }
+
+  #isWithdrawn({ cellId, signature }: Step, page: readonly ExpectedCell[]): boolean {
+    const isIn = (steps: readonly Step[] = []): boolean => steps.some((one) => one.signature === signature);
+    const above = page.slice(0, -1).find(({ id }) => id === cellId);
+    return above !== undefined && !isIn(above.steps) && isIn(this.#lastRuns.get(cellId));
   }
 
   #toLines({ steps, names, before, after }: Batch, { source }: PageCell, label: string): SuppliedLines {
@@ -211,7 +235,10 @@ function describeReach(root: Execution, state: NotebookState): string {
   const found = new Set<Binding | undefined>([...root.kept.values(), ...state.reach(root)]);
   for (const one of found)
     for (const type of one?.declaration.step.types ?? []) found.add(one?.declaration.kept.get(type));
-  return state.describe([...found].filter((one) => one !== undefined));
+  const bindings = [...found].filter((one) => one !== undefined);
+  // The same line may have given the user another value.
+  const own = bindings.filter((one) => one.declaration.isOwn && state.names.get(one.name) === one);
+  return `${state.describe(bindings)} ${own.map(({ name }) => name)}`;
 }
 
 function touchesOwnValue({ assigned, modified }: Changes, state: NotebookState): boolean {

@@ -135,6 +135,33 @@ test("a list that is only built from the user's value is supplied with its chang
   expect(run(0, 2)).toMatchObject({ printed: '[1,2]', warning: undefined });
 });
 
+test.each([
+  'const t = SIZES.map((n) => ({ n }));\nfor (const row of t) row.n *= TWO;',
+  'const add = (list, n) => list.push(n);\nconst t = [];\nfor (const n of SIZES) add(t, n);',
+  'const t = SIZES.map(() => [0]);\nt[0][0] = TWO;',
+  'const copy = (list) => [...list];\nconst t = copy(SIZES);\nt.push(2);',
+])("a table is filled from the user's settings: %s", (table) => {
+  const { run, cells } = openNotebook('const SIZES = [3, 5];\nconst TWO = 1 + 1;', table, 'print(t);');
+  expect(run(0, 2)).toMatchObject({ printed: runAll(cells), warning: undefined });
+});
+
+test('removing a change warns until its cell is run again', () => {
+  const { run, cells } = openNotebook('const o = { n: 1 };\no.n = 5;', 'print(o.n);');
+  run(0);
+  cells[0] = 'const o = { n: 1 };\n// o.n = 5;';
+  expect(run(1)).toMatchObject({ printed: '5', warning: expect.stringContaining('edited') });
+  expect(run(0, 1)).toMatchObject({ printed: '1', ...QUIET });
+});
+
+test.each([
+  ['class A {}', 'const a = new A();', 'print(a instanceof A);'],
+  ['const unique = Symbol();', 'const a = [unique];', 'print(a[0] === unique);'],
+])('a supplied value is made again after the user has run its input: %s', (...cells) => {
+  const { run } = openNotebook(...cells);
+  expect(run(2, 0, 2)).toMatchObject({ printed: 'true', warning: undefined });
+  expect(run(0, 2, 2)).toMatchObject({ printed: 'true', ...QUIET });
+});
+
 test("what runs in a console is the user's", () => {
   const { run, runInConsole } = openNotebook('const n = 3;\nconst a = [];', 'print(n, a);');
   run(1);

@@ -45,8 +45,8 @@ export class CellRunner {
   readonly #tslab: Tslab;
   readonly compiler: Compiler;
   readonly executor: Executor;
-  readonly #scope: Scope = createScope();
-  readonly #redefinitions = new Redefinitions(this.#scope.exports);
+  readonly scope: Scope = createScope();
+  readonly #redefinitions = new Redefinitions(this.scope.exports);
   readonly #tslabGlobal: TslabGlobal;
   #thrown: { readonly value: unknown } | undefined;
   readonly #interruption: Interruption;
@@ -70,9 +70,9 @@ export class CellRunner {
     );
     this.#tslabGlobal = (globalThis as unknown as { __tslab__: TslabGlobal }).__tslab__;
     // tslab's own `require` can only run modules that tslab emitted.
-    Object.assign(this.#tslabGlobal, { ...this.#scope, require: this.compiler.require });
+    Object.assign(this.#tslabGlobal, { ...this.scope, require: this.compiler.require });
     this.#offerDebugging();
-    this.executor = { ...executor, locals: this.#scope.exports };
+    this.executor = { ...executor, locals: this.scope.exports };
   }
 
   /** Exposes the debug agent at `__tslab__.debug`, created on first access. */
@@ -80,7 +80,7 @@ export class CellRunner {
     let agent: DebugAgent | undefined;
     Object.defineProperty(this.#tslabGlobal, 'debug', {
       get: () => {
-        agent ??= createDebugAgent(this.#tslab, this.compiler, this.#scope);
+        agent ??= createDebugAgent(this.#tslab, this.compiler, this.scope);
         return agent;
       },
     });
@@ -115,7 +115,7 @@ export class CellRunner {
         return executed;
       });
     } catch (error) {
-      this.#scope.failed();
+      this.scope.failed();
       if (error instanceof InterruptedError) {
         // tslab is waiting for the cell too.
         this.executor.interrupt();
@@ -136,23 +136,18 @@ export class CellRunner {
     const outdated = this.#redefinitions.record(outlineCell(this.#tslab, code), label);
     listener.onOutdated?.(outdated);
     if (!done) {
-      this.#scope.failed();
+      this.scope.failed();
       const thrown = (this.#thrown as { value: unknown } | undefined)?.value;
       return { ok: false, error: await this.formatError(thrown), thrown };
     }
     try {
       // Listed after the cell has run, to include its own variables.
       for (const names of listed)
-        currentOutput()?.write('stdout', formatVariables(this.#scope.exports, names));
+        currentOutput()?.write('stdout', formatVariables(this.scope.exports, names));
     } catch (error) {
       return { ok: false, error: plainError('Error', (error as Error).message) };
     }
     return this.#takeResult();
-  }
-
-  /** Makes variables unreadable until they are declared again. */
-  discard(names: readonly string[]): void {
-    this.#scope.discard(names);
   }
 
   /** Formats a thrown value in an interruptible task, because its getters are user code. */

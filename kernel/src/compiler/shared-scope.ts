@@ -18,6 +18,8 @@ export interface Scope {
   failed(): void;
   /** Makes variables unreadable until they are declared again, because their values are unfinished. */
   discard(names: readonly string[]): void;
+  /** Returns a function that makes these names refer to their present variables again. */
+  preserve(names: readonly string[]): () => void;
 }
 
 export function createScope(): Scope {
@@ -46,6 +48,15 @@ export function createScope(): Scope {
         Object.defineProperty(shared, name, { ...descriptor, get: () => readOrExplain(name, descriptor) });
       }
       last = {};
+    },
+    preserve(names) {
+      const saved = names.map((name) => [name, Object.getOwnPropertyDescriptor(shared, name)] as const);
+      return () => {
+        for (const [name, descriptor] of saved) {
+          if (descriptor) Object.defineProperty(shared, name, descriptor);
+          delete last[name];
+        }
+      };
     },
     discard(names) {
       for (const name of names.filter((one) => one in shared)) {

@@ -1,5 +1,6 @@
 /** A cell that lacks its import, or is run before the cells above it, misses many names. That is one mistake, so it gets one error. */
 import type { CellDiagnostic } from '../compiler/cell-source.js';
+import type { CellError } from './format-errors.js';
 
 export const RUN_ABOVE = 'Run the cells above this one first';
 export const HOW_TO_RUN_ABOVE = 'In JupyterLab: Run > Run All Above Selected Cell.';
@@ -7,6 +8,9 @@ export const OR_RUN_ABOVE = [
   'Or run the cells above this one first, if you have skipped any.',
   HOW_TO_RUN_ABOVE,
 ];
+export const OR_ALL_ABOVE =
+  ', or run all cells above this one (in JupyterLab: Run > Run All Above Selected Cell)';
+const IF_THEY_RAN = 'If they have run, check';
 export const IMPORT_IT = 'Import it:';
 export const FIX_FAILED_CELL = 'Fix the error in that cell, and run it again.';
 
@@ -49,10 +53,18 @@ export function mergeUnknownNames(
   const details = [HOW_TO_RUN_ABOVE];
   if (imports.length === names.length) details.push(`Or import them: ${statements}`);
   else {
-    details.push('If they have run, check the spelling, and declare or import what is missing.');
+    details.push(`${IF_THEY_RAN} the spelling, and declare or import what is missing.`);
     if (imports.length > 0) details.push(`Some can be imported: ${statements}`);
   }
   return [{ ...first.diagnostic, message: `${message} ${RUN_ABOVE}.`, details }, ...advice];
+}
+
+/** Removes the advice to run the cells above, for a cell that has been given all that they declare. */
+export function omitRunAbove({ ename, evalue, traceback }: CellError): CellError {
+  const advice = [` ${RUN_ABOVE}.`, OR_ALL_ABOVE, ...OR_RUN_ABOVE.map((line) => `\n  ${line}`)];
+  const omit = (text: string): string =>
+    advice.reduce((rest, one) => rest.replaceAll(one, ''), text).replace(IF_THEY_RAN, 'Check');
+  return { ename, evalue: omit(evalue), traceback: traceback.map(omit) };
 }
 
 /** Joins the named imports of each module into one statement. */

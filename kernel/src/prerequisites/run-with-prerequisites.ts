@@ -4,6 +4,7 @@ import type { CellRunner, Outcome } from '../compiler/cell-runner.js';
 import type { CellSource } from '../compiler/cell-source.js';
 import type { CellPlan, CellPlanner, PageCell } from '../contract.js';
 import { type CellError, InterruptedError } from '../diagnostics/format-errors.js';
+import { omitRunAbove } from '../diagnostics/merge-unknown-names.js';
 import type { Interruption } from '../interrupt/interruptible-tasks.js';
 import { critical } from '../interrupt/shared-state.js';
 import { log, withOutput } from '../output/capture-streams.js';
@@ -36,12 +37,18 @@ export class Prerequisites {
     const warn = (text: string): void => output.write('stderr', `Warning: ${text}\n`);
     const mismatch = plan?.warning;
     const further: string[] = [];
+    const restore = runner.scope.preserve(plan?.borrowed ?? []);
+    let hasStarted = false;
     try {
       const error = plan?.supplied.length ? await this.#supply(runner, plan, output) : undefined;
       if (error) return { ok: false, error };
-      return await withOutput(output, () =>
+      const outcome = await withOutput(output, () =>
         runner.run(code, label, {
-          onStart: () => (plan ? plan.record() : this.#unplanned.push(code)),
+          onStart: () => {
+            hasStarted = true;
+            if (plan) plan.record();
+            else this.#unplanned.push(code);
+          },
           onOutdated(warnings) {
             for (const { name, text } of warnings) {
               if (!mismatch) warn(text);
@@ -50,7 +57,14 @@ export class Prerequisites {
           },
         }),
       );
+      return plan && !hasStarted && !outcome.ok
+        ? { ...outcome, error: omitRunAbove(outcome.error) }
+        : outcome;
     } finally {
+      if (!hasStarted) {
+        restore();
+        plan?.giveBack();
+      }
       // After the cell, which may clear its output.
       if (mismatch) warn([mismatch.text, ...further].join(' '));
     }

@@ -37,7 +37,7 @@ export class SuppliedRun implements HiddenRun {
     // The lines may have caught the refusal.
     const hasFinished = outcome.ok && this.#refusal === undefined;
     if (this.#hasStarted) record(hasFinished);
-    if (this.#hasStarted && !hasFinished) runner.discard(names);
+    if (this.#hasStarted && !hasFinished) runner.scope.discard(names);
     if (this.#refusal !== undefined) return createPrerequisiteError(this.#refusal);
     if (outcome.ok) return undefined;
     if (outcome.error === interrupted) return interrupted;

@@ -130,6 +130,26 @@ test('an outdated role gets one warning, although both the plan and the kernel n
   expect(stderr).not.toContain('still uses');
 });
 
+test("a cell that would declare the user's name again leaves its value if it does not compile", async () => {
+  const { run, cells } = openNotebook(
+    'const swept = [3];\nconst count = swept.length;',
+    'const swept = [Math.random()];\nswept',
+    'const swept = [count];\nmisspelt;',
+  );
+  const { value } = await run(1);
+  expect((await run(2)).ename).toBe('TypeScriptError');
+  cells[2] = 'swept';
+  expect(await run(2)).toMatchObject({ value, note: undefined, stderr: '' });
+});
+
+test.each(['lossCurve', '[unknownOne, unknownTwo]'])(
+  'only a cell without a plan is advised to run all above: %s',
+  async (code) => {
+    expect((await kernel.run(code)).reply.traceback.join()).toContain('Run All Above');
+    expect((await openNotebook(code).run(0)).error).toMatch(/^(?!.*above).*Cannot find/is);
+  },
+);
+
 test('an interrupt leaves no half-made value', async () => {
   const { begin, run } = openNotebook(
     'const filled: number[] = [];',

@@ -24,8 +24,8 @@ const HEADER_LINES = 2;
 
 export class CellRunner {
   readonly #interruption: Interruption;
-  readonly #scope = createScope();
-  readonly #redefinitions = new Redefinitions(this.#scope.exports);
+  readonly scope = createScope();
+  readonly #redefinitions = new Redefinitions(this.scope.exports);
   readonly #names = new Set<string>();
   /** The cells that have run, by their script names in stack traces. */
   readonly #ran = new Map<string, { readonly source: CellSource; readonly chain: SourceMapChain }>();
@@ -55,7 +55,7 @@ export class CellRunner {
         await this.#warnAboutRedefinitions(source, listener);
       }
     } catch (error) {
-      this.#scope.failed();
+      this.scope.failed();
       if (error instanceof CellSyntaxError) {
         return { ok: false, error: compileError('SyntaxError', [error.diagnostic], source) };
       }
@@ -74,7 +74,7 @@ export class CellRunner {
     this.#ran.set(script, { source, chain });
     for (const name of names) this.#names.add(name);
     listener.onStart?.();
-    return run(() => this.#scope.exports, load, this.#scope.share);
+    return run(() => this.scope.exports, load, this.scope.share);
   }
 
   #warnAboutRedefinitions({ code, label }: CellSource, listener: RunListener): Promise<void> | undefined {
@@ -82,11 +82,6 @@ export class CellRunner {
       const outdated = this.#redefinitions.record(outline, label);
       listener.onOutdated?.(outdated);
     });
-  }
-
-  /** Makes variables unreadable until they are declared again. */
-  discard(names: readonly string[]): void {
-    this.#scope.discard(names);
   }
 
   async formatError(thrown: unknown): Promise<CellError> {
