@@ -12,10 +12,10 @@ const { testRelay, myRelay, upwards, findBlockedRun, connectRelays, candidates }
   { show: (output: unknown) => shown.push(output), table: (rows: unknown) => rows },
 );
 
-function tryRule(rule: Rule): { rows: Record<string, unknown>[]; diagram: string } {
+function tryRule(rule: Rule): { verdict: unknown; rows: Record<string, unknown>[]; diagram: string } {
   shown.length = 0;
   testRelay(rule);
-  return { rows: shown[0] as never, diagram: JSON.stringify(shown[1]) };
+  return { verdict: shown[0], rows: shown[1] as never, diagram: JSON.stringify(shown[2]) };
 }
 
 const isBlocked = ({ end }: Run): boolean => end.nodes.some(({ decided }) => decided === undefined);
@@ -48,8 +48,9 @@ test.each<[string, Rule, number]>([
   ['to the last two', (_, others) => others.slice(-2), 5],
   ['to the first four', (_, others) => others.slice(0, 4), 6],
 ])('relaying %s is refused, with a run', (_, rule, nodes) => {
-  const { rows, diagram } = tryRule(rule);
+  const { verdict, rows, diagram } = tryRule(rule);
   expect(rows.find((row) => row.termination === 'violated')).toMatchObject({ nodes });
+  expect(verdict).toContain('✗ termination');
   expect(diagram).toContain('no decision at');
 });
 
@@ -61,11 +62,12 @@ test.each<[string, Rule, (n: number) => number]>([
     (id, others) => others.slice(1).fill(1 + (id % others.length)),
     (n) => (n - 1) ** 2,
   ],
-])('relaying %s passes, and its messages are counted', (_, rule, count) => {
-  const { rows, diagram } = tryRule(rule);
+])('relaying %s passes, and its messages are counted', (name, rule, count) => {
+  const { verdict, rows, diagram } = tryRule(rule);
   expect(rows).toMatchObject(
     [3, 4, 5, 6, 7].map((n) => ({ termination: 'holds', 'messages without loss': count(n) })),
   );
+  expect(verdict).toMatch(name === 'to all' ? /^✓.*fewer messages/ : /^✓.*least cost/);
   expect(diagram).toContain('all decide');
 });
 
