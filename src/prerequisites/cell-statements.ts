@@ -57,8 +57,8 @@ export interface CellStatement {
   readonly calls: 'nothing' | 'constructors' | 'functions';
   /** Whether what it declares is a new object, to which no other variable refers. */
   readonly isFresh: boolean;
-  /** What it declares, as far as the syntax shows. A 'flat' list or object holds only primitives. */
-  readonly shape: 'primitive' | 'flat' | 'any';
+  /** What it declares, as far as the syntax shows. A 'flat' list or object holds only primitives, and a 'table' only new rows. */
+  readonly shape: 'primitive' | 'flat' | 'table' | 'any';
   /** Whether calling it may create something that has code of its own: a closure, an instance or an iterator. */
   readonly isFactory: boolean;
   /** Whether it may throw on purpose, which also narrows the types of the statements after it. */
@@ -82,7 +82,8 @@ export const ROLE_BUILDERS: readonly string[] = ['role', 'machine', 'inRounds'];
 /** The methods that call their callback before they return. */
 const ITERATING_METHOD =
   /^(forEach|map|flatMap|filter|find(Last)?(Index)?|some|every|reduce|sort|toSorted|from)$/;
-const LITERAL = /^(ArrayExpression|ObjectExpression|Property|SpreadElement)$/;
+/** The nodes that hand a value on as it is. */
+const CARRIER = /^((Array|Object|Conditional|Logical)Expression|Property|SpreadElement)$/;
 /** A declaration that vanishes with the types. */
 const ERASED_DECLARATION =
   /^(?:export |declare |async )*(?:type|interface|function|const|let|var|class|namespace) (\S+)/;
@@ -180,6 +181,9 @@ function findShape(node: SyntaxNode | null | undefined): CellStatement['shape'] 
   if (!node || node.regex) return 'any';
   if (/Literal$|^(Binary|Unary)/.test(node.type)) return 'primitive';
   if ((node.callee as SyntaxNode | undefined)?.name === 'range') return 'flat';
+  const call = readMethodCall(node);
+  const row = call?.name === 'map' ? (call.firstArgument?.body as SyntaxNode | undefined) : undefined;
+  if (row?.type === 'ObjectExpression') return 'table';
   const parts = (node.elements ?? (node.properties as SyntaxNode[] | undefined)?.map(({ value }) => value)) as
     | SyntaxNode[]
     | undefined;
@@ -229,15 +233,20 @@ function describeUse(node: SyntaxNode, parents: Parents): Use {
     return isPassed(parent) ? climb(parent, isPassed) : from;
   };
   const member = climb(node, (parent) => parent.type === 'MemberExpression' && findRoot(parent) === node);
-  const literal = climb(node, ({ type }) => LITERAL.test(type));
+  const literal = climb(node, ({ type }) => CARRIER.test(type));
   const holder = parents.get(literal) as SyntaxNode;
+  // The third parameter of a callback is the list.
+  const callback = readMethodCall(parents.get(member) as SyntaxNode)?.firstArgument;
+  const passesItself = ((callback?.params ?? []) as unknown[]).length > 2;
   const isAssigned = holder.init === literal || (holder.operator === '=' && holder.right === literal);
   return {
     name: node.name as string,
     time: findTime(node, parents),
     isCalled: parents.get(member)?.callee === member || isCallback(node, parents),
     isStored: isAssigned && parents.get(node)?.type !== 'SpreadElement',
-    isOpened: /^(MemberExpression|ForOfStatement|SpreadElement)$/.test(parents.get(node)?.type ?? ''),
+    isOpened:
+      !passesItself &&
+      /^(MemberExpression|ForOfStatement|SpreadElement)$/.test(parents.get(node)?.type ?? ''),
     isPartOfRole: buildsRole(holder) && holder.callee !== node,
   };
 }

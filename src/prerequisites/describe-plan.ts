@@ -15,7 +15,7 @@ const CAUSES: Readonly<Record<Mismatch['cause'], string>> = {
   redeclared: 'is declared more than once, and its value is not from the nearest declaration above',
   outdated: 'was made from values that differ from those on the page',
   skipped: 'lacks a change from a line above, which was skipped or edited',
-  changed: 'was changed before a line above could use it',
+  changed: 'was changed by a line that the page runs later or not at all',
 };
 
 /** Names a cell by its text. Its number would not do: a collapsed cell shows none, and saved numbers occur twice. */

@@ -56,11 +56,15 @@ interface RunningCode {
  * @param includesCallbacks whether to add the functions that it passes to the library, which get the library's objects
  */
 function followCalls(root: Execution, state: NotebookState, includesCallbacks: boolean): RunningCode {
-  const isAllOwnCode = isPlain(root, state);
+  // `const rules = createRules(…)` collects functions. Otherwise, without the library, nothing but a call explains their use.
+  const collectsCode =
+    root.step.declares.length > 0 &&
+    root.step.uses.some(({ name, isCalled }) => isCalled && root.kept.get(name)?.declaration.step.isFactory);
+  const mayCallAll = !collectsCode && isPlain(root, state);
   const isRunning = (time: Time, user: Execution): boolean => {
     if (time === 'now') return user === root;
     if (time === 'handler' || root.step.calls === 'nothing') return false;
-    return (time === 'function' && user !== root) || includesCallbacks || isAllOwnCode || factories.has(user);
+    return (time === 'function' && user !== root) || includesCallbacks || mayCallAll || factories.has(user);
   };
   /** The definitions whose closures or instances are called. */
   const factories = new Set<Execution>();
@@ -75,9 +79,9 @@ function followCalls(root: Execution, state: NotebookState, includesCallbacks: b
       return !use.isCalled || declaration.step.isFactory;
     }
     if (!isRunning(use.time, user)) return false;
-    if (!isValue(binding)) return use.isCalled || includesCallbacks || isAllOwnCode;
+    if (!isValue(binding)) return use.isCalled || includesCallbacks || mayCallAll;
     if (mayHoldObject(binding, !use.isOpened, state)) values.push({ binding, isCalled: use.isCalled });
-    if (!use.isCalled) return callsNotebook(root) && isAllOwnCode;
+    if (!use.isCalled) return callsNotebook(root) && mayCallAll;
     return declaration.step.calls !== 'functions' || isPlain(declaration, state);
   });
   const changes = [root, ...reached.flatMap((one) => state.listMakers(one))].flatMap((user) =>
@@ -89,7 +93,7 @@ function followCalls(root: Execution, state: NotebookState, includesCallbacks: b
 /** Whether a use of a variable can lead to an object. Settings such as `[3, 5]` have none within them. */
 function mayHoldObject(binding: Binding, isWhole: boolean, state: NotebookState): boolean {
   const { shape } = binding.declaration.step;
-  return shape === 'any' || (shape === 'flat' && (isWhole || state.listChanges(binding).length > 0));
+  return shape === 'flat' ? isWhole || state.listChanges(binding).length > 0 : shape !== 'primitive';
 }
 
 const callsNotebook = ({ step, kept }: Execution): boolean =>
@@ -102,18 +106,20 @@ function listAliases(binding: Binding, isPart: boolean, state: NotebookState): B
     step.changes.some(({ name, of }) => name === binding.name && of === 'variable'),
   );
   if (!isPart && binding.declaration.step.isFresh && !isReassigned) return [binding];
+  const sources = binding.declaration.step.shape === 'table' ? state.listChanges(binding) : makers;
   const mayShare = (use: Use, user: Execution): boolean => {
     const used = state.resolve(user, use);
     // `all.push(list)` stores its argument, whereas `const table = tabulate(SIZES)` is taken to make something new.
     const isWhole =
-      use.isStored || (!use.isOpened && (user.step.calls !== 'functions' || user.step.declares.length === 0));
-    if (!used || !mayHoldObject(used, isWhole, state)) return false;
+      use.isStored ||
+      (!use.isOpened && (isPart || user.step.calls !== 'functions' || user.step.declares.length === 0));
+    if (!used || used === binding || !mayHoldObject(used, isWhole, state)) return false;
     return (
       use.isStored ||
       !user.step.uses.some(({ name }) => user.kept.get(name)?.declaration.step.kind === 'import')
     );
   };
-  return [binding, ...makers.flatMap((maker) => state.reach(maker, mayShare)).filter(isValue)];
+  return [binding, ...sources.flatMap((maker) => state.reach(maker, mayShare)).filter(isValue)];
 }
 
 /** Whether a value may be a closure with a state of its own, such as a counter. */

@@ -111,7 +111,9 @@ export function findMismatches(
       if (made.some((one) => isWithdrawn(one.step))) return remake('edited');
       const isForeign = (one: Execution): boolean =>
         !due.some((other) => other.step.signature === one.step.signature);
-      if (suppliedInputs.has(held) && made.some(isForeign)) return remake('changed');
+      // The user has not asked for a supplied change, so it must not count twice or too early.
+      if (made.some((one) => isForeign(one) && (!one.isOwn || suppliedInputs.has(held))))
+        return remake('changed');
     }
     let next = 0;
     const skipped = due.filter((one) => {

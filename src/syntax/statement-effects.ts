@@ -116,7 +116,7 @@ export function findEffects(
     }
     if (target === undefined || createsObject(target)) continue;
     const root = references.get(findRoot(target));
-    if (!root) add(null, isFresh(target) || isUnderConstruction(target, parents));
+    if (!root) add(null, isFresh(target) || isNewGroup(target) || isUnderConstruction(target, parents));
     else if (isTopLevel(root)) add(root.identifier.name, false);
     else if (root.identifier !== (target as unknown)) add(null, startsFresh(root));
     else if (!holdsFreshObject(root)) add(null, startsFresh(root) || isFreshAccumulator(root, parents));
@@ -189,6 +189,10 @@ export function isFresh(node: SyntaxNode): boolean {
   const call = readMethodCall(node);
   return call && /^(fill|sort|reverse)$/.test(call.name ?? '') ? isFresh(call.receiver) : createsObject(node);
 }
+
+/** Whether an expression is like `groups[key] ??= []`, whose assignment already counts as a change. */
+const isNewGroup = ({ type, right }: SyntaxNode): boolean =>
+  type === 'AssignmentExpression' && isFresh(right as SyntaxNode);
 
 /** Whether an expression is the `this` of a running constructor. */
 function isUnderConstruction(node: SyntaxNode, parents: Parents): boolean {

@@ -1,6 +1,8 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createPlanner } from '../../src/prerequisites/planner.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { openNotebook, runAll, toPage } from './model-kernel.js';
 
 const IMPORT = "import { inRounds, machine, sample, show, system } from 'quorumlab';";
@@ -21,6 +23,14 @@ describe('the last cell, run alone, prints what Run All prints, and no other out
     ['a hoisted function', 'const a = f();\nprint(a);\nfunction f() { return 1; }', 'print(a);'],
     ['an enum', 'enum Vote { No, Yes }\nprint(0);', 'print(Vote.Yes);'],
     ['an alias', 'const a = [0];\nconst b = { a };', 'b.a.push(1);', 'print(a);'],
+    ['a chosen list', 'const a = [1];\nconst b = Math.max(1) ? a : [];', 'b.push(2);', 'print(a);'],
+    [
+      'a wrapped list',
+      'const a = [1];\nconst wrap = (l) => ({ l });',
+      'const b = wrap(a);\nb.l.push(2);',
+      'print(a);',
+    ],
+    ["a callback's list", 'const a = [1];', 'a.forEach((x, i, all) => { all[i] = 2; });', 'print(a);'],
     ['a later alias', 'const a = [0];\nlet b = [];', 'b = a;', 'b.push(1);', 'print(a);'],
     ['a list in a list', 'const all = [];\nconst a = [];', 'all.push(a);', 'a.push(1);', 'print(all);'],
     ['a loop over rows', 'const a = [{ x: 1 }];', 'for (const row of a) row.x = show(2);', 'print(a);'],
@@ -145,6 +155,20 @@ test.each([
   expect(run(0, 2)).toMatchObject({ printed: runAll(cells), warning: undefined });
 });
 
+test.each([
+  'const t = rows.map((row) => ({ n: row.n }));\nfor (const row of t) row.q = row.n + 1;',
+  'const t = {};\nfor (const row of rows) (t[row.n] ??= []).push(row.n);',
+  'const t = rows.reduce((all, row) => { (all[row.n] ??= []).push(row.n); return all; }, {});',
+])("a summary is made from the user's rows: %s", (summary) => {
+  const { run, cells } = openNotebook('const rows = [{ n: 3 }];', summary, 'print(t);');
+  expect(run(0, 2)).toMatchObject({ printed: runAll(cells), warning: undefined });
+});
+
+test("running a change that has already been supplied to the user's value warns", () => {
+  const { run } = openNotebook('const a = [];', 'a.push(1);', 'a.push(2);');
+  expect(run(2, 1).warning).toMatch(/^`a` was changed .*“const a = \[\];”/);
+});
+
 test('removing a change warns until its cell is run again', () => {
   const { run, cells } = openNotebook('const o = { n: 1 };\no.n = 5;', 'print(o.n);');
   run(0);
@@ -217,6 +241,22 @@ test.each(notebooks)(
         undefined,
       ]);
       plan.record();
+    }
+  },
+);
+
+test.each(notebooks)(
+  'jumping between the cells of $file in a new kernel causes no warning and no stop',
+  ({ cells }) => {
+    const page = cells.filter(({ cell_type }) => cell_type === 'code');
+    const orders = fc.shuffledSubarray([...page.keys()], { minLength: page.length });
+    for (const order of fc.sample(orders, chooseByTier({ ci: 1, release: 10 }))) {
+      const planner = createPlanner();
+      for (const index of order) {
+        const plan = planner.plan(page.slice(0, index + 1))!;
+        expect(plan.warning ?? plan.refusal, page[index]!.id).toBeUndefined();
+        plan.record();
+      }
     }
   },
 );
