@@ -215,10 +215,10 @@ test('a student of 1.6.0 gets a note only below those exercises that have change
     cells.flatMap((cell, i) => (isNote(cell) ? cells[i - 1]?.id : [])),
   );
   expect(noted).toEqual([
+    'size-plot',
     'literal-guess',
     'often-loss',
     'assignment-3',
-    'size-plot',
     'experiment-run',
     'threshold-yours',
     'abstain-yours',
