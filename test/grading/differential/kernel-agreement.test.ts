@@ -6,6 +6,7 @@ import type { CellGrade } from '../../../src/grading/grade.js';
 import { gradeNotebook } from '../../../src/grading/grade-notebook.node.js';
 import { fingerprintCell } from '../../../src/grading/handout-cells.node.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
+import { VERDICT_TYPE } from '../../../src/notebook/display-feedback.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { SEED } from '../../support/seed.js';
 import { toCells } from '../grade-sources.js';
@@ -20,8 +21,6 @@ const answers = LONG_RUN
   ? ANSWERS
   : ANSWERS.filter(({ check }) => !/oneValue|candidate|markerRule/.test(check));
 
-const VERDICT = /^\S ([a-z ]+) \(assignment ([^,]+), ([\d.]+) of/;
-
 const NOTEBOOKS_PER_KERNEL = 32;
 
 async function startKernel(): Promise<Client> {
@@ -30,14 +29,14 @@ async function startKernel(): Promise<Client> {
   return kernel;
 }
 
-/** Runs every cell, also after an error, and returns the verdicts that the checks display. */
+/** Runs every cell, also after an error, and returns the verdicts that the checks store. */
 async function runInKernel(kernel: Client, cells: readonly string[]): Promise<string[]> {
   const verdicts: string[] = [];
   for (const [cell, source] of cells.entries()) {
     if (source === HEADER) continue;
     const { outputs } = await kernel.run(source);
     for (const { content } of outputs) {
-      const [, verdict, assignment, points] = VERDICT.exec(content.data?.['text/plain'] ?? '') ?? [];
+      const { verdict, assignment, points } = content.data?.[VERDICT_TYPE] ?? {};
       const line = `cell ${cell}, ${assignment}: ${verdict}, ${points}`;
       if (verdict !== undefined && verdicts.at(-1) !== line) verdicts.push(line);
     }
