@@ -1,5 +1,7 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
+import { getSource } from '../../src/jupyter/notebook.js';
+import { splitStatements } from '../../src/syntax/typescript-statements.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
 import { chooseByTier } from '../support/release-tier.js';
 import { listStatedPoints, setUpWorkbookCourse } from './workbook-course.js';
@@ -47,6 +49,13 @@ test.each([
     await answerCopies(origin, files).grade();
   },
 );
+
+test.each(chapters)('no cell of the sheet for %s declares a name twice', (file) => {
+  for (const cell of readRelease('sheets', file).cells.filter(({ cell_type }) => cell_type === 'code')) {
+    const names = splitStatements(getSource(cell)).flatMap(({ declares }) => declares);
+    expect(names).toEqual([...new Set(names)]);
+  }
+});
 
 test('--sheets releases the labs unchanged', () => {
   expect(listReleased('whole').filter((file) => !chapters.includes(file))).toEqual(labs);
