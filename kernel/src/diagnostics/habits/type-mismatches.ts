@@ -118,16 +118,17 @@ function adviseOnCallback(node: Ts.Expression | Ts.MethodDeclaration, source: Ty
   const isArgument = ts.isCallExpression(parent) && parent.expression !== node;
   if (!field && !isArgument) return undefined;
   const wantedType = field ? findFieldType(field, source) : checker.getContextualType(node as Ts.Expression);
-  const [wanted, overload] = wantedType?.getNonNullableType().getCallSignatures() ?? [];
+  const signatures = wantedType?.getNonNullableType().getCallSignatures() ?? [];
+  const [wanted, overload] = signatures;
   const [given] = checker.getTypeAtLocation(node).getCallSignatures();
-  if (!wanted || overload || !given) return undefined;
+  if (!wanted || !given) return undefined;
   const subject = ts.isIdentifier(node) ? node.text : 'This function';
   const at = field ? field.name : node;
 
   const required = (given.getDeclaration()?.parameters ?? []).filter(
     (one) => !one.initializer && !one.questionToken && !one.dotDotDotToken,
   );
-  const [only, second] = wanted.parameters;
+  const [only, second] = overload ? [] : wanted.parameters;
   if (only && !second && required.length > 1 && required.every(({ name }) => ts.isIdentifier(name))) {
     const names = required.map(({ name }) => name.getText());
     const type = checker.getTypeOfSymbolAtLocation(only, node);
@@ -141,10 +142,11 @@ function adviseOnCallback(node: Ts.Expression | Ts.MethodDeclaration, source: Ty
     }
   }
   const { Any, Unknown, Void, Undefined, TypeParameter } = ts.TypeFlags;
-  const result = wanted.getReturnType();
+  const needsResult = (one: Ts.Signature): boolean =>
+    !source.includes(one.getReturnType(), Any | Unknown | Void | Undefined | TypeParameter);
   return (
     (given.getReturnType().flags & Void) !== 0 &&
-    !source.includes(result, Any | Unknown | Void | Undefined | TypeParameter) && {
+    signatures.every(needsResult) && {
       message: `${subject} returns nothing, but its result is needed. Inside braces, write \`return\` before the result.`,
       at,
     }
