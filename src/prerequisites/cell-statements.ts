@@ -171,7 +171,11 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
         ({ id, init }) => id.type === 'Identifier' && init !== null && isFresh(init),
       ),
       shape: first?.kind === 'const' && declarators.length === 1 ? findShape(declarators[0]?.init) : 'any',
-      isFactory: nodes.some((node) => /^(Class|New|Yield)/.test(node.type) || isInnerFunction(node, parents)),
+      isFactory: nodes.some(
+        (node) =>
+          (/^(Class|New|Yield)/.test(node.type) && parents.get(node)?.type !== 'ThrowStatement') ||
+          isInnerFunction(node, parents),
+      ),
       isGuard: (first?.type === 'IfStatement' && runs(/^ThrowStatement/)) || tokens.startsWith('assert '),
     },
   ];

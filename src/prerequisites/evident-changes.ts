@@ -56,7 +56,7 @@ interface RunningCode {
  * @param includesCallbacks whether to add the functions that it passes to the library, which get the library's objects
  */
 function followCalls(root: Execution, state: NotebookState, includesCallbacks: boolean): RunningCode {
-  // `const rules = createRules(…)` collects functions. Otherwise, without the library, nothing but a call explains their use.
+  // `const rules = createRules(…)` collects functions. Other code that uses no import may call any function that it mentions.
   const collectsCode =
     root.step.declares.length > 0 &&
     root.step.uses.some(({ name, isCalled }) => isCalled && root.kept.get(name)?.declaration.step.isFactory);
@@ -109,7 +109,7 @@ function listAliases(binding: Binding, isPart: boolean, state: NotebookState): B
   const sources = binding.declaration.step.shape === 'table' ? state.listChanges(binding) : makers;
   const mayShare = (use: Use, user: Execution): boolean => {
     const used = state.resolve(user, use);
-    // `all.push(list)` stores its argument, whereas `const table = tabulate(SIZES)` is taken to make something new.
+    // `all.push(list)` stores its argument, whereas `const table = tabulate(SIZES)` is taken to make a new object, whose parts may be shared.
     const isWhole =
       use.isStored ||
       (!use.isOpened && (isPart || user.step.calls !== 'functions' || user.step.declares.length === 0));

@@ -31,6 +31,12 @@ describe('the last cell, run alone, prints what Run All prints, and no other out
       'print(a);',
     ],
     ["a callback's list", 'const a = [1];', 'a.forEach((x, i, all) => { all[i] = 2; });', 'print(a);'],
+    [
+      'a callback',
+      'const a = [];\nfunction apply(f, x) { if (!x) throw new Error(); return f(x); }',
+      'const n = apply((l) => l.push(1), a);',
+      'print(a);',
+    ],
     ['a later alias', 'const a = [0];\nlet b = [];', 'b = a;', 'b.push(1);', 'print(a);'],
     ['a list in a list', 'const all = [];\nconst a = [];', 'all.push(a);', 'a.push(1);', 'print(all);'],
     ['a loop over rows', 'const a = [{ x: 1 }];', 'for (const row of a) row.x = show(2);', 'print(a);'],
