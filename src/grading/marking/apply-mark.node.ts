@@ -4,16 +4,16 @@ import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
-import { hasChangedFigure } from './marked-figures.js';
+import { hasChangedFigure, hasNewFigure } from './marked-figures.js';
 import {
   type AnswerVersion,
   createAnswerId,
-  isChosen,
   isCovered,
   listFigures,
   listFingerprints,
   type Mark,
   type Review,
+  selectChosen,
 } from './review.js';
 
 export interface MarkingContext {
@@ -56,8 +56,10 @@ export function applyMark(
 ): GradebookRow {
   const row = findMarkRow(rows);
   const mark: Mark = { points: row?.points, comment: rows.find(({ comment }) => comment)?.comment };
-  const chosen = attempts.filter(({ review }) =>
-    isChosen(createAnswerId(review?.versions ?? []), row?.answerId),
+  const chosen = selectChosen(
+    attempts,
+    ({ review }) => createAnswerId(review?.versions ?? []),
+    row?.answerId,
   );
   const best = pickBest(attempts);
   const versions = collectVersions(best, attempts);
@@ -77,7 +79,7 @@ export function applyMark(
   const { verdict, points, message } = grade;
   const review: Review = {
     ...own,
-    versions: collectVersions(counted, attempts),
+    versions: collectVersions(best, attempts, counted),
     automatic: { verdict, points, message },
     ...(row && (holds ? { mark } : { earlier: mark })),
   };
@@ -137,18 +139,42 @@ const CHANGED = 'The answer has changed since it was marked.';
 const describeChange = (grade: GradebookRow, row: Override | undefined): string =>
   `The answer of ${(row ?? grade).student} to ${formatAssignment(grade)} in ${grade.notebook} has changed since`;
 
-/** Lists the distinct versions of an answer, starting with that of `first`. A blank one counts only if all are blank. */
-function collectVersions(first: GradebookRow, attempts: readonly GradebookRow[]): AnswerVersion[] {
+/**
+ * Lists the distinct versions of an answer, starting with the one that counts. A blank one is listed only if all are blank.
+ * Repeats are judged from the best attempt, so that choosing a fuller version does not hide the others.
+ */
+function collectVersions(
+  best: GradebookRow,
+  attempts: readonly GradebookRow[],
+  counted = best,
+): AnswerVersion[] {
   const started = attempts.filter(({ verdict }) => verdict !== 'not started');
-  const others = started.length > 0 ? started : attempts;
-  const all = [...others.filter((one) => one === first), ...others.filter((one) => one !== first)].flatMap(
-    ({ review, late, lateUnknown }) =>
-      (review?.versions ?? []).map(
-        (version): AnswerVersion => ({ ...version, late: lateUnknown ? 'unknown' : late }),
-      ),
+  const listed = started.length > 0 ? started : attempts;
+  const all = moveToFront(listed, (one) => one === best).flatMap((attempt) =>
+    (attempt.review?.versions ?? []).map((version) => ({ attempt, version })),
   );
-  const repeats = (version: AnswerVersion, seen: AnswerVersion): boolean =>
-    isCovered(version.fingerprints, seen.fingerprints) &&
-    !hasChangedFigure(listFigures([version]), createAnswerId([seen]));
-  return all.filter((version, i) => !all.slice(0, i).some((seen) => repeats(version, seen)));
+  const distinct = all.filter(
+    ({ attempt, version }, i) =>
+      (attempt === counted && version === counted.review?.versions[0]) ||
+      !all.slice(0, i).some((seen) => isRepeat(version, seen.version)),
+  );
+  return moveToFront(distinct, ({ attempt }) => attempt === counted).map(({ attempt, version }) => ({
+    ...version,
+    late: attempt.lateUnknown ? 'unknown' : attempt.late,
+  }));
+}
+
+const moveToFront = <Item>(items: readonly Item[], isFirst: (item: Item) => boolean): Item[] => [
+  ...items.filter(isFirst),
+  ...items.filter((one) => !isFirst(one)),
+];
+
+function isRepeat(version: AnswerVersion, seen: AnswerVersion): boolean {
+  const figures = listFigures([version]);
+  const seenId = createAnswerId([seen]);
+  return (
+    isCovered(version.fingerprints, seenId) &&
+    !hasNewFigure(figures, seenId) &&
+    !hasChangedFigure(figures, seenId)
+  );
 }

@@ -13,7 +13,7 @@ export interface Figures {
   readonly edited: readonly string[];
 }
 
-export const isFigureFingerprint = (text: string): boolean => text.startsWith('c');
+const isFigureFingerprint = (text: string): boolean => text.startsWith('c');
 
 export const omitFigures = (fingerprints: readonly string[]): string[] =>
   fingerprints.filter((one) => !isFigureFingerprint(one));
@@ -32,13 +32,19 @@ function containsFigure(cells: readonly string[], figure: string): boolean {
   );
 }
 
+/** Whether a version shows a figure that an answer id lacks. */
+export function hasNewFigure(versions: readonly Figures[], answerId: readonly string[]): boolean {
+  const marked = answerId.filter(isFigureFingerprint);
+  return versions.some(({ shown }) => shown.some((one) => !containsFigure(marked, one)));
+}
+
 /** Whether a figure of an answer id has been edited, or replaced by another. Merely removing it adds nothing to mark. */
 export function hasChangedFigure(versions: readonly Figures[], answerId: readonly string[]): boolean {
   const marked = answerId.filter(isFigureFingerprint);
   // The teacher may have seen several versions of one cell.
   return [...groupBy(marked, (one) => parseFigure(one).cell)].some(([cell, seen]) => {
     const lacking = versions.filter(({ edited }) => !seen.some((one) => containsFigure(edited, one)));
-    const isReplaced = lacking.some(({ shown }) => shown.some((one) => !containsFigure(marked, one)));
+    const isReplaced = hasNewFigure(lacking, marked);
     const isEdited = lacking.some(({ edited }) => edited.some((one) => parseFigure(one).cell === cell));
     return isReplaced || (isEdited && lacking.length === versions.length);
   });

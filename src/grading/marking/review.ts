@@ -1,6 +1,6 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
-import { type Figures, isFigureFingerprint, omitFigures } from './marked-figures.js';
+import { type Figures, omitFigures } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
 export interface ShownCell {
@@ -86,11 +86,33 @@ export const createAnswerId = (versions: readonly AnswerVersion[]): string[] => 
   ...new Set(listFigures(versions).flatMap(({ shown }) => shown)),
 ];
 
-/** Whether the teacher chose a version. An answer id has that version's text first, and its figures before any others. */
-export function isChosen(version: readonly string[], answerId: readonly string[] = []): boolean {
-  const figures = answerId.filter(isFigureFingerprint);
-  const own = figures.filter((one) => version.includes(one));
-  return version.length > 0 && version[0] === answerId[0] && own.every((one, i) => one === figures[i]);
+/**
+ * Joins the ids of an answer's versions, starting with the one that the teacher chose. If another version has the same
+ * text, the text's fingerprint is repeated to show where the chosen version's figures end.
+ */
+export function joinAnswerIds(versions: readonly (readonly string[])[], chosenIndex: number): string[] {
+  const chosen = versions[chosenIndex] ?? [];
+  const others = [...new Set(versions.filter((_, i) => i !== chosenIndex).flat())];
+  const sharesText = versions.filter(([text]) => text === chosen[0]).length > 1;
+  const separator = sharesText ? chosen.slice(0, 1) : [];
+  return [...chosen, ...separator, ...others.filter((one) => !chosen.includes(one))];
+}
+
+/** Selects the versions that match the teacher's choice in an id from `joinAnswerIds`. */
+export function selectChosen<Version>(
+  versions: readonly Version[],
+  getId: (version: Version) => readonly string[],
+  [text, ...rest]: readonly string[] = [],
+): Version[] {
+  if (text === undefined) return [];
+  const candidates = versions.filter((one) => getId(one)[0] === text);
+  const end = rest.indexOf(text);
+  if (end < 0) return candidates;
+  // The closest match counts, because a mark outlasts a cleared or an added figure.
+  const countMatches = (version: Version): number =>
+    rest.filter((one, i) => (i < end ? getId(version).includes(one) : !getId(version).includes(one))).length;
+  const most = Math.max(...candidates.map(countMatches));
+  return candidates.filter((one) => countMatches(one) === most);
 }
 
 /**

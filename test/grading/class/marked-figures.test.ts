@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { isPending } from '../../../src/grading/gradebook/gradebook.js';
 import { AnswerCards } from '../../../src/grading/marking/answer-cards.js';
+import { joinAnswerIds } from '../../../src/grading/marking/review.js';
 import { readPackedFile } from '../../support/releases.js';
 import { grader } from './stand-in.js';
 import { type Files, notebook } from './support.js';
@@ -38,7 +39,7 @@ function setUp(files: Files) {
     const cards = new AnswerCards(await grade(), () => undefined);
     cards.render();
     const { versions } = cards.items[0]!;
-    const id = how === 'saved' ? [...new Set([...versions[version]!, ...versions.flat()])] : [];
+    const id = how === 'saved' ? joinAnswerIds(versions, version) : [];
     course.write('overrides.csv', `student,assignment,points,answer id\nada,W.2,3,${id.join(' ')}\n`);
   }
   const listPoints = async () => (await grade()).grades.map((one) => (isPending(one) ? 'open' : one.points));
@@ -117,6 +118,46 @@ test('a late version with a corrected figure reopens the mark, and gets its pena
   expect(await listPoints()).toEqual([3]);
   await mark('saved', 1);
   expect(await listPoints()).toEqual([1.5]);
+});
+
+describe('two versions with the same text', () => {
+  const red = draw('experiment', 'red');
+  const drawBeside = (colour: string): string =>
+    notebook([
+      GIVEN,
+      text('**W.2 (4 points).** Why?', { id: 'question' }),
+      draw('beside', colour, 'draw(data);'),
+      text('**Answer W.2.**\n\nIt rises.', { id: 'answer' }),
+    ]);
+
+  test.each([
+    ['is the first with a figure', createSheet([GIVEN]), createSheet([red])],
+    ['adds a figure', createSheet([red]), createSheet([red, draw('other', 'green')])],
+    [
+      'has an edited cell without output',
+      createSheet([red]),
+      createSheet([{ ...draw('experiment', 'blue'), outputs: [] }]),
+    ],
+    ['has another picture beside the answer', drawBeside('red'), drawBeside('blue')],
+  ])('are told apart if the late one %s', async (_, onTime, late) => {
+    const { mark, grade, listPoints } = setUp({
+      'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+      [ADA]: onTime,
+      'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
+      'submitted/ada/again/hw.ipynb': late,
+      'submitted/ada/again/timestamp.txt': '2020-01-02 09:00 UTC',
+    });
+    // The third mark confirms the second, on a page that lists the late version first.
+    for (const isLate of [false, true, true, false]) {
+      const { versions } = (await grade()).grades[0]!.review!;
+      expect(versions).toHaveLength(2);
+      await mark(
+        'saved',
+        versions.findIndex((one) => Boolean(one.late) === isLate),
+      );
+      expect(await listPoints()).toEqual([isLate ? 1.5 : 3]);
+    }
+  });
 });
 
 test('the warning about a corrected figure gives the answer id that confirms the mark', async () => {

@@ -2,7 +2,7 @@ import type { OverrideEdit } from '../../settings/edit-overrides.js';
 import { DAYS_UNIT, formatAnswerId, POINTS_UNIT, parseAmount } from '../../settings/override-rows.js';
 import { hasChangedFigure } from '../marked-figures.js';
 import type { FieldValues, MarkingItem } from '../page-data.js';
-import { isChosen, isCovered } from '../review.js';
+import { isCovered, joinAnswerIds, selectChosen } from '../review.js';
 import type { CourseStorage } from './storage.js';
 
 /** What the teacher has entered, until a later run finds it in the overrides file. */
@@ -122,11 +122,10 @@ export class MarkForm {
 
   private recordEdit(): void {
     const { versions, filed } = this.item;
-    const chosen = versions[this.version?.selectedIndex ?? 0] ?? [];
     const draft: Draft = {
       amount: this.amount.value,
       comment: this.comment?.value ?? '',
-      answerId: [...new Set([...chosen, ...versions.flat()])],
+      answerId: joinAnswerIds(versions, this.version?.selectedIndex ?? 0),
       filed,
       state: 'edited',
       savedIn: this.draft?.savedIn,
@@ -167,10 +166,9 @@ export class MarkForm {
   }
 
   private findVersion(draft: Draft | undefined): number {
-    return Math.max(
-      0,
-      this.item.versions.findIndex((version) => isChosen(version, draft?.answerId)),
-    );
+    const { versions } = this.item;
+    const [chosen] = selectChosen(versions, (id) => id, draft?.answerId);
+    return chosen === undefined ? 0 : versions.indexOf(chosen);
   }
 
   private isCurrent({ answerId }: Draft): boolean {
