@@ -4,7 +4,7 @@ import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
-import { hasChangedFigure, hasNewFigure } from './marked-figures.js';
+import { hasChangedFigure, hasNewFigure, omitPictures } from './marked-figures.js';
 import {
   type AnswerVersion,
   createAnswerId,
@@ -56,11 +56,7 @@ export function applyMark(
 ): GradebookRow {
   const row = findMarkRow(rows);
   const mark: Mark = { points: row?.points, comment: rows.find(({ comment }) => comment)?.comment };
-  const chosen = selectChosen(
-    attempts,
-    ({ review }) => createAnswerId(review?.versions ?? []),
-    row?.answerId,
-  );
+  const chosen = selectChosen(attempts, identifyAttempt, row?.answerId);
   const best = pickBest(attempts);
   const versions = collectVersions(best, attempts);
   const shown = createAnswerId([...versions, ...(best.review?.unplaced ?? [])]);
@@ -129,6 +125,15 @@ export function checkDaysLate(
   );
 }
 
+/** Includes the student's cells without their pictures, so that the chosen version is found even with its outputs cleared. */
+function identifyAttempt({ review }: GradebookRow): string[] {
+  const versions = review?.versions ?? [];
+  return [
+    ...createAnswerId(versions),
+    ...listFigures(versions).flatMap(({ edited }) => edited.map(omitPictures)),
+  ];
+}
+
 const listFormerFingerprints = (versions: readonly AnswerVersion[]): string[] => [
   ...new Set(versions.flatMap((one) => one.formerFingerprints ?? one.fingerprints)),
 ];
@@ -141,7 +146,7 @@ const describeChange = (grade: GradebookRow, row: Override | undefined): string 
 
 /**
  * Lists the distinct versions of an answer, starting with the one that counts. A blank one is listed only if all are blank.
- * Repeats are judged from the best attempt, so that choosing a fuller version does not hide the others.
+ * A version is left out only if a better or earlier one has all its work, so that the teacher can always choose another penalty.
  */
 function collectVersions(
   best: GradebookRow,
@@ -149,7 +154,7 @@ function collectVersions(
   counted = best,
 ): AnswerVersion[] {
   const started = attempts.filter(({ verdict }) => verdict !== 'not started');
-  const listed = started.length > 0 ? started : attempts;
+  const listed = (started.length > 0 ? started : attempts).toSorted((a, b) => (a.late ?? 0) - (b.late ?? 0));
   const all = moveToFront(listed, (one) => one === best).flatMap((attempt) =>
     (attempt.review?.versions ?? []).map((version) => ({ attempt, version })),
   );

@@ -18,6 +18,9 @@ const isFigureFingerprint = (text: string): boolean => text.startsWith('c');
 export const omitFigures = (fingerprints: readonly string[]): string[] =>
   fingerprints.filter((one) => !isFigureFingerprint(one));
 
+/** Returns the fingerprint that a figure's cell has once its output is cleared. */
+export const omitPictures = (fingerprint: string): string => fingerprint.replace(/-\w+$/, '-');
+
 function parseFigure(fingerprint: string) {
   const [cell, source, pictures] = fingerprint.split('-');
   return { cell, source, pictures };

@@ -1,6 +1,6 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
-import { type Figures, omitFigures } from './marked-figures.js';
+import { type Figures, omitFigures, omitPictures } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
 export interface ShownCell {
@@ -87,18 +87,16 @@ export const createAnswerId = (versions: readonly AnswerVersion[]): string[] => 
 ];
 
 /**
- * Joins the ids of an answer's versions, starting with the one that the teacher chose. If another version has the same
- * text, the text's fingerprint is repeated to show where the chosen version's figures end.
+ * Joins the ids of an answer's versions, starting with the one that the teacher chose. Since versions may differ only in their
+ * figures, the chosen one ends with its text again: `TEXT FIGURE TEXT OTHER`. A lone fingerprint needs no such end.
  */
 export function joinAnswerIds(versions: readonly (readonly string[])[], chosenIndex: number): string[] {
   const chosen = versions[chosenIndex] ?? [];
-  const others = [...new Set(versions.filter((_, i) => i !== chosenIndex).flat())];
-  const sharesText = versions.filter(([text]) => text === chosen[0]).length > 1;
-  const separator = sharesText ? chosen.slice(0, 1) : [];
-  return [...chosen, ...separator, ...others.filter((one) => !chosen.includes(one))];
+  const all = [...new Set([...chosen, ...versions.flat()])];
+  return all.length > 1 ? [...chosen, ...chosen.slice(0, 1), ...all.slice(chosen.length)] : all;
 }
 
-/** Selects the versions that match the teacher's choice in an id from `joinAnswerIds`. */
+/** Selects the versions that best match the teacher's choice. An id that is not from `joinAnswerIds` only chooses a text. */
 export function selectChosen<Version>(
   versions: readonly Version[],
   getId: (version: Version) => readonly string[],
@@ -108,12 +106,18 @@ export function selectChosen<Version>(
   const candidates = versions.filter((one) => getId(one)[0] === text);
   const end = rest.indexOf(text);
   if (end < 0) return candidates;
-  // The closest match counts, because a mark outlasts a cleared or an added figure.
-  const countMatches = (version: Version): number =>
-    rest.filter((one, i) => (i < end ? getId(version).includes(one) : !getId(version).includes(one))).length;
-  const most = Math.max(...candidates.map(countMatches));
-  return candidates.filter((one) => countMatches(one) === most);
+  const scores = candidates
+    .map(getId)
+    .map((id) => countMatches(id, rest.slice(0, end)) - countMatches(id, rest.slice(end + 1)));
+  return candidates.filter((_, i) => scores[i] === Math.max(...scores));
 }
+
+/** A figure whose output has been cleared counts half. */
+const countMatches = (id: readonly string[], fingerprints: readonly string[]): number =>
+  fingerprints.reduce(
+    (sum, one) => sum + (id.includes(one) ? 1 : id.includes(omitPictures(one)) ? 0.5 : 0),
+    0,
+  );
 
 /**
  * A mark holds while the teacher has seen all that there is. Removing a draft or clearing the outputs adds nothing.

@@ -121,6 +121,12 @@ test('a late version with a corrected figure reopens the mark, and gets its pena
 });
 
 describe('two versions with the same text', () => {
+  const AGAIN = 'submitted/ada/again/hw.ipynb';
+  const LATE_COURSE = {
+    'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+    'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
+    'submitted/ada/again/timestamp.txt': '2020-01-02 09:00 UTC',
+  };
   const red = draw('experiment', 'red');
   const drawBeside = (colour: string): string =>
     notebook([
@@ -141,11 +147,9 @@ describe('two versions with the same text', () => {
     ['has another picture beside the answer', drawBeside('red'), drawBeside('blue')],
   ])('are told apart if the late one %s', async (_, onTime, late) => {
     const { mark, grade, listPoints } = setUp({
-      'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+      ...LATE_COURSE,
       [ADA]: onTime,
-      'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
-      'submitted/ada/again/hw.ipynb': late,
-      'submitted/ada/again/timestamp.txt': '2020-01-02 09:00 UTC',
+      [AGAIN]: late,
     });
     // The third mark confirms the second, on a page that lists the late version first.
     for (const isLate of [false, true, true, false]) {
@@ -157,6 +161,26 @@ describe('two versions with the same text', () => {
       );
       expect(await listPoints()).toEqual([isLate ? 1.5 : 3]);
     }
+  });
+
+  test('leave the late one chosen when the other arrives after the mark, and when outputs are cleared', async () => {
+    const { write, mark, listPoints } = setUp({ ...LATE_COURSE, [AGAIN]: createSheet([red]) });
+    await mark();
+    write(ADA, createSheet([GIVEN]));
+    expect(await listPoints()).toEqual([1.5]);
+    write(AGAIN, createSheet([{ ...red, outputs: [] }]));
+    expect(await listPoints()).toEqual([1.5]);
+  });
+
+  test('are both offered if the later one has more, whatever their folders are called', async () => {
+    const { grade } = setUp({
+      ...LATE_COURSE,
+      [ADA]: createSheet([GIVEN], 'It falls.'),
+      [AGAIN]: createSheet([GIVEN]),
+      'submitted/ada/a-last/hw.ipynb': createSheet([red]),
+      'submitted/ada/a-last/timestamp.txt': '2020-01-03 09:00 UTC',
+    });
+    expect((await grade()).grades[0]!.review!.versions.map(({ late }) => late ?? 0)).toEqual([0, 1, 2]);
   });
 });
 
