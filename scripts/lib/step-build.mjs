@@ -6,7 +6,7 @@ import { describeSnapshotStamp, isBuilt } from './build-inputs.mjs';
 /** Git removes the sources that a release has dropped, but unpacking an archive does not. */
 const ZIP_ADVICE = `If you unpacked a new ZIP file over an older version, its leftover files can break the build.
 Do not delete this folder: your answers are in its subfolder "work". Unpack the ZIP file into an empty folder,
-copy "work" there, and run the same command in the new folder.
+copy "work" there, with any course or other files of your own, and run the same command in the new folder.
 Otherwise, fix the error shown above, then run the same command again.`;
 
 /**
