@@ -1,6 +1,6 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
-import { type Figures, omitFigures, omitPictures } from './marked-figures.js';
+import { countMatches, type Figures, omitFigures } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
 export interface ShownCell {
@@ -88,7 +88,7 @@ export const createAnswerId = (versions: readonly AnswerVersion[]): string[] => 
 
 /**
  * Joins the ids of an answer's versions, starting with the one that the teacher chose. Since versions may differ only in their
- * figures, the chosen one ends with its text again: `TEXT FIGURE TEXT OTHER`. A lone fingerprint needs no such end.
+ * figures, the chosen one ends with its text again: `TEXT FIGURE TEXT OTHER`. An id with only one fingerprint stays as it is.
  */
 export function joinAnswerIds(versions: readonly (readonly string[])[], chosenIndex: number): string[] {
   const chosen = versions[chosenIndex] ?? [];
@@ -111,13 +111,6 @@ export function selectChosen<Version>(
     .map((id) => countMatches(id, rest.slice(0, end)) - countMatches(id, rest.slice(end + 1)));
   return candidates.filter((_, i) => scores[i] === Math.max(...scores));
 }
-
-/** A figure whose output has been cleared counts half. */
-const countMatches = (id: readonly string[], fingerprints: readonly string[]): number =>
-  fingerprints.reduce(
-    (sum, one) => sum + (id.includes(one) ? 1 : id.includes(omitPictures(one)) ? 0.5 : 0),
-    0,
-  );
 
 /**
  * A mark holds while the teacher has seen all that there is. Removing a draft or clearing the outputs adds nothing.

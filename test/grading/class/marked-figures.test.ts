@@ -163,10 +163,12 @@ describe('two versions with the same text', () => {
     }
   });
 
-  test('leave the late one chosen when the other arrives after the mark, and when outputs are cleared', async () => {
+  test('leave the late one chosen when the other arrives after the mark, and when its figure is moved or cleared', async () => {
     const { write, mark, listPoints } = setUp({ ...LATE_COURSE, [AGAIN]: createSheet([red]) });
     await mark();
     write(ADA, createSheet([GIVEN]));
+    expect(await listPoints()).toEqual([1.5]);
+    write(AGAIN, createSheet([GIVEN, { ...red, id: 'pasted' }]));
     expect(await listPoints()).toEqual([1.5]);
     write(AGAIN, createSheet([{ ...red, outputs: [] }]));
     expect(await listPoints()).toEqual([1.5]);
