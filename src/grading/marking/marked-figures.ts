@@ -21,13 +21,23 @@ export const omitFigures = (fingerprints: readonly string[]): string[] =>
 /** Returns the fingerprint that a figure's cell has once its output is cleared. */
 export const omitPictures = (fingerprint: string): string => fingerprint.replace(/-\w+$/, '-');
 
-/** Counts the fingerprints that a version's id has. A figure may have moved to another cell, and counts half if its output is cleared. */
-export function countMatches(id: readonly string[], fingerprints: readonly string[]): number {
+/**
+ * Scores a version's id: it gains for each chosen fingerprint, and loses for each that only other versions had.
+ * A figure may have moved to another cell, and counts half if its output is cleared.
+ */
+export function scoreVersion(
+  id: readonly string[],
+  chosen: readonly string[],
+  others: readonly string[],
+): number {
   const omitCell = (fingerprint: string): string => fingerprint.replace(/^c\w+/, 'c');
   const present = new Set(id.map(omitCell));
-  return fingerprints
-    .map(omitCell)
-    .reduce((sum, one) => sum + (present.has(one) ? 1 : present.has(omitPictures(one)) ? 0.5 : 0), 0);
+  const wanted = new Set(chosen.map(omitCell));
+  const weigh = (one: string): number => (present.has(one) ? 1 : present.has(omitPictures(one)) ? 0.5 : 0);
+  return [...new Set([...wanted, ...others.map(omitCell)])].reduce(
+    (sum, one) => sum + (wanted.has(one) ? weigh(one) : -weigh(one)),
+    0,
+  );
 }
 
 function parseFigure(fingerprint: string) {

@@ -1,6 +1,6 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
-import { countMatches, type Figures, omitFigures } from './marked-figures.js';
+import { type Figures, omitFigures, scoreVersion } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
 export interface ShownCell {
@@ -106,9 +106,7 @@ export function selectChosen<Version>(
   const candidates = versions.filter((one) => getId(one)[0] === text);
   const end = rest.indexOf(text);
   if (end < 0) return candidates;
-  const scores = candidates
-    .map(getId)
-    .map((id) => countMatches(id, rest.slice(0, end)) - countMatches(id, rest.slice(end + 1)));
+  const scores = candidates.map((one) => scoreVersion(getId(one), rest.slice(0, end), rest.slice(end + 1)));
   return candidates.filter((_, i) => scores[i] === Math.max(...scores));
 }
 

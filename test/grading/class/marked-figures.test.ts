@@ -174,6 +174,18 @@ describe('two versions with the same text', () => {
     expect(await listPoints()).toEqual([1.5]);
   });
 
+  test('leave the late one chosen if a third has its figure in another cell', async () => {
+    const { mark, listPoints } = setUp({
+      ...LATE_COURSE,
+      [ADA]: createSheet([GIVEN]),
+      [AGAIN]: createSheet([red]),
+      'submitted/ada/last/hw.ipynb': createSheet([GIVEN, { ...red, id: 'pasted' }, draw('other', 'green')]),
+      'submitted/ada/last/timestamp.txt': '2020-01-03 09:00 UTC',
+    });
+    await mark('saved', 1);
+    expect(await listPoints()).toEqual([1.5]);
+  });
+
   test('are both offered if the later one has more, whatever their folders are called', async () => {
     const { grade } = setUp({
       ...LATE_COURSE,
