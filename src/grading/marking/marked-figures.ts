@@ -21,9 +21,12 @@ export const omitFigures = (fingerprints: readonly string[]): string[] =>
 /** Returns the fingerprint that a figure's cell has once its output is cleared. */
 export const omitPictures = (fingerprint: string): string => fingerprint.replace(/-\w+$/, '-');
 
+/** Nearly 1, so that the version with the picture wins a tie, but one with fewer figures does not overtake a cleared one. */
+const CLEARED_WEIGHT = 0.99;
+
 /**
- * Scores a version's id: it gains for each chosen fingerprint, and loses for each that only other versions had.
- * A figure may have moved to another cell, and counts half if its output is cleared.
+ * Scores a version's id. It gains a point for each chosen fingerprint that it has, and loses one for each that it shares only
+ * with the others, so no version beats an unchanged chosen one. A figure may have moved to another cell.
  */
 export function scoreVersion(
   id: readonly string[],
@@ -32,12 +35,11 @@ export function scoreVersion(
 ): number {
   const omitCell = (fingerprint: string): string => fingerprint.replace(/^c\w+/, 'c');
   const present = new Set(id.map(omitCell));
-  const wanted = new Set(chosen.map(omitCell));
-  const weigh = (one: string): number => (present.has(one) ? 1 : present.has(omitPictures(one)) ? 0.5 : 0);
-  return [...new Set([...wanted, ...others.map(omitCell)])].reduce(
-    (sum, one) => sum + (wanted.has(one) ? weigh(one) : -weigh(one)),
-    0,
-  );
+  const wanted = chosen.map(omitCell);
+  const kept = wanted.filter((one) => present.has(one));
+  const cleared = wanted.filter((one) => !present.has(one) && present.has(omitPictures(one)));
+  const unwanted = others.map(omitCell).filter((one) => present.has(one) && !wanted.includes(one));
+  return kept.length + CLEARED_WEIGHT * cleared.length - unwanted.length;
 }
 
 function parseFigure(fingerprint: string) {

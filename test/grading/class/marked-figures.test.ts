@@ -186,6 +186,18 @@ describe('two versions with the same text', () => {
     expect(await listPoints()).toEqual([1.5]);
   });
 
+  test('leave the late one chosen when it is cleared, although the other has one of its figures', async () => {
+    const both = [red, draw('other', 'green')];
+    const { write, mark, listPoints } = setUp({
+      ...LATE_COURSE,
+      [ADA]: createSheet([red]),
+      [AGAIN]: createSheet(both),
+    });
+    await mark('saved', 1);
+    write(AGAIN, createSheet(both.map((cell) => ({ ...cell, outputs: [] }))));
+    expect(await listPoints()).toEqual([1.5]);
+  });
+
   test('are both offered if the later one has more, whatever their folders are called', async () => {
     const { grade } = setUp({
       ...LATE_COURSE,
