@@ -75,7 +75,7 @@ export function applyMark(
   const { verdict, points, message } = grade;
   const review: Review = {
     ...own,
-    versions: collectVersions(best, attempts, counted),
+    versions: counted === best ? versions : collectVersions(best, attempts, counted),
     automatic: { verdict, points, message },
     ...(row && (holds ? { mark } : { earlier: mark })),
   };

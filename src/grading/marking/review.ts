@@ -1,5 +1,6 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
+import { distinct } from '../../util/collections.js';
 import { type Figures, omitFigures, scoreVersion } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
@@ -92,7 +93,7 @@ export const createAnswerId = (versions: readonly AnswerVersion[]): string[] => 
  */
 export function joinAnswerIds(versions: readonly (readonly string[])[], chosenIndex: number): string[] {
   const chosen = versions[chosenIndex] ?? [];
-  const all = [...new Set([...chosen, ...versions.flat()])];
+  const all = distinct([...chosen, ...versions.flat()]);
   return all.length > 1 ? [...chosen, ...chosen.slice(0, 1), ...all.slice(chosen.length)] : all;
 }
 

@@ -13,6 +13,12 @@ import { type Files, notebook } from './support.js';
 import { createCourse, plot, text } from './written-course.js';
 
 const ADA = 'submitted/ada/hw.ipynb';
+const AGAIN = 'submitted/ada/again/hw.ipynb';
+const LATE_COURSE = {
+  'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+  'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
+  'submitted/ada/again/timestamp.txt': '2020-01-02 09:00 UTC',
+};
 const SOURCE = 'source/hw/hw.ipynb';
 
 const draw = (id: string, colour: string, source = `draw('${colour}');`) => ({ ...plot(colour), id, source });
@@ -106,13 +112,11 @@ test("an update of the handout's figure, or of the code around a guess, keeps th
 
 test('a late version with a corrected figure reopens the mark, and gets its penalty if the teacher chooses it', async () => {
   const { write, mark, listPoints } = setUp({
-    'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+    ...LATE_COURSE,
     [ADA]: createSheet([draw('experiment', 'red')]),
-    'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
   });
   await mark();
-  write('submitted/ada/again/hw.ipynb', createSheet([draw('experiment', 'blue')]));
-  write('submitted/ada/again/timestamp.txt', '2020-01-02 09:00 UTC');
+  write(AGAIN, createSheet([draw('experiment', 'blue')]));
   expect(await listPoints()).toEqual(['open']);
   await mark('saved', 0);
   expect(await listPoints()).toEqual([3]);
@@ -121,12 +125,6 @@ test('a late version with a corrected figure reopens the mark, and gets its pena
 });
 
 describe('two versions with the same text', () => {
-  const AGAIN = 'submitted/ada/again/hw.ipynb';
-  const LATE_COURSE = {
-    'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
-    'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
-    'submitted/ada/again/timestamp.txt': '2020-01-02 09:00 UTC',
-  };
   const red = draw('experiment', 'red');
   const drawBeside = (colour: string): string =>
     notebook([
@@ -234,7 +232,7 @@ test('the marks of 1.8.0 keep their chosen version, and hold until a figure from
   expect((await grade()).changes).toEqual([]);
   // Ada's 3 points are for a version that was a day late, which costs half.
   expect(await listPoints()).toEqual([1.5, 2]);
-  for (const path of ['submitted/ada/again/hw.ipynb', 'submitted/bob/hw.ipynb'])
+  for (const path of [AGAIN, 'submitted/bob/hw.ipynb'])
     write(path, readFileSync(join(folder, path), 'utf8').replaceAll('crimson', 'blue'));
   expect(await listPoints()).toEqual(['open', 'open']);
 });
