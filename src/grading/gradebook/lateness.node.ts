@@ -109,6 +109,11 @@ export class LatenessJudge {
     return {};
   }
 
+  /** Returns a judge that never warns, and whose assumptions this one does not report. */
+  copyQuietly(): LatenessJudge {
+    return new LatenessJudge({ ...this.rules, warn: () => {} }, new Map(this.moodleDeadlines));
+  }
+
   /** Whether a student's deadline is still ahead. Call it once the submissions have been judged. */
   isAhead(student: string, notebook: string, overrides: readonly Override[]): boolean {
     const deadline = this.findDeadline(student, notebook, overrides);
@@ -139,8 +144,8 @@ export class LatenessJudge {
   ): boolean {
     const others = own.filter((one) => one !== file && one.handouts.some(({ name }) => name === notebook));
     if (others.length === 0) return false;
-    // Another judge, so that nothing that the teacher has settled is reported as an assumption.
-    const quiet = new LatenessJudge({ ...this.rules, warn: () => {} }, new Map(this.moodleDeadlines));
+    // Nothing that the teacher has settled must be reported as an assumption.
+    const quiet = this.copyQuietly();
     const deadline = { due, until: due, ...quiet.findDeadline(student, notebook, overrides) };
     const judgement = quiet.judgeByEvidence(student, file, notebook, own, deadline);
     if (!isOnTime(judgement) || judgement.evidence === 'none') return false;

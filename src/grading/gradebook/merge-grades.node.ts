@@ -11,7 +11,7 @@ import {
   reviewDeleted,
   reviewStandIns,
 } from '../marking/ungraded-files.node.js';
-import { addUnplacedWork } from '../marking/unplaced-work.node.js';
+import { type Attachment, addUnplacedWork } from '../marking/unplaced-work.node.js';
 import { applyLatePenalty } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
@@ -72,6 +72,8 @@ export function mergeGrades(
   const penalize = (late: number | undefined, points: number): number =>
     deadlines === null ? points : applyLatePenalty(deadlines, late ?? 0, points);
   const listFiles = ({ uploads }: Student<Submission>): Submission[] => uploads.flatMap(({ files }) => files);
+  // An attachment's lateness is only shown to the marker, so it needs no warnings.
+  const attachmentJudge = judge.copyQuietly();
   const submitted = new Set(students.flatMap(listFiles).flatMap((file) => file.handouts));
 
   function mergeStudent(student: Student<Submission>): GradebookRow[] {
@@ -117,6 +119,11 @@ export function mergeGrades(
       );
     const listStandIns = (handout: Handout): Submission[] =>
       isUntouched(handout) ? findStandIns(student, handout, survey, isGraded) : [];
+    const listAttachments = (handout: Handout): Attachment[] =>
+      findAttachments(student, handout, survey, isGraded).map((file) => ({
+        file,
+        ...attachmentJudge.judge(student.name, file, handout.name, files, own),
+      }));
     const mayBeUnmatched = (handout: Handout): boolean =>
       student.mayHaveSubmitted?.(handout.name) === true &&
       (isGroup ? attempts.every(({ notebook }) => notebook !== handout.name) : isUntouched(handout));
@@ -176,7 +183,7 @@ export function mergeGrades(
       const placed = tried.length === 0 || isDamaged || hasStandIn ? [fillGap(handout, one)] : tried;
       const found =
         one.of > 0 && written.has(one.id)
-          ? addUnplacedWork(placed, tried, findAttachments(student, handout, survey, isGraded), files)
+          ? addUnplacedWork(placed, tried, listAttachments(handout), files)
           : placed;
       return one.of > 0 && mayBeUnmatched(handout) ? found.map(markUnmatched) : found;
     }

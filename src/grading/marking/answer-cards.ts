@@ -20,7 +20,10 @@ import type { FieldValues, MarkingItem } from './page-data.js';
 import {
   type AnswerVersion,
   createAnswerId,
+  differInLateness,
+  isCovered,
   listFigures,
+  listFingerprints,
   type Mark,
   type Review,
   WRITTEN,
@@ -132,6 +135,7 @@ export class AnswerCards {
       rubric && `<p class="rubric"><strong>Rubric</strong>\n${enableMath(escapeMarkup(rubric))}</p>`,
       renderAutomatic(grade, review),
       earlier && renderEarlier(earlier, of),
+      renderLaterWork(versions, unplaced),
       renderVersionChoice(versions),
       renderAmount('Points', `of ${of}`, of),
       '<label class="comment">Comment <textarea name="comment" rows="3" dir="auto"></textarea></label>',
@@ -243,9 +247,19 @@ function renderEarlier({ points, comment }: Mark, of: number): string {
   return `<p class="earlier">${lines.filter(Boolean).join('\n')}</p>`;
 }
 
+/** The penalty is that of a version, so it misses unplaced work that arrived after all of them. */
+function renderLaterWork(versions: readonly AnswerVersion[], unplaced: readonly AnswerVersion[]): string {
+  const countDays = ({ late = 0 }: AnswerVersion): number => (late === 'unknown' ? Infinity : late);
+  const latest = Math.max(0, ...versions.map(countDays));
+  const timely = unplaced.filter((one) => countDays(one) <= latest);
+  return isCovered(listFingerprints(unplaced), listFingerprints(timely))
+    ? ''
+    : '<p class="finding">Some of the other work is later than the answer. The late penalty does not cover that, so allow for it in the points.</p>';
+}
+
 /** The choice matters only if the versions have different penalties. */
 function renderVersionChoice(versions: readonly AnswerVersion[]): string {
-  if (new Set(versions.map(({ late }) => late ?? 0)).size < 2) return '';
+  if (!differInLateness(versions)) return '';
   const options = versions.map(
     ({ file, late }) => `<option>${late ? formatLateness(late) : 'On time'}: ${escapeMarkup(file)}</option>`,
   );

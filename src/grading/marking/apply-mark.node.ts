@@ -7,7 +7,9 @@ import type { MarkRecord } from './mark-record.node.js';
 import { hasChangedFigure, hasNewFigure, omitPictures } from './marked-figures.js';
 import {
   type AnswerVersion,
+  addLateness,
   createAnswerId,
+  differInLateness,
   isCovered,
   listFigures,
   listFingerprints,
@@ -92,12 +94,16 @@ export function applyMark(
     const reason = verdict === 'by hand' ? '' : `The automatic verdict was '${verdict}'. ${message}`;
     return { ...rest, verdict: 'set by teacher', points: mark.points, message: reason, review };
   }
-  const remedy =
+  const edit =
     row?.answerId === undefined
       ? `change the row's points, or keep them by adding '${formatAnswerId(shown)}' in a column named 'answer id'`
       : `set the row's points, and replace its answer id with '${formatAnswerId(shown)}'`;
+  // A typed row cannot choose a version, so it would waive the penalty of a late correction.
+  const remedy = differInLateness(versions)
+    ? 'Its versions differ in lateness, so choose the one that the points are for.'
+    : `Or, in the overrides file, ${edit}.`;
   warn(
-    `${describeChange(grade, row)} your mark of ${mark.points}, and awaits you again. Mark it on the class page. Or, in the overrides file, ${remedy}.`,
+    `${describeChange(grade, row)} your mark of ${mark.points}, and awaits you again. Mark it on the class page. ${remedy}`,
   );
   return { ...rest, verdict: 'by hand', points: 0, message: CHANGED, review };
 }
@@ -163,10 +169,9 @@ function collectVersions(
       (attempt === counted && version === counted.review?.versions[0]) ||
       !all.slice(0, i).some((seen) => isRepeat(version, seen.version)),
   );
-  return moveToFront(distinct, ({ attempt }) => attempt === counted).map(({ attempt, version }) => ({
-    ...version,
-    late: attempt.lateUnknown ? 'unknown' : attempt.late,
-  }));
+  return moveToFront(distinct, ({ attempt }) => attempt === counted).map(({ attempt, version }) =>
+    addLateness(version, attempt),
+  );
 }
 
 const moveToFront = <Item>(items: readonly Item[], isFirst: (item: Item) => boolean): Item[] => [

@@ -74,6 +74,15 @@ export const WRITTEN = 'This is a written answer.';
 /** The message of an assignment that the student never received. */
 export const NOT_IN_COPY = 'The submitted copy is from a release without this assignment.';
 
+export const addLateness = (
+  version: AnswerVersion,
+  { late, lateUnknown }: { readonly late?: number; readonly lateUnknown?: string },
+): AnswerVersion => ({ ...version, late: lateUnknown ? 'unknown' : late });
+
+/** Whether the teacher has a choice of late penalties. */
+export const differInLateness = (versions: readonly AnswerVersion[]): boolean =>
+  new Set(versions.map(({ late }) => late ?? 0)).size > 1;
+
 export const listFingerprints = (versions: readonly Pick<AnswerVersion, 'fingerprints'>[]): string[] => [
   ...new Set(versions.flatMap(({ fingerprints }) => fingerprints)),
 ];

@@ -9,12 +9,13 @@ import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { formatList } from '../../util/format-text.js';
 import type { CellGrade } from '../grade.js';
 import { awaitsMark, type GradebookRow } from '../gradebook/gradebook.js';
+import type { Lateness } from '../gradebook/lateness.node.js';
 import { GUESS_MARK } from '../hide-guess-results.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { FoundWrittenAnswer } from '../written-answers.js';
 import { fingerprintUnplaced, normalizeSource } from './fingerprint.node.js';
 import type { HandedOut } from './handed-out.node.js';
-import type { AnswerVersion } from './review.js';
+import { type AnswerVersion, addLateness } from './review.js';
 import {
   isQuestion,
   isRemoved,
@@ -145,28 +146,37 @@ const createVersion = (
   ownCells: [],
 });
 
+/** A file that came with a notebook, and was not graded. */
+export interface Attachment extends Lateness {
+  readonly file: Submission;
+}
+
 /**
  * Gives a student's attempts at one written answer the unplaced work of all of them, and leaves a blank answer open if
  * there is any.
  *
  * @param inNotebooks the same attempts, unless a file that could not be graded has replaced them
- * @param attachments the files that came with the notebook, and were not graded
  * @param files all of the student's files
  */
 export function addUnplacedWork(
   attempts: readonly GradebookRow[],
   inNotebooks: readonly GradebookRow[],
-  attachments: readonly Submission[],
+  attachments: readonly Attachment[],
   files: readonly Submission[],
 ): readonly GradebookRow[] {
   const isShown = ({ path }: Submission): boolean =>
     attempts.some(({ review }) => review?.versions.some(({ file }) => file === path));
   const unplaced = [
-    ...inNotebooks.flatMap(({ review }) => review?.unplaced ?? []),
+    ...inNotebooks.flatMap((attempt) =>
+      (attempt.review?.unplaced ?? []).map((one) => addLateness(one, attempt)),
+    ),
     ...attachments
-      .filter((file) => !isShown(file))
-      .map((file) =>
-        createVersion(file, [fingerprintUnplaced([file.checksum?.() ?? file.upload.normalize()])], []),
+      .filter(({ file }) => !isShown(file))
+      .map(({ file, ...lateness }) =>
+        addLateness(
+          createVersion(file, [fingerprintUnplaced([file.checksum?.() ?? file.upload.normalize()])], []),
+          lateness,
+        ),
       ),
   ];
   if (unplaced.length === 0) return attempts;
@@ -180,7 +190,7 @@ export function addUnplacedWork(
   const origins = new Map(files.map(({ path, origin }) => [path, `${origin?.download}/${origin?.id}`]));
   const sources = attempts.filter(
     ({ file = '', review }) =>
-      review?.unplaced?.length || attachments.some(({ path }) => origins.get(path) === origins.get(file)),
+      review?.unplaced?.length || attachments.some((one) => origins.get(one.file.path) === origins.get(file)),
   );
   const places = new Set(
     unplaced.map(({ file, cells }) => (cells.length > 0 ? 'another cell' : posix.basename(file))),

@@ -219,6 +219,15 @@ test('the warning about a corrected figure gives the answer id that confirms the
   expect(await listPoints()).toEqual([3]);
 });
 
+test('the warning about a late correction gives no answer id, which would waive its penalty', async () => {
+  const { write, mark, grade } = setUp({ ...LATE_COURSE, [ADA]: createSheet([draw('experiment', 'red')]) });
+  await mark();
+  write(AGAIN, createSheet([draw('experiment', 'blue')]));
+  const warning = (await grade()).warnings.find((one) => one.includes('has changed since your mark'));
+  expect(warning).toMatch(/on the class page.*differ in lateness/);
+  expect(warning).not.toContain('answer id');
+});
+
 test('the marks of 1.7.0 hold, even when a figure from elsewhere changes', async () => {
   const { folder, write, grade, listPoints } = setUp(readPackedFile('1492f71f', 'marked-figures.json.gz'));
   expect(await grade()).toMatchObject({ changes: [], warnings: [] });

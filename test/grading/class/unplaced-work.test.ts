@@ -2,7 +2,7 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   addBelow,
   append,
@@ -14,7 +14,7 @@ import {
   reword,
   solve,
 } from './essay-course.js';
-import { notebook } from './support.js';
+import { type Files, notebook } from './support.js';
 import { text } from './written-course.js';
 
 const ADA = 'submitted/ada/hw.ipynb';
@@ -89,6 +89,45 @@ test('a misplaced answer has the lateness of its own copy, not that of a blank d
     ...MARK,
   }).grade();
   expect(points[2]).toBe(1.5);
+});
+
+describe('work outside an answer that was on time', () => {
+  const answered = append('answer-3', 'See the proof.');
+  const continued = createCopy(solve, answered, addBelow('end', 'The proof: ask a majority.'));
+  const NOTE = 'later than the answer';
+  const grade = (files: Files) =>
+    createEssayCourse({
+      'course.json': '{"due":{"hw":"2020-01-01 UTC"},"late":{"lostPerDay":0.5}}',
+      'submitted/ada/1/hw.ipynb': createCopy(solve, answered),
+      'submitted/ada/1/timestamp.txt': '2020-01-01 09:00 UTC',
+      'submitted/ada/2/timestamp.txt': '2020-01-02 09:00 UTC',
+      ...files,
+    }).grade();
+
+  test.each([
+    ['a photo', { 'submitted/ada/2/proof.jpg': '' }],
+    [
+      'a photo beside the same notebook',
+      { 'submitted/ada/2/proof.jpg': '', 'submitted/ada/2/hw.ipynb': createCopy(solve, answered) },
+    ],
+    ['another cell', { 'submitted/ada/2/hw.ipynb': continued }],
+  ])('is shown to be late if it came later, as %s', async (_, files) => {
+    const card = (await grade(files)).readCard('ada', 'E.3');
+    expect(card).toContain('1 day late');
+    expect(card).toContain(NOTE);
+  });
+
+  test.each([
+    ['came with it', { 'submitted/ada/1/proof.jpg': '' }],
+    [
+      'was only handed in again',
+      { 'submitted/ada/1/hw.ipynb': continued, 'submitted/ada/2/hw.ipynb': continued },
+    ],
+  ])('is not called later if it %s', async (_, files) => {
+    const card = (await grade(files)).readCard('ada', 'E.3');
+    expect(card).toContain('Other work');
+    expect(card).not.toContain(NOTE);
+  });
 });
 
 test('a mark is reopened when an attachment arrives or changes', async () => {
