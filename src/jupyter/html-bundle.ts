@@ -17,6 +17,8 @@ const CODE = /(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/gs;
  * starts another of these or a formula.
  */
 const LITERAL_DOLLAR = String.raw`\$(?=[\d{][^$]*(?:$|\$[\d{]|[\s(]\$[\w\\$(]))`;
+/** A dollar sign between a number and a space or punctuation ends a price. */
+const TRAILING_DOLLAR = String.raw`(?<=\d\s?)\$(?![^\s.,;:!?)])`;
 const FORMULA = [
   String.raw`\$\$.*?\$\$`,
   String.raw`\$(?:\\.|[^$\\])*\$`,
@@ -24,7 +26,7 @@ const FORMULA = [
   String.raw`\\\[.*?\\\]`,
   String.raw`\\begin\s*\{(?<environment>[a-zA-Z]+\*?)\}.*?\\end\{\k<environment>\}`,
 ].join('|');
-const MATH_TOKEN = new RegExp(String.raw`(${LITERAL_DOLLAR})|${FORMULA}|\\.`, 'gs');
+const MATH_TOKEN = new RegExp(String.raw`(${LITERAL_DOLLAR}|${TRAILING_DOLLAR})|${FORMULA}|\\.`, 'gs');
 
 /** LaTeX would take a bare `%` for the start of a comment. */
 const escapePercent = (latex: string): string =>
