@@ -66,6 +66,13 @@ export function readOverrides(path: string, context: OverridesContext): Override
   const decided = new Map<string, Decision>();
   for (const { line, cells } of table.slice(at + 1)) {
     if (cells.map(normalizeTitle).join() === titles.join()) continue;
+    if (isHeader(cells)) {
+      // The rows below it would be read under the wrong titles.
+      problems.push(
+        `line ${line}: this header has other columns than line ${table[at]?.line}. To join two files, give them the same columns first.`,
+      );
+      break;
+    }
     const parse = (): void => {
       const row = nameCells(cells, titles);
       if (!row.points && !row.extension && !row['days late'] && !row.comment) return;
@@ -76,6 +83,11 @@ export function readOverrides(path: string, context: OverridesContext): Override
   }
   throwProblems(path, problems);
   return overrides;
+}
+
+function isHeader(cells: readonly string[]): boolean {
+  const columns = ALL_COLUMNS.filter((column) => cells.some((cell) => normalizeTitle(cell) === column));
+  return columns.includes('student') && columns.length > 1;
 }
 
 /** The first row that sets one column for a student and a notebook or assignment. */

@@ -181,6 +181,15 @@ describe("two markers' files, joined", () => {
   ])('are refused if one has %s where the other has %s', async (one, other, problem) => {
     await expect(joinWith(shared.replace(one, other)).grade()).rejects.toThrow(problem);
   });
+
+  test.each([HEADER, 'Points,Assignment,Student\n'])(
+    'are refused if the second has the columns %j',
+    async (other) => {
+      await expect(joinWith(other).grade()).rejects.toThrow(
+        /line 4: this header has other columns than line 1\. .* the same columns first\.$/,
+      );
+    },
+  );
 });
 
 test('a manually entered `days late` value causes a warning after a resubmission, until the teacher confirms it', async () => {
