@@ -354,12 +354,4 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
       'more-deputies-experiment': '3b.2',
     },
   },
-  '938d3379': {
-    '03-fault-tolerance': {
-      breakRelayVote: '3.1',
-      'classify-properties': '3.2',
-      'deputy-experiment': '3.3',
-      sparseRelay: null,
-    },
-  },
 };
