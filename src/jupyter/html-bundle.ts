@@ -17,8 +17,11 @@ const CODE = /(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/gs;
  * starts another of these or a formula.
  */
 const LITERAL_DOLLAR = String.raw`\$(?=[\d{][^$]*(?:$|\$[\d{]|[\s(]\$[\w\\$(]))`;
-/** A dollar sign between a number and a space or punctuation ends a price. */
-const TRAILING_DOLLAR = String.raw`(?<=\d\s?)\$(?![^\s.,;:!?)])`;
+/**
+ * A dollar sign between a number and a space or punctuation ends a price if the next one is missing, ends another price or
+ * starts a formula.
+ */
+const TRAILING_DOLLAR = String.raw`(?<=\d[ \u00a0]?)\$(?![^\s.,;:!?)])(?=[^$]*(?:$|\d[ \u00a0]?\$|[\s(]\$[\w\\$(]))`;
 const FORMULA = [
   String.raw`\$\$.*?\$\$`,
   String.raw`\$(?:\\.|[^$\\])*\$`,

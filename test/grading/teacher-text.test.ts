@@ -25,7 +25,8 @@ test.each([
   'It costs $5, or 10% of `$total`',
   'Put a $ before 50% of `{a}$`',
   'From 5% to 10%, or $5 to $9',
-  'It costs 5$ or 10$.',
+  'from $5 to $10',
+  'from 5$ to 10$',
   'Between 5 $ and 10 $ a node',
 ])('%j stays as typed', (typed) => {
   expect(readTypeset(typed)).toBe(typed);
@@ -40,6 +41,7 @@ test.each([
   ['$a$ in `${a}` is $b$', '«a» in `${a}` is «b»'],
   ['It costs 5$, and $n > 3$ holds', 'It costs 5$, and «n>3» holds'],
   ['Send 3$f$ in round 2 $r$, or $ n + 1 $.', 'Send 3«f» in round 2 «r», or «n+1».'],
+  ['By Lemma 2 $ n > 3f $ and $q$ hold', 'By Lemma 2 «n>3f» and «q» hold'],
   ['A lone ` leaves ${a}^2$ and $b$', 'A lone ` leaves «a2» and «b»'],
 ])('%j keeps its formulas whole', (typed, read) => {
   expect(readTypeset(typed)).toBe(read);

@@ -254,7 +254,7 @@ function renderLaterWork(versions: readonly AnswerVersion[], unplaced: readonly 
   const timely = unplaced.filter((one) => countDays(one) <= latest);
   return isCovered(listFingerprints(unplaced), listFingerprints(timely))
     ? ''
-    : '<p class="finding">Some of the other work is later than the answer. The late penalty does not cover that, so allow for it in the points.</p>';
+    : '<p class="finding">Check the lateness of the other work. It adds no penalty, so deduct any from the points yourself.</p>';
 }
 
 /** The choice matters only if the versions have different penalties. */

@@ -100,7 +100,7 @@ export function applyMark(
       : `set the row's points, and replace its answer id with '${formatAnswerId(shown)}'`;
   // A typed row cannot choose a version, so it would waive the penalty of a late correction.
   const remedy = differInLateness(versions)
-    ? 'Its versions differ in lateness, so choose the one that the points are for.'
+    ? "The answer's versions differ in lateness, so choose the one that the points are for."
     : `Or, in the overrides file, ${edit}.`;
   warn(
     `${describeChange(grade, row)} your mark of ${mark.points}, and awaits you again. Mark it on the class page. ${remedy}`,

@@ -69,7 +69,7 @@ export function readOverrides(path: string, context: OverridesContext): Override
     if (isHeader(cells)) {
       // The rows below it would be read under the wrong titles.
       problems.push(
-        `line ${line}: this header has other columns than line ${table[at]?.line}. To join two files, give them the same columns first.`,
+        `line ${line}: this header differs from that in line ${table[at]?.line}. To join two files, give them the same columns in the same order.`,
       );
       break;
     }

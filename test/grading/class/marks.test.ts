@@ -186,7 +186,7 @@ describe("two markers' files, joined", () => {
     'are refused if the second has the columns %j',
     async (other) => {
       await expect(joinWith(other).grade()).rejects.toThrow(
-        /line 4: this header has other columns than line 1\. .* the same columns first\.$/,
+        /line 4: this header differs from that in line 1\. .* the same columns in the same order\.$/,
       );
     },
   );

@@ -94,7 +94,7 @@ test('a misplaced answer has the lateness of its own copy, not that of a blank d
 describe('work outside an answer that was on time', () => {
   const answered = append('answer-3', 'See the proof.');
   const continued = createCopy(solve, answered, addBelow('end', 'The proof: ask a majority.'));
-  const NOTE = 'later than the answer';
+  const NOTE = 'Check the lateness';
   const grade = (files: Files) =>
     createEssayCourse({
       'course.json': '{"due":{"hw":"2020-01-01 UTC"},"late":{"lostPerDay":0.5}}',
