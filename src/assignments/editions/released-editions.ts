@@ -354,4 +354,12 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
       'more-deputies-experiment': '3b.2',
     },
   },
+  '83156bf6': {
+    '03-fault-tolerance': {
+      breakRelayVote: '3.1',
+      'classify-properties': '3.2',
+      'deputy-experiment': '3.3',
+      sparseRelay: null,
+    },
+  },
 };
