@@ -158,6 +158,13 @@ function restoreTable(html: string) {
   return { stored, view, show };
 }
 
+test("a challenge's table that release 1.8.0 saved can still be won", () => {
+  const { html } = readPackedFile<string>('83156bf6', 'challenge-table.json.gz');
+  const { stored, view, show } = restoreTable(html!);
+  expect(show(view.position).grid.violated).toBeNull();
+  expect(show(stored.hint.position).grid.violated).toBe('obedience');
+});
+
 test('tables that release 1.7.0 saved keep their named rounds, reminders and further properties', () => {
   const saved = readPackedFile<string>('1492f71f', 'tables-of-rounds.json.gz');
   const king = restoreTable(saved.king!);

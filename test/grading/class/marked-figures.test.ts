@@ -235,3 +235,13 @@ test('the marks of 1.7.0 hold, even when a figure from elsewhere changes', async
     write(path, readFileSync(join(folder, path), 'utf8').replaceAll('crimson', 'blue'));
   expect(await listPoints()).toEqual([3, 2]);
 });
+
+test('the marks of 1.8.0 keep their chosen version, and hold until a figure from elsewhere changes', async () => {
+  const { folder, write, grade, listPoints } = setUp(readPackedFile('83156bf6', 'marked-figures.json.gz'));
+  expect((await grade()).changes).toEqual([]);
+  // Ada's 3 points are for a version that was a day late, which costs half.
+  expect(await listPoints()).toEqual([1.5, 2]);
+  for (const path of [AGAIN, 'submitted/bob/hw.ipynb'])
+    write(path, readFileSync(join(folder, path), 'utf8').replaceAll('crimson', 'blue'));
+  expect(await listPoints()).toEqual(['open', 'open']);
+});
