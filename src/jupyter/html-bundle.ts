@@ -12,16 +12,18 @@ const MATH_END = '</span>';
 /** As in Markdown, code ends with as many backticks as it starts with. */
 const CODE = /(?<!`)(`+)(?!`).+?(?<!`)\1(?!`)/gs;
 
+const FORMULA_START = String.raw`[\s(]\$[\w\\$(]`;
+
 /**
  * A dollar sign before a digit or a brace starts a price or a template's placeholder if the next one is missing, or
  * starts another of these or a formula.
  */
-const LITERAL_DOLLAR = String.raw`\$(?=[\d{][^$]*(?:$|\$[\d{]|[\s(]\$[\w\\$(]))`;
+const LITERAL_DOLLAR = String.raw`\$(?=[\d{][^$]*(?:$|\$[\d{]|${FORMULA_START}))`;
 /**
  * A dollar sign between a number and a space or punctuation ends a price if the next one is missing, ends another price or
  * starts a formula.
  */
-const TRAILING_DOLLAR = String.raw`(?<=\d[ \u00a0]?)\$(?![^\s.,;:!?)])(?=[^$]*(?:$|\d[ \u00a0]?\$|[\s(]\$[\w\\$(]))`;
+const TRAILING_DOLLAR = String.raw`(?<=\d[ \u00a0]?)\$(?![^\s.,;:!?)])(?=[^$]*(?:$|\d[ \u00a0]?\$|${FORMULA_START}))`;
 const FORMULA = [
   String.raw`\$\$.*?\$\$`,
   String.raw`\$(?:\\.|[^$\\])*\$`,

@@ -144,7 +144,7 @@ export class LatenessJudge {
   ): boolean {
     const others = own.filter((one) => one !== file && one.handouts.some(({ name }) => name === notebook));
     if (others.length === 0) return false;
-    // Nothing that the teacher has settled must be reported as an assumption.
+    // Do not report what the teacher has settled as an assumption.
     const quiet = this.copyQuietly();
     const deadline = { due, until: due, ...quiet.findDeadline(student, notebook, overrides) };
     const judgement = quiet.judgeByEvidence(student, file, notebook, own, deadline);

@@ -65,8 +65,9 @@ export function readOverrides(path: string, context: OverridesContext): Override
   const overrides: Override[] = [];
   const decided = new Map<string, Decision>();
   for (const { line, cells } of table.slice(at + 1)) {
-    if (cells.map(normalizeTitle).join() === titles.join()) continue;
-    if (isHeader(cells)) {
+    const asTitles = cells.map(normalizeTitle);
+    if (asTitles.join() === titles.join()) continue;
+    if (isHeader(asTitles)) {
       // The rows below it would be read under the wrong titles.
       problems.push(
         `line ${line}: this header differs from that in line ${table[at]?.line}. To join two files, give them the same columns in the same order.`,
@@ -85,8 +86,8 @@ export function readOverrides(path: string, context: OverridesContext): Override
   return overrides;
 }
 
-function isHeader(cells: readonly string[]): boolean {
-  const columns = ALL_COLUMNS.filter((column) => cells.some((cell) => normalizeTitle(cell) === column));
+function isHeader(titles: readonly string[]): boolean {
+  const columns = ALL_COLUMNS.filter((column) => titles.includes(column));
   return columns.includes('student') && columns.length > 1;
 }
 
