@@ -14,6 +14,7 @@ import {
   reword,
   solve,
 } from './essay-course.js';
+import { downloadWorksheet, nameFolder, PROFILE_ZONE } from './moodle-double.js';
 import { type Files, notebook } from './support.js';
 import { text } from './written-course.js';
 
@@ -128,6 +129,26 @@ describe('work outside an answer that was on time', () => {
     expect(card).toContain('Other work');
     expect(card).not.toContain(NOTE);
   });
+});
+
+test("an attachment has the lateness of its upload in Moodle's worksheet, which the answer's penalty covers", async () => {
+  const ada = { id: 11, name: 'ada', submitted: '2021-02-12T09:30:00-03:00' };
+  const assignment = { maximum: 12, due: '2021-02-10T23:59:00-03:00', participants: [ada] };
+  const upload = `submitted/week/${nameFolder(assignment, ada)}`;
+  const { readCard } = await createEssayCourse({
+    'course.json': JSON.stringify({
+      timeZone: PROFILE_ZONE,
+      students: 'week.csv',
+      due: { hw: '2021-02-10' },
+      late: { lostPerDay: 0.1 },
+    }),
+    'week.csv': downloadWorksheet(assignment),
+    [`${upload}/hw.ipynb`]: createCopy(solve, append('answer-3', 'See the photo.')),
+    [`${upload}/proof.jpg`]: '',
+  }).grade();
+  const card = readCard('ada', 'E.3');
+  expect(card).toMatch(/hw\.ipynb <span[^>]*>2 days late.*proof\.jpg <span[^>]*>2 days late/s);
+  expect(card).not.toContain('Check the lateness');
 });
 
 test('a mark is reopened when an attachment arrives or changes', async () => {
