@@ -124,6 +124,7 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
         declares: assumeEffects(text).declares,
       },
     ];
+  if (tokens === '') return [];
   const { body, erased } = parsed;
   const [first] = body;
   if (first?.type === 'ImportDeclaration' && body.length === 1)
@@ -154,8 +155,8 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
     {
       start,
       text,
-      // A line break can end a statement, and so change the syntax without changing a token.
-      signature: `${tokens.replace(/ ;$/, '')} ${nodes.length}`,
+      // A line break or a semicolon can end a statement, and so change the syntax without changing a token.
+      signature: `${tokens} ${nodes.filter((node) => !isSpareSemicolon(node, parents)).length}`,
       kind: calls === 'nothing' && body.every(isDefinition) ? 'definition' : 'code',
       declares,
       uses: uses.map((node) => describeUse(node, parents)),
@@ -180,6 +181,10 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
     },
   ];
 }
+
+/** Unlike the one in `if (isLost);`, the semicolon after a function's declaration has no effect. */
+const isSpareSemicolon = (node: SyntaxNode, parents: Parents): boolean =>
+  node.type === 'EmptyStatement' && Array.isArray(parents.get(node)?.body);
 
 function findShape(node: SyntaxNode | null | undefined): CellStatement['shape'] {
   if (!node || node.regex) return 'any';

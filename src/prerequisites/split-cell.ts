@@ -6,7 +6,7 @@ export interface Piece {
   /** The offsets of its first token, and of the end of its last. */
   readonly start: number;
   readonly end: number;
-  /** Its tokens, with a space between each two. */
+  /** Its tokens, with a space between each two, and without the differences that a formatter makes. */
   readonly tokens: string;
   /** Undefined for the rest of a cell, from the statement with a syntax error on. */
   readonly parsed: ParsedSource | undefined;
@@ -14,17 +14,17 @@ export interface Piece {
 
 /** The words that continue a statement which would be complete without them. */
 const CONTINUATION = /^(else|catch|finally|in|instanceof|as|satisfies|with)$/;
+const CLOSING = [')', ']', '}'];
 
 export function splitCell(source: string): Piece[] {
   const { tokens, isComplete } = listTokens(source);
-  const read = ({ start, end }: Token): string => source.slice(start, end);
   const pieces: Piece[] = [];
   let first = 0;
   let depth = 0;
   for (const [index, token] of tokens.entries()) {
     const { label } = token.type;
     if (['(', '[', '{', '${'].includes(label)) depth += 1;
-    if ([')', ']', '}'].includes(label)) depth -= 1;
+    if (CLOSING.includes(label)) depth -= 1;
     const next = tokens[index + 1];
     const mayEnd = next ? depth === 0 && mayDivide(source, token, next) : isComplete;
     if (!mayEnd) continue;
@@ -34,10 +34,7 @@ export function splitCell(source: string): Piece[] {
     pieces.push({
       start,
       end: token.end,
-      tokens: tokens
-        .slice(first, index + 1)
-        .map(read)
-        .join(' '),
+      tokens: joinTokens(source, tokens.slice(first, index + 1)),
       parsed,
     });
     first = index + 1;
@@ -46,6 +43,18 @@ export function splitCell(source: string): Piece[] {
   const start = tokens[first]?.start ?? pieces.at(-1)?.end ?? 0;
   const rest = source.slice(start);
   return [...pieces, { start, end: source.length, tokens: rest, parsed: parseTypeScript(rest) }];
+}
+
+/** Leaves out semicolons and trailing commas, and gives all strings the same quotes. */
+function joinTokens(source: string, tokens: readonly Token[]): string {
+  const words = tokens.flatMap((token, index) => {
+    const { label } = token.type;
+    if (label === ';' || (label === ',' && CLOSING.includes(tokens[index + 1]?.type.label ?? ''))) return [];
+    return label === 'string'
+      ? JSON.stringify((token as Token & { value: string }).value)
+      : source.slice(token.start, token.end).replaceAll('\r\n', '\n');
+  });
+  return words.join(' ');
 }
 
 /** Whether a new statement starts between two tokens, provided that the text before them parses. */
