@@ -19,6 +19,9 @@ from nbformat.sign import NotebookNotary
 
 PLOT = "application/vnd.plotly.v1+json"
 
+# The output that carries the stamp of printed text, after normalize_output.
+EMPTY_DISPLAY = {"output_type": "display_data", "data": {}, "metadata": {}, "text": None}
+
 # A copy with an unknown output is compared with all of them each time that it is opened.
 MAX_VERSIONS = 30
 
@@ -98,17 +101,20 @@ def hash_active_content(notebook: dict[str, Any]) -> set[bytes]:
         # Text is always sanitized, but with trust its buttons run JupyterLab's commands without asking.
         if "data-commandlinker" in source.lower():
             parts.append(source)
-    return {hashlib.sha256(json.dumps(part, sort_keys=True).encode("ascii")).digest() for part in parts}
+    active = (part for part in parts if part != EMPTY_DISPLAY)
+    return {hashlib.sha256(json.dumps(part, sort_keys=True).encode("ascii")).digest() for part in active}
 
 
 def normalize_output(output: dict[str, Any]) -> dict[str, Any]:
-    """Removes the differences that opening and saving a notebook makes."""
+    """Removes the differences that copying, opening and saving a notebook make."""
     bundle = output.get("data", {})
     data = {mime: value if mime.endswith("json") else join_lines(value) for mime, value in bundle.items()}
     if PLOT in data:
         # JupyterLab may have added a PNG to a plot that it drew. A PNG needs no trust.
         data.pop("image/png", None)
-    return {**output, "data": data, "text": join_lines(output.get("text"))}
+    # Copying adds a stamp, which is compared with the cell's lines and never displayed.
+    metadata = {key: value for key, value in output.get("metadata", {}).items() if key != "quorumlab_stamp"}
+    return {**output, "data": data, "metadata": metadata, "text": join_lines(output.get("text"))}
 
 
 def join_lines(text: object) -> object:

@@ -46,7 +46,7 @@ export const LAYERS = {
     'sandbox',
     'parallel',
   ],
-  updates: ['syntax', 'assignments', 'jupyter', 'grading'],
+  updates: ['syntax', 'assignments', 'jupyter', 'prerequisites', 'grading'],
   cli: [
     'stats',
     'engines',
@@ -57,6 +57,7 @@ export const LAYERS = {
     'figures',
     'jupyter',
     'notebook',
+    'prerequisites',
     'parallel',
     'grading',
     'updates',

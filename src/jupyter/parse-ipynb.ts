@@ -93,8 +93,12 @@ function parseJson(bytes: Uint8Array): unknown {
   }
 }
 
+/** An empty display only carries the stamp of a cell's printed text. */
+const showsSomething = ({ output_type, data }: Fields): boolean =>
+  output_type !== 'display_data' || !isRecord(data) || Object.keys(data).length > 0;
+
 function parseCell(cell: Fields): FileCell {
-  const outputs = Array.isArray(cell.outputs) ? cell.outputs.filter(isRecord) : [];
+  const outputs = Array.isArray(cell.outputs) ? cell.outputs.filter(isRecord).filter(showsSomething) : [];
   return {
     isCode: cell.cell_type === 'code',
     // Format 3 calls the source `input`.

@@ -1,4 +1,5 @@
 /** A model of a notebook's variables, in the kernel or in an imagined Run All. It knows how values were made, but not what they are. */
+import { hashText } from '../jupyter/cell-fingerprint.js';
 import { type CellStatement, ROLE_BUILDERS, type Use } from './cell-statements.js';
 
 /** A statement at its place in the notebook. */
@@ -18,7 +19,7 @@ export interface Execution {
   /** The names that were declared together with it. */
   readonly siblings: ReadonlySet<string>;
   /** Equal for the same statement with the same inputs, so running a cell again outdates nothing. Undefined until its turn. */
-  version: number | undefined;
+  version: string | undefined;
 }
 
 /** A variable. Declaring a name again creates another. */
@@ -33,6 +34,8 @@ const BUILDERS = [...ROLE_BUILDERS, 'system', 'range', 'todo'];
 /** A value keeps what it was built from, and a function the variables of its own cell. It looks up the others at each call. */
 export const isLookedUp = ({ siblings }: Execution, { name, time }: Pick<Use, 'name' | 'time'>): boolean =>
   time !== 'now' && !siblings.has(name);
+
+const identify = ({ version, step }: Execution): string => version ?? step.signature;
 
 /** Immutable. */
 export class NotebookState {
@@ -141,8 +144,22 @@ export class NotebookState {
 
   /** Returns equal texts for variables that were made in the same way. */
   describe(bindings: readonly Binding[]): string {
-    return bindings
-      .map((one) => this.listMakers(one).map(({ version, step }) => version ?? step.signature))
-      .join(' ');
+    return bindings.map((one) => this.listMakers(one).map(identify)).join(' ');
+  }
+
+  /**
+   * Hashes a statement, the lines that made its `inputs`, and which of these values each line uses. The lines' places and
+   * their copies do not count. Outputs store such hashes: see output-stamps.ts before changing them.
+   */
+  hash(root: Execution, inputs: readonly Binding[]): string {
+    // The version of a change covers the changes before it.
+    const values = new Map<Binding | undefined, string>(
+      inputs.map((one) => [one, identify(this.listChanges(one).at(-1) ?? one.declaration)]),
+    );
+    const listUsed = (user: Execution) => user.step.uses.map((use) => values.get(this.resolve(user, use)));
+    const lines = inputs
+      .flatMap((one) => this.listMakers(one))
+      .map((one) => `${identify(one)} ${listUsed(one)}`);
+    return hashText([`${root.step.signature} ${listUsed(root)}`, ...new Set(lines)].join('\n'));
   }
 }

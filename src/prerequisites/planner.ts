@@ -2,14 +2,24 @@
  * Decides which statements of the cells above run before a cell. It simulates the cell in the kernel's state, compares that
  * with Run All, and adds the statements that mend each difference. The user's own values are never mended, only reported.
  */
-import type { CellPlan, CellPlanner, PageCell, SuppliedLines } from '../jupyter/kernel-contract.js';
+import type {
+  CellPlan,
+  CellPlanner,
+  PageCell,
+  StampedCell,
+  SuppliedLines,
+} from '../jupyter/kernel-contract.js';
 import { areNamesakes, blankOut, type CellStatement, readStatements } from './cell-statements.js';
 import { describeCell, describeMismatches, describeRefusal, summarizeSupply } from './describe-plan.js';
 import { type Changes, findChanges } from './evident-changes.js';
 import { findMismatches, type Mismatch, type Moment } from './find-mismatches.js';
 import { type Binding, type Execution, NotebookState, type Step } from './notebook-state.js';
+import { hashSteps, isOutdated, MISMATCHED, toStamp } from './output-stamps.js';
 
 export const createPlanner = (): CellPlanner => new Planner();
+
+/** Lists the stamp that each cell's outputs get in Run All. */
+export const listStamps = (cells: readonly PageCell[]): string[] => new Planner().listStamps(cells);
 
 /** A cell in Run All. */
 interface ExpectedCell extends PageCell {
@@ -17,6 +27,8 @@ interface ExpectedCell extends PageCell {
   readonly steps: readonly Step[];
   readonly moments: ReadonlyMap<Step, Moment>;
   readonly after: NotebookState;
+  /** What the stamp of its outputs covers. */
+  readonly hashes: readonly string[];
 }
 
 /** The steps of one cell in a simulation. */
@@ -39,11 +51,10 @@ interface Simulation {
   readonly intruders: readonly Step[];
 }
 
-/** The version of a step that did not finish. It equals no other. */
-const UNFINISHED = Number.NaN;
+/** The version of a step that did not finish. No step has it in Run All. */
+const UNFINISHED = 'unfinished';
 
 class Planner implements CellPlanner {
-  readonly #versions = new Map<string, number>();
   /** The page at the last plan. The cells above an edit need not be simulated again. */
   #page: readonly ExpectedCell[] = [];
   #kernel = new NotebookState();
@@ -52,7 +63,7 @@ class Planner implements CellPlanner {
 
   plan(cells: readonly PageCell[]): CellPlan | undefined {
     const page = this.#readPage(cells);
-    const { id, steps: requested } = page.at(-1) as ExpectedCell;
+    const { id, steps: requested, hashes } = page.at(-1) as ExpectedCell;
     if (requested.some(({ kind }) => kind === 'unparsable')) return undefined;
     const alone = this.#simulate(page, new Set(requested));
     const { simulation, conflicts } = this.#mend(page, requested, alone);
@@ -73,12 +84,14 @@ class Planner implements CellPlanner {
     const borrowed = supplied
       .flatMap(({ names }) => names.flatMap((name) => this.#kernel.names.get(name) ?? []))
       .filter((one) => this.#kernel.isOwn(one));
+    const warning = describeMismatches(conflicts, this.#kernel, page.length - 1, label);
     return {
       supplied: supplied.map((batch) =>
         this.#toLines(batch, cells[batch.cell] as PageCell, label(batch.cell)),
       ),
       summary: summarizeSupply(supplied),
-      warning: describeMismatches(conflicts, this.#kernel, page.length - 1, label),
+      warning,
+      stamp: warning ? MISMATCHED : toStamp(hashes),
       borrowed: borrowed.map(({ name }) => name),
       record: () => {
         this.#kernel = after;
@@ -92,9 +105,20 @@ class Planner implements CellPlanner {
 
   recordUnplanned(source: string): void {
     const steps = readStatements(source).map((one) => ({ ...one, cell: -1, cellId: '' }));
-    this.#kernel = runSteps(this.#kernel, steps, true, (execution, state) =>
-      this.#findVersion(execution, state),
-    );
+    this.#kernel = runSteps(this.#kernel, steps, true, findVersion);
+  }
+
+  listStamps(cells: readonly PageCell[]): string[] {
+    return this.#readPage(cells).map(({ hashes }) => toStamp(hashes));
+  }
+
+  findOutdated(cells: readonly StampedCell[]): string[] {
+    const judged = cells.slice(0, cells.findLastIndex(({ stamps }) => stamps.length > 0) + 1);
+    const page = this.#readPage(judged).map(({ hashes }, index) => ({
+      ...(judged[index] as StampedCell),
+      hashes,
+    }));
+    return page.filter((_, index) => isOutdated(page, index)).map(({ id }) => id);
   }
 
   #readPage(cells: readonly PageCell[]): readonly ExpectedCell[] {
@@ -110,9 +134,9 @@ class Planner implements CellPlanner {
       const moments = new Map<Step, Moment>();
       const after = runSteps(page.at(-1)?.after ?? new NotebookState(), steps, false, (execution, state) => {
         moments.set(execution.step, { execution, state });
-        return this.#findVersion(execution, state);
+        return findVersion(execution, state);
       });
-      page.push({ id, source, statements, steps, moments, after });
+      page.push({ id, source, statements, steps, moments, after, hashes: hashSteps([...moments.values()]) });
     }
     this.#page = page;
     return page;
@@ -173,9 +197,7 @@ class Planner implements CellPlanner {
         if (isRequested) inputs += `${describeReach(execution, state)};`;
         else if (touchesOwnValue(changes, state)) intruders.push(execution.step);
         // The user's further changes are no mismatch, so they outdate nothing.
-        return found.length === 0
-          ? (expected.execution.version as number)
-          : this.#findVersion(execution, state);
+        return found.length === 0 ? (expected.execution.version as string) : findVersion(execution, state);
       });
       if (!isRequested) supplied.push({ cell, steps, names: [...names], before, after });
     }
@@ -194,13 +216,10 @@ class Planner implements CellPlanner {
     };
     return { label, code: extractSteps(source, steps), names, record };
   }
-
-  #findVersion(execution: Execution, state: NotebookState): number {
-    const key = `${execution.step.signature}\n${state.describe(state.listInputs(execution))}`;
-    if (!this.#versions.has(key)) this.#versions.set(key, this.#versions.size);
-    return this.#versions.get(key) as number;
-  }
 }
+
+const findVersion = (execution: Execution, state: NotebookState): string =>
+  state.hash(execution, state.listInputs(execution));
 
 /**
  * Returns the state after some steps of one cell.
@@ -210,7 +229,7 @@ function runSteps(
   before: NotebookState,
   steps: readonly Step[],
   isOwn: boolean,
-  getVersion: (execution: Execution, state: NotebookState, changes: Changes) => number,
+  getVersion: (execution: Execution, state: NotebookState, changes: Changes) => string,
 ): NotebookState {
   let { state, executions } = before.declare(steps, isOwn);
   for (const execution of executions) {

@@ -4,44 +4,10 @@ import { createPlanner } from '../../src/prerequisites/planner.js';
 import { splitStatements } from '../../src/syntax/typescript-statements.js';
 import { chooseByTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';
+import { attempt, CHANGES, DECLARATIONS, FIRST_CELLS, generateCell } from './generate-cells.js';
 import { compile, execute, runAll, type Scope, toPage } from './model-kernel.js';
 
-const FIRST_CELLS = [
-  'let x = 1;\nlet y = 2;',
-  'const a = [0];\nconst b = [5];',
-  'const f = () => x;\nconst g = () => {};\nconst grow = (list) => { list.push(7); };',
-];
 const OTHER_CELLS = 6;
-
-/** In each template, N stands for a number's variable and L for a list's. */
-const expand = (...templates: string[]): string[] =>
-  templates.flatMap((one) => ['xa', 'xb', 'ya', 'yb'].map(([n, l]) => one.replace('N', n!).replace('L', l!)));
-const PRINTS = expand('print(N);', 'print(L);', 'print(f());');
-const DECLARATIONS = expand(
-  'let N = 3;',
-  'let N = 1;',
-  'let x = y + 1;',
-  'const L = [N];',
-  'const b = a;',
-  'const b = a.map((one) => one + N);',
-  'const f = () => N + L.length;',
-  'let y = f();',
-);
-const CHANGES = expand('N += 1;', 'L.push(N);', 'const g = () => { N += 2; };', 'g();', 'grow(L);');
-
-function attempt<Result>(work: () => Result): Result | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined;
-  }
-}
-
-const cellOf = (statements: string[]) =>
-  fc
-    .tuple(fc.array(fc.constantFrom(...statements), { maxLength: 2 }), fc.constantFrom('', ...PRINTS))
-    .map((parts) => parts.flat().join('\n'))
-    .filter((source) => attempt(() => compile(source)) !== undefined);
 
 test.each([
   ['without', DECLARATIONS],
@@ -50,7 +16,7 @@ test.each([
   "in edited and shuffled notebooks %s changes in place, each run equals Run All, warns, stops, or follows the user's change",
   (_, statements) => {
     const met = requireCases('supplied', 'warned', 'ran without a planner too');
-    const cell = cellOf(statements);
+    const cell = generateCell(statements);
     const action = fc.record({
       edit: fc.oneof({ weight: 4, arbitrary: fc.constant(null) }, fc.tuple(fc.nat(OTHER_CELLS - 1), cell)),
       run: fc.nat(FIRST_CELLS.length + OTHER_CELLS - 1),

@@ -20,6 +20,10 @@ const withOutput = (cell: Cell, data: object): Cell => ({
   ...cell,
   outputs: [{ output_type: 'display_data', metadata: {}, data }],
 });
+const withMetadata = (cell: Cell, metadata: object): Cell => ({
+  ...cell,
+  outputs: cell.outputs?.map((output) => ({ ...(output as object), metadata })) ?? [],
+});
 const withScript = (cell: Cell, script: string): Cell =>
   withOutput(cell, { 'text/html': ['<script>\n', `${script}</script>`] });
 const game = withScript(code('game', 'play()'), 'released()');
@@ -90,6 +94,16 @@ describe('a copy is trusted', () => {
     expect(await open(COPY)).toBe(true);
   });
 
+  test('with the stamps that copying adds, also to printed text', async () => {
+    const printing = {
+      ...code('text', 'log()'),
+      outputs: [{ output_type: 'stream', name: 'stdout', text: 'a' }],
+    };
+    await release([game, plot, stub, printing]);
+    expect(JSON.stringify(read(COPY)).match(/quorumlab_stamp/g)).toHaveLength(3);
+    expect(await open(COPY)).toBe(true);
+  });
+
   test('with the outputs of an earlier version, a written answer, and the image that JupyterLab adds to a plot', async () => {
     putCell(COPY, text('mine', 'It needs n<f.'));
     putCell(COPY, withOutput(plot, { ...PLOT, 'image/png': 'AAAA' }));
@@ -130,6 +144,15 @@ describe('a copy is not trusted', () => {
   test.each<[string, () => void]>([
     ['one unknown output', () => putCell(COPY, answer)],
     ['HTML added to a plot', () => putCell(COPY, withOutput(plot, { ...PLOT, 'text/html': '<p>' }))],
+    ['a stamp on an unknown output', () => putCell(COPY, withMetadata(answer, { quorumlab_stamp: '1.a' }))],
+    [
+      'other metadata beside a stamp',
+      () => putCell(COPY, withMetadata(game, { quorumlab_stamp: '1.a', isolated: true })),
+    ],
+    [
+      'an empty display with other metadata',
+      () => putCell(COPY, withMetadata(withOutput(stub, {}), { isolated: true })),
+    ],
     ['a button for a command', () => putCell(COPY, text('mine', '<button DATA-commandlinker-command="a">'))],
     ['widget state', () => write(COPY, { ...read(COPY), metadata: { ...read(COPY).metadata, widgets } })],
     ['a claim to be trusted', () => putCell(COPY, { ...answer, metadata: { trusted: true } })],

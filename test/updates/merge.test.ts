@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { isUneditedNote } from '../../src/jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { parseNotebook } from '../../src/jupyter/parse-ipynb.js';
+import { stampOutputs } from '../../src/prerequisites/stored-outputs.js';
 import { planUpdate } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { isNote } from '../../src/updates/update-notes.js';
@@ -127,7 +128,8 @@ test("a stored game gives way to the release's, unless it has run as a widget an
   const played = withGame('second', 'won', { 'application/vnd.jupyter.widget-view+json': { model_id: 'a' } });
   const copy = stampRelease(createNotebook(intro, withGame('first', 'old'), played));
   const release = createNotebook(fixed, withGame('first', 'new'), withGame('second', 'new'));
-  expect((await update(copy, release)).cells).toEqual([fixed, withGame('first', 'new'), played]);
+  const renewed = stampOutputs(release).cells[1];
+  expect((await update(copy, release)).cells).toEqual([fixed, renewed, played]);
 });
 
 test('an unplayed game is renewed once if the text has not changed, and a game in an edited cell is left alone', async () => {

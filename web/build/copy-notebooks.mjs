@@ -13,6 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { hideGuessResults } from '../../dist/grading/hide-guess-results.js';
+import { stampOutputs } from '../../dist/prerequisites/stored-outputs.js';
 import { stampRelease } from '../../dist/updates/release-stamp.js';
 import { root } from './paths.mjs';
 import { createMovedNotice, MOVED_FILES } from './redirects.mjs';
@@ -41,7 +42,7 @@ export function putContents(folder) {
     let markdown = [];
     if (file.endsWith('.ipynb')) {
       const notebook = prepareOutputs(JSON.parse(readFileSync(source, 'utf8')));
-      writeFileSync(target, JSON.stringify(stampRelease(hideGuessResults(notebook))));
+      writeFileSync(target, JSON.stringify(stampOutputs(stampRelease(hideGuessResults(notebook)))));
       markdown = notebook.cells
         .filter(({ cell_type }) => cell_type === 'markdown')
         .map(({ source }) => [source].flat().join(''));

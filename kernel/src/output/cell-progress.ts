@@ -8,7 +8,8 @@ import { randomUUID } from 'node:crypto';
 import type { MimeBundle, ProgressArea } from '../contract.js';
 import { critical } from '../interrupt/shared-state.js';
 import { readClock } from '../util/native-timers.js';
-import { type Publish, TRANSIENT } from './output-queue.js';
+import { TRANSIENT } from './output-metadata.js';
+import type { Publish } from './output-queue.js';
 
 const FIRST_DRAW_MS = 1000;
 const REDRAW_MS = 200;

@@ -8,13 +8,11 @@
 import { critical } from '../interrupt/shared-state.js';
 import type { Content, Extra } from '../protocol/wire-format.js';
 import { clearTimeout, readClock, setTimeout } from '../util/native-timers.js';
+import { getDisplayId, type OutputStamp } from './output-metadata.js';
 import type { Overflow } from './overflow-file.js';
 
 /** Publishes a message with the cell as its parent. */
 export type Publish = (type: string, content: Content, extra?: Extra) => void;
-
-/** The metadata of a display that only says what the kernel is doing. The workbook's JupyterLab does not save it. */
-export const TRANSIENT = { quorumlab: { transient: true } } as const;
 
 export type StreamName = 'stdout' | 'stderr';
 
@@ -54,6 +52,9 @@ export class CellOutput {
   #timer: NodeJS.Timeout | undefined;
   readonly #pending = new Set<Promise<void>>();
   readonly #overflow: Overflow | undefined;
+  /** Set once the cell's own code starts, if it has a plan. */
+  stamp: OutputStamp | undefined;
+  #hasEnded = false;
 
   /** Without `overflow`, the amount of text is unlimited. */
   constructor(publish: Publish, overflow?: Overflow) {
@@ -133,6 +134,7 @@ export class CellOutput {
     this.#queueNotice();
     this.#queue = this.#queue.filter((entry) => entry.kind !== 'held');
     this.#pending.clear();
+    this.#hasEnded = true;
     this.flush();
   }
 
@@ -149,9 +151,15 @@ export class CellOutput {
     const ready = this.#queue.splice(0, until < 0 ? this.#queue.length : until);
     this.#chars = 0;
     for (const entry of ready) {
-      if (entry.kind === 'stream') this.#publish('stream', { name: entry.name, text: entry.parts.join('') });
-      else if (entry.kind === 'message') this.#publish(entry.type, entry.content, entry.extra);
+      if (entry.kind === 'stream') this.#send('stream', { name: entry.name, text: entry.parts.join('') });
+      else if (entry.kind === 'message') this.#send(entry.type, entry.content, entry.extra);
     }
+    // Printed text has no metadata, so an empty display carries its stamp.
+    if (this.#hasEnded && this.stamp?.isMissing) this.#send('display_data', { data: {}, transient: {} });
+  }
+
+  #send(type: string, content: Content, extra?: Extra): void {
+    this.#publish(type, this.stamp?.addTo(type, content) ?? content, extra);
   }
 
   #scheduleFlush(): void {
@@ -167,8 +175,4 @@ export class CellOutput {
       this.#timer ??= setTimeout(() => this.flush(), WINDOW_MS);
     }
   }
-}
-
-function getDisplayId(content: Content): unknown {
-  return (content.transient as { display_id?: unknown } | undefined)?.display_id;
 }

@@ -8,7 +8,8 @@ import { omitRunAbove } from '../diagnostics/merge-unknown-names.js';
 import type { Interruption } from '../interrupt/interruptible-tasks.js';
 import { critical } from '../interrupt/shared-state.js';
 import { log, withOutput } from '../output/capture-streams.js';
-import { type CellOutput, TRANSIENT } from '../output/output-queue.js';
+import { OutputStamp, TRANSIENT } from '../output/output-metadata.js';
+import type { CellOutput } from '../output/output-queue.js';
 import { createPrerequisiteError, SuppliedRun } from './supplied-run.js';
 
 export class Prerequisites {
@@ -46,6 +47,7 @@ export class Prerequisites {
         runner.run(code, label, {
           onStart: () => {
             hasStarted = true;
+            if (plan?.stamp) output.stamp = new OutputStamp(plan.stamp);
             if (plan) plan.record();
             else this.#unplanned.push(code);
           },
@@ -70,14 +72,29 @@ export class Prerequisites {
     }
   }
 
+  /**
+   * Lists the ids of the cells whose outputs are out of date. It runs nothing.
+   * @param page all code cells with the stamps of their outputs, as the front end has sent them
+   */
+  async findOutdated(page: unknown): Promise<string[]> {
+    if (!Array.isArray(page)) return [];
+    const planner = critical(() => this.#getPlanner());
+    return await this.#interruption.task(() => planner?.findOutdated?.(page) ?? []);
+  }
+
+  #getPlanner(): CellPlanner | undefined {
+    this.#planner ??= this.#loadPlanner();
+    return this.#planner;
+  }
+
   async #plan(page: readonly PageCell[], code: string): Promise<CellPlan | undefined> {
     // An extension may send only a part of the cell.
     if (page.at(-1)?.source !== code) return undefined;
     try {
       critical(() => {
-        this.#planner ??= this.#loadPlanner();
-        while (this.#planner && this.#unplanned.length > 0)
-          this.#planner.recordUnplanned(this.#unplanned.shift() as string);
+        const planner = this.#getPlanner();
+        while (planner && this.#unplanned.length > 0)
+          planner.recordUnplanned(this.#unplanned.shift() as string);
       });
       return await this.#interruption.task(() => this.#planner?.plan(page));
     } catch (error) {

@@ -77,7 +77,7 @@ export class Server {
       this.#io.send(this.#wire.frames(message.identities, type, content, message.header));
     };
     // Cells run in order, whichever channel they arrive on.
-    if (/^(execute_request|comm_(open|msg|close))$/.test(message.header.msg_type))
+    if (/^((execute|outdated)_request|comm_(open|msg|close))$/.test(message.header.msg_type))
       this.#enqueue(message, reply);
     else void this.#answer(message, false, reply);
   }
@@ -153,6 +153,8 @@ export class Server {
         return reply('inspect_reply', handler.inspect(content));
       case 'history_request':
         return reply('history_reply', handler.history(content));
+      case 'outdated_request':
+        return reply('outdated_reply', await handler.findOutdated(content));
       case 'comm_info_request':
         return reply('comm_info_reply', handler.comms.info(content));
       case 'comm_open':

@@ -7,6 +7,7 @@ import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { isPending } from '../../../src/grading/gradebook/gradebook.js';
 import { AnswerCards } from '../../../src/grading/marking/answer-cards.js';
 import { joinAnswerIds } from '../../../src/grading/marking/review.js';
+import { stampOutputs } from '../../../src/prerequisites/stored-outputs.js';
 import { readPackedFile } from '../../support/releases.js';
 import { grader } from './stand-in.js';
 import { type Files, notebook } from './support.js';
@@ -89,6 +90,30 @@ describe.each([
       'cleared, and another added': [other, { ...red, outputs: [] }],
       removed: [],
     }));
+});
+
+test('the stamps of outputs change neither a mark nor its card', async () => {
+  const printing = {
+    cell_type: 'code',
+    source: 'log();',
+    outputs: [{ output_type: 'stream', name: 'stdout', text: '3' }],
+  };
+  const cells = [
+    GIVEN,
+    text('**W.2 (4 points).** Why?', { id: 'question' }),
+    printing,
+    draw('beside', 'red'),
+    text('**Answer W.2.**\n\nIt rises.', { id: 'answer' }),
+  ];
+  const { write, mark, grade, listPoints } = setUp({ [ADA]: notebook(cells) });
+  await mark();
+  const renderCard = async () => new AnswerCards(await grade(), () => undefined).render();
+  const card = await renderCard();
+  const stamped = JSON.stringify(stampOutputs(JSON.parse(notebook(cells))));
+  expect(stamped).toContain('"data":{}');
+  write(ADA, stamped);
+  expect(await listPoints()).toEqual([3]);
+  expect(await renderCard()).toEqual(card);
 });
 
 test("an update of the handout's figure, or of the code around a guess, keeps the mark", async () => {

@@ -79,6 +79,8 @@ async function serve({ header, content, metadata, buffers }: Request): Promise<v
       );
     } else if (header.msg_type === 'comm_info_request') reply('comm_info_reply', handler.comms.info(content));
     else if (header.msg_type === 'history_request') reply('history_reply', handler.history(content));
+    else if (header.msg_type === 'outdated_request')
+      reply('outdated_reply', await handler.findOutdated(content));
     else await handler.comm({ header, content, metadata, buffers } as never, publish);
   } catch (error) {
     log(`a ${header.msg_type} failed: ${(error as Error)?.stack ?? error}`);
