@@ -1,6 +1,7 @@
 /** JupyterLab plugins for `npm start` and the site. They run as they are, without a build. */
 import { createAnswerPlugin } from './answer-plugin.js';
 import { createFigurePlugin } from './figure-plugin.js';
+import { createOutdatedPlugin } from './outdated-plugin.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 
@@ -72,6 +73,7 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
       },
     },
     createAnswerPlugin(name),
+    await createOutdatedPlugin(name, getSharedModule),
     await createFigurePlugin(name, getSharedModule, locateFace),
   ];
 }

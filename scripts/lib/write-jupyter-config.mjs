@@ -117,6 +117,7 @@ function listExtensionFiles(share) {
     'fit-figures.js',
     'complete-svg.js',
     'answer-plugin.js',
+    'outdated-plugin.js',
     '../export/src/live-figure.js',
     '../export/src/position-text.js',
   ];

@@ -1,6 +1,6 @@
 /** End-to-end tests in JupyterLab: running notebooks, using widgets, answering prompts and restarting. */
 // @module-tag browser
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, strFromU8, unzipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
@@ -15,6 +15,7 @@ import {
   choose,
   ended,
   exportAs,
+  listLabelled,
   openExportMenu,
   outputs,
   outputsOf,
@@ -101,6 +102,7 @@ test.each(runInBrowser)(
       'Quorumlab',
     );
     await expectLegiblePlots(page);
+    expect(await listLabelled(page)).toEqual([]);
 
     await save(page);
     expect(outputsOf(join(folder, name))).toEqual(outputsOf(join(committed, name)));
@@ -521,6 +523,42 @@ test('Restart Kernel and Run All Cells starts a new process and resets the execu
     expect(after).toMatch(/^true \d+/);
     expect(after).not.toBe(before);
   });
+});
+
+test('an output is labelled when a line behind it changes, also in a new kernel, until it is made again', async () => {
+  const cells = ['const size = 2;', 'console.log(size);', '3 * size', "'unrelated'"];
+  const file = writeNotebook(folder, 'outdated.ipynb', cells);
+  let page = await lab.open(file, { kernel: 'shared' });
+  await runAllCells(page, cells.length);
+  const measureOutput = async (index: number) =>
+    (await cellAt(page, index).locator('.jp-OutputArea').boundingBox())?.height;
+  // The display that carries the stamp of printed text takes no space.
+  expect(await measureOutput(1)).toBe(
+    (await cellAt(page, 1).locator('.jp-OutputArea-child').boundingBox())?.height,
+  );
+
+  await cellAt(page, 0).locator('.cm-content').fill('const size = 5;');
+  expect(await listLabelled(page)).toEqual([]);
+  await cellAt(page, 3).locator('.cm-content').click();
+  await expect.poll(() => listLabelled(page)).toEqual([1, 2]);
+  expect(await cellAt(page, 1).getByRole('note').textContent()).toMatch(
+    /^Out of date\..*Run this cell again/,
+  );
+  await save(page);
+  expect(readFileSync(join(folder, file), 'utf8')).not.toContain('Out of date');
+
+  copyFileSync(join(folder, file), join(folder, 'next-day.ipynb'));
+  page = await lab.open('next-day.ipynb');
+  await expect.poll(() => listLabelled(page)).toEqual([1, 2]);
+  await start(page, 2);
+  await outputs(page, 2).filter({ hasText: '15' }).waitFor();
+  await expect.poll(() => listLabelled(page)).toEqual([1]);
+  const report = (await exportAs(page, 'HTML')).bytes.toString();
+  expect(report.match(/Out of date/g)).toHaveLength(1);
+
+  await cellAt(page, 0).locator('.cm-content').fill('const size = 2; // as before');
+  await page.keyboard.press('Escape');
+  await expect.poll(() => listLabelled(page)).toEqual([2]);
 });
 
 test('an output created with newDisplay() is updated in place, even from another cell', async () => {

@@ -50,10 +50,11 @@ const WIDGET = 'application/vnd.jupyter.widget-view+json';
 
 /**
  * The normalized outputs of each cell. Text may be stored as a list of lines, JupyterLab adds an image to each plot,
- * and widget IDs vary.
+ * only its runs have stamps, and widget IDs vary.
  */
 export function outputsOf(path: string): unknown[] {
-  const { cells } = JSON.parse(readFileSync(path, 'utf8'), (_, value) => {
+  const { cells } = JSON.parse(readFileSync(path, 'utf8'), (key, value) => {
+    if (key === 'quorumlab_stamp') return undefined;
     if (value?.['application/vnd.plotly.v1+json']) return { ...value, 'image/png': undefined };
     if (value?.[WIDGET]) return { ...value, [WIDGET]: undefined };
     const isText = Array.isArray(value) && value.every((line) => typeof line === 'string');
@@ -61,7 +62,8 @@ export function outputsOf(path: string): unknown[] {
     return typeof whole === 'string' ? whole.replaceAll(EMBEDDED_ASSETS, '') : whole;
   });
   // A progress bar below other output leaves an empty one, but only on a machine that is slow enough to show it.
-  const isShown = ({ data }: { data?: object }): boolean => JSON.stringify(data) !== '{"text/plain":""}';
+  const isShown = ({ data }: { data?: object }): boolean =>
+    !['{"text/plain":""}', '{}'].includes(JSON.stringify(data));
   return cells.map(({ id, outputs }: { id: string; outputs?: { data?: object }[] }) => ({
     id,
     outputs: Array.isArray(outputs) ? outputs.filter(isShown) : [],
@@ -74,6 +76,12 @@ export const cellAt = (page: Page, index: number): Locator => page.locator('.jp-
 /** The output area of the cell at `index`. */
 export const outputs = (page: Page, index: number): Locator =>
   cellAt(page, index).locator('.jp-OutputArea-output');
+
+/** Lists the indexes of the code cells that show the label "Out of date". */
+export const listLabelled = (page: Page): Promise<number[]> =>
+  page
+    .locator('.jp-CodeCell')
+    .evaluateAll((cells) => cells.flatMap((cell, i) => (cell.querySelector('.ql-outdated') ? i : [])));
 
 /** The prompt of a cell: `[*]:` while it runs, `[3]:` afterwards. */
 export const prompt = (page: Page, index: number): Locator => cellAt(page, index).locator('.jp-InputPrompt');

@@ -61,6 +61,10 @@ export const findVerdicts = ({ outputs }: Cell): RegExpExecArray[] =>
     .map(({ data }) => VERDICT.exec(asText(asObject(data)['text/plain'])))
     .filter((match) => match !== null);
 
+/** Such a display only carries the stamp of a cell's printed text. */
+const isEmptyDisplay = ({ output_type, data }: JsonObject): boolean =>
+  output_type === 'display_data' && data !== undefined && Object.keys(asObject(data)).length === 0;
+
 export function parseNotebook(json: unknown, warn: Warn): Notebook {
   const { cells, metadata } = asObject(json);
   if (!Array.isArray(cells))
@@ -70,7 +74,9 @@ export function parseNotebook(json: unknown, warn: Warn): Notebook {
     cells: cells.map(asObject).map((cell, index) => {
       const number = index + 1;
       const type = asText(cell.cell_type);
-      const outputs = asArray(cell.outputs).map(asObject);
+      const outputs = asArray(cell.outputs)
+        .map(asObject)
+        .filter((output) => !isEmptyDisplay(output));
       const isValid =
         ['code', 'markdown', 'raw'].includes(type) &&
         [cell.source].flat().every((line) => typeof line === 'string') &&

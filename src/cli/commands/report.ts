@@ -4,6 +4,7 @@ import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } 
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
 import { figureFromPlotly } from '../../figures/core/from-plotly.js';
+import { listOutdatedCells } from '../../prerequisites/stored-outputs.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { VERSION } from '../../util/version.js';
@@ -103,6 +104,7 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
     format,
     handout,
     version: VERSION,
+    outdated: listOutdatedCells(notebook),
     readImage: (image: string) => readImage(resourcePath, image),
   });
   await writeFileAtomically(out, content);

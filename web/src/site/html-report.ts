@@ -1,6 +1,7 @@
 /** The HTML of `quorumlab report`, made in the browser. This bundle is loaded on demand. */
 import { figureFromPlotly } from '../../../dist/figures/core/from-plotly.js';
 import { sizeOf } from '../../../dist/figures/saving/plan-save.js';
+import { listOutdatedCells } from '../../../dist/prerequisites/stored-outputs.js';
 import { htmlReport, type Report } from '../../../export/src/report/html.js';
 import manifest from '../../../package.json' with { type: 'json' };
 import type { Picture, Rendered } from '../worker-messages.js';
@@ -30,5 +31,9 @@ export async function createReport(stored: Notebook, { draw, ...options }: Optio
       console.error(error);
     }
   }
-  return htmlReport(notebook, { ...options, version: manifest.version });
+  return htmlReport(notebook, {
+    ...options,
+    version: manifest.version,
+    outdated: listOutdatedCells(notebook),
+  });
 }
