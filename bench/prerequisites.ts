@@ -15,18 +15,55 @@ import { printRow } from './print-row.ts';
 const ROUNDS = 100;
 const LIMIT_MS = 60_000;
 
+const repeat = (count: number, write: (i: number) => string): string =>
+  Array.from({ length: count }, (_, i) => write(i)).join('\n');
+
+const PASTED = {
+  'a log of 2 MB': `const data = \`${repeat(44_000, (i) => `t=${i} node${i % 5} sends PREPARE m${i} to node${(i + 1) % 5} ok`)}\`;`,
+  '2,000 push lines': `const data: object[] = [];\n${repeat(2000, (i) => `data.push({ run: ${i} });`)}`,
+};
+
 const pages = notebooks.map(({ cells }) =>
   cells.filter(({ cell_type }) => cell_type === 'code').map(({ id, source }) => ({ id, source })),
 );
 
 export async function benchPrerequisites(): Promise<void> {
-  const { alone, planned, judged } = await timeRequests();
+  const { alone, planned, judged } = await withKernel(timeRequests);
   printRow('milliseconds', 'median', '90% below');
   printTimes('a new cell, without the cells above', alone);
   printTimes('the same, below the longest notebook', planned);
   printTimes('judging its outputs afterwards', judged);
   printTimes('planning each workbook cell, in order', timePlans());
   printTimes('judging a notebook after an edit at its top', timeEdits());
+  printRow('seconds in a new kernel', 'unplanned', 'planned');
+  for (const [name, source] of Object.entries(PASTED))
+    printRow(name, (await timePasted(source, false)).toFixed(1), (await timePasted(source, true)).toFixed(1));
+}
+
+/** Runs a cell of pasted data, and a short cell below it. */
+async function timePasted(data: string, isPlanned: boolean): Promise<number> {
+  const page = [data, 'data.length'].map((source, id) => ({ id: `${id}`, source }));
+  return await withKernel(async (kernel) => {
+    await kernel.run('0', LIMIT_MS);
+    const start = performance.now();
+    for (const [index, { source }] of page.entries()) {
+      const cells = isPlanned ? page.slice(0, index + 1) : undefined;
+      const request = kernel.send('execute_request', cellContent(source), 'shell', { cells });
+      await kernel.until(() => ended(request), LIMIT_MS);
+    }
+    return (performance.now() - start) / 1000;
+  });
+}
+
+async function withKernel<Result>(use: (kernel: Client) => Promise<Result>): Promise<Result> {
+  const scratch = mkdtempSync(join(tmpdir(), 'quorumlab-bench-'));
+  const kernel = await Client.start(describeOurKernel(scratch), scratch, scratch);
+  try {
+    return await use(kernel);
+  } finally {
+    await kernel.close();
+    await rm(scratch, { recursive: true, force: true });
+  }
 }
 
 function printTimes(name: string, times: readonly number[]): void {
@@ -34,28 +71,21 @@ function printTimes(name: string, times: readonly number[]): void {
   printRow(name, median(times).toFixed(1), high.toFixed(1));
 }
 
-async function timeRequests(): Promise<Record<'alone' | 'planned' | 'judged', number[]>> {
+async function timeRequests(kernel: Client): Promise<Record<'alone' | 'planned' | 'judged', number[]>> {
   const [longest = []] = pages.toSorted((a, b) => JSON.stringify(b).length - JSON.stringify(a).length);
-  const scratch = mkdtempSync(join(tmpdir(), 'quorumlab-bench-'));
-  const kernel = await Client.start(describeOurKernel(scratch), scratch, scratch);
   const times = { alone: [] as number[], planned: [] as number[], judged: [] as number[] };
-  try {
-    for (let turn = 0; turn < 2 * ROUNDS; turn++) {
-      const source = `const mySquares = [1, 2, ${turn}].map((one) => one * one);\nmySquares.length`;
-      const cells = turn % 2 === 0 ? [...longest, { id: 'mine', source }] : undefined;
-      const request = kernel.send('execute_request', cellContent(source), 'shell', { cells });
-      await kernel.until(() => ended(request), LIMIT_MS);
-      times[cells ? 'planned' : 'alone'].push(performance.now() - request.sentAt);
-      if (!cells) continue;
-      const question = kernel.send('outdated_request', { cells: addStamps(cells) });
-      await kernel.until(() => ended(question), LIMIT_MS);
-      times.judged.push(performance.now() - question.sentAt);
-    }
-    return times;
-  } finally {
-    await kernel.close();
-    await rm(scratch, { recursive: true, force: true });
+  for (let turn = 0; turn < 2 * ROUNDS; turn++) {
+    const source = `const mySquares = [1, 2, ${turn}].map((one) => one * one);\nmySquares.length`;
+    const cells = turn % 2 === 0 ? [...longest, { id: 'mine', source }] : undefined;
+    const request = kernel.send('execute_request', cellContent(source), 'shell', { cells });
+    await kernel.until(() => ended(request), LIMIT_MS);
+    times[cells ? 'planned' : 'alone'].push(performance.now() - request.sentAt);
+    if (!cells) continue;
+    const question = kernel.send('outdated_request', { cells: addStamps(cells) });
+    await kernel.until(() => ended(question), LIMIT_MS);
+    times.judged.push(performance.now() - question.sentAt);
   }
+  return times;
 }
 
 /** As in a new copy, where the outputs have the stamps of their lines. */

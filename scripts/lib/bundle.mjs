@@ -91,8 +91,8 @@ function chooseBundle(file, module) {
   if (/^engines\/batches\/serializer\/.*\.node\.js$/.test(module)) return 'serializer';
   // Every thread of `sampleInParallel` loads this, and needs neither the serializer nor the grader.
   if (module === 'parallel/batch-worker.node.js') return 'batch-worker';
-  // It imports sucrase, which the first run of a protocol would otherwise load with the rest of `syntax`.
-  if (module === 'syntax/typescript-statements.js') return undefined;
+  // They import sucrase, which the first run of a protocol would otherwise load with the rest of `syntax`.
+  if (/^syntax\/(split-cell|typescript-statements)\.js$/.test(module)) return undefined;
   if (module === GUEST_BUNDLE) return undefined;
   // The grader imports the root entry, and would otherwise pull it into its own bundle.
   if (module === 'index.js') return 'index';

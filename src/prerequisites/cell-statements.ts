@@ -1,8 +1,8 @@
 /** Describes a cell's statements for the planner. It sorts the effects that the grader's analysis finds by when they happen. */
 import { mapParents, type Parents, type SyntaxNode } from '../syntax/free-variables.js';
 import { readMethodCall } from '../syntax/mutations.js';
+import { type ParsedSource, type Piece, splitCell } from '../syntax/split-cell.js';
 import {
-  assumeEffects,
   classify,
   findEffects,
   findRoot,
@@ -10,7 +10,7 @@ import {
   isFresh,
   isFunction,
 } from '../syntax/statement-effects.js';
-import { type Piece, splitCell } from './split-cell.js';
+import { listChangedNames, listOuterDeclarations } from './broken-text.js';
 
 /**
  * When code runs: with its statement, in a function of the statement, in a function that such a function creates, or in a
@@ -63,7 +63,16 @@ export interface CellStatement {
   readonly isFactory: boolean;
   /** Whether it may throw on purpose, which also narrows the types of the statements after it. */
   readonly isGuard: boolean;
+  /** How many expressions in it read the clock. */
+  readonly clockReadings: number;
+  /** How many statements of the source it stands for. */
+  readonly count: number;
 }
+
+/** Planning takes quadratic time in the number of statements that change one value. */
+export const MAX_STATEMENTS = 3000;
+/** Fewer statements of one form were probably typed, and may be edited or split one by one. */
+const MIN_REPEATS = 50;
 
 const INERT = {
   uses: [],
@@ -74,6 +83,8 @@ const INERT = {
   shape: 'any',
   isFactory: false,
   isGuard: false,
+  clockReadings: 0,
+  count: 1,
 } as const;
 
 /** The library's functions that store handlers without calling them. */
@@ -84,6 +95,8 @@ const ITERATING_METHOD =
   /^(forEach|map|flatMap|filter|find(Last)?(Index)?|some|every|reduce|sort|toSorted|from)$/;
 /** The nodes that hand a value on as it is. */
 const CARRIER = /^((Array|Object|Conditional|Logical)Expression|Property|SpreadElement)$/;
+/** Matches the tokens of an expression that reads the clock. */
+const CLOCK_READING = /\b(?:Date|performance) \. now \(|\bnew Date \( \)|\bprocess \. (?:hrtime|cpuUsage)\b/g;
 /** A declaration that vanishes with the types. */
 const ERASED_DECLARATION =
   /^(?:export |declare |async )*(?:type|interface|function|const|let|var|class|namespace) (\S+)/;
@@ -94,38 +107,103 @@ export function readStatements(cellSource: string): CellStatement[] {
   // Such a cell defines a module to import, and declares nothing.
   if (/^\s*\/\*\*(?:(?!\*\/).)*@module\b/s.test(cellSource)) return [];
   const source = cellSource.replace(/^[ \t]*%(npm|whos?)\b.*$/gm, blankOut);
-  const pieces = splitCell(source);
-  const statements = pieces.flatMap((piece, index) => {
+  const statements: CellStatement[] = [];
+  let above = 0;
+  for (const piece of splitCell(source)) {
     // A comment such as @ts-expect-error belongs to the statement below it.
-    const above = pieces[index - 1]?.end ?? 0;
     const start = source.slice(above, piece.start).includes('@ts-') ? above : piece.start;
-    return describePiece(piece, start, source.slice(start, piece.end));
-  });
+    const text = source.slice(start, piece.end);
+    statements.push(
+      ...(piece.parsed
+        ? describePiece(piece, piece.parsed, start, text)
+        : [describeBroken(source, piece, start)]),
+    );
+    above = piece.end;
+    if (statements.length > MAX_STATEMENTS) {
+      // Such a cell is never planned, so only its names matter.
+      const declares = listOuterDeclarations(source, { start: 0, end: source.length });
+      return [
+        {
+          ...INERT,
+          start: 0,
+          text: source,
+          signature: source,
+          kind: 'unparsable',
+          declares,
+          count: statements.length,
+        },
+      ];
+    }
+  }
   // Overloads, or a type and a value of one name, are edited as one.
-  return statements.map((one) => {
-    const parts = statements.filter((other) => other === one || areNamesakes(one, other));
+  const declaring = statements.filter(({ declares }) => declares.length > 0);
+  return joinRepeats(statements, source).map((one) => {
+    if (one.declares.length === 0) return one;
+    const parts = declaring.filter((other) => areNamesakes(one, other));
     return { ...one, signature: parts.map(({ signature }) => signature).join('\n') };
+  });
+}
+
+/** Equal for statements that differ only in their data. Undefined for a declaration, which stands alone. */
+const describeForm = ({ declares, kind, uses, changes, types, calls }: CellStatement): string | undefined =>
+  declares.length > 0 ? undefined : JSON.stringify([kind, uses, changes, types, calls]);
+
+/**
+ * Joins pasted data, such as a thousand calls of `rows.push(…)`, into one statement, so that it is planned in linear time.
+ * That is each sequence of statements whose forms occur many times in the cell.
+ */
+function joinRepeats(statements: readonly CellStatement[], source: string): CellStatement[] {
+  const counts = new Map<string | undefined, number>();
+  const forms = new Map(statements.map((one) => [one, describeForm(one)]));
+  for (const form of forms.values()) if (form) counts.set(form, (counts.get(form) ?? 0) + 1);
+  const isRepeated = (one: CellStatement): boolean => (counts.get(forms.get(one)) ?? 0) >= MIN_REPEATS;
+  const groups: CellStatement[][] = [];
+  for (const [index, one] of statements.entries()) {
+    const above = statements[index - 1];
+    if (above && isRepeated(above) && isRepeated(one)) groups.at(-1)?.push(one);
+    else groups.push([one]);
+  }
+  return groups.map((group) => {
+    const [first, last] = [group[0], group.at(-1)] as [CellStatement, CellStatement];
+    if (first === last) return first;
+    const samples = [...new Map(group.map((one) => [forms.get(one), one])).values()];
+    return {
+      ...(samples.find(({ calls }) => calls === 'functions') ?? first),
+      start: first.start,
+      text: source.slice(first.start, last.start + last.text.length),
+      signature: group.map(({ signature }) => signature).join('\n'),
+      kind: 'code',
+      uses: samples.flatMap(({ uses }) => uses),
+      changes: samples.flatMap(({ changes }) => changes),
+      types: samples.flatMap(({ types }) => types),
+      count: group.length,
+    };
   });
 }
 
 export const areNamesakes = (one: CellStatement, other: CellStatement): boolean =>
   one.declares.some((name) => other.declares.includes(name));
 
-function describePiece({ tokens, parsed }: Piece, start: number, text: string): CellStatement[] {
-  // Its names must fail when they are needed, and not give way to earlier ones.
-  if (!parsed)
-    return [
-      {
-        ...INERT,
-        start,
-        text,
-        signature: tokens,
-        kind: 'unparsable',
-        declares: assumeEffects(text).declares,
-      },
-    ];
+function describeBroken(source: string, piece: Piece, start: number): CellStatement {
+  return {
+    ...INERT,
+    start,
+    text: source.slice(start, piece.end),
+    signature: piece.tokens,
+    kind: 'unparsable',
+    // Its names must fail when they are needed, and not give way to earlier ones.
+    declares: listOuterDeclarations(source, piece),
+    changes: listChangedNames(piece).map((name) => ({ name, of: 'object', time: 'now' })),
+  };
+}
+
+function describePiece(
+  { tokens }: Piece,
+  { body, erased }: ParsedSource,
+  start: number,
+  text: string,
+): CellStatement[] {
   if (tokens === '') return [];
-  const { body, erased } = parsed;
   const [first] = body;
   if (first?.type === 'ImportDeclaration' && body.length === 1)
     return splitImport(first, tokens, start, text);
@@ -145,12 +223,12 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
   const isDefinition = (node: SyntaxNode): boolean =>
     classify(node) !== 'code' || /^(Class|Empty)/.test(node.type);
   const declarators = (first?.declarations ?? []) as { id: SyntaxNode; init: SyntaxNode | null }[];
-  const spaced = ` ${tokens} `;
+  const words = tokens.split(' ');
+  const [written, queried] = [new Set(words), new Set(words.filter((_, at) => words[at - 1] === 'typeof'))];
+  const evaluated = new Set(nodes.map(({ name }) => name));
   // The erased words also include those of comments, and keys that are named like a local variable.
   const isType = (name: string): boolean =>
-    nodes.some((node) => node.name === name)
-      ? spaced.includes(` typeof ${name} `) || /^[A-Z]/.test(name)
-      : spaced.includes(` ${name} `);
+    evaluated.has(name) ? queried.has(name) || /^[A-Z]/.test(name) : written.has(name);
   return [
     {
       start,
@@ -178,6 +256,8 @@ function describePiece({ tokens, parsed }: Piece, start: number, text: string): 
           isInnerFunction(node, parents),
       ),
       isGuard: (first?.type === 'IfStatement' && runs(/^ThrowStatement/)) || tokens.startsWith('assert '),
+      clockReadings: tokens.match(CLOCK_READING)?.length ?? 0,
+      count: 1,
     },
   ];
 }

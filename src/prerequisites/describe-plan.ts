@@ -1,17 +1,18 @@
 /** The words of a plan: its note, its warning and its refusal. */
 import type { CellPlan, PageCell } from '../jupyter/kernel-contract.js';
+import { MAX_STATEMENTS } from './cell-statements.js';
 import type { Mismatch } from './find-mismatches.js';
 import type { Binding, NotebookState, Step } from './notebook-state.js';
 
 type Label = (cell: number) => string;
 
 const MAX_QUOTED_CHARS = 44;
-const MAX_NAMES = 4;
+const MAX_NAMES = 2;
 const MAX_CELLS = 2;
 
 const CAUSES: Readonly<Record<Mismatch['cause'], string>> = {
   missing: 'has not been declared',
-  edited: 'was made before a line behind it was edited',
+  edited: 'still has its old value, although its code has been edited',
   redeclared: 'is declared more than once, and its value is not from the nearest declaration above',
   outdated: 'was made from values that differ from those on the page',
   skipped: 'lacks a change from a line above, which was skipped or edited',
@@ -48,6 +49,18 @@ export function summarizeSupply(
 
 export const describeRefusal = ({ name, steps }: Mismatch, label: Label): string =>
   `This cell needs \`${name}\`, but its line would also change a value that you made. Run ${label(steps[0]?.cell ?? 0)} yourself, and then this one.`;
+
+export const TOO_LONG = `This cell runs alone, and its output is never labelled “Out of date”, because it and the cells above have more than ${MAX_STATEMENTS.toLocaleString('en')} statements. Run the cells in order, or move pasted data into a file.`;
+
+export const describeBrokenChange = (name: string, { cell }: Step, label: Label): CellPlan['warning'] => ({
+  text: `\`${name}\` lacks a change from ${label(cell)}, which has a syntax error. Correct that cell and run it, and then this one.`,
+  names: [name],
+});
+
+export const describeHurriedStart = ({ cell }: Step, label: Label): CellPlan['warning'] => ({
+  text: `The measured time is too short, because some of the timed lines were not needed, and are skipped. Run ${label(cell)}, and then each cell down to this one.`,
+  names: [],
+});
 
 /** Gives the topmost cause, and the cells to run. `requested` is the index of the cell that warns. */
 export function describeMismatches(

@@ -42,10 +42,15 @@ export function findMismatches(
   // A cell that the user runs sees the user's further changes, as in any notebook. A supplied line must say so.
   const suppliedInputs = new Set(actual.execution.isOwn ? [] : kernel.listInputs(actual.execution));
 
-  function visit(wanted: Binding | undefined, held: Binding | undefined, keepers: readonly Keeper[]): void {
+  /** @param isKeptByUser whether one of the `keepers` is the user's */
+  function visit(
+    wanted: Binding | undefined,
+    held: Binding | undefined,
+    keepers: readonly Keeper[] = [],
+    isKeptByUser = false,
+  ): void {
     // A declaration further down in the running lines gets its own turn.
     if (!wanted || (held && held.declaration.version === undefined)) return;
-    const isKeptByUser = keepers.some((one) => kernel.isOwn(one.held));
     const visits = visited.get(wanted) ?? [];
     if (visits.some((one) => one.held === held && one.isKeptByUser === isKeptByUser)) return;
     visited.set(wanted, [...visits, { held, isKeptByUser }]);
@@ -56,7 +61,7 @@ export function findMismatches(
       found.push({ name, cause: 'missing', held, steps: [step], keepers });
       // Finding a whole chain at once saves the planner a pass for each link.
       for (const used of declaration.kept.values())
-        if (used && !kernel.names.has(used.name)) visit(used, undefined, []);
+        if (used && !kernel.names.has(used.name)) visit(used, undefined);
       return;
     }
     const difference = compareHistories(wanted, held);
@@ -70,18 +75,23 @@ export function findMismatches(
     if (held.declaration.step.signature !== step.signature) return;
 
     const inner = [{ held, step }, ...keepers];
+    const isUsers = isKeptByUser || kernel.isOwn(held);
+    // Of two runs of one change, the first counts.
+    const changes = new Map(
+      kernel
+        .listChanges(held)
+        .toReversed()
+        .map((one) => [one.version, one]),
+    );
     for (const maker of page.listMakers(wanted)) {
-      const made =
-        maker === declaration
-          ? held.declaration
-          : kernel.listChanges(held).find(({ version }) => version === maker.version);
+      const made = maker === declaration ? held.declaration : changes.get(maker.version);
       if (!made) continue;
       for (const use of maker.step.uses) {
         const isKept = !isLookedUp(maker, use) || !isLookedUp(made, use);
-        visit(page.resolve(maker, use), kernel.resolve(made, use), isKept ? inner : []);
+        visit(page.resolve(maker, use), kernel.resolve(made, use), isKept ? inner : [], isKept && isUsers);
       }
       // An older type changes no result, so it is not worth a warning.
-      if (isKeptByUser || kernel.isOwn(held)) continue;
+      if (isUsers) continue;
       for (const type of maker.step.types) visit(maker.kept.get(type), made.kept.get(type), inner);
     }
   }
@@ -109,15 +119,16 @@ export function findMismatches(
       if (isElsewhere) return remake('redeclared');
       if (!kernel.isOwn(held)) return remake('changed');
       if (made.some((one) => isWithdrawn(one.step))) return remake('edited');
-      const isForeign = (one: Execution): boolean =>
-        !due.some((other) => other.step.signature === one.step.signature);
+      const signatures = new Set(due.map((one) => one.step.signature));
+      const isForeign = (one: Execution): boolean => !signatures.has(one.step.signature);
       // The user has not asked for a supplied change, so it must not count twice or too early.
       if (made.some((one) => isForeign(one) && (!one.isOwn || suppliedInputs.has(held))))
         return remake('changed');
     }
+    const versions = made.map((one) => one.version);
     let next = 0;
     const skipped = due.filter((one) => {
-      const index = made.findIndex((other, at) => at >= next && other.version === one.version);
+      const index = versions.indexOf(one.version, next);
       if (index >= 0) next = index + 1;
       return index < 0;
     });
@@ -126,6 +137,6 @@ export function findMismatches(
     return { cause: 'skipped', steps };
   }
 
-  for (const [name, wanted] of expected.execution.kept) visit(wanted, actual.execution.kept.get(name), []);
+  for (const [name, wanted] of expected.execution.kept) visit(wanted, actual.execution.kept.get(name));
   return found;
 }

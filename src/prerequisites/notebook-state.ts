@@ -37,17 +37,25 @@ export const isLookedUp = ({ siblings }: Execution, { name, time }: Pick<Use, 'n
 
 const identify = ({ version, step }: Execution): string => version ?? step.signature;
 
+/** The executions that have made a variable's value, starting with its declaration. */
+interface History {
+  readonly makers: readonly Execution[];
+  /** Whether the user ran any of them. */
+  readonly isOwn: boolean;
+}
+
 /** Immutable. */
 export class NotebookState {
   readonly names: ReadonlyMap<string, Binding>;
-  readonly #changes: ReadonlyMap<Binding, readonly Execution[]>;
+  /** Only those of the variables that have been changed. */
+  readonly #histories: ReadonlyMap<Binding, History>;
 
   constructor(
     names: ReadonlyMap<string, Binding> = new Map(),
-    changes: ReadonlyMap<Binding, readonly Execution[]> = new Map(),
+    histories: ReadonlyMap<Binding, History> = new Map(),
   ) {
     this.names = names;
-    this.#changes = changes;
+    this.#histories = histories;
   }
 
   /** Declares the variables of some steps of one cell, all at once as JavaScript does. Their executions are yet to run. */
@@ -62,40 +70,44 @@ export class NotebookState {
     for (const { step, kept } of executions)
       for (const name of [...step.uses.map((use) => use.name), ...step.types])
         kept.set(name, names.get(name));
-    return { state: new NotebookState(names, this.#changes), executions };
+    return { state: new NotebookState(names, this.#histories), executions };
   }
 
   change(bindings: readonly Binding[], execution: Execution): NotebookState {
     if (bindings.length === 0) return this;
-    const changes = new Map(this.#changes);
-    for (const one of bindings) changes.set(one, [...this.listChanges(one), execution]);
-    return new NotebookState(this.names, changes);
+    const histories = new Map(this.#histories);
+    for (const one of bindings)
+      histories.set(one, {
+        makers: [...this.listMakers(one), execution],
+        isOwn: execution.isOwn || this.isOwn(one),
+      });
+    return new NotebookState(this.names, histories);
   }
 
   forget(names: readonly string[]): NotebookState {
     return new NotebookState(
       new Map([...this.names].filter(([name]) => !names.includes(name))),
-      this.#changes,
+      this.#histories,
     );
   }
 
   restore(bindings: readonly Binding[]): NotebookState {
     const restored = bindings.map((one) => [one.name, one] as const);
-    return new NotebookState(new Map([...this.names, ...restored]), this.#changes);
+    return new NotebookState(new Map([...this.names, ...restored]), this.#histories);
   }
 
   listChanges(binding: Binding): readonly Execution[] {
-    return this.#changes.get(binding) ?? [];
+    return this.listMakers(binding).slice(1);
   }
 
   /** Lists the executions that have made a variable's value. */
   listMakers(binding: Binding): readonly Execution[] {
-    return [binding.declaration, ...this.listChanges(binding)];
+    return this.#histories.get(binding)?.makers ?? [binding.declaration];
   }
 
   /** Whether the user has declared or changed a variable. */
   isOwn(binding: Binding | undefined): boolean {
-    return binding !== undefined && this.listMakers(binding).some(({ isOwn }) => isOwn);
+    return binding !== undefined && (this.#histories.get(binding) ?? binding.declaration).isOwn;
   }
 
   resolve(execution: Execution, use: Pick<Use, 'name' | 'time'>): Binding | undefined {
@@ -154,12 +166,16 @@ export class NotebookState {
   hash(root: Execution, inputs: readonly Binding[]): string {
     // The version of a change covers the changes before it.
     const values = new Map<Binding | undefined, string>(
-      inputs.map((one) => [one, identify(this.listChanges(one).at(-1) ?? one.declaration)]),
+      inputs.map((one) => [one, identify(this.listMakers(one).at(-1) as Execution)]),
     );
-    const listUsed = (user: Execution) => user.step.uses.map((use) => values.get(this.resolve(user, use)));
-    const lines = inputs
-      .flatMap((one) => this.listMakers(one))
-      .map((one) => `${identify(one)} ${listUsed(one)}`);
-    return hashText([`${root.step.signature} ${listUsed(root)}`, ...new Set(lines)].join('\n'));
+    const describeUses = (user: Execution): string =>
+      `${identify(user)} ${user.step.uses.map((use) => values.get(this.resolve(user, use)))}`;
+    // A version also covers what its line has used at once, but not what its functions will find.
+    const withFunctions = inputs.flatMap((one) =>
+      this.listMakers(one).filter(({ step }) => step.uses.some(({ time }) => time !== 'now')),
+    );
+    return hashText(
+      [...new Set([describeUses(root), ...values.values(), ...withFunctions.map(describeUses)])].join('\n'),
+    );
   }
 }

@@ -9,22 +9,38 @@ import type {
   StampedCell,
   SuppliedLines,
 } from '../jupyter/kernel-contract.js';
-import { areNamesakes, blankOut, type CellStatement, readStatements } from './cell-statements.js';
-import { describeCell, describeMismatches, describeRefusal, summarizeSupply } from './describe-plan.js';
+import {
+  areNamesakes,
+  blankOut,
+  type CellStatement,
+  MAX_STATEMENTS,
+  readStatements,
+} from './cell-statements.js';
+import {
+  describeBrokenChange,
+  describeCell,
+  describeHurriedStart,
+  describeMismatches,
+  describeRefusal,
+  summarizeSupply,
+  TOO_LONG,
+} from './describe-plan.js';
 import { type Changes, findChanges } from './evident-changes.js';
 import { findMismatches, type Mismatch, type Moment } from './find-mismatches.js';
 import { type Binding, type Execution, NotebookState, type Step } from './notebook-state.js';
 import { hashSteps, isOutdated, MISMATCHED, toStamp } from './output-stamps.js';
+import { findHurriedStart, listTimedSteps, readsClock } from './stopwatches.js';
 
 export const createPlanner = (): CellPlanner => new Planner();
 
-/** Lists the stamp that each cell's outputs get in Run All. */
+/** Lists the stamp that each cell's outputs get in Run All, as far as the cells are planned. */
 export const listStamps = (cells: readonly PageCell[]): string[] => new Planner().listStamps(cells);
 
 /** A cell in Run All. */
 interface ExpectedCell extends PageCell {
-  readonly statements: readonly CellStatement[];
   readonly steps: readonly Step[];
+  /** The steps that read the clock. */
+  readonly readings: readonly Step[];
   readonly moments: ReadonlyMap<Step, Moment>;
   readonly after: NotebookState;
   /** What the stamp of its outputs covers. */
@@ -54,37 +70,44 @@ interface Simulation {
 /** The version of a step that did not finish. No step has it in Run All. */
 const UNFINISHED = 'unfinished';
 
+const EMPTY_PLAN: CellPlan = { supplied: [], summary: '', borrowed: [], record() {}, giveBack() {} };
+
 class Planner implements CellPlanner {
   /** The page at the last plan. The cells above an edit need not be simulated again. */
   #page: readonly ExpectedCell[] = [];
+  /** The statements of each cell, by its id. A cell below an edit need not be parsed again. */
+  readonly #parsed = new Map<string, { source: string; statements: readonly CellStatement[] }>();
   #kernel = new NotebookState();
   /** The steps of each cell, by its id, when the user last ran it. */
   readonly #lastRuns = new Map<string, readonly Step[]>();
 
   plan(cells: readonly PageCell[]): CellPlan | undefined {
     const page = this.#readPage(cells);
+    if (page.length < cells.length)
+      return {
+        ...EMPTY_PLAN,
+        note: TOO_LONG,
+        record: () => this.recordUnplanned((cells.at(-1) as PageCell).source),
+      };
     const { id, steps: requested, hashes } = page.at(-1) as ExpectedCell;
     if (requested.some(({ kind }) => kind === 'unparsable')) return undefined;
     const alone = this.#simulate(page, new Set(requested));
     const { simulation, conflicts } = this.#mend(page, requested, alone);
     const label = (cell: number): string => describeCell(cells[cell] as PageCell, page[cell]?.steps ?? []);
     const missing = conflicts.find(({ cause }) => cause === 'missing');
-    if (missing)
-      return {
-        supplied: [],
-        summary: '',
-        borrowed: [],
-        refusal: describeRefusal(missing, label),
-        record() {},
-        giveBack() {},
-      };
+    if (missing) return { ...EMPTY_PLAN, refusal: describeRefusal(missing, label) };
 
     // Work that would give the same values is not repeated.
     const { supplied, after } = simulation.inputs === alone.inputs ? alone : simulation;
     const borrowed = supplied
       .flatMap(({ names }) => names.flatMap((name) => this.#kernel.names.get(name) ?? []))
       .filter((one) => this.#kernel.isOwn(one));
-    const warning = describeMismatches(conflicts, this.#kernel, page.length - 1, label);
+    const broken = findBrokenChange(page);
+    const start = findHurriedStart(page, new Set([...supplied.flatMap(({ steps }) => steps), ...requested]));
+    const warning =
+      (broken && describeBrokenChange(broken.name, broken.step, label)) ??
+      describeMismatches(conflicts, this.#kernel, page.length - 1, label) ??
+      (start && describeHurriedStart(start, label));
     return {
       supplied: supplied.map((batch) =>
         this.#toLines(batch, cells[batch.cell] as PageCell, label(batch.cell)),
@@ -121,25 +144,37 @@ class Planner implements CellPlanner {
     return page.filter((_, index) => isOutdated(page, index)).map(({ id }) => id);
   }
 
+  /** Simulates Run All. It stops above the cell with which the statements become too many. */
   #readPage(cells: readonly PageCell[]): readonly ExpectedCell[] {
     const edited = cells.findIndex(
       ({ id, source }, index) => this.#page[index]?.id !== id || this.#page[index].source !== source,
     );
     if (edited < 0) return this.#page.slice(0, cells.length);
-    const known = new Map(this.#page.map(({ source, statements }) => [source, statements]));
     const page = this.#page.slice(0, edited);
+    let count = countStatements(page.flatMap(({ steps }) => steps));
     for (const { id, source } of cells.slice(edited)) {
-      const statements = known.get(source) ?? readStatements(source);
-      const steps = statements.map((one) => ({ ...one, cell: page.length, cellId: id }));
+      const steps = this.#parse(id, source).map((one) => ({ ...one, cell: page.length, cellId: id }));
+      count += countStatements(steps);
+      if (count > MAX_STATEMENTS) break;
       const moments = new Map<Step, Moment>();
       const after = runSteps(page.at(-1)?.after ?? new NotebookState(), steps, false, (execution, state) => {
         moments.set(execution.step, { execution, state });
         return findVersion(execution, state);
       });
-      page.push({ id, source, statements, steps, moments, after, hashes: hashSteps([...moments.values()]) });
+      const inOrder = [...moments.values()];
+      const readings = inOrder.flatMap(({ execution }) => (readsClock(execution) ? execution.step : []));
+      page.push({ id, source, steps, readings, moments, after, hashes: hashSteps(inOrder) });
     }
     this.#page = page;
     return page;
+  }
+
+  #parse(id: string, source: string): readonly CellStatement[] {
+    const known = this.#parsed.get(id);
+    if (known?.source === source) return known.statements;
+    const statements = readStatements(source);
+    this.#parsed.set(id, { source, statements });
+    return statements;
   }
 
   /** Adds steps until every difference is mended, or is a conflict: mending it would touch a value of the user's. */
@@ -151,14 +186,19 @@ class Planner implements CellPlanner {
     const kernel = this.#kernel;
     const intruders = new Set<Step>();
     // The requested cell is about to replace its own names anyway.
+    const replaced = new Set(requested.flatMap(({ declares }) => declares));
     const isProtected = (name: string): boolean =>
-      kernel.isOwn(kernel.names.get(name)) && !requested.some(({ declares }) => declares.includes(name));
+      kernel.isOwn(kernel.names.get(name)) && !replaced.has(name);
+    const isAbove = ({ cell }: Step): boolean => cell < page.length - 1;
+    const companions = new Map<Step, Step[]>();
+    const getCompanions = (step: Step): Step[] => {
+      if (!companions.has(step)) companions.set(step, listCompanions(step, page[step.cell] as ExpectedCell));
+      return companions.get(step) as Step[];
+    };
     const listRemedy = ({ steps, keepers }: Mismatch): Step[] =>
-      [...steps, ...keepers.map(({ step }) => step)]
-        .filter((step) => !requested.includes(step))
-        .flatMap((step) => listCompanions(step, page[step.cell]?.steps ?? []));
+      [...steps, ...keepers.map(({ step }) => step)].filter(isAbove).flatMap(getCompanions);
     const isConflict = (mismatch: Mismatch): boolean =>
-      mismatch.keepers.some(({ held, step }) => kernel.isOwn(held) && !requested.includes(step)) ||
+      mismatch.keepers.some(({ held, step }) => kernel.isOwn(held) && isAbove(step)) ||
       listRemedy(mismatch).some((step) => intruders.has(step) || step.declares.some(isProtected));
 
     let due = new Set(requested);
@@ -214,9 +254,11 @@ class Planner implements CellPlanner {
     const record = (hasFinished: boolean): void => {
       this.#kernel = hasFinished ? after : runSteps(before, steps, false, () => UNFINISHED).forget(names);
     };
-    return { label, code: extractSteps(source, steps), names, record };
+    return { label, source, code: extractSteps(source, steps), names, record };
   }
 }
+
+const countStatements = (steps: readonly Step[]): number => steps.reduce((sum, { count }) => sum + count, 0);
 
 const findVersion = (execution: Execution, state: NotebookState): string =>
   state.hash(execution, state.listInputs(execution));
@@ -240,13 +282,33 @@ function runSteps(
   return state;
 }
 
-/** Lists a step with the statements of its cell without which it may not compile. */
-function listCompanions(step: Step, all: readonly Step[]): Step[] {
+/** Lists a step with the statements of its cell without which it may not compile, and those that it times. */
+function listCompanions(step: Step, cell: ExpectedCell): Step[] {
   const guards = (other: Step): boolean =>
     other.isGuard &&
     other.start < step.start &&
     other.uses.some(({ name }) => step.uses.some((use) => use.name === name));
-  return all.filter((other) => other === step || areNamesakes(step, other) || guards(other));
+  const neighbours = cell.steps.filter(
+    (other) => other === step || areNamesakes(step, other) || guards(other),
+  );
+  return [...neighbours, ...listTimedSteps(step, cell)];
+}
+
+/** Finds a variable that the last cell reads, and that text with a syntax error would change. */
+function findBrokenChange(page: readonly ExpectedCell[]): { name: string; step: Step } | undefined {
+  const changes = page.flatMap(({ steps, after }) =>
+    steps
+      .filter(({ kind }) => kind === 'unparsable')
+      .flatMap((step) => step.changes.map(({ name }) => ({ step, binding: after.names.get(name ?? '') }))),
+  );
+  if (changes.length === 0) return undefined;
+  const { moments } = page.at(-1) as ExpectedCell;
+  const needed = new Set<Binding | undefined>(
+    [...moments.values()].flatMap(({ execution, state }) => state.listInputs(execution)),
+  );
+  const { step, binding } =
+    changes.find((one) => needed.has(one.binding) && one.binding?.declaration.step.kind !== 'import') ?? {};
+  return step && binding && { name: binding.name, step };
 }
 
 /** Describes all the values and types that an execution can reach. */
@@ -273,12 +335,17 @@ function touchesOwnValue({ assigned, modified }: Changes, state: NotebookState):
 
 /** Returns the steps at their lines and columns, so that errors name the right place. */
 function extractSteps(source: string, steps: readonly Step[]): string {
+  const countBreaks = (text: string): number => text.split('\n').length - 1;
   let code = '';
-  for (const { start, text } of steps) {
-    const above = source.slice(0, start).split('\n');
-    const breaks = above.length - code.split('\n').length;
-    if (breaks > 0 || code === '') code += '\n'.repeat(breaks) + blankOut(above.at(-1) ?? '');
+  let previous = { start: 0, text: '' };
+  for (const step of steps) {
+    const { start, text } = step;
+    const breaks = countBreaks(source.slice(previous.start, start)) - countBreaks(previous.text);
+    if (breaks > 0 || code === '')
+      code +=
+        '\n'.repeat(breaks) + blankOut(source.slice(source.slice(0, start).lastIndexOf('\n') + 1, start));
     code += text.endsWith(';') ? text : `${text};`;
+    previous = step;
   }
   return code;
 }

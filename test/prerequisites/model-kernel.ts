@@ -64,6 +64,7 @@ export function openNotebook(...cells: string[]) {
       unseen,
       supplied: plan.supplied.flatMap(({ names }) => names),
       warning: plan.warning?.text,
+      note: plan.note,
     };
   }
   return {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { MAX_STATEMENTS } from '../../src/prerequisites/cell-statements.js';
 import { createPlanner } from '../../src/prerequisites/planner.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
 import { chooseByTier } from '../support/release-tier.js';
@@ -146,6 +147,11 @@ test("a skipped change to the user's value warns, and stops a cell that needs wh
   expect(run(3).printed).toMatch(/needs `last`.*“const last = a.pop\(\);”/);
 });
 
+test('a change is not supplied to a list for which the user has made another name', () => {
+  const { run } = openNotebook('const a = [1];', 'const mine = a;', 'a.push(2);', 'print(a);');
+  expect(run(1, 3)).toMatchObject({ printed: '[1]', supplied: [], warning: expect.any(String) });
+});
+
 test("a list that is only built from the user's value is supplied with its changes", () => {
   const { run } = openNotebook('const a = [2, 1];', 'const b = a.map((x) => x);\nb.sort();', 'print(b);');
   expect(run(0, 2)).toMatchObject({ printed: '[1,2]', warning: undefined });
@@ -231,6 +237,180 @@ test.each([
 
 test('a cell with a syntax error gets no plan, so its error comes at once', () => {
   expect(createPlanner().plan(toPage(['const a = 1;', 'print(a']))).toBeUndefined();
+});
+
+describe('below a cell with a syntax error', () => {
+  const LIST = 'const rows = [1];\nlet total = 0;\nconst other = [];';
+
+  test.each([
+    'for (const n of [3, 5]) rows.push(n * n;',
+    'for (const n of [3, 5]) {\n  total += n;',
+    'if (;\nrows[0] = 2;',
+    'rows[rows.length - 1]!.size.of++ )',
+    'rows?.sort((a, b) => a - b',
+    'while (total < 3 { ++total }',
+    "total = 'unclosed",
+  ])('a value that the broken text would change comes with a warning: %j', (broken) => {
+    const { run } = openNotebook(
+      LIST,
+      broken,
+      'const both = [rows, total];',
+      'print(both);',
+      'print(other);',
+    );
+    expect(run(3)).toMatchObject({
+      printed: '[[1],0]',
+      warning: expect.stringMatching(/^`(rows|total)` lacks a change from the cell with .*syntax error/),
+    });
+    expect(run(4).warning).toBeUndefined();
+  });
+
+  test.each([
+    ['only reads them', 'print(rows.map((x) => x + total), rows[0] === 1, total >= 2, total == 1;'],
+    ['changes another list', 'other.push(rows.length, total;'],
+    ['changes properties of these names', 'other.total += 1; other.rows.push(1;'],
+    ['has its changes in comments and strings', "// total += 1\nprint('rows.push(1)' /* total++ */;"],
+    [
+      'has local variables of these names',
+      'function mine() {\n  const rows = [3];\n  let total = 0;\n  rows.push(total++ +);\n}',
+    ],
+    [
+      'has parameters of these names',
+      'function mine(rows: number[]) {\n  rows.push((total) => total += );\n}',
+    ],
+    ['is indented, and has local variables', '  function mine() {\n    const rows = [total +];\n  }'],
+  ])('values are supplied without a warning if the broken text %s', (_, broken) => {
+    const { run } = openNotebook(LIST, broken, 'print(rows, total);');
+    expect(run(2)).toMatchObject({ printed: '[1] 0', warning: undefined });
+    expect(run(0, 2)).toMatchObject({ printed: '[1] 0', ...QUIET });
+  });
+
+  test.each(['const rows = [2;', '  if (;\n  const rows = [2];', '0; const { rows } = { rows: [2 };'])(
+    'a name that the broken text declares does not give way to an earlier one: %j',
+    (broken) => {
+      const { supplied } = createPlanner().plan(toPage([LIST, broken, 'print(rows);']))!;
+      expect(supplied.map(({ code }) => code).join()).toContain('[2');
+    },
+  );
+});
+
+describe('a stopwatch', () => {
+  const planLast = (...cells: string[]) => {
+    const { supplied, warning } = createPlanner().plan(toPage(cells))!;
+    return { code: supplied.map(({ code }) => code).join('\n'), warning: warning?.text };
+  };
+
+  test.each([
+    ['Date.now()', ''],
+    ['performance.now()', ''],
+    ['new Date()', ''],
+    ['process.hrtime.bigint()', ''],
+    ['now()', 'const now = () => performance.now();'],
+  ])('with %s is supplied with the lines that it times, and no others', (clock, helper) => {
+    const cell = `before();\nconst start = ${clock};\nwork();\nconst end = ${clock};\nafter();`;
+    const { code, warning } = planLast(helper, cell, 'print(end - start);');
+    expect([code.match(/before|work|after/g), warning]).toEqual([['work'], undefined]);
+  });
+
+  test('starts again if only its start has been supplied before', () => {
+    const { run } = openNotebook(
+      'const start = Date.now();\nprint(1);\nconst ms = Date.now() - start;',
+      'print(start > 0);',
+      'print(ms >= 0);',
+    );
+    expect(run(1, 2)).toMatchObject({ printed: 'true', warning: undefined });
+  });
+
+  test.each([
+    ['a timed value', 'const start = Date.now();\nconst x = 1;\nwork();\nconst ms = Date.now() - start;'],
+    ['a single date', 'const x = new Date();\nwork();'],
+    [
+      'calls of a function that times itself',
+      'function time() { const start = Date.now(); return Date.now() - start; }\nconst a = time();\nwork();\nconst x = time() + a;',
+    ],
+  ])('brings no further lines for %s', (_, cell) => {
+    expect(planLast(cell, 'print(x);')).toEqual({
+      code: expect.not.stringContaining('work'),
+      warning: undefined,
+    });
+  });
+
+  test('across cells warns, unless the timed work is supplied too', () => {
+    const cells = ['const start = Date.now();', 'const rows = work();', 'const ms = Date.now() - start;'];
+    expect(planLast(...cells, 'print(ms);').warning).toMatch(/too short.*“const start = Date.now\(\);”/);
+    expect(planLast(...cells.slice(0, 2), 'print(Date.now() - start);').warning).toContain('too short');
+    expect(planLast(...cells, 'print(rows, ms);').warning).toBeUndefined();
+  });
+
+  test('in each of two cells does not time the lines between them', () => {
+    const time = (name: string) => `const ${name}0 = Date.now();\nconst ${name} = Date.now() - ${name}0;`;
+    expect(planLast(time('a'), 'work();', time('b'), 'print(a, b);')).toEqual({
+      code: expect.not.stringContaining('work'),
+      warning: undefined,
+    });
+  });
+});
+
+describe('pasted data', () => {
+  const repeat = (count: number, write: (i: number) => string) =>
+    Array.from({ length: count }, (_, i) => write(i)).join('\n');
+
+  test('is supplied whole, and again after an edit, without the lines around it', () => {
+    const data = repeat(60, (i) => `rows.push(${i});\nsizes.set(${i}, -1);`);
+    const { run, cells } = openNotebook(
+      `const rows = [];\nconst sizes = new Map();\nprint(0);\n${data}\nprint(1);`,
+      'print(rows.reduce((a, b) => a + b), sizes.size);',
+    );
+    expect(run(1)).toMatchObject({ printed: `${(59 * 60) / 2} 60`, unseen: '', warning: undefined });
+    cells[0] = cells[0]!.replace('push(7)', 'push(8)');
+    expect(run(1)).toMatchObject({ printed: `${(59 * 60) / 2 + 1} 60`, unseen: '', warning: undefined });
+  });
+
+  test('is planned up to the limit, above which a cell runs alone, says so, and is neither stamped nor judged', () => {
+    const data = (count: number) => repeat(count, () => 'a.push(1);');
+    const page = toPage(['const a = [];', data(MAX_STATEMENTS - 2), 'print(a.length);', 'print(a[0]);']);
+    const planner = createPlanner();
+    expect(planner.plan(page.slice(0, 3))).toMatchObject({ supplied: [{}, {}], stamp: expect.any(String) });
+    const plan = planner.plan(page)!;
+    expect([plan.supplied, plan.stamp, plan.note]).toEqual([
+      [],
+      undefined,
+      expect.stringMatching(/runs alone.*3,000/),
+    ]);
+    expect(planner.findOutdated!(page.map((cell) => ({ ...cell, stamps: ['1.other'] })))).toEqual([
+      '0',
+      '1',
+      '2',
+    ]);
+  });
+
+  test("of a cell that ran alone is the user's, once the notebook is short again", () => {
+    const { run, cells } = openNotebook(
+      'const a = [5];',
+      `const a = [];\n${repeat(MAX_STATEMENTS, () => 'a.push(1);')}`,
+      'print(a.length);',
+    );
+    expect(run(1, 2)).toMatchObject({ printed: `${MAX_STATEMENTS}`, note: expect.any(String) });
+    cells[1] = '';
+    expect(run(2)).toMatchObject({
+      printed: `${MAX_STATEMENTS}`,
+      supplied: [],
+      warning: expect.stringContaining('`a`'),
+    });
+  });
+
+  test.each([
+    ['a log in a string', `const log: string = \`${repeat(10_000, (i) => `t=${i} node${i} sends m${i}`)}\`;`],
+    ['a log without quotes', repeat(10_000, (i) => `t=${i} node${i} sends m${i}`)],
+    ['statements after a syntax error', `break;\n${repeat(10_000, (i) => `f(${i});`)}`],
+  ])('such as %s does not keep a cell below from being planned', (_, data) => {
+    expect(createPlanner().plan(toPage([data, 'const a = 1;', 'a']))?.supplied).toHaveLength(1);
+  });
+});
+
+test('the note names at most two values', () => {
+  const { summary } = createPlanner().plan(toPage(['const a = 1, b = 2, c = 3, d = 4;\nconst e = d;', 'e']))!;
+  expect(summary).toBe('the lines for d, e and 3 more');
 });
 
 test.each(notebooks)(

@@ -24,3 +24,11 @@ test('splitStatements keeps type annotations, and lists the names that each stat
 test('splitStatements treats every name in a statement with a syntax error as used', () => {
   expect(splitStatements('const a = 1;\nf(a, …)')).toMatchObject([{ declares: ['a'] }, { uses: ['f', 'a'] }]);
 });
+
+test.each([
+  ['a comment before else', 'if (k) {\n  k = 2;\n}\n// No traitors.\nelse {\n  k = 0;\n}\nconst helper = 1;'],
+  ['indented lines', '  let k = 1\n  const helper = 1;'],
+  ['two statements on a line', 'let k = 1; const helper = 1;'],
+])('splitStatements finds the declaration after %s', (_, source) => {
+  expect(splitStatements(source).at(-1)).toMatchObject({ text: 'const helper = 1;', declares: ['helper'] });
+});

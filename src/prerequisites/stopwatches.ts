@@ -1,0 +1,40 @@
+/** A stopwatch depends on all the lines between its readings of the clock, although it uses none of their names. */
+import type { Execution, Step } from './notebook-state.js';
+
+/** Whether a statement reads the clock once, itself or through a function. With more readings, it is a whole stopwatch. */
+export function readsClock({ step, kept }: Execution): boolean {
+  if (step.kind !== 'code') return false;
+  const called = step.uses.flatMap(
+    ({ name, isCalled }) => (isCalled && kept.get(name)?.declaration.step) || [],
+  );
+  const functions = called.filter(({ kind }) => kind === 'definition');
+  return [step, ...functions].reduce((sum, { clockReadings }) => sum + clockReadings, 0) === 1;
+}
+
+interface TimedCell {
+  readonly steps: readonly Step[];
+  /** Those of its steps that read the clock. */
+  readonly readings: readonly Step[];
+}
+
+/** Lists the steps from a cell's first reading to its last, if `step` is one of its readings. */
+export function listTimedSteps(step: Step, { steps, readings }: TimedCell): Step[] {
+  if (!readings.includes(step)) return [];
+  return steps.slice(steps.indexOf(readings[0] as Step), steps.indexOf(readings.at(-1) as Step) + 1);
+}
+
+/** Finds the start of a stopwatch that runs across cells, if some of the lines that it times are not among the `due` ones. */
+export function findHurriedStart(page: readonly TimedCell[], due: ReadonlySet<Step>): Step | undefined {
+  let start: Step | undefined;
+  let hasSkipped = false;
+  for (const { steps, readings } of page) {
+    for (const step of steps) {
+      if (!due.has(step)) hasSkipped ||= step.kind === 'code';
+      else if (readings.includes(step)) {
+        if (start && hasSkipped) return start;
+        [start, hasSkipped] = [readings.length === 1 ? step : undefined, false];
+      }
+    }
+  }
+  return undefined;
+}
