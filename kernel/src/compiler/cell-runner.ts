@@ -19,6 +19,7 @@ import type { History } from '../protocol/cell-history.js';
 import { locateNotebookFolder } from '../util/notebook-folder.js';
 import { Compiler } from './cell-compiler.js';
 import { outlineCell } from './cell-outline.js';
+import type { CellSource } from './cell-source.js';
 import { findSyntaxErrors } from './cell-syntax.js';
 import type { Executor, Tslab } from './load-tslab.js';
 import { createScope, type Scope } from './shared-scope.js';
@@ -86,8 +87,9 @@ export class CellRunner {
     });
   }
 
-  /** Runs a cell, including its magics. `label` names it in errors. */
-  async run(source: string, label: string, listener: RunListener = {}): Promise<Outcome> {
+  /** Runs a cell, including its magics. */
+  async run(cell: CellSource, listener: RunListener = {}): Promise<Outcome> {
+    const { code: source, label } = cell;
     const { code: rest, requested: listed } = extractWhoMagics(source);
     const { code, requested } = extractNpmMagics(rest);
     for (const one of requested) {
@@ -102,10 +104,10 @@ export class CellRunner {
     const script = { label, code };
     const syntax = findSyntaxErrors(this.#tslab, code);
     if (syntax.length > 0) {
-      this.compiler.recordOutcome({ label, code: source }, false);
+      this.compiler.recordOutcome(cell, false);
       return { ok: false, error: compileError('SyntaxError', syntax, script) };
     }
-    this.compiler.begin(label, source, listener.onStart);
+    this.compiler.begin(cell, listener.onStart);
     this.#tslabGlobal.result = undefined;
     let done: boolean;
     try {
@@ -130,7 +132,7 @@ export class CellRunner {
       };
     }
     const { diagnostics } = this.compiler;
-    this.compiler.recordOutcome({ label, code: source }, diagnostics.length === 0);
+    this.compiler.recordOutcome(cell, diagnostics.length === 0);
     if (diagnostics.length > 0)
       return { ok: false, error: compileError('TypeScriptError', diagnostics, script) };
     const outdated = this.#redefinitions.record(outlineCell(this.#tslab, code), label);

@@ -27,6 +27,8 @@ export interface CellSource {
   /** The display name: `Cell [3]`, or a file name. */
   readonly label: string;
   readonly code: string;
+  /** The cell's whole text, if `code` has only the lines that another cell needs. */
+  readonly whole?: string | undefined;
 }
 
 /** A compiled cell or module. */

@@ -159,7 +159,7 @@ export class Breakpoints {
     }
   }
 
-  /** Sets breakpoints in a script, and returns whether the script still exists. */
+  /** Sets breakpoints in a script, and returns whether the script still exists and has all the lines of its source. */
   async #setIn(scriptId: string, active: readonly ActiveBreakpoint[]): Promise<boolean> {
     const { session } = this.#inspector;
     const locations = await this.#listLocations(scriptId);
@@ -169,11 +169,15 @@ export class Breakpoints {
       column: columnNumber,
     }));
     const sourcePositions = (await this.#inspector.call('places', this.urlOf(scriptId), at)) ?? [];
+    const { omitted } = (await this.source(scriptId)) ?? {};
     for (const one of active) {
       const best = findFirstFromLine(sourcePositions, one.line - 1);
       const location = locations[best];
       if (!location) continue;
-      one.found = (sourcePositions[best]?.line ?? 0) + 1;
+      const found = sourcePositions[best]?.line ?? 0;
+      // A breakpoint on a line that was left out must not move to the next one that runs.
+      if (omitted?.some((line) => line >= one.line - 1 && line < found)) continue;
+      one.found = found + 1;
       const condition = one.condition ? { condition: wrapUserCode(one.condition) } : {};
       try {
         one.set.push((await session.post('Debugger.setBreakpoint', { location, ...condition })).breakpointId);
@@ -181,7 +185,7 @@ export class Breakpoints {
         // Two requested lines resolve to the same location, and V8 rejects the duplicate.
       }
     }
-    return true;
+    return omitted === undefined;
   }
 }
 

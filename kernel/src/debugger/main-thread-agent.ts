@@ -20,6 +20,8 @@ import { ValueRegistry } from './value-preview.js';
 
 export interface SourceText extends Source {
   readonly text: string;
+  /** If the script has only the lines that another cell needs: the zero-based lines of `text` that it lacks. */
+  readonly omitted?: readonly number[];
 }
 
 /** A call site in a compiled script. */
@@ -59,7 +61,10 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
       const name = toScriptName(url);
       const source = compiler.script(name);
       if (!source) return null;
-      return { name: source.label, path: name === url ? cellPath(source.code) : name, text: source.code };
+      const { label, code, whole } = source;
+      const text = whole ?? code;
+      const omitted = whole !== undefined && { omitted: listOmittedLines(whole, code) };
+      return { name: label, path: name === url ? cellPath(text) : name, text, ...omitted };
     },
 
     /** Maps script positions to source positions, with null for generated code. */
@@ -167,6 +172,13 @@ export function createDebugAgent(tslab: Tslab, compiler: Compiler, scope: Scope)
     /** Sends pending output before the cell pauses. */
     flush: (): void => currentOutput()?.flush(),
   };
+}
+
+function listOmittedLines(whole: string, part: string): number[] {
+  const kept = part.split('\n');
+  return whole
+    .split('\n')
+    .flatMap((line, index) => (line.trim() !== '' && !kept[index]?.trim() ? index : []));
 }
 
 /** V8 names a file by its URL, and the compiler by its path. */

@@ -54,6 +54,8 @@ export class CellOutput {
   readonly #overflow: Overflow | undefined;
   /** Set once the cell's own code starts, if it has a plan. */
   stamp: OutputStamp | undefined;
+  /** Whether the cell has cleared its output. */
+  hasCleared = false;
   #hasEnded = false;
 
   /** Without `overflow`, the amount of text is unlimited. */
@@ -91,7 +93,10 @@ export class CellOutput {
   }
 
   #message(type: string, content: Content, extra?: Extra): void {
-    if (type === 'clear_output') this.#overflow?.cleared();
+    if (type === 'clear_output') {
+      this.hasCleared = true;
+      this.#overflow?.cleared();
+    }
     const last = this.#queue.at(-1);
     // A newer update replaces an unsent update of the same display.
     if (type === 'update_display_data' && last?.kind === 'message' && last.type === type) {

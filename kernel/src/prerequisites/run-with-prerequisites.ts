@@ -10,6 +10,7 @@ import { critical } from '../interrupt/shared-state.js';
 import { log, withOutput } from '../output/capture-streams.js';
 import { OutputStamp, TRANSIENT } from '../output/output-metadata.js';
 import type { CellOutput } from '../output/output-queue.js';
+import type { Content } from '../protocol/wire-format.js';
 import { createPrerequisiteError, SuppliedRun } from './supplied-run.js';
 
 export class Prerequisites {
@@ -27,24 +28,22 @@ export class Prerequisites {
   }
 
   /** @param page the code cells up to the requested one, as the front end has sent them */
-  async run(
-    runner: CellRunner,
-    { code, label }: CellSource,
-    page: unknown,
-    output: CellOutput,
-  ): Promise<Outcome> {
+  async run(runner: CellRunner, cell: CellSource, page: unknown, output: CellOutput): Promise<Outcome> {
+    const { code } = cell;
     const plan = Array.isArray(page) ? await this.#plan(page, code) : undefined;
     if (plan?.refusal) return { ok: false, error: createPrerequisiteError(plan.refusal) };
     const warn = (text: string): void => output.write('stderr', `Warning: ${text}\n`);
     const mismatch = plan?.warning;
-    const further: string[] = [];
+    if (plan?.note) output.message('display_data', createNote(plan.note));
+    // Before the work, which may take hours with the wrong value.
+    if (mismatch) warn(mismatch.text);
     const restore = runner.scope.preserve(plan?.borrowed ?? []);
     let hasStarted = false;
     try {
       const error = plan?.supplied.length ? await this.#supply(runner, plan, output) : undefined;
       if (error) return { ok: false, error };
       const outcome = await withOutput(output, () =>
-        runner.run(code, label, {
+        runner.run(cell, {
           onStart: () => {
             hasStarted = true;
             if (plan?.stamp) output.stamp = new OutputStamp(plan.stamp);
@@ -52,14 +51,11 @@ export class Prerequisites {
             else this.#unplanned.push(code);
           },
           onOutdated(warnings) {
-            for (const { name, text } of warnings) {
-              if (!mismatch) warn(text);
-              else if (!mismatch.names.includes(name)) further.push(text);
-            }
+            for (const { name, text } of warnings) if (!mismatch?.names.includes(name)) warn(text);
           },
         }),
       );
-      return plan && !hasStarted && !outcome.ok
+      return plan && !plan.note && !hasStarted && !outcome.ok
         ? { ...outcome, error: omitRunAbove(outcome.error) }
         : outcome;
     } finally {
@@ -67,8 +63,7 @@ export class Prerequisites {
         restore();
         plan?.giveBack();
       }
-      // After the cell, which may clear its output.
-      if (mismatch) warn([mismatch.text, ...further].join(' '));
+      if (mismatch && output.hasCleared) warn(mismatch.text);
     }
   }
 
@@ -110,11 +105,7 @@ export class Prerequisites {
     output: CellOutput,
   ): Promise<CellError | undefined> {
     const transient = { display_id: randomUUID() };
-    const showNote = (type: string, text: string): void => {
-      const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-      const data = { 'text/plain': text, 'text/html': `<small style="opacity: 0.75">${escaped}</small>` };
-      output.message(type, { data, metadata: TRANSIENT, transient });
-    };
+    const showNote = (type: string, text: string): void => output.message(type, createNote(text, transient));
     showNote('display_data', `Running first, from the cells above: ${summary}…`);
     let error: CellError | undefined;
     try {
@@ -129,4 +120,11 @@ export class Prerequisites {
     showNote('update_display_data', `${error ? 'Needed' : 'Ran'} first, from the cells above: ${summary}.`);
     return error;
   }
+}
+
+/** Returns the content of a display that is not saved. The classes keep MathJax from typesetting names with dollar signs. */
+function createNote(text: string, transient: Content = {}): Content {
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  const html = `<small class="tex2jax_ignore mathjax_ignore" style="opacity: 0.75">${escaped}</small>`;
+  return { data: { 'text/plain': text, 'text/html': html }, metadata: TRANSIENT, transient };
 }

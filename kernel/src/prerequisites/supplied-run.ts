@@ -28,11 +28,13 @@ export class SuppliedRun implements HiddenRun {
 
   /** Returns the error that the requested cell must show instead of running, if any. */
   async run(runner: CellRunner): Promise<CellError | undefined> {
-    const { code, label, names, record } = this.#lines;
+    const { code, source, label, names, record } = this.#lines;
     const onStart = (): void => {
       this.#hasStarted = true;
     };
-    const outcome = await withOutput(this.output, () => runner.run(code, label, { onStart }));
+    const outcome = await withOutput(this.output, () =>
+      runner.run({ code, label, whole: source }, { onStart }),
+    );
     this.output.abandon();
     // The lines may have caught the refusal.
     const hasFinished = outcome.ok && this.#refusal === undefined;

@@ -85,6 +85,23 @@ test('stops at a breakpoint, shows the scopes, and steps in, over and out', asyn
   expect((await kernel.answer(cell)).outputs[0]?.content.data['text/plain']).toBe('true');
 });
 
+test('a breakpoint in a supplied line pauses, and one in a line that is left out pauses nowhere', async () => {
+  const above =
+    "console.log('left out');\nconst base = 5;\nfunction half(n: number) {\n  return n >> 1;\n}\nconsole.log('left out');";
+  const lines = [{ line: 1 }, { line: 4 }, { line: 6 }];
+  await debug.breakAt(above, ...lines);
+  const cells = [above, 'half(base)'].map((source, id) => ({ id: `supplied-${id}`, source }));
+  const cell = await kernel.beginWithMetadata({ cells }, 'half(base)');
+  expect((await debug.stopped()).at[0]).toBe('half 4');
+  await debug.ask('continue', { threadId: 1 });
+  expect((await kernel.answer(cell)).outputs.at(-1)?.content.data['text/plain']).toBe('2');
+  // They keep their lines for a run of their own cell.
+  expect((await debug.breakAt(above, ...lines)).breakpoints).toMatchObject(
+    lines.map((one) => ({ ...one, verified: true })),
+  );
+  await debug.breakAt(above);
+});
+
 test('%who lists the variables with their types and values', async () => {
   expect((await kernel.run('const loss = 0.25;\n%who table loss')).stdout).toBe(
     "table  Array   [ { node: 1, vote: 'yes' } ]\nloss   number  0.25\n",

@@ -29,6 +29,7 @@ function openNotebook(...cells: string[]) {
     return {
       note: findText('update_display_data'),
       value: findText('execute_result'),
+      outputs,
       stdout,
       stderr,
       error,
@@ -128,6 +129,65 @@ test('an outdated role gets one warning, although both the plan and the kernel n
   const { stderr } = await run(2);
   expect(stderr).toMatch(/^Warning: `voter`.*“const voter = \{ rule \};”.*\n$/);
   expect(stderr).not.toContain('still uses');
+});
+
+test.each([
+  ['', ['stderr', 'stdout']],
+  ['clearOutput();', ['stderr', 'stdout', 'clear_output', 'stderr']],
+])("the warning about an edited value comes before the work, and again after '%s'", async (clear, order) => {
+  const name = `trials${clear.length}`;
+  const { run, cells } = openNotebook(
+    `import { clearOutput } from 'quorumlab';\nconst ${name} = 1;`,
+    `console.log(${name}); ${clear}`,
+  );
+  await run(0);
+  cells[0] = cells[0]!.replace('= 1', '= 2');
+  const { outputs, stderr } = await run(1);
+  expect(
+    outputs.filter(({ type }) => type !== 'display_data').map(({ type, content }) => content.name ?? type),
+  ).toEqual(order);
+  expect(stderr).toContain('still has its old value');
+});
+
+test('a supplied stopwatch measures its work', async () => {
+  const { run } = openNotebook(
+    'const started = Date.now();\nawait new Promise((done) => setTimeout(done, 20));\nconst elapsed = Date.now() - started;',
+    'elapsed > 0',
+  );
+  expect(await run(1)).toMatchObject({ value: 'true', stderr: '' });
+});
+
+test('a list whose loop has a syntax error comes with a warning', async () => {
+  const { run } = openNotebook(
+    'const squares: number[] = [];',
+    'for (const n of [3]) squares.push(n * n;',
+    'squares',
+  );
+  expect(await run(2)).toMatchObject({
+    value: '[]',
+    stderr: expect.stringMatching(/`squares`.*“for .*syntax error/),
+  });
+});
+
+test('the note is not typeset as mathematics', async () => {
+  const { outputs } = await openNotebook('const clicks$ = 1, moves$ = 2;', 'clicks$ + moves$').run(1);
+  expect(outputs[0]?.content.data['text/html']).toMatch(
+    /^<small class="tex2jax_ignore mathjax_ignore".*clicks\$, moves\$/,
+  );
+});
+
+test('below too many statements, a cell runs alone, says so, and has no stamp', async () => {
+  const { run } = openNotebook(`0;${'\n0;'.repeat(3000)}`, '1 + 1', 'lossCurve');
+  expect(
+    (await run(1)).outputs.map(({ content }) => [
+      content.data['text/plain'],
+      content.metadata.quorumlab_stamp,
+    ]),
+  ).toEqual([
+    [expect.stringContaining('runs alone'), undefined],
+    ['2', undefined],
+  ]);
+  expect((await run(2)).error).toContain('Run All Above');
 });
 
 test("a cell that would declare the user's name again leaves its value if it does not compile", async () => {

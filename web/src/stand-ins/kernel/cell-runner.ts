@@ -42,9 +42,7 @@ export class CellRunner {
     });
   }
 
-  /** Runs `code`. Errors refer to the cell as `label`. */
-  async run(code: string, label: string, listener: RunListener = {}): Promise<Outcome> {
-    const source = { label, code };
+  async run(source: CellSource, listener: RunListener = {}): Promise<Outcome> {
     try {
       const typeErrors = await this.#interruption.waitFor(typeCheck(source));
       if (typeErrors)
