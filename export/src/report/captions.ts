@@ -1,13 +1,22 @@
-import { isPlot } from './convert-outputs.js';
+/** Finds the figure or table that each of the author's captions belongs to. */
+import {
+  type Caption,
+  emboldenLabel,
+  findNumber,
+  isAnyCaption,
+  isCaption,
+  KINDS,
+  type Kind,
+} from './caption-labels.js';
 import {
   type Block,
   createParagraph,
-  createText,
   type Figure,
   type Inline,
+  type Table,
   toPlainText,
 } from './document-model.js';
-import { asText, type Cell } from './parse-notebook.js';
+import type { Cell } from './parse-notebook.js';
 
 /** The blocks made from one cell. */
 export interface Section {
@@ -15,68 +24,80 @@ export interface Section {
   readonly blocks: Block[];
 }
 
-/** "Figure ", or a spelling such as "Fig " or "figure" if a number follows. */
-const PREFIX = String.raw`(?:Fig(?:ure|\.)\s|(?:[Ff]ig(?:ure)?|FIG(?:URE)?)\.?\s?(?=[A-Z]?\d))`;
-const LABEL = new RegExp(
-  String.raw`^${PREFIX}(\w+(?:\.\w+)*)(?:[.:](?:\s|$)|\s[-–—]\s|$|(?<=\d)(?::|[\s–—]+\p{Lu}))`,
-  'u',
-);
+/** What a caption belongs to. A hidden one is there only to take its caption, which would otherwise go to another. */
+export type Subject = (Figure | Table) & { readonly isHidden?: boolean };
 
-/** The "4.2" of "Figure 4.2. …" or "Figure 4.2 Success …". A sentence such as "Figure 4.2 shows" is not a caption. */
-export function findFigureNumber(content: readonly Inline[]): string | undefined {
-  return LABEL.exec(toPlainText(content))?.[1];
-}
+export const isSubject = (kind: Kind, block: Block | undefined): block is Subject => block?.type === kind;
 
-type Caption = Block & { type: 'paragraph' };
+export const isHiddenSubject = (block: Block): block is Subject & { isHidden: true } => 'isHidden' in block;
 
-const isCaption = (block: Block | undefined): block is Caption =>
-  block?.type === 'paragraph' && findFigureNumber(block.content) !== undefined;
+export const isUncaptioned = (kind: Kind, block: Block | undefined): block is Subject =>
+  isSubject(kind, block) && block.caption.length === 0;
 
-const NUMBER = String.raw`[a-z]*\d[a-z\d]*(?:\.\d[a-z\d]*)*`;
-const RANGE = String.raw`(${NUMBER})(?:\s?(?:[-–]|to|through)\s?(${NUMBER}))?`;
-const MENTION = String.raw`\bfig(?:ure)?s?\.?\s*(${RANGE}(?:(?:,?\s(?:and|or|&)\s|,\s?)${RANGE})*)`;
-const MAX_RANGE_LENGTH = 100;
+export type WarnInCell = (message: string, cell: Cell) => void;
 
-/** The numbers in "Figure 4.2", "Figures 3, 4 and 7b.1" and "Figures 2–4". "Figure 3a" is a part of figure 3. */
-export const listMentionedFigures = (markdown: string): string[] =>
-  [...markdown.replace(/[*_]/g, '').matchAll(new RegExp(MENTION, 'gi'))]
-    .flatMap(([, list = '']) => [...list.matchAll(new RegExp(RANGE, 'gi'))])
-    .flatMap(([, first = '', last = first]) => [
-      first,
-      first.replace(/[a-z]$/, ''),
-      ...listNumbersBetween(first, last),
-      last,
-    ]);
-
-/** "L1.3" lies between "L1.2" and "L1.4". */
-function listNumbersBetween(first: string, last: string): string[] {
-  const [from = 0, to = 0] = [first, last].map((number) => Number(/\d+$/.exec(number)?.[0]));
-  const length = Math.min(to - from - 1, MAX_RANGE_LENGTH);
-  return Array.from({ length }, (_, index) => first.replace(/\d+$/, String(from + index + 1)));
-}
-
-type WarnInCell = (message: string, cell: Cell) => void;
-
-/** Moves each caption into its figure, in place. */
+/** Moves each caption into its figure or table, in place. */
 export function moveCaptions(all: readonly Section[], warn: WarnInCell = () => {}): void {
   // An empty cell does not separate a figure from its caption.
   const sections = all.filter(({ cell, blocks }) => blocks.length > 0 || cell.source.trim() !== '');
   for (const { blocks } of sections) {
     for (const [at, block] of [...blocks.entries()].reverse())
-      blocks.splice(at, 1, ...splitOffCaption(block));
-    for (const [at, block] of blocks.entries()) {
-      const following = blocks[at + 1];
-      if (isUncaptioned(block) && isCaption(following))
-        blocks.splice(at, 2, { ...block, caption: following.content });
-    }
+      blocks.splice(at, 1, ...splitOffCaption(block).map(emboldenCaption));
+    takeCaptionsBelow('figure', blocks);
   }
   for (const [index, section] of sections.entries()) {
     const previous = sections[index - 1];
-    const isOnlyCaptions = section.blocks.every(isCaption);
-    const count = section.blocks.length;
-    if (previous) takeLeadingCaptions(previous, section, warn);
-    // What is left of the captions below some figures belongs to figures that were not drawn.
-    if (!isOnlyCaptions || section.blocks.length === count) giveTrailingCaptions(sections, index, warn);
+    takeCaptionsAboveTables(section, previous, warn);
+    takeCaptionsBelow('table', section.blocks);
+    const isOnlyCaptions = section.blocks.every(isAnyCaption);
+    // A caption after prose may as well be for the table below it.
+    const kinds = isOnlyCaptions && endsWithProse(previous) ? (['figure'] as const) : KINDS;
+    const given = kinds.filter((kind) => previous && takeLeadingCaptions(kind, previous, section, warn));
+    for (const kind of KINDS) {
+      // What is left of the captions below some figures belongs to figures that were not drawn.
+      if (!isOnlyCaptions || !given.includes(kind)) giveTrailingCaptions(kind, sections, index, warn);
+    }
+  }
+}
+
+const endsWithProse = (section: Section | undefined): boolean =>
+  section?.cell.type === 'markdown' && section.blocks.at(-1)?.type !== 'table';
+
+const emboldenCaption = (block: Block): Block =>
+  isAnyCaption(block) ? { ...block, content: emboldenLabel(block.content) } : block;
+
+function takeCaptionsBelow(kind: Kind, blocks: Block[]): void {
+  for (const [at, block] of blocks.entries()) {
+    const following = blocks[at + 1];
+    if (isUncaptioned(kind, block) && isCaption(kind, following))
+      blocks.splice(at, 2, { ...block, caption: following.content });
+  }
+}
+
+/** By convention, a table's caption stands above it. It may still be for the table before it, if the next has one below. */
+function takeCaptionsAboveTables(
+  { cell, blocks }: Section,
+  previous: Section | undefined,
+  warn: WarnInCell,
+): void {
+  for (const [at, caption] of blocks.entries()) {
+    const table = blocks[at + 1];
+    if (!isCaption('table', caption) || !isUncaptioned('table', table)) continue;
+    const opensCell = cell.type !== 'code' && blocks.slice(0, at).every(isAnyCaption);
+    const above = opensCell ? previous?.blocks.findLast(({ type }) => type === 'table') : blocks[at - 1];
+    if (isUncaptioned('table', above)) {
+      let end = at;
+      while (isCaption('table', blocks[end]) && isUncaptioned('table', blocks[end + 1])) end += 2;
+      if (isCaption('table', blocks[end])) continue;
+      const isSeparated = opensCell && endsWithProse(previous);
+      if (!isSeparated && !isHiddenSubject(above)) {
+        warn(
+          'its caption stands between two tables, and is given to the one below it. Put a line of text between the caption and the table that it does not belong to.',
+          cell,
+        );
+      }
+    }
+    blocks.splice(at, 2, { ...table, caption: caption.content });
   }
 }
 
@@ -88,6 +109,10 @@ const isPictureRow = (block: Block | undefined): boolean =>
   block.content.every(isPictureOrSpace) &&
   block.content.some(({ type }) => type === 'image');
 
+/** Whether a block counts as a figure, although it cannot take a caption. */
+export const isFigureRow = (kind: Kind, block: Block | undefined): boolean =>
+  kind === 'figure' && isPictureRow(block);
+
 /** Without a blank line between them, Markdown puts an image and its caption into one paragraph. */
 function splitOffCaption(block: Block): Block[] {
   if (block.type !== 'paragraph') return [block];
@@ -97,207 +122,183 @@ function splitOffCaption(block: Block): Block[] {
   const [first, ...rest] = block.content.slice(start);
   if (!image || first?.type !== 'text') return [block];
   const caption = createParagraph({ ...first, text: first.text.trimStart() }, ...rest);
-  if (!isCaption(caption)) return [block];
+  if (!isAnyCaption(caption)) return [block];
   return [others.length > 0 ? createParagraph(...pictures) : { type: 'figure', image, caption: [] }, caption];
 }
 
+const showedNone = (kind: Kind, section: Section | undefined): boolean =>
+  section?.cell.type === 'code' && section.blocks.every(({ type }) => type !== kind);
+
 /**
- * Gives every plot a caption, in place. One that the notebook does not number gets its stored caption, and the number
- * after the previous figure's.
+ * Whether a cell ends with something in the place of a figure: a table, a drawing in text, a formula or a note. In the
+ * place of a table, that is several lines of text or a pasted picture.
  */
-export function numberPlots(sections: readonly Section[], warn: WarnInCell): void {
-  const readNumber = (block: Block): string | undefined =>
-    findFigureNumber(block.type === 'figure' ? block.caption : isCaption(block) ? block.content : []);
-  const taken = new Set(sections.flatMap(({ blocks }) => blocks.map(readNumber)));
-  const attached = new Set(
-    sections.flatMap(({ blocks }) => blocks.filter(({ type }) => type === 'figure').map(readNumber)),
-  );
-  const printed = new Set<string>();
-  let previous = '0';
-  let extras = 0;
-  for (const [at, { cell, blocks }] of sections.entries()) {
-    for (const [index, block] of blocks.entries()) {
-      const given = block.type === 'figure' ? readNumber(block) : undefined;
-      if (given !== undefined) {
-        if (printed.has(given))
-          warn(
-            `its figure is the second one with the caption "Figure ${given}". Renumber one of them.`,
-            cell,
-          );
-        printed.add(given);
-        previous = given;
-      }
-      if (!isPlot(block) || block.caption.length > 0) continue;
-      // Where the author's numbers leave no gap, a separate series keeps both in order.
-      let number = previous.replace(/\d+$/, (last) => String(Number(last) + 1));
-      if (!taken.has(number)) previous = number;
-      while (taken.has(number)) number = `A${++extras}`;
-      taken.add(number);
-      const nearby = [...(sections[at - 1]?.blocks ?? []), ...(sections[at + 1]?.blocks.slice(0, 1) ?? [])];
-      const claimed = nearby.map(findNumberInMarkup).filter((one) => one !== undefined);
-      if (claimed.length > 0 && !claimed.includes(number)) {
-        warn(
-          `its plot is printed as Figure ${number}, because "Figure ${claimed[0]}" beside it is a heading or a quotation. Write a caption as a plain paragraph below its figure.`,
-          cell,
-        );
-      }
-      const stray = findStrayNumber(sections.slice(at + 1), attached);
-      if (stray !== undefined) {
-        warn(
-          `its plot is printed as Figure ${number}, because the caption "Figure ${stray}" is not directly below it. If that is its caption, begin the next cell with it.`,
-          cell,
-        );
-      }
-      const label = createText(`Figure ${number}.`, { bold: true });
-      blocks[index] = { ...block, caption: [label, createText(` ${asText(block.meta.caption)}`)] };
-    }
-  }
+function couldTakeCaption(kind: Kind, section: Section | undefined): boolean {
+  const last = section?.blocks.at(-1);
+  if (section?.cell.type !== 'code')
+    return last?.type === 'code' || isUncaptioned(kind === 'figure' ? 'table' : 'figure', last);
+  if (!showedNone(kind, section)) return false;
+  if (kind === 'table') return last?.type === 'output' && last.lines.length > 1;
+  return last?.type === 'paragraph' || isUncaptioned('table', last);
 }
 
-/** The number of a caption that no figure has taken, if it comes before the next picture. */
-function findStrayNumber(
-  sections: readonly Section[],
-  attached: ReadonlySet<string | undefined>,
-): string | undefined {
-  const blocks = sections.flatMap((section) => section.blocks);
-  const next = blocks.find((block) => block.type === 'figure' || isPictureRow(block) || isCaption(block));
-  const number = isCaption(next) ? findFigureNumber(next.content) : undefined;
-  return attached.has(number) ? undefined : number;
-}
-
-/** The number in a heading or quotation that reads like a caption. */
-function findNumberInMarkup(block: Block): string | undefined {
-  if (block.type === 'heading') return findFigureNumber(block.content);
-  const first = block.type === 'quote' ? block.blocks[0] : undefined;
-  return isCaption(first) ? findFigureNumber(first.content) : undefined;
-}
-
-export const isUncaptioned = (block: Block): block is Figure =>
-  block.type === 'figure' && block.caption.length === 0;
-
-const drewNothing = (section: Section | undefined): boolean =>
-  section?.cell.type === 'code' && section.blocks.every(({ type }) => type !== 'figure');
-
-/** Whether a cell ends with something in the place of a figure: a table, a drawing in text, a formula or a note. */
-function couldTakeCaption(section: Section | undefined): boolean {
-  const last = section?.blocks.at(-1)?.type ?? '';
-  if (section?.cell.type !== 'code') return /^(table|code)$/.test(last);
-  return drewNothing(section) && /^(table|paragraph)$/.test(last);
-}
-
-/** A figure, and the blocks of its cell. */
-interface PlacedFigure {
+/** A subject, and the blocks of its cell. */
+interface PlacedSubject {
   readonly siblings: Block[];
-  readonly figure: Figure;
+  readonly subject: Subject;
 }
 
-function attachCaptions(figures: readonly PlacedFigure[], captions: readonly Caption[]): void {
-  for (const [at, { siblings, figure }] of figures.entries()) {
+const listUncaptioned = (kind: Kind, siblings: Block[], among = siblings): PlacedSubject[] =>
+  among.filter((block) => isUncaptioned(kind, block)).map((subject) => ({ siblings, subject }));
+
+function attachCaptions(subjects: readonly PlacedSubject[], captions: readonly Caption[]): void {
+  for (const [at, { siblings, subject }] of subjects.entries()) {
     const caption = captions[at]?.content;
-    if (caption) siblings[siblings.indexOf(figure)] = { ...figure, caption };
+    if (caption) siblings[siblings.indexOf(subject)] = { ...subject, caption };
   }
 }
 
-/** Whether a block may stand between a figure and its caption: prose, or code that prints a line, as `save` does. */
-function isInterlude(block: Block, { type }: Cell): boolean {
-  if (type === 'code') return block.type === 'code' || (block.type === 'output' && block.lines.length === 1);
-  return block.type === 'list' || (block.type === 'paragraph' && !isCaption(block) && !isPictureRow(block));
+function removeCaptions(blocks: Block[], captions: readonly Caption[]): void {
+  for (const caption of captions) blocks.splice(blocks.indexOf(caption), 1);
+}
+
+/**
+ * Whether a block may stand between a subject and its caption: prose, code that prints a line, as `save` does, or an
+ * output of the other kind.
+ */
+function isInterlude(kind: Kind, block: Block, { cell, blocks }: Section): boolean {
+  if (cell.type !== 'code')
+    return (
+      block.type === 'list' || (block.type === 'paragraph' && !isCaption(kind, block) && !isPictureRow(block))
+    );
+  if (block.type === 'figure' || block.type === 'table')
+    return block.type !== kind && blocks.some(({ type }) => type === kind);
+  return block.type === 'code' || (block.type === 'output' && block.lines.length === 1);
 }
 
 const hasFailed = ({ type, wasRun, outputs }: Cell): boolean =>
   type === 'code' && (!wasRun || outputs.some(({ output_type }) => output_type === 'error'));
 
-/** The uncaptioned figures that only interludes separate from block `start` of the last section. */
-function listFiguresAbove(sections: readonly Section[], start: number): PlacedFigure[] {
-  const figures: PlacedFigure[] = [];
-  for (const [distance, { cell, blocks }] of [...sections].reverse().entries()) {
+/** The uncaptioned subjects that only interludes separate from block `start` of the last section. */
+function listSubjectsAbove(kind: Kind, sections: readonly Section[], start: number): PlacedSubject[] {
+  const subjects: PlacedSubject[] = [];
+  for (const [distance, section] of [...sections].reverse().entries()) {
     // The caption may be meant for a figure that this cell failed to draw.
-    if (hasFailed(cell)) break;
-    for (const block of blocks.slice(0, distance === 0 ? start : undefined).reverse()) {
-      if (isUncaptioned(block)) figures.unshift({ siblings: blocks, figure: block });
-      else if (!isInterlude(block, cell)) return figures;
+    if (hasFailed(section.cell)) break;
+    for (const block of section.blocks.slice(0, distance === 0 ? start : undefined).reverse()) {
+      if (isUncaptioned(kind, block)) subjects.unshift({ siblings: section.blocks, subject: block });
+      else if (!isInterlude(kind, block, section)) return subjects;
     }
   }
-  return figures;
+  return subjects;
 }
 
-/** Whether, up to the next heading, there are too few figures for the captions to stand above them. */
-function hasSurplusCaptions(blocks: readonly Block[]): boolean {
+/** Whether, up to the next heading, there are too few subjects for the captions to stand above them. */
+function hasSurplusCaptions(kind: Kind, blocks: readonly Block[]): boolean {
   const end = blocks.findIndex(({ type }) => type === 'heading');
   const topic = blocks.slice(0, end < 0 ? undefined : end);
-  const numbers = new Set(topic.filter(isCaption).map(({ content }) => findFigureNumber(content)));
-  return numbers.size > topic.filter((block) => isUncaptioned(block) || isPictureRow(block)).length;
+  const numbers = new Set(
+    topic.filter((block) => isCaption(kind, block)).map(({ content }) => findNumber(kind, content)),
+  );
+  return numbers.size > topic.filter((one) => isUncaptioned(kind, one) || isFigureRow(kind, one)).length;
 }
 
-/** The captions that end a cell belong, in order, to the figures above them or to those that the next code cells draw. */
-function giveTrailingCaptions(sections: readonly Section[], index: number, warn: WarnInCell): void {
+/** The captions that end a cell belong, in order, to the subjects above them or to those that the next cells show. */
+function giveTrailingCaptions(
+  kind: Kind,
+  sections: readonly Section[],
+  index: number,
+  warn: WarnInCell,
+): void {
   const { cell, blocks } = sections[index] as Section;
-  const start = blocks.findLastIndex((block) => !isCaption(block)) + 1;
-  const captions = blocks.slice(start).filter(isCaption);
+  const start = blocks.findLastIndex((block) => !isAnyCaption(block)) + 1;
+  const captions = blocks.slice(start).filter((block) => isCaption(kind, block));
   if (cell.type !== 'markdown' || captions.length === 0) return;
 
   const before = start > 0 ? { cell, blocks: blocks.slice(0, start) } : sections[index - 1];
-  if (isPictureRow(before?.blocks.at(-1))) return;
-  const above = listFiguresAbove(sections.slice(0, index + 1), start);
+  if (isFigureRow(kind, before?.blocks.at(-1))) return;
+  const above = listSubjectsAbove(kind, sections.slice(0, index + 1), start);
   const following = sections.slice(index + 1).flatMap((section) => section.blocks);
-  const hasSurplus = hasSurplusCaptions([...captions, ...following]);
-  if (hasSurplus && above.length >= captions.length) {
+  const hasSurplus = hasSurplusCaptions(kind, [...captions, ...following]);
+  const mayHaveOwnSubject = (start === 0 && showedNone(kind, before)) || couldTakeCaption(kind, before);
+  const below = listSubjectsBelow(
+    kind,
+    sections.slice(index + 1),
+    captions.length,
+    hasSurplus && mayHaveOwnSubject,
+  );
+  if ((hasSurplus || (kind === 'table' && below.length === 0)) && above.length >= captions.length) {
     const next = sections[index + 1];
     if (next && hasFailed(next.cell)) {
       warn(
-        'its caption is given to the figure above it, because the next cell failed or was not run. If that is wrong, fix and run that cell.',
+        `its caption is given to the ${kind} above it, because the next cell failed or was not run. If that is wrong, fix and run that cell.`,
         cell,
       );
     }
     attachCaptions(above.slice(-captions.length), captions);
-    blocks.splice(start);
+    removeCaptions(blocks, captions);
     return;
   }
 
-  const mayHaveOwnSubject = (start === 0 && drewNothing(before)) || couldTakeCaption(before);
-  const figures: PlacedFigure[] = [];
-  for (const next of sections.slice(index + 1)) {
-    if (next.cell.type === 'code') {
-      figures.push(...next.blocks.filter(isUncaptioned).map((figure) => ({ siblings: next.blocks, figure })));
-      continue;
-    }
-    // The caption is probably for what is above it if the next figure has one below it.
-    if (hasSurplus && mayHaveOwnSubject && isCaption(next.blocks[0])) return;
-    const endsTopic = next.blocks.some((block) => block.type === 'heading' || isCaption(block));
-    if (endsTopic || figures.length >= captions.length) break;
-  }
-  if (figures.length > 0 && figures.length !== captions.length) {
+  if (below.length === 0) return;
+  if (below.length !== captions.length) {
     warn(
-      `the figures after it (${figures.length}) do not match its captions (${captions.length}), which are assigned in order. Put each caption directly below its figure.`,
+      `the ${kind}s after it (${below.length}) do not match its captions (${captions.length}), which are assigned in order. Put each caption directly below its ${kind}.`,
       cell,
     );
   }
-  if (figures.length > 0 && (couldTakeCaption(before) || above.length >= captions.length)) {
+  if (couldTakeCaption(kind, before) || above.length >= captions.length) {
     warn(
-      'its caption is given to the next figure, because no figure is directly above it. If that is wrong, put each caption directly below its figure.',
+      `its caption is given to the next ${kind}, because no ${kind} is directly above it. If that is wrong, put each caption directly below its ${kind}.`,
       cell,
     );
   }
-  attachCaptions(figures, captions);
-  // Captions that end a text are part of it, and stay.
-  if (start === 0) blocks.splice(0, figures.length);
+  attachCaptions(below, captions);
+  // Captions that end a text announce its figures, and stay. A table's would appear twice in a row.
+  if (start === 0 || kind === 'table') removeCaptions(blocks, captions.slice(0, below.length));
 }
 
-/** The captions that open a cell belong, in order, to the last figures of the cell before it. */
-function takeLeadingCaptions({ blocks }: Section, next: Section, warn: WarnInCell): void {
+/**
+ * The uncaptioned subjects that the code cells show, up to a heading or a caption, and the tables that begin the first cell.
+ *
+ * @param isInDoubt whether the captions may be for something above them that is no subject
+ */
+function listSubjectsBelow(
+  kind: Kind,
+  sections: readonly Section[],
+  wanted: number,
+  isInDoubt: boolean,
+): PlacedSubject[] {
+  const subjects: PlacedSubject[] = [];
+  for (const [distance, { cell, blocks }] of sections.entries()) {
+    if (cell.type === 'code') {
+      if (subjects.length < wanted) subjects.push(...listUncaptioned(kind, blocks));
+      continue;
+    }
+    // The caption is probably for what is above it if the next subject has one below it.
+    if (isInDoubt && isCaption(kind, blocks[0])) return [];
+    if (kind === 'table' && distance === 0)
+      subjects.push(...listUncaptioned(kind, blocks, blocks.slice(0, 1)));
+    const endsTopic = blocks.some((block) => block.type === 'heading' || isCaption(kind, block));
+    if (endsTopic || subjects.length >= wanted) break;
+  }
+  return subjects;
+}
+
+/** The captions that open a cell belong, in order, to the last subjects of the cell before it. Returns whether any did. */
+function takeLeadingCaptions(kind: Kind, { blocks }: Section, next: Section, warn: WarnInCell): boolean {
   let count = 0;
-  while (isCaption(next.blocks[count])) count++;
-  if (count === 0) return;
-  const figures = blocks.filter(isUncaptioned);
-  const following = next.blocks[count];
-  if (figures.length >= count && following && isUncaptioned(following)) {
+  while (isAnyCaption(next.blocks[count])) count++;
+  const captions = next.blocks.slice(0, count).filter((block) => isCaption(kind, block));
+  if (captions.length === 0) return false;
+  const subjects = listUncaptioned(kind, blocks).slice(-captions.length);
+  if (kind === 'figure' && subjects.length === captions.length && isUncaptioned(kind, next.blocks[count])) {
     warn(
       'its caption is given to the figure above it, not to the image below it. If that is wrong, put each caption directly below its figure.',
       next.cell,
     );
   }
-  for (const figure of figures.slice(-count)) {
-    const caption = next.blocks.shift();
-    if (isCaption(caption)) blocks[blocks.indexOf(figure)] = { ...figure, caption: caption.content };
-  }
+  attachCaptions(subjects, captions);
+  removeCaptions(next.blocks, captions.slice(0, subjects.length));
+  return subjects.length > 0;
 }

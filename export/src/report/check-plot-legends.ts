@@ -1,5 +1,5 @@
 /** Warns about the legends in a report that hide something, as saving the figure does, or that cannot be checked. */
-import { findFigureNumber } from './captions.js';
+import { findNumber } from './caption-labels.js';
 import { isPlot, type Plot } from './convert-outputs.js';
 import type { Block, Warn } from './document-model.js';
 import { asObject, type JsonObject } from './parse-notebook.js';
@@ -39,7 +39,7 @@ const mayCoverContent = (layout: JsonObject): boolean =>
     .some(({ y, yanchor, orientation }) => !(orientation === 'h' && yanchor === 'bottom' && Number(y) >= 1));
 
 function describeUnchecked({ caption }: Plot, reason: string): string {
-  const number = findFigureNumber(caption);
+  const number = findNumber('figure', caption);
   const name = number === undefined ? 'its plot' : `Figure ${number}`;
   return (
     `the legend of ${name} was not checked, because the plot could not be drawn again (${reason}). ` +

@@ -1,7 +1,14 @@
 /** Chooses the printable form of each output of a code cell. */
 
 import stripAnsi from 'strip-ansi';
-import { type Block, createNote, createParagraph, createText, type Figure } from './document-model.js';
+import {
+  type Block,
+  createNote,
+  createParagraph,
+  createText,
+  type Figure,
+  toPlainText,
+} from './document-model.js';
 import { formatOutput } from './format-output.js';
 import { convertHtml, convertLatex, convertMarkdown } from './from-html.js';
 import { findImageType, loadImage } from './images.js';
@@ -9,6 +16,8 @@ import { asArray, asObject, asText, type Cell, type CellContext, type JsonObject
 
 const PLOTLY = 'application/vnd.plotly.v1+json';
 const WIDGET = 'application/vnd.jupyter.widget-view+json';
+/** How the library's HTML outputs begin. */
+const LIBRARY_HTML = '<div class="tex2jax_ignore mathjax_ignore">';
 
 /** A figure of the library, with the `layout.meta` that holds its name and provenance. */
 export interface Plot extends Figure {
@@ -34,6 +43,26 @@ export async function convertOutputs(context: CellContext): Promise<Block[]> {
     else if (!isSavedPath(output, context.cell)) blocks.push(await convertBundle(output, context));
   }
   return blocks.flat();
+}
+
+/** Says so if a cell's outputs print a warning, and names the tag that leaves it out. */
+export function announceWarnings(context: CellContext): void {
+  const outputs = mergeStreams(context.cell.outputs);
+  const isPrinted = (text: unknown): boolean =>
+    formatOutput(asText(text), { ...context, warn: () => {} }, { isError: true }).length > 0;
+  // The result of a search repeats its warning, where `remove-stderr` does not reach it.
+  const isInResult = outputs
+    .map(({ data }) => asText(asObject(data)['text/html']))
+    .some((html) => html.startsWith(LIBRARY_HTML) && html.includes('\nWarning: '));
+  if (isInResult) {
+    context.warn(
+      'its result has a warning, which appears in the report. Act on it, or leave out all its outputs by giving the cell the tag remove-output.',
+    );
+  } else if (outputs.some(({ name, text }) => name === 'stderr' && isPrinted(text))) {
+    context.warn(
+      'it printed a warning, which appears in the report. Act on it, or leave it out by giving the cell the tag remove-stderr.',
+    );
+  }
 }
 
 const SAVED_EXTENSION = /\.(svg|png|pdf|html|json|csv|md|tex|docx)$/i;
@@ -75,6 +104,20 @@ function convertError({ ename, evalue, traceback }: JsonObject, context: CellCon
   return formatOutput(hasMessage ? trace : `${asText(ename)}: ${asText(evalue)}\n${trace}`, context, {
     isError: true,
   });
+}
+
+/**
+ * Joins a table of the library with the blocks below it. `table` writes up to three notes: how many rows it omits, its
+ * built-in caption, and the meaning of the mark †.
+ */
+function joinNotes([table, ...notes]: readonly Block[], html: string): Block[] {
+  if (table?.type !== 'table') return table ? [table, ...notes] : [];
+  const texts = notes.map((note) => (note.type === 'paragraph' ? toPlainText(note.content) : ''));
+  const at = html.includes('</table><p style="white-space:pre-wrap">')
+    ? texts.findIndex((text) => /^[^…†]/.test(text))
+    : -1;
+  const sequel = [...table.sequel, ...notes.filter((_, index) => index !== at)];
+  return [{ ...table, sequel, ...(at >= 0 && { builtInCaption: texts[at] as string }) }];
 }
 
 async function convertBundle(output: JsonObject, context: CellContext): Promise<Block[]> {
@@ -127,6 +170,7 @@ async function convertBundle(output: JsonObject, context: CellContext): Promise<
     return [createParagraph(createNote(`Interactive output with no saved picture. ${plain}`.trim()))];
   if (html) {
     const blocks = await convertHtml(html, context);
+    if (html.startsWith(`${LIBRARY_HTML}<table`)) return joinNotes(blocks, html);
     // HTML that shows nothing is either hidden, or waits for a script to fill it.
     if (blocks.length > 0 || !/<script/i.test(html)) return blocks;
   }

@@ -177,12 +177,16 @@ function writeBlock(block: Block, context: Context): (Paragraph | WordTable)[] {
     }
     case 'rule':
       return [new Paragraph({ thematicBreak: true })];
-    case 'table':
-      // Word merges tables that have no paragraph between them.
+    case 'table': {
+      const format = { style: 'Caption', keepNext: true, spacing: { before: 120, after: 80 } };
       return [
+        ...(block.caption.length > 0 ? [writeParagraph(block.caption, context, format)] : []),
         writeTable(block, context),
+        // Word merges tables that have no paragraph between them.
         new Paragraph({ spacing: { after: 0, line: 160, lineRule: 'exact' } }),
+        ...writeBlocks(block.sequel, context),
       ];
+    }
     case 'figure': {
       const caption =
         block.caption.length > 0 ? [writeParagraph(block.caption, context, { style: 'Caption' })] : [];

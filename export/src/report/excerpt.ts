@@ -1,8 +1,8 @@
 /** Some cells of an untrusted notebook as HTML, for a page that shows the work of many students. */
 import { checkNode } from '../node-version.js';
 import { convertCell } from './build-document.js';
+import { addBuiltInCaption } from './caption-numbers.js';
 import { moveCaptions, type Section } from './captions.js';
-import { isPlot } from './convert-outputs.js';
 import {
   type Block,
   cleanText,
@@ -14,7 +14,7 @@ import {
 import { writeBlocks, writeInlines } from './html.js';
 import { extractEquations, PLACEHOLDER } from './math/find-equations.js';
 import { parseEquation } from './math/parse-equation.js';
-import { asText, type Cell, parseNotebook } from './parse-notebook.js';
+import { type Cell, parseNotebook } from './parse-notebook.js';
 
 /** The style sheet of an excerpt. A page nests it in the rule for the excerpt's container. */
 export { STYLE } from './html.js';
@@ -45,7 +45,7 @@ export function renderExcerpt(
     return writeBlocks(
       sections
         .flatMap(({ blocks }) => blocks)
-        .map(addStoredCaption)
+        .map(addBuiltInCaption)
         .map(unfold),
     );
   });
@@ -63,11 +63,6 @@ export function typesetText(source: string): string {
       i % 2 === 0 ? createText(part) : parseEquation(equations[Number(part)] ?? '', context),
     ),
   );
-}
-
-function addStoredCaption(block: Block): Block {
-  if (!isPlot(block) || block.caption.length > 0 || !block.meta.caption) return block;
-  return { ...block, caption: [createText(asText(block.meta.caption))] };
 }
 
 /** Shows a folded text below its label, which may be a part of the answer. */

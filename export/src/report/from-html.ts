@@ -1,5 +1,6 @@
 /** Converts HTML, from an output or from Markdown, to document blocks. Unknown elements contribute their text. */
 import type { Element, RootContent } from 'hast';
+import { emboldenLabel, isCaption } from './caption-labels.js';
 import {
   type Block,
   COLORS,
@@ -364,10 +365,17 @@ async function convertTable(table: Element, context: Context): Promise<Block[]> 
     context,
   );
   const sources = getAttribute(table, 'dataQlSources');
-  const parts = layOutTable(rows, hasHeader, { split: !context.web });
-  const blocks = [...caption, ...parts.map((part, i) => (i === 0 && sources ? { ...part, sources } : part))];
+  const laidOut = layOutTable(rows, hasHeader, { split: !context.web });
+  if (!laidOut) return caption;
   const omitted = all.length - rows.length;
-  if (omitted === 0) return blocks;
-  context.warn(`the last ${omitted} rows of a long table are left out. Save the table as CSV to keep them.`);
-  return [...blocks, createParagraph(createNote(`${omitted} more rows left out`))];
+  if (omitted > 0)
+    context.warn(
+      `the last ${omitted} rows of a long table are left out. Save the table as CSV to keep them.`,
+    );
+  const notes = omitted > 0 ? [createParagraph(createNote(`${omitted} more rows left out`))] : [];
+  const block = { ...laidOut, ...(sources && { sources }), sequel: [...laidOut.sequel, ...notes] };
+  const [title] = caption;
+  return caption.length === 1 && isCaption('table', title)
+    ? [{ ...block, caption: emboldenLabel(title.content) }]
+    : [...caption, block];
 }

@@ -50,6 +50,9 @@ pre.output { padding-block: 0 }
 blockquote { margin: .8em 0; padding: 0 8pt; border-left: 3pt solid }
 figure { margin: 1em 0; text-align: center; break-inside: avoid }
 figcaption { width: fit-content; margin: .3em auto; font-size: 9.5pt; text-align: start }
+figure.table { break-inside: auto }
+figure.table > figcaption { break-inside: avoid; break-after: avoid }
+figure.table > table { margin-top: 0 }
 img { max-width: 100% }
 table { margin: 1em auto; border-collapse: collapse; border-block: .7pt solid; font-size: 9pt }
 th, td { box-sizing: border-box; padding: 2pt 4pt; border-bottom: .4pt solid ${COLORS.rule}; vertical-align: top; overflow-wrap: anywhere }
@@ -106,15 +109,21 @@ function writeBlock(block: Block): string {
       return `<blockquote style="border-color:${block.color}">${writeBlocks(block.blocks)}</blockquote>`;
     case 'rule':
       return '<hr>';
-    case 'table':
-      return writeTable(block);
-    case 'figure': {
-      const caption =
-        block.caption.length > 0 ? `<figcaption>${writeInlines(block.caption)}</figcaption>` : '';
-      return `<figure>${writeImage(block.image)}${caption}</figure>`;
+    case 'table': {
+      // A `caption` element would be as narrow as its table.
+      const caption = writeCaption(block.caption);
+      const table = writeTable(block);
+      return (
+        (caption ? `<figure class="table">${caption}${table}</figure>` : table) + writeBlocks(block.sequel)
+      );
     }
+    case 'figure':
+      return `<figure>${writeImage(block.image)}${writeCaption(block.caption)}</figure>`;
   }
 }
+
+const writeCaption = (caption: readonly Inline[]): string =>
+  caption.length > 0 ? `<figcaption>${writeInlines(caption)}</figcaption>` : '';
 
 function writeTable({ rows, hasHeader, widths }: Table): string {
   const lines = rows.map((row, index) => {

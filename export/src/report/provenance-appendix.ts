@@ -1,4 +1,4 @@
-import { findFigureNumber } from './captions.js';
+import { findNumber } from './caption-labels.js';
 import { isPlot } from './convert-outputs.js';
 import { type Block, createParagraph, createText, type Table, toPlainText } from './document-model.js';
 import { asArray, asObject, asText, type JsonObject } from './parse-notebook.js';
@@ -11,7 +11,7 @@ export function createAppendix(blocks: readonly Block[], version: string | undef
   const descriptions: string[][] = [];
   const versions = new Set<string>();
   for (const { caption, meta } of blocks.filter(isPlot)) {
-    const number = findFigureNumber(caption) ?? '';
+    const number = findNumber('figure', caption) ?? '';
     const provenance = asObject(meta.provenance);
     const sources = asArray(provenance.sources).map(asObject);
     if (provenance.version) versions.add(asText(provenance.version));
@@ -31,22 +31,20 @@ export function createAppendix(blocks: readonly Block[], version: string | undef
     ...(rows.length > 0 ? createTable([['Figure', ...HEADINGS], ...rows]) : []),
     ...(unrecorded.length > 0 ? [createParagraph(createText(missing))] : []),
     ...(descriptions.length > 0 ? createTable([['Figure', 'Stored description'], ...descriptions]) : []),
-    ...(tables.length > 0
-      ? [createParagraph(createText(TABLES)), ...createTable([['Columns', ...HEADINGS], ...tables])]
-      : []),
+    ...(tables.length > 0 ? createTable([['Table', ...HEADINGS], ...tables]) : []),
   ];
 }
 
 const HEADINGS = ['System', 'Parameters', 'Seed', 'Trials'];
-const TABLES = 'Tables of simulated results, in the order in which they appear:';
 
-/** Tables have no numbers, so each is named by its columns. */
-function listTableSources({ rows: [header = []], sources }: Table): string[][] {
-  const name = header
+/** A table without a number is named by its columns. */
+function listTableSources({ rows: [header = []], caption, sources }: Table): string[][] {
+  const columns = header
     .flatMap(({ blocks }) =>
       blocks.flatMap((block) => (block.type === 'paragraph' ? toPlainText(block.content) : [])),
     )
     .join(', ');
+  const name = findNumber('table', caption) ?? columns;
   try {
     return asArray(JSON.parse(sources ?? '[]')).map((source) => formatSource(name, asObject(source)));
   } catch {

@@ -20,7 +20,7 @@ export const MAX_WORD_LENGTH = 24;
 
 /** A table of plain text whose first row is the header. */
 export function createTable(rows: readonly (readonly string[])[]): Block[] {
-  return layOutTable(
+  const table = layOutTable(
     rows.map((row, index) =>
       row.map((text) => ({
         blocks: [createParagraph(createText(text, { bold: index === 0 }))],
@@ -31,14 +31,18 @@ export function createTable(rows: readonly (readonly string[])[]): Block[] {
     ),
     true,
   );
+  return table ? [table] : [];
 }
 
-/** A table that is too wide continues below itself, with the columns repeated that tell its rows apart. */
+/**
+ * A table that is too wide continues in its sequel, with the columns repeated that tell its rows apart. Undefined if it
+ * has no cells.
+ */
 export function layOutTable(
   unplaced: readonly (readonly UnplacedCell[])[],
   hasHeader: boolean,
   { split = true } = {},
-): Block[] {
+): Table | undefined {
   const rows = placeCells(unplaced);
   const columns: { index: number; min: number; max: number }[] = [];
   for (const { blocks, column, colSpan } of rows.flat()) {
@@ -54,7 +58,7 @@ export function layOutTable(
       };
     }
   }
-  if (columns.length === 0) return [];
+  if (columns.length === 0) return undefined;
   const keys = columns.slice(
     0,
     countKeyColumns(
@@ -75,14 +79,16 @@ export function layOutTable(
     }
     current.push(column);
   }
-  return groups.flatMap((group, part) => {
+  const [first, ...further] = groups.map((group): Table => {
     const needed = sum(group.map(({ min }) => min));
     const share = Math.min(
       1,
       Math.max(0, TEXT_WIDTH - needed) / (sum(group.map(({ max }) => max)) - needed || 1),
     );
-    const table: Table = {
+    return {
       type: 'table',
+      caption: [],
+      sequel: [],
       hasHeader: hasHeader && rows[0]?.every(({ rowSpan }) => rowSpan === 1) === true,
       widths: group.map(({ min, max }) => min * Math.min(1, TEXT_WIDTH / needed) + (max - min) * share),
       rows: rows.map((row) =>
@@ -94,8 +100,8 @@ export function layOutTable(
         }),
       ),
     };
-    return part === 0 ? [table] : [createParagraph(TABLE_CONTINUED), table];
   });
+  return first && { ...first, sequel: further.flatMap((part) => [createParagraph(TABLE_CONTINUED), part]) };
 }
 
 /** Counts the first columns that together tell the rows apart. If they need most of the page, only the first counts. */

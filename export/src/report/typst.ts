@@ -52,12 +52,17 @@ export function writeTypst(
   return `#report(${settings.join(',')},${writeBlocks(blocks, context)})`;
 }
 
-function writeBlocks(blocks: readonly Block[], context: Context): string {
+function writeBlocks(given: readonly Block[], context: Context): string {
+  const blocks = given.flatMap((block) => (block.type === 'table' ? [block, ...block.sequel] : block));
   const codes = blocks.map((block, i) => {
     const code = writeBlock(block, context);
     const next = blocks[i + 1];
-    // A table stays on the page of the note below it, unless that introduces the next one.
-    const hasNote = block.type === 'table' && next?.type === 'paragraph' && !isContinuation(next.content);
+    // A table stays on the page of its note, unless that introduces the next one.
+    const hasNote =
+      block.type === 'table' &&
+      next?.type === 'paragraph' &&
+      !given.includes(next) &&
+      !isContinuation(next.content);
     const isSticky = hasNote || (block.type === 'paragraph' && isContinuation(block.content));
     return isSticky ? `block(width:100%,sticky:true,${code})` : code;
   });
@@ -88,9 +93,12 @@ function writeBlock(block: Block, context: Context): string {
     case 'table':
       return writeTable(block, context);
     case 'figure':
-      return `captioned(${writeInlines([block.image], context)},${block.caption.length > 0 ? writeDirected(block.caption, context) : 'none'})`;
+      return `captioned(${writeInlines([block.image], context)},${writeCaption(block.caption, context)})`;
   }
 }
+
+const writeCaption = (caption: readonly Inline[], context: Context): string =>
+  caption.length > 0 ? writeDirected(caption, context) : 'none';
 
 function writeTable(table: Table, context: Context): string {
   const widths = table.widths.map(
@@ -103,7 +111,7 @@ function writeTable(table: Table, context: Context): string {
     });
     return y === 0 && table.hasHeader ? `table.header(${cells.join('')}),` : cells.join('');
   });
-  return `data-table(columns:(${widths.map((width) => `${width.toFixed(1)}pt,`).join('')}),${rows.join('')})`;
+  return `data-table(${writeCaption(table.caption, context)},columns:(${widths.map((width) => `${width.toFixed(1)}pt,`).join('')}),${rows.join('')})`;
 }
 
 /** A paragraph that runs in the direction of its first letter. */

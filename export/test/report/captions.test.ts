@@ -78,3 +78,11 @@ it.each([
 ])('warns about a caption %s', async (_, cells, warning) => {
   expect((await openReport(cells)).warnings).toEqual([expect.stringMatching(warning)]);
 });
+
+it.each(['Figure 7.', 'Fig. 7:', 'Figure 7'])(
+  'sets the plain label %j in bold, as a built-in one is',
+  async (label) => {
+    const { source } = await openReport([drawn, markdown(`${label} Rates`)]);
+    expect(source).toContain(`<figcaption><strong>${label}</strong> Rates</figcaption>`);
+  },
+);

@@ -124,11 +124,7 @@ it('lists the seed of each table of simulated results in the appendix', async ()
   const damaged = display({ 'text/html': '<table data-ql-sources="{"><tr><td>1</table>' });
   const { texts } = await openReport([code('', ...outputs, damaged)]);
   const cells = texts('td').slice(-15);
-  expect(cells.slice(0, 3)).toEqual([
-    expect.stringMatching(/^Lost.*, Decided/),
-    '"A" <b> $&',
-    expect.stringContaining('loss = 0, 0.2'),
-  ]);
+  expect(cells.slice(0, 3)).toEqual(['1', '"A" <b> $&', expect.stringContaining('loss = 0, 0.2')]);
   expect([3, 8, 13].map((at) => cells.slice(at, at + 2))).toEqual([
     ['71', '20'],
     ['72', '30'],

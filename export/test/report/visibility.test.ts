@@ -22,12 +22,14 @@ it.each([
   ['remove_cell', []],
   ['remove-input', ['printed', 'logged']],
   ['remove-output', ['source']],
+  ['remove-stdout', ['source', 'logged']],
   ['remove-stderr', ['source', 'printed']],
   ['hide-input', ['source', 'printed', 'logged']],
-])('a report of a cell tagged %s contains only the parts %j', async (tag, expected) => {
+])('a report of a cell tagged %s contains only the parts %j', async (tag, expected: string[]) => {
   const cell = code('source', stream('printed'), { ...stream('logged'), name: 'stderr' });
   const { texts, warnings } = await openReport([withMetadata(cell, { tags: [tag] })]);
-  expect([texts('pre'), warnings]).toEqual([expected, []]);
+  expect(texts('pre')).toEqual(expected);
+  expect(warnings).toEqual(expected.includes('logged') ? [expect.stringContaining('printed a warning')] : []);
 });
 
 it('a report omits collapsed text and outputs with a warning, but an answers-only report keeps them', async () => {

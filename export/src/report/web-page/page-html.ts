@@ -1,7 +1,7 @@
 /** Writes blocks as HTML for a page whose style sheet chooses the sizes and adapts the colours to its theme. */
 import { imageSize } from 'image-size';
 import { describeStep, findSlider } from '../../live-figure.js';
-import { findFigureNumber } from '../captions.js';
+import { findNumber } from '../caption-labels.js';
 import { isPlot, isWidget } from '../convert-outputs.js';
 import {
   type Block,
@@ -110,7 +110,7 @@ function takeId(wanted: string, { ids }: Context): string {
 function writeFigure(figure: Figure, context: Context): string {
   const { image, caption } = figure;
   const slider = isPlot(figure) ? writeStepSlider(figure.specification, context) : '';
-  const number = findFigureNumber(caption);
+  const number = findNumber('figure', caption);
   const id = number ? ` id="${takeId(`figure-${number.replaceAll('.', '-')}`, context)}"` : '';
   const text = caption.length > 0 ? `<figcaption>${writeInlines(caption, context)}</figcaption>` : '';
   const scale = image.format === 'svg' ? ` style="--unit:${measureLabelUnit(image)}px"` : '';
@@ -141,7 +141,7 @@ function writeStepSlider(specification: JsonObject, { saveFile }: Context): stri
   return `<div class="steps"><label>Step through ${input}</label><output aria-live="off"></output></div>`;
 }
 
-function writeTable({ rows, hasHeader }: Table, context: Context): string {
+function writeTable({ rows, hasHeader, caption, builtInCaption, sequel }: Table, context: Context): string {
   const lines = rows.map((row, index) => {
     const tag = hasHeader && index === 0 ? 'th' : 'td';
     const cells = row.map(
@@ -151,7 +151,12 @@ function writeTable({ rows, hasHeader }: Table, context: Context): string {
     return `<tr>${cells.join(' ')}</tr>`;
   });
   const header = hasHeader ? `<thead>${lines.shift()}</thead>` : '';
-  return `<table tabindex="0">${header}<tbody>${lines.join('\n')}</tbody></table>`;
+  const table = `<table tabindex="0">${header}<tbody>${lines.join('\n')}</tbody></table>`;
+  const text = caption.length > 0 ? writeInlines(caption, context) : escapeHtml(builtInCaption ?? '');
+  return (
+    (text ? `<figure><figcaption>${text}</figcaption>${table}</figure>` : table) +
+    writeBlocks(sequel, context)
+  );
 }
 
 function writeInlines(content: readonly Inline[], context: Context): string {

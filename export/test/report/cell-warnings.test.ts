@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { explore, termination, twoGenerals } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
+import { attachDisplay } from '../../../src/util/result-display.js';
+import { renderExcerpt } from '../../src/report/excerpt.js';
+import { code, display, markdown, openReport, stream } from './notebooks.js';
+
+const stderr = (text: string) => ({ ...stream(text), name: 'stderr' });
+const warning = stderr('Warning: it is doubtful.\n');
+const searched = explore(twoGenerals({ messages: 2 }), { faults: { lose: 0 }, properties: [termination] });
+const doubted = attachDisplay('explore', { ...searched, warning: 'it is doubtful.' }, {});
+const result = display(await Reflect.get(doubted, displaySymbol).call(doubted));
+
+it.each([
+  ['of the library', [warning]],
+  ['of console.warn', [stream('42\n'), stderr('doubtful\n'), display({})]],
+  ['with colour codes', [stderr('\x1b[33mWarning:\x1b[39m doubtful\n')]],
+  ['of a line that the kernel supplied', [stderr('From line 2 of cell 1:\nWarning: doubtful\n')]],
+  ['in several pieces', [stderr('Warn'), stderr('ing: doubtful\n'), stream('42\n'), warning]],
+  ['that a result repeats', [warning, result]],
+  ['that only a result shows', [result]],
+])('a report announces a warning %s once, and names a tag that leaves it out', async (_, outputs) => {
+  for (const options of [{}, { code: false }, { answers: true, handout: { cells: [markdown('Lab')] } }]) {
+    const cell = code('run()', ...outputs);
+    const before = await openReport([markdown('Lab'), cell], options);
+    expect(before.text).toContain('doubtful');
+    expect(before.warnings).toEqual([
+      expect.stringMatching(/^cell 2: .*warning, which appears in the report/),
+    ]);
+    const tags = before.warnings[0]?.match(/remove-\w+/);
+    const after = await openReport([markdown('Lab'), { ...cell, metadata: { tags } }], options);
+    expect(after.text).not.toContain('doubtful');
+    expect(after.warnings).toEqual([]);
+  }
+});
+
+it.each([
+  ['blank', stderr(' \n')],
+  ['erased', stderr('50%\r\x1b[2K')],
+  ['ordinary output', stream('Warning: a word.\n')],
+])('a report does not announce text that is %s', async (_, output) => {
+  expect((await openReport([code('run()', output)])).warnings).toEqual([]);
+});
+
+it('a report announces a collapsed warning only if it prints it', async () => {
+  const cells = [
+    markdown('Lab'),
+    { ...code('run()', warning), metadata: { jupyter: { outputs_hidden: true } } },
+  ];
+  expect((await openReport(cells)).warnings).toEqual([expect.stringContaining('collapsed')]);
+  const { warnings } = await openReport(cells, { answers: true, handout: { cells: cells.slice(0, 1) } });
+  expect(warnings).toEqual([expect.stringContaining('printed a warning')]);
+});
+
+it('an answers-only report does not announce the warning of a cell that it leaves out', async () => {
+  const cells = [code('run()', warning)];
+  const { text, warnings } = await openReport([...cells, markdown('Mine.')], {
+    answers: true,
+    handout: { cells },
+  });
+  expect([text.includes('doubtful'), warnings]).toEqual([false, []]);
+});
+
+it("a teacher's card shows a warning without advice for the student", async () => {
+  const { content, warnings } = await renderExcerpt([code('run()', warning)]);
+  expect([content.includes('doubtful'), warnings]).toEqual([true, []]);
+});
