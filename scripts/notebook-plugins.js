@@ -1,5 +1,6 @@
 /** JupyterLab plugins for `npm start` and the site. They run as they are, without a build. */
 import { createAnswerPlugin } from './answer-plugin.js';
+import { createExportPlugin } from './export-plugin.js';
 import { createFigurePlugin } from './figure-plugin.js';
 import { createOutdatedPlugin } from './outdated-plugin.js';
 
@@ -72,6 +73,7 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
         document.head.append(Object.assign(document.createElement('style'), { textContent: css }));
       },
     },
+    await createExportPlugin(name, getSharedModule),
     createAnswerPlugin(name),
     await createOutdatedPlugin(name, getSharedModule),
     await createFigurePlugin(name, getSharedModule, locateFace),

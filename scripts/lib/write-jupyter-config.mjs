@@ -112,6 +112,7 @@ function listExtensionFiles(share) {
   // The modules keep their relative paths, so that they can import each other.
   const paths = [
     'notebook-plugins.js',
+    'export-plugin.js',
     'figure-plugin.js',
     'figure-font.js',
     'fit-figures.js',

@@ -4,7 +4,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { join } from 'node:path';
 import { gunzipSync, strFromU8, unzipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
@@ -451,6 +451,67 @@ test("a student's widget state is saved, and the export menu includes it in repo
   const tab = page.context().pages().at(-1) as Page;
   expect(await tab.locator('li').textContent()).toMatch(/cell 4.*nosuchcommand/i);
   await tab.close();
+});
+
+describe('in a browser that, like WebKit, blocks a tab that is opened after a save, until the next click or key', () => {
+  let page: Page;
+  const findOffer = () => page.getByRole('dialog', { name: /Export blocked.ipynb.*blocked the tab/ });
+  const edit = (source: string) =>
+    page.evaluate(
+      `jupyterapp.shell.currentWidget.model.cells.get(0).sharedModel.setSource(${JSON.stringify(source)})`,
+    );
+
+  beforeAll(async () => {
+    page = await lab.open(writeNotebook(folder, 'blocked.ipynb', ['1']), { kernel: 'shared' });
+    await page.evaluate(`{
+      const { open } = (window.unrestricted = { open: window.open });
+      let hasGesture = false;
+      for (const type of ['mouseup', 'keydown']) addEventListener(type, () => (hasGesture = true), true);
+      jupyterapp.shell.currentWidget.context.saveState.connect(() => (hasGesture = false));
+      window.open = (...args) => (hasGesture ? open(...args) : null);
+    }`);
+  });
+  afterAll(() => page.evaluate('void Object.assign(window, unrestricted)'));
+
+  test('an export after an edit offers a button that has the focus, and a saved notebook needs none', async () => {
+    await edit('const edited = 2;');
+    const exported = exportAs(page, 'Executable Script');
+    await findOffer().locator('button:focus', { hasText: 'Export' }).waitFor();
+    await page.keyboard.press('Enter');
+    expect(String((await exported).bytes)).toContain('const edited = 2;');
+
+    expect(String((await exportAs(page, 'Executable Script')).bytes)).toContain('const edited = 2;');
+    expect(await findOffer().count()).toBe(0);
+  });
+
+  test('the offer stays after a click beside it, until it is declined', async () => {
+    await edit('const edited = 3;');
+    await (await openExportMenu(page)).getByText('PDF', { exact: true }).click();
+    await findOffer().waitFor();
+    await page.mouse.click(5, 500);
+    await findOffer().getByRole('button', { name: 'Cancel' }).click();
+    await findOffer().waitFor({ state: 'detached' });
+  });
+
+  test("the button's tab has the export's options and warnings, and no access to JupyterLab", async () => {
+    const output = {
+      output_type: 'display_data',
+      metadata: {},
+      data: { 'text/markdown': '$\\nosuchcommand$' },
+    };
+    await page.evaluate(
+      `jupyterapp.shell.currentWidget.model.cells.get(0).outputs.fromJSON([${JSON.stringify(output)}])`,
+    );
+    await edit('const edited = 4;');
+    const exported = exportAs(page, 'HTML');
+    await findOffer().getByRole('button', { name: 'Export' }).click();
+    expect((await exported).name).toBe('blocked.html');
+    const tab = page.context().pages().at(-1) as Page;
+    expect(await tab.locator('li').textContent()).toMatch(/cell 1.*nosuchcommand/i);
+    expect(new URL(tab.url()).searchParams.get('sanitize_html')).toBe('true');
+    expect(await tab.evaluate('window.opener')).toBeNull();
+    await tab.close();
+  });
 });
 
 test("an error in a widget's module is shown in its output area", async () => {
