@@ -1,6 +1,5 @@
 /* The option `level` of line charts: a horizontal line, and where each curve crosses it. */
 
-import { isEstimate, normalQuantile, rulesOut, wilson } from '../../stats/confidence-interval.js';
 import {
   estimateCrossings,
   type GridPoint,
@@ -21,6 +20,7 @@ import {
   toAxisUnits,
   toPercent,
 } from '../core/format-text.js';
+import { isConfirmed, widenInterval } from './check-formula.js';
 import { warnOfFraction } from './check-units.js';
 import {
   type DataPoint,
@@ -187,26 +187,9 @@ function checkLevel(level: number, { lines, shares, failure }: Plotted): void {
 /** The number of points at which a formula is scanned for crossings. */
 const SCAN_POINTS = 101;
 
-/** The chance of rejecting a user's formula although it is right. */
-const FORMULA_RISK = 1e-4;
-
-function findPassages(
-  { label, namesProtocol = false, values, exact }: PlottedLine,
-  level: number,
-  { x, style }: Plotted,
-): Finding {
-  // A formula that misses the data must not stand in for them.
-  const isKnown =
-    exact !== undefined &&
-    values.every((value) => {
-      const y = exact.at(value.x);
-      if (exact.origin !== 'given') return Number.isFinite(y);
-      const risk = FORMULA_RISK / values.length;
-      if (isEstimate(value.interval)) return !rulesOut(value.interval, y, risk);
-      const { low, high } = widenInterval(value, () => risk);
-      const slack = 1e-9 * Math.max(1, Math.abs(value.y));
-      return y >= low - slack && y <= high + slack;
-    });
+function findPassages(line: PlottedLine, level: number, { x, style }: Plotted): Finding {
+  const { label, namesProtocol = false, values, exact } = line;
+  const isKnown = exact !== undefined && isConfirmed(line);
   const points = values
     .map((value): DataPoint => (isKnown ? { x: value.x, y: exact.at(value.x), interval: null } : value))
     .map((value) => ({
@@ -238,15 +221,6 @@ function findPassages(
   };
   // A rate is smooth in a probability, but may jump with a timeout or a number of nodes.
   return { ...finding, isExact: false, passages: estimateCrossings(points, level, isShare(x), interpolate) };
-}
-
-/** The interval of a value for a smaller chance of missing the truth. */
-function widenInterval({ y, interval }: DataPoint, reduce: (risk: number) => number): GridPoint['joint'] {
-  if (interval === null) return { low: y, high: y };
-  const confidence = 1 - reduce(1 - interval.confidence);
-  if (isEstimate(interval)) return wilson(interval.count, interval.trials, confidence);
-  const factor = normalQuantile(confidence) / normalQuantile(interval.confidence);
-  return { low: y - factor * (y - interval.low), high: y + factor * (interval.high - y) };
 }
 
 /** Tells the lines that cross the level once in one sentence, and then the others. Null for a single line. */

@@ -1,6 +1,7 @@
+import type { Parameters } from '../../../model/system.js';
 import { type Estimate, isEstimate } from '../../../stats/confidence-interval.js';
 import { distinct } from '../../../util/collections.js';
-import { quoteLabel } from '../../../util/format-text.js';
+import { formatList, quoteLabel } from '../../../util/format-text.js';
 import {
   formatNumeral,
   formatSetting,
@@ -149,6 +150,8 @@ export interface DataPoint extends Point {
   readonly setting?: string;
   readonly across?: ChartPoint['across'];
   readonly caveat?: string;
+  /** The settings at which it was measured, as far as they are known. */
+  readonly parameters?: Parameters;
 }
 
 /** The exact y along a line, in the units of the data. */
@@ -159,6 +162,8 @@ export interface Exact {
   readonly isContinuous: boolean;
   /** A given formula is the user's, and may be wrong. */
   readonly origin: 'protocol' | 'closed form' | 'given';
+  /** What a given formula receives, if that is more than x. */
+  readonly parameters?: Parameters | undefined;
 }
 
 /** A line in the units of the data. */
@@ -301,3 +306,9 @@ export const mentionLine = ({
   label,
   namesProtocol,
 }: Pick<PlottedLine, 'label' | 'namesProtocol'>): string => (namesProtocol ? quoteLabel(label) : label);
+
+/** Names several lines in a sentence. A label may have commas of its own. */
+export function listLabels(lines: readonly Pick<PlottedLine, 'label' | 'namesProtocol'>[]): string {
+  const labels = lines.map(mentionLine);
+  return labels.some((label) => label.includes(',')) ? labels.join('; ') : formatList(labels);
+}

@@ -247,7 +247,8 @@ function selectExact(
     const own = points.find((point) => readParameter(point, x) === value);
     return exactAt(own?.parameters ?? { ...points[0]?.parameters, [x]: value })[outcome] ?? Number.NaN;
   };
-  return { at, origin, isContinuous: between && (isShare(x) || (origin === 'given' && isFractional)) };
+  const isContinuous = between && (isShare(x) || (origin === 'given' && isFractional));
+  return { at, origin, isContinuous, parameters: origin === 'given' ? points[0]?.parameters : undefined };
 }
 
 /** Whether a recorded point has the parameters of a line, and lies within its x range. */

@@ -1,6 +1,7 @@
 /* Draws a table as a line chart. */
 
 import { findHiddenFailures, type UnprovenResult } from '../../../engines/results/unproven-results.js';
+import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
 import { isEstimate } from '../../../stats/confidence-interval.js';
@@ -17,6 +18,7 @@ import type { Style } from '../../core/options.js';
 import { describeRate, formatTitle, renameParameter } from '../axis-titles.js';
 import { recordOpening } from '../caption-opening.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
+import { findMissedLines, isConfirmed, reportMissedLines } from '../check-formula.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { drawPlainLevel, evaluateLevel } from '../level.js';
@@ -131,15 +133,17 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
     },
     style,
   );
-  const notice = formatFigureNotice([...unproven.values()].flat());
+  const missed = findMissedLines(plotted, chart.y);
+  const notice = reportMissedLines(missed, plotted) + formatFigureNotice([...unproven.values()].flat());
+  const unconfirmed = plotted.lines.filter((line) => !isConfirmed(line)).map(({ label }) => label);
   const empty = split.filter((line) => !lines.includes(line));
   const description = { table, lines, empty, chart, style, quantities: { x: table.xQuantity, y: yQuantity } };
   const opening = describeOpening(description);
   const feedback = guessed.answer === undefined ? '' : ` ${guessed.answer}${more}`;
   const parts = {
     name: options.name ?? table.name,
-    alt: formatAltText(description) + level.alt + notice,
-    caption: formatCaption(description, opening) + level.caption + notice,
+    alt: formatAltText(description, unconfirmed) + level.alt + notice,
+    caption: formatCaption(description, opening, missed.length > 0) + level.caption + notice,
     crossings: level.crossings,
     rows: table.rows,
     sources: table.sources,
@@ -175,11 +179,15 @@ function applyFormulas(lines: readonly Line[], { formulas = [], lineFormula }: T
   const quantities = distinct(lines.map(({ key }) => key[QUANTITY]));
   const applied = lines.map((line, i): Line => {
     const index = formulas.length > quantities.length ? i : quantities.indexOf(line.key[QUANTITY]);
-    const at = lineFormula && index === 0 ? lineFormula.bind(null, findCommonColumns(line)) : formulas[index];
+    const parameters = lineFormula && index === 0 ? findCommonColumns(line) : undefined;
+    const at = parameters ? lineFormula?.bind(null, parameters) : formulas[index];
     if (at) {
       // Without any value, the points are joined, which must not pass for a perfect match with the theory.
       const hasValue = line.entries.some(({ x }) => Number.isFinite(at(x)));
-      return { ...line, exact: hasValue ? { at, isContinuous: true, origin: 'given' } : undefined };
+      return {
+        ...line,
+        exact: hasValue ? { at, isContinuous: true, origin: 'given', parameters } : undefined,
+      };
     }
     // A closed form may cover only some outcomes or sizes.
     const known = line.entries.map(({ x }) => Number.isFinite(line.exact?.at(x)));
@@ -225,6 +233,7 @@ function readLine(
   const values = entries.map((entry) => ({
     ...readPoint(entry, failure),
     ...locatePoint(entry, table),
+    ...(exact && { parameters: listParameters(entry, table) }),
     ...(hasFewAttacks(entry.value) && { caveat: FEW_ATTACKS_KEY }),
     ...(unproven.has(entry) && { caveat: UNPROVEN_KEY }),
   }));
@@ -236,6 +245,13 @@ function readLine(
     exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact,
   };
 }
+
+const listParameters = ({ value, key, x }: Entry, table: Table): Parameters => ({
+  ...sampleOrigins.get(value as object)?.parameters,
+  ...table.fixed,
+  ...key,
+  [table.x]: x,
+});
 
 function readPoint({ x, value: given, interval, source, runs, isOwn }: Entry, failure: boolean): DataPoint {
   const value = failure ? complementValue(given) : given;
