@@ -13,6 +13,8 @@ export interface SampleOrigin {
   readonly parameters: Parameters;
   readonly seed: Seed;
   readonly trials: number;
+  /** Set if a stronger attack than that of the system's traitors may exist. */
+  readonly hasUnprovenTraitors?: boolean;
 }
 
 /** Keyed by the estimate or measure, because users copy those into rows of their own before plotting them. */
@@ -69,14 +71,12 @@ export function recordOrigin(
     readonly trials: number;
     readonly until?: number;
   },
-  { system, experiment, parameters, seed }: Omit<SampleOrigin, 'trials'>,
+  { parameters, ...rest }: Omit<SampleOrigin, 'trials'>,
 ): void {
   const { outcomes, measured, trials, until } = sample;
   const origin = {
-    system,
-    experiment,
+    ...rest,
     parameters: { ...parameters, ...(until !== undefined && { until }) },
-    seed,
     trials,
   };
   for (const result of [...Object.values(outcomes), ...Object.values(measured)])

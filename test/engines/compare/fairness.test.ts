@@ -41,6 +41,11 @@ const agreed = ({ nodes }: End) => {
 const broadcast = announce({ inputs: [1, null, null, null, null] });
 const five = { nodes: 5 };
 const OPTIONS = { trials: 30, plans: 2, limits: { steps: 500 } };
+const STATED_IN_OPENING = {
+  'numbers of nodes differ': '(5 nodes',
+  'faulty nodes differ': 'down (node 0 down at 1 ms)',
+  'networks differ': 'twice (10% duplication)',
+};
 
 test.each([
   [
@@ -112,7 +117,7 @@ test.each([
     { delay: [1, 2] },
     '“mine” has delays of 1 ms where its label says 2',
   ],
-])('one warning and the caption state a difference: %#', (protocols, grid, text) => {
+])('one warning states a difference, and the caption states it once: %#', (protocols, grid, text) => {
   const read = captureWarnings();
   const rows = compare(protocols, { ...grid, loss: [0, 0.2] }, OPTIONS);
   const warnings = read()
@@ -121,9 +126,10 @@ test.each([
   expect(warnings).toHaveLength(1);
   expect(warnings[0]).toContain(text);
   // The caption's other sentences already have each protocol's size and faults, and any random or worst inputs.
-  expect(lossCurve(rows, { exact: false }).caption).toContain(
-    text.replace(/((?:nodes|networks) differ) .*/, '$1.').replace(/(inputs differ \(mine: [^;]*);.*/, '$1)'),
-  );
+  const { caption } = lossCurve(rows, { exact: false });
+  const inOpening = Object.entries(STATED_IN_OPENING).find(([phrase]) => text.includes(phrase))?.[1];
+  expect(caption).toContain(inOpening ?? text.replace(/(inputs differ \(mine: [^;]*);.*/, '$1)'));
+  expect(caption.includes('Not like for like')).toBe(inOpening === undefined);
 });
 
 test.each([

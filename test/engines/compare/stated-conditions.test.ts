@@ -131,8 +131,9 @@ describe('a caption', () => {
     const No = system({ ...twoPhases, inputs: ['no', 'no', 'no'] });
     const rows = compare({ Yes: twoPhases, No }, LOSSES, { ...problem, values: 'fixed' });
     const { caption } = curve(rows, { x: 'loss', y });
-    for (const fact of [/the inputs differ/g, /all 'yes'/g, /all 'no'/g])
-      expect(caption.match(fact), caption).toHaveLength(1);
+    for (const fact of [/all 'yes'/g, /all 'no'/g]) expect(caption.match(fact), caption).toHaveLength(1);
+    // The caption of a cost has no other sentence on the inputs.
+    expect(caption.includes('the inputs differ')).toBe(y === 'messages');
   });
 
   test('of a table gives the sizes and faults of an unfair comparison', () => {
@@ -161,7 +162,7 @@ describe('a caption', () => {
     captureWarnings();
     const rows = compare({ A: paxosRound({ loss: 0.1 }), B: paxosRound({ loss: 0.3 }) }, {}, OPTIONS);
     const { caption } = curve(rows, { x: 'protocol', y: 'success' });
-    expect(caption).toContain('the networks differ');
+    expect(caption).not.toContain('like for like');
     expect(caption.match(/30% message loss/g)).toHaveLength(1);
   });
 

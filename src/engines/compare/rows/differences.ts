@@ -174,18 +174,21 @@ function describeUnequalFact(fact: keyof typeof PHRASES, group: readonly Describ
 
 function formatSides(fact: keyof typeof PHRASES, sides: readonly Side[]): string {
   const parts = sides.map(({ labels, value }) => `${formatList(labels)}: ${value}`);
-  return parts.length > 0 ? `${PHRASES[fact]} (${parts.join('; ')})` : PHRASES[fact];
+  return `${PHRASES[fact]} (${parts.join('; ')})`;
 }
 
-/** Removes from a difference's clause the values that the rest of a caption gives. */
+/**
+ * Removes from a difference's clause the values that the rest of a caption gives. Null if it gives them all: the reader then sees the
+ * difference, which is often the point of the experiment.
+ */
 export function omitStatedSides(
   difference: Difference,
   isStated: (fact: FactName, side: Side) => boolean,
-): Difference {
+): Difference | null {
   const { fact, sides } = difference;
   if (sides === undefined || fact === 'messages') return difference;
   const remaining = sides.filter((side) => !isStated(fact, side));
-  return { ...difference, text: formatSides(fact, remaining) };
+  return remaining.length > 0 ? { ...difference, text: formatSides(fact, remaining) } : null;
 }
 
 /** Unlike the other facts, this may also differ between the rows of one protocol, as when only a crash keeps it talking. */

@@ -26,6 +26,7 @@ import {
   listSystems,
 } from '../axis-titles.js';
 import { describeSystem, formatCutoffNote, formatTrials, formatWarning, listFixed } from '../captions.js';
+import { formatTraitorNote } from '../comparison/describe-method.js';
 import { complementEstimate, type Exact, nameFailure } from '../line-chart/series.js';
 import { addMessageMeasure, listPlottableMeasures } from '../message-measure.js';
 import { noteOmittedOutcomes } from '../omitted-outcomes.js';
@@ -341,7 +342,10 @@ function describeSweeps(
         ? {}
         : { [SWEEP]: first.label || first.sweep.name, ...listFixed(first.sweep) },
     subject: formatList(subjects),
-    remarks: formatCutoffNote(samples) + distinct(datasets.map(({ sweep }) => formatWarning(sweep))).join(''),
+    remarks:
+      formatCutoffNote(samples) +
+      formatTraitorNote(samples) +
+      distinct(datasets.map(({ sweep }) => formatWarning(sweep))).join(''),
   };
 }
 
