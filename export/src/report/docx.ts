@@ -18,7 +18,7 @@ import {
   COLORS,
   createText,
   type Inline,
-  isContinuation,
+  introducesNext,
   isRightToLeft,
   MARGIN,
   PAPERS,
@@ -156,7 +156,7 @@ function writeBlock(block: Block, context: Context): (Paragraph | WordTable)[] {
         return [writeParagraph(block.content, context, { alignment: 'center' })];
       }
       return [
-        writeParagraph(block.content, context, isContinuation(block.content) ? { keepNext: true } : {}),
+        writeParagraph(block.content, context, introducesNext(block.content) ? { keepNext: true } : {}),
       ];
     case 'heading':
       return [writeParagraph(block.content, context, { style: `Heading${block.level}` })];

@@ -8,6 +8,7 @@ import {
   createText,
   type Image,
   type Inline,
+  introducesNext,
   isRightToLeft,
   MARGIN,
   PAPERS,
@@ -93,7 +94,7 @@ export const writeBlocks = (blocks: readonly Block[]): string => blocks.map(writ
 function writeBlock(block: Block): string {
   switch (block.type) {
     case 'paragraph':
-      return `<p dir="auto">${writeInlines(block.content)}</p>`;
+      return `<p dir="auto"${introducesNext(block.content) ? ' style="break-after:avoid"' : ''}>${writeInlines(block.content)}</p>`;
     case 'heading':
       return `<h${block.level} dir="auto">${writeInlines(block.content)}</h${block.level}>`;
     case 'code':

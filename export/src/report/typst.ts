@@ -5,7 +5,7 @@ import {
   type Equation,
   type Image,
   type Inline,
-  isContinuation,
+  introducesNext,
   isRightToLeft,
   MARGIN,
   PAPERS,
@@ -62,8 +62,8 @@ function writeBlocks(given: readonly Block[], context: Context): string {
       block.type === 'table' &&
       next?.type === 'paragraph' &&
       !given.includes(next) &&
-      !isContinuation(next.content);
-    const isSticky = hasNote || (block.type === 'paragraph' && isContinuation(block.content));
+      !introducesNext(next.content);
+    const isSticky = hasNote || (block.type === 'paragraph' && introducesNext(block.content));
     return isSticky ? `block(width:100%,sticky:true,${code})` : code;
   });
   return concatenate(codes);
@@ -79,7 +79,7 @@ function writeBlock(block: Block, context: Context): string {
     case 'code':
     case 'output': {
       // The note stays with the header and the first row, even if there are rules around the header.
-      const sticky = block.lines.flatMap((line, i) => (isContinuation(line) ? [i, i + 1, i + 2, i + 3] : []));
+      const sticky = block.lines.flatMap((line, i) => (introducesNext(line) ? [i, i + 1, i + 2, i + 3] : []));
       return `listing(${block.type === 'code'},sticky:(${sticky.join(',')}),${block.lines.map((line) => (line.length > 0 ? writeInlines(line, context) : '[~]')).join(',')})`;
     }
     case 'list': {
