@@ -19,16 +19,25 @@ export const LEXICAL_KEYWORDS: ReadonlySet<string> = new Set(['this', 'arguments
 
 /** Finds the variables that an expression or statement uses but does not declare. */
 export function findFreeVariables(root: SyntaxNode): FreeVariables {
-  const { scopes, parents } = analyzeScopes(root);
-  const unresolved = new Set<unknown>(scopes.globalScope?.through.map(({ identifier }) => identifier));
+  const { identifiers, parents } = findFreeIdentifiers(root);
   const variables: FreeVariables = new Map();
   for (const node of parents.keys()) {
-    const name = unresolved.has(node) ? (node.name as string) : findKeyword(node);
+    const name = identifiers.has(node) ? (node.name as string) : findKeyword(node);
     if (name === undefined) continue;
     if ((name === 'this' || name === 'arguments') && hasOwnThis(node, parents)) continue;
     variables.set(name, [...(variables.get(name) ?? []), describeReference(node, parents)]);
   }
   return variables;
+}
+
+/** Finds the identifiers that refer to variables which a statement does not declare, with the parent of each of its nodes. */
+export function findFreeIdentifiers(root: SyntaxNode): {
+  readonly identifiers: ReadonlySet<SyntaxNode>;
+  readonly parents: Parents;
+} {
+  const { scopes, parents } = analyzeScopes(root);
+  const unresolved = scopes.globalScope?.through.map(({ identifier }) => identifier as unknown as SyntaxNode);
+  return { identifiers: new Set(unresolved), parents };
 }
 
 /** Lists the variables that a statement declares at the top level of a module. */

@@ -1,7 +1,7 @@
 /** Recognizes a pseudorandom generator by its source: it scrambles a variable outside itself, and stores the result there again. */
 import { findFreeVariables, mapParents, type Parents, type SyntaxNode } from './free-variables.js';
 
-/** The outer variables that a function assigns to, as paths such as `seed`, `exports.seed`, `state.0` and `this.state`. */
+/** The outer variables that a function assigns to, as paths such as `seed`, `__cells__.seed`, `state.0` and `this.state`. */
 export interface OuterWrites {
   /** Those whose next value comes from their last, in a function that scrambles them. */
   readonly generated: readonly string[];

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import { hideScopeName } from '../../kernel/src/compiler/scope-name.js';
 import { createScope } from '../../kernel/src/compiler/shared-scope.js';
+import { originalPosition } from '../../kernel/src/diagnostics/source-map.js';
+import { DECLARATIONS, FAILURES, USES } from '../../kernel/test/compiler/split-programs.js';
 import { compile } from '../../web/src/worker/compile-cell.js';
 
 /* Cells compiled by the site's kernel and run in order must behave like the same code in one JavaScript file. */
@@ -51,6 +54,32 @@ test.each<[wanted: unknown, ...cells: string[]]>([
   [undefined, 'if (true) 5'],
 ])('the last cell evaluates to %j in a sequence of cells whose first is: %s', async (wanted, ...cells) => {
   expect(await run(...cells)).toEqual(wanted);
+});
+
+test.each(USES)('%s gives a = %s, in one cell and in two', async (use, expected) => {
+  expect(await run(DECLARATIONS + use, 'JSON.stringify(a)')).toBe(expected);
+  expect(await run(DECLARATIONS, use, 'JSON.stringify(a)')).toBe(expected);
+});
+
+/** Runs cells of which the last one throws, and returns the message and the place of its outermost frame. */
+async function describeFailure(...cells: string[]): Promise<{ message: string; place: unknown }> {
+  const { message, stack = '' } = (await run(...cells).catch((error) => error)) as Error;
+  const [, line, column] = [...stack.matchAll(/<anonymous>:(\d+):(\d+)/g)].at(-1) ?? [];
+  const known = cells.slice(0, -1).flatMap((cell) => compile(cell, []).names);
+  const { chain } = compile(cells.at(-1) as string, known);
+  // V8 counts from 1, and the Function constructor adds two lines.
+  const place = originalPosition(chain, { line: Number(line) - 3, column: Number(column) - 1 });
+  return { message: hideScopeName(message), place };
+}
+
+test.each(FAILURES)('%s fails at the same place as in one cell', async (use, message) => {
+  const whole = await describeFailure(DECLARATIONS + use);
+  expect(whole).toMatchObject({ message, place: { line: DECLARATIONS.split('\n').length - 1 } });
+  expect(await describeFailure(DECLARATIONS, DECLARATIONS.replace(/./g, '') + use)).toEqual(whole);
+});
+
+test('a cell is in strict mode', async () => {
+  await expect(run('const o = Object.freeze({ a: 1 });', 'o.a = 2')).rejects.toThrow('read only property');
 });
 
 test('a later cell cannot assign to a constant', async () => {

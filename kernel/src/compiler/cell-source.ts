@@ -9,6 +9,11 @@ export function isCellFile(fileName: string): boolean {
   return fileName.endsWith('/__tslab__.ts');
 }
 
+/** Checks for tslab's virtual file that holds the declarations of earlier cells. */
+export function isEarlierCellsFile(fileName: string): boolean {
+  return fileName.endsWith('/__prev__.d.ts');
+}
+
 /** A syntax or type error, positioned in the user's source. */
 export interface CellDiagnostic {
   readonly message: string;

@@ -20,24 +20,6 @@ export function removeRedeclared(ts: typeof Ts, earlier: Ts.SourceFile, cell: Ts
     .reduceRight((text, { node }) => text.slice(0, node.pos) + text.slice(node.end), earlier.text);
 }
 
-/**
- * Hides augmented names from `checker` during `emit`. Otherwise tslab would treat these globals as variables of an
- * earlier cell.
- */
-export function withAugmentationsHidden<T>(ts: typeof Ts, checker: Ts.TypeChecker, emit: () => T): T {
-  const { getSymbolAtLocation } = checker;
-  const isAugmented = (node: Ts.Node) => ts.findAncestor(node, (outer) => isAugmentation(ts, outer));
-  checker.getSymbolAtLocation = (node) => {
-    const symbol = getSymbolAtLocation(node);
-    return symbol?.declarations?.some(isAugmented) ? undefined : symbol;
-  };
-  try {
-    return emit();
-  } finally {
-    checker.getSymbolAtLocation = getSymbolAtLocation;
-  }
-}
-
 interface Augmented {
   /** The fully qualified name. */
   readonly name: string;

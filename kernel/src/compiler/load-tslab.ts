@@ -20,7 +20,6 @@ import {
 import { snapshot } from '../snapshot/snapshot-contents.js';
 import { rewriteDynamicImports } from './import-transformers.js';
 import { type Program, patchProgram } from './patch-tslab-program.js';
-import { createShorthandVisitor } from './shorthand-properties.js';
 
 export type { Converter, ConvertResult, Executor };
 
@@ -96,7 +95,8 @@ function load(): Tslab {
     ...patches,
     // Otherwise tslab's `__importStar` would copy thousands of properties.
     __esModule: true,
-    visitEachChild: createShorthandVisitor(ts),
+    // tslab visits a cell only to rewrite the variables of earlier cells, which `earlier-variables.ts` does instead.
+    visitEachChild: (node: Ts.Node): Ts.Node => node,
     transpileModule: (input: string, options: Ts.TranspileOptions): Ts.TranspileOutput => {
       const first = readInlineMap(input);
       if (maps.size > 100) maps.clear();

@@ -11,10 +11,9 @@ import { createWatch } from '../util/file-changes.js';
 import { isCellFile } from './cell-source.js';
 import { checkFile, createModuleChecker, findUserModules, isInNodeModules } from './check-modules.js';
 import { createCompilerOptions } from './compiler-options.js';
-import { withAugmentationsHidden } from './global-augmentations.js';
+import { rewriteEarlierVariables } from './earlier-variables.js';
 import { createResolver, type Resolver } from './module-resolver.js';
 import { shareVariables } from './shared-scope.js';
-import { resolveShorthandsToVariables } from './shorthand-properties.js';
 import { isImplicitAny } from './strictness.js';
 import { checkTopLevelForAwait } from './top-level-await.js';
 import { bindFile } from './typescript-api.js';
@@ -91,7 +90,6 @@ export function patchProgram(ts: typeof Ts): { patches: Partial<typeof Ts>; prog
       const created = host.afterProgramCreate;
       host.afterProgramCreate = (updated) => {
         current = updated.getProgram();
-        patchChecker(ts, current);
         emitOnlyTheCell(ts, updated);
         nameFiles(current);
         bindCell(ts, updated);
@@ -183,15 +181,6 @@ function bindCell(ts: typeof Ts, builder: Builder): void {
   if (locals) locals.forEach = () => {};
 }
 
-function patchChecker(ts: typeof Ts, program: Ts.Program): void {
-  const { getTypeChecker } = program;
-  program.getTypeChecker = () => {
-    const checker = getTypeChecker();
-    resolveShorthandsToVariables(ts, checker);
-    return checker;
-  };
-}
-
 /** `Program.emit`, with its internal last parameter. */
 type Emit = (
   ...args: [...Parameters<Ts.Program['emit']>, forceDtsEmit?: boolean]
@@ -205,10 +194,8 @@ function emitOnlyTheCell(ts: typeof Ts, builder: Builder): void {
   const program = builder.getProgram();
   const emit = program.emit as Emit;
   builder.emit = (file, write, token, onlyDts, given) => {
-    const after = [...(given?.after ?? []), shareVariables(ts)];
-    return withAugmentationsHidden(ts, program.getTypeChecker(), () =>
-      emit(file, write, token, onlyDts, { ...given, after }, true),
-    );
+    const ours = [shareVariables(ts), rewriteEarlierVariables(ts, program.getTypeChecker())];
+    return emit(file, write, token, onlyDts, { ...given, after: [...(given?.after ?? []), ...ours] }, true);
   };
   builder.getAllDependencies = (file) => [file.fileName];
 }

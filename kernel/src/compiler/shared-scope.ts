@@ -1,14 +1,14 @@
 /**
  * The single scope that all cells share. Each cell publishes its variables as getters and setters, so its own loops
- * use plain variables and its functions see assignments from other cells. tslab rewrites a variable `a` of an earlier
- * cell to `exports.a`.
+ * use plain variables and its functions see assignments from other cells. A variable `a` of an earlier cell is
+ * compiled to `__cells__.a`.
  */
 import type * as Ts from '@tslab/typescript-for-tslab';
 
 type Variables = Record<string, unknown>;
 
 export interface Scope {
-  /** The object that compiled cells call `exports`. */
+  /** The object that compiled cells call `__cells__`. */
   readonly exports: Variables;
   /** Adds the accessors of the cell that is starting. */
   share(variables: Variables): void;
@@ -134,10 +134,18 @@ export function shareVariables(ts: typeof Ts): Ts.TransformerFactory<Ts.SourceFi
     const call = factory.createExpressionStatement(
       factory.createCallExpression(ofTslab('share'), undefined, [variables]),
     );
-    // Keep directives such as 'use strict' first.
-    const start = rest.findIndex(
-      (statement) => !ts.isExpressionStatement(statement) || !ts.isStringLiteral(statement.expression),
-    );
-    return factory.updateSourceFile(file, [...rest.slice(0, start), call, ...rest.slice(start)]);
+    return factory.updateSourceFile(file, insertAfterDirectives(ts, rest, call));
   };
+}
+
+/** Puts a statement first, except for directives such as 'use strict', which work only there. */
+export function insertAfterDirectives(
+  ts: typeof Ts,
+  statements: readonly Ts.Statement[],
+  inserted: Ts.Statement,
+): Ts.Statement[] {
+  const start = statements.findIndex(
+    (statement) => !ts.isExpressionStatement(statement) || !ts.isStringLiteral(statement.expression),
+  );
+  return [...statements.slice(0, start), inserted, ...statements.slice(start)];
 }

@@ -1,6 +1,7 @@
 /** Formats errors for the notebook: the message first, then the location in the user's source. */
 import { inspect, types } from 'node:util';
 import type { CellDiagnostic, CellSource } from '../compiler/cell-source.js';
+import { hideScopeName } from '../compiler/scope-name.js';
 import { adviseOnMissingMethod } from './habits/foreign-members.js';
 import { breakAdvice } from './habits/habit.js';
 import type { Position } from './source-map.js';
@@ -63,7 +64,7 @@ export function runtimeError(thrown: unknown): CellError {
   try {
     if (!isError(thrown)) return plainError('Thrown', shortInspect(thrown));
     const ename = String(thrown.name || 'Error');
-    const evalue = String(thrown.message ?? '');
+    const evalue = readMessage(thrown);
     return { ename, evalue, traceback: formatTraceback(thrown, new Set()) };
   } catch {
     // Getters and proxies can throw.
@@ -71,9 +72,11 @@ export function runtimeError(thrown: unknown): CellError {
   }
 }
 
+const readMessage = (error: Error): string => hideScopeName(String(error.message ?? ''));
+
 function formatTraceback(error: Error, seen: Set<unknown>): string[] {
   seen.add(error);
-  const message = String(error.message ?? '');
+  const message = readMessage(error);
   const lines = [
     message ? `${red(String(error.name || 'Error'))}: ${message}` : red(String(error.name || 'Error')),
     ...adviseOnMissingMethod(message).map((advice) => `  ${advice}`),

@@ -1,5 +1,6 @@
 /** Rewrites `error.stack` to show only the user's frames, at their positions in the original source. */
 import type { CellSource } from '../compiler/cell-source.js';
+import { hideScopeName } from '../compiler/scope-name.js';
 import type { Position } from './source-map.js';
 
 /** A stack frame in the user's source. */
@@ -44,7 +45,7 @@ function toUserFrame(site: NodeJS.CallSite, locate: Locate): Frame | undefined {
   // V8 counts from 1.
   const place = { line: (site.getLineNumber() ?? 0) - 1, column: (site.getColumnNumber() ?? 0) - 1 };
   const found = locate(script, place);
-  return found && { ...found, name: parseFunctionName(String(site)) };
+  return found && { ...found, name: parseFunctionName(hideScopeName(String(site))) };
 }
 
 /** Extracts the function name from a V8 frame such as `async Object.name (file:1:2)`. */

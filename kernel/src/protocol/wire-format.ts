@@ -4,6 +4,7 @@
  * https://jupyter-client.readthedocs.io/en/stable/messaging.html#the-wire-protocol
  */
 import crypto from 'node:crypto';
+import { hideScopeName } from '../compiler/scope-name.js';
 import { evictOldest } from '../util/evict-oldest.js';
 import { NativeDate } from '../util/native-timers.js';
 
@@ -138,7 +139,7 @@ export class Wire {
       version: PROTOCOL_VERSION,
     };
     const parts = [header, parent ?? {}, metadata ?? {}, content].map((part) =>
-      toWellFormed(typeof part === 'string' ? part : JSON.stringify(part)),
+      toWellFormed(hideScopeName(typeof part === 'string' ? part : JSON.stringify(part))),
     );
     return [...identities, DELIMITER, this.#signature(parts), ...parts, ...(buffers ?? [])];
   }

@@ -1,7 +1,9 @@
 /* Records the values that a function can read from outer variables, so that a later record shows whether they have changed. */
+
 import { types } from 'node:util';
 import { unwrapHandler } from '../../model/role.js';
 import type { Reference } from '../../syntax/free-variables.js';
+import { removeScopePrefix } from '../../util/cell-scope.js';
 import { isCache } from '../../util/memoize.js';
 import { MUTATING_METHODS } from '../../util/mutating-methods.js';
 import { isNamespace } from '../batches/serializer/allowlist.node.js';
@@ -185,8 +187,7 @@ function followReference(variable: string, captured: unknown, { members }: Refer
     const usesOwner =
       typeof inner === 'function' ? analyseSource(inner).usesThis : inner === undefined && member in value;
     if (usesOwner && !holdsVariables) break;
-    // The kernel compiles the variables of a cell to properties of `exports`.
-    name = holdsVariables && name === 'exports' ? member : `${name}.${member}`;
+    name = holdsVariables ? removeScopePrefix(`${name}.${member}`) : `${name}.${member}`;
     value = inner;
   }
   return { name, value };

@@ -1,3 +1,4 @@
+import { removeScopePrefix } from '../../util/cell-scope.js';
 import { getSourceKind, runUnwatched, type SourceKind } from '../../util/nondeterminism.js';
 import { withScopes } from '../batches/serializer/captured-variables.node.js';
 import {
@@ -94,8 +95,7 @@ function searchHandler(
   // A handler that seeds the generator first may be deterministic.
   const path = [...generated].find((one) => !reset.has(one));
   if (path === undefined) return undefined;
-  // The kernel compiles the variables of a cell to properties of `exports`.
-  const seed = path.replace(/^exports\./, '').replace(/\.\d+$/, '');
+  const seed = removeScopePrefix(path).replace(/\.\d+$/, '');
   return { kind: 'random', description: `a random number generator whose state, \`${seed}\`, is outside it` };
 }
 

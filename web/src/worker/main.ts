@@ -1,6 +1,7 @@
 /** The kernel's worker. It answers the page with the same request handler as the Node kernel. */
 import { expose } from 'comlink';
 import { createPlanner } from '../../../dist/prerequisites/planner.js';
+import { hideScopeName, SCOPE_NAME } from '../../../kernel/src/compiler/scope-name.js';
 import { log } from '../../../kernel/src/output/capture-streams.js';
 import type { Publish } from '../../../kernel/src/output/output-queue.js';
 import { Handler } from '../../../kernel/src/protocol/request-handler.js';
@@ -24,7 +25,9 @@ builtinStandIns.set('node:fs', fs);
 /** Resolves when the page has received all messages so far. */
 let delivered = Promise.resolve();
 const answer = (answer: OutgoingMessage): void => {
-  delivered = page.answer(answer);
+  const json = JSON.stringify(answer.content);
+  const content = json.includes(SCOPE_NAME) ? JSON.parse(hideScopeName(json)) : answer.content;
+  delivered = page.answer({ ...answer, content });
 };
 
 captureConsole();

@@ -103,7 +103,7 @@ function listDataKeys(value: object, at: Location, intrinsic: readonly string[] 
   });
 }
 
-/** Whether a value holds the variables of a notebook's earlier cells. tslab compiles such a variable to `exports.name`. */
+/** Whether a value holds the variables of a notebook's earlier cells. Compiled cells read them as its properties. */
 export const isCellScope = (value: unknown): boolean =>
   isObject(value) && value === Reflect.get(globalThis, '__tslab__')?.exports;
 

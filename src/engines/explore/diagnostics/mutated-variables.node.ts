@@ -2,6 +2,7 @@ import type { AnyNode } from 'acorn';
 import { findFreeVariables, type SyntaxNode } from '../../../syntax/free-variables.js';
 import { findModifiedByCall } from '../../../syntax/mutations.js';
 import { parseFunction } from '../../../syntax/parse-function.js';
+import { removeScopePrefix } from '../../../util/cell-scope.js';
 
 /**
  * The outer variables that a function both writes and reads, judging by its source. Counters and logs that it only writes
@@ -15,12 +16,7 @@ export function parseOuterState(source: string): string[] {
   const written = new Set(
     nodes.map(findWrittenPath).filter((path) => outer.has(path.split('.')[0] as string)),
   );
-  return (
-    [...written]
-      .filter((path) => isRead(tree, path) && !isCache(nodes, path))
-      // The kernel compiles the variables of a cell to properties of `exports`.
-      .map((path) => path.replace(/^exports\./, ''))
-  );
+  return [...written].filter((path) => isRead(tree, path) && !isCache(nodes, path)).map(removeScopePrefix);
 }
 
 const listChildren = (node: AnyNode): AnyNode[] =>
