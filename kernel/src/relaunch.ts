@@ -7,7 +7,7 @@ import { constants } from 'node:os';
 import { addAllocatorSettings, listHeapOptions } from './memory-settings.js';
 import { canUseSnapshot, listSnapshotArguments } from './snapshot/snapshot-files.js';
 import { listAddressLimitOptions } from './util/address-limit.js';
-import { watchParent } from './util/watch-parent.js';
+import { isJupyterMissing, watchParent } from './util/watch-parent.js';
 
 /** Node aborts on a corrupt async stack after a callback is terminated, unless it tracks contexts as Node 24 does. */
 const ASYNC_CONTEXT_OPTIONS =
@@ -34,9 +34,13 @@ export function relaunchWithNodeOptions(): void {
 /** Runs the kernel as a child process. Each of the two processes exits when the other does. */
 function runAsChild(node: string, args: readonly string[], inherited: NodeJS.ProcessEnv): void {
   // The kernel watches this process, which in turn watches Jupyter.
-  const env = { ...inherited, JPY_PARENT_PID: String(process.pid) };
-  const kernel = spawn(node, args, { env, stdio: 'inherit', windowsHide: true });
   watchParent();
+  const env = {
+    ...inherited,
+    JPY_PARENT_PID: String(process.pid),
+    QUORUMLAB_JUPYTER_MISSING: isJupyterMissing() ? '1' : undefined,
+  };
+  const kernel = spawn(node, args, { env, stdio: 'inherit', windowsHide: true });
   // Ctrl-C and Jupyter signal the whole process group, so the kernel gets its own copy. Forwarding would kill it on
   // Windows.
   process.on('SIGINT', () => {});

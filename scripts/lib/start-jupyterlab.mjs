@@ -26,6 +26,9 @@ const jupyterEnvironment = ({ jupyterState, jupyterData }, privateFolder) => ({
   JUPYTER_RUNTIME_DIR: process.env.JUPYTER_RUNTIME_DIR || privateFolder,
 });
 
+/** How long the server's last output may take to arrive after it has exited. */
+const DRAIN_MS = 500;
+
 const encodePath = (/** @type {string} */ path) => path.split('/').map(encodeURIComponent).join('/');
 
 /**
@@ -99,6 +102,13 @@ export async function start({ python, places, env }, options) {
     });
   }
   child.on('error', (error) => log.add(`Python could not be started: ${error.message}`));
+  // Kernels inherit the pipes, and one that was still starting outlives the server by a few seconds.
+  child.on('exit', () => {
+    setTimeout(() => {
+      child.stdout.destroy();
+      child.stderr.destroy();
+    }, DRAIN_MS).unref();
+  });
 
   /** @type {[number | null, NodeJS.Signals | null]} */
   const [code, signal] = await new Promise((done) => child.on('close', (...result) => done(result)));

@@ -185,6 +185,28 @@ test.each([
   expect(readLog()).toMatch(cause);
 });
 
+/** A server with a child that holds its output open for as long as `npm start` runs. */
+const LEAVE_KERNEL = `
+import subprocess, sys, time
+subprocess.Popen([sys.executable, "-c", "import sys; sys.stdin.read()"])
+print("Kernel started", flush=True)`;
+
+test.runIf(process.platform !== 'win32')(
+  'Ctrl-C ends npm start even if a kernel outlives JupyterLab',
+  async () => {
+    const { server, exitCode, readLog } = startServer(`${LEAVE_KERNEL}\ntime.sleep(3600)`);
+    await expect.poll(readLog).toContain('Kernel started');
+    server.kill('SIGINT');
+    expect(await exitCode).toBe(0);
+  },
+);
+
+test('npm start reports a crash with its last output even if a kernel outlives JupyterLab', async () => {
+  const { output, exitCode } = startServer(`${LEAVE_KERNEL}\nsys.exit(3)`);
+  expect(await exitCode).toBe(3);
+  expect(output.at(-1)).toContain('Kernel started');
+});
+
 test('reports a port that is in use, and suggests --port', async () => {
   const occupyPort = `
 import socket, sys

@@ -18,7 +18,7 @@ import {
 } from '../interrupt/shared-state.js';
 import { signalAwaitedChild } from '../interrupt/signal-child-process.js';
 import { terminateUserCode } from '../interrupt/terminate-execution.js';
-import { killProcess, watchParent } from '../util/watch-parent.js';
+import { exitUnlessConnected, isJupyterMissing, killProcess, watchParent } from '../util/watch-parent.js';
 import type { FromIo, IoData, ToIo } from './io-thread-client.js';
 import { type Connection, type Extra, type Header, type Message, Wire } from './wire-format.js';
 import { bind, zmq } from './zeromq-sockets.js';
@@ -112,6 +112,7 @@ let forceTimer: NodeJS.Timeout | undefined;
 /** Cancels the current termination attempt. */
 let cancelAttempt: () => void = () => {};
 watchParent();
+const reportClient = isJupyterMissing() ? exitUnlessConnected() : undefined;
 start().catch((error: Error) => notifyMain({ kind: 'failed', message: error.message }));
 
 async function start(): Promise<void> {
@@ -147,6 +148,7 @@ async function welcomeSubscribers(): Promise<void> {
   for await (const [frame] of iopub) {
     // A subscription is the byte 1 followed by the topic.
     if (frame?.[0] !== 1) continue;
+    reportClient?.();
     const topic = frame.subarray(1);
     const content = JSON.stringify({ subscription: topic.toString() });
     void iopub.send(wire.frames([topic], 'iopub_welcome', content, null));
