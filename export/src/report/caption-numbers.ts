@@ -49,7 +49,9 @@ export function assignNumbers(kind: Kind, sections: readonly Section[], warn: Wa
             cell,
           );
         printed.add(given);
-        skippedAt = given === increment(increment(previous)) ? at : undefined;
+        // If one caption has gone to the table before its own, so have those that continue the sequence.
+        const continuesSkip = skippedAt === at - 2 && isEmptied(sections[at - 1]);
+        skippedAt = continuesSkip || given === increment(increment(previous)) ? at : undefined;
         previous = given;
       }
       const builtIn = findBuiltInCaption(block);

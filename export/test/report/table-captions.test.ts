@@ -130,6 +130,11 @@ describe('the caption of a table', () => {
     ['between a displayed and a Markdown table', [run(a), text(two, pipes('b'))], /^cell 2: .*between two/],
     ['that skips a number between two tables', [run(a), text(two), run(b)], /^cell 3: .*"Table 2" above it/],
     [
+      'after one that skips a number',
+      [run(a), text(two), run(b), text(three), run(c)],
+      /^cell 5: .*"Table 3" above it/,
+    ],
+    [
       'after prose and a table',
       [text(pipes('x'), 'Prose.'), text(one), run(a)],
       /^cell 2: .*to the next table/,
