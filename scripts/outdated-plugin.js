@@ -5,7 +5,7 @@
 
 const TITLE = 'Out of date.';
 const ADVICE =
-  ' This cell, or code above that it uses, has changed. Run this cell again. If the label stays, choose Kernel > Restart Kernel and Run All Cells.';
+  ' This cell, or code above that it uses, has changed. Run this cell again. If it then warns you about a value, do what the warning says.';
 
 /** Lets a burst of changes, such as a cell's outputs, end before the page is read. */
 const DELAY_MS = 50;
@@ -17,13 +17,13 @@ const DELAY_MS = 50;
 export async function createOutdatedPlugin(name, getSharedModule) {
   const { KernelMessage } = await getSharedModule('@jupyterlab/services');
   const { Widget } = await getSharedModule('@lumino/widgets');
-  /** @type {(kernel: Lab, cells: StampedCell[]) => Promise<string[]>} */
+  /** @type {(kernel: Lab, cells: StampedCell[]) => Promise<{ ids?: string[] }>} */
   const ask = async (kernel, cells) => {
     // Another kernel may never reply.
-    if ((await kernel.info).implementation !== 'quorumlab') return [];
+    if ((await kernel.info).implementation !== 'quorumlab') return {};
     const header = { msgType: 'outdated_request', channel: 'shell', session: kernel.clientId };
     const request = KernelMessage.createMessage({ ...header, content: { cells } });
-    return (await kernel.sendShellMessage(request, true).done).content.ids ?? [];
+    return (await kernel.sendShellMessage(request, true).done).content;
   };
   return {
     id: `${name}:outdated-outputs`,
@@ -40,7 +40,7 @@ export async function createOutdatedPlugin(name, getSharedModule) {
 
 /**
  * @param {Lab} panel
- * @param {(kernel: Lab, cells: StampedCell[]) => Promise<string[]>} ask returns the ids of the cells to label
+ * @param {(kernel: Lab, cells: StampedCell[]) => Promise<{ ids?: string[] }>} ask returns the cells to label, unless the kernel cannot tell
  * @param {(cell: Lab, isOutdated: boolean) => void} setLabel
  */
 function keepLabelsCurrent({ content: notebook, context, sessionContext }, ask, setLabel) {
@@ -66,9 +66,11 @@ function keepLabelsCurrent({ content: notebook, context, sessionContext }, ask, 
     if (text === judged.text || !kernel || kernel.status === 'busy') return;
     const hasStamps = cells.some(({ stamps }) => stamps.length > 0);
     // A restart cancels the request. The new kernel's status then brings another refresh.
-    const ids = hasStamps ? await ask(kernel, cells).catch(() => undefined) : [];
-    if (!ids || notebook.isDisposed || text !== JSON.stringify(page)) return;
-    judged = { text, outdated: cells.filter(({ id }) => ids.includes(id)) };
+    const reply = hasStamps ? await ask(kernel, cells).catch(() => undefined) : { ids: [] };
+    if (!reply || notebook.isDisposed || text !== JSON.stringify(page)) return;
+    /** @type {string[] | undefined} */
+    const ids = reply.ids;
+    judged = { text, outdated: ids ? cells.filter(({ id }) => ids.includes(id)) : judged.outdated };
     showLabels();
   };
 
@@ -145,7 +147,8 @@ function createLabeller(Widget) {
     // A cell that is far from the window has no output area yet.
     void cell.ready.then(() => {
       if (label.isDisposed || cell.isDisposed) return;
-      cell.layout.insertWidget(cell.layout.widgets.indexOf(cell.outputArea.parent), label);
+      const isOutput = (/** @type {Lab} */ part) => part.hasClass('jp-Cell-outputWrapper');
+      cell.layout.insertWidget(cell.layout.widgets.findIndex(isOutput), label);
     });
   };
 }

@@ -22,7 +22,7 @@ export function listOuterDeclarations(
 
 // These match tokens, which have a space between each two.
 const NAME = String.raw`[\p{ID_Continue}$]+`;
-const MEMBERS = String.raw`(?: (?:\??\. ${NAME}|\[ .{1,80}? \]|!)){0,8}?`;
+const MEMBERS = String.raw`(?: (?:\??\. ${NAME}|\[(?:[^\[\]]|\[[^\[\]]{0,80}\]){1,80}\]|!)){0,8}?`;
 const WRITE = String.raw`(?:[-+*/%&|^?]{0,2}=|\+\+|--|\??\. (?:${MUTATING_METHODS.join('|')}) \()`;
 const CHANGE = new RegExp(
   String.raw`(?<![^ ]|\. )(${NAME})(?=${MEMBERS} ${WRITE}(?: |$))|(?:\+\+|--) (${NAME})`,

@@ -96,7 +96,8 @@ const ITERATING_METHOD =
 /** The nodes that hand a value on as it is. */
 const CARRIER = /^((Array|Object|Conditional|Logical)Expression|Property|SpreadElement)$/;
 /** Matches the tokens of an expression that reads the clock. */
-const CLOCK_READING = /\b(?:Date|performance) \. now \(|\bnew Date \( \)|\bprocess \. (?:hrtime|cpuUsage)\b/g;
+const CLOCK_READING =
+  /\b(?:Date|performance) \. now \(|\bnew Date\b(?! \( [^)])|\bprocess \. (?:hrtime|cpuUsage)\b/g;
 /** A declaration that vanishes with the types. */
 const ERASED_DECLARATION =
   /^(?:export |declare |async )*(?:type|interface|function|const|let|var|class|namespace) (\S+)/;

@@ -53,11 +53,11 @@ export const describeRefusal = ({ name, steps }: Mismatch, label: Label): string
 export const TOO_LONG = `This cell runs alone, and its output is never labelled “Out of date”, because it and the cells above have more than ${MAX_STATEMENTS.toLocaleString('en')} statements. Run the cells in order, or move pasted data into a file.`;
 
 export const describeBrokenChange = (name: string, { cell }: Step, label: Label): CellPlan['warning'] => ({
-  text: `\`${name}\` lacks a change from ${label(cell)}, which has a syntax error. Correct that cell and run it, and then this one.`,
+  text: `\`${name}\` may lack a change from ${label(cell)}, which has a syntax error. Correct that cell and run it, and then this one.`,
   names: [name],
 });
 
-export const describeHurriedStart = ({ cell }: Step, label: Label): CellPlan['warning'] => ({
+export const describeSkippedTiming = ({ cell }: Step, label: Label): CellPlan['warning'] => ({
   text: `The measured time is too short, because some of the timed lines were not needed, and are skipped. Run ${label(cell)}, and then each cell down to this one.`,
   names: [],
 });

@@ -19,9 +19,9 @@ import {
 import {
   describeBrokenChange,
   describeCell,
-  describeHurriedStart,
   describeMismatches,
   describeRefusal,
+  describeSkippedTiming,
   summarizeSupply,
   TOO_LONG,
 } from './describe-plan.js';
@@ -29,7 +29,7 @@ import { type Changes, findChanges } from './evident-changes.js';
 import { findMismatches, type Mismatch, type Moment } from './find-mismatches.js';
 import { type Binding, type Execution, NotebookState, type Step } from './notebook-state.js';
 import { hashSteps, isOutdated, MISMATCHED, toStamp } from './output-stamps.js';
-import { findHurriedStart, listTimedSteps, readsClock } from './stopwatches.js';
+import { createTimedVersions, findSkippedTiming, listTimedSteps, readsClock } from './stopwatches.js';
 
 export const createPlanner = (): CellPlanner => new Planner();
 
@@ -103,11 +103,14 @@ class Planner implements CellPlanner {
       .flatMap(({ names }) => names.flatMap((name) => this.#kernel.names.get(name) ?? []))
       .filter((one) => this.#kernel.isOwn(one));
     const broken = findBrokenChange(page);
-    const start = findHurriedStart(page, new Set([...supplied.flatMap(({ steps }) => steps), ...requested]));
+    const start = findSkippedTiming(page, new Set([...supplied.flatMap(({ steps }) => steps), ...requested]));
+    // So the next cell that needs this stopwatch starts it again, and warns too.
+    for (const { declaration } of after.names.values())
+      if (declaration.step === start) declaration.version = UNFINISHED;
     const warning =
-      (broken && describeBrokenChange(broken.name, broken.step, label)) ??
       describeMismatches(conflicts, this.#kernel, page.length - 1, label) ??
-      (start && describeHurriedStart(start, label));
+      (broken && describeBrokenChange(broken.name, broken.step, label)) ??
+      (start && describeSkippedTiming(start, label));
     return {
       supplied: supplied.map((batch) =>
         this.#toLines(batch, cells[batch.cell] as PageCell, label(batch.cell)),
@@ -157,9 +160,10 @@ class Planner implements CellPlanner {
       count += countStatements(steps);
       if (count > MAX_STATEMENTS) break;
       const moments = new Map<Step, Moment>();
+      const addTimedLines = createTimedVersions();
       const after = runSteps(page.at(-1)?.after ?? new NotebookState(), steps, false, (execution, state) => {
         moments.set(execution.step, { execution, state });
-        return findVersion(execution, state);
+        return addTimedLines(execution, findVersion(execution, state));
       });
       const inOrder = [...moments.values()];
       const readings = inOrder.flatMap(({ execution }) => (readsClock(execution) ? execution.step : []));
@@ -306,9 +310,11 @@ function findBrokenChange(page: readonly ExpectedCell[]): { name: string; step: 
   const needed = new Set<Binding | undefined>(
     [...moments.values()].flatMap(({ execution, state }) => state.listInputs(execution)),
   );
-  const { step, binding } =
-    changes.find((one) => needed.has(one.binding) && one.binding?.declaration.step.kind !== 'import') ?? {};
-  return step && binding && { name: binding.name, step };
+  // Python's `f(trials=trials)` looks like an assignment, but a constant cannot have one.
+  const found = changes.find(
+    ({ binding }) => needed.has(binding) && binding?.declaration.step.kind === 'code',
+  );
+  return found?.binding && { name: found.binding.name, step: found.step };
 }
 
 /** Describes all the values and types that an execution can reach. */

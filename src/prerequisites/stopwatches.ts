@@ -1,4 +1,5 @@
 /** A stopwatch depends on all the lines between its readings of the clock, although it uses none of their names. */
+import { hashText } from '../jupyter/cell-fingerprint.js';
 import type { Execution, Step } from './notebook-state.js';
 
 /** Whether a statement reads the clock once, itself or through a function. With more readings, it is a whole stopwatch. */
@@ -11,27 +12,39 @@ export function readsClock({ step, kept }: Execution): boolean {
   return [step, ...functions].reduce((sum, { clockReadings }) => sum + clockReadings, 0) === 1;
 }
 
+/** Returns a function that is given each execution of a cell with its version. It adds the timed lines to that of a reading. */
+export function createTimedVersions(): (execution: Execution, version: string) => string {
+  const timed: string[] = [];
+  return (execution, version) => {
+    const isReading = readsClock(execution);
+    if (isReading || timed.length > 0) timed.push(version);
+    return isReading ? hashText(timed.join(' ')) : version;
+  };
+}
+
 interface TimedCell {
   readonly steps: readonly Step[];
   /** Those of its steps that read the clock. */
   readonly readings: readonly Step[];
 }
 
-/** Lists the steps from a cell's first reading to its last, if `step` is one of its readings. */
+/** If `step` is a reading, lists the steps of its cell from the first reading to it. */
 export function listTimedSteps(step: Step, { steps, readings }: TimedCell): Step[] {
   if (!readings.includes(step)) return [];
-  return steps.slice(steps.indexOf(readings[0] as Step), steps.indexOf(readings.at(-1) as Step) + 1);
+  return steps.slice(steps.indexOf(readings[0] as Step), steps.indexOf(step));
 }
 
 /** Finds the start of a stopwatch that runs across cells, if some of the lines that it times are not among the `due` ones. */
-export function findHurriedStart(page: readonly TimedCell[], due: ReadonlySet<Step>): Step | undefined {
+export function findSkippedTiming(page: readonly TimedCell[], due: ReadonlySet<Step>): Step | undefined {
   let start: Step | undefined;
   let hasSkipped = false;
   for (const { steps, readings } of page) {
     for (const step of steps) {
       if (!due.has(step)) hasSkipped ||= step.kind === 'code';
       else if (readings.includes(step)) {
-        if (start && hasSkipped) return start;
+        // A cell with two readings is a stopwatch of its own.
+        const isEnd = readings.length === 1 || step.uses.some(({ name }) => start?.declares.includes(name));
+        if (start && isEnd && hasSkipped) return start;
         [start, hasSkipped] = [readings.length === 1 ? step : undefined, false];
       }
     }

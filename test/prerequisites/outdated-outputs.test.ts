@@ -116,6 +116,11 @@ describe('an output is labelled', () => {
     expect(label(sources, changes)).toEqual([sources.length - 1]);
   });
 
+  test('if the work that its stopwatch times has changed', () => {
+    const timed = 'const start = Date.now();\nconst rows = [n];\nconst ms = Date.now() - start;';
+    expect(label(['const n = 1;', timed, 'print(ms);', 'print(start);'], { 0: 'const n = 2;' })).toEqual([2]);
+  });
+
   test('in a new kernel, until it is run again, and nothing else is', () => {
     const notebook = openNotebook(...LAB, 'print(rows[0]);');
     notebook.runAll();

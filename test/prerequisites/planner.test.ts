@@ -260,7 +260,7 @@ describe('below a cell with a syntax error', () => {
     );
     expect(run(3)).toMatchObject({
       printed: '[[1],0]',
-      warning: expect.stringMatching(/^`(rows|total)` lacks a change from the cell with .*syntax error/),
+      warning: expect.stringMatching(/^`(rows|total)` may lack a change from the cell with .*syntax error/),
     });
     expect(run(4).warning).toBeUndefined();
   });
@@ -285,6 +285,12 @@ describe('below a cell with a syntax error', () => {
     expect(run(0, 2)).toMatchObject({ printed: '[1] 0', ...QUIET });
   });
 
+  test('a constant that is passed like a keyword argument of Python gets no warning', () => {
+    expect(
+      openNotebook('const trials = 9;', 'f(1, trials=trials;', 'print(trials);').run(2).warning,
+    ).toBeUndefined();
+  });
+
   test.each(['const rows = [2;', '  if (;\n  const rows = [2];', '0; const { rows } = { rows: [2 };'])(
     'a name that the broken text declares does not give way to an earlier one: %j',
     (broken) => {
@@ -304,6 +310,7 @@ describe('a stopwatch', () => {
     ['Date.now()', ''],
     ['performance.now()', ''],
     ['new Date()', ''],
+    ['new Date', ''],
     ['process.hrtime.bigint()', ''],
     ['now()', 'const now = () => performance.now();'],
   ])('with %s is supplied with the lines that it times, and no others', (clock, helper) => {
@@ -323,6 +330,10 @@ describe('a stopwatch', () => {
 
   test.each([
     ['a timed value', 'const start = Date.now();\nconst x = 1;\nwork();\nconst ms = Date.now() - start;'],
+    [
+      'a seed above a stopwatch',
+      'const x = Date.now();\nconst start = Date.now();\nwork();\nprint(Date.now() - start);',
+    ],
     ['a single date', 'const x = new Date();\nwork();'],
     [
       'calls of a function that times itself',
@@ -340,6 +351,33 @@ describe('a stopwatch', () => {
     expect(planLast(...cells, 'print(ms);').warning).toMatch(/too short.*“const start = Date.now\(\);”/);
     expect(planLast(...cells.slice(0, 2), 'print(Date.now() - start);').warning).toContain('too short');
     expect(planLast(...cells, 'print(rows, ms);').warning).toBeUndefined();
+  });
+
+  test('across cells warns each time, until its cells have run', () => {
+    const { run } = openNotebook(
+      'const start = Date.now();',
+      'print(1);',
+      'const ms = Date.now() - start;',
+      'print(ms >= 0);',
+    );
+    for (const _ of [1, 2]) expect(run(3).warning).toContain('too short');
+    expect(run(0, 1, 2, 3)).toMatchObject(QUIET);
+  });
+
+  test('runs again after an edit behind the work that it times', () => {
+    const { run, cells } = openNotebook(
+      'const n = 1;',
+      'const start = Date.now();\nprint(n);\nconst ms = Date.now() - start;',
+      'print(ms >= 0);',
+    );
+    expect(run(2, 2)).toMatchObject(QUIET);
+    cells[0] = 'const n = 2;';
+    expect(run(2)).toMatchObject({ unseen: '2', warning: undefined });
+  });
+
+  test('does not start at a seed from the clock in an earlier cell', () => {
+    const timed = 'const start = Date.now();\nwork(seed);\nprint(Date.now() - start);';
+    expect(planLast('const seed = Date.now();', 'other();', timed).warning).toBeUndefined();
   });
 
   test('in each of two cells does not time the lines between them', () => {
@@ -402,6 +440,7 @@ describe('pasted data', () => {
   test.each([
     ['a log in a string', `const log: string = \`${repeat(10_000, (i) => `t=${i} node${i} sends m${i}`)}\`;`],
     ['a log without quotes', repeat(10_000, (i) => `t=${i} node${i} sends m${i}`)],
+    ['rows as numpy prints them', `grid\n${repeat(1000, (i) => `[${i} 1]`)}`],
     ['statements after a syntax error', `break;\n${repeat(10_000, (i) => `f(${i});`)}`],
   ])('such as %s does not keep a cell below from being planned', (_, data) => {
     expect(createPlanner().plan(toPage([data, 'const a = 1;', 'a']))?.supplied).toHaveLength(1);
