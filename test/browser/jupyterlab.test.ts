@@ -587,16 +587,17 @@ test('Restart Kernel and Run All Cells starts a new process and resets the execu
 });
 
 test('an output is labelled when a line behind it changes, also in a new kernel, until it is made again', async () => {
-  const cells = ['const size = 2;', 'console.log(size);', '3 * size', "'unrelated'"];
+  const cells = ['const size = 2;', 'console.log(size);', '3 * size', "'unrelated'", 'console.log(1);'];
   const file = writeNotebook(folder, 'outdated.ipynb', cells);
   let page = await lab.open(file, { kernel: 'shared' });
   await runAllCells(page, cells.length);
-  const measureOutput = async (index: number) =>
-    (await cellAt(page, index).locator('.jp-OutputArea').boundingBox())?.height;
   // The display that carries the stamp of printed text takes no space.
-  expect(await measureOutput(1)).toBe(
-    (await cellAt(page, 1).locator('.jp-OutputArea-child').boundingBox())?.height,
-  );
+  const measureText = async () => (await cellAt(page, 4).locator('.jp-OutputArea').boundingBox())?.height;
+  const height = await measureText();
+  const text = 'jupyterapp.shell.currentWidget.content.widgets[4].model.outputs';
+  expect(await page.evaluate(`${text}.get(1).data`)).toEqual({});
+  await page.evaluate(`${text}.remove(1)`);
+  expect(await measureText()).toBe(height);
 
   await cellAt(page, 0).locator('.cm-content').fill('const size = 5;');
   expect(await listLabelled(page)).toEqual([]);
