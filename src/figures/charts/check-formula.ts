@@ -60,32 +60,42 @@ export function isConfirmed({ values, exact }: PlottedLine): boolean {
 /** The share of the y axis that is about the size of a marker. */
 const VISIBLE_DISTANCE = 0.02;
 
-/**
- * Finds the lines whose formula misses a point by more than chance, and visibly. That takes more evidence than to
- * leave a formula unconfirmed, because a false alarm would discredit a right theory.
- */
-export function findMissedLines({ lines, shares }: Plotted, axis: ChartAxis): PlottedLine[] {
+/** The lines whose formula visibly leaves a point and its error bar. */
+export interface FormulaFindings {
+  /** By more than chance. That takes more evidence than to leave a formula unconfirmed, because a false alarm would discredit a right theory. */
+  readonly missed: readonly PlottedLine[];
+  /** Only at points that cannot rule it out. */
+  readonly untested: readonly PlottedLine[];
+}
+
+export function checkFormulas({ lines, shares }: Plotted, axis: ChartAxis): FormulaFindings {
   const { scale } = shares ? PERCENT_UNIT : PLAIN_UNIT;
   // A log axis has no place for 0, so its lower end stands for it.
   const locate = (y: number): number => (axis.log ? Math.log(y > 0 ? y : Math.min(axis.low, axis.high)) : y);
   const leastDistance = VISIBLE_DISTANCE * Math.abs(locate(axis.high) - locate(axis.low));
   const risk = FORMULA_RISK / sum(lines.map(({ values }) => values.length));
-  return lines.filter(({ values, exact }) => {
-    if (exact === undefined || exact.origin === 'protocol') return false;
+  const missed: PlottedLine[] = [];
+  const untested: PlottedLine[] = [];
+  for (const line of lines) {
+    const { values, exact, countsMessages = false } = line;
+    if (exact === undefined || exact.origin === 'protocol') continue;
     const spread = values.reduce(
       (most, { interval }) => Math.max(most, isMeasured(interval) ? estimateSpread(interval) : 0),
       0,
     );
-    return values.some((value) => {
-      const y = exact.at(value.x);
-      const isVisible = Math.abs(locate(scale(y)) - locate(scale(value.y))) > leastDistance;
-      return (
-        Number.isFinite(y) &&
-        isVisible &&
-        !fitsPoint(value, y, risk, allowForRareRuns(value, y, spread, risk))
-      );
-    });
-  });
+    const apart = values
+      .map((value) => ({ value, y: exact.at(value.x) }))
+      .filter(({ value, y }) => {
+        const isVisible = Math.abs(locate(scale(y)) - locate(scale(value.y))) > leastDistance;
+        return Number.isFinite(y) && isVisible && !fitsPoint(value, y, risk);
+      });
+    const isMissed = apart.some(
+      ({ value, y }) =>
+        !fitsPoint(value, y, risk, allowForRareRuns(value, y, risk, { spread, countsMessages })),
+    );
+    if (apart.length > 0) (isMissed ? missed : untested).push(line);
+  }
+  return { missed, untested };
 }
 
 /**
@@ -102,35 +112,48 @@ function estimateSpread({ mean, high, p95, trials, confidence }: Measured): numb
   return Math.min(growth * (tail + variance / tail), Math.sqrt(trials * variance));
 }
 
-/** A fault is rare if all trials of a point escape it with at least this chance. */
+/** An event is rare if all trials of a point escape it with at least this chance. */
 const ESCAPE_CHANCE = 1e-3;
+/** A protocol with copies or quorums may wait for a timeout only after this many faults at once. */
+const MASKED_FAULTS = 3;
+
+interface Runs {
+  /** How far apart they are, at the point of the line where they differ most. */
+  readonly spread: number;
+  readonly countsMessages: boolean;
+}
 
 /**
  * Returns how far the runs that a sample has missed could move its mean towards `y`. The interval knows only the runs that
  * occurred, so it is too narrow for a skewed measure, and has no width if they all agree. Infinite if the point cannot tell.
- *
- * @param spread how far apart the runs are, at the point of the line where they differ most
  */
 function allowForRareRuns(
   { interval, parameters = {} }: DataPoint,
   y: number,
-  spread: number,
   risk: number,
+  { spread, countsMessages }: Runs,
 ): number {
   if (interval === null) return Infinity;
   // An interval that came with the data has no number of runs.
   if (!isMeasured(interval)) return interval.high - interval.low || Infinity;
   const { mean, trials } = interval;
   if (trials < 2) return Infinity;
+  const size = Math.abs(mean);
   // An event of up to this probability may have occurred in no run.
   const unseen = Math.log(1 / risk) / trials;
-  const hasRareFault = Object.entries(parameters).some(
-    ([name, rate]) => isShare(name) && Number(rate) > 0 && (1 - Number(rate)) ** trials > ESCAPE_CHANCE,
+  // Until some runs have cost far more than others, the costly event may still be missing.
+  const faults = spread < size ? MASKED_FAULTS : 1;
+  const mayLackFaults = Object.entries(parameters).some(
+    ([name, rate]) =>
+      isShare(name) && Number(rate) > 0 && (1 - Number(rate) ** faults) ** trials > ESCAPE_CHANCE,
   );
-  // A fault that no run has met may cost any amount, but can save no more than the mean.
-  if (hasRareFault) return y > mean ? Infinity : unseen * Math.max(spread, Math.abs(mean));
-  // If all runs agree, a rare one might still count one more.
-  return unseen * (spread || 1);
+  // If all runs agree, a rare one might still count one more or one less.
+  const usual = spread || 1;
+  // A run can save no more than the mean.
+  if (y < mean) return unseen * (mayLackFaults ? size : Math.min(usual, size));
+  if (!mayLackFaults) return unseen * usual;
+  // A timeout may be of any length, whereas a retry sends about as many messages again.
+  return countsMessages ? unseen * Math.max(usual, size) : Infinity;
 }
 
 const isFunctionOfX = ({ exact }: PlottedLine): boolean => exact?.origin === 'given' && !exact.parameters;
@@ -138,11 +161,13 @@ const isFunctionOfX = ({ exact }: PlottedLine): boolean => exact?.origin === 'gi
 const ONE_FORMULA_PER_LINE =
   'In curve(), a formula receives only x. If the lines need different formulas, give `exact` an array with a function or null for each line.';
 
-/** Warns of the lines that their formula misses, and returns a sentence to append to the caption. Empty if there are none. */
-export function reportMissedLines(missed: readonly PlottedLine[], { lines }: Plotted): string {
-  if (missed.length === 0) return '';
-  const whose = lines.length > 1 ? ` for ${listLabels(missed)}` : '';
-  const sentence = `The formula misses the points${whose} by more than chance.`;
+/** Warns of the lines that their formula misses, and returns the sentences to append to the caption. */
+export function reportFormulas({ missed, untested }: FormulaFindings, { lines }: Plotted): string {
+  const name = (some: readonly PlottedLine[]): string => (lines.length > 1 ? ` for ${listLabels(some)}` : '');
+  const doubt =
+    untested.length > 0 ? ` The points${name(untested)} neither confirm the formula nor rule it out.` : '';
+  if (missed.length === 0) return doubt;
+  const sentence = `The formula misses the points${name(missed)} by more than chance.`;
   printWarning(
     [
       sentence,
@@ -151,7 +176,7 @@ export function reportMissedLines(missed: readonly PlottedLine[], { lines }: Plo
       'Check the formula and the protocol. If it is a bound or an approximation, give it as `reference` instead of `exact`.',
     ].join(' '),
   );
-  return ` ${sentence}`;
+  return ` ${sentence}${doubt}`;
 }
 
 /** A grid's boolean reaches a formula as a word, but that of a user's row stays a boolean. Each fails the test that suits the other. */
@@ -173,7 +198,7 @@ function describeBooleans(lines: readonly PlottedLine[]): string[] {
         values.map((value) => formatValue(value)),
         'or',
       );
-      return `The formula received \`${name}\` as ${kind} (${listed}). Test it with ${test}.`;
+      return `The formula received \`${name}\` as ${kind} (${listed}). If it tests that, write ${test}.`;
     },
   );
 }

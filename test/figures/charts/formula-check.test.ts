@@ -7,6 +7,7 @@ import {
   lossCurve,
   machine,
   panels,
+  paxosRound,
   range,
   sweep,
   system,
@@ -98,7 +99,7 @@ describe('a boolean', () => {
     const { caption } = lossCurve(rows, { exact: (row) => arrives(row.loss, row.twice) });
     expect(caption).toContain('The formula misses the points for twice: no by more than chance.');
     expect(read()).toContain(
-      "received `twice` as a word ('false' or 'true'). Test it with `row.twice === 'true'`",
+      "received `twice` as a word ('false' or 'true'). If it tests that, write `row.twice === 'true'`",
     );
   });
 
@@ -112,7 +113,7 @@ describe('a boolean', () => {
       true,
     );
     expect(read()).toContain(
-      'received `twice` as a boolean (false or true). Test it with `row.twice === true`',
+      'received `twice` as a boolean (false or true). If it tests that, write `row.twice === true`',
     );
     expect(read()).not.toContain("'true'");
   });
@@ -204,6 +205,25 @@ describe('a formula that misses its points', () => {
     expect([plot((n) => n * n), plot((n) => n * (n - 1))].map(isMissed)).toEqual([true, false]);
   });
 
+  test('is found for messages under slight loss, and for a mean with few trials', () => {
+    captureWarnings();
+    const rounds = compare(paxosRound, { nodes: [3, 5], loss: 0.01 }, { trials: 200 });
+    expect(isMissed(curve(rounds, { x: 'nodes', y: 'messages', exact: (n) => 5 * (n - 1) }))).toBe(true);
+    const calls = compare({ RPC: call }, { loss: [0.3, 0.6, 0.8] }, { trials: 60 });
+    expect(isMissed(curve(calls, { x: 'loss', y: 'retries', exact: () => 0 }))).toBe(true);
+  });
+
+  test('is in doubt, and the caption says so, if the points cannot tell', () => {
+    const read = captureWarnings();
+    const plain = saved.map(({ loss, success }) => ({ loss, success }));
+    expect(lossCurve(plain, { exact }).caption).toContain(
+      'The points neither confirm the formula nor rule it out.',
+    );
+    const agreeing = plain.map(({ loss }) => ({ loss, success: bound(loss / 2) }));
+    expect(lossCurve(agreeing, { exact: ({ loss }) => bound(loss / 2) }).caption).not.toContain('neither');
+    expect(read()).toBe('');
+  });
+
   test('is reported only where the axis shows the miss', () => {
     captureWarnings();
     const rare = [1, 2, 3].map((step) => ({ loss: step / 10, success: wilson(1e6 - 1000 * step, 1e6) }));
@@ -262,6 +282,37 @@ describe('a right formula raises no alarm over many seeds', () => {
     for (const seed of seeds) {
       const swept = sweep(({ loss }) => call({ loss: Number(loss) }), { loss }, { trials, seed });
       for (const [y, exact] of Object.entries(MEANS)) curve(swept, { x: 'loss', y, exact });
+    }
+    expect(read()).not.toMatch(MISS);
+  });
+
+  test('for a mean whose costly runs need three losses at once', () => {
+    const read = captureWarnings();
+    const resend = () =>
+      system({
+        nodes: 2,
+        role: machine({
+          state: () => ({ round: 0, wait: 0 }),
+          start: (_, node) => void (node.id === 0 && node.setTimer('send', 0)),
+          timer: {
+            send(me, node) {
+              for (const _ of [1, 2, 3]) node.send(1, { type: 'Copy', round: me.round });
+              me.round += 1;
+              if (me.round < 3) node.setTimer('send', TIMEOUT);
+            },
+          },
+          on: {
+            Copy(me, { round }) {
+              me.wait ||= 1 + TIMEOUT * round;
+            },
+          },
+        }),
+        outcomes: { success: ({ nodes }) => nodes[1]!.state.wait > 0 },
+        measures: { wait: ({ nodes }) => nodes[1]!.state.wait },
+      });
+    for (const seed of seeds) {
+      const rows = compare({ resend }, { loss: [0, 0.05, 0.1] }, { trials: 100, seed });
+      curve(rows, { x: 'loss', y: 'wait', exact: (p) => 1 + (TIMEOUT * p ** 3) / (1 - p ** 3) });
     }
     expect(read()).not.toMatch(MISS);
   });

@@ -173,6 +173,7 @@ export interface PlottedLine {
   readonly label: string;
   /** Whether the label has the name of a protocol. */
   readonly namesProtocol?: boolean;
+  readonly countsMessages?: boolean;
   /** In the order in which they are joined. */
   readonly values: readonly DataPoint[];
   readonly exact: Exact | undefined;

@@ -18,7 +18,7 @@ import type { Style } from '../../core/options.js';
 import { describeRate, formatTitle, renameParameter } from '../axis-titles.js';
 import { recordOpening } from '../caption-opening.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
-import { findMissedLines, isConfirmed, reportMissedLines } from '../check-formula.js';
+import { checkFormulas, isConfirmed, reportFormulas } from '../check-formula.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { drawPlainLevel, evaluateLevel } from '../level.js';
@@ -133,8 +133,8 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
     },
     style,
   );
-  const missed = findMissedLines(plotted, chart.y);
-  const notice = reportMissedLines(missed, plotted) + formatFigureNotice([...unproven.values()].flat());
+  const findings = checkFormulas(plotted, chart.y);
+  const notice = reportFormulas(findings, plotted) + formatFigureNotice([...unproven.values()].flat());
   const unconfirmed = plotted.lines.filter((line) => !isConfirmed(line)).map(({ label }) => label);
   const empty = split.filter((line) => !lines.includes(line));
   const description = { table, lines, empty, chart, style, quantities: { x: table.xQuantity, y: yQuantity } };
@@ -143,7 +143,7 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const parts = {
     name: options.name ?? table.name,
     alt: formatAltText(description, unconfirmed) + level.alt + notice,
-    caption: formatCaption(description, opening, missed.length > 0) + level.caption + notice,
+    caption: formatCaption(description, opening, findings.missed.length > 0) + level.caption + notice,
     crossings: level.crossings,
     rows: table.rows,
     sources: table.sources,
@@ -225,7 +225,7 @@ function findUnproven(entries: readonly Entry[]): Map<Entry, UnprovenResult[]> {
 }
 
 function readLine(
-  { name, label, namesProtocol, entries, exact }: Line,
+  { name, label, namesProtocol, key, entries, exact }: Line,
   table: Table,
   failure: boolean,
   unproven: ReadonlyMap<Entry, unknown>,
@@ -241,6 +241,7 @@ function readLine(
     name,
     label,
     namesProtocol,
+    countsMessages: key[QUANTITY] === 'messages',
     values,
     exact: exact && failure ? { ...exact, at: (x) => 1 - exact.at(x) } : exact,
   };
