@@ -115,9 +115,13 @@ async function prepareTarget(path: string): Promise<string> {
   return target;
 }
 
+/** In UTF-16 code units, for each name in a path. */
+const MAX_WINDOWS_NAME = 255;
+
 /** Windows reports these names as missing folders, or creates files that Explorer cannot open or delete. */
 function checkWindowsNames(path: string): void {
   for (const name of path.slice(win32.parse(path).root.length).split(/[\\/]/)) {
+    if (name.length > MAX_WINDOWS_NAME) throw Object.assign(new Error(), { code: 'ENAMETOOLONG' });
     const [character] = /[<>:"|?*]/.exec(name) ?? [];
     if (character !== undefined)
       throw new Error(`Windows does not allow ${character} in a name. Choose another one.`);

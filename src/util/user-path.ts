@@ -17,7 +17,7 @@ export function expandPath(path: string): string {
       `The path '${path}' starts in the home folder, which a web page cannot reach. Leave out the ~, and download the file.`,
     );
   }
-  return home + path.slice(1).replaceAll('\\', isWindows() ? '\\' : '/');
+  return home + path.slice(1).replaceAll(/[/\\]/g, isWindows() ? '\\' : '/');
 }
 
 const isWindows = (): boolean => globalThis.process?.platform === 'win32';

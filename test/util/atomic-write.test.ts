@@ -10,6 +10,7 @@ import {
   removeFile,
   writeFileAtomically,
 } from '../../src/util/atomic-write.node.js';
+import { pretendWindows } from '../support/pretend-windows.js';
 
 let folder: string;
 let file: string;
@@ -73,14 +74,14 @@ test('a file is replaced on a file system that refuses chmod', async () => {
 });
 
 test('a file name that Windows forbids is rejected on Windows before anything is written', async () => {
-  const { platform } = process;
-  Object.defineProperty(process, 'platform', { value: 'win32' });
-  onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
+  pretendWindows();
   await expect(writeFileAtomically(join(folder, 'at 12:30.svg'), '')).rejects.toThrow('does not allow :');
   await expect(ensureWritable(join(folder, 'why?', 'a.csv'))).rejects.toThrow('does not allow ?');
   await expect(writeFileAtomically(join(folder, 'Aux.csv'), '')).rejects.toThrow(
     "reserves the name 'Aux.csv'",
   );
+  await expect(ensureWritable(join(folder, 'new', 'x'.repeat(256)))).rejects.toThrow('its name is too long');
+  await ensureWritable(join(folder, 'x'.repeat(255)));
   await writeFileAtomically(join(folder, 'console.csv'), '');
   expect(readdirSync(folder).sort()).toEqual(['console.csv', 'grades.csv']);
 });
