@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { parse } from './arguments.mjs';
 import { build, lint, typecheck } from './code-checks.mjs';
 import { UserError } from './errors.mjs';
-import { commandsOf, pythonOf } from './paths.mjs';
+import { commandsOf, pythonOf, sitePackagesOf } from './paths.mjs';
 import { setUp, WORKBOOK } from './setup.mjs';
 import { start } from './start-jupyterlab.mjs';
 import { updateCopies } from './student-copies.mjs';
@@ -95,15 +95,16 @@ function listParts({ command, rest = [] }) {
 
 /**
  * @param {{ course: string, rest: string[] }} request
+ * @param {typeof setUp} [prepare] for tests
  * @returns {Promise<number>} the exit code
  */
-async function runNbgrader({ course, rest }) {
+export async function runNbgrader({ course, rest }, prepare = setUp) {
   if (!existsSync(join(course, 'nbgrader_config.py')))
     throw new UserError(
       `${course} is not a course folder: it has no nbgrader_config.py. Create one with: npx --no-install quorumlab course new`,
       2,
     );
-  const { node, places, env } = await setUp([...WORKBOOK, 'nbgrader']);
+  const { node, places, env } = await prepare([...WORKBOOK, 'nbgrader']);
   const { nbgraderVenv: venv } = places;
   // nbgrader finds its helper programs on the PATH.
   const PATH = [commandsOf(venv), env.PATH ?? env.Path].join(delimiter);
@@ -113,9 +114,11 @@ async function runNbgrader({ course, rest }) {
   // `lab` opens JupyterLab with nbgrader's manual grading pages.
   const program = rest[0] === 'lab' ? ['jupyterlab', ...rest.slice(1)] : ['nbgrader', ...rest];
   // The paths in a course's configuration are stale if the clone has moved.
-  const plugin = { PYTHONPATH: join(places.root, 'dist', 'grading', 'nbgrader'), QUORUMLAB_NODE: node };
+  const plugin = join(places.dist, 'grading', 'nbgrader');
+  // iCloud marks workbook.pth as hidden, and Python then skips it. The environment's own packages must come first.
+  const PYTHONPATH = [plugin, sitePackagesOf(venv), sitePackagesOf(places.venv)].join(delimiter);
   return foreground(pythonOf(venv), ['-m', ...program], {
     cwd: course,
-    env: { ...env, ...plugin, PATH, JUPYTER_PATH, JUPYTER_CONFIG_PATH },
+    env: { ...env, QUORUMLAB_NODE: node, PYTHONPATH, PATH, JUPYTER_PATH, JUPYTER_CONFIG_PATH },
   });
 }

@@ -5,7 +5,9 @@ import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { diagnose } from '../../scripts/lib/diagnose-failure.mjs';
 import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
+import { places } from '../../scripts/lib/paths.mjs';
 import { checkPathLength, findPython } from '../../scripts/lib/step-python.mjs';
+import { capture } from '../../scripts/lib/subprocess.mjs';
 
 const repository = resolve(import.meta.dirname, '..', '..');
 const empty = mkdtempSync(join(tmpdir(), 'quorumlab-empty-'));
@@ -46,6 +48,24 @@ test('finds python3.12 even if python3 is an outdated version', async () => {
 test('finds Python 3.15 when it is installed only as python3.15', async () => {
   expect(await findPython(machine({ 'python3.15': '3.15.1\nable' }))).toBe('/usr/bin/python3.15');
 });
+
+test.each(['mingw_x86_64_ucrt_gnu', 'msys-3.5.4-x86_64', 'cygwin-3.5.4-x86_64'])(
+  'passes over a Python for the platform %s, and explains why if there is no other',
+  async (platform) => {
+    const preludes: Record<string, string> = {
+      python3: `import sysconfig; sysconfig.get_platform = lambda: '${platform}'`,
+      py: "import sys; sys._base_executable = 'ordinary'",
+    };
+    const findAmong = (...names: string[]) =>
+      findPython(async (name, [, probe]) =>
+        names.includes(name)
+          ? capture(places.python, ['-c', `${preludes[name]}\n${probe}`])
+          : { code: 127, output: '' },
+      );
+    expect(await findAmong('python3', 'py')).toBe('ordinary');
+    await expect(findAmong('python3')).rejects.toThrow(/python3 is Python [\d.]+ from MSYS2 or Cygwin/);
+  },
+);
 
 test('a clone whose path is too long is refused only if Python cannot use long paths', async () => {
   const check = (length: number, limit: number) => {
