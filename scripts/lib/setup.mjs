@@ -35,6 +35,9 @@ import { writeJupyterFiles } from './write-jupyter-config.mjs';
  *   | 'siteGenerators'} Part something that a command can ask for
  */
 
+/** Cuts a line of minified code in a failed step's output, but not an error that names two long paths. */
+const MAX_QUOTED_LINE = 1000;
+
 /**
  * What `npm start` needs.
  * @type {readonly Part[]}
@@ -165,7 +168,7 @@ async function runStep({ name, run, advice }, { root, lock, logs }, execute) {
     if (!(error instanceof CommandError)) throw error;
     const last = error.output.trimEnd().split(/\r?\n/).slice(-15);
     throw new UserError(`
-${last.map((line) => `  | ${line.slice(0, 200)}`).join('\n')}
+${last.map((line) => `  | ${line.slice(0, MAX_QUOTED_LINE)}`).join('\n')}
 
 The step "${name}" failed (${error.message}).
 ${diagnose(error.output) ?? advice ?? 'Fix the error shown above, then run the same command again.'}

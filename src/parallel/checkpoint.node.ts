@@ -215,8 +215,12 @@ export class Checkpoint {
   }
 }
 
-const formatSetting = (value: unknown): string =>
-  value === undefined ? 'not given' : formatValue(typeof value === 'object' ? JSON.stringify(value) : value);
+function formatSetting(value: unknown): string {
+  if (value === undefined) return 'not given';
+  // The protocol is a file's name and a hash, and either may be what differs.
+  if (typeof value === 'string') return `'${value}'`;
+  return formatValue(typeof value === 'object' ? JSON.stringify(value) : value);
+}
 
 const checksum = (head: string, text: string): string =>
   createHash('sha256').update(head).update('\n').update(text).digest('hex').slice(0, 16);

@@ -45,8 +45,9 @@ export function recorded(name: string): RecordedSweep {
     printNotice(sweep.points.flatMap(({ sample }) => findUnproven(sample)));
     return sweep;
   }
+  const given = typeof name === 'string' ? `'${name}'` : formatValue(name);
   throw new ArgumentError(
-    `There is no recorded sweep ${formatValue(name)}. The built-in ones are ${names.join(', ')}. To load your own, give its path, such as 'out/sweep.csv'.`,
+    `There is no recorded sweep ${given}. The built-in ones are ${names.join(', ')}. To load your own, give its path, such as 'out/sweep.csv'.`,
   );
 }
 

@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Notebook } from '../jupyter/notebook.js';
 import { tryParseNotebook } from '../jupyter/parse-ipynb.js';
+import { quoteForShell } from '../util/shell-quote.node.js';
 import type { EditSource } from './plan-update.js';
 import { decodeLeniently, readIfPresent } from './update-copy.node.js';
 
@@ -47,9 +48,7 @@ export function inspectCheckout(folder: string): Checkout | undefined {
   const unmerged = changed.length > 0 ? diff('--diff-filter=U') : [];
   const stashed = stashes.map((stash) => ({ stash, names: diff('--diff-filter=M', `${stash}^`, stash) }));
   const root = git('rev-parse', '--show-prefix')?.trim() ?? '';
-  const paths = changed
-    .map((name) => `${root}${name}`)
-    .map((path) => (/^[\w./-]+$/.test(path) ? path : `"${path}"`));
+  const paths = changed.map((name) => quoteForShell(`${root}${name}`));
   const isRebasing = unmerged.length > 0 && exists('REBASE_HEAD');
   return {
     changed,

@@ -4,7 +4,7 @@
  */
 import { ArgumentError } from './errors.js';
 
-/** Describes any value briefly for an error message. Never throws. */
+/** Describes any value briefly for an error message. Never throws. It shortens text, so do not use it for a path. */
 export function formatValue(value: unknown): string {
   if (typeof value === 'string') return `'${value.length > 60 ? `${value.slice(0, 57)}...` : value}'`;
   if (typeof value === 'function') return 'a function';

@@ -71,3 +71,7 @@ export function alignColumns(rows: readonly (readonly string[])[], right: readon
 
 /** Sets off a user's label in a sentence, where one such as "No deputy" would change the meaning. */
 export const quoteLabel = (label: string): string => `“${label}”`;
+
+/** Formats text as a string literal that can be pasted into code. Unlike `formatValue`, it never shortens, so it suits a path. */
+export const quoteString = (text: string): string =>
+  `'${JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;

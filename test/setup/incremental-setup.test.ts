@@ -22,8 +22,9 @@ import {
   PACKAGE_NAMES,
 } from '../../scripts/lib/build-inputs.mjs';
 import { hashFiles, writeStamp } from '../../scripts/lib/build-stamp.mjs';
+import { CommandError } from '../../scripts/lib/errors.mjs';
 import { commandsOf, type Places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
-import { setUp, WORKBOOK } from '../../scripts/lib/setup.mjs';
+import { runPendingSteps, setUp, WORKBOOK } from '../../scripts/lib/setup.mjs';
 import { buildStep } from '../../scripts/lib/step-build.mjs';
 import { folderWith } from '../support/temp-folder.js';
 import { refuseLinks } from './file-system-traits.ts';
@@ -481,4 +482,11 @@ test('a Python package that a failed installer has left incomplete is installed 
   await setUp(WORKBOOK, { places, execute: install });
   expect(readFileSync(join(folder, 'large.py'), 'utf8')).toBe('whole');
   expect(existsSync(join(folder, 'mine-1.0.dist-info'))).toBe(true);
+});
+
+test('the output of a failed step is quoted with its long paths in full', async () => {
+  const path = join(places.root, 'node_modules/a-package/'.repeat(8));
+  const output = `EPERM: operation not permitted, rename '${path}old' -> '${path}new'`;
+  const step = { name: 'tools', isDone: () => false, run: () => Promise.reject(new CommandError(1, output)) };
+  await expect(runPendingSteps([[step]], places)).rejects.toThrow(output);
 });

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { curve, heatMap, type ReadRowsOptions, readRows, recorded, table } from '../../src/index.js';
 
@@ -202,3 +203,19 @@ test.each(['loss,success\n0,1', 'nodes,count,rate\n3,1,0.5'])(
     expect(() => recorded(path)).toThrow(/use readRows\('.*measured\.csv'\)/);
   },
 );
+
+test.each([
+  `${'a long name '.repeat(8)}.csv`,
+  "Zoë's $HOME.csv",
+  ...(process.platform === 'win32' ? [] : ['new\\table "1" \\".csv']),
+])('the call that recorded suggests for the file %j can be pasted', (name) => {
+  const file = join(folder, name);
+  writeFileSync(file, 'loss,success\n0,1');
+  let call = '';
+  try {
+    recorded(file);
+  } catch (error) {
+    call = /readRows\(.*\)/.exec(String(error))?.[0] ?? '';
+  }
+  expect(runInNewContext(call, { readRows })).toEqual([{ loss: 0, success: 1 }]);
+});

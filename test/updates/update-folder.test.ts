@@ -455,6 +455,17 @@ describe('answers typed into the tracked notebooks of a git clone', { tags: ['gi
     expect(readCopy()).toEqual(['Newer', 'check.sum(43);']);
   });
 
+  test('are restored by the suggested command, even if a name means something to the shell', async () => {
+    const name = "notebooks/Ada's $lab.ipynb";
+    write(`origin/${name}`, format(createLab('Old')));
+    publish('Old', 1);
+    git('.', 'clone origin clone');
+    write(`clone/${name}`, format(createLab('Old', '42')));
+    const [command = ''] = /git checkout .*/.exec(await update('clone/notebooks')) ?? [];
+    expect(spawnSync(command, { cwd: join(folder, 'clone'), shell: true }).status).toBe(0);
+    expect(git('clone', 'diff --quiet')).toBe(0);
+  });
+
   test('are not affected by stashing a changed lockfile that blocks a pull', async () => {
     write('origin/package-lock.json', 'old');
     publish('Old', 1);

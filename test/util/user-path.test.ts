@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { lossCurve, paxosRound, recorded, saveSweep, sweep, table } from 'quorumlab';
 import { gradeCourse, sampleInParallel } from 'quorumlab/parallel';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expandPath } from '../../src/util/user-path.js';
 import { called } from '../cli/run-cli.js';
+import { pretendWindows } from '../support/pretend-windows.js';
 
 let home: string;
 beforeEach(() => {
@@ -29,6 +31,18 @@ test.each(Object.entries(savers))('a %s is saved under ~ in the home folder', as
   for (const path of ['~/out/a.csv', '~\\out\\a.csv'])
     expect(await save(path)).toBe(join(home, 'out', 'a.csv'));
   expect(readdirSync(join(home, 'out'))).toContain('a.csv');
+});
+
+test('on Windows, a path under ~ gets backslashes throughout', () => {
+  pretendWindows();
+  for (const path of ['~/out/a.csv', '~\\out/a.csv']) expect(expandPath(path)).toBe(`${home}\\out\\a.csv`);
+});
+
+test('an error gives a long path in full', async () => {
+  const path = join(home, 'a long name '.repeat(8), 'rates');
+  expect(() => recorded(path)).toThrow(`There is no recorded sweep '${path}'.`);
+  for (const save of Object.values(savers))
+    await expect(save(`${path}.txt`)).rejects.toThrow(`'${path}.txt'`);
 });
 
 test('sweeps, protocols, checkpoints and courses are read from the home folder', async () => {

@@ -55,17 +55,22 @@ export async function loadImage(request: ImageRequest, context: CellContext): Pr
       cell: context.cell.number,
     };
   } catch (error) {
-    return omitImage(
-      typeof source === 'string' && !source.startsWith('data:') ? source : alt,
-      error,
-      context.warn,
-    );
+    const isAddress = typeof source === 'string' && !source.startsWith('data:');
+    return omitImage(isAddress ? source : alt, error, context.warn, isAddress);
   }
 }
 
-export function omitImage(name: string, error: unknown, warn: (message: string) => void): Text {
+/** @param isAddress whether `name` is a path or URL, which the warning gives in full */
+export function omitImage(
+  name: string,
+  error: unknown,
+  warn: (message: string) => void,
+  isAddress = false,
+): Text {
   const label = name ? ` '${abbreviate(name, 100)}'` : '';
-  warn(`the image${label} is left out: ${(error as Error).message.replace(/\.$/, '')}.`);
+  warn(
+    `the image${isAddress && name ? ` '${name}'` : label} is left out: ${(error as Error).message.replace(/\.$/, '')}.`,
+  );
   return createNote(`Image${label} left out`);
 }
 

@@ -103,6 +103,12 @@ it('omits a damaged image from a PDF with a warning, and keeps the other images'
   expect(Buffer.from(content).toString('latin1')).toMatch(/\/Subtype\s*\/Image/);
 });
 
+it('gives the whole path of an image that is left out', async () => {
+  const path = `${'figures/'.repeat(15)}loss.png`;
+  const { warnings } = await openReport([markdown(`![](${path})`)]);
+  expect(warnings).toEqual([expect.stringContaining(`the image '${path}' is left out`)]);
+});
+
 it('reports a character that no font has', async () => {
   expect((await createPdf([markdown('\u{10fffd}')])).warnings).toEqual([expect.stringContaining('U+10FFFD')]);
 });

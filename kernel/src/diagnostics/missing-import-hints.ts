@@ -7,6 +7,7 @@ import { isRelative } from '../compiler/module-resolver.js';
 import { findProvidedName, isInstalled, providedNames } from '../modules/provided-packages.js';
 import { findProjectRoot, listImportable } from '../modules/resolve-local-file.js';
 import { adviseInstallFromClone } from '../modules/unpublished-packages.js';
+import { quoteString } from '../util/quote-string.js';
 import { adviseOnTableImport } from './table-import-hint.js';
 
 export const NODE_TYPES_HINT = "Install Node's types with: npm install --save-dev @types/node";
@@ -49,7 +50,9 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
     const path = relative(importer.folder, join(homedir(), specifier.slice(2))).replaceAll('\\', '/');
     return {
       message: `An import does not expand the ~ in '${specifier}'.`,
-      details: [`Give the path from the importing file: '${path.startsWith('../') ? path : `./${path}`}'`],
+      details: [
+        `Give the path from the importing file: ${quoteString(path.startsWith('../') ? path : `./${path}`)}`,
+      ],
     };
   }
   const scheme = /^([a-z][a-z\d+.-]+):/i.exec(specifier)?.[1];
@@ -80,7 +83,7 @@ export function adviseOnMissingImport(specifier: string, importer: Importer): Ad
       terminalHint(importer.folder),
       ...didYouMean(importer.nearest(specifier, [...providedNames(), ...builtinModules])),
       ...(isLocalFile
-        ? [`Or, if you mean the file next to the notebook: import … from './${specifier}';`]
+        ? [`Or, if you mean the file next to the notebook: import … from ${quoteString(`./${specifier}`)};`]
         : []),
     ],
   };
@@ -111,7 +114,8 @@ function adviseOnMissingFile(specifier: string, { folder, lookedFor, nearest }: 
   if (!existsSync(within)) return { message, details: [`The folder ${within} does not exist.`] };
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) {
     const [file] = listImportable(path);
-    const example = file && `. Import a file in it, such as '${specifier.replace(/\/$/, '')}/${file}'`;
+    const example =
+      file && `. Import a file in it, such as ${quoteString(`${specifier.replace(/\/$/, '')}/${file}`)}`;
     return { message, details: [`'${specifier}' is a folder without an index.ts${example ?? ''}`] };
   }
   const existing = new Map(listImportable(within).map((name) => [name.replace(/[./].*/, ''), name]));
@@ -130,7 +134,7 @@ function adviseOnMissingFile(specifier: string, { folder, lookedFor, nearest }: 
     message,
     details: [
       `Looked in ${within}${names}`,
-      ...(closest === undefined ? [] : [`Did you mean '${suggestion}'?`]),
+      ...(closest === undefined ? [] : [`Did you mean ${quoteString(suggestion)}?`]),
     ],
   };
 }

@@ -215,7 +215,7 @@ test('import() and import.meta work in cells and in modules', async () => {
 
 test("__dirname and import.meta.dirname in a cell are the notebook's folder", async () => {
   const folder = join(root, 'notebook');
-  expect(await evaluate('[__dirname, import.meta.dirname]')).toBe(`[ '${folder}', '${folder}' ]`);
+  for (const name of ['__dirname', 'import.meta.dirname']) expect(await evaluate(name)).toBe(`'${folder}'`);
   expect(await evaluate('const where = (): string => __dirname;\nwhere()')).toBe(`'${folder}'`);
   expect(await readTraceback('const here = __dirname;\nthrow new Error(here);')).toContain(
     'line 2, column 7',
@@ -254,6 +254,12 @@ test.each([
 ])('importing a CSV file names readRows: %s', async (cell) => {
   write('measured.csv', 'loss,success\n0,1\n');
   expect(await readTraceback(cell)).toMatch(/readRows\('.*measured\.csv'\)/);
+});
+
+test('the call that is suggested for a table with an apostrophe in its name can be pasted', async () => {
+  write("Ada's rates.csv", 'loss,success\n0,1\n');
+  const [, code] = /Write: (.*\);)/.exec(await readTraceback(`import "./Ada's rates.csv";`)) ?? [];
+  expect(await evaluate(`${code}\nrows.length`)).toBe('1');
 });
 
 test('a failed dynamic import names the missing file', async () => {

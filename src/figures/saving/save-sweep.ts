@@ -1,7 +1,7 @@
 import type { Sweep } from '../../engines/simulate/sweep.js';
 import type { RecordedSweep } from '../../sweep-files/recorded-types.js';
 import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep.js';
-import { checkString, formatValue } from '../../util/argument-checks.js';
+import { checkString } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { requireOwnCell } from '../../util/require-own-cell.js';
 import { expandPath } from '../../util/user-path.js';
@@ -27,9 +27,7 @@ export async function saveSweep<Outcome extends string>(
   checkString('path of saveSweep', path);
   const format = SWEEP_FORMATS.find((name) => path.toLowerCase().endsWith(`.${name}`));
   if (format === undefined) {
-    throw new ArgumentError(
-      `The path of a sweep must end in .csv, .json or .parquet, but is ${formatValue(path)}.`,
-    );
+    throw new ArgumentError(`The path of a sweep must end in .csv, .json or .parquet, but is '${path}'.`);
   }
   requireOwnCell('saves a file');
   const { saveFile } = await import('./save.node.js');

@@ -1,5 +1,6 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { quoteString } from '../../util/format-text.js';
 import type { Provenance } from '../tabulate-sweep.js';
 
 /** A number where the format has types; otherwise text, which is '' for an empty cell. */
@@ -47,4 +48,4 @@ export const suggestMetadataFix = ({ metadataFile }: Table): string =>
     : `Restore the table or, if you changed it on purpose, remove ${metadataFile}.`;
 
 export const suggestReadRows = (file: string): string =>
-  `To read any other table, use readRows(${formatValue(file)}).`;
+  `To read any other table, use readRows(${quoteString(file)}).`;
