@@ -8,7 +8,6 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { promisify } from 'node:util';
@@ -27,7 +26,8 @@ const CELLS = [
 ];
 
 test('the debugger stops at a breakpoint, steps into another cell, shows variables and continues', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'quorumlab-vscode-'));
+  // VS Code puts sockets with long names here, and a socket's path is limited to about 104 bytes.
+  const folder = mkdtempSync('/tmp/quorumlab-vscode-');
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
   const printed = await startKernel(folder);
   const page = await openNotebook(folder);
