@@ -16,7 +16,7 @@ const { sampleInParallel, sweepInParallel } = (await import(
   built
 )) as typeof import('../../src/parallel/sample-in-parallel.node.js');
 
-const call = (line: string) => called(line.split(' '));
+const call = (line: string, ...paths: string[]) => called([...line.split(' '), ...paths]);
 
 describe('the precision option with worker threads', () => {
   it('produces the same samples and sweeps as with one thread', async () => {
@@ -50,9 +50,7 @@ describe('--precision', () => {
   it("is recorded in a sweep's metadata, and lets the number of trials differ between grid points", async () => {
     const folder = folderWith({});
     const out = join(folder, 'round.csv');
-    const { stderr } = await call(
-      `sweep paxos-round --loss 0,0.2 --precision 0.02 --trials 1000 --out ${out}`,
-    );
+    const { stderr } = await call('sweep paxos-round --loss 0,0.2 --precision 0.02 --trials 1000 --out', out);
     expect(stderr).toContain('At 1 of 2 points, there were too few trials for a precision of ± 0.02');
     const { points, provenance } = parseRecorded(
       out,

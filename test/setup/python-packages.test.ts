@@ -1,6 +1,7 @@
 /** The Python steps of the set-up, with the real pip and uv and with indexes of this test's own. */
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { strToU8, zipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { commandsOf, places, pythonOf, resolvePaths, sitePackagesOf } from '../../scripts/lib/paths.mjs';
@@ -211,7 +212,7 @@ test.each([
 });
 
 test('after the project is moved, the commands of an environment run without a download', async () => {
-  configure({ pip: `no-index = true\nfind-links = ${join(home, 'wheels')}` });
+  configure({ pip: `no-index = true\nfind-links = ${pathToFileURL(join(home, 'wheels'))}` });
   const install = (project: typeof places) =>
     runPendingSteps([[venvStep(project, 'tools', project.siteVenv, { packages: ['tiny'] })]], project);
   let project = createProject();
@@ -240,7 +241,7 @@ describe.each(['uv', 'pip'])(
         createWheel('idna', '0.1'),
       ])
         writeFileSync(join(home, 'wheels', name), wheel);
-      configure({ pip: `no-index = true\nfind-links = ${join(home, 'wheels')}` });
+      configure({ pip: `no-index = true\nfind-links = ${pathToFileURL(join(home, 'wheels'))}` });
       const project = createProject({
         'scripts/python/constraints.txt': `traitlets==${version}\nidna==0.1`,
         'scripts/python/requirements-nbgrader.txt': 'grader',

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { environment } from '../../scripts/lib/child-environment.mjs';
 import { buildInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
@@ -46,7 +47,7 @@ test("passes pip's mirror, certificate and proxy settings to uv, and drops all o
     "global.extra-index-url='\\nhttps://a.test/simple\\nhttps://b.test/simple'",
     "global.index-url='https://older.test/simple'",
     "global.target='/somewhere'",
-    `install.find-links='${folder} /not/there'`,
+    `install.find-links='${pathToFileURL(folder)} /not/there'`,
     "install.proxy='http://proxy.test:3128'",
   ].join('\n');
   const env = buildInstallEnvironment(list, {
@@ -62,7 +63,7 @@ test("passes pip's mirror, certificate and proxy settings to uv, and drops all o
     UV_INDEX: 'https://a.test/simple https://b.test/simple',
     PIP_CERT: 'C:\\school.pem',
     SSL_CERT_FILE: 'C:\\school.pem',
-    UV_FIND_LINKS: folder,
+    UV_FIND_LINKS: pathToFileURL(folder).href,
     PIP_PROXY: 'http://proxy.test:3128',
     HTTPS_PROXY: 'http://proxy.test:3128',
   });
