@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { range, sweep } from '../../../src/engines/simulate/sweep.js';
 import { paxosRound } from '../../../src/experiments/paxos/paxos.js';
 import { parseRecorded } from '../../../src/sweep-files/load-sweep.node.js';
+import { quoteForShell } from '../../../src/util/shell-quote.node.js';
 import { called, quorumlab } from '../run-cli.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumlab-sweep-'));
@@ -134,9 +135,9 @@ describe('quorumlab sweep', () => {
     expect(command).not.toContain('workers');
     const again = command
       .replace('npx --no-install quorumlab ', '')
-      .replace(path, join(folder, 'again.csv'))
+      .replace(quoteForShell(path), 'again.csv')
       .split(' ');
-    expect((await called(again)).code).toBe(0);
+    expect((await called(again, folder)).code).toBe(0);
     expect(readFileSync(join(folder, 'again.csv'), 'utf8')).toBe(csv);
   });
 
