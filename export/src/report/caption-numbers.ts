@@ -1,6 +1,6 @@
 /** Gives the figures and tables that have no caption of the author's their built-in one, and a number. */
 import { findNumber, formatLabel, isCaption, type Kind } from './caption-labels.js';
-import { isFigureRow, isSubject, type Section, type WarnInCell } from './captions.js';
+import { isFigureRow, isSubject, isUncaptioned, type Section, type WarnInCell } from './captions.js';
 import { isPlot } from './convert-outputs.js';
 import { type Block, createText } from './document-model.js';
 import { asText } from './parse-notebook.js';
@@ -37,6 +37,7 @@ export function assignNumbers(kind: Kind, sections: readonly Section[], warn: Wa
   const printed = new Set<string>();
   let previous = '0';
   let extras = 0;
+  let hasNamedStray = false;
   let skippedAt: number | undefined;
   for (const [at, { cell, blocks }] of sections.entries()) {
     for (const [index, block] of blocks.entries()) {
@@ -70,12 +71,35 @@ export function assignNumbers(kind: Kind, sections: readonly Section[], warn: Wa
       while (taken.has(number)) number = `A${++extras}`;
       taken.add(number);
       const label = formatLabel(kind, number);
-      for (const reason of listMissedCaptions(kind, number, sections, at, attached))
+      for (const reason of listMissedCaptions(kind, number, sections, at, attached)) {
+        hasNamedStray = true;
         warn(`its ${kind === 'figure' ? 'plot' : kind} is printed as ${label}, because ${reason}`, cell);
+      }
       blocks[index] = {
         ...block,
         caption: [createText(`${label}.`, { bold: true }), createText(` ${builtIn}`)],
       };
+    }
+  }
+  if (kind === 'table' && !hasNamedStray) warnOfStrayCaptions(sections, attached, warn);
+}
+
+/** A table without a built-in caption shows no sign that the author's has missed it, or that another has slipped by one. */
+function warnOfStrayCaptions(
+  sections: readonly Section[],
+  attached: ReadonlySet<string | undefined>,
+  warn: WarnInCell,
+): void {
+  if (!sections.some(({ blocks }) => blocks.some((one) => isUncaptioned('table', one) && !one.isHidden)))
+    return;
+  for (const { cell, blocks } of sections) {
+    for (const { content } of blocks.filter((one) => isCaption('table', one))) {
+      const number = findNumber('table', content) as string;
+      if (attached.has(number)) continue;
+      warn(
+        `its caption "${formatLabel('table', number)}" is given to no table. Put it directly below its table, and check the captions after it.`,
+        cell,
+      );
     }
   }
 }

@@ -140,6 +140,16 @@ describe('the caption of a table', () => {
       /^cell 2: .*to the next table/,
     ],
     ['after a table in text', [run(stream('n\n1')), text(one), run(a)], /^cell 2: .*to the next table/],
+    [
+      'that leaves its table to the next caption',
+      [text(one, 'Prose.'), run(a), text(two), run(ownNumbers)],
+      /^cell 1: .*"Table 1" is given to no table/,
+    ],
+    [
+      'within the text above a table of own numbers',
+      [text(one, 'Prose.'), run(ownNumbers)],
+      /^cell 1: .*"Table 1" is given to no table/,
+    ],
     ['within the text below', [run(a), text('Prose.', one, 'Prose.')], /^cell 1: .*Table A1.*"Table 1"/],
     ['within the text above', [text(one, 'Prose.'), run(a)], /^cell 2: .*Table A1.*"Table 1"/],
     ['that is a heading', [text('### Table 7. Rates'), run(a)], /^cell 2: .*Table 1.*"Table 7".*heading/],
