@@ -2,6 +2,7 @@
  * Decides which statements of the cells above run before a cell. It simulates the cell in the kernel's state, compares that
  * with Run All, and adds the statements that mend each difference. The user's own values are never mended, only reported.
  */
+import { hashText } from '../jupyter/cell-fingerprint.js';
 import type {
   CellPlan,
   CellPlanner,
@@ -29,7 +30,7 @@ import { type Changes, findChanges } from './evident-changes.js';
 import { findMismatches, type Mismatch, type Moment } from './find-mismatches.js';
 import { type Binding, type Execution, NotebookState, type Step } from './notebook-state.js';
 import { hashSteps, isOutdated, MISMATCHED, toStamp } from './output-stamps.js';
-import { createTimedVersions, findSkippedTiming, listTimedSteps, readsClock } from './stopwatches.js';
+import { findSkippedTiming, listTimed, listTimedSteps, readsClock } from './stopwatches.js';
 
 export const createPlanner = (): CellPlanner => new Planner();
 
@@ -41,6 +42,8 @@ interface ExpectedCell extends PageCell {
   readonly steps: readonly Step[];
   /** The steps that read the clock. */
   readonly readings: readonly Step[];
+  /** The steps that each reading has timed, in this cell or above. */
+  readonly timed: ReadonlyMap<Step, readonly Step[]>;
   readonly moments: ReadonlyMap<Step, Moment>;
   readonly after: NotebookState;
   /** What the stamp of its outputs covers. */
@@ -107,8 +110,13 @@ class Planner implements CellPlanner {
     // So the next cell that needs this stopwatch starts it again, and warns too.
     for (const { declaration } of after.names.values())
       if (declaration.step === start) declaration.version = UNFINISHED;
+    // Running only the end of a stopwatch again would measure the time since its old start.
+    const restarted = conflicts.map((one) => ({
+      ...one,
+      steps: one.steps.flatMap((step) => [...(page[step.cell]?.timed.get(step) ?? []), step]),
+    }));
     const warning =
-      describeMismatches(conflicts, this.#kernel, page.length - 1, label) ??
+      describeMismatches(restarted, this.#kernel, page.length - 1, label) ??
       (broken && describeBrokenChange(broken.name, broken.step, label)) ??
       (start && describeSkippedTiming(start, label));
     return {
@@ -155,19 +163,29 @@ class Planner implements CellPlanner {
     if (edited < 0) return this.#page.slice(0, cells.length);
     const page = this.#page.slice(0, edited);
     let count = countStatements(page.flatMap(({ steps }) => steps));
+    const executions = page.flatMap(({ moments }) =>
+      Array.from(moments.values(), ({ execution }) => execution),
+    );
     for (const { id, source } of cells.slice(edited)) {
       const steps = this.#parse(id, source).map((one) => ({ ...one, cell: page.length, cellId: id }));
       count += countStatements(steps);
       if (count > MAX_STATEMENTS) break;
       const moments = new Map<Step, Moment>();
-      const addTimedLines = createTimedVersions();
+      const timed = new Map<Step, Step[]>();
       const after = runSteps(page.at(-1)?.after ?? new NotebookState(), steps, false, (execution, state) => {
         moments.set(execution.step, { execution, state });
-        return addTimedLines(execution, findVersion(execution, state));
+        const work = listTimed({ execution, state }, executions);
+        executions.push(execution);
+        if (work.length === 0) return findVersion(execution, state);
+        timed.set(
+          execution.step,
+          work.map(({ step }) => step),
+        );
+        return hashText(`${findVersion(execution, state)} ${work.map(({ version }) => version)}`);
       });
       const inOrder = [...moments.values()];
       const readings = inOrder.flatMap(({ execution }) => (readsClock(execution) ? execution.step : []));
-      page.push({ id, source, steps, readings, moments, after, hashes: hashSteps(inOrder) });
+      page.push({ id, source, steps, readings, timed, moments, after, hashes: hashSteps(inOrder) });
     }
     this.#page = page;
     return page;

@@ -1,5 +1,5 @@
 /** A stopwatch depends on all the lines between its readings of the clock, although it uses none of their names. */
-import { hashText } from '../jupyter/cell-fingerprint.js';
+import type { Moment } from './find-mismatches.js';
 import type { Execution, Step } from './notebook-state.js';
 
 /** Whether a statement reads the clock once, itself or through a function. With more readings, it is a whole stopwatch. */
@@ -12,14 +12,18 @@ export function readsClock({ step, kept }: Execution): boolean {
   return [step, ...functions].reduce((sum, { clockReadings }) => sum + clockReadings, 0) === 1;
 }
 
-/** Returns a function that is given each execution of a cell with its version. It adds the timed lines to that of a reading. */
-export function createTimedVersions(): (execution: Execution, version: string) => string {
-  const timed: string[] = [];
-  return (execution, version) => {
-    const isReading = readsClock(execution);
-    if (isReading || timed.length > 0) timed.push(version);
-    return isReading ? hashText(timed.join(' ')) : version;
-  };
+/**
+ * Lists what a reading of the clock has timed: the code from the reading that it uses, or else from the previous one in its cell.
+ * @param earlier the executions above it in Run All
+ */
+export function listTimed({ execution, state }: Moment, earlier: readonly Execution[]): Execution[] {
+  if (!readsClock(execution)) return [];
+  const used = [...execution.kept.values()].map((one) => one && state.listMakers(one).at(-1));
+  const readings = earlier.filter(readsClock);
+  const start =
+    readings.find((one) => used.includes(one)) ??
+    readings.findLast(({ step }) => step.cell === execution.step.cell);
+  return start ? earlier.slice(earlier.indexOf(start)).filter(({ step }) => step.kind === 'code') : [];
 }
 
 interface TimedCell {
@@ -28,7 +32,7 @@ interface TimedCell {
   readonly readings: readonly Step[];
 }
 
-/** If `step` is a reading, lists the steps of its cell from the first reading to it. */
+/** If `step` is a reading, lists the steps of its cell from the first reading to it, which are supplied with it. */
 export function listTimedSteps(step: Step, { steps, readings }: TimedCell): Step[] {
   if (!readings.includes(step)) return [];
   return steps.slice(steps.indexOf(readings[0] as Step), steps.indexOf(step));

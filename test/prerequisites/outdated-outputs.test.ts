@@ -121,6 +121,13 @@ describe('an output is labelled', () => {
     expect(label(['const n = 1;', timed, 'print(ms);', 'print(start);'], { 0: 'const n = 2;' })).toEqual([2]);
   });
 
+  test('if its stopwatch spans cells, but not for the split that made it so', () => {
+    const [work, end] = ['const start = Date.now();\nconst rows = [n];', 'const ms = Date.now() - start;'];
+    const sources = ['const n = 1;', `${work}\n${end}`, '', 'print(ms);'];
+    expect(label(sources, { 1: work, 2: end })).toEqual([]);
+    expect(label(sources, { 0: 'const n = 2;', 1: work, 2: end })).toEqual([3]);
+  });
+
   test('in a new kernel, until it is run again, and nothing else is', () => {
     const notebook = openNotebook(...LAB, 'print(rows[0]);');
     notebook.runAll();

@@ -375,6 +375,18 @@ describe('a stopwatch', () => {
     expect(run(2)).toMatchObject({ unseen: '2', warning: undefined });
   });
 
+  test('whose work has changed is advised to run from its start', () => {
+    const { run, cells } = openNotebook(
+      'const start = Date.now();',
+      'print(1);',
+      'const ms = Date.now() - start;',
+      'print(ms >= 0);',
+    );
+    run(0, 1, 2);
+    cells[1] = 'print(2);';
+    expect(run(1, 3).warning).toMatch(/^`ms` .* run the cell with “const start = /);
+  });
+
   test('does not start at a seed from the clock in an earlier cell', () => {
     const timed = 'const start = Date.now();\nwork(seed);\nprint(Date.now() - start);';
     expect(planLast('const seed = Date.now();', 'other();', timed).warning).toBeUndefined();
