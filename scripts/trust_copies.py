@@ -20,7 +20,7 @@ from nbformat.sign import NotebookNotary
 PLOT = "application/vnd.plotly.v1+json"
 
 # The output that carries the stamp of printed text, after normalize_output.
-EMPTY_DISPLAY = {"output_type": "display_data", "data": {}, "metadata": {}, "text": None}
+EMPTY_DISPLAY: dict[str, Any] = {"output_type": "display_data", "data": {}, "metadata": {}, "text": None}
 
 # A copy with an unknown output is compared with all of them each time that it is opened.
 MAX_VERSIONS = 30
