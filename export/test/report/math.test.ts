@@ -55,6 +55,36 @@ it('every sample formula is typeset in a PDF without a warning', async () => {
   expect((await createReport({ cells }, { format: 'pdf' })).warnings).toEqual([]);
 });
 
+/** Lists the alternative text of each formula in a PDF, or undefined for one that has none. */
+async function listAlternatives(...sources: string[]): Promise<(string | undefined)[]> {
+  const { content } = await createReport({ cells: sources.map((one) => markdown(one)) }, { format: 'pdf' });
+  const objects = Buffer.from(content).toString('latin1').split('endobj');
+  return objects
+    .filter((object) => object.includes('/S /Formula'))
+    .map((object) => /\/Alt \((.*)\)$/m.exec(object)?.[1]?.replace(/\\(.)/g, '$1'));
+}
+
+it('a formula in a PDF has its LaTeX as alternative text, also if it is wrapped, shrunk or framed', async () => {
+  const wrapped = Array(60).fill('x_1').join(' + ');
+  const shrunk = `\\frac{${wrapped}}{2}`;
+  const framed = '\\boxed{n > 3f}';
+  const alternatives = await listAlternatives(
+      'Inline $2^3$ and $\\text{"a" \\$}$.',
+      '$$\n\\frac{a}\n{b}\n$$',
+      '\\begin{align}a &= b\\end{align}',
+      ...[wrapped, shrunk, framed].map((latex) => `$$${latex}$$`),
+    );
+  expect(alternatives.sort()).toEqual([
+    '2^3',
+    '\\text{"a" \\$}',
+    '\\frac{a} {b}',
+    '\\begin{align}a &= b\\end{align}',
+    wrapped,
+    shrunk,
+    framed,
+  ].sort());
+});
+
 const typst = NodeCompiler.create();
 
 it.each([

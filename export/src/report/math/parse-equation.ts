@@ -42,14 +42,18 @@ export function declareLabels(equations: readonly string[], context: CellContext
     parseEquation(source, { ...context, warn: () => {} });
 }
 
+const findOpening = (source: string): string => /^(\$\$?|\\[([])?/.exec(source)?.[0] ?? '';
+
+/** Returns an equation's LaTeX without the dollar signs or brackets around it. */
+export function removeDelimiters(source: string): string {
+  const { length } = findOpening(source);
+  return source.slice(length, source.length - length);
+}
+
 function parseTex(source: string, { macros }: CellContext): { root: MmlNode; display: boolean } {
-  const opening = /^(\$\$?|\\[([])?/.exec(source)?.[0] ?? '';
-  const display = !['$', '\\('].includes(opening) && !/^\\(eq)?ref\b/.test(source);
+  const display = !['$', '\\('].includes(findOpening(source)) && !/^\\(eq)?ref\b/.test(source);
   macros.parse ??= createTexParser();
-  return {
-    root: macros.parse(source.slice(opening.length, source.length - opening.length), display),
-    display,
-  };
+  return { root: macros.parse(removeDelimiters(source), display), display };
 }
 
 export function showAsSource(source: string, error: unknown, warn: (message: string) => void): Text {
