@@ -60,7 +60,8 @@ const listQuestions = (): readonly Question[] => [
       [100 - computePercent(4), 'That is how often the round fails.'],
       [0, 'Give a percentage, such as 50 for half of the rounds.'],
     ],
-    advice: 'Add 4 to NODES in section 6, run that cell, and read the new line at 30% loss.',
+    advice:
+      "Add 4 to NODES in section 6, run that cell, and read the new line at 30% loss. For the rates as text, then run this in a new cell below it: import { table } from 'quorumlab'; table(once);",
   },
 ];
 

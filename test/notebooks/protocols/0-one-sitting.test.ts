@@ -10,9 +10,11 @@ import {
   referencePaxos,
   run,
   scriptedRun,
+  table,
   todo,
   tolerance,
 } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { challenges } from '../../../src/widgets/game/challenges.js';
 import { evaluateCells } from '../evaluate-cells.js';
 import { notebooks } from '../load-notebooks.js';
@@ -138,6 +140,19 @@ describe('the assignment clusterPlan', () => {
     const { once } = await evaluateCells('0', ['once'], { NODES: [3, 4] });
     const dot = once.find(({ nodes, loss }: Record<string, number>) => nodes === 4 && loss === 0.3);
     expect(check.clusterPlan(() => ({ ...right, percent: 100 * dot.success.rate })).points).toBe(3);
+  });
+
+  test('accepts the rate in the table that its hint and its advice offer instead of the plot', async () => {
+    const code = "import { table } from 'quorumlab'; table(once);";
+    const { cells } = notebooks.find(({ file }) => file === '0-one-sitting.ipynb')!;
+    expect(cells.find(({ id }) => id === 'sitting-assignment')?.source).toContain(code);
+    expect(check.clusterPlan(() => ({ ...right, percent: 30 })).message).toContain(code);
+
+    const { once } = await evaluateCells('0', ['once'], { NODES: [3, 9, 4] });
+    const text = String((await table(once)[displaySymbol]())['text/plain']);
+    expect(text).toMatch(/^Protocol +Nodes +Rounds +Message loss \(%\) +Success \(%\)/);
+    const [, percent] = /^paxos +4 +1 +30 +([\d.]+)/m.exec(text) ?? [];
+    expect(check.clusterPlan(() => ({ ...right, percent: Number(percent) })).points).toBe(3);
   });
 
   test('gives a point for each right number while a todo() is left', () => {
