@@ -3,6 +3,7 @@ import { createAnswerPlugin } from './answer-plugin.js';
 import { createExportPlugin } from './export-plugin.js';
 import { createFigurePlugin } from './figure-plugin.js';
 import { createOutdatedPlugin } from './outdated-plugin.js';
+import { announceVerdicts } from './verdict-announcer.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 
@@ -21,9 +22,10 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
   return [
     {
       id: `${name}:cell-executor`,
-      description: 'Queues the cells that are run while the kernel is starting.',
+      description:
+        'Queues the cells that are run while the kernel is starting, and announces their verdicts.',
       provides: INotebookCellExecutor,
-      activate: () => ({ runCell: waitForKernel(runCell) }),
+      activate: () => ({ runCell: announceVerdicts(waitForKernel(runCell)) }),
     },
     {
       id: `${name}:notebook-path`,

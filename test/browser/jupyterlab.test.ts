@@ -20,6 +20,7 @@ import {
   outputs,
   outputsOf,
   prompt,
+  recordAnnouncements,
   run,
   save,
   start,
@@ -658,6 +659,26 @@ test('the page stays responsive after a cell prints 200,000 lines', { tags: ['re
     await page.keyboard.press('Control+Enter');
     await outputs(page, 1).filter({ hasText: '43' }).waitFor();
   });
+});
+
+test('a screen reader is told each verdict with its points, also when it repeats, and an error', async () => {
+  const cells = [
+    `import { check, show } from 'quorumlab';
+console.log('not announced');
+show(check.clusterPlan(() => ({ forCrashes: 9, forTraitors: 13, percent: 24 })));
+check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 13, percent: 24 }));`,
+    "throw new RangeError('too few nodes\\nsecond line');",
+  ];
+  const page = await lab.open(writeNotebook(folder, 'announced.ipynb', cells), { kernel: 'shared' });
+  const listAnnounced = await recordAnnouncements(page);
+  const verdicts = [
+    expect.stringMatching(/^right \(assignment S\.1, 3 of 3 points\)\. All three/),
+    expect.stringMatching(/^partly right \(assignment S\.1, 2 of 3 points\)\. forCrashes is not 8/),
+  ];
+  await start(page, 0);
+  await expect.poll(listAnnounced).toEqual(verdicts);
+  await choose(page, 'Run', 'runmenu:run-all');
+  await expect.poll(listAnnounced).toEqual([...verdicts, ...verdicts, 'RangeError: too few nodes']);
 });
 
 test('an error is shown in colour, with its source line and a caret', async () => {

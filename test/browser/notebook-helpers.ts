@@ -83,6 +83,21 @@ export const listLabelled = (page: Page): Promise<number[]> =>
     .locator('.jp-CodeCell')
     .evaluateAll((cells) => cells.flatMap((cell, i) => (cell.querySelector('.ql-outdated') ? i : [])));
 
+/**
+ * Records what is added to the live region of the verdicts, which is what a screen reader is given to read.
+ * @returns a function that lists the additions so far
+ */
+export async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>> {
+  const heard = await page.getByRole('log', { name: 'Results of the last run' }).evaluateHandle((region) => {
+    const texts: string[] = [];
+    new MutationObserver((changes) => {
+      for (const { addedNodes } of changes) for (const node of addedNodes) texts.push(node.textContent ?? '');
+    }).observe(region, { childList: true });
+    return texts;
+  });
+  return () => heard.jsonValue();
+}
+
 /** The prompt of a cell: `[*]:` while it runs, `[3]:` afterwards. */
 export const prompt = (page: Page, index: number): Locator => cellAt(page, index).locator('.jp-InputPrompt');
 
@@ -115,6 +130,12 @@ export async function save(page: Page): Promise<void> {
 export async function choose(page: Page, menu: string, command: string): Promise<void> {
   await page.click(`.lm-MenuBar-item:has-text("${menu}")`);
   await page.click(`.lm-Menu-item[data-command="${command}"]`);
+}
+
+export async function changeTheme(page: Page, theme: string): Promise<void> {
+  await page.evaluate(`jupyterapp.commands.execute('apputils:change-theme', { theme: '${theme}' })`);
+  await page.locator(`body[data-jp-theme-name="${theme}"]`).waitFor({ state: 'attached' });
+  await page.locator('#jupyterlab-splash').waitFor({ state: 'detached' });
 }
 
 /** Opens File > Save and Export Notebook As, and returns its entries. */

@@ -1,0 +1,63 @@
+/** Tells a screen reader how a cell's checks ended. JupyterLab announces no output. */
+
+/** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
+/** @typedef {(options: Lab) => Promise<boolean>} RunCell */
+
+const VERDICT = 'application/vnd.quorumlab.verdict+json';
+
+/**
+ * Returns a function that runs a cell, and then puts its verdicts into a hidden live region. So does an error, which would
+ * otherwise leave the student waiting for a verdict.
+ * @param {RunCell} runCell
+ * @returns {RunCell}
+ */
+export function announceVerdicts(runCell) {
+  const region = Object.assign(document.createElement('div'), { className: 'ql-announcements' });
+  // Unlike a status, a log is not read again from its start when the next cell of Run All adds to it.
+  region.setAttribute('role', 'log');
+  region.setAttribute('aria-live', 'polite');
+  region.setAttribute('aria-label', 'Results of the last run');
+  region.style.cssText = 'position:fixed;top:0;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)';
+  document.body.append(region);
+  return async (options) => {
+    const { cell } = options;
+    if (cell.model.type !== 'code') return runCell(options);
+    // A screen reader announces only what is added, so the same verdict needs a new element.
+    region.replaceChildren();
+    // A cell that is not run after all keeps its outputs.
+    const earlier = new Set(listOutputs(cell));
+    try {
+      return await runCell(options);
+    } finally {
+      const outputs = listOutputs(cell).filter((output) => !earlier.has(output));
+      for (const textContent of outputs.flatMap(describeOutput))
+        region.append(Object.assign(document.createElement('p'), { textContent }));
+    }
+  };
+}
+
+/**
+ * @param {Lab} cell
+ * @returns {Lab[]} none for a cell that has been deleted
+ */
+function listOutputs({ model }) {
+  return Array.from({ length: model?.outputs.length ?? 0 }, (_, i) => model.outputs.get(i));
+}
+
+/**
+ * Returns the first line of a verdict, which has the points, or of an error. Other outputs have no announcement.
+ * @param {Lab} output
+ * @returns {string[]}
+ */
+function describeOutput(output) {
+  if (output.type === 'error') {
+    const { ename, evalue } = output.toJSON();
+    return `${ename}: ${evalue}`.split('\n', 1);
+  }
+  // The words say the same as the mark before them.
+  return VERDICT in output.data
+    ? String(output.data['text/plain'])
+        .replace(/^[✓✗○] /, '')
+        .split('\n', 1)
+    : [];
+}
