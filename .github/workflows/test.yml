@@ -27,7 +27,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
-      # .ci/run uses it to install code-server.
+      # .ci/run uses it to install code-server and geckodriver.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

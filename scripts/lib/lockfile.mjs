@@ -19,7 +19,16 @@ import { UserError } from './errors.mjs';
  */
 export const TOOLS = {
   formatter: ['@biomejs/biome'],
-  testRunner: ['vitest', 'fast-check', 'playwright-core', 'semver', '@types/semver'],
+  testRunner: [
+    'vitest',
+    'fast-check',
+    'playwright-core',
+    'selenium-webdriver',
+    '@types/selenium-webdriver',
+    'axe-core',
+    'semver',
+    '@types/semver',
+  ],
   apiReference: ['quorumlab-docs'],
   siteLibraries: ['quorumlab-lite'],
 };

@@ -26,13 +26,47 @@ export interface Lab {
 }
 
 /**
- * Starts JupyterLab on `folder`, bound to loopback with a token, and a browser.
+ * Starts JupyterLab on `folder`, and a browser.
  *
  * @throws Error if there is no Chromium or the server does not start
  */
 export async function startLab(folder: string): Promise<Lab> {
   // The browser starts first, so that no server is left running if it fails.
   const browser = await openBrowser();
+  const { home, address, close } = await startServer(folder);
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  page.context().setDefaultTimeout(PATIENCE);
+  let shared: Kernel | undefined;
+  return {
+    home,
+    async open(notebook, { kernel = 'new' } = {}) {
+      if (kernel === 'shared') shared = await open(page, address, notebook, shared);
+      else await open(page, address, notebook, undefined);
+      return page;
+    },
+    async start() {
+      if (page.url() === 'about:blank')
+        await page.goto(`${address.origin}/lab?reset&${address.searchParams}`);
+      await waitUntilRestored(page);
+      return page;
+    },
+    async close() {
+      await browser.close();
+      await close();
+    },
+  };
+}
+
+export interface LabServer {
+  /** The folder of Jupyter's settings and layouts. */
+  readonly home: string;
+  /** Includes the token. */
+  readonly address: URL;
+  close(): Promise<void>;
+}
+
+/** Starts JupyterLab on `folder`, bound to loopback with a token. */
+export async function startServer(folder: string): Promise<LabServer> {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
   // An autosave that overlaps a test's own save opens a dialog about a conflict.
   const settings = join(home, 'settings', '@jupyterlab', 'docmanager-extension');
@@ -66,24 +100,10 @@ export async function startLab(folder: string): Promise<Lab> {
   );
   const address = await addressOf(server);
   await waitUntilListening(address.href, server);
-  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-  page.context().setDefaultTimeout(PATIENCE);
-  let shared: Kernel | undefined;
   return {
     home,
-    async open(notebook, { kernel = 'new' } = {}) {
-      if (kernel === 'shared') shared = await open(page, address, notebook, shared);
-      else await open(page, address, notebook, undefined);
-      return page;
-    },
-    async start() {
-      if (page.url() === 'about:blank')
-        await page.goto(`${address.origin}/lab?reset&${address.searchParams}`);
-      await waitUntilRestored(page);
-      return page;
-    },
+    address,
     async close() {
-      await browser.close();
       const ended = new Promise((resolve) => server.once('exit', resolve));
       server.kill('SIGTERM');
       await ended;

@@ -11,6 +11,7 @@ interface Program {
 }
 
 const USE_WSL = 'use WSL, as there is no native Windows build';
+const USE_LINUX = 'use Linux, for which this test is written';
 const OR_SET_BROWSER = '(or set QUORUMLAB_BROWSER to its executable)';
 
 const PROGRAMS = {
@@ -22,6 +23,30 @@ const PROGRAMS = {
       darwin: `brew install --cask google-chrome ${OR_SET_BROWSER}`,
       win32: `winget install Google.Chrome ${OR_SET_BROWSER}`,
     },
+  },
+  firefox: {
+    title: 'Firefox',
+    find: () => findOnPath('firefox-esr') ?? findOnPath('firefox'),
+    install: { linux: 'sudo apt install firefox-esr', darwin: USE_LINUX, win32: USE_LINUX },
+  },
+  geckodriver: {
+    title: "geckodriver, Firefox's driver",
+    find: () => findOnPath('geckodriver'),
+    install: {
+      linux: 'conda install --channel conda-forge geckodriver',
+      darwin: USE_LINUX,
+      win32: USE_LINUX,
+    },
+  },
+  webkit: {
+    title: 'WebKitGTK and its driver',
+    find: () => findOnPath('WebKitWebDriver'),
+    install: { linux: 'sudo apt install webkit2gtk-driver', darwin: USE_LINUX, win32: USE_LINUX },
+  },
+  xvfb: {
+    title: 'Xvfb, a display for WebKitGTK',
+    find: () => findOnPath('xauth') && findOnPath('xvfb-run'),
+    install: { linux: 'sudo apt install xvfb xauth', darwin: USE_LINUX, win32: USE_LINUX },
   },
   redis: {
     title: 'Redis 6.2 or later',

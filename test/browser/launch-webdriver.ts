@@ -1,0 +1,120 @@
+/** Starts Firefox or WebKitGTK as the system has installed them. Playwright drives only its own patched builds of both. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Server } from 'node:net';
+import { Builder, type WebDriver } from 'selenium-webdriver';
+import { onTestFinished, vi } from 'vitest';
+import { PATIENCE } from '../patience.ts';
+import { requireProgram } from '../support/external-programs.ts';
+import { folderWith } from '../support/temp-folder.js';
+
+/** How to start a browser's driver, and what to ask it for. */
+interface Launch {
+  readonly command: readonly [string, ...string[]];
+  readonly env?: NodeJS.ProcessEnv;
+  readonly capabilities: object;
+}
+
+const prepareFirefox = (downloads: string): Launch => ({
+  // By default the second port is fixed, and two runs would compete for it.
+  command: [requireProgram('geckodriver'), '--websocket-port=0'],
+  capabilities: {
+    browserName: 'firefox',
+    'moz:firefoxOptions': {
+      binary: requireProgram('firefox'),
+      args: ['-headless'],
+      prefs: {
+        'browser.download.folderList': 2,
+        'browser.download.dir': downloads,
+        'browser.download.alwaysOpenPanel': false,
+        // The driver turns the pop-up blocker off. A student has it on.
+        'dom.disable_open_during_load': true,
+      },
+    },
+  },
+});
+
+function prepareWebKit(downloads: string): Launch {
+  const settings = folderWith({ 'user-dirs.dirs': `XDG_DOWNLOAD_DIR="${downloads}"\n` });
+  return {
+    // WebKitGTK has no headless mode.
+    command: [
+      requireProgram('xvfb'),
+      '-a',
+      '-s',
+      '-screen 0 1600x1200x24 -nolisten tcp',
+      requireProgram('webkit'),
+    ],
+    env: {
+      XDG_CONFIG_HOME: settings,
+      GDK_BACKEND: 'x11',
+      NO_AT_BRIDGE: '1',
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+    },
+    capabilities: { browserName: 'MiniBrowser' },
+  };
+}
+
+const BROWSERS = { Firefox: prepareFirefox, WebKitGTK: prepareWebKit };
+export type BrowserName = keyof typeof BROWSERS;
+
+/** Starts a browser that saves its downloads in the folder `downloads`, and ends with the current test. */
+export async function launchWebDriver(name: BrowserName, downloads: string): Promise<WebDriver> {
+  const { command, env, capabilities } = BROWSERS[name](downloads);
+  const [program, ...args] = command;
+  const port = await findFreePort();
+  const server = spawn(program, [...args, `--port=${port}`], {
+    env: { ...process.env, ...env },
+    // In a process group of its own, so that the display and the browser can be ended with it.
+    detached: true,
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
+  let log = '';
+  server.stderr.on('data', (text: Buffer) => {
+    log += text;
+  });
+  onTestFinished(() => {
+    if (server.pid !== undefined && server.exitCode === null) process.kill(-server.pid);
+  });
+  const url = `http://127.0.0.1:${port}`;
+  await vi.waitUntil(
+    () => {
+      if (server.exitCode !== null) throw new Error(`The driver of ${name} has ended:\n${log}`);
+      return fetch(`${url}/status`).catch(() => false);
+    },
+    { timeout: PATIENCE, interval: 200 },
+  );
+
+  const driver = await new Builder()
+    .disableEnvironmentOverrides()
+    .usingServer(url)
+    .withCapabilities({
+      ...capabilities,
+      proxy: await startRefusingProxy(),
+      timeouts: { script: PATIENCE, pageLoad: PATIENCE },
+    })
+    .build();
+  onTestFinished(() => driver.quit());
+  await driver.manage().window().setRect({ width: 1366, height: 1000 });
+  return driver;
+}
+
+/** Returns the settings of a proxy that keeps the browser's own services, such as updates, off the network. */
+async function startRefusingProxy(): Promise<object> {
+  const proxy = createServer((socket) => socket.destroy());
+  const address = `127.0.0.1:${await listen(proxy)}`;
+  onTestFinished(() => void proxy.close());
+  return { proxyType: 'manual', httpProxy: address, sslProxy: address, noProxy: ['127.0.0.1'] };
+}
+
+async function findFreePort(): Promise<number> {
+  const server = createServer();
+  const port = await listen(server);
+  await once(server.close(), 'close');
+  return port;
+}
+
+async function listen(server: Server): Promise<number> {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return (server.address() as AddressInfo).port;
+}
