@@ -24,8 +24,12 @@ const DOWNLOAD_ICON = { width: 16, height: 16, path: 'M6 1h4v5h3.5L8 11.5 2.5 6H
 
 /** The room that a page leaves above a plot for its toolbar, in pixels. Inside the plot, it would cover labels. */
 export const TOOLBAR_HEIGHT = 26;
+/** Plotly's own icons are too pale, with a contrast of 1.7:1. It sets their colours inline. */
 export const TOOLBAR_CSS = `
-.toolbar-above .js-plotly-plot .plotly .modebar { top: auto; bottom: 100%; display: flex; }`;
+.toolbar-above .js-plotly-plot .plotly .modebar { top: auto; bottom: 100%; display: flex; }
+.toolbar-above .modebar-group { background: #fff !important; }
+.toolbar-above .modebar-btn path { fill: #767676 !important; }
+.toolbar-above .modebar-btn:is(.active, :hover) path { fill: #222 !important; }`;
 
 export const STEP_SLIDER_CSS = `
 .step-slider { box-sizing: border-box; padding: 4px; }

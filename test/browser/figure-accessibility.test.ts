@@ -27,7 +27,14 @@ import { python, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { type Lab, startLab } from './jupyterlab-fixture.js';
 import { openBrowser } from './launch-browser.js';
-import { cellAt, downloadSvg, exportAs, run as runCell, writeNotebook } from './notebook-helpers.js';
+import {
+  cellAt,
+  changeTheme,
+  downloadSvg,
+  exportAs,
+  run as runCell,
+  writeNotebook,
+} from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 const PIXEL =
@@ -102,6 +109,27 @@ async function readTree(page: Page, selector: string): Promise<string[]> {
 const withoutButtons = (lines: string[]) => lines.filter((line) => !line.startsWith('button'));
 const isFocused = (element: Locator) => element.evaluate((one) => one === document.activeElement);
 const findRing = (figure: Locator) => figure.locator('.shapelayer path[style*="rgb(208, 0, 0)"]');
+
+/** Returns WCAG's contrast ratio of the lightest and the darkest pixel of a plot's download icon, as it is displayed. */
+async function measureIconContrast(figure: Locator): Promise<number> {
+  // The toolbar appears with the focus, which another button gets so that its ring is not measured.
+  await figure.locator('.modebar-btn').first().focus();
+  const icon = figure.getByRole('button', { name: 'Download plot as an SVG' }).locator('svg');
+  const png = await icon.screenshot({ animations: 'disabled' });
+  const greys = await figure.page().evaluate(
+    async (bytes) => {
+      const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
+      const canvas = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+      canvas.drawImage(image, 0, 0);
+      return [...canvas.getImageData(0, 0, image.width, image.height).data].filter((_, i) => i % 4 === 1);
+    },
+    [...png],
+  );
+  const luminances = greys
+    .map((grey) => grey / 255)
+    .map((share) => (share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4));
+  return (Math.max(...luminances) + 0.05) / (Math.min(...luminances) + 0.05);
+}
 
 /** Steps to the start of `diagram` and back with the keyboard, from its focused slider. */
 async function expectSteps(page: Page, figure: Locator): Promise<void> {
@@ -212,6 +240,14 @@ describe('in JupyterLab', () => {
     await page.keyboard.press('Home');
     await page.keyboard.press('Tab');
     expect(await cell.locator('.modebar-btn:focus').count()).toBe(0);
+  });
+
+  test('the download icon has a contrast of 3:1 in both themes', async () => {
+    const cell = await scrollTo(0);
+    for (const theme of ['JupyterLab Dark', 'JupyterLab Light']) {
+      await changeTheme(page, theme);
+      expect(await measureIconContrast(cell), theme).toBeGreaterThanOrEqual(3);
+    }
   });
 
   test('Tab reaches a step slider, whose keys do not select another cell', async () => {
@@ -411,6 +447,11 @@ describe('in a page without a kernel', () => {
     await page.goto(pathToFileURL(await chart.save(join(folder, 'chart.html'))).href);
     const downloaded = await downloadSvg(page.locator('figure'));
     expect(downloaded).toEqual({ name: `${chart.name}.svg`, text: await chart.svg() });
+  });
+
+  test('the download icon of a saved HTML figure has a contrast of 3:1', async () => {
+    await page.goto(pathToFileURL(await chart.save(join(folder, 'icon.html'))).href);
+    expect(await measureIconContrast(page.locator('figure'))).toBeGreaterThanOrEqual(3);
   });
 
   test('a diagram on a slide has a name, and its slider announces each step', async () => {
