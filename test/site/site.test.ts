@@ -3,12 +3,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import { devices, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
-import { choose, downloadSvg, exportAs } from '../browser/notebook-helpers.js';
+import { choose, downloadSvg, exportAs, recordAnnouncements } from '../browser/notebook-helpers.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
@@ -19,6 +19,8 @@ import { openSite, runAll, runCode, type Site } from './site-driver.js';
 
 /** `npm run site -- --check` runs all notebooks, and also tests interrupts through shared memory. */
 const isLong = process.env.QUORUMLAB_SITE === 'all';
+
+const STORAGE_WARNING = /may delete your work.*File > Download\.$/;
 
 let site: Site;
 /** Requests to other servers than the site's. */
@@ -108,8 +110,13 @@ describe('a student', () => {
       }`);
     const cell = page.locator('.jp-CodeCell.jp-mod-active');
     await cell.locator('.cm-content').fill(ANSWER);
+    const listAnnounced = await recordAnnouncements(page);
     await page.keyboard.press('Control+Enter');
     await cell.getByText('✓ right').waitFor();
+    await expect
+      .poll(listAnnounced)
+      .toEqual([expect.stringMatching(/^right \(assignment .*, 4 of 4 points\)/)]);
+    expect(await page.getByText(STORAGE_WARNING).count()).toBe(0);
     await page.evaluate("jupyterapp.commands.execute('docmanager:save')");
 
     // The site of d3982ea renamed a reader's copy when its notebook changed.
@@ -508,6 +515,21 @@ console.log(search(model({ leaders: 1, acceptors: 3 }), { workers: 2 }).states);
     expect(await page.evaluate(filter)).toContain('invert');
     await page.evaluate("document.body.dataset.jpThemeLight = 'true'");
   });
+});
+
+test("a notebook tells Safari's user to download the work, which that browser may delete", async () => {
+  const { userAgent } = devices['Desktop Safari'];
+  const safari = await site.context.browser()!.newPage({ userAgent, serviceWorkers: 'block' });
+  onTestFinished(() => safari.close());
+  safari.setDefaultTimeout(PATIENCE);
+  // The warning needs neither the kernel nor the chapter, which take seconds to load.
+  await safari.route(/\/(compiler|worker)\.js$/, () => {});
+  const path = `notebooks/${chapter.file}`;
+  const notebook = JSON.parse(readFileSync(join(root, 'site', 'files', path), 'utf8'));
+  const json = { ...notebook, cells: notebook.cells.slice(0, 1) };
+  await safari.route(`**/files/${path}*`, (route) => route.fulfill({ json }));
+  await safari.goto(`${site.url}/notebooks/index.html?path=${path}`);
+  await safari.getByRole('alert').getByText(STORAGE_WARNING).click({ trial: true });
 });
 
 test("a link to the site's root with a ?path= query redirects to that file in JupyterLab", async () => {

@@ -21,6 +21,7 @@ import { cacheSiteFiles } from './site/offline-cache.js';
 import { createPlotRenderer, loadPlotly } from './site/plot-renderer.js';
 import { createPrintPlugin } from './site/print-plugin.js';
 import { draw } from './site/render-figure.js';
+import { createStorageWarningPlugin } from './site/storage-warning.js';
 import { createUpdatePlugin } from './site/update-plugin.js';
 
 const NAME = 'quorumlab-lite';
@@ -106,6 +107,7 @@ containers[NAME] = {
           locateFace: ({ name }) => new URL(`fonts/${name}.woff2`, base),
         })),
         await createPrintPlugin(`${NAME}:print`),
+        await createStorageWarningPlugin(`${NAME}:storage-warning`),
         await createUpdatePlugin(`${NAME}:updates`),
       ],
     };

@@ -51,6 +51,7 @@ export interface Plugin {
 export interface Application {
   readonly serviceManager: { readonly contents: Contents };
   readonly shell: { readonly currentWidget: unknown };
+  readonly docRegistry: { addWidgetExtension(factory: string, extension: { createNew(): void }): void };
   readonly commands: {
     addCommand(id: string, options: object): void;
     addKeyBinding(options: object): void;
