@@ -9,6 +9,7 @@ import { listNotebooks } from '../../web/build/copy-notebooks.mjs';
 import { site as folder, root } from '../../web/build/paths.mjs';
 import { followRedirect } from '../../web/build/redirects.mjs';
 import { getPageAddress } from '../../web/src/site/page-addresses.ts';
+import { loadAxe } from '../browser/audit-page.ts';
 import { PATIENCE } from '../patience.ts';
 import { listReleasedLinks } from '../support/releases.js';
 import type { Site } from './site-driver.js';
@@ -16,7 +17,6 @@ import type { Site } from './site-driver.js';
 const PHONE = { width: 390, height: 844 };
 const LAPTOP = { width: 1280, height: 720 };
 const DESKTOP = { width: 1366, height: 850 };
-const AXE = join(root, 'web', 'reading', 'node_modules', 'axe-core', 'axe.min.js');
 const UNFOLD = "for (const fold of document.querySelectorAll('details')) fold.open = true";
 
 const chapters = listNotebooks().map((file) => ({
@@ -268,7 +268,7 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
       async ({ address, viewport, scheme }) => {
         await visit(address, viewport, scheme);
         await page.evaluate(UNFOLD);
-        await page.addScriptTag({ path: AXE });
+        await loadAxe(page);
         const serious =
           await page.evaluate(`axe.run({ resultTypes: ['violations'] }).then(({ violations }) => violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')
