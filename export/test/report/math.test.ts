@@ -69,20 +69,22 @@ it('a formula in a PDF has its LaTeX as alternative text, also if it is wrapped,
   const shrunk = `\\frac{${wrapped}}{2}`;
   const framed = '\\boxed{n > 3f}';
   const alternatives = await listAlternatives(
-      'Inline $2^3$ and $\\text{"a" \\$}$.',
-      '$$\n\\frac{a}\n{b}\n$$',
-      '\\begin{align}a &= b\\end{align}',
-      ...[wrapped, shrunk, framed].map((latex) => `$$${latex}$$`),
-    );
-  expect(alternatives.sort()).toEqual([
-    '2^3',
-    '\\text{"a" \\$}',
-    '\\frac{a} {b}',
+    'Inline $2^3$ and $\\text{"a" \\$}$.',
+    '$$\n\\frac{a}\n{b}\n$$',
     '\\begin{align}a &= b\\end{align}',
-    wrapped,
-    shrunk,
-    framed,
-  ].sort());
+    ...[wrapped, shrunk, framed].map((latex) => `$$${latex}$$`),
+  );
+  expect(alternatives.sort()).toEqual(
+    [
+      '2^3',
+      '\\text{"a" \\$}',
+      '\\frac{a} {b}',
+      '\\begin{align}a &= b\\end{align}',
+      wrapped,
+      shrunk,
+      framed,
+    ].sort(),
+  );
 });
 
 const typst = NodeCompiler.create();
