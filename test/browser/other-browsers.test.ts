@@ -1,6 +1,6 @@
 /** A student's tasks in JupyterLab, in Firefox and in Safari's engine, with real clicks and keys. */
 // @module-tag release
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { By, Key, type WebDriver, type WebElement } from 'selenium-webdriver';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -89,9 +89,6 @@ async function openNotebook(browser: BrowserName) {
   onTestFinished(close);
   const downloads = folderWith({});
   const driver = await launchWebDriver(browser, downloads);
-  onTestFinished(async () => {
-    writeFileSync(join(artifacts, `${browser}.png`), await driver.takeScreenshot(), 'base64');
-  });
   await driver.get(`${address.origin}/lab/tree/${file}?${address.searchParams}`);
   return { student: new Student(driver), folder, downloads };
 }
