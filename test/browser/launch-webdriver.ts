@@ -46,6 +46,8 @@ function prepareWebKit(downloads: string): Launch {
       requireProgram('webkit'),
     ],
     env: {
+      // xvfb-run cannot use a temporary folder with a space in its name.
+      TMPDIR: '/tmp',
       XDG_CONFIG_HOME: settings,
       GDK_BACKEND: 'x11',
       NO_AT_BRIDGE: '1',
