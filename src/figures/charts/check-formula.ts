@@ -116,6 +116,8 @@ function estimateSpread({ mean, high, p95, trials, confidence }: Measured): numb
 const ESCAPE_CHANCE = 1e-3;
 /** A protocol with copies or quorums may wait for a timeout only after this many faults at once. */
 const MASKED_FAULTS = 3;
+/** How many times the mean a run with a timeout may cost. */
+const TIMEOUT_FACTOR = 1000;
 
 interface Runs {
   /** How far apart they are, at the point of the line where they differ most. */
@@ -152,8 +154,8 @@ function allowForRareRuns(
   // A run can save no more than the mean.
   if (y < mean) return unseen * (mayLackFaults ? size : Math.min(usual, size));
   if (!mayLackFaults) return unseen * usual;
-  // A timeout may be of any length, whereas a retry sends about as many messages again.
-  return countsMessages ? unseen * Math.max(usual, size) : Infinity;
+  // A retry sends about as many messages again, whereas a timeout dwarfs the delays.
+  return unseen * Math.max(usual, size) * (countsMessages ? 1 : TIMEOUT_FACTOR);
 }
 
 const isFunctionOfX = ({ exact }: PlottedLine): boolean => exact?.origin === 'given' && !exact.parameters;

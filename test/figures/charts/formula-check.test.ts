@@ -209,6 +209,7 @@ describe('a formula that misses its points', () => {
     captureWarnings();
     const rounds = compare(paxosRound, { nodes: [3, 5], loss: 0.01 }, { trials: 200 });
     expect(isMissed(curve(rounds, { x: 'nodes', y: 'messages', exact: (n) => 5 * (n - 1) }))).toBe(true);
+    expect(isMissed(curve(rounds, { x: 'nodes', y: 'time', exact: (n) => 100 * n }))).toBe(true);
     const calls = compare({ RPC: call }, { loss: [0.3, 0.6, 0.8] }, { trials: 60 });
     expect(isMissed(curve(calls, { x: 'loss', y: 'retries', exact: () => 0 }))).toBe(true);
   });
