@@ -20,7 +20,7 @@ export async function createOutdatedPlugin(name, getSharedModule) {
   /** @type {(kernel: Lab, cells: StampedCell[]) => Promise<{ ids?: string[] }>} */
   const ask = async (kernel, cells) => {
     // Another kernel may never reply.
-    if ((await kernel.info).implementation !== 'quorumlab') return {};
+    if ((await kernel.info).implementation !== 'quorumlab') return { ids: [] };
     const header = { msgType: 'outdated_request', channel: 'shell', session: kernel.clientId };
     const request = KernelMessage.createMessage({ ...header, content: { cells } });
     return (await kernel.sendShellMessage(request, true).done).content;

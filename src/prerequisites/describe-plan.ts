@@ -58,7 +58,7 @@ export const describeBrokenChange = (name: string, { cell }: Step, label: Label)
 });
 
 export const describeSkippedTiming = ({ cell }: Step, label: Label): CellPlan['warning'] => ({
-  text: `The measured time is too short, because some of the timed lines were not needed, and are skipped. Run ${label(cell)}, and then each cell down to this one.`,
+  text: `The measured time is wrong, because some of the timed lines have not run since the stopwatch started. Run ${label(cell)}, and then each cell down to this one.`,
   names: [],
 });
 

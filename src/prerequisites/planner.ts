@@ -30,7 +30,7 @@ import { type Changes, findChanges } from './evident-changes.js';
 import { findMismatches, type Mismatch, type Moment } from './find-mismatches.js';
 import { type Binding, type Execution, NotebookState, type Step } from './notebook-state.js';
 import { hashSteps, isOutdated, MISMATCHED, toStamp } from './output-stamps.js';
-import { findSkippedTiming, listTimed, listTimedSteps, readsClock } from './stopwatches.js';
+import { listStepsSinceStart, listTimed, readsClock, skipsWork } from './stopwatches.js';
 
 export const createPlanner = (): CellPlanner => new Planner();
 
@@ -42,8 +42,8 @@ interface ExpectedCell extends PageCell {
   readonly steps: readonly Step[];
   /** The steps that read the clock. */
   readonly readings: readonly Step[];
-  /** The steps that each reading has timed, in this cell or above. */
-  readonly timed: ReadonlyMap<Step, readonly Step[]>;
+  /** For each step that ends a stopwatch, what it times, in this cell or above. */
+  readonly timed: ReadonlyMap<Step, readonly Execution[]>;
   readonly moments: ReadonlyMap<Step, Moment>;
   readonly after: NotebookState;
   /** What the stamp of its outputs covers. */
@@ -83,6 +83,8 @@ class Planner implements CellPlanner {
   #kernel = new NotebookState();
   /** The steps of each cell, by its id, when the user last ran it. */
   readonly #lastRuns = new Map<string, readonly Step[]>();
+  /** The versions of all the steps that have run. */
+  readonly #finished = new Set<string | undefined>();
 
   plan(cells: readonly PageCell[]): CellPlan | undefined {
     const page = this.#readPage(cells);
@@ -105,20 +107,8 @@ class Planner implements CellPlanner {
     const borrowed = supplied
       .flatMap(({ names }) => names.flatMap((name) => this.#kernel.names.get(name) ?? []))
       .filter((one) => this.#kernel.isOwn(one));
-    const broken = findBrokenChange(page);
-    const start = findSkippedTiming(page, new Set([...supplied.flatMap(({ steps }) => steps), ...requested]));
-    // So the next cell that needs this stopwatch starts it again, and warns too.
-    for (const { declaration } of after.names.values())
-      if (declaration.step === start) declaration.version = UNFINISHED;
-    // Running only the end of a stopwatch again would measure the time since its old start.
-    const restarted = conflicts.map((one) => ({
-      ...one,
-      steps: one.steps.flatMap((step) => [...(page[step.cell]?.timed.get(step) ?? []), step]),
-    }));
-    const warning =
-      describeMismatches(restarted, this.#kernel, page.length - 1, label) ??
-      (broken && describeBrokenChange(broken.name, broken.step, label)) ??
-      (start && describeSkippedTiming(start, label));
+    const due = new Set([...supplied.flatMap(({ steps }) => steps), ...requested]);
+    const warning = this.#findWarning(page, conflicts, due, after, label);
     return {
       supplied: supplied.map((batch) =>
         this.#toLines(batch, cells[batch.cell] as PageCell, label(batch.cell)),
@@ -130,6 +120,7 @@ class Planner implements CellPlanner {
       record: () => {
         this.#kernel = after;
         this.#lastRuns.set(id, requested);
+        for (const step of due) this.#finished.add(page[step.cell]?.moments.get(step)?.execution.version);
       },
       giveBack: () => {
         this.#kernel = this.#kernel.restore(borrowed);
@@ -155,6 +146,37 @@ class Planner implements CellPlanner {
     return page.filter((_, index) => isOutdated(page, index)).map(({ id }) => id);
   }
 
+  /** Gives one reason why the requested cell may not compute what it does in Run All. */
+  #findWarning(
+    page: readonly ExpectedCell[],
+    conflicts: readonly Mismatch[],
+    due: ReadonlySet<Step>,
+    after: NotebookState,
+    label: (cell: number) => string,
+  ): CellPlan['warning'] {
+    const listTimedSteps = (end: Step): Step[] =>
+      page[end.cell]?.timed.get(end)?.map(({ step }) => step) ?? [];
+    // Running only the end of a stopwatch again would measure the time since its old start.
+    const restarted = conflicts.map((one) => ({
+      ...one,
+      steps: one.steps.flatMap((step) => [...listTimedSteps(step), step]),
+    }));
+    const mismatch = describeMismatches(restarted, this.#kernel, page.length - 1, label);
+    if (mismatch) return mismatch;
+    const broken = findBrokenChange(page);
+    if (broken) return describeBrokenChange(broken.name, broken.step, label);
+    const [end] =
+      page
+        .flatMap(({ timed }) => [...timed])
+        .find(([step, work]) => due.has(step) && skipsWork(work, due, this.#finished)) ?? [];
+    if (!end) return undefined;
+    const [start = end] = listTimedSteps(end);
+    // So the next cell that needs this stopwatch gets it anew, and warns too.
+    for (const { declaration } of after.names.values())
+      if (!declaration.isOwn && [start, end].includes(declaration.step)) declaration.version = UNFINISHED;
+    return describeSkippedTiming(start, label);
+  }
+
   /** Simulates Run All. It stops above the cell with which the statements become too many. */
   #readPage(cells: readonly PageCell[]): readonly ExpectedCell[] {
     const edited = cells.findIndex(
@@ -171,16 +193,13 @@ class Planner implements CellPlanner {
       count += countStatements(steps);
       if (count > MAX_STATEMENTS) break;
       const moments = new Map<Step, Moment>();
-      const timed = new Map<Step, Step[]>();
+      const timed = new Map<Step, Execution[]>();
       const after = runSteps(page.at(-1)?.after ?? new NotebookState(), steps, false, (execution, state) => {
         moments.set(execution.step, { execution, state });
         const work = listTimed({ execution, state }, executions);
         executions.push(execution);
         if (work.length === 0) return findVersion(execution, state);
-        timed.set(
-          execution.step,
-          work.map(({ step }) => step),
-        );
+        timed.set(execution.step, work);
         return hashText(`${findVersion(execution, state)} ${work.map(({ version }) => version)}`);
       });
       const inOrder = [...moments.values()];
@@ -313,7 +332,7 @@ function listCompanions(step: Step, cell: ExpectedCell): Step[] {
   const neighbours = cell.steps.filter(
     (other) => other === step || areNamesakes(step, other) || guards(other),
   );
-  return [...neighbours, ...listTimedSteps(step, cell)];
+  return [...neighbours, ...listStepsSinceStart(step, cell.steps, cell.readings)];
 }
 
 /** Finds a variable that the last cell reads, and that text with a syntax error would change. */

@@ -186,6 +186,13 @@ describe('an output is not labelled', () => {
     expect(label(sources, { 0: 'const n = 5;' })).toEqual([]);
   });
 
+  test('when code between two stopwatches changes, even if they share a variable', () => {
+    const second = 'start = Date.now();\nconst ms = Date.now() - start;';
+    expect(label(['let start = Date.now();', 'print(1);', second, 'print(ms);'], { 1: 'print(2);' })).toEqual(
+      [1],
+    );
+  });
+
   test('when a line below it changes', () => {
     expect(label(['let x = 1;', 'print(x);', 'x += 1;'], { 2: 'x += 2;' })).toEqual([]);
   });

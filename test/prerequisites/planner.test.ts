@@ -348,8 +348,8 @@ describe('a stopwatch', () => {
 
   test('across cells warns, unless the timed work is supplied too', () => {
     const cells = ['const start = Date.now();', 'const rows = work();', 'const ms = Date.now() - start;'];
-    expect(planLast(...cells, 'print(ms);').warning).toMatch(/too short.*“const start = Date.now\(\);”/);
-    expect(planLast(...cells.slice(0, 2), 'print(Date.now() - start);').warning).toContain('too short');
+    expect(planLast(...cells, 'print(ms);').warning).toMatch(/time is wrong.*“const start = Date.now\(\);”/);
+    expect(planLast(...cells.slice(0, 2), 'print(Date.now() - start);').warning).toContain('time is wrong');
     expect(planLast(...cells, 'print(rows, ms);').warning).toBeUndefined();
   });
 
@@ -360,7 +360,7 @@ describe('a stopwatch', () => {
       'const ms = Date.now() - start;',
       'print(ms >= 0);',
     );
-    for (const _ of [1, 2]) expect(run(3).warning).toContain('too short');
+    for (const _ of [1, 2]) expect(run(3).warning).toContain('time is wrong');
     expect(run(0, 1, 2, 3)).toMatchObject(QUIET);
   });
 
@@ -385,6 +385,41 @@ describe('a stopwatch', () => {
     run(0, 1, 2);
     cells[1] = 'print(2);';
     expect(run(1, 3).warning).toMatch(/^`ms` .* run the cell with “const start = /);
+  });
+
+  test.each([
+    ['the end reads the clock', 'const start = Date.now();', '', 'Date.now() - start'],
+    [
+      'its start has company',
+      'const seed = Date.now();\nconst start = Date.now();',
+      '',
+      'Date.now() - start',
+    ],
+    ['both readings are variables', 'const start = Date.now();', 'const end = Date.now();', 'end - start'],
+    [
+      'a function reads it',
+      'const start = Date.now();\nconst read = () => Date.now() - start;',
+      '',
+      'read()',
+    ],
+  ])('across cells warns until the present work has run, if %s', (_, start, end, time) => {
+    const { run, cells } = openNotebook(start, 'print(1);', end, `print(${time} >= 0);`);
+    expect(run(3).warning).toContain('time is wrong');
+    expect(run(0, 3).warning).toContain('time is wrong');
+    expect(run(0, 1, 2, 3)).toMatchObject(QUIET);
+    cells[1] = 'print(2);';
+    expect(run(3).warning).toContain('time is wrong');
+  });
+
+  test.each([
+    ['a seed and a date', 'const seed = Date.now();', 'print(seed, new Date());'],
+    [
+      'a variable that starts another',
+      'let start = Date.now();',
+      'start = Date.now();\nprint(Date.now() - start);',
+    ],
+  ])('is not formed by %s', (_, first, last) => {
+    expect(planLast(first, 'other();', last).warning).toBeUndefined();
   });
 
   test('does not start at a seed from the clock in an earlier cell', () => {
