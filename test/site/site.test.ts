@@ -186,32 +186,6 @@ describe('in a notebook on the site', () => {
     expect(differences(chapter.cells, await runAll(page))).toEqual([]);
   });
 
-  test("an output is labelled while a line behind it differs, and a run gives the stamps of the site's own file", async () => {
-    const { cells } = await page.evaluate<Notebook>('jupyterapp.shell.currentWidget.content.model.toJSON()');
-    const file = readFileSync(join(root, 'site', 'files', 'notebooks', chapter.file), 'utf8');
-    const listStamps = (text: string) => text.match(/(?<="quorumlab_stamp":")[^"]+/g) ?? [];
-    expect(listStamps(file).length).toBeGreaterThan(5);
-    expect(listStamps(JSON.stringify(cells))).toEqual(expect.arrayContaining(listStamps(file)));
-
-    const index = cells.findIndex(({ outputs }) => outputs?.length);
-    const source = getSource(cells[index]!);
-    const setSource = (text: string) =>
-      page.evaluate(`{
-        const { content } = jupyterapp.shell.currentWidget;
-        content.mode = 'command';
-        content.model.sharedModel.cells[${index}].setSource(${JSON.stringify(text)});
-        content.scrollToItem(${index});
-      }`);
-    const label = page.getByRole('note').filter({ hasText: 'Out of date' });
-    expect(await label.count()).toBe(0);
-    await setSource(`${source}\nconsole.log('more');`);
-    await label.waitFor();
-    expect((await exportAs(page, 'Printable Page (HTML)')).bytes.toString()).toContain('Out of date');
-    await page.locator('.jp-Dialog', { hasText: 'out of date' }).locator('.jp-mod-accept').click();
-    await setSource(source);
-    await label.waitFor({ state: 'detached' });
-  });
-
   test('an error in a handler is reported with its source line, the run that led to it, and its console output', async () => {
     const feedback = await runCode(
       page,
@@ -272,6 +246,32 @@ describe('in a notebook on the site', () => {
       expect(html?.match(/<figure>/g)).toHaveLength(figures.length);
       expect(html).toContain(`>${lastHeading}</h2>`);
     }
+  });
+
+  test("an output is labelled while a line behind it differs, and a run gives the stamps of the site's own file", async () => {
+    const { cells } = await page.evaluate<Notebook>('jupyterapp.shell.currentWidget.content.model.toJSON()');
+    const file = readFileSync(join(root, 'site', 'files', 'notebooks', chapter.file), 'utf8');
+    const listStamps = (text: string) => text.match(/(?<="quorumlab_stamp":")[^"]+/g) ?? [];
+    expect(listStamps(file).length).toBeGreaterThan(5);
+    expect(listStamps(JSON.stringify(cells))).toEqual(expect.arrayContaining(listStamps(file)));
+
+    const index = cells.findIndex(({ outputs }) => outputs?.length);
+    const source = getSource(cells[index]!);
+    const setSource = (text: string) =>
+      page.evaluate(`{
+        const { content } = jupyterapp.shell.currentWidget;
+        content.mode = 'command';
+        content.model.sharedModel.cells[${index}].setSource(${JSON.stringify(text)});
+        content.scrollToItem(${index});
+      }`);
+    const label = page.getByRole('note').filter({ hasText: 'Out of date' });
+    expect(await label.count()).toBe(0);
+    await setSource(`${source}\nconsole.log('more');`);
+    await label.waitFor();
+    expect((await exportAs(page, 'Printable Page (HTML)')).bytes.toString()).toContain('Out of date');
+    await page.locator('.jp-Dialog', { hasText: 'out of date' }).locator('.jp-mod-accept').click();
+    await setSource(source);
+    await label.waitFor({ state: 'detached' });
   });
 
   test('a figure is saved at the requested physical size, and a glyph missing from the PDF font causes a warning', async () => {
