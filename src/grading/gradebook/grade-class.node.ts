@@ -35,6 +35,7 @@ import { countDownloads, LatenessJudge } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
 import { withholdZeros } from './withhold-zeros.node.js';
+import { WorksheetTimes } from './worksheet-times.node.js';
 
 export interface ClassOptions {
   readonly workers?: number | undefined;
@@ -188,7 +189,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const moodle =
     roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
   const downloads = countDownloads(survey.files);
-  const rules = { deadlines, timeZone, moodle, downloads, isSelected, overrides, warn };
+  const times = new WorksheetTimes(record.history.worksheetTimes, moodle, timeZone);
+  const rules = { deadlines, timeZone, moodle, times, recordPath, downloads, isSelected, overrides, warn };
   const judge = new LatenessJudge(rules);
   const written = new Set(
     listAssignments(course).flatMap(({ id, rubric }) => (rubric === undefined ? [] : id)),
@@ -231,7 +233,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     students: survey.students,
     handouts: due,
     warnings: [...warnings],
-    recordAnswers: (onWarning) => record.save({ grades: recorded, handoutCells }, onWarning),
+    recordAnswers: (onWarning) =>
+      record.save({ grades: recorded, handoutCells, worksheetTimes: times.list() }, onWarning),
   };
 }
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../util/collections.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { countDaysLate, DAY_MS, type Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import { parseTime } from '../settings/parse-time.node.js';
@@ -7,8 +7,9 @@ import { parseLocalizedTime } from '../settings/translate-time.node.js';
 import { findTimestamp, type Submission } from '../submissions/find-submissions.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 import type { WorksheetRow } from '../submissions/moodle-worksheet.node.js';
-import type { CourseGrade } from './gradebook.js';
+import type { CourseGrade, GradebookRow } from './gradebook.js';
 import { type Deadline, readMoodleDeadlines } from './moodle-deadlines.node.js';
+import type { WorksheetTimes } from './worksheet-times.node.js';
 
 export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
 
@@ -16,6 +17,9 @@ export interface LatenessRules {
   readonly deadlines: Deadlines | null;
   readonly timeZone: string | undefined;
   readonly moodle: readonly MoodleAssignment[];
+  readonly times: WorksheetTimes;
+  /** The file that keeps those times for later runs. */
+  readonly recordPath: string | undefined;
   /** For each of a platform's downloads, the number of uploads that have each notebook. */
   readonly downloads: ReadonlyMap<string, ReadonlyMap<string, number>>;
   /** Whether a notebook is graded in this run. */
@@ -68,7 +72,10 @@ export class LatenessJudge {
     ['Canvas', new Set<string>()],
     ['Moodle', new Set<string>()],
   ]);
+  /** The versions on whose lateness Moodle disagrees, by `formatVersionKey`. */
   private readonly disputed = new Set<string>();
+  /** The files that keep an earlier run's time, each with that time. */
+  private readonly remembered = new Set<string>();
   /** The clock's time, or that of the latest submission if the clock is behind. */
   private now = Date.now();
 
@@ -131,6 +138,11 @@ export class LatenessJudge {
     return this.listings.filter(
       (one) => one.student.name === student && one.uploads.some(({ files }) => files.includes(file)),
     );
+  }
+
+  /** Returns the file's own time, or else that in the student's row, which may be the time of another upload. */
+  private findTime(listing: Listing, file: Submission): string | undefined {
+    return this.rules.times.find(listing, file) ?? listing.row.submitted;
   }
 
   /** Whether a file is known to be on time while another version is not. The teacher's days late are then those of the other. */
@@ -222,11 +234,11 @@ export class LatenessJudge {
     const listings = this.findListings(student, file);
     // A platform's record outranks a timestamp, which the student may have uploaded.
     const isByWorksheet =
-      listings.some(({ row }) => row.submitted !== undefined) ||
+      listings.some((one) => this.findTime(one, file) !== undefined) ||
       (listings.length > 0 && findTimestamp(file, own) === undefined);
     if (!isByWorksheet) return this.judgeByTimestamp(file, notebook, own, deadline);
     const problems: string[] = [];
-    const late = this.countDaysByWorksheet(file, listings, deadline, problems);
+    const late = this.countDaysByWorksheet(file, notebook, listings, deadline, problems);
     return { late, evidence: 'worksheet', problems };
   }
 
@@ -269,24 +281,30 @@ export class LatenessJudge {
   /** Returns the days late, or the least that they can be if it adds to `problems`. */
   private countDaysByWorksheet(
     file: Submission,
+    notebook: string,
     listings: readonly Listing[],
     deadline: StudentDeadline,
     problems: string[],
   ): number {
     const { due, until } = deadline;
-    const { deadlines, timeZone, isSelected } = this.rules;
-    const listing = listings.find(({ row }) => row.submitted !== undefined) ?? (listings[0] as Listing);
+    const { deadlines, timeZone, times, recordPath, isSelected } = this.rules;
+    const listing =
+      listings.find((one) => this.findTime(one, file) !== undefined) ?? (listings[0] as Listing);
     const { path } = listing.assignment.worksheet;
-    const { line, submitted } = listing.row;
+    const { line } = listing.row;
+    const submitted = this.findTime(listing, file);
     if (submitted === undefined) {
       problems.push(
         `Line ${line} of ${path} has no time for this submission, which may have arrived after the worksheet was downloaded. Download the worksheet again.`,
       );
       return 0;
     }
-    const time = collectProblem(problems, () =>
-      parseLocalizedTime(submitted, `The time in line ${line} of ${path}`, timeZone),
-    );
+    // One assignment may have two worksheets, of which the later has a new file's time.
+    const current = listings.find(({ row }) => row.submitted === submitted);
+    const source = current
+      ? `The time in line ${line} of ${path}`
+      : `The time of ${file.path} in ${recordPath}`;
+    const time = collectProblem(problems, () => parseLocalizedTime(submitted, source, timeZone));
     if (time === undefined) return 0;
     this.now = Math.max(this.now, time.getTime());
     const late = countDaysLate(until, time);
@@ -304,25 +322,38 @@ export class LatenessJudge {
       timeZone === undefined &&
       EXTREME_OFFSETS_MS.some((offset) => countDaysLate(until, new Date(time.getTime() - offset)) !== late);
 
-    if (mayBeAnotherWeek || new Set(listings.map(({ row }) => row.submitted)).size > 1) {
+    if (mayBeAnotherWeek || distinct(listings.map((one) => this.findTime(one, file))).length > 1) {
       problems.push(
         `The time in ${path} may be that of another submission. Grade one notebook with --notebook, and give only its latest worksheet.`,
       );
-    } else if (late > 0 && !isOneDownload) {
-      problems.push(`It is in several downloads, and ${path} has only the time of the last one.`);
+    } else if (times.find(listing, file) === undefined) {
+      problems.push(
+        `${file.path} is new or has changed, but line ${line} of ${path} still has the time of an earlier upload. Download the worksheet again, or enter the days late if you changed the file yourself.`,
+      );
+    } else if (late > 0 && times.isShared(listing, copies, submitted)) {
+      const remedy = recordPath
+        ? ` Before you enter any days late, which would apply to all, correct the earlier files' times under "worksheetTimes" in ${recordPath}.`
+        : '';
+      problems.push(
+        `Several downloads were first graded together, and the worksheet had only the time of the last one.${remedy}`,
+      );
     } else if (dependsOnZone) {
       problems.push(
         `The times in ${path} have no zone. Set "timeZone" in course.json to that of your Moodle profile.`,
       );
     } else {
       const least = countLeastDaysLate(deadline, time, problems);
-      if (least === late && (listing.row.isLate ? time <= due : late > 0)) this.disputed.add(file.path);
+      const student = listing.student.name;
+      if (current === undefined) this.remembered.add(`${file.path} (${submitted})`);
+      else if (least === late && (current.row.isLate ? time <= due : late > 0))
+        this.disputed.add(formatVersionKey({ student, notebook, file: file.path }));
       return least;
     }
     return 0;
   }
 
-  reportAssumptions(): void {
+  /** @param attempts the attempts of the whole class, in all versions */
+  reportAssumptions(attempts: readonly GradebookRow[]): void {
     const report = (paths: ReadonlySet<string>, text: string, most = Infinity): void => {
       const more = paths.size > most ? `, and ${paths.size - most} more` : '';
       if (paths.size > 0) this.rules.warn(`${text}: ${[...paths].slice(0, most).join(', ')}${more}.`);
@@ -343,11 +374,35 @@ export class LatenessJudge {
         `${platform} marks these as late, but they lose no points, because course.json has no deadline for them`,
       );
     report(
-      this.disputed,
+      this.remembered,
+      `Moodle's worksheet has another time for these files, but they keep the one with which they were first graded. To correct it, edit "worksheetTimes" in ${this.rules.recordPath}`,
+    );
+    report(
+      this.listDisputed(attempts),
       'Moodle and course.json disagree on whether these are late, and course.json counts. Compare their deadlines and time zones',
     );
   }
+
+  /**
+   * Moodle judges a copy in another week's upload by that week's deadline. So there is a disagreement only if it concerns
+   * every version in which the student has started the notebook.
+   */
+  private listDisputed(attempts: readonly GradebookRow[]): Set<string> {
+    const started = attempts.filter(({ verdict }) => verdict !== 'not started' && verdict !== 'missing');
+    const notebooks = groupBy(started, ({ student, notebook }) => JSON.stringify([student, notebook]));
+    return new Set(
+      [...notebooks.values()]
+        .filter((own) => own.every((one) => this.disputed.has(formatVersionKey(one))))
+        .flatMap((own) => own.flatMap(({ file }) => file ?? [])),
+    );
+  }
 }
+
+const formatVersionKey = ({
+  student,
+  notebook,
+  file,
+}: Pick<GradebookRow, 'student' | 'notebook' | 'file'>): string => JSON.stringify([student, notebook, file]);
 
 /** Counts the days late under the latest possible deadline, and adds to `problems` if the earliest gives another number. */
 function countLeastDaysLate({ until, doubt }: Deadline, time: Date, problems: string[]): number {

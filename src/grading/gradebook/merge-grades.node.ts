@@ -1,5 +1,6 @@
 import { formatAssignment, hasMoved } from '../../assignments/editions/editions.js';
-import { groupBy } from '../../util/collections.js';
+import { formatQuantity } from '../../figures/core/format-text.js';
+import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
 import { applyMark, checkDaysLate, recognizeAnswer } from '../marking/apply-mark.node.js';
@@ -59,6 +60,8 @@ export const mayCountElsewhere = (
     (handout) => isSelected(handout.name) && hasAssignment(handout, id) && hasMoved(handout.name, id),
   );
 
+const listFiles = ({ uploads }: Student<Submission>): Submission[] => uploads.flatMap(({ files }) => files);
+
 /**
  * Gives each student one grade for every assignment of the notebooks that anybody handed in: the best attempt from any of
  * the student's files, with overrides and the late penalty.
@@ -71,10 +74,10 @@ export function mergeGrades(
   const { students, handouts } = survey;
   const penalize = (late: number | undefined, points: number): number =>
     deadlines === null ? points : applyLatePenalty(deadlines, late ?? 0, points);
-  const listFiles = ({ uploads }: Student<Submission>): Submission[] => uploads.flatMap(({ files }) => files);
   // An attachment's lateness is only shown to the marker, so it needs no warnings.
   const attachmentJudge = judge.copyQuietly();
   const submitted = new Set(students.flatMap(listFiles).flatMap((file) => file.handouts));
+  const judged: GradebookRow[] = [];
 
   function mergeStudent(student: Student<Submission>): GradebookRow[] {
     const files = listFiles(student);
@@ -207,7 +210,7 @@ export function mergeGrades(
       return [{ ...grade, points, ...(matters && { lateUnknown }) }];
     });
     const ungraded = candidates.filter((candidate) => candidate.ungraded);
-    warnOfVersions(student.name, files, results, warn);
+    judged.push(...attempts);
     for (const [notebook, same] of groupBy([...attempts, ...ungraded], ({ notebook }) => notebook))
       if (isSelected(notebook) && deadlines?.due.has(notebook)) checkDaysLate(same, own, { record, warn });
     const others = unreadable.filter(
@@ -251,7 +254,8 @@ export function mergeGrades(
   }
 
   const grades = students.flatMap(mergeStudent);
-  judge.reportAssumptions();
+  warnOfVersions(students, results, warn);
+  judge.reportAssumptions(judged);
   warnOfAddedAssignments(grades, warn);
   return grades;
 }
@@ -321,20 +325,27 @@ function explainMissing({ uploads }: Student, isAbsent: boolean, standIns: reado
     : 'None of the submitted notebooks has a cell for this assignment.';
 }
 
-/** Several versions of one notebook may be a resubmission, or the work of several students in one folder. */
+/** Several versions of one notebook are routine. The highest number reveals the work of several students in one folder. */
 function warnOfVersions(
-  student: string,
-  files: readonly Submission[],
+  students: readonly Student<Submission>[],
   results: ReadonlyMap<Submission, FileResult>,
   warn: Warn,
 ): void {
-  const notebooks = files.filter((file) => results.has(file) && file.handouts.length > 0);
-  for (const [handout, versions] of groupBy(notebooks, (file) => file.handouts[0])) {
-    if (new Set(versions.map((file) => summarizeAnswers(results.get(file) ?? []))).size < 2) continue;
-    warn(
-      `${student} has ${versions.length} versions of ${handout?.name}: ${formatList(versions.map(({ path }) => path))}. The best answer to each checked assignment counts, and the class page shows every version of a written answer. If they are different students' work, give each a folder directly among the submissions.`,
+  const countVersions = (student: Student<Submission>): number => {
+    const notebooks = listFiles(student).filter((file) => results.has(file) && file.handouts.length > 0);
+    const counts = [...groupBy(notebooks, (file) => file.handouts[0]).values()].map(
+      (copies) => distinct(copies.map((file) => summarizeAnswers(results.get(file) ?? []))).length,
     );
-  }
+    return Math.max(0, ...counts);
+  };
+  const several = students
+    .map((student) => ({ name: student.name, count: countVersions(student) }))
+    .filter(({ count }) => count > 1);
+  const [most] = several.toSorted((a, b) => b.count - a.count);
+  if (most === undefined) return;
+  warn(
+    `${formatQuantity(several.length, 'student')} handed in several versions of a notebook (at most ${most.count}, by ${most.name}). If those are different students' work, give each a folder directly among the submissions.`,
+  );
 }
 
 const summarizeAnswers = (result: FileResult): string =>

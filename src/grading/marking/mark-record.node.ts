@@ -1,12 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { upgradeId } from '../../assignments/editions/editions.js';
 import { isRecord } from '../../util/argument-checks.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import { formatAnswerKey } from '../gradebook/gradebook.js';
+import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
-import type { Warn } from '../settings/read-text.node.js';
+import { readText, type Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
 import { omitFigures } from './marked-figures.js';
 import { isCovered } from './review.js';
@@ -39,6 +40,7 @@ export interface GradingHistory {
   readonly grades: readonly RecordedGrade[];
   /** The fingerprints of the cells that the course's handouts have had. */
   readonly handoutCells: readonly string[];
+  readonly worksheetTimes: readonly WorksheetTime[];
 }
 
 export const locateMarkRecord = (overrides: string): string =>
@@ -64,7 +66,7 @@ export class MarkRecord {
     const { entries, ...history } =
       path !== undefined && existsSync(path)
         ? readRecord(path)
-        : { entries: new Map(), grades: [], handoutCells: [] };
+        : { entries: new Map(), grades: [], handoutCells: [], worksheetTimes: [] };
     this.earlier = entries;
     this.history = history;
     const present = history.grades.filter(({ isGone }) => !isGone);
@@ -141,7 +143,7 @@ export class MarkRecord {
     const kept = [...this.earlier].filter(([, { typed }]) => !typed || !spellings.has(typed.spelling));
     const answers = Object.fromEntries([...kept, ...this.current]);
     try {
-      await writeFileAtomically(this.path, `${JSON.stringify({ format: FORMAT, answers, ...history })}\n`);
+      await writeFileAtomically(this.path, formatRecord(answers, history));
     } catch (error) {
       if (!(error instanceof ArgumentError)) throw error;
       warn(
@@ -149,6 +151,16 @@ export class MarkRecord {
       );
     }
   }
+}
+
+/** A teacher may have to correct a time, so the times come first, each in a line of its own. */
+function formatRecord(
+  answers: Record<string, Entry>,
+  { worksheetTimes, ...history }: GradingHistory,
+): string {
+  const times = worksheetTimes.map((one) => `\n${JSON.stringify(one)}`).join(',');
+  const rest = JSON.stringify({ format: FORMAT, answers, ...history }).slice('{'.length);
+  return `{"worksheetTimes":[${times}\n],\n${rest}\n`;
 }
 
 function upgradeKey(key: string): string {
@@ -163,15 +175,25 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
     isRecord(entry) &&
     Array.isArray(entry.shown) &&
     (entry.typed === undefined || (isRecord(entry.typed) && Array.isArray(entry.typed.marked)));
+  const isTime = (one: unknown): boolean =>
+    isRecord(one) && [one.time, one.participant, one.checksum].every((value) => typeof value === 'string');
   try {
-    const { format, answers, grades = [], handoutCells = [] } = JSON.parse(readFileSync(path, 'utf8'));
+    const {
+      format,
+      answers,
+      grades = [],
+      handoutCells = [],
+      worksheetTimes = [],
+    } = JSON.parse(readText(path));
     const entries = new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
-    if ([1, FORMAT].includes(format) && [...entries.values()].every(isEntry) && grades.every(isGrade))
-      return { entries, grades, handoutCells: [...handoutCells] };
+    const isValid =
+      [...entries.values()].every(isEntry) && grades.every(isGrade) && worksheetTimes.every(isTime);
+    if ([1, FORMAT].includes(format) && isValid)
+      return { entries, grades, handoutCells: [...handoutCells], worksheetTimes };
   } catch {
     // Reported below, like a file with other contents.
   }
   throw new ArgumentError(
-    `'${path}' records which answers you marked, but is damaged or from a newer version. Restore it, or delete it to apply the marks that you typed by hand to the present answers.`,
+    `'${path}' records which answers you marked, but is damaged or from a newer version. If you have edited it, check its quotes and commas. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the worksheets' present times to all files.`,
   );
 }

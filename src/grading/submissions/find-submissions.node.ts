@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { upgradeId } from '../../assignments/editions/editions.js';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
@@ -20,6 +21,8 @@ export interface SubmittedFile extends PlacedFile, NotebookClues {
   readonly path: string;
   /** `unreadable` is a file that may hold work which the grader cannot get at. */
   readonly kind: 'notebook' | 'unreadable' | 'timestamp' | 'other' | 'clutter';
+  /** The hash of a notebook's bytes. */
+  readonly sha256?: string;
   /** The text of a `timestamp.txt`. */
   readonly text?: string;
   /** Whether the notebook loads a course's own assignments or points. */
@@ -89,6 +92,7 @@ async function inspectFile(
     const given = filled.filter(({ id = '' }, i) => isHandout[i] || releasedCells.has(id));
     return {
       kind: 'notebook',
+      sha256: createHash('sha256').update(bytes).digest('hex'),
       stamp: typeof stamp === 'string' && stamp !== '' ? stamp : undefined,
       assignments: listNotebookAssignments(cells, course),
       editions: readNumbers(cells, course).editions,

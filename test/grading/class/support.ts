@@ -16,12 +16,16 @@ export const notebook = (cells: readonly (string | object)[], metadata = {}): st
 export const zip = (files: Files): Uint8Array =>
   zipSync(Object.fromEntries(Object.entries(files).map(([path, content]) => [path, Buffer.from(content)])));
 
-/** Like `folderWith`, but also for binary files. */
-export function createFolder(files: Files): string {
-  const folder = folderWith({});
+export function writeFiles(folder: string, files: Files): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), content);
   }
+}
+
+/** Like `folderWith`, but also for binary files. */
+export function createFolder(files: Files): string {
+  const folder = folderWith({});
+  writeFiles(folder, files);
   return folder;
 }
