@@ -5,7 +5,7 @@ import { prepareReview } from '../../kernel/test/diagnostics/review-cells.js';
 const SETUP = `
 import { always, atEnd, booksAgree, compare, cutAt, cutWhen, eventually, explore, historyOf, machine, moneyIn, readRows, role, run } from 'quorumlab';
 import { sample, snapshot, snapshotIn, snapshotOf, sometimes, sweep, system, table, tolerance, totalIn, type End, type System } from 'quorumlab';
-import { lossCurve, type Outcomes, twoGeneralsResend } from 'quorumlab';
+import { lossCurve, type LossCurveOptions, type Outcomes, twoGeneralsResend } from 'quorumlab';
 type Worker = { served: boolean };
 const worker = machine<Worker, never>({ state: () => ({ served: true }) });
 const bank = run(snapshot({ nodes: 3, loss: 0 }));
@@ -53,11 +53,20 @@ const FORMULAS = [
   'exact: ({ loss }) => ({ success: 1 - (loss as number) })',
 ].map((options) => `lossCurve(compare(twoGeneralsResend, { tries: [1, 3], loss: [0, 1] }), { ${options} })`);
 
+const READ_FORMULAS = [
+  "const options: LossCurveOptions<'success'> = { exact: () => ({ success: 1 }) }; if (options.exact) options.exact({ loss: 0 }).success;",
+  'const options: LossCurveOptions = { exact: () => ({ success: 1 }) }; if (options.exact) options.exact({ loss: 0 }).success;',
+  "const read = ({ exact }: LossCurveOptions<'decided'>): number | undefined => (exact ? exact({ loss: 0 }).decided : 0);",
+  "const read = ({ exact }: LossCurveOptions) => { const rate = exact ? exact({}) : 0; return typeof rate === 'number' ? rate : rate.mine; };",
+  'const createOptions = <Outcome extends string>(rate: number): LossCurveOptions<Outcome> => ({ exact: () => rate });',
+];
+
 const ACCEPTED = [
   ...OUTCOMES_OF_1_6,
   ...OUTCOMES_OF_1_7,
   ...UPGRADED_OUTCOMES,
   ...FORMULAS,
+  ...READ_FORMULAS,
   'lossCurve(sweep(twoGeneralsResend, { loss: [0, 1] }), { exact: (row) => 1 - row.loss })',
   'system({ nodes: 2, role: worker, outcomes: { valid: ({ nodes }, { inputs }) => inputs.some((one) => one === nodes[0].decided) } })',
   'const enough = (end: End, quorum = 2) => end.nodes.length >= quorum; sample(system({ nodes: 2, role: worker, outcomes: { enough } })).enough.rate',

@@ -16,13 +16,22 @@ export type ExactAt<Outcome extends string> = (parameters: Parameters) => {
   readonly [name in Outcome]?: number;
 };
 
+/**
+ * Any number. The optional keys let a program read an outcome from the result of its own formula without narrowing its type.
+ * A number fits no index signature, so `success` stands in for an unknown outcome.
+ */
+type Probability<Outcome extends string> = number & {
+  // biome-ignore lint/suspicious/noExplicitAny: with `never`, a number would not fit where `Outcome` is a type parameter
+  readonly [name in Outcome as string extends name ? 'success' : name]?: any;
+};
+
 /** A user's formula for the probability of the first plotted outcome, or for that of each outcome by its name. */
 export type ExactFormula<Outcome extends string> = {
   // Method syntax is bivariant, so the argument may be declared as { loss: number }.
   bivarianceHack(parameters: {
     // biome-ignore lint/suspicious/noExplicitAny: a parameter is a number or a word, and `1 - row.loss` must compile
     readonly [name: string]: any;
-  }): number | { readonly [name in Outcome]?: number };
+  }): Probability<Outcome> | { readonly [name in Outcome]?: number };
 }['bivarianceHack'];
 
 /** Exact probabilities with their origin: the solved protocol, a closed form, or the option `exact`. */
