@@ -277,7 +277,7 @@ class Planner implements CellPlanner {
           if (state.names.get(one.name) === one) names.add(one.name);
         if (isRequested) inputs += `${describeReach(execution, state)};`;
         else if (touchesOwnValue(changes, state)) intruders.push(execution.step);
-        // The user's further changes are no mismatch, so they outdate nothing.
+        // Without a mismatch, the step gets the page's version. A change that the user has added by hand then labels no output.
         return found.length === 0 ? (expected.execution.version as string) : findVersion(execution, state);
       });
       if (!isRequested) supplied.push({ cell, steps, names: [...names], before, after });

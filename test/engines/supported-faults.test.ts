@@ -216,10 +216,12 @@ test('the manual prints the table', () => {
       return 'refuses' in support ? `refused ${support.refuses.description}` : 'ignored with a warning';
     return support === 'applies' ? 'applied' : 'ignored';
   };
+  // The deprecated engine has no column.
+  const engines = ENGINES.filter((engine) => engine !== 'attackUnderLoss');
   const rows = [
-    ['option', ...ENGINES.map((engine) => `\`${engine}\``)],
-    ['---', ...ENGINES.map(() => '---')],
-    ...OPTIONS.map((option) => [`\`${option}\``, ...ENGINES.map((engine) => formatEntry(engine, option))]),
+    ['option', ...engines.map((engine) => `\`${engine}\``)],
+    ['---', ...engines.map(() => '---')],
+    ...OPTIONS.map((option) => [`\`${option}\``, ...engines.map((engine) => formatEntry(engine, option))]),
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
   expect(readPage('docs/protocol.md').replaceAll('\r\n', '\n')).toContain(table);

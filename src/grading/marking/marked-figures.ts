@@ -21,7 +21,10 @@ export const omitFigures = (fingerprints: readonly string[]): string[] =>
 /** Returns the fingerprint that a figure's cell has once its output is cleared. */
 export const omitPictures = (fingerprint: string): string => fingerprint.replace(/-\w+$/, '-');
 
-/** Nearly 1, so that the version with the picture wins a tie, but one with fewer figures does not overtake a cleared one. */
+/**
+ * What a figure's cell scores if its output is cleared, where a cell with its picture scores 1. It is below 1, so that of two
+ * otherwise equal versions the one with the picture wins. It is close to 1, so that a cleared version still beats one with fewer figures.
+ */
 const CLEARED_WEIGHT = 0.99;
 
 /**
