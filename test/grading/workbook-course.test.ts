@@ -16,15 +16,17 @@ const labs = ['lab-1-paxos.ipynb', 'lab-2-byzantine.ipynb'];
 const GENERALS = '04-two-generals.ipynb';
 
 describe.each(['start', 'whole', 'sheets'] as const)('the copies from "%s"', (origin) => {
+  // A whole release has the same code as the copies of `npm start`, so it repeats their tests.
+  const exported = chooseByTier({ ci: origin === 'whole' ? [GENERALS] : chapters, release: chapters });
+
   test("export only the student's cells as the student's, and update, without a warning", async () => {
-    const copies = answerCopies(origin, [...chapters, ...labs]);
+    const copies = answerCopies(origin, [...exported, ...labs]);
     await copies.exportAnswers();
     await copies.update();
   });
 
-  // A whole release has the same code as the copies of `npm start`.
   const followed = chooseByTier({
-    ci: origin === 'sheets' ? [] : [GENERALS],
+    ci: origin === 'start' ? [GENERALS] : [],
     release: origin === 'whole' ? [GENERALS] : chapters,
   });
 
@@ -41,7 +43,7 @@ describe.each(['start', 'whole', 'sheets'] as const)('the copies from "%s"', (or
 });
 
 test.each([
-  ['whole', chapters],
+  ['whole', chooseByTier({ ci: chapters.slice(3, 8), release: chapters })],
   ['sheets', chapters.slice(0, 3)],
 ] as const)(
   'a course grades untouched, wrong and right answers to the chapters of the "%s" release',

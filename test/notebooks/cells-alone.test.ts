@@ -14,10 +14,14 @@ const CORE = /^0\d?a?-/;
 /** The cells that read the moves of a game. */
 const NEEDS_GAME = /\bgame\.script\b/;
 
+const isTask = (id: string, source: string): boolean =>
+  id.startsWith('experiment') || /\bcheck\.|\.save\(/.test(source);
+
 const isSelected = (file: string, id: string, source: string): boolean =>
   process.env.QUORUMLAB_TEST_CELLS === 'all' ||
-  file === WHOLE_CHAPTER ||
-  (runsReleaseTier && CORE.test(file) && (id.startsWith('experiment') || /\bcheck\.|\.save\(/.test(source)));
+  (file === WHOLE_CHAPTER
+    ? runsReleaseTier || isTask(id, source) || NEEDS_GAME.test(source)
+    : runsReleaseTier && CORE.test(file) && isTask(id, source));
 
 const folder = mkdtempSync(join(tmpdir(), 'quorumlab-alone-'));
 const work = join(folder, 'work');

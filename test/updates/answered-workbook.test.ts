@@ -22,6 +22,7 @@ import { applyEdits } from '../assignments/shared/edit-cell.js';
 import { collectDiagnostics } from '../examples/expected-values.js';
 import { right } from '../grading/correct-answers.js';
 import { quickGrader } from '../grading/grade-sources.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { listReleasesWith } from '../support/releases.js';
 import { readOldNotebooks } from './sample-notebooks.js';
 
@@ -191,10 +192,12 @@ function expectToCompile(folder: Folder): void {
   for (const [path, program] of programs) expect.soft(diagnosed.get(program), path).toEqual([]);
 }
 
-/** The next test takes all later releases, so that a new one needs no entry. */
+/** In the release tier, the next test takes all later releases, so that a new one needs no entry. */
 const BEFORE_1_2 = ['d3982ea', '448cc3d1', '5e66c656', '303dc9c1', '66877d8b'];
 
-test.each(listReleasesWith('notebooks.json.gz').filter((commit) => !BEFORE_1_2.includes(commit)))(
+const SINCE_1_2 = listReleasesWith('notebooks.json.gz').filter((commit) => !BEFORE_1_2.includes(commit));
+
+test.each(chooseByTier({ ci: ['64177268', '83156bf6'], release: SINCE_1_2 }))(
   'a copy of %s whose experiments and guesses were edited compiles after the update',
   async (commit) => {
     const invitesChange = (cell: Cell) =>

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
-import { runsReleaseTier } from '../../support/release-tier.js';
+import { chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
 import { isLongAssignment } from '../shared/long-assignments.js';
 import { compareVerdicts, listDesigns, shuffleMutants } from './audit.ts';
 import { toScript } from './mutate.ts';
@@ -14,10 +14,13 @@ describe.each(subjects)('the check $id and its oracle', (subject) => {
   const { sample, sampledDesigns, rivals = {}, known = {} } = subject;
   const designs = listDesigns(subject).filter(({ name }) => sampledDesigns?.includes(name) ?? true);
 
-  test.each(designs)('pass the design $name', (design) => {
-    const { outcome, explanation } = compareVerdicts(subject, design);
-    expect(outcome, explanation).toBe('right');
-  });
+  test.each(chooseByTier({ ci: designs.slice(0, 1), release: designs }))(
+    'pass the design $name',
+    (design) => {
+      const { outcome, explanation } = compareVerdicts(subject, design);
+      expect(outcome, explanation).toBe('right');
+    },
+  );
 
   for (const [name, cell] of Object.entries(rivals))
     test(`refute the rival that ${name}`, { tags: ['release'] }, () => {

@@ -112,7 +112,7 @@ test("every lab stage detects a submission that wraps the library's own Paxos or
 
 test('the grader returns the same verdicts as the notebook check', async () => {
   const grader = { grade: (job: Parameters<typeof runNotebook>[0]) => runNotebook(job) };
-  for (const cell of [buildCell('classic-paxos'), WRAPPED]) {
+  for (const cell of [WRAPPED, ...addForRelease(buildCell('classic-paxos'))]) {
     const { verdict, points, message } = checkStage('paxosBasic', cell);
     const grades = await gradeSources([cell, 'check.paxosBasic(myPaxos);'], {}, grader);
     // The other stages go to the teacher, because their checks are missing.

@@ -1,6 +1,7 @@
 // @module-tag long
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { type Figure, machine, run, spaceTime, system, twoGenerals } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { axisOf, labelsOf, pathsOf, the, tracesOf } from '../inspect-figure.js';
 
 afterEach(() => vi.restoreAllMocks());
@@ -95,7 +96,7 @@ describe.each(['marks', 'notes'])("a user's own %s", (option) => {
     expect(lines.filter(({ length }) => length > 100)).toEqual([]);
   });
 
-  test.each([150, 500])('are all printed among %i messages', (hops) => {
+  test.each([150, ...addForRelease(500)])('are all printed among %i messages', (hops) => {
     vi.spyOn(console, 'warn').mockImplementation(() => {});
     const figure = spaceTime(runRing(hops), {
       [option]: ({ time }: { time: number }) => time > 0 && `hop${time}`,
