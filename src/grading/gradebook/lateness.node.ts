@@ -74,8 +74,10 @@ export class LatenessJudge {
   ]);
   /** The versions on whose lateness Moodle disagrees, by `formatVersionKey`. */
   private readonly disputed = new Set<string>();
-  /** The files that keep an earlier run's time, each with that time. */
-  private readonly remembered = new Set<string>();
+  /** The versions whose remembered time is not the worksheet's, by the same key, each as its path and that time. */
+  private readonly remembered = new Map<string, string>();
+  /** The students whose last upload, according to the worksheet, has no new file. */
+  private readonly behind = new Set<string>();
   /** The clock's time, or that of the latest submission if the clock is behind. */
   private now = Date.now();
 
@@ -300,7 +302,7 @@ export class LatenessJudge {
       return 0;
     }
     // One assignment may have two worksheets, of which the later has a new file's time.
-    const current = listings.find(({ row }) => row.submitted === submitted);
+    const current = listings.find(({ row }) => times.isSame(row.submitted, submitted));
     const source = current
       ? `The time in line ${line} of ${path}`
       : `The time of ${file.path} in ${recordPath}`;
@@ -328,7 +330,7 @@ export class LatenessJudge {
       );
     } else if (times.find(listing, file) === undefined) {
       problems.push(
-        `${file.path} is new or has changed, but line ${line} of ${path} still has the time of an earlier upload. Download the worksheet again, or enter the days late if you changed the file yourself.`,
+        `${file.path} is new or has changed, but line ${line} of ${path} still has the time of an earlier upload. Download the worksheet again. If it is current, the earlier file has the wrong time: correct that under "worksheetTimes" in ${recordPath}. Enter the days late only if you changed the file yourself, or a group handed it in with another week's work.`,
       );
     } else if (late > 0 && times.isShared(listing, copies, submitted)) {
       const remedy = recordPath
@@ -344,9 +346,10 @@ export class LatenessJudge {
     } else {
       const least = countLeastDaysLate(deadline, time, problems);
       const student = listing.student.name;
-      if (current === undefined) this.remembered.add(`${file.path} (${submitted})`);
-      else if (least === late && (current.row.isLate ? time <= due : late > 0))
-        this.disputed.add(formatVersionKey({ student, notebook, file: file.path }));
+      const key = formatVersionKey({ student, notebook, file: file.path });
+      if (current === undefined) this.remembered.set(key, `${file.path} (${submitted})`);
+      else if (least === late && (current.row.isLate ? time <= due : late > 0)) this.disputed.add(key);
+      if (listings.some((one) => times.isAheadOfFiles(one))) this.behind.add(student);
       return least;
     }
     return 0;
@@ -374,7 +377,11 @@ export class LatenessJudge {
         `${platform} marks these as late, but they lose no points, because course.json has no deadline for them`,
       );
     report(
-      this.remembered,
+      this.behind,
+      "Moodle's worksheet has a later upload of these students, but none of their files is new. Download the submissions again. If they are current, a file may have an outdated worksheet's time, and so too small a penalty",
+    );
+    report(
+      new Set(this.remembered.values()),
       `Moodle's worksheet has another time for these files, but they keep the one with which they were first graded. To correct it, edit "worksheetTimes" in ${this.rules.recordPath}`,
     );
     report(
@@ -385,10 +392,12 @@ export class LatenessJudge {
 
   /**
    * Moodle judges a copy in another week's upload by that week's deadline. So there is a disagreement only if it concerns
-   * every version in which the student has started the notebook.
+   * every version in which the student has started the notebook, and whose time the worksheet still has.
    */
   private listDisputed(attempts: readonly GradebookRow[]): Set<string> {
-    const started = attempts.filter(({ verdict }) => verdict !== 'not started' && verdict !== 'missing');
+    const started = attempts
+      .filter(({ verdict }) => verdict !== 'not started' && verdict !== 'missing')
+      .filter((one) => !this.remembered.has(formatVersionKey(one)));
     const notebooks = groupBy(started, ({ student, notebook }) => JSON.stringify([student, notebook]));
     return new Set(
       [...notebooks.values()]

@@ -14,70 +14,103 @@ export interface WorksheetTime {
   readonly time: string;
   /** The student's id in one assignment. Unlike the name, it survives a change of the roster. */
   readonly participant: string;
+  /** The download in which the file was first seen. */
+  readonly download: string;
   readonly checksum: string;
 }
 
 /** The times of the files in Moodle's downloads, from earlier runs and from the present worksheets. */
 export class WorksheetTimes {
-  private readonly entries = new Map<string, WorksheetTime>();
+  /** By participant, and then by checksum. */
+  private readonly entries = new Map<string, Map<string, WorksheetTime>>();
   private readonly checksums = new Map<Submission, string>();
+  private readonly instants = new Map<string, number | undefined>();
+  private readonly timeZone: string | undefined;
 
   constructor(
     remembered: readonly WorksheetTime[],
     moodle: readonly MoodleAssignment[],
     timeZone: string | undefined,
   ) {
-    for (const entry of remembered) this.entries.set(formatKey(entry.participant, entry.checksum), entry);
-    const readTime = (text: string): number | undefined =>
-      collectProblem([], () => parseLocalizedTime(text, 'The time', timeZone))?.getTime();
-    const earlier = groupBy(remembered, ({ participant }) => participant);
+    this.timeZone = timeZone;
+    for (const entry of remembered) this.add(entry);
     const participants = moodle.flatMap((assignment) => assignment.participants);
-    for (const [id, listings] of groupBy(participants, ({ row }) => row.id)) {
-      const latest = Math.max(0, ...(earlier.get(id) ?? []).map(({ time }) => readTime(time) ?? 0));
-      // A time that is no later than a remembered one belongs to an earlier upload, and so to none of the new files.
-      const [time, ...others] = distinct(listings.flatMap(({ row }) => row.submitted ?? [])).filter(
-        (text) => (readTime(text) ?? 0) > latest,
-      );
+    for (const listings of groupBy(participants, ({ row }) => row.id).values()) {
+      // Any other time belongs to an earlier upload, and so to none of the new files.
+      const fresh = listings.filter((one) => this.isAheadOfFiles(one));
+      const [time, ...others] = distinct(fresh.map(({ row }) => row.submitted));
       if (time !== undefined && others.length === 0) for (const one of listings) this.addNewFiles(one, time);
     }
   }
 
   /** Returns undefined if the file is new, and no worksheet has a time that can be its own. */
-  find({ row }: Participant, file: Submission): string | undefined {
-    return this.entries.get(formatKey(row.id, this.getChecksum(file)))?.time;
+  find(participant: Participant, file: Submission): string | undefined {
+    return this.findEntry(participant, file)?.time;
   }
 
-  /** Whether some of these files are from downloads that differ, although they have the same time. It then fits only one of those. */
-  isShared(participant: Participant, files: readonly Submission[], time: string): boolean {
-    const downloads = groupBy(
-      listWork(participant).filter((file) => this.find(participant, file) === time),
-      ({ origin }) => origin?.download,
-    );
-    const contents = [...downloads.values()]
-      .filter((own) => own.some((file) => files.includes(file)))
-      .map((own) => own.map((file) => this.getChecksum(file)).sort());
-    return distinct(contents.map(String)).length > 1;
+  /** Compares two times, which may be in different languages. */
+  isSame(one: string | undefined, other: string | undefined): boolean {
+    return one === other || (this.readTime(one) ?? Number.NaN) === this.readTime(other);
+  }
+
+  /** Whether the row's time is later than that of every file, so that it is for an upload without a new one. */
+  isAheadOfFiles(participant: Participant): boolean {
+    return (this.readTime(participant.row.submitted) ?? 0) > this.findLatest(participant.row.id);
+  }
+
+  /** Whether a time was given to files from several downloads, among those that have these copies. It fits only the last. */
+  isShared(participant: Participant, copies: readonly Submission[], time: string): boolean {
+    const downloads = copies.map(({ origin }) => origin?.download);
+    const entries = listWork(participant)
+      .filter(({ origin }) => downloads.includes(origin?.download))
+      .flatMap((file) => this.findEntry(participant, file) ?? [])
+      .filter((entry) => entry.time === time);
+    return distinct(entries.map(({ download }) => download)).length > 1;
   }
 
   /** Lists the entries to remember, including those of students and files that this run has not seen. */
   list(): WorksheetTime[] {
-    return [...this.entries.values()];
+    return [...this.entries.values()].flatMap((own) => [...own.values()]);
+  }
+
+  private findEntry({ row }: Participant, file: Submission): WorksheetTime | undefined {
+    return this.entries.get(row.id)?.get(this.getChecksum(file));
+  }
+
+  private findLatest(id: string): number {
+    return Math.max(
+      0,
+      ...[...(this.entries.get(id)?.values() ?? [])].map(({ time }) => this.readTime(time) ?? 0),
+    );
+  }
+
+  private add(entry: WorksheetTime): void {
+    const own = this.entries.get(entry.participant) ?? new Map<string, WorksheetTime>();
+    this.entries.set(entry.participant, own.set(entry.checksum, entry));
   }
 
   private addNewFiles(participant: Participant, time: string): void {
-    const { student, row } = participant;
     for (const file of listWork(participant)) {
-      const checksum = this.getChecksum(file);
-      const key = formatKey(row.id, checksum);
-      if (!this.entries.has(key))
-        this.entries.set(key, {
-          student: student.name,
-          file: file.path,
-          time,
-          participant: row.id,
-          checksum,
-        });
+      if (this.findEntry(participant, file) !== undefined) continue;
+      this.add({
+        student: participant.student.name,
+        file: file.path,
+        time,
+        participant: participant.row.id,
+        download: file.origin?.download ?? '',
+        checksum: this.getChecksum(file),
+      });
     }
+  }
+
+  /** Returns undefined if the time cannot be read, which the judge of lateness reports. */
+  private readTime(text: string | undefined): number | undefined {
+    if (text === undefined) return undefined;
+    if (!this.instants.has(text)) {
+      const time = collectProblem([], () => parseLocalizedTime(text, 'The time', this.timeZone));
+      this.instants.set(text, time?.getTime());
+    }
+    return this.instants.get(text);
   }
 
   /** A student could give a late notebook the CRC of an earlier one, so that serves only for files that are not read. */
@@ -87,8 +120,6 @@ export class WorksheetTimes {
     return checksum;
   }
 }
-
-const formatKey = (participant: string, checksum: string): string => `${participant} ${checksum}`;
 
 const listWork = ({ uploads }: Participant): Submission[] =>
   uploads.flatMap(({ files }) => files).filter(({ kind }) => kind !== 'clutter');

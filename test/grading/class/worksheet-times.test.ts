@@ -79,7 +79,8 @@ describe('a correction that is two days late', () => {
       for (const { points, told } of [await grade(), await grade()]) {
         expect(points).toEqual([2, 2.4]);
         expect(told).toMatch(/first graded.*overrides\.marked\.json: first\/.*February 10, 2021[^/]*$/m);
-        expect(told).not.toContain('disagree');
+        // The test double never calls an upload late, and only the correction's status is in the worksheet.
+        expect(told).toMatch(/disagree on whether these are late.*: second\/[^,]*$/m);
       }
     },
   );
@@ -178,6 +179,35 @@ test('an unchanged late file in a second download of the class keeps its grade',
   const { points, told } = await grade();
   expect(points).toEqual([1.6, 2.4]);
   expect(told).not.toContain('first graded');
+});
+
+test('a late notebook keeps its grade when only the photo beside it is replaced', async () => {
+  const { write, locate, download, grade } = setUp();
+  download('first', solved, LATE);
+  write({ [`${locate('first')}/proof.jpg`]: 'blurred' });
+  await grade();
+  download('second', solved, LATER);
+  write({ [`${locate('second')}/proof.jpg`]: 'sharp' });
+  expect((await grade()).points).toEqual([1.6, 2.4]);
+});
+
+test('the same time in another language needs no notice', async () => {
+  const { write, formatWorksheet, grade } = await gradeOnTime();
+  write({ 'worksheet.csv': formatWorksheet({ submitted: ON_TIME }, { language: 'de' }) });
+  expect(await grade()).toMatchObject({ points: [2, 0], told: '' });
+});
+
+test('a later upload that is not among the files is reported until it is downloaded', async () => {
+  const { write, formatWorksheet, download, grade } = await gradeOnTime();
+  write({ 'worksheet.csv': formatWorksheet({ submitted: LATE }) });
+  expect(await grade()).toMatchObject({
+    points: [2, 0],
+    told: expect.stringMatching(/later upload.*: Ann Able/),
+  });
+  download('second', solved);
+  const { points, told } = await grade();
+  expect(points).toEqual([2, 2.4]);
+  expect(told).not.toContain('later upload');
 });
 
 test('a time that cannot be read is not remembered', async () => {
