@@ -13,8 +13,10 @@ import {
   checkBoolean,
   checkInteger,
   checkOptionNames,
+  checkRecord,
   checkString,
 } from '../util/argument-checks.js';
+import { distinct } from '../util/collections.js';
 import { ArgumentError } from '../util/errors.js';
 import { isUnknown } from './record-handler-results.js';
 
@@ -32,13 +34,15 @@ export interface GameOptions {
   readonly names?: readonly string[];
   /** The parts of a node's state to show and narrate, as paths by label: `{ balance: 'account.balance' }`. Default: all fields. */
   readonly shows?: { readonly [name: string]: string };
+  /** What a node does when a timer expires, by the timer's name: with `{ wait: 'give up' }`, the board says `give up`. Default: `timeout wait`. */
+  readonly timers?: { readonly [name: string]: string };
   /** A sentence that states the player's goal. */
   readonly goal?: string;
   /** Whether the player can ask for the shortest path to the goal. Default: true. */
   readonly hints?: boolean;
 }
 
-export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'goal', 'hints'];
+export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'timers', 'goal', 'hints'];
 
 /** The words with which a challenge tells its story. It is plain data, because saved games store it. */
 export interface Wording {
@@ -81,7 +85,7 @@ export interface Game {
   readonly isReview?: boolean;
   /** Whether this is the repair of a challenge, whose board always shows the safeguards. */
   readonly isRepair?: boolean;
-  /** The words with which a challenge tells its story. Absent in other games. */
+  /** The words with which a challenge tells its story. Other games have at most `timers`. */
   readonly wording?: Wording;
 }
 
@@ -124,7 +128,22 @@ export function gameOf(system: System, options: GameOptions): Game {
     hints,
     asks: hints ? hintLabel : '',
     isAll: true,
+    ...(options.timers !== undefined && { wording: { timers: checkTimers(system, options.timers) } }),
   };
+}
+
+function checkTimers({ roles }: System, given: unknown): NonNullable<Wording['timers']> {
+  const actions = checkRecord('timers of play()', given, "an object such as { wait: 'give up' }");
+  const known = distinct(roles.flatMap(({ timer }) => Object.keys(timer ?? {})));
+  return Object.fromEntries(
+    Object.entries(actions).map(([name, action]) => {
+      if (!known.includes(name)) {
+        const remedy = known.length === 0 ? 'Leave that option out' : `Use one of: ${known.join(', ')}`;
+        throw new ArgumentError(`\`timers\` of play() names '${name}', but no node has such a timer. ${remedy}.`);
+      }
+      return [name, checkString(`${name} of \`timers\``, action)];
+    }),
+  );
 }
 
 function chooseHintLabel(properties: readonly Property[]): string {

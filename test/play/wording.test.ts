@@ -1,9 +1,9 @@
 /** What a board says about a run: its labels, its notes and the quantity in question. */
 import { expect, test } from 'vitest';
 import { always, type Move, referencePaxos, twoGenerals } from '../../src/index.js';
-import { type Game, gameOf } from '../../src/play/game.js';
+import { type Game, type GameOptions, gameOf } from '../../src/play/game.js';
 import { type Stage, stageOf } from '../../src/play/stage-view-model.js';
-import { createChallengeGame } from '../../src/widgets/game/challenges.js';
+import { challenges, createChallengeGame } from '../../src/widgets/game/challenges.js';
 
 /** Clicks the first button whose caption starts with each of `clicks`, or for `lose …` its ×. */
 function playButtons(game: Game, ...clicks: readonly string[]): Stage {
@@ -31,6 +31,24 @@ test("a challenge tells a timer as the node's action, and leaves out the fields 
   expect(said).toMatch(/^Account A chooses to pay B/);
   expect(said).not.toMatch(/timer|timeout|number/);
   expect(arrows.map(({ caption }) => caption)).toEqual([['Transfer', 'amount 1']]);
+});
+
+test('the option `timers` names an action on its button, in the diagram and in the narration', () => {
+  const { system, options } = challenges['slow or dead'];
+  const playTimer = (more: GameOptions, click: string): Stage =>
+    playButtons(gameOf(system, { ...options, ...more }), 'start', 'start', click);
+  const { events, said } = playTimer({ timers: { wait: 'give up' } }, 'give up');
+  expect(events.at(-1)?.notes[0]).toBe('give up');
+  expect(said).toMatch(/^Deputy chooses to give up/);
+  expect(playTimer({}, 'timeout wait').events.at(-1)?.notes[0]).toBe('timeout wait');
+});
+
+test('the option `timers` refuses an unknown timer, and an action that is no text', () => {
+  const { system } = challenges['slow or dead'];
+  expect(() => gameOf(system, { timers: { wiat: 'give up' } })).toThrow(/'wiat'.* Use one of: wait\.$/);
+  expect(() => gameOf(system, { timers: { wait: '' } })).toThrow('must be a non-empty string');
+  expect(() => gameOf(system, { timers: 'wait' as never })).toThrow('must be an object');
+  expect(() => gameOf(twoGenerals({ messages: 3 }), { timers: { wait: 'give up' } })).toThrow('Leave that option out');
 });
 
 test('a challenge has the same word for a value in messages, states and decisions, but not in moves', () => {
