@@ -42,7 +42,17 @@ export interface GameOptions {
   readonly hints?: boolean;
 }
 
-export const GAME_OPTIONS = ['faults', 'properties', 'atRest', 'lasting', 'names', 'shows', 'timers', 'goal', 'hints'];
+export const GAME_OPTIONS = [
+  'faults',
+  'properties',
+  'atRest',
+  'lasting',
+  'names',
+  'shows',
+  'timers',
+  'goal',
+  'hints',
+];
 
 /** The words with which a challenge tells its story. It is plain data, because saved games store it. */
 export interface Wording {
@@ -139,7 +149,9 @@ function checkTimers({ roles }: System, given: unknown): NonNullable<Wording['ti
     Object.entries(actions).map(([name, action]) => {
       if (!known.includes(name)) {
         const remedy = known.length === 0 ? 'Leave that option out' : `Use one of: ${known.join(', ')}`;
-        throw new ArgumentError(`\`timers\` of play() names '${name}', but no node has such a timer. ${remedy}.`);
+        throw new ArgumentError(
+          `\`timers\` of play() names '${name}', but no node has such a timer. ${remedy}.`,
+        );
       }
       return [name, checkString(`${name} of \`timers\``, action)];
     }),

@@ -58,12 +58,38 @@ const hearVotes = (node: string, senders: string): string[] =>
 const CLICKS: Record<string, readonly string[]> = {
   '0 generals-game': [...start('A'), 'A -> B: Propose', 'B -> A: Acknowledge', 'A -x B: Acknowledge'],
   '0 snapshot-game': [...start('A'), 'A: pay B', 'A: record', 'A -> B: Marker', 'B -> A: Marker'],
-  '0 majority-game': [start('1'), collect('1', 'A'), begin('1', 'A'), start('2'), collect('2', 'B'), begin('2', 'B')].flat(),
-  '0 promise-game': [start('1', '2'), collect('1', 'A'), collect('2', 'A'), begin('1', 'A'), begin('2', 'A')].flat(),
+  '0 majority-game': [
+    start('1'),
+    collect('1', 'A'),
+    begin('1', 'A'),
+    start('2'),
+    collect('2', 'B'),
+    begin('2', 'B'),
+  ].flat(),
+  '0 promise-game': [
+    start('1', '2'),
+    collect('1', 'A'),
+    collect('2', 'A'),
+    begin('1', 'A'),
+    begin('2', 'A'),
+  ].flat(),
   '0 timeout-game': [...start('leader', 'deputy'), 'deputy: stop waiting'],
-  '01 marker-game': [...start('A', 'B'), 'A: record', 'A -> B: Marker', 'B: pay C', 'B -> C: Transfer', 'A -> C: Marker'],
+  '01 marker-game': [
+    ...start('A', 'B'),
+    'A: record',
+    'A -> B: Marker',
+    'B: pay C',
+    'B -> C: Transfer',
+    'A -> C: Marker',
+  ],
   '03 relaying-game': [...start('A'), 'A -x B', 'deliver the rest'],
-  '05 overwrite-play': [start('1', '2'), begin('1', 'A'), begin('1', 'B'), begin('2', 'B'), begin('2', 'C')].flat(),
+  '05 overwrite-play': [
+    start('1', '2'),
+    begin('1', 'A'),
+    begin('1', 'B'),
+    begin('2', 'B'),
+    begin('2', 'C'),
+  ].flat(),
   '08 theorem-play': [
     start('A', 'B', 'C', 'D'),
     hearVotes('A', 'BCD'),
@@ -79,7 +105,8 @@ function findMove({ nodes, choices }: Stage, click: string): Move {
     `${from === null ? '' : `${nodes[from]?.short} -> `}${nodes[node]?.short}: ${caption.join(' ')}`;
   const choice = choices.find((one) => describeChoice(one).startsWith(click.replace('-x', '->')));
   const move = click.includes('-x') ? choice?.lose : choice?.move;
-  if (!move) throw new Error(`'${click}' is not possible. The board has: ${choices.map(describeChoice).join('; ')}`);
+  if (!move)
+    throw new Error(`'${click}' is not possible. The board has: ${choices.map(describeChoice).join('; ')}`);
   return move;
 }
 
@@ -132,17 +159,30 @@ type TableClick = (table: RoundsState) => Position;
 
 const [A, B, C, D, E] = [0, 1, 2, 3, 4];
 
-const input = (node: number, value: Value): TableClick => ({ view }) => setInput(view.position, node, value);
+const input =
+  (node: number, value: Value): TableClick =>
+  ({ view }) =>
+    setInput(view.position, node, value);
 
-const betray = (node: number): TableClick => ({ rules, view }) => addTraitor(rules, view.position, node, view.loyalMessages);
+const betray =
+  (node: number): TableClick =>
+  ({ rules, view }) =>
+    addTraitor(rules, view.position, node, view.loyalMessages);
 
-const say = (round: number, to: number, value: Value): TableClick => ({ view: { position } }) =>
-  setLie(position, { round, from: position.traitors[0] as number, to }, value);
+const say =
+  (round: number, to: number, value: Value): TableClick =>
+  ({ view: { position } }) =>
+    setLie(position, { round, from: position.traitors[0] as number, to }, value);
 
-const crash = (node: number, round: number): TableClick => ({ rules, view }) => toggleCrash(rules, view.position, node, round);
+const crash =
+  (node: number, round: number): TableClick =>
+  ({ rules, view }) =>
+    toggleCrash(rules, view.position, node, round);
 
-const reach = (from: number, round: number, to: number): TableClick => ({ rules, view }) =>
-  toggleReached(rules, view.position, { round, from, to });
+const reach =
+  (from: number, round: number, to: number): TableClick =>
+  ({ rules, view }) =>
+    toggleReached(rules, view.position, { round, from, to });
 
 /** The notebooks' solutions. That of `second-round` is a repair, so its clicks are only one way to win. */
 const TABLE_CLICKS: Record<string, readonly TableClick[]> = {
@@ -182,7 +222,8 @@ describe.each(listGames('rounds'))('the stored table $name', ({ name, json }) =>
 
   test.runIf(name in TABLE_CLICKS)('is won by its solution, without a notice on the way', () => {
     const { table, ask } = openTable();
-    for (const click of TABLE_CLICKS[name] ?? []) expect(ask({ wants: 'view', position: click(table) })).toBe('');
+    for (const click of TABLE_CLICKS[name] ?? [])
+      expect(ask({ wants: 'view', position: click(table) })).toBe('');
     expect(table.view.grid.violated).not.toBeNull();
   });
 
@@ -194,18 +235,25 @@ describe.each(listGames('rounds'))('the stored table $name', ({ name, json }) =>
   });
 });
 
-test.each(listGames('generals'))('in the stored trees of $name, the loyal lieutenants agree until the traitors lie', ({ json }) => {
-  const { plan, lies }: GeneralsState = JSON.parse(json);
-  const countDecisions = (told: readonly string[]): number =>
-    new Set(listLoyal(plan).map((lieutenant) => buildOrderTree(lieutenant, plan, told).bit)).size;
-  expect(countDecisions(lies)).toBe(1);
-  // The commander lies to lieutenant 1, and its accomplice confirms that.
-  expect(countDecisions(['0>1', '0-3>1'])).toBe(2);
-});
+test.each(listGames('generals'))(
+  'in the stored trees of $name, the loyal lieutenants agree until the traitors lie',
+  ({ json }) => {
+    const { plan, lies }: GeneralsState = JSON.parse(json);
+    const countDecisions = (told: readonly string[]): number =>
+      new Set(listLoyal(plan).map((lieutenant) => buildOrderTree(lieutenant, plan, told).bit)).size;
+    expect(countDecisions(lies)).toBe(1);
+    // The commander lies to lieutenant 1, and its accomplice confirms that.
+    expect(countDecisions(['0>1', '0-3>1'])).toBe(2);
+  },
+);
 
 test('every stored game is of a kind that is played here, and every folded solution has its clicks', () => {
   expect(new Set(stored.map(({ kind }) => kind))).toEqual(new Set(['saved', 'rounds', 'generals']));
   const solved = Object.keys({ ...CLICKS, ...TABLE_CLICKS });
   expect(stored.map(({ name }) => name)).toEqual(expect.arrayContaining(solved));
-  expect(stored.filter(({ name, hasFoldedSolution }) => hasFoldedSolution && !solved.includes(name)).map(({ name }) => name)).toEqual([]);
+  expect(
+    stored
+      .filter(({ name, hasFoldedSolution }) => hasFoldedSolution && !solved.includes(name))
+      .map(({ name }) => name),
+  ).toEqual([]);
 });

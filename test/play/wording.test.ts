@@ -48,7 +48,9 @@ test('the option `timers` refuses an unknown timer, and an action that is no tex
   expect(() => gameOf(system, { timers: { wiat: 'give up' } })).toThrow(/'wiat'.* Use one of: wait\.$/);
   expect(() => gameOf(system, { timers: { wait: '' } })).toThrow('must be a non-empty string');
   expect(() => gameOf(system, { timers: 'wait' as never })).toThrow('must be an object');
-  expect(() => gameOf(twoGenerals({ messages: 3 }), { timers: { wait: 'give up' } })).toThrow('Leave that option out');
+  expect(() => gameOf(twoGenerals({ messages: 3 }), { timers: { wait: 'give up' } })).toThrow(
+    'Leave that option out',
+  );
 });
 
 test('a challenge has the same word for a value in messages, states and decisions, but not in moves', () => {
