@@ -103,7 +103,7 @@ async function createSolver(inputs: number[], candidate: string) {
 
 const LOSSES = [0.01, 0.1, 0.3, 0.5, 0.7, 0.9, 0.99];
 
-test.each(['deadline vote', 'leader decides', 'wait for all', 'relaying'])(
+test.each(['deadline vote', 'leader decides', 'wait for all', 'relaying', 'send twice'])(
   'the plotted inputs are a worst case for "%s" at every loss rate, and only the deadline vote disagrees',
   async (candidate) => {
     const plotted = await createSolver(inputs, candidate);

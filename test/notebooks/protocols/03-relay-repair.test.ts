@@ -68,7 +68,8 @@ test.each<[string, Rule, (n: number) => number]>([
     [3, 4, 5, 6, 7].map((n) => ({ termination: 'holds', 'messages without loss': count(n) })),
   );
   expect(verdict).toMatch(name === 'to all' ? /^✓.*fewer messages/ : /^✓.*least cost/);
-  expect(diagram).toContain('all decide');
+  expect(diagram).toMatch(/A crashes at .* C decides 1/);
+  expect(diagram).not.toContain('never decides');
 });
 
 test('the test of the repair and the check of the practice agree with an exhaustive search of four nodes', () => {
