@@ -60,11 +60,11 @@ test("the figures that came with a student's copy are out of date once their pro
   await called(['update', join(root, 'notebooks', '03-fault-tolerance.ipynb'), '--to', path], folder);
   expect(await report(folder)).toMatchObject({ labels: 0, warned: [] });
 
-  const edited = readFileSync(path, 'utf8').replace('me.heard === node.nodes', 'me.heard + 1 === node.nodes');
+  const edited = readFileSync(path, 'utf8').replace('= sendCopies(2)', '= sendCopies(3)');
   writeFileSync(path, edited);
   const { labels, warned } = await report(folder);
   const cells: Cell[] = JSON.parse(edited).cells;
-  const first = cells.findIndex(({ source }) => `${source}`.includes('me.heard + 1')) + 1;
+  const first = cells.findIndex(({ source }) => `${source}`.includes('= sendCopies(3)')) + 1;
   expect(warned.length).toBeGreaterThan(0);
   expect(Math.min(...warned)).toBeGreaterThanOrEqual(first);
   expect(labels).toBe(warned.length);
