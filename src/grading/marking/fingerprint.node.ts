@@ -9,12 +9,27 @@ export const fingerprintUnplaced = (parts: readonly unknown[]): string => `b${fi
 
 export const isUnplacedFingerprint = (text: string): boolean => text.startsWith('b');
 
+const hash = (part: unknown): string => fingerprint([part]).slice(1);
+
 /** Hashes a cell's id, source and pictures separately, so that an edited figure can be told from a cleared or an added one. */
 export function fingerprintFigure(id: string, source: string, pictures: readonly unknown[]): string {
-  const hash = (part: unknown): string => fingerprint([part]).slice(1);
   const text = normalizeSource(source);
   return `c${hash(id || text)}-${hash(text)}-${pictures.length > 0 ? hash(pictures) : ''}`;
 }
+
+/** Identifies the student's code above a cell: the part that the cell uses, and all of it. */
+export interface CodeFingerprints {
+  readonly used: string;
+  readonly above: string;
+}
+
+/** Hashes the code that an answer's cells use. The answer is included, so that two versions cannot swap their code unnoticed. */
+export const fingerprintAnswerDependencies = (answer: string, code: readonly CodeFingerprints[]): string =>
+  `d-${hash([answer, code.map(({ used }) => used)])}-${hash([answer, code.map(({ above }) => above)])}`;
+
+/** Hashes a figure's source as `fingerprintFigure` does, and separately the code that it uses. */
+export const fingerprintFigureDependencies = (source: string, { used, above }: CodeFingerprints): string =>
+  `d${hash(normalizeSource(source))}-${hash(used)}-${hash(above)}`;
 
 /** Removes the differences that editors introduce: trailing spaces, blank lines and the encoding of accents. */
 export const normalizeSource = (source: string): string =>

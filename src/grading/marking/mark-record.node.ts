@@ -9,7 +9,7 @@ import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
-import { omitFigures } from './marked-figures.js';
+import { addDependencies, isDependencyFingerprint, omitFigures } from './marked-figures.js';
 import { isCovered } from './review.js';
 
 /** Format 1 has numbers in place of the ids of built-in assignments. */
@@ -33,6 +33,8 @@ interface Entry {
    * and absent in the entries of those releases.
    */
   readonly upgrade?: { readonly from: string; readonly to: readonly string[] } | null;
+  /** The answer's dependencies when they were first recorded. They count for a mark up to 1.8.0, which has none of its own. */
+  readonly firstDependencies?: readonly string[] | undefined;
 }
 
 /** What one run leaves for the next, besides the answers. */
@@ -96,10 +98,11 @@ export class MarkRecord {
       !marked.some(isUnplacedFingerprint) &&
       former.some((one) => isCovered(one, marked));
     const upgrade = isFormer ? { from: marked.join(' '), to: omitFigures(shown) } : (entry?.upgrade ?? null);
-    this.current.set(key, { shown, typed, upgrade });
-    return upgrade?.from === marked.join(' ') && !isCovered(shown, marked)
-      ? [...marked, ...upgrade.to]
-      : marked;
+    const dependencies = shown.filter(isDependencyFingerprint);
+    const firstDependencies = entry?.firstDependencies ?? (dependencies.length > 0 ? dependencies : undefined);
+    this.current.set(key, { shown, typed, upgrade, firstDependencies });
+    const isUpgraded = upgrade?.from === marked.join(' ') && !isCovered(shown, marked);
+    return addDependencies(isUpgraded ? [...marked, ...upgrade.to] : marked, firstDependencies ?? []);
   }
 
   /** Returns the fingerprints that `row` marks, and then those of the answer in the previous results. */
@@ -131,7 +134,7 @@ export class MarkRecord {
     );
   }
 
-  /** Leaves out the figures from elsewhere, since adding one does not change the answer. */
+  /** Leaves out the dependencies, which earlier releases lack, and the figures from elsewhere, since adding one does not change the answer. */
   getShown(target: RowTarget): readonly string[] {
     return omitFigures(this.current.get(formatRowKey(target))?.shown ?? []);
   }
@@ -174,6 +177,7 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
   const isEntry = (entry: unknown): boolean =>
     isRecord(entry) &&
     Array.isArray(entry.shown) &&
+    Array.isArray(entry.firstDependencies ?? []) &&
     (entry.typed === undefined || (isRecord(entry.typed) && Array.isArray(entry.typed.marked)));
   const isTime = (one: unknown): boolean =>
     isRecord(one) && [one.time, one.participant, one.checksum].every((value) => typeof value === 'string');

@@ -17,7 +17,7 @@ export interface AnswerVersion {
   readonly file: string;
   /** The first identifies the text or code. A second identifies the plots, if there are any. */
   readonly fingerprints: readonly string[];
-  /** Only a written answer has them. */
+  /** The figures from elsewhere in the notebook, and the dependencies. */
   readonly figures?: Figures;
   /** As earlier releases computed them, which took a reworded question for the student's work. */
   readonly formerFingerprints?: readonly string[];

@@ -163,7 +163,7 @@ const listNames = (code: string): string[] => code.match(/[\w$]+/g) ?? [];
 
 /**
  * Selects an answer's cell, and the earlier cells that define what it uses, as in a lab where the check has its own cell.
- * It goes by names alone, so it may select too many.
+ * It goes by names alone, and misses a loop that fills a list. Stored marks depend on it, so `traceUsedCode` adds the rest.
  */
 export function selectUsedCode(cells: readonly FileCell[], at: number): FileCell[] {
   const answer = cells[at];

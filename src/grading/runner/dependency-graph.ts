@@ -13,8 +13,11 @@ export class DependencyGraph {
   private readonly writers = new Map<string, Located[]>();
   /** Statements that change a global, such as a built-in prototype, on which anything may depend. */
   private readonly globalWriters: Located[] = [];
+  private stepsLeft: number;
 
-  constructor(cells: readonly (readonly Statement[])[]) {
+  /** @param maxSteps the number of statements that it may visit in all, after which the constructor or a method throws */
+  constructor(cells: readonly (readonly Statement[])[], maxSteps = Infinity) {
+    this.stepsLeft = maxSteps;
     this.cells = cells.map((statements, cell) => statements.map((one) => ({ ...one, cell })));
     const all = this.cells.flat();
     for (const statement of all)
@@ -30,6 +33,7 @@ export class DependencyGraph {
   /** Returns `roots` and every statement up to the cell `last` that declares or may change what they use, transitively. */
   findDependencies(roots: readonly Located[], last: number): Set<Located> {
     const found = new Set([...roots, ...this.globalWriters.filter(({ cell }) => cell <= last)]);
+    this.countSteps(this.globalWriters.length);
     for (const statement of found) {
       for (const name of statement.uses) {
         for (const one of this.findDeclarations(name, statement, last)) found.add(one);
@@ -59,7 +63,13 @@ export class DependencyGraph {
     return running.some((one) => [...this.findReachable(one)].some(({ mentionsCheck }) => mentionsCheck));
   }
 
+  private countSteps(count: number): void {
+    this.stepsLeft -= count;
+    if (this.stepsLeft < 0) throw new RangeError('The notebook has too many dependencies to follow.');
+  }
+
   private findDeclaringCell(name: string, from: number): number {
+    this.countSteps(1 + (this.declarations.get(name)?.length ?? 0) + (this.writers.get(name)?.length ?? 0));
     return this.declarations.get(name)?.findLast(({ cell }) => cell <= from)?.cell ?? 0;
   }
 

@@ -62,7 +62,7 @@ export const formatOverrideRow = (
 /** `none` is for a mark that was given although nothing was handed in. */
 export const formatAnswerId = (fingerprints: readonly string[]): string => fingerprints.join(' ') || 'none';
 
-const FINGERPRINT = /^([ab][\da-f]{10}|c[\da-f]{10}(-[\da-f]{10}){2})$/;
+const FINGERPRINT = /^([ab][\da-f]{10}|c[\da-f]{10}(-[\da-f]{10}){2}|d([\da-f]{10})?(-[\da-f]{10}){2})$/;
 
 export const isAnswerId = (text: string): boolean =>
   text === 'none' || text.split(' ').every((one) => FINGERPRINT.test(one));
