@@ -9,8 +9,8 @@ import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
-import { addDependencies, isDependencyFingerprint, omitFigures } from './marked-figures.js';
-import { isCovered } from './review.js';
+import { addDependencies, hasChangedFigure, isDependencyFingerprint, omitFigures } from './marked-figures.js';
+import { type AnswerVersion, isCovered } from './review.js';
 
 /** Format 1 has numbers in place of the ids of built-in assignments. */
 const FORMAT = 2;
@@ -29,12 +29,14 @@ interface Entry {
   readonly shown: readonly string[];
   readonly typed?: TypedMark | undefined;
   /**
-   * The fingerprints in a mark from an earlier release, and the present ones of its answer. Null if there is no such mark,
+   * The fingerprints in a mark from an earlier release or sheet, and the present ones of its answer. Null if there is no such mark,
    * and absent in the entries of those releases.
    */
   readonly upgrade?: { readonly from: string; readonly to: readonly string[] } | null;
   /** The answer's dependencies when they were first recorded. They count for a mark up to 1.8.0, which has none of its own. */
   readonly firstDependencies?: readonly string[] | undefined;
+  /** Set once the answer has been seen on a sheet with a label above its experiment. */
+  readonly isLabelled?: true | undefined;
 }
 
 /** What one run leaves for the next, besides the answers. */
@@ -81,12 +83,14 @@ export class MarkRecord {
    * for the answer in the previous results, because a resubmission may have arrived since the teacher read those.
    *
    * @param former the ways in which an earlier release may have identified the same answer
+   * @param work the answer's versions and unplaced work
    */
   bind(
     target: RowTarget,
     shown: readonly string[],
     row: Override | undefined,
     former: readonly (readonly string[])[],
+    work: readonly AnswerVersion[] = [],
   ): readonly string[] {
     const key = formatRowKey(target);
     const entry = this.findEntry(target);
@@ -97,12 +101,22 @@ export class MarkRecord {
       !isCovered(shown, marked) &&
       !marked.some(isUnplacedFingerprint) &&
       former.some((one) => isCovered(one, marked));
-    const upgrade = isFormer ? { from: marked.join(' '), to: omitFigures(shown) } : (entry?.upgrade ?? null);
+    const from = marked.join(' ');
+    let upgrade = isFormer ? { from, to: omitFigures(shown) } : (entry?.upgrade ?? null);
+    const listSeen = (recorded: readonly string[] = []): readonly string[] => [
+      ...addDependencies(marked, recorded),
+      ...(upgrade?.from === from && !isCovered(shown, marked) ? upgrade.to : []),
+    ];
     const dependencies = shown.filter(isDependencyFingerprint);
-    const firstDependencies = entry?.firstDependencies ?? (dependencies.length > 0 ? dependencies : undefined);
-    this.current.set(key, { shown, typed, upgrade, firstDependencies });
-    const isUpgraded = upgrade?.from === marked.join(' ') && !isCovered(shown, marked);
-    return addDependencies(isUpgraded ? [...marked, ...upgrade.to] : marked, firstDependencies ?? []);
+    const isLabelled = entry?.isLabelled ?? (work.some((one) => one.unlabelledFingerprints) || undefined);
+    // Only when the label arrives, since what the student later adds below it no longer belongs to the answer above.
+    const isRegrouped = isLabelled && !entry?.isLabelled && !isCovered(shown, marked);
+    if (isRegrouped && coversUnlabelled(listSeen(entry?.firstDependencies), work))
+      upgrade = { from, to: [...omitFigures(shown), ...dependencies] };
+    const firstDependencies =
+      entry?.firstDependencies ?? (dependencies.length > 0 ? dependencies : undefined);
+    this.current.set(key, { shown, typed, upgrade, firstDependencies, isLabelled });
+    return listSeen(firstDependencies);
   }
 
   /** Returns the fingerprints that `row` marks, and then those of the answer in the previous results. */
@@ -164,6 +178,13 @@ function formatRecord(
   const times = worksheetTimes.map((one) => `\n${JSON.stringify(one)}`).join(',');
   const rest = JSON.stringify({ format: FORMAT, answers, ...history }).slice('{'.length);
   return `{"worksheetTimes":[${times}\n],\n${rest}\n`;
+}
+
+/** Whether a mark is for this work as it was before an update put the label above a sheet's experiment. */
+function coversUnlabelled(marked: readonly string[], work: readonly AnswerVersion[]): boolean {
+  const lists = work.map((one) => one.unlabelledFingerprints ?? one.fingerprints);
+  const dependencies = lists.map((list) => ({ shown: list.filter(isDependencyFingerprint), edited: [] }));
+  return isCovered(lists.flat(), marked) && !hasChangedFigure(dependencies, marked);
 }
 
 function upgradeKey(key: string): string {

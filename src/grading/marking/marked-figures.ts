@@ -46,7 +46,9 @@ export function scoreVersion(
   others: readonly string[],
 ): number {
   const omitPlace = (fingerprint: string): string =>
-    isDependencyFingerprint(fingerprint) ? fingerprint.replace(/-\w+$/, '') : fingerprint.replace(/^c\w+/, 'c');
+    isDependencyFingerprint(fingerprint)
+      ? fingerprint.replace(/-\w+$/, '')
+      : fingerprint.replace(/^c\w+/, 'c');
   const present = new Set(id.map(omitPlace));
   const wanted = chosen.map(omitPlace);
   const kept = wanted.filter((one) => present.has(one));
@@ -72,7 +74,9 @@ function containsFigure(cells: readonly string[], figure: string): boolean {
 /** Whether a version shows a figure that an answer id lacks. */
 export function hasNewFigure(versions: readonly Figures[], answerId: readonly string[]): boolean {
   const marked = answerId.filter(isFigureFingerprint);
-  return versions.some(({ shown }) => shown.filter(isFigureFingerprint).some((one) => !containsFigure(marked, one)));
+  return versions.some(({ shown }) =>
+    shown.filter(isFigureFingerprint).some((one) => !containsFigure(marked, one)),
+  );
 }
 
 function parseDependencies(fingerprint: string) {
@@ -95,7 +99,9 @@ function hasChangedDependencies(versions: readonly Figures[], answerId: readonly
     const changed = versions.filter(({ shown, edited }) => {
       const present = select([...shown, ...edited]);
       // An update of the handout's cells may change which of the student's are used, but leaves those as they are.
-      const isSeen = present.some(({ used, above }) => seen.some((one) => one.used === used || one.above === above));
+      const isSeen = present.some(({ used, above }) =>
+        seen.some((one) => one.used === used || one.above === above),
+      );
       return present.length > 0 && !isSeen;
     });
     // An id covers only what is shown, so a figure whose output is cleared counts only if no version is as marked.

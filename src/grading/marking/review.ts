@@ -23,6 +23,8 @@ export interface AnswerVersion {
   readonly formerFingerprints?: readonly string[];
   /** Lists the other fingerprints that the same work may have had up to 1.6.0, when they covered the handout's code. */
   readonly listEarlierFingerprints?: () => readonly (readonly string[])[];
+  /** On a sheet, those that it had before an update put the label above the experiment, with the answer's dependencies. */
+  readonly unlabelledFingerprints?: readonly string[];
   readonly cells: readonly ShownCell[];
   /** The notebook's earlier Markdown cells that define LaTeX macros. */
   readonly definitions: readonly ShownCell[];

@@ -7,7 +7,7 @@ import { type CodeFingerprints, fingerprint, normalizeSource } from './fingerpri
 
 /** The analysis runs in the process that holds the results, so its memory and time are limited. */
 const MAX_CHARACTERS = 500_000;
-const MAX_STEPS = 20_000_000;
+const MAX_STEPS = 5_000_000;
 /** Only for the parser, which counts no steps, and takes exponential time on some nested expressions. */
 const TIMEOUT_MS = 20_000;
 
@@ -67,7 +67,9 @@ function findUsed(
       const used = [...new Set(indexes)].sort((a, b) => a - b).map((i) => cells[i] as FileCell);
       return used.filter((cell) => own.has(cell));
     };
-    return new Map(cells.flatMap((cell, i) => (own.has(cell) || checks.includes(cell) ? [[cell, trace(i)]] : [])));
+    return new Map(
+      cells.flatMap((cell, i) => (own.has(cell) || checks.includes(cell) ? [[cell, trace(i)]] : [])),
+    );
   }
   try {
     return RUN.runInNewContext({ run }, { timeout });
