@@ -61,11 +61,10 @@ export function applyMark(
   const chosen = selectChosen(attempts, identifyAttempt, row?.answerId);
   const best = pickBest(attempts);
   const versions = collectVersions(best, attempts);
-  const shown = createAnswerId([...versions, ...(best.review?.unplaced ?? [])]);
-  const marked = record.bind(best, shown, row, [
-    listFingerprints(versions),
-    listFormerFingerprints(versions),
-  ]);
+  const work = [...versions, ...(best.review?.unplaced ?? [])];
+  const shown = createAnswerId(work);
+  const former = [listFingerprints(versions), listFormerFingerprints(versions)];
+  const marked = record.bind(best, shown, row, former, work);
   // A blank answer was marked for the work outside it, so the mark does not outlast that work.
   const isGone = (one: string): boolean =>
     isUnplacedFingerprint(one) && !best.review?.placedFigures?.includes(one);
