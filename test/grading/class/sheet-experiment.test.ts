@@ -1,0 +1,104 @@
+/* On an assignment sheet, the experiment is no part of the written answer above it. */
+// @module-tag long
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { createAssignmentSheet } from '../../../src/grading/assignment-sheet.js';
+import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { selectAround } from '../../../src/grading/marking/student-work.js';
+import { createStudentCopy } from '../../../src/grading/student-copy.js';
+import { findWrittenAnswers } from '../../../src/grading/written-answers.js';
+import { type Cell, getSource, type Notebook } from '../../../src/jupyter/notebook.js';
+import { toFileCells } from '../../../src/jupyter/parse-ipynb.js';
+import { called, root } from '../../cli/run-cli.js';
+import { readPackedFile } from '../../support/releases.js';
+import { grader } from './stand-in.js';
+import { createFolder } from './support.js';
+import { plot, text } from './written-course.js';
+
+const readChapter = (file: string): string => readFileSync(join(root, 'notebooks', file), 'utf8');
+
+test('on every sheet, a written answer ends with its own cell, even if the student has edited all the code', () => {
+  const files = readdirSync(join(root, 'notebooks')).filter((file) => /^\d.*\.ipynb$/.test(file));
+  const labelled = files.filter((file) => {
+    const sheet = createAssignmentSheet(createStudentCopy(JSON.parse(readChapter(file)) as Notebook));
+    if (sheet === null) return false;
+    const cells = toFileCells(sheet);
+    for (const { cell } of findWrittenAnswers(cells))
+      expect(selectAround(cells, cell, ({ isCode }) => isCode).at(-1), file).toBe(cells[cell]);
+    // A course of sheets may be released with --sheets.
+    expect(
+      createAssignmentSheet(sheet)?.cells.map(({ id }) => id),
+      file,
+    ).toEqual(cells.map(({ id }) => id));
+    return cells.some(({ id }) => id === 'sheet-experiment');
+  });
+  expect(labelled).toContain('03-fault-tolerance.ipynb');
+});
+
+describe('the marks on sheets of 1.8.0', () => {
+  const NAMES = ['03-fault-tolerance', '06-paxos-algorithm'];
+  const STUDENTS = ['ada', 'bob', 'cyd', 'dee'];
+  const stored = readPackedFile<string>('83156bf6', 'marked-sheets.json.gz');
+
+  function setUp() {
+    const today = NAMES.map((name) => [`today/${name}.ipynb`, readChapter(`${name}.ipynb`)]);
+    const folder = createFolder({ ...stored, ...Object.fromEntries(today) });
+    async function run(command: string): Promise<void> {
+      const { code, stderr } = await called(command.split(' '), folder);
+      expect(code, stderr).toBe(0);
+    }
+    /** Lists the written answers that have no mark. */
+    async function listOpen(): Promise<string[]> {
+      const { grades, recordAnswers } = await gradeClass(join(folder, 'submitted'), { grader });
+      await recordAnswers(expect.fail);
+      const written = grades.filter(({ review }) => review?.rubric !== undefined);
+      expect(written).toHaveLength(2 * NAMES.length * STUDENTS.length);
+      return written.flatMap((one) =>
+        one.verdict === 'set by teacher' ? [] : `${one.student} ${one.assignment}`,
+      );
+    }
+    async function replaceSource(): Promise<void> {
+      await run('course new new --sheets --from today');
+      rmSync(join(folder, 'source'), { recursive: true });
+      cpSync(join(folder, 'new/source'), join(folder, 'source'), { recursive: true });
+    }
+    async function updateCopies(): Promise<void> {
+      await run('course release new --to release');
+      for (const student of STUDENTS) await run(`update release --to submitted/${student}`);
+    }
+    function editSheet(student: string, change: (cell: Cell) => object | object[]): void {
+      const path = join(folder, `submitted/${student}/${NAMES[0]}.ipynb`);
+      const notebook = JSON.parse(readFileSync(path, 'utf8'));
+      expect(notebook.cells.map(({ id }: Cell) => id)).toContain('sheet-experiment');
+      writeFileSync(path, JSON.stringify({ ...notebook, cells: notebook.cells.flatMap(change) }));
+    }
+    return { listOpen, replaceSource, updateCopies, editSheet };
+  }
+
+  test('hold unchanged, under a new source, and after an update', async () => {
+    const { listOpen, replaceSource, updateCopies } = setUp();
+    expect(await listOpen()).toEqual([]);
+    await replaceSource();
+    expect(await listOpen()).toEqual([]);
+    await updateCopies();
+    expect(await listOpen()).toEqual([]);
+  });
+
+  test('hold if the update comes before the first grading, and a corrected experiment then reopens only its own', async () => {
+    const { listOpen, replaceSource, updateCopies, editSheet } = setUp();
+    await replaceSource();
+    await updateCopies();
+    expect(await listOpen()).toEqual([]);
+    const correct = (cell: Cell): object =>
+      getSource(cell).includes('first try')
+        ? { ...cell, ...plot('blue'), source: getSource(cell).replace('first try', 'second try') }
+        : cell;
+    for (const student of ['ada', 'bob', 'cyd']) editSheet(student, correct);
+    expect(await listOpen()).toEqual(['ada 3.3', 'bob 3.3', 'cyd 3.3']);
+
+    // A text below the experiment is now unplaced work, which may belong to either answer.
+    editSheet('dee', (cell) => (getSource(cell).includes('first try') ? [cell, text('A remark.')] : cell));
+    expect((await listOpen()).slice(3)).toEqual(['dee 3.2', 'dee 3.3']);
+  });
+});
