@@ -1,7 +1,7 @@
 import { formatAssignment, hasMoved } from '../../assignments/editions/editions.js';
 import { groupBy } from '../../util/collections.js';
 import type { Grade } from '../grade.js';
-import type { Review } from '../marking/review.js';
+import { differInLateness, type Review } from '../marking/review.js';
 import { formatOverrideRow, formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { Handout } from '../submissions/handouts.node.js';
@@ -117,8 +117,15 @@ export function collapseGroups({
     isShared(grade) ? JSON.stringify([grade.group, grade.notebook, grade.id]) : grade,
   );
   return [...answers.values()].map((same) => {
-    const grade = same.find(({ lateUnknown }) => lateUnknown) ?? (same[0] as GradebookRow);
-    return isShared(grade) ? { ...grade, student: grade.group as string } : grade;
+    // One member's extension must not hide a choice of versions that matters to the others.
+    const grade =
+      same.find(({ lateUnknown }) => lateUnknown) ??
+      same.find(({ review }) => differInLateness(review?.versions ?? [])) ??
+      (same[0] as GradebookRow);
+    if (!isShared(grade)) return grade;
+    const forecasts = same.flatMap(({ review }) => review?.forecasts ?? []);
+    const review = grade.review && { ...grade.review, forecasts };
+    return { ...grade, student: grade.group as string, ...(review && { review }) };
   });
 }
 

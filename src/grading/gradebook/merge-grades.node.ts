@@ -202,7 +202,7 @@ export function mergeGrades(
     );
     const rows = answers.flatMap(({ found, decided }): GradebookRow[] => {
       if (!isSelected(pickBest(found).notebook)) return [];
-      const { lateUnknown, ...grade } = applyMark(found, decided, { record, pickBest, warn });
+      const { lateUnknown, ...grade } = applyMark(found, decided, { record, deadlines, pickBest, warn });
       // Lateness does not matter to an answer without points.
       const matters = lateUnknown !== undefined && (grade.points > 0 || awaitsMark(grade));
       const points = penalize(grade.late, grade.points);

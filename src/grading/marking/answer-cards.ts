@@ -6,6 +6,7 @@ import { escapeMarkup, formatQuantity } from '../../figures/core/format-text.js'
 import { enableMath } from '../../jupyter/html-bundle.js';
 import { renderMessage } from '../../notebook/display-feedback.js';
 import { groupBy } from '../../util/collections.js';
+import { listCountedFiles } from '../gradebook/counted-versions.js';
 import {
   awaitsMark,
   formatAnswerKey,
@@ -16,12 +17,15 @@ import {
 } from '../gradebook/gradebook.js';
 import { renderCells, renderVersion } from '../gradebook/html-page.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
+import type { Stake } from './mark-worth.js';
 import type { FieldValues, MarkingItem } from './page-data.js';
 import {
   type AnswerVersion,
   createAnswerId,
   differInLateness,
+  formatLateness,
   isCovered,
+  joinAnswerIds,
   listFigures,
   listFingerprints,
   type Mark,
@@ -108,23 +112,28 @@ export class AnswerCards {
   private renderAnswer(grade: GradebookRow, review: Review): string {
     const { student, notebook, id, of } = grade;
     const { versions, unplaced = [], rubric, mark, earlier } = review;
+    const ids = (versions.length > 0 ? versions : unplaced).map((one) => createAnswerId([one, ...unplaced]));
+    const earlierVersion = versions.findIndex(({ file }) => file === review.earlierFile);
+    const stakes = listStakes(review, ids);
     this.addItem(
       { student, notebook, id },
       {
         // Pages of earlier releases stored their drafts under the number.
         key: formatRowKey({ student, notebook, id: getLastingName(grade) }),
         of,
-        versions: (versions.length > 0 ? versions : unplaced).map((one) =>
-          createAnswerId([one, ...unplaced]),
-        ),
+        versions: ids,
         figures: listFigures(versions),
         filed: toFieldValues(mark),
         earlier: earlier && toFieldValues(earlier),
+        filedVersion: review.isChosen ? 0 : undefined,
+        earlierVersion: earlierVersion < 0 ? undefined : earlierVersion,
+        stakes,
         isAwaited: awaitsMark(grade),
       },
     );
     const count = versions.length > 1 ? `<span class="tag">${versions.length} versions</span>` : '';
-    const work = versions.map((version) => this.renderWork(version));
+    const counted = versions.length > 1 ? listCountedFiles(grade) : [];
+    const work = versions.map((version) => this.renderWork(version, counted.includes(version.file)));
     if (review.notes) work.push(`<pre class="notes">${escapeMarkup(review.notes)}</pre>`);
     if (unplaced.length > 0)
       work.push(
@@ -134,10 +143,12 @@ export class AnswerCards {
     const form = [
       rubric && `<p class="rubric"><strong>Rubric</strong>\n${enableMath(escapeMarkup(rubric))}</p>`,
       renderAutomatic(grade, review),
-      earlier && renderEarlier(earlier, of),
+      earlier &&
+        renderEarlier(earlier, of, review.earlierFile === undefined && versions.some(({ late }) => late)),
       renderLaterWork(versions, unplaced),
       renderVersionChoice(versions),
       renderAmount('Points', `of ${of}`, of),
+      stakes.length > 0 ? '<div class="worth" aria-live="polite" aria-atomic="true"></div>' : '',
       '<label class="comment">Comment <textarea name="comment" rows="3" dir="auto"></textarea></label>',
     ];
     return this.renderCard(student, count, work.join('\n') || '<p>Nothing was handed in.</p>', form);
@@ -153,6 +164,9 @@ export class AnswerCards {
         figures: [],
         filed: toFieldValues(undefined),
         earlier: undefined,
+        filedVersion: undefined,
+        earlierVersion: undefined,
+        stakes: [],
         isAwaited: true,
       },
     );
@@ -183,10 +197,11 @@ export class AnswerCards {
 </article>`;
   }
 
-  private renderWork(version: AnswerVersion): string {
+  private renderWork(version: AnswerVersion, isCounted = false): string {
     const { file, late, cells, ownCells } = version;
     const lateness = late ? ` <span class="tag late">${formatLateness(late)}</span>` : '';
-    const heading = `<p class="file">${escapeMarkup(file)}${lateness}</p>`;
+    const counted = isCounted ? ' <span class="tag">Counted</span>' : '';
+    const heading = `<p class="file">${escapeMarkup(file)}${lateness}${counted}</p>`;
     const html = renderVersion(version);
     const answer =
       html.length > this.maxLength
@@ -207,8 +222,17 @@ export class AnswerCards {
 const isBlank = ({ verdict, review }: GradebookRow): boolean =>
   verdict === 'not started' && review?.isSkipped === true;
 
-const formatLateness = (late: number | 'unknown'): string =>
-  late === 'unknown' ? 'Lateness unknown' : `${formatQuantity(late, 'day')} late`;
+/** Asks the grader's own rule how late each choice on a card would be. */
+function listStakes({ forecasts = [], earlier }: Review, ids: MarkingItem['versions']): Stake[] {
+  // An answer that was not handed in has no version, but may have days late.
+  const choices = Array.from({ length: ids.length || 1 }, (_, i) => joinAnswerIds(ids, i));
+  const stakes = forecasts.map(({ findLateness, ...stake }) => ({
+    ...stake,
+    lateness: choices.map(findLateness),
+  }));
+  const isLate = stakes.some(({ lateness }) => lateness.some(({ late, isUnknown }) => late > 0 || isUnknown));
+  return isLate || earlier?.points !== undefined ? stakes : [];
+}
 
 const INSTRUCTIONS = `<p class="hint">Type the points before any late penalty. <kbd>Enter</kbd> goes to the next unmarked answer, as does
 <kbd>Ctrl</kbd>+<kbd>Enter</kbd> in a comment. This browser keeps what you type. When you are done, save and grade again.</p>`;
@@ -237,11 +261,14 @@ function renderAutomatic({ of, suggestion, mistake }: GradebookRow, { automatic 
   return `<p class="finding">${escapeMarkup(message)}${certain}</p>${found}`;
 }
 
-function renderEarlier({ points, comment }: Mark, of: number): string {
+function renderEarlier({ points, comment }: Mark, of: number, isReplaced: boolean): string {
   const lines = [
     '<strong>The answer has changed since you marked it</strong>',
     points !== undefined && `Earlier mark: ${points} of ${of}`,
     comment && `Earlier comment: ${escapeMarkup(comment)}`,
+    isReplaced &&
+      points !== undefined &&
+      'The version that you marked is no longer among the submissions. To let it count, put it back and grade again.',
     '<button type="button" name="keep">Keep this mark</button>',
   ];
   return `<p class="earlier">${lines.filter(Boolean).join('\n')}</p>`;
@@ -261,9 +288,10 @@ function renderLaterWork(versions: readonly AnswerVersion[], unplaced: readonly 
 function renderVersionChoice(versions: readonly AnswerVersion[]): string {
   if (!differInLateness(versions)) return '';
   const options = versions.map(
-    ({ file, late }) => `<option>${late ? formatLateness(late) : 'On time'}: ${escapeMarkup(file)}</option>`,
+    ({ file, late }, i) =>
+      `<option value="${i}">${late ? formatLateness(late) : 'On time'}: ${escapeMarkup(file)}</option>`,
   );
-  return `<label>The points are for <select name="version">${options.join('')}</select></label>`;
+  return `<label>The points are for <select name="version"><option value="" disabled>Choose a version</option>${options.join('')}</select></label>`;
 }
 
 function renderAmount(label: string, note: string, of?: number): string {

@@ -1,9 +1,11 @@
 import { formatAssignment } from '../../assignments/editions/editions.js';
-import { awaitsMark, type GradebookRow } from '../gradebook/gradebook.js';
+import { awaitsMark, formatAnswerKey, type GradebookRow } from '../gradebook/gradebook.js';
+import type { Deadlines } from '../settings/deadlines.js';
 import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
 import { fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
+import { computeWorth, type Standing, type VersionLateness, type Worth } from './mark-worth.js';
 import { hasChangedFigure, hasNewFigure, omitPictures } from './marked-figures.js';
 import {
   type AnswerVersion,
@@ -20,6 +22,7 @@ import {
 
 export interface MarkingContext {
   readonly record: MarkRecord;
+  readonly deadlines: Deadlines | null;
   /** Picks the attempt that counts. */
   readonly pickBest: (attempts: readonly GradebookRow[]) => GradebookRow;
   readonly warn: Warn;
@@ -54,11 +57,11 @@ export function recognizeAnswer(
 export function applyMark(
   attempts: readonly GradebookRow[],
   rows: readonly Override[],
-  { record, pickBest, warn }: MarkingContext,
+  context: MarkingContext,
 ): GradebookRow {
+  const { record, pickBest, warn } = context;
   const row = findMarkRow(rows);
   const mark: Mark = { points: row?.points, comment: rows.find(({ comment }) => comment)?.comment };
-  const chosen = selectChosen(attempts, identifyAttempt, row?.answerId);
   const best = pickBest(attempts);
   const versions = collectVersions(best, attempts);
   const work = [...versions, ...(best.review?.unplaced ?? [])];
@@ -71,14 +74,28 @@ export function applyMark(
   const isWithdrawn = !awaitsMark(best) && Boolean(mark.points) && marked.some(isGone);
   const holds = isCovered(shown, marked) && !isWithdrawn && !hasChangedFigure(listFigures(versions), marked);
 
-  const counted = holds && mark.points !== undefined && chosen.length > 0 ? pickBest(chosen) : best;
+  const findCounted = (answerId: readonly string[] | undefined): GradebookRow => {
+    const chosen = selectChosen(attempts, identifyAttempt, answerId);
+    return chosen.length > 0 ? pickBest(chosen) : best;
+  };
+  const isMarked = holds && mark.points !== undefined;
+  const counted = isMarked ? findCounted(row?.answerId) : best;
   const { review: own, ...grade } = counted;
   const { verdict, points, message } = grade;
+  const listed = counted === best ? versions : collectVersions(best, attempts, counted);
+  const otherLate = listed.slice(1).filter(({ late }) => late);
+  const kept = holds ? undefined : findMarkedAttempt(attempts, row, marked, context);
+  const standing = isMarked
+    ? assessMarked(counted, mark.points, context)
+    : assessUnmarked(attempts, mark.points, kept, context);
   const review: Review = {
     ...own,
-    versions: counted === best ? versions : collectVersions(best, attempts, counted),
+    versions: listed,
     automatic: { verdict, points, message },
-    ...(row && (holds ? { mark } : { earlier: mark })),
+    ...(row && (holds ? { mark } : { earlier: mark, earlierFile: kept?.review?.versions[0]?.file })),
+    // A late version that only adds a figure keeps the mark, but is new to the marker.
+    isChosen: isMarked && !hasNewFigure(listFigures(otherLate), marked),
+    forecasts: [{ ...standing, student: grade.student, findLateness: (id) => readLateness(findCounted(id)) }],
   };
   const commented = holds && mark.comment !== undefined ? { ...grade, comment: mark.comment } : grade;
   if (mark.points === undefined) {
@@ -105,6 +122,80 @@ export function applyMark(
     `${describeChange(grade, row)} your mark of ${mark.points}, and awaits you again. Mark it on the class page. ${remedy}`,
   );
   return { ...rest, verdict: 'by hand', points: 0, message: CHANGED, review };
+}
+
+/** Finds the attempt that a reopened mark was for, if it is still among the submissions. */
+function findMarkedAttempt(
+  attempts: readonly GradebookRow[],
+  row: Override | undefined,
+  marked: readonly string[],
+  { pickBest }: MarkingContext,
+): GradebookRow | undefined {
+  const seen = attempts.filter(({ review }) => {
+    const versions = review?.versions ?? [];
+    return (
+      versions.length > 0 &&
+      isCovered(listFingerprints(versions), marked) &&
+      !hasChangedFigure(listFigures(versions), marked)
+    );
+  });
+  const chosen = row?.answerId ? selectChosen(seen, identifyAttempt, row.answerId) : seen;
+  return chosen.length > 0 ? pickBest(chosen) : undefined;
+}
+
+const readLateness = ({ late = 0, lateUnknown }: GradebookRow): VersionLateness => ({
+  late,
+  isUnknown: lateUnknown !== undefined,
+});
+
+const readPenalty = ({ deadlines }: MarkingContext): Standing['penalty'] =>
+  deadlines && { freeDays: deadlines.freeDays, lostPerDay: deadlines.lostPerDay };
+
+function assessMarked(counted: GradebookRow, points: number, context: MarkingContext): Standing {
+  const penalty = readPenalty(context);
+  return { penalty, earlier: undefined, grade: computeWorth(penalty, readLateness(counted), points) };
+}
+
+/**
+ * Finds what a student stands to lose by a new mark: the last final grade, an earlier mark, or a version's automatic points.
+ *
+ * @param points those of the earlier mark
+ * @param kept the attempt that it was for
+ */
+function assessUnmarked(
+  attempts: readonly GradebookRow[],
+  points: number | undefined,
+  kept: GradebookRow | undefined,
+  context: MarkingContext,
+): Standing {
+  const penalty = readPenalty(context);
+  const last =
+    attempts.some(awaitsMark) || points !== undefined ? findLastGrade(attempts, context) : undefined;
+  const returned = last && { points: last.points ?? 0, isUpperBound: false };
+  const assessEarlier = (earlier: number): Worth => {
+    if (kept) return computeWorth(penalty, readLateness(kept), earlier);
+    // Once the file has been replaced, only the record knows its penalty.
+    return returned && last.basis?.mark === earlier
+      ? returned
+      : { points: earlier, isUpperBound: penalty !== null && earlier > 0 };
+  };
+  const earlier = points === undefined ? undefined : assessEarlier(points);
+  const automatic = attempts.map((one) => computeWorth(penalty, readLateness(one), one.points));
+  const grade = [returned ?? [], earlier ?? [], automatic]
+    .flat()
+    .reduce((most, one) => (one.points > most.points ? one : most));
+  return { penalty, earlier, grade };
+}
+
+function findLastGrade(attempts: readonly GradebookRow[], { record }: MarkingContext) {
+  const [first] = attempts as [GradebookRow];
+  return record.history.grades.find(
+    (one) =>
+      one.student === first.student &&
+      one.points !== null &&
+      !one.isGone &&
+      formatAnswerKey(one) === formatAnswerKey(first),
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 /** What the class page's script knows. The page holds it as JSON. */
 import type { RowTarget } from '../settings/override-rows.js';
+import type { Stake } from './mark-worth.js';
 import type { Figures } from './marked-figures.js';
 
 /** The text of a form's fields. */
@@ -23,6 +24,12 @@ export interface MarkingItem extends RowTarget {
   readonly filed: FieldValues;
   /** The mark that the overrides file has for an earlier version, if the answer has changed since. */
   readonly earlier: FieldValues | undefined;
+  /** The index of the version that `filed` is for. Undefined if the marker has to choose one. */
+  readonly filedVersion: number | undefined;
+  /** The index of the version that `earlier` was for, if the card has it. */
+  readonly earlierVersion: number | undefined;
+  /** Empty unless a late penalty or an earlier mark is involved. */
+  readonly stakes: readonly Stake[];
   readonly spellings: readonly string[];
   /** Whether a total is open until it has a number. */
   readonly isAwaited: boolean;

@@ -1,6 +1,7 @@
 /** What the teacher needs in order to mark an answer. */
 import type { Fields } from '../../util/argument-checks.js';
 import { distinct } from '../../util/collections.js';
+import type { Standing, VersionLateness } from './mark-worth.js';
 import { type Figures, omitFigures, scoreVersion } from './marked-figures.js';
 
 /** A student's cell, cut to a size that a page can hold. Its content is not trusted. */
@@ -68,6 +69,18 @@ export interface Review {
   readonly mark?: Mark;
   /** The mark of an earlier answer, which no longer applies. */
   readonly earlier?: Mark;
+  /** The file with the version that `earlier` was for, unless that has been replaced or removed. */
+  readonly earlierFile?: string | undefined;
+  /** Whether `mark` has points, and was given with every late version in view. The first version is then its choice. */
+  readonly isChosen?: boolean;
+  /** What a new mark would mean for the student, or for each member once a group's grades are collapsed. */
+  readonly forecasts?: readonly Forecast[];
+}
+
+export interface Forecast extends Standing {
+  readonly student: string;
+  /** Finds the lateness that the next grading applies to a mark with this answer id. */
+  readonly findLateness: (answerId: readonly string[]) => VersionLateness;
 }
 
 /** The message of a written answer that awaits the teacher. */
@@ -81,9 +94,12 @@ export const addLateness = (
   { late, lateUnknown }: { readonly late?: number; readonly lateUnknown?: string },
 ): AnswerVersion => ({ ...version, late: lateUnknown ? 'unknown' : late });
 
-/** Whether the teacher has a choice of late penalties. */
+export const formatLateness = (late: number | 'unknown'): string =>
+  late === 'unknown' ? 'Lateness unknown' : `${late} ${late === 1 ? 'day' : 'days'} late`;
+
+/** Whether the teacher has a choice of late penalties. Versions whose lateness is unknown may turn out to differ. */
 export const differInLateness = (versions: readonly AnswerVersion[]): boolean =>
-  new Set(versions.map(({ late }) => late ?? 0)).size > 1;
+  new Set(versions.map(({ late = 0, file }) => (late === 'unknown' ? file : late))).size > 1;
 
 export const listFingerprints = (versions: readonly Pick<AnswerVersion, 'fingerprints'>[]): string[] => [
   ...new Set(versions.flatMap(({ fingerprints }) => fingerprints)),

@@ -8,6 +8,8 @@ export interface Deadlines {
   readonly lostPerDay: number;
 }
 
+export type LatePenalty = Pick<Deadlines, 'freeDays' | 'lostPerDay'>;
+
 export const DAY_MS = 24 * 60 * 60 * 1000;
 
 /** Counts the days late, rounding up. */
@@ -15,7 +17,11 @@ export const countDaysLate = (due: Date, submitted: Date): number =>
   Math.max(0, Math.ceil((submitted.getTime() - due.getTime()) / DAY_MS));
 
 /** Returns the points left after the penalty, rounded to two decimals. */
-export function applyLatePenalty({ freeDays, lostPerDay }: Deadlines, late: number, points: number): number {
+export function applyLatePenalty(
+  { freeDays, lostPerDay }: LatePenalty,
+  late: number,
+  points: number,
+): number {
   const share = Math.max(0, 1 - lostPerDay * Math.max(0, late - freeDays));
   return Math.round(100 * share * points) / 100;
 }

@@ -149,6 +149,17 @@ test('a late version with a corrected figure reopens the mark, and gets its pena
   expect(await listPoints()).toEqual([1.5]);
 });
 
+test('a late version that only adds a figure keeps the mark, but its card chooses no version', async () => {
+  const red = draw('experiment', 'red');
+  const { write, mark, grade, listPoints } = setUp({ ...LATE_COURSE, [ADA]: createSheet([red]) });
+  const isChosen = async () => (await grade()).grades[0]!.review!.isChosen;
+  await mark();
+  write(AGAIN, createSheet([red, draw('other', 'green')]));
+  expect([await listPoints(), await isChosen()]).toEqual([[3], false]);
+  await mark();
+  expect(await isChosen()).toBe(true);
+});
+
 describe('two versions with the same text', () => {
   const red = draw('experiment', 'red');
   const drawBeside = (colour: string): string =>

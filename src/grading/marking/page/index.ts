@@ -58,10 +58,17 @@ async function save(how: 'written' | 'downloaded'): Promise<void> {
     invalid.focus();
     return showMessage(`Nothing was saved. Correct the number for ${invalid.item.student} first.`, true);
   }
+  const undecided = forms.filter(({ needsChoice }) => needsChoice);
+  const students = [...new Set(undecided.map(({ item }) => item.student))].join('; ');
+  const request = `under "The points are for", choose a version for ${students}`;
   // What has been written is in the file already, and may have been corrected there since.
   const saves = forms
-    .filter(({ state }) => state !== undefined && state !== 'written')
+    .filter(({ state, needsChoice }) => state !== undefined && state !== 'written' && !needsChoice)
     .map((form) => form.prepareSave());
+  if (undecided.length > 0 && saves.length === 0) {
+    undecided[0]?.focus();
+    return showMessage(`Nothing was saved. First, ${request}.`, true);
+  }
   const edits = saves.map(({ edit }) => edit);
   try {
     if (how === 'written') await file.write(edits);
@@ -72,11 +79,14 @@ async function save(how: 'written' | 'downloaded'): Promise<void> {
   }
   for (const { confirm } of saves) confirm(how);
   showProgress();
-  showMessage(
+  const done =
     how === 'written'
       ? `Saved ${file.name}. Grade again to update the results.`
-      : (toolbar.dataset.afterDownload ?? ''),
-  );
+      : (toolbar.dataset.afterDownload ?? '');
+  if (undecided.length === 0) return showMessage(done);
+  const count = undecided.length === 1 ? '1 mark was' : `${undecided.length} marks were`;
+  showMessage(`${count} left out: ${request}, and save again. ${done}`, true);
+  undecided[0]?.focus();
 }
 
 async function load(input: HTMLInputElement): Promise<void> {
@@ -84,7 +94,9 @@ async function load(input: HTMLInputElement): Promise<void> {
   if (chosen === undefined) return;
   try {
     await file.load(chosen);
-    showMessage(`The next download adds your marks to this version of ${file.name}.`);
+    showMessage(
+      `The next download adds your marks to this version of ${file.name}. The cards show its changes after the next grading.`,
+    );
   } catch (error) {
     showMessage((error as Error).message, true);
   }
@@ -102,10 +114,15 @@ for (const [i, element] of elements.entries()) {
   });
   element.addEventListener('submit', (event) => event.preventDefault());
   element.addEventListener('keydown', (event) => {
-    const advances = event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey;
-    if (event.key !== 'Enter' || event.isComposing || !advances) return;
+    const form = forms[i] as MarkForm;
+    const { target } = event;
+    const advances = target instanceof HTMLInputElement || event.ctrlKey || event.metaKey;
+    const hasChosen = target instanceof HTMLSelectElement && target.value !== '';
+    if (event.key !== 'Enter' || event.isComposing || !(advances || hasChosen)) return;
     event.preventDefault();
-    if (!forms[i]?.isInvalid) focusNext(i);
+    // After a choice, stay on the card, which now says what the points are worth.
+    if (form.needsChoice || !advances) form.focusField();
+    else if (!form.isInvalid) focusNext(i);
   });
 }
 

@@ -1,6 +1,7 @@
 import type { OverrideEdit } from '../../settings/edit-overrides.js';
 import { DAYS_UNIT, formatAnswerId, POINTS_UNIT, parseAmount } from '../../settings/override-rows.js';
-import { hasChangedFigure } from '../marked-figures.js';
+import { describeWorth, type WorthNote } from '../mark-worth.js';
+import { hasChangedFigure, hasNewFigure } from '../marked-figures.js';
 import type { FieldValues, MarkingItem } from '../page-data.js';
 import { isCovered, joinAnswerIds, selectChosen } from '../review.js';
 import type { CourseStorage } from './storage.js';
@@ -9,6 +10,8 @@ import type { CourseStorage } from './storage.js';
 interface Draft extends FieldValues {
   /** The fingerprints of the answer that was on the page, starting with the version that counts. */
   readonly answerId: readonly string[];
+  /** Whether the marker chose that version. Up to 1.8.0, a page chose one by default, and its drafts lack this. */
+  readonly isChosen?: boolean;
   /** What the overrides file said at the time. */
   readonly filed: FieldValues;
   /** A download may never have replaced the overrides file. */
@@ -28,6 +31,7 @@ export class MarkForm {
   private readonly comment: HTMLTextAreaElement | null;
   private readonly version: HTMLSelectElement | null;
   private readonly problemLine: HTMLElement;
+  private readonly worth: HTMLElement | null;
   private draft: Draft | undefined;
 
   constructor(form: HTMLFormElement, item: MarkingItem, storage: CourseStorage, run: string) {
@@ -40,11 +44,12 @@ export class MarkForm {
     this.comment = form.querySelector('textarea');
     this.version = form.querySelector('select');
     this.problemLine = form.querySelector('.problem') as HTMLElement;
+    this.worth = form.querySelector('.worth');
     form.addEventListener('input', () => this.recordEdit());
     form.addEventListener('click', ({ target }) => {
       if (!(target instanceof HTMLButtonElement)) return;
       if (target.name === 'quick') this.amount.value = target.value;
-      else if (item.earlier) this.fill(item.earlier);
+      else if (item.earlier) this.fill(item.earlier, item.earlierVersion ?? this.chosen);
       this.amount.focus({ preventScroll: true });
       this.amount.dispatchEvent(new Event('input', { bubbles: true }));
     });
@@ -56,8 +61,22 @@ export class MarkForm {
     return this.findProblem() !== '';
   }
 
+  /** Whether points have been entered, but not the version that they are for. Such a mark cannot be saved. */
+  get needsChoice(): boolean {
+    return this.draft !== undefined && this.hasAmount && this.version !== null && this.chosen === undefined;
+  }
+
   get isMarked(): boolean {
-    return this.amount.value.trim() !== '' && !this.isInvalid;
+    return this.hasAmount && !this.isInvalid && !this.needsChoice;
+  }
+
+  private get hasAmount(): boolean {
+    return this.amount.value.trim() !== '';
+  }
+
+  /** The index of the version in the menu. */
+  private get chosen(): number | undefined {
+    return this.version?.value ? Number(this.version.value) : undefined;
   }
 
   /** Undefined if the fields show what the grader has read. */
@@ -69,8 +88,10 @@ export class MarkForm {
   restore(): void {
     const stored = this.storage.read<Draft>(this.key);
     this.draft = stored && this.isCurrent(stored) ? stored : undefined;
-    this.fill(this.draft ?? this.item.filed);
-    if (this.version) this.version.selectedIndex = this.findVersion(this.draft);
+    this.fill(
+      this.draft ?? this.item.filed,
+      this.draft ? this.findVersion(this.draft) : this.item.filedVersion,
+    );
     this.refresh();
     if (stored && !this.draft) {
       const entered = [stored.amount, stored.comment].filter(Boolean).join(', ');
@@ -82,8 +103,15 @@ export class MarkForm {
     const group = this.card.closest('details');
     if (group) group.open = true;
     this.card.scrollIntoView({ block: 'start' });
-    this.amount.focus({ preventScroll: true });
-    this.amount.select();
+    this.focusField();
+  }
+
+  /** Moves the focus to the field that is due, without scrolling. */
+  focusField(): void {
+    // The points come first, because a digit typed into the menu would choose "3 days late".
+    const field = this.needsChoice && !this.isInvalid ? this.version : this.amount;
+    field?.focus({ preventScroll: true });
+    if (field === this.amount) this.amount.select();
   }
 
   /** Returns the edit of the overrides file, and a function to call once the file is saved. */
@@ -125,12 +153,17 @@ export class MarkForm {
     const draft: Draft = {
       amount: this.amount.value,
       comment: this.comment?.value ?? '',
-      answerId: joinAnswerIds(versions, this.version?.selectedIndex ?? 0),
+      answerId: joinAnswerIds(versions, this.chosen ?? 0),
+      isChosen: this.chosen !== undefined,
       filed,
       state: 'edited',
       savedIn: this.draft?.savedIn,
     };
     this.store(this.isFiled(draft) && draft.savedIn !== this.run ? undefined : draft);
+    // On a laptop, a long rubric pushes these lines below the window.
+    const needsAttention = this.needsChoice || this.worth?.querySelector('.loss');
+    if (needsAttention && document.activeElement !== this.comment)
+      this.worth?.scrollIntoView({ block: 'nearest' });
   }
 
   private store(draft: Draft | undefined): void {
@@ -139,19 +172,44 @@ export class MarkForm {
     this.refresh();
   }
 
-  private fill({ amount, comment }: FieldValues): void {
+  private fill({ amount, comment }: FieldValues, version: number | undefined): void {
     this.amount.value = amount;
+    if (this.version) this.version.value = String(version ?? '');
     if (this.comment) this.comment.value = comment;
   }
 
   private refresh(): void {
     const problem = this.findProblem();
-    this.problemLine.textContent = problem;
+    const message = problem || (this.needsChoice ? 'Choose the version that the points are for.' : '');
+    // A screen reader repeats an alert each time that it is written.
+    if (this.problemLine.textContent !== message) this.problemLine.textContent = message;
+    this.version?.setAttribute('aria-invalid', String(this.needsChoice));
+    this.showWorth();
     this.amount.setCustomValidity(problem);
     this.amount.setAttribute('aria-invalid', String(problem !== ''));
-    this.card.dataset.state = problem ? 'invalid' : this.isMarked ? 'marked' : 'open';
+    this.card.dataset.state = message ? 'invalid' : this.isMarked ? 'marked' : 'open';
     const status = this.card.querySelector(':scope > header > .status') as HTMLElement;
     status.textContent = this.state === 'edited' ? 'Not saved' : this.isMarked ? 'Saved' : '';
+  }
+
+  private showWorth(): void {
+    const notes = this.listWorthNotes();
+    if (this.worth === null || this.worth.textContent === notes.map(({ text }) => text).join('')) return;
+    this.worth.replaceChildren(
+      ...notes.map(({ text, isWarning }) =>
+        Object.assign(document.createElement('p'), { textContent: text, className: isWarning ? 'loss' : '' }),
+      ),
+    );
+  }
+
+  private listWorthNotes(): WorthNote[] {
+    const { stakes, earlier } = this.item;
+    const points = this.isInvalid ? undefined : this.parse(this.amount.value);
+    // Without a draft, the points are those of the saved mark, whose version is listed first.
+    const notes = describeWorth(stakes, points, this.version && this.draft ? this.chosen : 0);
+    if (this.state !== 'edited' || this.hasAmount || !earlier?.amount) return notes;
+    const text = 'Saving without points removes the earlier mark, and leaves the grade open.';
+    return [...notes, { text, isWarning: true }];
   }
 
   private findProblem(): string {
@@ -165,10 +223,12 @@ export class MarkForm {
     return parseAmount(text.trim(), this.item.of === undefined ? DAYS_UNIT : POINTS_UNIT);
   }
 
-  private findVersion(draft: Draft | undefined): number {
-    const { versions } = this.item;
-    const [chosen] = selectChosen(versions, (id) => id, draft?.answerId);
-    return chosen === undefined ? 0 : versions.indexOf(chosen);
+  /** Returns undefined unless the marker has chosen among the versions that this page shows. */
+  private findVersion({ answerId, isChosen }: Draft): number | undefined {
+    const { versions, figures, filedVersion } = this.item;
+    if (!(isChosen ?? filedVersion !== undefined) || hasNewFigure(figures, answerId)) return undefined;
+    const [chosen] = selectChosen(versions, (id) => id, answerId);
+    return chosen && versions.indexOf(chosen);
   }
 
   private isCurrent({ answerId }: Draft): boolean {
@@ -176,7 +236,10 @@ export class MarkForm {
   }
 
   private isFiled(draft: Draft): boolean {
-    return this.isSame(draft, this.item.filed) && (this.version === null || this.findVersion(draft) === 0);
+    const { filed, filedVersion } = this.item;
+    // The choice of a version means nothing without points.
+    const chosen = this.version && filed.amount !== '' ? this.findVersion(draft) : undefined;
+    return this.isSame(draft, filed) && (chosen === undefined || chosen === filedVersion);
   }
 
   private isSame(a: FieldValues, b: FieldValues): boolean {
