@@ -1,7 +1,7 @@
 // @module-tag browser
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { Browser, Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { called } from '../cli/run-cli.js';
 import { type Files, notebook } from '../grading/class/support.js';
@@ -20,6 +20,9 @@ afterAll(() => browser?.close());
 const essay = (answer: string): string =>
   notebook([text('**W.2 (4 points).** Why?'), text(`**Answer W.2.**\n\n${answer}`)]);
 
+const LATE_COURSE = '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.1 } }';
+const THREE_DAYS_LATE = '2020-02-04 11:00 UTC';
+
 async function setUp(files: Files) {
   const course = createCourse({
     'source/hw/hw.ipynb': essay(''),
@@ -37,7 +40,18 @@ async function setUp(files: Files) {
     expect(await called(['grade', '.', '--workers', '1'], course.folder)).toMatchObject({ code: 0 });
     await openPage(page, locate('results/class.html'));
   };
-  return { ...course, page, locate, read, gradeAndOpen };
+  const allowWriting = async (): Promise<void> => {
+    // No test can operate the browser's own file picker.
+    await page.exposeFunction('readOverrides', () => read('overrides.csv'));
+    await page.exposeFunction('writeOverrides', (content: string) =>
+      writeFileSync(locate('overrides.csv'), content),
+    );
+    await page.addInitScript(`window.showOpenFilePicker = async () => [{
+      getFile: async () => new File([await readOverrides()], 'overrides.csv'),
+      createWritable: async () => ({ write: writeOverrides, close() {} }),
+    }]`);
+  };
+  return { ...course, page, locate, read, gradeAndOpen, allowWriting };
 }
 
 test('the grading page keeps entered marks across a reload and a regrade, and downloads them merged into overrides.csv', async () => {
@@ -80,16 +94,8 @@ test('the grading page keeps entered marks across a reload and a regrade, and do
 });
 
 test('the grading page saves marks directly to overrides.csv, keeping edits made to the file in the meantime', async () => {
-  const { page, locate, read, write, gradeAndOpen } = await setUp({});
-  // No test can operate the browser's own file picker.
-  await page.exposeFunction('readOverrides', () => read('overrides.csv'));
-  await page.exposeFunction('writeOverrides', (content: string) =>
-    writeFileSync(locate('overrides.csv'), content),
-  );
-  await page.addInitScript(`window.showOpenFilePicker = async () => [{
-    getFile: async () => new File([await readOverrides()], 'overrides.csv'),
-    createWritable: async () => ({ write: writeOverrides, close() {} }),
-  }]`);
+  const { page, read, write, gradeAndOpen, allowWriting } = await setUp({});
+  await allowWriting();
   const save = async (): Promise<void> => {
     await page.getByText('Save to overrides.csv').click();
     await page.getByText('Saved overrides.csv').waitFor();
@@ -120,18 +126,103 @@ test('a figure that is corrected elsewhere in the notebook empties the saved mar
   expect(read('results/totals.csv')).toContain('\nada,1,1,\n');
 });
 
-test('the late penalty follows the submitted version that the teacher selects on the grading page', async () => {
-  const { page, locate, read, gradeAndOpen } = await setUp({
-    'course.json': '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.25 } }',
-    'submitted/ada/later/hw.ipynb': essay('Finished.'),
-    'submitted/ada/later/timestamp.txt': '2020-02-03 11:00 UTC',
+test('a late correction needs a choice of version, shows its worth beside the earlier mark, and holds back no other mark', async () => {
+  const { page, locate, read, write, gradeAndOpen, allowWriting } = await setUp({
+    'course.json': LATE_COURSE,
+    'submitted/eve/hw.ipynb': essay('Hence.'),
+    'submitted/zoe/hw.ipynb': essay('Thus.'),
   });
+  await allowWriting();
+  const findMenu = (student: string) => findCard(page, student).getByLabel('The points are for');
+  const readWorth = (student: string) => findCard(page, student).locator('.worth').textContent();
+  const readMessage = () => page.getByRole('status').textContent();
+  const isFocused = (field: Locator) => field.evaluate((element) => element.matches(':focus'));
+  const readTotals = () => read('results/totals.csv').match(/^\w+,[-\d.]+/gm);
   await gradeAndOpen();
-  await enterMark(page, 'ada', '4');
-  await findCard(page, 'ada').locator('select').selectOption('2 days late: ada/later/hw.ipynb');
+  await enterMark(page, 'ada', '1');
+  for (const student of ['bob', 'eve', 'zoe']) await enterMark(page, student, '2.5');
   await downloadOverrides(page, locate('overrides.csv'));
   await gradeAndOpen();
-  expect(read('results/totals.csv')).toContain('\nada,2,2,\n');
+
+  // Eve's correction replaces the file that was marked.
+  for (const folder of ['ada/later', 'bob/later', 'eve', 'zoe/later']) {
+    write(`submitted/${folder}/hw.ipynb`, essay('Corrected.'));
+    write(`submitted/${folder}/timestamp.txt`, THREE_DAYS_LATE);
+  }
+  await gradeAndOpen();
+  expect(await findMenu('ada').inputValue()).toBe('');
+  expect(await readWorth('ada')).toBe('The earlier mark is worth 1.');
+  await findPoints(page, 'ada').fill('3');
+  await page.keyboard.press('Enter');
+  expect(await isFocused(findMenu('ada'))).toBe(true);
+  expect(await findCard(page, 'ada').getByRole('alert').textContent()).toContain('Choose the version');
+  await findPoints(page, 'ada').press('Control+s');
+  expect(await readMessage()).toMatch(/^Nothing was saved.* for ada\.$/);
+
+  await findCard(page, 'bob').getByRole('button', { name: '3' }).click();
+  await findMenu('bob').selectOption('3 days late: bob/later/hw.ipynb');
+  const loss =
+    "Your points are worth 2.1 after the late penalty. The earlier mark is worth 2.5. This would lower the student's grade from 2.5 to 2.1.";
+  expect(await readWorth('bob')).toBe(loss);
+  await findCard(page, 'bob').getByText('Keep this mark').click();
+  expect(await readWorth('bob')).toBe(
+    'Your points are worth 2.5, with no late penalty. The earlier mark is worth 2.5.',
+  );
+  await findPoints(page, 'eve').fill('3');
+  expect(await readWorth('eve')).toBe(loss);
+  await findCard(page, 'zoe').locator('textarea').fill('See me.');
+  expect(await readWorth('zoe')).toContain('Saving without points removes the earlier mark');
+  await page.getByText('Save to overrides.csv').click();
+  await page.getByText('Saved overrides.csv').waitFor();
+  expect(await readMessage()).toMatch(/^1 mark was left out: .* for ada,/);
+  const written = read('overrides.csv');
+  await page.reload();
+  await findCard(page, 'zoe').locator('textarea').fill('See me.');
+  await downloadOverrides(page, locate('overrides.csv'));
+  expect(read('overrides.csv')).toBe(written);
+
+  await gradeAndOpen();
+  expect(readTotals()).toEqual(['ada,-', 'bob,2.5', 'eve,2.1', 'zoe,-']);
+  expect(read('results/students/zoe.html')).toContain('See me.');
+  expect([await findPoints(page, 'ada').inputValue(), await findMenu('ada').inputValue()]).toEqual(['3', '']);
+  await findMenu('ada').selectOption('3 days late: ada/later/hw.ipynb');
+  await findMenu('ada').press('Enter');
+  expect(await isFocused(findPoints(page, 'ada'))).toBe(true);
+  await page.reload();
+  expect(await readWorth('ada')).toBe(
+    'Your points are worth 2.1 after the late penalty. The earlier mark is worth 1.',
+  );
+  // The comment has replaced Zoe's mark, but the grade that she had is remembered.
+  await findPoints(page, 'zoe').fill('2');
+  await findMenu('zoe').selectOption('On time: zoe/hw.ipynb');
+  expect(await readWorth('zoe')).toContain("would lower the student's grade from 2.5 to 2.");
+  await downloadOverrides(page, locate('overrides.csv'));
+  await gradeAndOpen();
+  expect(readTotals()).toEqual(['ada,2.1', 'bob,2.5', 'eve,2.1', 'zoe,2']);
+  expect(await page.locator('nav').textContent()).not.toContain('not saved');
+  expect(await findCard(page, 'ada').locator('option:checked').textContent()).toMatch(/^3 days late/);
+  await openPage(page, locate('results/students/ada.html'));
+  expect(await page.locator('.file').allTextContents()).toEqual([
+    'Counted: ada/later/hw.ipynb (3 days late)',
+    'Not counted: ada/hw.ipynb',
+  ]);
+});
+
+test('a draft of 1.8.0 keeps its points, but not the version that its page chose by default', async () => {
+  const { page, gradeAndOpen } = await setUp({
+    'course.json': LATE_COURSE,
+    'submitted/ada/later/hw.ipynb': essay('Finished.'),
+    'submitted/ada/later/timestamp.txt': THREE_DAYS_LATE,
+  });
+  await gradeAndOpen();
+  const menu = findCard(page, 'ada').locator('select');
+  await enterMark(page, 'ada', '4');
+  await menu.selectOption('On time: ada/hw.ipynb');
+  await page.evaluate(`for (const [key, draft] of Object.entries(localStorage))
+    localStorage.setItem(key, JSON.stringify({ ...JSON.parse(draft), isChosen: undefined }))`);
+  await page.reload();
+  expect([await findPoints(page, 'ada').inputValue(), await menu.inputValue()]).toEqual(['4', '']);
+  expect(await page.locator('nav').textContent()).toContain('0 of 2 marked');
 });
 
 test("markup in a student's answer cannot run scripts, load resources, or add controls or styles to the page", async () => {

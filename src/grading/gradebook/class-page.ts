@@ -7,6 +7,7 @@ import { AnswerCards } from '../marking/answer-cards.js';
 import { css, script } from '../marking/marking-bundle.js';
 import type { PageData } from '../marking/page-data.js';
 import { formatChange, STILL_SHOWN } from './changed-grades.js';
+import { groupVersions, listCountedFiles } from './counted-versions.js';
 import { type CourseGrade, type Gradebook, groupByAssignment } from './gradebook.js';
 import { renderCode, renderList, renderPage } from './html-page.js';
 import { findSimilarAnswers } from './similar-answers.js';
@@ -32,6 +33,7 @@ export function renderClassPage(gradebook: Gradebook, options: ClassPageOptions)
     renderChanges(gradebook),
     marking,
     renderProblems(gradebook),
+    renderVersions(gradebook),
     renderMistakes(grades),
     renderSimilarAnswers(grades),
     isMarkable && renderScript({ course, run, overrides, items: cards.items }),
@@ -100,6 +102,26 @@ function renderProblems({ files, warnings }: Gradebook): string {
   ]
     .filter(Boolean)
     .join('\n');
+}
+
+/** Says which file counted for which assignments. The table is folded, since whole folders repeat every earlier notebook. */
+function renderVersions({ files, grades }: Gradebook): string {
+  const versions = groupVersions(files).flat();
+  if (versions.length === 0) return '';
+  const counted = groupBy(
+    grades.flatMap((grade) => listCountedFiles(grade).map((path) => ({ path, grade }))),
+    ({ path }) => path,
+  );
+  const rows = versions.map(({ student, notebook, path }) => {
+    const assignments = new Set(counted.get(path)?.map(({ grade }) => grade.assignment));
+    const cells = [student, notebook, path, [...assignments].join(', ') || 'none'];
+    return `<tr><td>${cells.map(escapeMarkup).join('</td><td>')}</td></tr>`;
+  });
+  return `<h2>Several versions</h2>
+<details><summary>Which file counted for each assignment</summary>
+<p>An answer that is blank or awaits your mark is not listed.</p>
+<table><tr><th>Student</th><th>Notebook</th><th>File</th><th>Counted for</th></tr>
+${rows.join('\n')}</table></details>`;
 }
 
 function renderMistakes(grades: readonly CourseGrade[]): string {

@@ -2,12 +2,15 @@ import { escapeMarkup } from '../../figures/core/format-text.js';
 import { enableMath } from '../../jupyter/html-bundle.js';
 import { renderMessage } from '../../notebook/display-feedback.js';
 import { groupBy } from '../../util/collections.js';
+import { formatLateness } from '../marking/review.js';
 import type { Override } from '../settings/override-rows.js';
+import { listCountedFiles } from './counted-versions.js';
 import {
   awaitsMark,
   type FileReport,
   type Gradebook,
   type GradebookRow,
+  isFinal,
   isPending,
   sumPoints,
   sumPossible,
@@ -42,13 +45,14 @@ export function renderStudentPage(
   const names = new Set([student, ...grades.map(({ group }) => group)]);
   const general = gradebook.overrides.filter((row) => names.has(row.student) && row.id === undefined);
   const byNotebook = groupBy(grades, ({ notebook }) => notebook);
+  const ownFiles = gradebook.files.filter((file) => names.has(file.student));
   const renderComments = (rows: readonly Override[]): string =>
     rows.map(({ comment }) => renderComment(comment)).join('');
   const sections = [...byNotebook].map(
     ([notebook, own]) =>
       `<h2>${escapeMarkup(notebook)}</h2>\n${renderComments(general.filter((row) => row.notebook === notebook))}${own
         .filter(hasFeedback)
-        .map((grade) => renderAnswer(grade, own))
+        .map((grade) => renderAnswer(grade, own, ownFiles))
         .join('\n')}`,
   );
   const open = sumPossible(grades.filter((grade) => isPending(grade) && !grade.notDue));
@@ -58,7 +62,7 @@ export function renderStudentPage(
     ? `${total} so far. Answers worth ${open} more await your teacher.`
     : `${total}.`;
   const comments = renderComments(general.filter(({ notebook }) => !byNotebook.has(notebook as string)));
-  const files = renderUngradedFiles(gradebook.files.filter((file) => names.has(file.student)));
+  const files = renderUngradedFiles(ownFiles);
   return renderPage(
     student,
     `<p>${counted.length === 0 && grades.length > 0 ? 'Nothing is due yet.' : summary}</p>\n${files}${comments}${sections.join('\n')}`,
@@ -82,13 +86,17 @@ function renderUngradedFiles(files: readonly FileReport[]): string {
     : `<div class="pending"><p>These files could not be graded. The grader reads only notebooks (.ipynb).</p>${renderList(lines)}</div>\n`;
 }
 
-function renderAnswer(grade: GradebookRow, all: readonly GradebookRow[]): string {
+function renderAnswer(
+  grade: GradebookRow,
+  all: readonly GradebookRow[],
+  files: readonly FileReport[],
+): string {
   const { id, comment } = grade;
   // An earlier copy may use a number for another assignment than the handout does.
   const isAmbiguous = all.some((other) => other.assignment === grade.assignment && other.id !== id);
   const assignment = isAmbiguous ? `${grade.assignment} (${id})` : grade.assignment;
   const heading = assignment === '' ? '' : `<h3>Assignment ${escapeMarkup(assignment)}</h3>\n`;
-  return `${heading}${renderFeedback(grade)}${renderLateness(grade)}${renderComment(comment)}${renderWrittenAnswer(grade)}`;
+  return `${heading}${renderFeedback(grade)}${renderCounted(grade, files)}${renderLateness(grade)}${renderComment(comment)}${renderWrittenAnswer(grade)}`;
 }
 
 function renderFeedback(grade: GradebookRow): string {
@@ -103,10 +111,36 @@ function renderFeedback(grade: GradebookRow): string {
     : renderGrade(grade);
 }
 
-function renderWrittenAnswer({ review, verdict }: GradebookRow): string {
+/** Names the file that an answer's points are for, if the student has handed in several versions. */
+function renderCounted(grade: GradebookRow, files: readonly FileReport[]): string {
+  const counted = listCountedFiles(grade);
+  const versions = new Set([
+    ...files
+      .filter((one) => one.status === 'graded' && one.notebook === grade.notebook)
+      .map(({ path }) => path),
+    ...(grade.review?.versions ?? []).map(({ file }) => file),
+    ...counted,
+  ]);
+  if (versions.size < 2 || counted.length === 0) return '';
+  const label =
+    counted.length > 1
+      ? 'Versions that counted together, with one mark'
+      : `Version that ${isFinal(grade) ? 'counted' : 'counts so far'}`;
+  return `\n<p>${label}: ${escapeMarkup(counted.join(', '))}.</p>`;
+}
+
+function renderWrittenAnswer(grade: GradebookRow): string {
+  const { review, verdict } = grade;
   if (review?.rubric === undefined || verdict === 'not started') return '';
+  const counted = review.versions.length > 1 ? listCountedFiles(grade) : [];
   return review.versions
-    .map((version) => `\n<p class="file">${escapeMarkup(version.file)}</p>\n${renderVersion(version)}`)
+    .map((version) => {
+      const { file, late } = version;
+      const outcome = counted.includes(file) ? '<strong>Counted</strong>' : 'Not counted';
+      const label = counted.length > 0 ? `${outcome}: ` : '';
+      const lateness = late && review.versions.length > 1 ? ` (${formatLateness(late).toLowerCase()})` : '';
+      return `\n<p class="file">${label}${escapeMarkup(file)}${lateness}</p>\n${renderVersion(version)}`;
+    })
     .join('');
 }
 
@@ -120,6 +154,6 @@ function renderLateness(grade: GradebookRow): string {
   if (lateUnknown !== undefined)
     return '\n<p class="pending">The points are not final: your teacher has yet to enter when you handed this in.</p>';
   if (late === 0) return '';
-  const days = `${late} ${late === 1 ? 'day' : 'days'} late`;
+  const days = formatLateness(late);
   return `\n<p>${awaitsMark(grade) ? days : `${days}: ${points} points after the penalty`}.</p>`;
 }
