@@ -344,7 +344,7 @@ function warnOfVersions(
   const [most] = several.toSorted((a, b) => b.count - a.count);
   if (most === undefined) return;
   warn(
-    `${formatQuantity(several.length, 'student')} handed in several versions of a notebook (at most ${most.count}, by ${most.name}). If those are different students' work, give each a folder directly among the submissions.`,
+    `${formatQuantity(several.length, 'student')} handed in several versions of a notebook (at most ${most.count}, by ${most.name}). The class page lists them. If those are different students' work, give each a folder directly among the submissions.`,
   );
 }
 
