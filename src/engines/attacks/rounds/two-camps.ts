@@ -109,9 +109,12 @@ class TwoCampSearch {
       return;
     }
     const mayLie = this.posed.faults.conduct === 'lies';
+    // By the number of further crashes. The same nodes crash wherever the cut is.
+    const crashedKeys: string[] = [];
     for (const split of mayLie ? this.listLies(path, alphabet) : this.listCrashes(path, alphabet, faulty)) {
       const longer = this.advance(split);
-      const key = `${longer.live.map(({ state }) => state.number)} ${formatDecisions(longer.crashed)}`;
+      crashedKeys[split.crashes] ??= formatDecisions(longer.crashed);
+      const key = `${longer.live.map(({ state }) => state.number).join()} ${crashedKeys[split.crashes]}`;
       if (seen.has(key)) continue;
       seen.add(key);
       yield* this.complete(longer, roundsDone + 1, faulty, seen);
