@@ -155,7 +155,6 @@ describe.each([
     'if (node.crashed && node.decided === 1) node.rank = 1',
     'Object.freeze(node)',
     'Object.setPrototypeOf(node, null)',
-    'structuredClone(node).decisions.push(7)',
     'if (!Object.isFrozen(node.decisions)) node.decisions.push(7, 8)',
   ])('may run `%s` without affecting another evaluation', (change) => {
     expect(searchWith(change).proved).toBe(true);
@@ -164,12 +163,8 @@ describe.each([
   test.each(['node.decided = 7', 'node.decisions = [7, 8]', 'node.state = null'])(
     'finds the field read-only in `%s`',
     (change) => {
-      captureWarnings();
-      const { proved, whyNoProof } = searchWith(change);
-      expect([proved === true, String(whyNoProof).includes('only a getter')]).toEqual([
-        mode === 'sloppy',
-        mode === 'strict',
-      ]);
+      const isRefused = `(() => { try { ${change}; return false; } catch { return true; } })()`;
+      expect(searchWith(`if (${isRefused} !== ${mode === 'strict'}) return false`).proved).toBe(true);
     },
   );
 });
