@@ -5,11 +5,11 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { registerHooks } from 'node:module';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { Notebook } from '../src/jupyter/notebook.js';
 import { printRow } from './print-row.ts';
+import { answerCell } from './stub-answers.ts';
 
 const NOTEBOOKS = join(import.meta.dirname, '..', 'notebooks');
 const MAIN = join(import.meta.dirname, '..', 'dist', 'cli', 'main.js');
@@ -27,19 +27,6 @@ const WITH_ADDED_CELL: Case = {
   file: '04-two-generals.ipynb',
   addedCode: 'console.log(resending({ tries: 3, loss: 0.1 }).name);',
 };
-
-// The tests' answers import sources by their compiled names, which Node does not resolve.
-const hooks = registerHooks({
-  resolve(name, context, next) {
-    if (!context.parentURL?.endsWith('/stub-answers.ts')) return next(name, context);
-    return next(
-      name.includes('/src/') ? name.replace('/src/', '/dist/') : name.replace(/\.js$/, '.ts'),
-      context,
-    );
-  },
-});
-const { answerCell } = await import('../test/grading/stub-answers.ts');
-hooks.deregister();
 
 /** Runs the command line, and returns its CPU seconds. Unlike Node, the shell also counts the grading processes. */
 function timeCommand(folder: string, ...args: string[]): number {

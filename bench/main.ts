@@ -25,6 +25,7 @@ import { benchSite } from './site.ts';
 import { benchSolve } from './solve.ts';
 import { benchStepCache } from './step-cache.ts';
 import { benchTwoCores } from './two-cores.ts';
+import { benchVerdicts } from './verdicts.ts';
 import { benchWorkers } from './workers.ts';
 import { benchWorstCase } from './worst-case.ts';
 
@@ -71,6 +72,7 @@ const onDemand: typeof topics = {
   },
   problems: async () => await benchProblems(),
   site: async () => benchSite(),
+  verdicts: async () => benchVerdicts(),
 };
 
 const asked = process.argv.slice(2);
