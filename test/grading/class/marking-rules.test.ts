@@ -8,11 +8,11 @@ import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { append, createCopy, createEssayCourse, MISPLACEMENTS, reword, solve } from './essay-course.js';
 
-/** Moodle's time of a submission, and the share of the points that it leaves. */
+/** Moodle's time of a submission, that of a resubmission on the same day, and the share of the points that they leave. */
 const TIMES = [
-  { text: 'Monday, 1 February 2021, 11:30 PM', share: 1 },
-  { text: 'Dienstag, 2. Februar 2021, 09:30', share: 0.5 },
-  { text: '01/02/21, 09:30', share: undefined },
+  { text: 'Monday, 1 February 2021, 11:30 PM', later: 'Monday, 1 February 2021, 11:45 PM', share: 1 },
+  { text: 'Dienstag, 2. Februar 2021, 09:30', later: 'Dienstag, 2. Februar 2021, 09:45', share: 0.5 },
+  { text: '01/02/21, 09:30', later: '01/02/21, 09:45', share: undefined },
 ];
 const PLACES = { ...MISPLACEMENTS, 'in its cell': (answer: string) => append('answer-3', answer) };
 
@@ -36,6 +36,15 @@ const plans = fc.record({
 });
 type Plan = typeof plans extends fc.Arbitrary<infer Value> ? Value : never;
 
+type Work = Plan['uploads'][number]['first'];
+
+/** A resubmission comes after the first upload, and a notebook that has not changed keeps a time that was understood. */
+function resubmit(first: Work, second: Work): Work {
+  const { later, share } = first.time.share === 0.5 && second.time.share === 1 ? first.time : second.time;
+  const isUnchanged = first.isSolved === second.isSolved && first.place === null && second.place === null;
+  return { ...second, time: { text: later, later, share: (isUnchanged && first.time.share) || share } };
+}
+
 const NAMES = ['Able', 'Baker', 'Cole', 'Dunn', 'Eads'];
 
 /** Grades a class three times: as handed in, with 3 points for each answer to E.3, and after the changes. */
@@ -47,7 +56,7 @@ async function runCourse({ uploads, hasGroups, hasClassList, isReworded, newPoin
     const possible = stage === 'changed' ? newPoints : 4;
     const students = uploads.flatMap(({ first, second }, i) => {
       const isResubmitted = stage === 'changed' && second !== null;
-      const work = isResubmitted ? second : first;
+      const work = isResubmitted ? resubmit(first, second) : first;
       const owner = `${hasGroups ? 'Team' : 'Ann'} ${NAMES[i]}`;
       const answer = `The ${isResubmitted ? 'second' : 'first'} thoughts of ${owner}.`;
       const upload = `${owner}_${(hasGroups ? 1 : 100) + i}_assignsubmission_file`;
