@@ -82,6 +82,18 @@ describe('lines that coincide', () => {
     expect(trueTexts).toEqual(expect.arrayContaining(copies.flatMap(({ hovertext }) => hovertext)));
   });
 
+  test('keep their markers on their own line where the first one leaves them', () => {
+    const rows = [...'ABCDE'].flatMap((protocol) =>
+      range(0, 1, 0.1).map((loss) => ({ protocol, loss, unsafe: protocol === 'A' ? loss ** 2 : 0 })),
+    );
+    const chart = curve(rows, { x: 'loss', y: 'unsafe', by: 'protocol' });
+    for (const figure of [chart, panels([chart, chart])]) {
+      const level = tracesOf(figure, 'coinciding').filter(({ name }) => name !== 'A');
+      expect(new Set(level.map(({ name }) => name))).toEqual(new Set('BCDE'));
+      for (const height of level.flatMap(({ y }) => y)) expect(height).toBeCloseTo(0, 10);
+    }
+  });
+
   test('stay apart in a narrow panel', () => {
     const chart = plotLines(['A', 'B', 'C', 'D'], () => 1);
     const markers = listMarkers(panels([chart, chart, chart]), '2');

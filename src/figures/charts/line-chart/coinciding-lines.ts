@@ -68,23 +68,26 @@ export function findClusters(chart: LineChart, panels: readonly string[] = []): 
       if (line.clusters.has(point) || !isInside(vertex) || (last && measureSegment([last, vertex]) < NEAR))
         continue;
       last = vertex;
-      const path = (point as ChartPoint).isBound ? [] : getPath(line.one);
+      const findPath = (one: Series): readonly Point[] => ((point as ChartPoint).isBound ? [] : getPath(one));
+      const path = findPath(line.one);
       const move = followPath(path.map(toPixels), vertex);
       const sides = [move(-REACH), move(REACH)];
-      const partners = others.flatMap(({ index, vertices, segments, clusters }) => {
+      const partners = others.flatMap(({ index, one: series, vertices, segments, clusters }) => {
         const twin = vertices.find((one) => measureSegment([one, vertex]) < NEAR && !clusters.has(one.point));
         const covers = (side: Point): boolean =>
           path.length < 2 ? isInside(side) : segments.some((one) => distanceToSegment(side, one) < NEAR);
         const [before, after] = twin ? sides.map(covers) : [];
-        return twin && (before || after) ? [{ index, point: twin.point, before, after }] : [];
+        return twin && (before || after)
+          ? [{ index, point: twin.point, path: findPath(series), before, after }]
+          : [];
       });
       if (partners.length === 0) continue;
-      const members = [{ index: line.index, point }, ...partners];
+      const members = [{ index: line.index, point, path }, ...partners];
       // Markers of upper bounds are always set apart: equal numbers of trials give equal bounds, and no line identifies them.
       if (!(point as ChartPoint).isBound && !members.some(({ index }) => isHidden[index])) continue;
       const balance =
         Number(partners.every(({ before }) => before)) - Number(partners.every(({ after }) => after));
-      const cluster = { members, path, shareBefore: (1 + balance) / 2 };
+      const cluster = { members, shareBefore: (1 + balance) / 2 };
       for (const member of members) lines[member.index]?.clusters.set(member.point, cluster);
     }
   }
@@ -136,19 +139,22 @@ export function placeClusters(chart: LineChart, frame: Frame, scale: number): Ma
   const least = chart.series.some(({ isDense }) => isDense) ? DENSE_SPACING : 0;
   const places = new Map<Point, Point>();
   const centres: (Point & { readonly index: number; readonly room: number })[] = [];
-  for (const { members, path, shareBefore } of clusters.sort((a, b) => weigh(b) - weigh(a))) {
-    const pixels = path.map(toPixels);
-    const move = (point: Point, rank: number): Point =>
-      followPath(pixels, toPixels(point))(scale * PITCH * (rank - shareBefore * (members.length - 1)));
-    const centre = move(members[0]?.point as Point, (members.length - 1) / 2);
+  for (const { members, shareBefore } of clusters.sort((a, b) => weigh(b) - weigh(a))) {
+    // The lines may part before a large cluster ends, and a marker on another's line would show a wrong value.
+    const move = ({ point, path }: Cluster['members'][number], rank: number): Point =>
+      followPath(
+        path.map(toPixels),
+        toPixels(point),
+      )(scale * PITCH * (rank - shareBefore * (members.length - 1)));
+    const centre = move(members[0] as Cluster['members'][number], (members.length - 1) / 2);
     const room = scale * Math.max(least, PITCH * (members.length + 1));
     const isCrowded = centres.some(
       (other) =>
         members.some(({ index }) => index === other.index) && measureSegment([other, centre]) < other.room,
     );
-    for (const [rank, { index, point }] of isCrowded ? [] : members.entries()) {
-      centres.push({ ...centre, index, room });
-      places.set(point, toData(move(point, rank)));
+    for (const [rank, member] of isCrowded ? [] : members.entries()) {
+      centres.push({ ...centre, index: member.index, room });
+      places.set(member.point, toData(move(member, rank)));
     }
   }
   return places;

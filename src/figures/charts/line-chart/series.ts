@@ -54,12 +54,15 @@ export interface Series {
   readonly clusters?: ReadonlyMap<Point, Cluster>;
 }
 
-/** Points of several lines that would cover each other. Their markers are drawn side by side, along `path`. */
+/** Points of several lines that would cover each other. Their markers are drawn side by side, each along its own line. */
 export interface Cluster {
-  /** Each with the index of its line. */
-  readonly members: readonly { readonly index: number; readonly point: Point }[];
-  readonly path: readonly Point[];
-  /** Aligns the markers along the path: 0 starts them at the point, as where lines merge, 0.5 centres them on it, and 1 ends them there. */
+  /** Each with the index of its line, and the path along which its marker may move. */
+  readonly members: readonly {
+    readonly index: number;
+    readonly point: Point;
+    readonly path: readonly Point[];
+  }[];
+  /** Aligns the markers along their paths: 0 starts them at the point, as where lines merge, 0.5 centres them on it, and 1 ends them there. */
   readonly shareBefore: number;
 }
 
