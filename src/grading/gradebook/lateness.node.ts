@@ -8,6 +8,7 @@ import { findTimestamp, type Submission } from '../submissions/find-submissions.
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 import type { WorksheetRow } from '../submissions/moodle-worksheet.node.js';
 import type { CourseGrade, GradebookRow } from './gradebook.js';
+import { LatenessNotices } from './lateness-notices.js';
 import { type Deadline, readMoodleDeadlines } from './moodle-deadlines.node.js';
 import type { WorksheetTimes } from './worksheet-times.node.js';
 
@@ -44,6 +45,9 @@ interface Judgement {
 
 const isOnTime = ({ late, problems }: Judgement): boolean => late === 0 && problems.length === 0;
 
+const MISSING_WORKSHEET =
+  'An earlier run had Moodle\'s worksheet for this submission, and this one lacks it. List it under "students" in course.json.';
+
 /** The offsets of the world's time zones from UTC lie between these. */
 const EXTREME_OFFSETS_MS = [-12, 14].map((hours) => (hours * DAY_MS) / 24);
 
@@ -66,18 +70,7 @@ export class LatenessJudge {
   private readonly listings: readonly Listing[];
   /** For each notebook, the deadlines in its worksheets. */
   private readonly moodleDeadlines: Map<string, ReadonlyMap<WorksheetRow, Deadline>>;
-  private readonly untimed = new Set<string>();
-  private readonly unzoned = new Set<string>();
-  private readonly unpenalized = new Map([
-    ['Canvas', new Set<string>()],
-    ['Moodle', new Set<string>()],
-  ]);
-  /** The versions on whose lateness Moodle disagrees, by `formatVersionKey`. */
-  private readonly disputed = new Set<string>();
-  /** The versions whose remembered time is not the worksheet's, by the same key, each as its path and that time. */
-  private readonly remembered = new Map<string, string>();
-  /** The students whose last upload, according to the worksheet, has no new file. */
-  private readonly behind = new Set<string>();
+  private readonly notices = new LatenessNotices();
   /** The clock's time, or that of the latest submission if the clock is behind. */
   private now = Date.now();
 
@@ -105,7 +98,7 @@ export class LatenessJudge {
     const due = deadlines?.due.get(notebook);
     if (due === undefined || deadlines === null) {
       if (file.isLate || this.findListings(student, file).some(({ row }) => row.isLate))
-        this.unpenalized.get(file.origin?.platform ?? '')?.add(file.path);
+        this.notices.unpenalized.get(file.origin?.platform ?? '')?.add(file.path);
       return deadlines === null ? {} : { late: daysLate ?? 0 };
     }
     if (daysLate !== undefined)
@@ -234,6 +227,12 @@ export class LatenessJudge {
     deadline: StudentDeadline,
   ): Judgement {
     const listings = this.findListings(student, file);
+    const remembered = listings.length === 0 ? this.rules.times.findUnlisted(file) : undefined;
+    if (remembered !== undefined) {
+      // Only the worksheet has the extensions, so a late file cannot be judged without it.
+      const problems = remembered !== null && remembered <= deadline.until ? [] : [MISSING_WORKSHEET];
+      return { late: 0, evidence: 'worksheet', problems };
+    }
     // A platform's record outranks a timestamp, which the student may have uploaded.
     const isByWorksheet =
       listings.some((one) => this.findTime(one, file) !== undefined) ||
@@ -253,7 +252,7 @@ export class LatenessJudge {
     const { due, until } = deadline;
     const problems: string[] = [];
     const stamp = findTimestamp(file, own);
-    const context = { ...this.rules, warn: (): void => void this.unzoned.add(stamp?.path ?? '') };
+    const context = { ...this.rules, warn: (): void => void this.notices.unzoned.add(stamp?.path ?? '') };
     const time =
       stamp &&
       collectProblem(file.isLate ? [] : problems, () =>
@@ -276,7 +275,7 @@ export class LatenessJudge {
     }
     // In the download of a Canvas assignment, the absence of the marker means on time.
     const isMarked = file.origin?.platform === 'Canvas' && !file.origin.isQuiz;
-    if (stamp === undefined && !isMarked) this.untimed.add(file.path);
+    if (stamp === undefined && !isMarked) this.notices.untimed.add(file.path);
     return { late: 0, evidence: isMarked ? 'marker' : 'none', problems };
   }
 
@@ -320,6 +319,7 @@ export class LatenessJudge {
       listing.uploads.some(({ group }) => group !== undefined) &&
       !(isOneDownload && file.origin?.download !== '') &&
       count(({ handouts }) => deadlines?.due.get(handouts[0]?.name ?? '')?.getTime()) > 1;
+    const isBehind = listings.some((one) => times.isAheadOfFiles(one));
     const dependsOnZone =
       timeZone === undefined &&
       EXTREME_OFFSETS_MS.some((offset) => countDaysLate(until, new Date(time.getTime() - offset)) !== late);
@@ -329,15 +329,16 @@ export class LatenessJudge {
         `The time in ${path} may be that of another submission. Grade one notebook with --notebook, and give only its latest worksheet.`,
       );
     } else if (times.find(listing, file) === undefined) {
+      this.notices.outdatedWorksheet.add(listing.student.name);
       problems.push(
         `${file.path} is new or has changed, but line ${line} of ${path} still has the time of an earlier upload. Download the worksheet again. If it is current, the earlier file has the wrong time: correct that under "worksheetTimes" in ${recordPath}. Enter the days late only if you changed the file yourself, or a group handed it in with another week's work.`,
       );
-    } else if (late > 0 && times.isShared(listing, copies, submitted)) {
+    } else if ((late > 0 || isBehind) && times.isShared(listing, copies, submitted)) {
       const remedy = recordPath
-        ? ` Before you enter any days late, which would apply to all, correct the earlier files' times under "worksheetTimes" in ${recordPath}.`
+        ? ` Before you enter any days late, which would apply to all, correct the files' times under "worksheetTimes" in ${recordPath}.`
         : '';
       problems.push(
-        `Several downloads were first graded together, and the worksheet had only the time of the last one.${remedy}`,
+        `Several downloads were first graded together, and the worksheet had only one time for them.${remedy}`,
       );
     } else if (dependsOnZone) {
       problems.push(
@@ -346,10 +347,12 @@ export class LatenessJudge {
     } else {
       const least = countLeastDaysLate(deadline, time, problems);
       const student = listing.student.name;
-      const key = formatVersionKey({ student, notebook, file: file.path });
-      if (current === undefined) this.remembered.set(key, `${file.path} (${submitted})`);
-      else if (least === late && (current.row.isLate ? time <= due : late > 0)) this.disputed.add(key);
-      if (listings.some((one) => times.isAheadOfFiles(one))) this.behind.add(student);
+      const version = { student, notebook, file: file.path };
+      if (current === undefined) this.notices.addRemembered(version, submitted);
+      else if (least === late && (current.row.isLate ? time <= due : late > 0))
+        this.notices.addDisputed(version);
+      if (isBehind) this.notices.outdatedDownload.add(student);
+      if (least > 0 && times.hasLostVersion(listing, submitted)) this.notices.replacedDownload.add(student);
       return least;
     }
     return 0;
@@ -357,61 +360,9 @@ export class LatenessJudge {
 
   /** @param attempts the attempts of the whole class, in all versions */
   reportAssumptions(attempts: readonly GradebookRow[]): void {
-    const report = (paths: ReadonlySet<string>, text: string, most = Infinity): void => {
-      const more = paths.size > most ? `, and ${paths.size - most} more` : '';
-      if (paths.size > 0) this.rules.warn(`${text}: ${[...paths].slice(0, most).join(', ')}${more}.`);
-    };
-    report(
-      this.untimed,
-      'These notebooks have a deadline but no timestamp.txt and no time in a Moodle worksheet, and count as on time',
-      3,
-    );
-    report(
-      this.unzoned,
-      'These timestamps have no time zone and are read as UTC, or name one that is not in use on that day',
-      3,
-    );
-    for (const [platform, paths] of this.unpenalized)
-      report(
-        paths,
-        `${platform} marks these as late, but they lose no points, because course.json has no deadline for them`,
-      );
-    report(
-      this.behind,
-      "Moodle's worksheet has a later upload of these students, but none of their files is new. Download the submissions again. If they are current, a file may have an outdated worksheet's time, and so too small a penalty",
-    );
-    report(
-      new Set(this.remembered.values()),
-      `Moodle's worksheet has another time for these files, but they keep the one with which they were first graded. To correct it, edit "worksheetTimes" in ${this.rules.recordPath}`,
-    );
-    report(
-      this.listDisputed(attempts),
-      'Moodle and course.json disagree on whether these are late, and course.json counts. Compare their deadlines and time zones',
-    );
-  }
-
-  /**
-   * Moodle judges a copy in another week's upload by that week's deadline. So there is a disagreement only if it concerns
-   * every version in which the student has started the notebook, and whose time the worksheet still has.
-   */
-  private listDisputed(attempts: readonly GradebookRow[]): Set<string> {
-    const started = attempts
-      .filter(({ verdict }) => verdict !== 'not started' && verdict !== 'missing')
-      .filter((one) => !this.remembered.has(formatVersionKey(one)));
-    const notebooks = groupBy(started, ({ student, notebook }) => JSON.stringify([student, notebook]));
-    return new Set(
-      [...notebooks.values()]
-        .filter((own) => own.every((one) => this.disputed.has(formatVersionKey(one))))
-        .flatMap((own) => own.flatMap(({ file }) => file ?? [])),
-    );
+    this.notices.report(attempts, this.rules.recordPath, this.rules.warn);
   }
 }
-
-const formatVersionKey = ({
-  student,
-  notebook,
-  file,
-}: Pick<GradebookRow, 'student' | 'notebook' | 'file'>): string => JSON.stringify([student, notebook, file]);
 
 /** Counts the days late under the latest possible deadline, and adds to `problems` if the earliest gives another number. */
 function countLeastDaysLate({ until, doubt }: Deadline, time: Date, problems: string[]): number {

@@ -2,6 +2,7 @@
 import { distinct, groupBy } from '../../util/collections.js';
 import { collectProblem } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
+import { isNotebookName } from '../submissions/file-names.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 
@@ -23,6 +24,8 @@ export interface WorksheetTime {
 export class WorksheetTimes {
   /** By participant, and then by checksum. */
   private readonly entries = new Map<string, Map<string, WorksheetTime>>();
+  /** The entries of earlier runs, under each part of their paths. */
+  private readonly byFolder: ReadonlyMap<string, readonly WorksheetTime[]>;
   private readonly checksums = new Map<Submission, string>();
   private readonly instants = new Map<string, number | undefined>();
   private readonly timeZone: string | undefined;
@@ -34,6 +37,10 @@ export class WorksheetTimes {
   ) {
     this.timeZone = timeZone;
     for (const entry of remembered) this.add(entry);
+    const parts = remembered.flatMap((entry) =>
+      entry.file.split('/').map((folder) => ({ ...entry, folder })),
+    );
+    this.byFolder = groupBy(parts, ({ folder }) => folder);
     const participants = moodle.flatMap((assignment) => assignment.participants);
     for (const listings of groupBy(participants, ({ row }) => row.id).values()) {
       // Any other time belongs to an earlier upload, and so to none of the new files.
@@ -48,6 +55,18 @@ export class WorksheetTimes {
     return this.findEntry(participant, file)?.time;
   }
 
+  /**
+   * Finds a file's time if no worksheet of this run lists it. Returns null if only other files of its Moodle folder have one, and
+   * undefined if none has.
+   */
+  findUnlisted(file: Submission): Date | null | undefined {
+    const entries =
+      file.origin?.platform === 'Moodle' ? this.byFolder.get(file.parts[file.level] ?? '') : undefined;
+    if (entries === undefined) return undefined;
+    const time = this.readTime(entries.find(({ checksum }) => checksum === this.getChecksum(file))?.time);
+    return time === undefined ? null : new Date(time);
+  }
+
   /** Compares two times, which may be in different languages. */
   isSame(one: string | undefined, other: string | undefined): boolean {
     return one === other || (this.readTime(one) ?? Number.NaN) === this.readTime(other);
@@ -56,6 +75,17 @@ export class WorksheetTimes {
   /** Whether the row's time is later than that of every file, so that it is for an upload without a new one. */
   isAheadOfFiles(participant: Participant): boolean {
     return (this.readTime(participant.row.submitted) ?? 0) > this.findLatest(participant.row.id);
+  }
+
+  /** Whether a notebook of an upload before `time` was graded, and is no longer among the files. */
+  hasLostVersion(participant: Participant, time: string): boolean {
+    const present = new Set(listWork(participant).map((file) => this.getChecksum(file)));
+    return [...(this.entries.get(participant.row.id)?.values() ?? [])].some(
+      (entry) =>
+        isNotebookName(entry.file) &&
+        !present.has(entry.checksum) &&
+        (this.readTime(entry.time) ?? 0) < (this.readTime(time) ?? 0),
+    );
   }
 
   /** Whether a time was given to files from several downloads, among those that have these copies. It fits only the last. */

@@ -6,6 +6,7 @@ import { ArgumentError } from '../../util/errors.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import { formatAnswerKey } from '../gradebook/gradebook.js';
 import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
+import { parseEditedJson } from '../settings/course-json.node.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
@@ -192,6 +193,11 @@ function upgradeKey(key: string): string {
   return formatRowKey({ student, notebook, id: upgradeId(id) });
 }
 
+interface StoredRecord extends Partial<GradingHistory> {
+  readonly format: number;
+  readonly answers: Record<string, Entry>;
+}
+
 function readRecord(path: string): GradingHistory & { readonly entries: Map<string, Entry> } {
   const isGrade = (grade: unknown): boolean =>
     isRecord(grade) && (grade.points === null || typeof grade.points === 'number');
@@ -201,24 +207,21 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
     Array.isArray(entry.firstDependencies ?? []) &&
     (entry.typed === undefined || (isRecord(entry.typed) && Array.isArray(entry.typed.marked)));
   const isTime = (one: unknown): boolean =>
-    isRecord(one) && [one.time, one.participant, one.checksum].every((value) => typeof value === 'string');
+    isRecord(one) &&
+    [one.file, one.time, one.participant, one.checksum].every((value) => typeof value === 'string');
+  const { json, problems } = parseEditedJson(readText(path));
   try {
-    const {
-      format,
-      answers,
-      grades = [],
-      handoutCells = [],
-      worksheetTimes = [],
-    } = JSON.parse(readText(path));
+    const { format, answers, grades = [], handoutCells = [], worksheetTimes = [] } = json as StoredRecord;
     const entries = new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
     const isValid =
       [...entries.values()].every(isEntry) && grades.every(isGrade) && worksheetTimes.every(isTime);
-    if ([1, FORMAT].includes(format) && isValid)
+    if (problems.length === 0 && [1, FORMAT].includes(format) && isValid)
       return { entries, grades, handoutCells: [...handoutCells], worksheetTimes };
   } catch {
     // Reported below, like a file with other contents.
   }
+  const fault = problems.length > 0 ? `: ${problems.join(' ')}` : ' or from a newer version.';
   throw new ArgumentError(
-    `'${path}' records which answers you marked, but is damaged or from a newer version. If you have edited it, check its quotes and commas. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the worksheets' present times to all files.`,
+    `'${path}' records which answers you marked, but is damaged${fault} If you have edited it, correct that. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the worksheets' present times to all files.`,
   );
 }

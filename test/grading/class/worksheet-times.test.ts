@@ -85,6 +85,34 @@ describe('a correction that is two days late', () => {
     },
   );
 
+  test('that has overwritten the first download is reported, until that is put back', async () => {
+    const { download, grade } = await gradeOnTime();
+    download('first', solved, LATE);
+    expect(await grade()).toMatchObject({
+      points: [1.6, 2.4],
+      told: expect.stringMatching(/back beside.*: Ann Able/),
+    });
+    download('restored', generals);
+    const { points, told } = await grade();
+    expect(points).toEqual([2, 2.4]);
+    expect(told).not.toContain('back beside');
+  });
+
+  test('awaits the teacher, and never counts as on time, in a run without the worksheet', async () => {
+    const { write, download, grade } = await gradeOnTime();
+    const gradeWithoutWorksheet = async () => {
+      write({ 'course.json': formatSettings({ students: undefined }) });
+      const result = await grade();
+      write({ 'course.json': formatSettings() });
+      return result;
+    };
+    const expected = { points: [2, 'open'], told: expect.stringContaining('this one lacks it') };
+    download('second', solved, LATE);
+    expect(await gradeWithoutWorksheet()).toMatchObject(expected);
+    expect((await grade()).points).toEqual([2, 2.4]);
+    expect(await gradeWithoutWorksheet()).toMatchObject(expected);
+  });
+
   test('keeps its own time after a further upload', async () => {
     const { download, grade } = await gradeOnTime();
     download('second', solved, LATE);
@@ -145,7 +173,7 @@ describe('a new version never gets the time of another', () => {
     write({ 'worksheet.csv': formatWorksheet({ submitted }, more) });
     for (const { points, told } of [await grade(), await grade()]) {
       expect(points).toEqual(expected);
-      expect(told).toContain('Download the worksheet again');
+      expect(told).toMatch(/Download the worksheet again before you mark.*: Ann Able/);
     }
     download(name, solved, LATE);
     expect((await grade()).points[1]).toBe(2.4);
@@ -240,6 +268,15 @@ describe('two downloads that are first graded together', () => {
     expect((await grade()).points).toEqual([2, 2.4]);
   });
 
+  test('await the teacher once their worksheet turns out to have been outdated', async () => {
+    const { download, grade } = setUp();
+    download('first', generals, ON_TIME);
+    download('second', solved);
+    await grade();
+    download('second', solved, LATE);
+    expect((await grade()).points).toEqual(['open', 'open']);
+  });
+
   test("await the teacher if the last is late, until the first one's time is corrected", async () => {
     const { download, grade, editRecord } = setUp();
     download('first', generals);
@@ -261,6 +298,8 @@ test('a record that an edit has damaged is refused', async () => {
   const { grade, editRecord } = await gradeOnTime();
   editRecord(/"time":/, '"tiem":');
   await expect(grade()).rejects.toThrow('If you have edited it');
+  editRecord(/"tiem":/, '"time:');
+  await expect(grade()).rejects.toThrow('line 2 is not JSON');
 });
 
 describe('a class that hands in whole folders', () => {

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { type AnyRole, compare, type End, explore, run, solve, system, totality } from '../../../dist/index.js';
+import {
+  type AnyRole,
+  compare,
+  type End,
+  explore,
+  run,
+  solve,
+  system,
+  totality,
+} from '../../../dist/index.js';
 import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
