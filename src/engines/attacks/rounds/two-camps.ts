@@ -6,6 +6,7 @@
 import type { Value } from '../../../model/values/value.js';
 import { distinct, listNodes } from '../../../util/collections.js';
 import type { FuzzVerdict } from '../../fuzz/fuzz.js';
+import { RowInterner } from '../../interner.js';
 import type { Stop } from '../../simulate/crashing-simulation.js';
 import type { Property } from '../../state-space/properties.js';
 import { createLie, type RoundLie } from './choose-faults.js';
@@ -97,12 +98,12 @@ class TwoCampSearch {
       return { state, points: listCrashPoints(state, 0).length };
     });
 
-    const paths = this.complete({ live, crashed: [] }, 0, faulty.length, new Set());
+    const paths = this.complete({ live, crashed: [] }, 0, faulty.length, new PathSet(live.length));
     return this.judge(paths, inputs, mayLie ? faulty.toSorted((a, b) => a - b) : []);
   }
 
   /** Yields the complete runs that continue a path. It goes depth first, so that some are judged even if the budget runs out. */
-  private *complete(path: Path, roundsDone: number, faulty: number, seen: Set<string>): Generator<Path> {
+  private *complete(path: Path, roundsDone: number, faulty: number, seen: PathSet): Generator<Path> {
     const alphabet = this.model.alphabets[roundsDone];
     if (alphabet === undefined) {
       yield path;
@@ -110,14 +111,12 @@ class TwoCampSearch {
     }
     const mayLie = this.posed.faults.conduct === 'lies';
     // By the number of further crashes. The same nodes crash wherever the cut is.
-    const crashedKeys: string[] = [];
+    const crashedKeys: number[] = [];
     for (const split of mayLie ? this.listLies(path, alphabet) : this.listCrashes(path, alphabet, faulty)) {
       const longer = this.advance(split);
-      crashedKeys[split.crashes] ??= formatDecisions(longer.crashed);
-      const key = `${longer.live.map(({ state }) => state.number).join()} ${crashedKeys[split.crashes]}`;
-      if (seen.has(key)) continue;
-      seen.add(key);
-      yield* this.complete(longer, roundsDone + 1, faulty, seen);
+      const crashedKey = crashedKeys[split.crashes] ?? seen.numberCrashed(longer.crashed);
+      crashedKeys[split.crashes] = crashedKey;
+      if (seen.add(longer.live, crashedKey)) yield* this.complete(longer, roundsDone + 1, faulty, seen);
     }
   }
 
@@ -213,6 +212,35 @@ class TwoCampSearch {
       // The last crash point of a silent node may be an earlier broadcast, which everybody has heard.
       reached: state.said === 0 ? this.ids.filter((id) => id !== state.id) : listHearers(state.id),
     }));
+  }
+}
+
+/** Two paths count as one if their live nodes are in the same states, and the same decisions occur among their crashed ones. */
+class PathSet {
+  private readonly rows: RowInterner;
+  private readonly row: Int32Array;
+  private readonly crashedKeys = new Map<string, number>();
+
+  constructor(mostLiveNodes: number) {
+    this.rows = new RowInterner(1 + mostLiveNodes);
+    this.row = new Int32Array(1 + mostLiveNodes);
+  }
+
+  /** Returns the key that `add` needs for these crashed nodes. */
+  numberCrashed(crashed: readonly LiveNode[]): number {
+    const decisions = formatDecisions(crashed);
+    if (!this.crashedKeys.has(decisions)) this.crashedKeys.set(decisions, this.crashedKeys.size);
+    return this.crashedKeys.get(decisions) as number;
+  }
+
+  /** Returns whether the path is new. */
+  add(live: readonly LiveNode[], crashedKey: number): boolean {
+    const { row, rows } = this;
+    row[0] = crashedKey;
+    for (let i = 1; i < row.length; i++)
+      row[i] = i <= live.length ? (live[i - 1] as LiveNode).state.number : -1;
+    const { size } = rows;
+    return rows.number(row) === size;
   }
 }
 
