@@ -172,6 +172,7 @@ describe.each([
 test.each([
   ['spread syntax', (nodes: End['nodes']) => nodes.map((node) => ({ ...node }))],
   ['structuredClone', (nodes: End['nodes']) => structuredClone(nodes)],
+  ['JSON', (nodes: End['nodes']): End['nodes'] => JSON.parse(JSON.stringify(nodes))],
 ])('a property finds the states in a copy of the nodes by %s', (_, copy) => {
   const hasStates = atEnd('states', ({ nodes }) =>
     copy(nodes).every(
@@ -200,4 +201,39 @@ test('no two evaluations get the same node object, so a cache cannot hide what a
   const fresh = always('fresh', ({ nodes }) => nodes.every((node) => isNew(node) && node.decided !== 2));
   const options = { strategy: 'crash', properties: [fresh], workers: 1 } as const;
   expect(tolerance(floodMin(2), SIZE, options)[0]?.proved).toBe(true);
+});
+
+test('a property that throws only once is not proved', () => {
+  captureWarnings();
+  const errors = [new Error('once')];
+  const throwOnce = (): boolean => {
+    for (const error of errors.splice(0)) throw error;
+    return true;
+  };
+  const flaky = atEnd('flaky', ({ nodes }) => nodes.every(({ crashed }) => !crashed) || throwOnce());
+  const options = { strategy: 'crash', properties: [flaky], limits: { steps: 1 }, workers: 1 } as const;
+  expect(tolerance(floodMin(2), SIZE, options)[0]?.whyNoProof).toMatch(/threw.*once/);
+});
+
+test.each(combine(IDS.map(() => [0, 1])).filter((inputs) => inputs.includes(0)))(
+  'a property that reads the inputs only after a crash is violated by the inputs %d, %d and %d',
+  (...target) => {
+    const other = atEnd(
+      'other inputs',
+      ({ nodes }, built) =>
+        !nodes[2]!.crashed || nodes[0]!.decided !== 0 || built.inputs.join() !== target.join(),
+    );
+    const options = { strategy: 'crash', values: [0, 1], properties: [other], workers: 1 } as const;
+    expect(tolerance(floodMin(2), SIZE, options)[0]).toMatchObject({ search: 'exact', verdict: 'violated' });
+  },
+);
+
+test('a property is evaluated once for each end, whatever the crashes and unread inputs that lead to it', () => {
+  const ends: string[] = [];
+  const record = ({ nodes }: End) =>
+    ends.push(JSON.stringify(nodes.map((node) => [node.decided, node.crashed])));
+  const options = { strategy: 'crash', values: [0, 1], workers: 1 } as const;
+  const properties = [atEnd('recorded', (end) => record(end) > 0)];
+  expect(tolerance(floodMin(2), SIZE, { ...options, properties })[0]?.proved).toBe(true);
+  expect(ends).toEqual([...new Set(ends)]);
 });

@@ -5,8 +5,8 @@
  * - `round-model.ts` says when the search applies, and against which faults.
  * - `node-states.ts` takes one node through one round, `crashed-states.ts` lets it crash, and `reachable-worlds.ts` takes all nodes
  *   through all rounds.
- * - `judge-worlds.ts` evaluates the properties, and `node-watcher.ts` records what they read. `choose-faults.ts` turns a violation into
- *   an attack, and `replay-attack.ts` confirms that in the simulator.
+ * - `judge-worlds.ts` evaluates the properties, `node-watcher.ts` records what they read, and `end-table.ts` where they hold.
+ * - `choose-faults.ts` turns a violation into an attack, and `replay-attack.ts` confirms that in the simulator.
  * - `two-camps.ts` is no part of it. It reuses these parts for a quick search that proves nothing.
  */
 import { UNSTARTED } from '../../../model/step/local-step.js';
@@ -148,7 +148,7 @@ function* search(posed: RoundProblem, worldSearch: WorldSearch, budget: WorkBudg
 
     for (const property of properties) {
       const attacks: RoundAttack[] = [];
-      for (const violation of judge.findViolations(property, worlds, systems)) {
+      for (const violation of judge.findViolations(property, worlds, traitors, systems)) {
         if (violation === undefined) yield budget.progress;
         else {
           const cast = { traitors, inputs: inputLists[violation.inputList] as Value[] };
