@@ -237,3 +237,15 @@ test('a property is evaluated once for each end, whatever the crashes and unread
   expect(tolerance(floodMin(2), SIZE, { ...options, properties })[0]?.proved).toBe(true);
   expect(ends).toEqual([...new Set(ends)]);
 });
+
+test('a property that sorts the inputs hides none from itself or from another', () => {
+  const sorting = always('sorting', (_, { inputs }) => {
+    const isIntact = !Object.hasOwn(inputs, 'isSorted');
+    Object.assign((inputs as number[]).sort(), { isSorted: true });
+    return isIntact;
+  });
+  const other = atEnd('other inputs', (_, { inputs }) => inputs.join() !== '1,0,0');
+  const properties = [sorting, other];
+  const [row] = tolerance(floodMin(2), SIZE, { strategy: 'crash', values: [0, 1], properties, workers: 1 });
+  expect(row).toMatchObject({ search: 'exact', verdict: 'violated', property: 'other inputs' });
+});

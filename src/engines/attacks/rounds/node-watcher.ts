@@ -9,6 +9,8 @@ export class NodeWatcher {
   hasReadInputs = false;
   /** Counts the reads of `decided` and `decisions`. */
   decisionReads = 0;
+  /** The present evaluation's copy of the inputs, which it may sort or change. */
+  private inputs: readonly Value[] | null = null;
 
   /** Returns a new object each time, because a property in plain JavaScript may change it. */
   showNode(local: Local): NodeEnd {
@@ -21,9 +23,15 @@ export class NodeWatcher {
       ...system,
       get inputs(): readonly Value[] {
         watcher.hasReadInputs = true;
-        return system.inputs;
+        watcher.inputs ??= system.inputs.slice();
+        return watcher.inputs;
       },
     };
+  }
+
+  /** Must be called before each evaluation. */
+  restoreInputs(): void {
+    this.inputs = null;
   }
 }
 
@@ -34,7 +42,7 @@ const { __defineGetter__: defineGetter } = Object.prototype as {
 
 /**
  * A plain object whose getters are its own, so that a copy has their values. All nodes share the same three functions, because V8 is
- * several times slower to create an object literal with getters.
+ * several times slower to create an object literal with getters. They throw on another receiver, such as a proxy, which gives no proof.
  */
 class WatchedNode extends Identity {
   declare crashed: boolean;
