@@ -89,7 +89,7 @@ export function mergeCells(copy: readonly Cell[], release: readonly Cell[], base
   const moved = findMoved(matches, base);
   const groups = new Map<Cell | undefined, MergedCell[]>([[undefined, []]]);
   let previous: Cell | undefined;
-  let wasOwn = false;
+  let wasAnswer = false;
   let floating: MergedCell[] = [];
   for (const { match, merged } of kept) {
     if (match.released === undefined || moved.has(match)) {
@@ -97,12 +97,13 @@ export function mergeCells(copy: readonly Cell[], release: readonly Cell[], base
       continue;
     }
     // Cells just above an answer probably define what it uses.
-    if (merged.isOwn && !wasOwn) groups.set(match.released, [...floating, merged]);
+    if (merged.isOwn && !wasAnswer) groups.set(match.released, [...floating, merged]);
     else {
       groups.get(previous)?.push(...floating);
       groups.set(match.released, [merged]);
     }
-    [previous, wasOwn, floating] = [match.released, merged.isOwn, []];
+    // Cells below a written answer are part of it, even if its own cell is untouched.
+    [previous, wasAnswer, floating] = [match.released, merged.isOwn || isWrittenAnswer(match.cell), []];
   }
   groups.get(previous)?.push(...floating);
 
