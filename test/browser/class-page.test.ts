@@ -208,6 +208,20 @@ test('a late correction needs a choice of version, shows its worth beside the ea
   ]);
 });
 
+test('a mark that was saved before the deadline was set chooses no version', async () => {
+  const { page, locate, read, write, gradeAndOpen } = await setUp({
+    'submitted/ada/later/hw.ipynb': essay('Finished.'),
+    'submitted/ada/later/timestamp.txt': THREE_DAYS_LATE,
+  });
+  await gradeAndOpen();
+  await enterMark(page, 'ada', '4');
+  await downloadOverrides(page, locate('overrides.csv'));
+  write('course.json', LATE_COURSE);
+  await gradeAndOpen();
+  expect(read('results/totals.csv')).toContain('\nada,4,');
+  expect(await findCard(page, 'ada').locator('select').inputValue()).toBe('');
+});
+
 test('a draft of 1.8.0 keeps its points, but not the version that its page chose by default', async () => {
   const { page, gradeAndOpen } = await setUp({
     'course.json': LATE_COURSE,

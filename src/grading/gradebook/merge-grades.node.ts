@@ -5,7 +5,8 @@ import { formatList } from '../../util/format-text.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
 import { applyMark, checkDaysLate, recognizeAnswer } from '../marking/apply-mark.node.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
-import { listFingerprints, NOT_IN_COPY } from '../marking/review.js';
+import { listAnswerDependencies } from '../marking/marked-figures.js';
+import { listFigures, listFingerprints, NOT_IN_COPY } from '../marking/review.js';
 import {
   findAttachments,
   findStandIns,
@@ -348,7 +349,9 @@ function warnOfVersions(
   );
 }
 
-const summarizeAnswers = (result: FileResult): string =>
-  typeof result === 'string'
-    ? result
-    : listFingerprints(result.flatMap(({ review }) => review?.versions ?? [])).join();
+function summarizeAnswers(result: FileResult): string {
+  if (typeof result === 'string') return result;
+  const versions = result.flatMap(({ review }) => review?.versions ?? []);
+  const dependencies = listAnswerDependencies(listFigures(versions)).map(({ used }) => used);
+  return [...listFingerprints(versions), ...dependencies].join();
+}

@@ -223,9 +223,12 @@ const isBlank = ({ verdict, review }: GradebookRow): boolean =>
   verdict === 'not started' && review?.isSkipped === true;
 
 /** Asks the grader's own rule how late each choice on a card would be. */
-function listStakes({ forecasts = [], earlier }: Review, ids: MarkingItem['versions']): Stake[] {
+function listStakes({ versions, forecasts = [], earlier }: Review, ids: MarkingItem['versions']): Stake[] {
+  const hasMenu = differInLateness(versions);
   // An answer that was not handed in has no version, but may have days late.
-  const choices = Array.from({ length: ids.length || 1 }, (_, i) => joinAnswerIds(ids, i));
+  const choices = Array.from({ length: ids.length || 1 }, (_, i) =>
+    joinAnswerIds(ids, hasMenu ? i : undefined),
+  );
   const stakes = forecasts.map(({ findLateness, ...stake }) => ({
     ...stake,
     lateness: choices.map(findLateness),

@@ -3,19 +3,22 @@ import { awaitsMark, formatAnswerKey, type GradebookRow } from '../gradebook/gra
 import type { Deadlines } from '../settings/deadlines.js';
 import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
-import { fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
+import { combineDependencies, fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
 import { computeWorth, type Standing, type VersionLateness, type Worth } from './mark-worth.js';
-import { hasChangedFigure, hasNewFigure, omitPictures } from './marked-figures.js';
+import { hasChangedFigure, hasNewFigure, listAnswerDependencies, omitPictures } from './marked-figures.js';
 import {
   type AnswerVersion,
   addLateness,
   createAnswerId,
   differInLateness,
   isCovered,
+  isExactChoice,
+  joinAnswerIds,
   listFigures,
   listFingerprints,
   type Mark,
+  NO_CHOICE,
   type Review,
   selectChosen,
 } from './review.js';
@@ -75,7 +78,7 @@ export function applyMark(
   const holds = isCovered(shown, marked) && !isWithdrawn && !hasChangedFigure(listFigures(versions), marked);
 
   const findCounted = (answerId: readonly string[] | undefined): GradebookRow => {
-    const chosen = selectChosen(attempts, identifyAttempt, answerId);
+    const chosen = selectChosen(attempts, (one) => identifyAttempt(one, answerId), answerId);
     return chosen.length > 0 ? pickBest(chosen) : best;
   };
   const isMarked = holds && mark.points !== undefined;
@@ -88,13 +91,14 @@ export function applyMark(
   const standing = isMarked
     ? assessMarked(counted, mark.points, context)
     : assessUnmarked(attempts, mark.points, kept, context);
+  const hasChoice = row?.answerId !== undefined && !row.answerId.includes(NO_CHOICE);
   const review: Review = {
     ...own,
     versions: listed,
     automatic: { verdict, points, message },
     ...(row && (holds ? { mark } : { earlier: mark, earlierFile: kept?.review?.versions[0]?.file })),
     // A late version that only adds a figure keeps the mark, but is new to the marker.
-    isChosen: isMarked && !hasNewFigure(listFigures(otherLate), marked),
+    isChosen: isMarked && hasChoice && !hasNewFigure(listFigures(otherLate), marked),
     forecasts: [{ ...standing, student: grade.student, findLateness: (id) => readLateness(findCounted(id)) }],
   };
   const commented = holds && mark.comment !== undefined ? { ...grade, comment: mark.comment } : grade;
@@ -110,10 +114,11 @@ export function applyMark(
     const reason = verdict === 'by hand' ? '' : `The automatic verdict was '${verdict}'. ${message}`;
     return { ...rest, verdict: 'set by teacher', points: mark.points, message: reason, review };
   }
+  const answerId = formatAnswerId(joinAnswerIds([shown], undefined));
   const edit =
     row?.answerId === undefined
-      ? `change the row's points, or keep them by adding '${formatAnswerId(shown)}' in a column named 'answer id'`
-      : `set the row's points, and replace its answer id with '${formatAnswerId(shown)}'`;
+      ? `change the row's points, or keep them by adding '${answerId}' in a column named 'answer id'`
+      : `set the row's points, and replace its answer id with '${answerId}'`;
   // A typed row cannot choose a version, so it would waive the penalty of a late correction.
   const remedy = differInLateness(versions)
     ? "The answer's versions differ in lateness, so choose the one that the points are for."
@@ -139,7 +144,12 @@ function findMarkedAttempt(
       !hasChangedFigure(listFigures(versions), marked)
     );
   });
-  const chosen = row?.answerId ? selectChosen(seen, identifyAttempt, row.answerId) : seen;
+  // Unplaced work belongs to no version.
+  const answerId = row?.answerId?.filter((one) => !isUnplacedFingerprint(one));
+  const identify = (one: GradebookRow): string[] => identifyAttempt(one, answerId);
+  const chosen = answerId
+    ? selectChosen(seen, identify, answerId).filter((one) => isExactChoice(identify(one), answerId))
+    : seen;
   return chosen.length > 0 ? pickBest(chosen) : undefined;
 }
 
@@ -212,19 +222,31 @@ export function checkDaysLate(
   const [{ student, notebook }] = attempts as [GradebookRow];
   const row = rows.find((one) => one.notebook === notebook && one.daysLate !== undefined);
   const versions = attempts.flatMap(({ review }) => review?.versions ?? []);
-  const shown = [fingerprint(listFingerprints(versions).sort())];
+  const fingerprints = [fingerprint(listFingerprints(versions).sort())];
+  const dependencies = listAnswerDependencies(listFigures(versions));
+  const figures = { shown: dependencies.length > 0 ? [combineDependencies(dependencies)] : [], edited: [] };
+  const shown = [...fingerprints, ...figures.shown];
   const former = [fingerprint(listFormerFingerprints(versions).sort())];
-  const entered = record.bind({ student, notebook, id: undefined }, shown, row, [former]);
-  if (row === undefined || isCovered(shown, entered)) return;
+  const entered = record.bind(
+    { student, notebook, id: undefined },
+    shown,
+    row,
+    [former],
+    [{ file: notebook, fingerprints, figures }],
+  );
+  if (row === undefined || (isCovered(shown, entered) && !hasChangedFigure([figures], entered))) return;
   warn(
     `The answers of ${row.student} in ${notebook} have changed since you set its days late to ${row.daysLate}, which still applies. Check that number in the overrides file, and confirm it with '${formatAnswerId(shown)}' in a column named 'answer id'.`,
   );
 }
 
 /** Includes the student's cells without their pictures, so that the chosen version is found even with its outputs cleared. */
-function identifyAttempt({ review }: GradebookRow): string[] {
+function identifyAttempt({ review }: GradebookRow, answerId: readonly string[] = []): string[] {
   const versions = review?.versions ?? [];
+  // The mark may be older than the label above a sheet's experiment.
+  const [text = '', ...rest] = versions[0]?.unlabelledFingerprints ?? [];
   return [
+    ...(answerId.includes(text) ? [text, ...rest] : []),
     ...createAnswerId(versions),
     ...listFigures(versions).flatMap(({ edited }) => edited.map(omitPictures)),
   ];

@@ -11,7 +11,7 @@ import { formatRowKey, type Override, type RowTarget } from '../settings/overrid
 import { readText, type Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
 import { addDependencies, hasChangedFigure, isDependencyFingerprint, omitFigures } from './marked-figures.js';
-import { type AnswerVersion, isCovered } from './review.js';
+import { type AnswerVersion, isCovered, listFigures } from './review.js';
 
 /** Format 1 has numbers in place of the ids of built-in assignments. */
 const FORMAT = 2;
@@ -34,11 +34,13 @@ interface Entry {
    * and absent in the entries of those releases.
    */
   readonly upgrade?: { readonly from: string; readonly to: readonly string[] } | null;
-  /** The answer's dependencies when they were first recorded. They count for a mark up to 1.8.0, which has none of its own. */
+  /** The dependencies of the marked versions when they were first seen. They count for a mark up to 1.8.0, which has none of its own. */
   readonly firstDependencies?: readonly string[] | undefined;
-  /** Set once the answer has been seen on a sheet with a label above its experiment. */
-  readonly isLabelled?: true | undefined;
+  /** Once the answer has been seen on a sheet with a label above its experiment: its files that still lack the label. */
+  readonly unlabelledFiles?: readonly string[] | undefined;
 }
+
+type Work = Pick<AnswerVersion, 'file' | 'fingerprints' | 'figures' | 'unlabelledFingerprints'>;
 
 /** What one run leaves for the next, besides the answers. */
 export interface GradingHistory {
@@ -91,7 +93,7 @@ export class MarkRecord {
     shown: readonly string[],
     row: Override | undefined,
     former: readonly (readonly string[])[],
-    work: readonly AnswerVersion[] = [],
+    work: readonly Work[],
   ): readonly string[] {
     const key = formatRowKey(target);
     const entry = this.findEntry(target);
@@ -109,14 +111,17 @@ export class MarkRecord {
       ...(upgrade?.from === from && !isCovered(shown, marked) ? upgrade.to : []),
     ];
     const dependencies = shown.filter(isDependencyFingerprint);
-    const isLabelled = entry?.isLabelled ?? (work.some((one) => one.unlabelledFingerprints) || undefined);
+    const labelled = work.filter((one) => one.unlabelledFingerprints).map(({ file }) => file);
+    const hasNewLabel = labelled.some((file) => entry?.unlabelledFiles?.includes(file) ?? true);
+    const unlabelledFiles = hasNewLabel
+      ? work.map(({ file }) => file).filter((file) => !labelled.includes(file))
+      : entry?.unlabelledFiles;
     // Only when the label arrives, since what the student later adds below it no longer belongs to the answer above.
-    const isRegrouped = isLabelled && !entry?.isLabelled && !isCovered(shown, marked);
+    const isRegrouped = hasNewLabel && !isCovered(shown, marked);
     if (isRegrouped && coversUnlabelled(listSeen(entry?.firstDependencies), work))
       upgrade = { from, to: [...omitFigures(shown), ...dependencies] };
-    const firstDependencies =
-      entry?.firstDependencies ?? (dependencies.length > 0 ? dependencies : undefined);
-    this.current.set(key, { shown, typed, upgrade, firstDependencies, isLabelled });
+    const firstDependencies = entry?.firstDependencies ?? findMarkedDependencies(listSeen(), work);
+    this.current.set(key, { shown, typed, upgrade, firstDependencies, unlabelledFiles });
     return listSeen(firstDependencies);
   }
 
@@ -181,8 +186,15 @@ function formatRecord(
   return `{"worksheetTimes":[${times}\n],\n${rest}\n`;
 }
 
+/** Finds the dependencies of the versions that a mark covers. Those of a correction say nothing about what was marked. */
+function findMarkedDependencies(marked: readonly string[], work: readonly Work[]): string[] | undefined {
+  const figures = listFigures(work.filter(({ fingerprints }) => isCovered(fingerprints, marked)));
+  const dependencies = figures.flatMap(({ shown }) => shown.filter(isDependencyFingerprint));
+  return dependencies.length === 0 || hasChangedFigure(figures, marked) ? undefined : dependencies;
+}
+
 /** Whether a mark is for this work as it was before an update put the label above a sheet's experiment. */
-function coversUnlabelled(marked: readonly string[], work: readonly AnswerVersion[]): boolean {
+function coversUnlabelled(marked: readonly string[], work: readonly Work[]): boolean {
   const lists = work.map((one) => one.unlabelledFingerprints ?? one.fingerprints);
   const dependencies = lists.map((list) => ({ shown: list.filter(isDependencyFingerprint), edited: [] }));
   return isCovered(lists.flat(), marked) && !hasChangedFigure(dependencies, marked);
@@ -205,6 +217,7 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
     isRecord(entry) &&
     Array.isArray(entry.shown) &&
     Array.isArray(entry.firstDependencies ?? []) &&
+    Array.isArray(entry.unlabelledFiles ?? []) &&
     (entry.typed === undefined || (isRecord(entry.typed) && Array.isArray(entry.typed.marked)));
   const isTime = (one: unknown): boolean =>
     isRecord(one) &&

@@ -80,9 +80,15 @@ export function hasNewFigure(versions: readonly Figures[], answerId: readonly st
 }
 
 function parseDependencies(fingerprint: string) {
-  const [source, used, above] = fingerprint.slice(1).split('-');
+  const [source = '', used = '', above = ''] = fingerprint.slice(1).split('-');
   return { source, used, above };
 }
+
+/** Lists the dependencies of the answers themselves. Those of a figure come and go with its output. */
+export const listAnswerDependencies = (versions: readonly Figures[]) =>
+  versions
+    .flatMap(({ shown }) => shown.filter(isDependencyFingerprint).map(parseDependencies))
+    .filter(({ source }) => source === '');
 
 /** Gives a mark from a release up to 1.8.0 the `recorded` dependencies of its answer and of the figures that it covers. */
 export function addDependencies(answerId: readonly string[], recorded: readonly string[]): readonly string[] {

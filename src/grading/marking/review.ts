@@ -71,7 +71,7 @@ export interface Review {
   readonly earlier?: Mark;
   /** The file with the version that `earlier` was for, unless that has been replaced or removed. */
   readonly earlierFile?: string | undefined;
-  /** Whether `mark` has points, and was given with every late version in view. The first version is then its choice. */
+  /** Whether `mark` has points, and was given for a chosen version, with every late one in view. That version is listed first. */
   readonly isChosen?: boolean;
   /** What a new mark would mean for the student, or for each member once a group's grades are collapsed. */
   readonly forecasts?: readonly Forecast[];
@@ -105,7 +105,7 @@ export const listFingerprints = (versions: readonly Pick<AnswerVersion, 'fingerp
   ...new Set(versions.flatMap(({ fingerprints }) => fingerprints)),
 ];
 
-export const listFigures = (versions: readonly AnswerVersion[]): Figures[] =>
+export const listFigures = (versions: readonly Pick<AnswerVersion, 'figures'>[]): Figures[] =>
   versions.flatMap(({ figures }) => figures ?? []);
 
 /** Lists the fingerprints that a new mark for this work records. */
@@ -114,28 +114,48 @@ export const createAnswerId = (versions: readonly AnswerVersion[]): string[] => 
   ...new Set(listFigures(versions).flatMap(({ shown }) => shown)),
 ];
 
+/** Ends the id of a mark for which no version was chosen. It has the form of a fingerprint, so that earlier releases can read it. */
+export const NO_CHOICE = 'a0000000000';
+
 /**
  * Joins the ids of an answer's versions, starting with the one that the teacher chose. Since versions may differ only in their
  * figures, the chosen one ends with its text again: `TEXT FIGURE TEXT OTHER`. An id with only one fingerprint stays as it is.
  */
-export function joinAnswerIds(versions: readonly (readonly string[])[], chosenIndex: number): string[] {
-  const chosen = versions[chosenIndex] ?? [];
+export function joinAnswerIds(
+  versions: readonly (readonly string[])[],
+  chosenIndex: number | undefined,
+): string[] {
+  const chosen = chosenIndex === undefined ? [] : (versions[chosenIndex] ?? []);
   const all = distinct([...chosen, ...versions.flat()]);
-  return all.length > 1 ? [...chosen, ...chosen.slice(0, 1), ...all.slice(chosen.length)] : all;
+  if (all.length <= 1) return all;
+  if (chosenIndex === undefined) return [...all, NO_CHOICE];
+  return [...chosen, ...chosen.slice(0, 1), ...all.slice(chosen.length)];
 }
 
-/** Selects the versions that best match the teacher's choice. An id that is not from `joinAnswerIds` only chooses a text. */
+/** Splits what follows the chosen text. An id that is not from `joinAnswerIds` only chooses a text. */
+function splitChoice([text = '', ...rest]: readonly string[]) {
+  const end = rest.indexOf(text);
+  return end < 0 ? { chosen: [], others: [] } : { chosen: rest.slice(0, end), others: rest.slice(end + 1) };
+}
+
+/** Selects the versions that best match the teacher's choice. Without a choice, these are all whose text was marked. */
 export function selectChosen<Version>(
   versions: readonly Version[],
   getId: (version: Version) => readonly string[],
-  [text, ...rest]: readonly string[] = [],
+  answerId: readonly string[] = [],
 ): Version[] {
-  if (text === undefined) return [];
-  const candidates = versions.filter((one) => getId(one)[0] === text);
-  const end = rest.indexOf(text);
-  if (end < 0) return candidates;
-  const scores = candidates.map((one) => scoreVersion(getId(one), rest.slice(0, end), rest.slice(end + 1)));
+  const texts = answerId.includes(NO_CHOICE) ? answerId : answerId.slice(0, 1);
+  const candidates = versions.filter((one) => texts.includes(getId(one)[0] ?? ''));
+  const { chosen, others } = splitChoice(answerId);
+  const scores = candidates.map((one) => scoreVersion(getId(one), chosen, others));
   return candidates.filter((_, i) => scores[i] === Math.max(...scores));
+}
+
+/** Whether a version from `selectChosen` is the chosen one itself, and not merely the most similar of those that are left. */
+export function isExactChoice(id: readonly string[], answerId: readonly string[]): boolean {
+  const { chosen, others } = splitChoice(answerId);
+  // Each difference costs a whole point, and a cleared figure much less.
+  return scoreVersion(id, chosen, others) > chosen.length - 1;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Finds the student's cells on which a cell depends, according to the grader's dependency graph. */
 import { Script } from 'node:vm';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
+import { assumeEffects, type Statement } from '../../syntax/statement-effects.js';
 import { compileCell } from '../runner/compile-cell.node.js';
 import { DependencyGraph } from '../runner/dependency-graph.js';
 import { type CodeFingerprints, fingerprint, normalizeSource } from './fingerprint.node.js';
@@ -47,6 +48,12 @@ export function traceUsedCode(
   return { listUsed, fingerprintUsed };
 }
 
+/** A cell with a syntax error never runs, but a marker gives points for what it was meant to do. */
+function listStatements(source: string): readonly Statement[] {
+  const { statements, failure } = compileCell(source);
+  return failure ? [assumeEffects(source)] : statements;
+}
+
 /** Returns undefined if the notebook exceeds a limit. */
 function findUsed(
   cells: readonly FileCell[],
@@ -57,8 +64,7 @@ function findUsed(
   const sources = cells.map(({ isCode, source, id }) => (isCode && id !== 'quorumlab-checks' ? source : ''));
   if (sources.reduce((sum, { length }) => sum + length, 0) > MAX_CHARACTERS) return undefined;
   function run(): Map<FileCell, FileCell[]> {
-    const statements = sources.map((source) => compileCell(source).statements);
-    const graph = new DependencyGraph(statements, MAX_STEPS);
+    const graph = new DependencyGraph(sources.map(listStatements), MAX_STEPS);
     const trace = (at: number): FileCell[] => {
       // An import says nothing about an answer, and often stands in the cell of another one.
       const indexes = [...graph.findDependencies(graph.cells[at] ?? [], at)].flatMap(({ kind, cell }) =>

@@ -114,6 +114,36 @@ test('the worth on a card is what the next grading gives, for each version and e
   }
 });
 
+describe('a mark for which no version was chosen', () => {
+  test.each(['saved', 'typed', 'confirmed'])(
+    'gets the smallest penalty once there is a deadline, if it was %s',
+    async (how) => {
+      const { write, handIn, writeRows, grade } = setUp();
+      const settings = (due: object): string =>
+        JSON.stringify({ timeZone: 'UTC', due, late: { lostPerDay: 0.1 } });
+      write('course.json', '{}');
+      handIn('ada/a', 0, answer('First.'));
+      writeRows('ada,hw,E.2,1,,,');
+      await grade();
+      handIn('ada/b', 2, answer('Second.'));
+      const { items, warnings, readCard } = await grade();
+      expect(readCard('ada', 'E.2')).not.toContain('The points are for');
+      const ids: Record<string, string | undefined> = {
+        saved: joinAnswerIds(items[0]!.versions, undefined).join(' '),
+        typed: '',
+        confirmed: /adding '(.*?)'/.exec(warnings.join())?.[1],
+      };
+      writeRows(`ada,hw,E.2,4,,,${ids[how]}`);
+      await grade();
+      write('course.json', settings({ hw: '2020-01-10 12:00' }));
+      const after = await grade();
+      expect(after.grades.find(({ id }) => id === 'E.2')).toMatchObject({ points: 4, late: 0 });
+      expect(after.readCard('ada', 'E.2')).toContain('The points are for');
+      expect(after.items[0]?.filedVersion).toBeUndefined();
+    },
+  );
+});
+
 describe('a card', () => {
   test('compares a third version with the late one that was marked', async () => {
     const { handIn, mark, grade } = setUp();

@@ -204,7 +204,7 @@ test('a manually entered `days late` value causes a warning after a resubmission
   const { warnings, grades } = await grade();
   expect(grades[0]?.points).toBe(1.8);
   expect(warnings).toEqual([expect.stringContaining('have changed since you set its days late to 1')]);
-  const [, id] = /with '(\w+)'/.exec(warnings.join()) ?? [];
+  const [, id] = /with '(.*?)'/.exec(warnings.join()) ?? [];
   write('overrides.csv', `student,notebook,days late,answer id\nada,hw,1,${id}\n`);
   expect((await grade()).warnings).toEqual([]);
 });

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createAssignmentSheet } from '../../../src/grading/assignment-sheet.js';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { isDependencyFingerprint } from '../../../src/grading/marking/marked-figures.js';
+import { createAnswerId, joinAnswerIds } from '../../../src/grading/marking/review.js';
 import { selectAround } from '../../../src/grading/marking/student-work.js';
 import { createStudentCopy } from '../../../src/grading/student-copy.js';
 import { findWrittenAnswers } from '../../../src/grading/written-answers.js';
@@ -41,9 +43,9 @@ describe('the marks on sheets of 1.8.0', () => {
   const STUDENTS = ['ada', 'bob', 'cyd', 'dee'];
   const stored = readPackedFile<string>('83156bf6', 'marked-sheets.json.gz');
 
-  function setUp() {
+  function setUp(files = stored) {
     const today = NAMES.map((name) => [`today/${name}.ipynb`, readChapter(`${name}.ipynb`)]);
-    const folder = createFolder({ ...stored, ...Object.fromEntries(today) });
+    const folder = createFolder({ ...files, ...Object.fromEntries(today) });
     async function run(command: string): Promise<void> {
       const { code, stderr } = await called(command.split(' '), folder);
       expect(code, stderr).toBe(0);
@@ -73,7 +75,7 @@ describe('the marks on sheets of 1.8.0', () => {
       expect(notebook.cells.map(({ id }: Cell) => id)).toContain('sheet-experiment');
       writeFileSync(path, JSON.stringify({ ...notebook, cells: notebook.cells.flatMap(change) }));
     }
-    return { listOpen, replaceSource, updateCopies, editSheet };
+    return { folder, run, listOpen, replaceSource, updateCopies, editSheet };
   }
 
   test('hold unchanged, under a new source, and after an update', async () => {
@@ -84,6 +86,56 @@ describe('the marks on sheets of 1.8.0', () => {
     await updateCopies();
     expect(await listOpen()).toEqual([]);
   });
+
+  test.each([
+    ['together', [['a', 'b']]],
+    ['one after the other', [['b'], ['a']]],
+  ])(
+    'keep their version and penalty if the answer is below its placeholder, and the versions are updated %s',
+    async (_, updates) => {
+      const name = `${NAMES[0]}.ipynb`;
+      const first: Notebook = JSON.parse(stored[`submitted/cyd/${name}`]!);
+      const cells = first.cells.map((cell) =>
+        cell.id === 'added-11' ? { ...cell, source: `${getSource(cell)} Corrected.` } : cell,
+      );
+      const { folder, run, replaceSource } = setUp({
+        ...Object.fromEntries(
+          Object.entries(stored).filter(([path]) => !/submitted\/|overrides|results/.test(path)),
+        ),
+        'course.json': JSON.stringify({
+          due: { [NAMES[0]!]: '2020-01-01 12:00 UTC' },
+          late: { lostPerDay: 0.25 },
+        }),
+        [`submitted/cyd/a/${name}`]: JSON.stringify(first),
+        'submitted/cyd/a/timestamp.txt': '2020-01-01 09:00 UTC',
+        [`submitted/cyd/b/${name}`]: JSON.stringify({ ...first, cells }),
+        'submitted/cyd/b/timestamp.txt': '2020-01-03 09:00 UTC',
+      });
+      async function grade() {
+        const { grades, recordAnswers } = await gradeClass(join(folder, 'submitted'), { grader });
+        await recordAnswers(expect.fail);
+        return grades.find(({ id }) => id === 'classify-properties')!;
+      }
+      // The ids of 1.8.0 have no dependencies.
+      const ids = (await grade()).review!.versions.map((one) =>
+        createAnswerId([one]).filter((part) => !isDependencyFingerprint(part)),
+      );
+      writeFileSync(
+        join(folder, 'overrides.csv'),
+        `student,assignment,points,answer id\ncyd,classify-properties,1,${joinAnswerIds(ids, 1).join(' ')}\n`,
+      );
+      await replaceSource();
+      await run('course release new --to release');
+      for (const versions of updates) {
+        for (const version of versions) await run(`update release --to submitted/cyd/${version}`);
+        expect(await grade()).toMatchObject({ points: 0.5, file: `cyd/b/${name}` });
+      }
+      const updated: Notebook = JSON.parse(readFileSync(join(folder, 'submitted/cyd/a', name), 'utf8'));
+      expect(updated.cells.map(({ id }) => id).join(' ')).toContain(
+        'classify-answer added-11 sheet-experiment often-loss',
+      );
+    },
+  );
 
   test('hold if the update comes before the first grading, and a corrected experiment then reopens only its own', async () => {
     const { listOpen, replaceSource, updateCopies, editSheet } = setUp();

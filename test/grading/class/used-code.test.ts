@@ -19,6 +19,7 @@ const RECORD = 'overrides.marked.json';
 const HEADER = 'student,assignment,points,answer id\n';
 const LIST = 'const list = [];';
 const CHECK = 'check.bothAttack(() => list);';
+const DEADLINE = '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }';
 const loop = (value: number): string => `for (const one of [1, 2]) list.push(${value});`;
 
 function setUp(files: Files) {
@@ -58,6 +59,22 @@ describe('a new mark for a checked answer', () => {
     await mark('4.1');
     expect(await listPoints('4.1')).toEqual([1]);
     write(ADA, notebook([...cells.slice(0, -1), cells.at(-1)!.replace(/1(?=[)\];])(?!, 2)/, '7'), CHECK]));
+    expect(await listPoints('4.1')).toEqual(['open']);
+  });
+
+  test.each([
+    ['the answer', (value: number) => [loop(value), `${CHECK}\nconst = (;`]],
+    [
+      'a helper',
+      (value: number) => [loop(value), 'const mine = () => list.length +;', 'check.bothAttack(mine);'],
+    ],
+    ['the loop', (value: number) => [`${loop(value)} }`, CHECK]],
+  ])('reopens if a loop changes, although %s has a syntax error', async (_, create) => {
+    const { write, mark, listPoints } = setUp({ [ADA]: notebook([LIST, ...create(1)]) });
+    await mark('4.1');
+    write(ADA, notebook([LIST, 'const other = (;', ...create(1)]));
+    expect(await listPoints('4.1')).toEqual([1]);
+    write(ADA, notebook([LIST, ...create(7)]));
     expect(await listPoints('4.1')).toEqual(['open']);
   });
 
@@ -111,8 +128,8 @@ describe('a new mark for a checked answer', () => {
   });
 
   test('gets the penalty of the chosen version, if versions differ only in a loop', async () => {
-    const { write, mark, listPoints } = setUp({
-      'course.json': '{ "timeZone": "UTC", "due": { "hw": "2020-01-01" }, "late": { "lostPerDay": 0.5 } }',
+    const { write, mark, grade, listPoints } = setUp({
+      'course.json': DEADLINE,
       'submitted/ada/timestamp.txt': '2020-01-01 09:00 UTC',
       'submitted/ada/again/timestamp.txt': '2020-01-02 09:00 UTC',
       [ADA]: notebook([LIST, loop(1), CHECK]),
@@ -124,6 +141,14 @@ describe('a new mark for a checked answer', () => {
     expect(await listPoints('4.1')).toEqual([1]);
     await mark('4.1', 'saved', 1);
     expect(await listPoints('4.1')).toEqual([0.5]);
+
+    // Once the chosen version is replaced, the one that was on time must not pass for it.
+    write(AGAIN, notebook([LIST, loop(3), CHECK]));
+    const { review } = (await grade()).grades[0]!;
+    expect(review).toMatchObject({ earlierFile: undefined, forecasts: [{ earlier: { points: 0.5 } }] });
+    write(AGAIN, notebook([LIST, loop(2), CHECK]));
+    write(ADA, notebook([LIST, loop(3), CHECK]));
+    expect((await grade()).grades[0]?.review?.earlierFile).toBe('ada/again/hw.ipynb');
   });
 });
 
@@ -194,7 +219,41 @@ describe('a mark of 1.8.0, saved or typed,', () => {
     for (const path of Object.keys(editLoops(''))) write(path, files[path]!);
     expect(await listPoints()).toEqual(MARKS);
   });
+
+  test('holds again if a correction had replaced the file at the first grading, and the file is put back', async () => {
+    const { write, listPoints } = setUp(stored);
+    write(ADA, stored[ADA]!.replace('It rises.', 'It falls.').replace('list.length', 'list.length + 1'));
+    expect(await listPoints()).toEqual(['open', 'open', 1, 3]);
+    write(ADA, stored[ADA]!);
+    expect(await listPoints()).toEqual(MARKS);
+    write(ADA, editLoops(loop(2))[ADA]!);
+    expect(await listPoints()).toEqual(['open', 'open', 1, 3]);
+  });
 });
+
+test.each(['typed', 'confirmed in 1.8.0'])(
+  'a late file that changes only a loop is reported, with days late %s',
+  async (how) => {
+    const { write, grade } = setUp({
+      'course.json': DEADLINE,
+      'submitted/ada/timestamp.txt': '2020-01-02 09:00 UTC',
+      [SOURCE]: notebook([LIST, CHECK]),
+      [ADA]: notebook([LIST, loop(1), CHECK]),
+    });
+    const waive = (id = ''): void =>
+      write('overrides.csv', `student,notebook,days late,answer id\nada,hw,0,${id}\n`);
+    waive(how === 'typed' ? '' : 'ac7d6e580ec');
+    expect((await grade()).warnings).toEqual([]);
+    write(AGAIN, notebook([LIST, loop(1), 'const other = [];', CHECK]));
+    expect((await grade()).warnings).toEqual([]);
+    write(AGAIN, notebook([LIST, loop(2), CHECK]));
+    const versions = expect.stringContaining('1 student handed in several versions');
+    const { warnings } = await grade();
+    expect(warnings).toEqual([expect.stringContaining('have changed since you set its days late'), versions]);
+    waive(/confirm it with '(.*?)'/.exec(warnings.join())?.[1]);
+    expect((await grade()).warnings).toEqual([versions]);
+  },
+);
 
 describe('a notebook that is too large to analyze', () => {
   const nested = `${'('.repeat(20_000)}1${')'.repeat(20_000)};`;

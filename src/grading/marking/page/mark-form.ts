@@ -153,7 +153,7 @@ export class MarkForm {
     const draft: Draft = {
       amount: this.amount.value,
       comment: this.comment?.value ?? '',
-      answerId: joinAnswerIds(versions, this.chosen ?? 0),
+      answerId: joinAnswerIds(versions, this.chosen),
       isChosen: this.chosen !== undefined,
       filed,
       state: 'edited',
