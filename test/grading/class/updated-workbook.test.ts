@@ -221,7 +221,9 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
       })) {
         for (const id of [MOVED, 'oralVotes']) {
           expect(whole.list(student, id)).toMatchObject([{ student, notebook }]);
-          expect([...first.list(student, id), ...second.list(student, id)]).toEqual(whole.list(student, id));
+          // A review has functions, which are new in each run.
+          const parts = [...first.list(student, id), ...second.list(student, id)];
+          expect(JSON.stringify(parts, null, 1)).toBe(JSON.stringify(whole.list(student, id), null, 1));
         }
       }
     },
