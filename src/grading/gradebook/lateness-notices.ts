@@ -76,6 +76,7 @@ export class LatenessNotices {
     list(
       new Set(this.remembered.values()),
       `These files keep the time with which they were first graded, as they should after a resubmission. It is remembered in ${recordPath}`,
+      10,
     );
     list(
       this.listDisputed(attempts),

@@ -63,8 +63,11 @@ export class WorksheetTimes {
     const entries =
       file.origin?.platform === 'Moodle' ? this.byFolder.get(file.parts[file.level] ?? '') : undefined;
     if (entries === undefined) return undefined;
-    const time = this.readTime(entries.find(({ checksum }) => checksum === this.getChecksum(file))?.time);
-    return time === undefined ? null : new Date(time);
+    // A group's folder has the same name every week, so its file may have the times of several. Only the latest is safe.
+    const times = entries
+      .filter(({ checksum }) => checksum === this.getChecksum(file))
+      .flatMap(({ time }) => this.readTime(time) ?? []);
+    return times.length === 0 ? null : new Date(Math.max(...times));
   }
 
   /** Compares two times, which may be in different languages. */

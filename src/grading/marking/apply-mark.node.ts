@@ -92,6 +92,10 @@ export function applyMark(
     ? assessMarked(counted, mark.points, context)
     : assessUnmarked(attempts, mark.points, kept, context);
   const hasChoice = row?.answerId !== undefined && !row.answerId.includes(NO_CHOICE);
+  if (isMarked && row?.answerId?.includes(NO_CHOICE) && differInLateness(listed))
+    warn(
+      `You marked the answer of ${row.student} to ${formatAssignment(grade)} in ${grade.notebook} before its versions differed in lateness, so ${listed[0]?.file} counts. Choose the version on the class page.`,
+    );
   const review: Review = {
     ...own,
     versions: listed,

@@ -140,6 +140,7 @@ describe('a mark for which no version was chosen', () => {
       expect(after.grades.find(({ id }) => id === 'E.2')).toMatchObject({ points: 4, late: 0 });
       expect(after.readCard('ada', 'E.2')).toContain('The points are for');
       expect(after.items[0]?.filedVersion).toBeUndefined();
+      expect(/so ada\/a\/hw.ipynb counts/.test(after.warnings.join())).toBe(how !== 'typed');
     },
   );
 });

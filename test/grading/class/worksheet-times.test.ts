@@ -209,6 +209,20 @@ test('an unchanged late file in a second download of the class keeps its grade',
   expect(told).not.toContain('first graded');
 });
 
+test("a group's late file stays open without a worksheet, although another week's has given it an earlier time", async () => {
+  const { write, locate, formatWorksheet, download, grade } = setUp({
+    ...ANN,
+    group: { id: 7, name: 'Red' },
+  });
+  download('week 1', generals, ON_TIME);
+  write({ [`${locate('week 2')}/b.ipynb`]: paxos });
+  await grade({ notebooks: ['generals'] });
+  write({ 'worksheet.csv': formatWorksheet({ id: 21, submitted: morning(19) }) });
+  expect((await grade({ notebooks: ['paxos'] })).points).toEqual([1.6]);
+  write({ 'course.json': formatSettings({ students: undefined }) });
+  expect((await grade({ notebooks: ['paxos'] })).points).toEqual(['open']);
+});
+
 test('a late notebook keeps its grade when only the photo beside it is replaced', async () => {
   const { write, locate, download, grade } = setUp();
   download('first', solved, LATE);
