@@ -18,7 +18,7 @@ export interface Timing {
 }
 
 const [file, clone] = process.argv.slice(2) as [string, string];
-const library = await import(pathToFileURL(join(clone, 'dist', 'index.js')).href);
+const quorumlab = await import(pathToFileURL(join(clone, 'dist', 'index.js')).href);
 const only = new RegExp(process.env.ONLY ?? '');
 
 /** Returns code that calls the check of a cell with a right answer. */
@@ -33,11 +33,11 @@ function writeAnswer(check: string, cell: Cell): string {
 
 function timeCheck(check: string, code: string): Timing {
   let answer: unknown[] = [];
-  const scope = { ...library, check: { [check]: (...given: unknown[]) => (answer = given) } };
+  const scope = { ...quorumlab, check: { [check]: (...given: unknown[]) => (answer = given) } };
   const body = stripTypeScriptTypes(code).replace(/^import [^;]*;/gm, '');
   new Function(...Object.keys(scope), `{${body}\n}`)(...Object.values(scope));
   const before = process.cpuUsage();
-  const { verdict, points, message, details } = library.check[check](...answer);
+  const { verdict, points, message, details } = quorumlab.check[check](...answer);
   const { user, system } = process.cpuUsage(before);
   const feedback = { verdict, points, message, details };
   return { check, seconds: (user + system) / 1e6, feedback };

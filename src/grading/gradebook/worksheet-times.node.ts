@@ -9,7 +9,7 @@ import type { MoodleAssignment, Participant } from '../submissions/moodle-assign
 /** An entry of `worksheetTimes` in the record of marks. A teacher may edit its `time`. */
 export interface WorksheetTime {
   readonly student: string;
-  /** The path at which the file was first seen. It is only for the teacher, who may move the download. */
+  /** The path at which the file was first seen. It may have moved since, but Moodle's folder keeps its name. */
   readonly file: string;
   /** The worksheet's own text, so that a corrected time zone also applies to it. */
   readonly time: string;
@@ -77,13 +77,14 @@ export class WorksheetTimes {
 
   /** Whether the row's time is later than that of every file, so that it is for an upload without a new one. */
   isAheadOfFiles(participant: Participant): boolean {
-    return (this.readTime(participant.row.submitted) ?? 0) > this.findLatest(participant.row.id);
+    const times = this.listEntries(participant).map(({ time }) => this.readTime(time) ?? 0);
+    return (this.readTime(participant.row.submitted) ?? 0) > Math.max(0, ...times);
   }
 
   /** Whether a notebook of an upload before `time` was graded, and is no longer among the files. */
   hasLostVersion(participant: Participant, time: string): boolean {
     const present = new Set(listWork(participant).map((file) => this.getChecksum(file)));
-    return [...(this.entries.get(participant.row.id)?.values() ?? [])].some(
+    return this.listEntries(participant).some(
       (entry) =>
         isNotebookName(entry.file) &&
         !present.has(entry.checksum) &&
@@ -110,11 +111,8 @@ export class WorksheetTimes {
     return this.entries.get(row.id)?.get(this.getChecksum(file));
   }
 
-  private findLatest(id: string): number {
-    return Math.max(
-      0,
-      ...[...(this.entries.get(id)?.values() ?? [])].map(({ time }) => this.readTime(time) ?? 0),
-    );
+  private listEntries({ row }: Participant): WorksheetTime[] {
+    return [...(this.entries.get(row.id)?.values() ?? [])];
   }
 
   private add(entry: WorksheetTime): void {
