@@ -14,7 +14,14 @@ import { renderImage } from '../../src/notebook/display-run.js';
 import { folder as committed, notebooks, root } from '../notebooks/load-notebooks.js';
 import { floodMin } from '../support/round-protocols.js';
 import { type Lab, openDocument, startLab } from './jupyterlab-fixture.js';
-import { downloadSvg } from './notebook-helpers.js';
+import {
+  cellAt as codeCellAt,
+  downloadSvg,
+  outputs,
+  run as runCell,
+  start,
+  writeNotebook,
+} from './notebook-helpers.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
 const PROSE_SIZE = 16;
@@ -57,6 +64,68 @@ const measure = (element: Locator) =>
 const measurePane = () => measure(page.locator('.jp-Notebook:visible'));
 const execute = (command: string, options: object) =>
   page.evaluate(`jupyterapp.commands.execute('${command}', ${JSON.stringify(options)}).then(() => {})`);
+
+describe('long printed text', () => {
+  const boxAt = (index: number) => outputs(page, index).first();
+  const readScroll = (box: Locator) =>
+    box.evaluate((one) => ({
+      above: one.scrollTop,
+      below: Math.round(one.scrollHeight - one.scrollTop - one.clientHeight),
+    }));
+  /** Lets the first cell print its next lines. */
+  const release = (step: number) => writeFileSync(join(folder, `step-${step}`), '');
+
+  beforeAll(async () => {
+    const cells = [
+      `import { existsSync } from 'node:fs';
+for (const step of [1, 2, 3]) {
+  while (!existsSync(\`${JSON.stringify(folder).slice(1, -1)}/step-\${step}\`)) await new Promise((resume) => setTimeout(resume, 20));
+  for (let line = 1; line <= 100; line++) console.log('step', step, 'line', line);
+}`,
+      'Object.fromEntries(Array.from({ length: 100 }, (_, i) => [i, i]))',
+      "console.log('short')",
+    ];
+    await lab.open(writeNotebook(folder, 'long.ipynb', cells), { kernel: 'shared' });
+  });
+
+  test("scrolls in a box that follows a running cell's newest lines, until the keyboard scrolls it up", async () => {
+    const box = boxAt(0);
+    await start(page, 0);
+    for (const step of [1, 2]) {
+      release(step);
+      await box.getByText(`step ${step} line 100`).waitFor();
+      await expect
+        .poll(() => readScroll(box))
+        .toEqual({ above: expect.toSatisfy((top) => top > 0), below: 0 });
+    }
+    expect((await measure(box)).height).toBeLessThan((await measurePane()).height);
+
+    await codeCellAt(page, 0).locator('.cm-content').press('Escape');
+    const hasFocus = () => box.evaluate((one) => one === document.activeElement);
+    for (let presses = 0; presses < 20 && !(await hasFocus()); presses++) await page.keyboard.press('Tab');
+    expect(await hasFocus()).toBe(true);
+    await page.keyboard.press('Home');
+    await expect.poll(async () => (await readScroll(box)).above).toBe(0);
+    release(3);
+    await box.getByText('step 3 line 100').waitFor();
+    expect((await readScroll(box)).above).toBe(0);
+    await page.keyboard.press('ArrowDown');
+    await expect.poll(async () => (await readScroll(box)).above).toBeGreaterThan(0);
+    expect(await page.evaluate('jupyterapp.shell.currentWidget.content.activeCellIndex')).toBe(0);
+  });
+
+  test('shows the beginning of a long value, and adds no stop for Tab to a short output', async () => {
+    for (const index of [1, 2]) await runCell(page, index);
+    await expect
+      .poll(() => readScroll(boxAt(1)))
+      .toEqual({ above: 0, below: expect.toSatisfy((rest) => rest > 0) });
+    await boxAt(2).getByText('short').waitFor();
+    expect(await Promise.all([1, 2].map((index) => boxAt(index).getAttribute('tabindex')))).toEqual([
+      '0',
+      null,
+    ]);
+  });
+});
 
 describe('in a notebook with figures and captions', () => {
   const cellAt = (index: number) => page.locator('.jp-Cell').nth(index);
