@@ -1,5 +1,5 @@
 /** The interface between the kernel and cell code. Only types are imported, so the kernel works without the library. */
-import type { MimeBundle } from '../../src/jupyter/kernel-contract.js';
+import type { KernelBridge, MimeBundle } from '../../src/jupyter/kernel-contract.js';
 
 export type {
   CellPlan,
@@ -24,6 +24,10 @@ export function getDisplayMethod(value: unknown): (() => MimeBundle | Promise<Mi
   const show = (value as { readonly [displaySymbol]?: unknown })[displaySymbol];
   return typeof show === 'function' ? () => show.call(value) as MimeBundle : undefined;
 }
+
+/** Returns what the library displays in place of `value`, if that is one of its values without a display method. */
+export const findSummary = (bridge: KernelBridge, value: unknown): object | undefined =>
+  getDisplayMethod(value) ? undefined : bridge.summarize?.(value);
 
 function callDisplayMethod(value: unknown, key: string): unknown {
   const show = (value as Record<symbol, unknown> | null | undefined)?.[Symbol.for(key)];

@@ -41,6 +41,8 @@ test('on unmodified tslab, outputs appear in order in their own cells, and an ou
     "challenge('lone attack')",
     "show('temporary'); clearOutput();",
     "show(Promise.reject(new Error('no luck')))",
+    'show(paxos);\nshow(paxos());\nrun(paxos({ nodes: 3 }))',
+    "for (let i = 0; i < 11; i++) show(run(paxos({ nodes: 1 })));\n({ ...paxos(), note: 'mine' })",
   ];
   const cells = sources.map((source, i) => ({
     cell_type: 'code',
@@ -66,6 +68,16 @@ test('on unmodified tslab, outputs appear in order in their own cells, and an ou
   expect(read(2, 'text/html')).toEqual([expect.stringContaining('✗'), expect.stringContaining('✓ right')]);
   expect(read(3, 'text/html')).toEqual([expect.stringContaining('data-ql-saved')]);
   expect(read(4)).toEqual(['']);
+  expect(read(6)).toEqual(
+    [/^The protocol paxos/, /^A system/, /^A run of paxos.*\nNext/s, /^Space-time diagram/].map((text) =>
+      expect.stringMatching(text),
+    ),
+  );
+  expect(executed[7]?.outputs.filter(({ data }) => data?.[PLOT])).toHaveLength(10);
+  expect(read(7)?.slice(-2)).toEqual([
+    expect.stringContaining('only 10 diagrams'),
+    expect.stringContaining('mine'),
+  ]);
 });
 
 /** Interrupts a loop on tslab, which runs on the given Node, and prints the status of the next cell. */

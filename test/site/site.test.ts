@@ -203,6 +203,31 @@ describe('in a notebook on the site', () => {
     ]);
   });
 
+  test('a protocol, a system and a result show a summary, and a cell draws ten runs unasked', async () => {
+    const shown = await runCode(
+      page,
+      `import { paxosRound, run, sample, show, solve, sweep } from 'quorumlab';
+      const three = paxosRound({ nodes: 3 });
+      for (const value of [paxosRound, three, sample(three), solve(three), sweep(paxosRound, { loss: [0.1] })]) show(value);
+      run(three)`,
+    );
+    const beginnings = [
+      'The protocol',
+      'A system',
+      'A sample',
+      'The exact solution',
+      'Message loss',
+      'A run',
+    ];
+    expect(shown).toEqual([
+      ...beginnings.map((text) => expect.stringMatching(new RegExp(`^${text}.*\\nNext`, 's'))),
+      expect.stringMatching(/^Space-time diagram/),
+    ]);
+    const loop = await runCode(page, 'for (let seed = 0; seed < 11; seed++) show(run(three, { seed }));');
+    expect(loop.filter((text) => text.startsWith('Space-time diagram'))).toHaveLength(10);
+    expect(loop.at(-1)).toContain('only 10 diagrams');
+  });
+
   test('an infinite loop can be interrupted, and the variables are kept', async () => {
     await runCode(page, 'let rounds = 0; const kept = 42;');
     const loop = "for (;;) try { for (;;) if (++rounds === 1) console.log('looping'); } catch {}";

@@ -1,5 +1,6 @@
 import { escapeMarkup, unescapeMarkup } from '../../figures/core/format-text.js';
 import { replaceMathText } from '../../jupyter/html-bundle.js';
+import { omitNextCall } from '../../jupyter/next-call.js';
 import { joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
 import { describeVerdict, renderMessage } from '../../notebook/display-feedback.js';
 import type { Fields } from '../../util/argument-checks.js';
@@ -97,8 +98,8 @@ export const renderCells = (cells: readonly ShownCell[]): string =>
 
 function renderBundle(bundle: Fields): string {
   const type = ['image/svg+xml', 'image/png', 'image/jpeg', 'image/gif'].find((one) => one in bundle);
-  const data = joinLines(bundle[type ?? 'text/plain']);
-  if (type === undefined) return `<pre class="output">${escapeMarkup(data)}</pre>`;
+  if (type === undefined) return `<pre class="output">${escapeMarkup(omitNextCall(bundle))}</pre>`;
+  const data = joinLines(bundle[type]);
   // An SVG in an img element cannot run scripts or load anything.
   const url = data.includes('<')
     ? `data:${type},${encodeURIComponent(data.replace(/\p{Surrogate}/gu, ''))}`

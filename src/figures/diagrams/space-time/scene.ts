@@ -48,7 +48,7 @@ import {
 import { type SnapshotView, viewSnapshots } from './snapshots.js';
 
 /** More events and messages than this are unreadable, and would block a browser for minutes. */
-const MAX_DRAWN = 20_000;
+export const MAX_DRAWN = 20_000;
 const MAX_NOTED_EVENTS = 1_000;
 
 /** In characters. If steep arrows have a longer label, all show only their type. */

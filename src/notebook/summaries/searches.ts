@@ -1,0 +1,73 @@
+/* The summaries of a search's verdicts, and of the rows of `tolerance`. */
+import type { ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
+import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
+import { nameProperty } from '../../engines/question/criterion.js';
+import { listTableNames } from '../../figures/diagrams/round-table/round-table.js';
+import {
+  describeDoubts,
+  describeEffort,
+  describeSearched,
+  describeSize,
+  nameResult,
+  summarizeDoubts,
+} from '../../figures/narration/format-tolerance.js';
+import { tellAttack } from '../../figures/narration/tell-attack.js';
+import { groupBy } from '../../util/collections.js';
+import { searchesByVerdict } from '../../util/result-display.js';
+import { formatSearch, selectDrawn } from '../format-search.js';
+import { nameSystem } from './protocols.js';
+import { formatWarning, type Summary } from './summary.js';
+
+/** A verdict alone does not say what was searched, so it is told as its search is. Undefined if that is not known. */
+export function summarizeVerdicts(verdicts: readonly FuzzVerdict[], isList: boolean): Summary | undefined {
+  const searches = [...groupBy(verdicts, (verdict) => searchesByVerdict.get(verdict))];
+  const lines = searches.map(([search, properties]) =>
+    search
+      ? formatSearch(search.kind, { ...search.result, properties }, search.context)
+      : tellAttacks(properties),
+  );
+  if (lines.includes(undefined)) return undefined;
+  const drawn = selectDrawn(verdicts);
+  const path = isList ? `[${Math.max(verdicts.indexOf(drawn as FuzzVerdict), 0)}]` : '';
+  return {
+    lines: [lines.join('\n\n'), isList && drawn !== undefined && `\nThe run for ${drawn.name}:`],
+    caveats: verdicts.map(({ doubt }) => formatWarning(doubt)),
+    ...(drawn?.run && { drawn: { run: drawn.run, code: `x${path}.run!` } }),
+    next: drawn
+      ? `\`explain(x${path}.run!)\` tells the run step by step.`
+      : `\`x${path}.verdict\` is the verdict as a string. To allow more, give the search \`faults\`, as in \`{ faults: { lose: 1 } }\`.`,
+  };
+}
+
+/** The attack in a row of `tolerance` speaks for itself. */
+function tellAttacks(verdicts: readonly FuzzVerdict[]): string | undefined {
+  if (!verdicts.every(({ run, times }) => run && times)) return undefined;
+  return verdicts
+    .map((one) => tellAttack(one, one.run ? listTableNames(one.run) : undefined).join('\n'))
+    .join('\n\n');
+}
+
+export function summarizeToleranceRow(row: ToleranceRow): Summary {
+  const { attack, property, run } = row;
+  const rows = [{ ...row, protocol: '' }];
+  const doubts = row.caveats || row.withoutTraitors ? summarizeDoubts(row) : '';
+  return {
+    lines: [
+      `The tolerance of ${nameSystem(row.system, {})} with ${describeSize(row)}: ${nameResult(row)}.`,
+      property !== null && `The attack violates ${nameProperty(property)}.`,
+    ],
+    caveats: [
+      ...describeSearched(rows),
+      ...describeEffort(rows),
+      ...describeDoubts(rows),
+      doubts !== '' && `Note: ${doubts}.`,
+      formatWarning(attack?.doubt),
+      attack?.cause !== undefined && !row.warning?.includes(attack.cause) && attack.cause,
+      formatWarning(row.warning),
+    ],
+    ...(run && { drawn: { run, code: 'x.run!' } }),
+    next: attack
+      ? '`attackIn([x])` tells the attack, and `attackIn([x]).play()` lets you change it.'
+      : '`toleranceTable([x])` makes a table that you can save.',
+  };
+}
