@@ -55,17 +55,21 @@ export function planDiagram(run: Run, subject: string): DiagramPlan {
 
 /** Names a call that draws the beginning of a run. */
 function namePart({ events, messages }: Run, subject: string): string {
-  const excess = Math.min(
+  const countUntil = (to: number): number =>
+    events.filter(({ time }) => time <= to).length + messages.filter(({ sent }) => sent <= to).length;
+  const isSlow = (to: number): boolean => countUntil(to) > LIMITS.events + LIMITS.messages;
+  // A part is legible if it has about half of what the limits allow.
+  const crowded = Math.min(
     events[LIMITS.events / 2]?.time ?? Infinity,
     messages[LIMITS.messages / 2]?.sent ?? Infinity,
   );
-  // The first moment cannot be divided, however much happens in it.
-  const second = events.find(({ time }) => time > 0)?.time ?? 1;
-  const to = Number((events.findLast(({ time }) => time < excess)?.time || second / 2).toPrecision(2));
-  const size =
-    events.filter(({ time }) => time <= to).length + messages.filter(({ sent }) => sent <= to).length;
-  if (size > MAX_DRAWN) return 'Too much happens at once to draw even a part, so run a smaller system.';
-  return `\`spaceTime(${subject}, { from: 0, to: ${to} })\` draws a part of it${size > 2 * (LIMITS.events + LIMITS.messages) ? ', slowly' : ''}.`;
+  const firstStep = events.find(({ time }) => time > 0)?.time ?? 1;
+  const end = Math.max(events.findLast(({ time }) => time < crowded)?.time ?? 0, firstStep);
+  // What is sent at time 0 crosses every part, so none can have less.
+  const to = Number((isSlow(end) ? firstStep / 2 : end).toPrecision(3));
+  if (countUntil(to) > MAX_DRAWN)
+    return 'Too much happens at once to draw even a part, so run a smaller system.';
+  return `\`spaceTime(${subject}, { from: 0, to: ${to} })\` draws a part of it${isSlow(to) ? ', slowly' : ''}.`;
 }
 
 /** The figure is marked, so that a report can warn if it takes a caption that was meant for another. */
