@@ -72,6 +72,9 @@ export function runtimeError(thrown: unknown): CellError {
   }
 }
 
+/** The compiler accepts `new` before any function, because missing types are allowed. */
+const WITHOUT_NEW = 'Only a class needs `new`. Call a function without it.';
+
 const readMessage = (error: Error): string => hideScopeName(String(error.message ?? ''));
 
 function formatTraceback(error: Error, seen: Set<unknown>): string[] {
@@ -80,6 +83,7 @@ function formatTraceback(error: Error, seen: Set<unknown>): string[] {
   const lines = [
     message ? `${red(String(error.name || 'Error'))}: ${message}` : red(String(error.name || 'Error')),
     ...adviseOnMissingMethod(message).map((advice) => `  ${advice}`),
+    ...(message.endsWith(' is not a constructor') ? [`  ${WITHOUT_NEW}`] : []),
     ...formatFrames(error),
   ];
   for (const inner of (error as Partial<AggregateError>).errors ?? []) lines.push(...nested('One of', inner));
