@@ -396,6 +396,20 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     expect(await explain('const quorum = () => 3;')).toContain('`isEnough` still uses the `quorum` of Cell');
   });
 
+  test('an error about the library names a call that works, as in the Node kernel', async () => {
+    const explain = (code: string): Promise<string> =>
+      page.evaluate(`jupyterapp.shell.currentWidget.sessionContext.session.kernel
+        .requestExecute({ code: ${JSON.stringify(code)} }).done.then(({ content }) => JSON.stringify(content))`);
+    const mainCall = "table(rows).save('x.csv')";
+    await expect.poll(() => explain('help')).toContain(mainCall);
+    await runCode(page, "import { compare, paxos } from 'quorumlab';");
+    expect(await explain('compare(paxos)')).toMatch(/This call works:.*compare\(paxos, /);
+    expect(await explain('paxos().run()')).toContain('Write run(paxos())');
+    for (const code of ["import { plot } from 'quorumlab';", 'compare(paxos, { loss: 0 }).plot()', 'plot?']) {
+      expect(await explain(code)).toContain(mainCall);
+    }
+  });
+
   test('a cell gets the lines above that it needs, as in JupyterLab, and an answer opens on one click', async () => {
     const sources = [
       "import { challenge, range, type Run } from 'quorumlab';\nconst steps = range(1, 2, 1);\nconsole.log('above');",

@@ -21,6 +21,7 @@ export const KERNEL_STAND_INS = {
   'kernel/src/compiler/hover.ts': 'web/src/stand-ins/kernel/compiler-stubs.ts',
   'kernel/src/modules/complete-import-path.ts': 'web/src/stand-ins/kernel/compiler-stubs.ts',
   'kernel/src/diagnostics/suggest-imports.ts': 'web/src/stand-ins/kernel/compiler-stubs.ts',
+  'kernel/src/diagnostics/library/main-calls.ts': 'web/src/stand-ins/kernel/compiler-stubs.ts',
   // The library.
   'src/figures/saving/save.node.ts': 'web/src/stand-ins/library/save-figure.node.ts',
   'src/engines/explore/workers/parallel-search.ts': 'web/src/stand-ins/library/single-thread-search.ts',

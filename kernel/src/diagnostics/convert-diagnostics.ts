@@ -7,6 +7,7 @@ import { suggestSpelling, type Ts } from '../compiler/typescript-api.js';
 import { relativeLabel } from '../modules/resolve-local-file.js';
 import { ADVICE } from './habits/find-habits.js';
 import { breakAdvice } from './habits/habit.js';
+import { LibraryAdvisor } from './library/library-advisor.js';
 import { mergeUnknownNames } from './merge-unknown-names.js';
 import { suggestOlderForm } from './newer-typescript-hints.js';
 import type { Position } from './source-map.js';
@@ -24,6 +25,8 @@ const REDECLARED = 'This type was redeclared after the value was created. Rerun 
 
 export interface DiagnosticContext {
   readonly ts: typeof Ts;
+  /** The program in which the diagnostics were found. */
+  readonly program: Ts.Program | undefined;
   readonly cwd: string;
   /** Returns how many generated lines precede the source of a file. */
   prefixOf(fileName: string): number;
@@ -39,8 +42,9 @@ export function convertDiagnostics(
   context: DiagnosticContext,
 ): CellDiagnostic[] {
   const converted: (CellDiagnostic & { readonly details: string[] })[] = [];
+  const advisor = context.program && new LibraryAdvisor(context.ts, context.program);
   for (const diagnostic of diagnostics) {
-    const current = convertDiagnostic(diagnostic, context);
+    const current = convertDiagnostic(diagnostic, context, advisor);
     if (!current) continue;
     const last = converted.at(-1);
     if (last && last.file === current.file && isSamePosition(last.start, current.start)) {
@@ -69,6 +73,7 @@ export function formatWarnings(warnings: readonly Ts.Diagnostic[], context: Diag
 function convertDiagnostic(
   diagnostic: Ts.Diagnostic,
   context: DiagnosticContext,
+  advisor?: LibraryAdvisor,
 ): CellDiagnostic | undefined {
   const { file, start = 0, length = 0 } = diagnostic;
   // Diagnostics without a file concern our compiler options.
@@ -80,10 +85,13 @@ function convertDiagnostic(
   };
   const found = { start: place(start), end: place(start + length) };
   const chain = flattenMessages(diagnostic.messageText);
-  const [message = '', ...details] = chain.map(restoreNames);
-  if (chain.some(mentionsSuperseded)) details.push(REDECLARED);
+  const [message = '', ...reasons] = chain.map(restoreNames);
   const olderForm = suggestOlderForm(diagnostic, chain.join(' '));
-  details.push(...(olderForm.length > 0 ? olderForm : adviseOnUndefined(chain.join(' '))));
+  const remedies = [
+    ...(chain.some(mentionsSuperseded) ? [REDECLARED] : []),
+    ...(olderForm.length > 0 ? olderForm : adviseOnUndefined(chain.join(' '))),
+  ];
+  const details = [...reasons, ...remedies];
   const hints: HintContext = {
     isCell: isCellFile(file.fileName),
     importer: (specifier) => ({
@@ -95,11 +103,14 @@ function convertDiagnostic(
     importsOf: (name) => suggestImports(context.ts, name),
     declaring: context.declaring,
   };
-  const text =
-    diagnostic.code === ADVICE
-      ? { message, details: [...details, ...suggestOtherMeaning(message, hints)], isAdvice: true }
-      : (adviseOnReadonly(context.ts, diagnostic, message, details) ??
-        adviseOnDiagnostic(diagnostic.code, message, hints) ?? { message, details });
+  const isAdvice = diagnostic.code === ADVICE;
+  const general = isAdvice
+    ? { message, details: [...details, ...suggestOtherMeaning(message, hints)] }
+    : (adviseOnReadonly(context.ts, diagnostic, message, details) ??
+      adviseOnDiagnostic(diagnostic.code, message, hints) ?? { message, details });
+  const advice = advisor ? advisor.advise(diagnostic, general, remedies.length > 0) : general;
+  if (!advice) return undefined;
+  const text = { ...advice, ...(isAdvice && { isAdvice }) };
   if (isCellFile(file.fileName)) return { ...text, ...found };
   const code = file.text.split('\n').slice(prefix).join('\n');
   return { ...text, ...found, file: relativeLabel(file.fileName, context.cwd), code };

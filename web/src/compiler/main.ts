@@ -1,5 +1,6 @@
 /** The compiler's worker. It type-checks cells for the kernel, and answers the page's completion and help requests. */
 import { expose } from 'comlink';
+import { listMainCalls } from '../../../kernel/src/diagnostics/library/main-calls.js';
 import { check, complete, inspect, outline } from './type-check-cells.js';
 
 type Content = Record<string, unknown>;
@@ -13,6 +14,7 @@ const handlers: Readonly<Record<string, (code: string, cursor: number) => Conten
   check: (code) => ({ ...check(code, false) }),
   check_late: (code) => ({ ...check(code, true) }),
   outline: (code) => ({ ...outline(code) }),
+  main_calls: () => ({ lines: listMainCalls() }),
   complete_request(code, cursor) {
     const { start, end, candidates } = complete(code, toUtf16Offset(code, cursor));
     const cursor_start = toCodePointOffset(code, start);

@@ -37,7 +37,7 @@ const WORDS = /[\p{ID_Start}$_][\p{ID_Continue}$]*/gu;
 /** Cells may assign to other cells' variables, which the compiler sees as imports or read-only. */
 const ALLOWED = new Set([2539, 2540, 2632]);
 
-const CONTEXT: DiagnosticContext = {
+const CONTEXT: Omit<DiagnosticContext, 'program'> = {
   ts: tslab.ts,
   cwd: '/',
   prefixOf: () => 1,
@@ -60,12 +60,13 @@ export function check(code: string, hasRun: boolean): Verdict {
   const errors = found.filter((one) => !ALLOWED.has(one.code) && !isImplicitAny(one, options));
   const program = service.getProgram() as ts.Program;
   const review = reviewFiles(tslab.ts, program, [program.getSourceFile(file) as ts.SourceFile], errors);
-  const diagnostics = convertDiagnostics(review.errors, CONTEXT);
+  const context = { ...CONTEXT, program };
+  const diagnostics = convertDiagnostics(review.errors, context);
   if (diagnostics.length === 0 || hasRun) {
     count += 1;
     for (const name of names) modules.set(name, file.replace(/\.ts$/, ''));
   }
-  const warnings = formatWarnings(review.warnings, CONTEXT);
+  const warnings = formatWarnings(review.warnings, context);
   return { ename: syntax.length > 0 ? 'SyntaxError' : 'TypeScriptError', diagnostics, warnings };
 }
 

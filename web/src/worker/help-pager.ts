@@ -1,6 +1,6 @@
 /** Implements `name?` by asking the compiler's worker. */
 import { parseHelpQuery } from '../../../kernel/src/magics/help-query.js';
-import { inspectName } from './type-check-client.js';
+import { inspectName, requestMainCalls } from './type-check-client.js';
 
 type Content = Record<string, unknown>;
 
@@ -9,7 +9,10 @@ export async function answerHelpRequest(code: unknown): Promise<Content | undefi
   const name = parseHelpQuery(String(code));
   if (name === undefined) return undefined;
   const data = (await inspectName(name)) ?? {
-    'text/plain': `No help found for ${name}. Check the spelling, or run the cell that declares it.`,
+    'text/plain': [
+      `No help found for ${name}. Check the spelling, or run the cell that declares it.`,
+      ...(await requestMainCalls()),
+    ].join('\n'),
   };
   const payload = [{ source: 'page', data, start: 0 }];
   return { status: 'ok', execution_count: null, payload, user_expressions: {} };

@@ -72,9 +72,19 @@ export function requestOutline(code: string, use: (outline: CellOutline) => void
 
 /** Returns the help for a name, importing it from the library if necessary. */
 export async function inspectName(name: string): Promise<Record<string, unknown> | undefined> {
-  for (const code of [name, `import { ${name} } from 'quorumlab'; ${name}`]) {
+  const inspect = async (code: string): Promise<Record<string, unknown> | undefined> => {
     const reply = await compiler?.ask('inspect_request', { code, cursor_pos: code.length });
-    if (reply?.found) return reply.data as Record<string, unknown>;
-  }
-  return undefined;
+    return reply?.found ? (reply.data as Record<string, unknown>) : undefined;
+  };
+  const declared = await inspect(name);
+  if (declared) return declared;
+  const imported = await inspect(`import { ${name} } from 'quorumlab'; ${name}`);
+  // This is all that the compiler says about a name that the library does not export.
+  return imported?.['text/plain'] === `import ${name}` ? undefined : imported;
+}
+
+/** Returns the lines that list the library's main calls, or none before the compiler has loaded. */
+export async function requestMainCalls(): Promise<readonly string[]> {
+  const reply = await compiler?.ask('main_calls', {});
+  return (reply?.lines as readonly string[] | undefined) ?? [];
 }

@@ -6,6 +6,7 @@ export const checkCompleteness = unavailable;
 export const completionAt = unavailable;
 export const completeImport = unavailable;
 export const hoverAt = unavailable;
+export const listMainCalls = unavailable;
 export const suggestImports = unavailable;
 
 export const loadTslab = () => ({ onDisplay: () => {} });
