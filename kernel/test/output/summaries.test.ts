@@ -65,6 +65,8 @@ test.each([
   ['rates.filter(() => true)', 0],
   ['solve(paxosRound({ nodes: 3 }))', 0],
   ['solve(paxosRound({ nodes: 3 })).outcomes.success', 0],
+  ['[short(), short()]', 0],
+  ['{ tries: 3, found: short() }', 0],
   ['verdicts', 1],
   ['verdicts[1]', 0],
   ['sizes[0]', 0],
@@ -77,7 +79,7 @@ test.each([
 
   const calls = [...html.matchAll(/<code>(.*?)<\/code>/g)]
     .map(([, call]) => call.replaceAll('&gt;', '>'))
-    .filter((call) => /^(x\b|\w+\()./.test(call));
+    .filter((call) => /^(x\b|\w+\()./.test(call) && !call.includes('…'));
   expect(calls).not.toEqual([]);
   const statements = calls.map(
     (call) => `void (await ${call.replace('role: x', 'role: x, inputs: [0, 1, 1]')});`,

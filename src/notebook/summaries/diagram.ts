@@ -40,7 +40,7 @@ export function planDiagram(run: Run, subject: string): DiagramPlan {
   const countDrawn = (): number => drawnByCell.get(cell) ?? 0;
   if (countDrawn() >= MAX_DIAGRAMS_PER_CELL) {
     return {
-      note: `The run is not drawn, because a cell draws only ${MAX_DIAGRAMS_PER_CELL} diagrams unasked.`,
+      note: `The run is not drawn, because a cell draws only ${MAX_DIAGRAMS_PER_CELL} diagrams automatically.`,
       next: `\`show(${call})\` draws it.`,
     };
   }

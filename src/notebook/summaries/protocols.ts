@@ -4,17 +4,13 @@ import { getUnprovenPoint } from '../../engines/results/unproven-results.js';
 import { listSettings } from '../../engines/simulate/result-provenance.js';
 import type { Experiment } from '../../experiments/define-experiment.js';
 import { experiments } from '../../experiments/registry.js';
-import { formatHeading, formatQuantity } from '../../figures/core/format-text.js';
+import { formatQuantity } from '../../figures/core/format-text.js';
 import { describeNested } from '../../figures/narration/describe-value.js';
 import { findRoundProtocol } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
 import type { Parameters, System } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import type { Summary } from './summary.js';
-
-/** Names a system with its settings, as in `paxos: nodes 5, loss 0.2`. */
-export const nameSystem = (name: string, parameters: Parameters, notes: string[] = []): string =>
-  formatHeading({ name: name === 'system' ? 'your system' : name, parameters }, notes);
+import { nameSystem, type Summary } from './summary.js';
 
 export function summarizeExperiment(protocol: Experiment): Summary {
   const { experiment, about, parameters } = protocol;
@@ -47,10 +43,16 @@ export function summarizeSystem(system: System): Summary {
   const [outcomes, measures] = [Object.keys(system.outcomes), Object.keys(system.measures)];
   const unproven = getUnprovenPoint(system);
   const listsInputs = nodes <= MAX_LISTED_INPUTS && inputs.some((input) => input !== null);
+  const settings: Parameters = { nodes, ...listSettings(system) };
+  // The parameters do not tell everything about a changed copy of a system.
+  const conditions = Object.entries(listSettings({ ...system, parameters: {} })).filter(
+    ([key, value]) => value !== (settings[key] ?? 0),
+  );
   const run = '`run(x)` runs it once, and';
   return {
     lines: [
-      `A system that is ready to run. ${nameSystem(name, { nodes, ...listSettings(system) })}`,
+      `A system that is ready to run. ${nameSystem(name, settings)}`,
+      conditions.length > 0 && `Network and faults: ${conditions.map((one) => one.join(' ')).join(', ')}`,
       listsInputs && `Inputs: ${inputs.map(describeNested).join(', ')}`,
       outcomes.length > 0 && `Outcomes: ${outcomes.join(', ')}`,
       measures.length > 0 && `Measures: ${measures.join(', ')}`,

@@ -15,8 +15,7 @@ import { tellAttack } from '../../figures/narration/tell-attack.js';
 import { groupBy } from '../../util/collections.js';
 import { searchesByVerdict } from '../../util/result-display.js';
 import { formatSearch, selectDrawn } from '../format-search.js';
-import { nameSystem } from './protocols.js';
-import { formatWarning, type Summary } from './summary.js';
+import { formatWarning, nameSystem, type Summary } from './summary.js';
 
 /** A verdict alone does not say what was searched, so it is told as its search is. Undefined if that is not known. */
 export function summarizeVerdicts(verdicts: readonly FuzzVerdict[], isList: boolean): Summary | undefined {
@@ -35,7 +34,7 @@ export function summarizeVerdicts(verdicts: readonly FuzzVerdict[], isList: bool
     ...(drawn?.run && { drawn: { run: drawn.run, code: `x${path}.run!` } }),
     next: drawn
       ? `\`explain(x${path}.run!)\` tells the run step by step.`
-      : `\`x${path}.verdict\` is the verdict as a string. To allow more, give the search \`faults\`, as in \`{ faults: { lose: 1 } }\`.`,
+      : `\`x${path}.verdict\` is the verdict as a string. To cover more, repeat \`explore(…)\` or \`fuzz(…)\` with more \`faults\`.`,
   };
 }
 
@@ -50,7 +49,8 @@ function tellAttacks(verdicts: readonly FuzzVerdict[]): string | undefined {
 export function summarizeToleranceRow(row: ToleranceRow): Summary {
   const { attack, property, run } = row;
   const rows = [{ ...row, protocol: '' }];
-  const doubts = row.caveats || row.withoutTraitors ? summarizeDoubts(row) : '';
+  // A warning has the remedies too.
+  const doubts = row.withoutTraitors || row.warning === undefined ? summarizeDoubts(row) : '';
   return {
     lines: [
       `The tolerance of ${nameSystem(row.system, {})} with ${describeSize(row)}: ${nameResult(row)}.`,

@@ -1,10 +1,12 @@
 /* What a cell shows of a value, and its HTML and plain text. */
 import type { Run } from '../../engines/results/run-record.js';
-import { escapeMarkup } from '../../figures/core/format-text.js';
+import { escapeMarkup, formatHeading, truncate } from '../../figures/core/format-text.js';
 import { displaySymbol, type MimeBundle } from '../../jupyter/display.js';
 import { disableMath, enableMath } from '../../jupyter/html-bundle.js';
 import { NEXT_CALL_CLASS, NEXT_CALL_PREFIX } from '../../jupyter/next-call.js';
+import type { Parameters } from '../../model/system.js';
 import { groupBy } from '../../util/collections.js';
+import { quoteString } from '../../util/format-text.js';
 import type { Table } from '../table.js';
 
 /** A line of plain text, or one with a formula in LaTeX between two texts. */
@@ -21,6 +23,21 @@ export interface Summary {
   /** Names the calls that lead on, with code in backticks, in which `x` is the value. */
   readonly next: string;
 }
+
+/** A setting may be a long list, such as that of the messages to lose. */
+const MAX_SETTING_LENGTH = 60;
+
+/** Names a system with its settings, as in `paxos: nodes 5, loss 0.2`. */
+export function nameSystem(name: string, parameters: Parameters): string {
+  const settings = Object.entries(parameters).map(
+    ([key, value]) => `${key} ${truncate(String(value), MAX_SETTING_LENGTH)}`,
+  );
+  return formatHeading({ name: name === 'system' ? 'your system' : name, parameters: {} }, settings);
+}
+
+/** Returns the code that reads a field, such as `.success` or `['all agree']`. */
+export const formatAccess = (field: string): string =>
+  /^[A-Za-z_$][\w$]*$/.test(field) ? `.${field}` : `[${quoteString(field)}]`;
 
 export const formatWarning = (warning: string | undefined): string | false =>
   Boolean(warning) && `Warning: ${warning}`;
