@@ -1,5 +1,5 @@
 /** A cell that works for long in the library shows one progress bar, which leaves no text behind. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Client, type Received } from '../support/kernel-client.js';
 
 let kernel: Client;
@@ -90,4 +90,47 @@ test.each([
 test('a client that runs a notebook unattended gets no bar', async () => {
   const { outputs } = await kernel.run('repeat(() => sample(generals, { trials: 10 })); 7');
   expect(outputs.map(({ type }) => type)).toEqual(['execute_result']);
+});
+
+describe("the bar of an assignment's checks", () => {
+  const SEARCH = 'sample(generals, { trials: 1e13 })';
+
+  /** Runs an assignment whose search does not end, and returns the text of its bars until it is interrupted. */
+  async function watchChecks(definition: string, isEnough: (bars: string[]) => boolean): Promise<string[]> {
+    const id = await kernel.begin(
+      `import { assignment } from 'quorumlab';
+      assignment({ name: 'slow', points: 1, ${definition} })(0);`,
+      ATTENDED,
+    );
+    const readBars = (): string[] =>
+      listBars(kernel.under(id)).map(({ content }) => content.data['text/plain'].trim());
+    await kernel.until(() => isEnough(readBars()));
+    await kernel.ask('interrupt_request', {}, 'control');
+    expect(listKept((await kernel.answer(id)).outputs)).toEqual(['Interrupted']);
+    return readBars();
+  }
+
+  test("counts them, in place of a search's time left, until an interrupt removes it", async () => {
+    const checks = `{ first: () => true, second: () => !!${SEARCH}, third: () => true }`;
+    const bars = await watchChecks(`checks: ${checks}`, ({ length }) => length >= 5);
+    expect(bars.at(-1)).toBe('Check 2 of 3');
+    expect(bars.join()).not.toContain('left');
+  });
+
+  test("shows the time left of an only check's search", async () => {
+    const bars = await watchChecks(`checks: () => !!${SEARCH}`, (bars) => /left|Check/.test(bars.join()));
+    expect(bars.at(-1)).toContain('left');
+  });
+
+  test('counts the same checks as the verdict, names none, and leaves only the result', async () => {
+    const { outputs } = await kernel.run(
+      `import { assignment } from 'quorumlab';
+      const slow = () => (repeat(() => run(generals)), true);
+      assignment({ name: 'slow', points: 1, checks: { open: slow }, hidden: { secret: slow } })(0).message`,
+      ATTENDED,
+    );
+    const bars = listBars(outputs).map(({ content }) => content.data['text/plain'].trim());
+    expect([...new Set(bars)].slice(-2)).toEqual(['Check 1 of 2', 'Check 2 of 2']);
+    expect(listKept(outputs)).toEqual([expect.stringContaining('All 2 checks passed.')]);
+  });
 });
