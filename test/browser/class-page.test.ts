@@ -7,8 +7,11 @@ import { called } from '../cli/run-cli.js';
 import { type Files, notebook } from '../grading/class/support.js';
 import { createCourse, plot, text } from '../grading/class/written-course.js';
 import { PATIENCE } from '../patience.js';
+import { shareGrader } from '../support/shared-grader.js';
 import { downloadOverrides, enterMark, findCard, findPoints, openPage } from './class-page.js';
 import { openBrowser } from './launch-browser.js';
+
+shareGrader();
 
 let browser: Browser;
 beforeAll(async () => {

@@ -7,9 +7,12 @@ import { expect, onTestFinished, test } from 'vitest';
 import { called, root } from '../cli/run-cli.js';
 import { inferAssignment, uploadFeedback, uploadWorksheet } from '../grading/class/moodle-double.js';
 import { PATIENCE } from '../patience.js';
+import { shareGrader } from '../support/shared-grader.js';
 import { folderWith } from '../support/temp-folder.js';
 import { downloadOverrides, enterMark, findCard, findPoints, openPage } from './class-page.js';
 import { openBrowser } from './launch-browser.js';
+
+shareGrader();
 
 interface Notebook {
   cells: { id: string; source: string | string[]; outputs?: unknown[]; execution_count?: number | null }[];

@@ -10,8 +10,11 @@ import { GraderPool } from '../../src/grading/grader-pool.node.js';
 import { ownBit, role, run, spaceTime, system, todo } from '../../src/index.js';
 import { CPU_LIMITS } from '../../src/sandbox/limits.js';
 import { called, root } from '../cli/run-cli.js';
+import { shareGrader, useOwnGraders } from '../support/shared-grader.js';
 import { createFolder, notebook } from './class/support.js';
 import { gradeSources } from './grade-sources.js';
+
+shareGrader();
 
 const HINT = 'A node costs $5 and a rack $10, so $3f<n$ costs <b>$20</b>.';
 
@@ -59,6 +62,7 @@ test.each([
 });
 
 test('a diagram that exceeds the limit on CPU time changes no verdict', async () => {
+  useOwnGraders();
   const pool = new GraderPool({ ...CPU_LIMITS, stallMs: 2_000 });
   onTestFinished(() => pool.end());
   const cells = writeAnswers('drawn', 'Array.prototype.indexOf.call({ length: 2 ** 50 }, 1)');

@@ -6,8 +6,11 @@ import { unzipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { executeNotebook } from '../../../src/cli/notebook-runner.js';
 import { tallyPoints } from '../../../src/notebook/my-points.js';
+import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab, root } from '../run-cli.js';
+
+shareGrader();
 
 /** A cell that starts with `**` is Markdown. */
 const notebook = (...cells: readonly string[]): string =>

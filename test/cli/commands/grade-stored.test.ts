@@ -8,8 +8,11 @@ import { compileSource } from '../../../dist/assignments/problems/generate.js';
 import { loadRoles } from '../../../dist/assignments/problems/problem.js';
 import { createKey, createSheet } from '../../../dist/grading/individual/exam/exam-pages.js';
 import { readPackedFile } from '../../support/releases.js';
+import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called } from '../run-cli.js';
+
+shareGrader();
 
 test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
   'a course from an earlier release (%s), with its overrides and cache, is regraded with the same points',

@@ -7,8 +7,11 @@ import { check } from '../../../src/notebook/check-assignments.js';
 import { uploadFeedback, uploadWorksheet } from '../../grading/class/moodle-double.js';
 import { right } from '../../grading/correct-answers.js';
 import { chooseByTier } from '../../support/release-tier.js';
+import { shareGrader, useOwnGraders } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab } from '../run-cli.js';
+
+shareGrader();
 
 const notebook = (...cells: readonly string[]): string =>
   JSON.stringify({
@@ -318,6 +321,7 @@ test("cached grades are reused until an assignment's points change", async () =>
 });
 
 test('a killed grading run resumes and produces identical output', async () => {
+  useOwnGraders();
   const count = chooseByTier({ ci: 6, release: 12 });
   const students = Object.fromEntries(
     Array.from({ length: count }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),

@@ -5,8 +5,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { formatChange } from '../../../src/grading/gradebook/changed-grades.js';
 import { called } from '../../cli/run-cli.js';
+import { shareGrader } from '../../support/shared-grader.js';
 import { append, createCopy, createEssayCourse, LATER, solve } from './essay-course.js';
 import { grader } from './stand-in.js';
+
+shareGrader();
 
 const ADA = 'submitted/ada/hw.ipynb';
 const SOLVED = { [ADA]: createCopy(solve), 'submitted/ada/timestamp.txt': '2020-01-02 09:00 UTC' };

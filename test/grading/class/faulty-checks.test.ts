@@ -8,7 +8,10 @@ import { type ClassOptions, gradeClass } from '../../../src/grading/gradebook/gr
 import { isFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
 import { called, root } from '../../cli/run-cli.js';
+import { shareGrader } from '../../support/shared-grader.js';
 import { createFolder, type Files, notebook } from './support.js';
+
+shareGrader();
 
 const SOUND = 'checks: (f) => f() > 0, hidden: (f) => f() === 4';
 const FAULTY = "checks: (f) => f() > 0, hidden: (f) => f() === 5 || 'Confidential.'";
