@@ -1,8 +1,4 @@
 /* Peak memory and CPU time of a kernel, from its start until it has saved a figure or run a notebook. */
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
-import { cp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from '../kernel/bench/bench-client.ts';
 import {
@@ -10,12 +6,18 @@ import {
   describeIpykernel,
   describeOurKernel,
 } from '../kernel/bench/compared-kernels.ts';
+import {
+  CELL_LIMIT_MS,
+  type Footprint,
+  readCells,
+  readFootprint,
+  readReadmeCell,
+  withScratchWorkbook,
+} from './kernel-tasks.ts';
 import { median } from './median.ts';
 import { printRow } from './print-row.ts';
 
 const RUNS = Number(process.env.RUNS ?? 3);
-const CELL_LIMIT_MS = 600_000;
-const root = join(import.meta.dirname, '..');
 
 /** The points and trials of the README's cell. NumPy draws the outcomes directly, which is less work than simulating the messages. */
 const PYTHON_FIGURE = `
@@ -36,19 +38,9 @@ plt.ylabel("success rate")
 plt.legend()
 plt.savefig("paxos-loss.svg")`;
 
-interface Footprint {
-  readonly peakMegabytes: number;
-  readonly finalMegabytes: number;
-  readonly cpuSeconds: number;
-}
-
 /** @param python the Python of an environment that has ipykernel and matplotlib */
 export async function benchFootprint(python: string): Promise<void> {
-  const scratch = mkdtempSync(join(tmpdir(), 'quorumlab-footprint-'));
-  try {
-    // The notebooks read ../data, and write files into their own folder.
-    await cp(join(root, 'data'), join(scratch, 'data'), { recursive: true });
-    mkdirSync(join(scratch, 'notebooks'));
+  await withScratchWorkbook(async (scratch) => {
     const ours = describeOurKernel(scratch);
     const ipykernel = describeIpykernel(python, scratch);
     const tasks = [
@@ -74,24 +66,7 @@ export async function benchFootprint(python: string): Promise<void> {
         summarize('cpuSeconds').toFixed(1),
       );
     }
-  } finally {
-    await rm(scratch, { recursive: true, force: true });
-  }
-}
-
-/** The README's first cell that saves a loss curve. */
-function readReadmeCell(): string {
-  const blocks = readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^```ts\r?\n(.*?)^```/gms);
-  const cell = [...blocks].map(([, code = '']) => code).find((code) => /lossCurve\(.*\.save\(/s.test(code));
-  if (cell === undefined) throw new Error('README.md has no cell that saves a loss curve.');
-  return cell;
-}
-
-function readCells(notebook: string): string[] {
-  const { cells } = JSON.parse(readFileSync(join(root, 'notebooks', notebook), 'utf8')) as {
-    cells: { cell_type: string; source: string | string[] }[];
-  };
-  return cells.filter((cell) => cell.cell_type === 'code').map(({ source }) => [source].flat().join(''));
+  });
 }
 
 /** Runs the cells in a new kernel. */
@@ -110,26 +85,4 @@ async function measure(
   } finally {
     await client.close();
   }
-}
-
-/**
- * Reads Linux's accounts of a process, in MB of 2²⁰ bytes. They cover all its threads. Child processes, such as the one
- * that draws a PNG, count towards the CPU time only.
- */
-function readFootprint(pid: number): Footprint {
-  const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-  const readMegabytes = (field: string): number =>
-    Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1]) / 1024;
-  // Fields 14 to 17 in proc_pid_stat(5). The second field is the command in parentheses, which may contain spaces.
-  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  const ticks = stat
-    .slice(stat.lastIndexOf(')') + 2)
-    .split(' ')
-    .slice(11, 15);
-  const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK'], { encoding: 'utf8' }));
-  return {
-    peakMegabytes: readMegabytes('VmHWM'),
-    finalMegabytes: readMegabytes('VmRSS'),
-    cpuSeconds: ticks.reduce((sum, count) => sum + Number(count), 0) / ticksPerSecond,
-  };
 }

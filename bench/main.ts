@@ -8,6 +8,7 @@ import { benchChecks } from './checks.ts';
 import { benchCrashes } from './crashes.ts';
 import { benchDiagrams } from './diagrams.ts';
 import { benchExplore, benchLarge, benchModels, benchUnbounded } from './explore.ts';
+import { benchFirstCell } from './first-cell.ts';
 import { benchFootprint } from './footprint.ts';
 import { benchFuzz } from './fuzz.ts';
 import { benchGrowing } from './growing.ts';
@@ -58,6 +59,11 @@ const onDemand: typeof topics = {
   'two-cores': async () => benchTwoCores(),
   byzantine: async () => benchByzantine(),
   checks: async () => await benchChecks(),
+  'first-cell': async () => {
+    if (process.platform !== 'linux')
+      return console.error('The first-cell benchmark reads /proc, so it needs Linux.');
+    await benchFirstCell();
+  },
   footprint: async () => {
     if (process.platform !== 'linux')
       return console.error('The footprint benchmark reads /proc, so it needs Linux.');
