@@ -73,3 +73,11 @@ export interface FigureParts {
   /** Called by `save` for a size other than the figure's own. */
   readonly relayout?: Relayout;
 }
+
+/** Plotly's traces, with any of the other fields of a figure. */
+export interface FigureInput extends Partial<Omit<FigureParts, 'data' | 'layout'>> {
+  /** Plotly traces, as for `Plotly.newPlot`. */
+  readonly data: readonly object[];
+  /** Plotly layout. */
+  readonly layout?: object | undefined;
+}

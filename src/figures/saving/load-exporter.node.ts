@@ -16,13 +16,17 @@ export interface Exporter {
   png(figure: FigureParts, size: Output): Promise<Uint8Array>;
   pdf(figure: FigureParts, size: Output): Promise<Uint8Array>;
   checkPicture(figure: FigureParts, size: Output): Promise<readonly string[]>;
-  checkLayout(figure: FigureParts): Promise<readonly string[]>;
+  checkLayout(figure: FigureParts, options: { readonly withTraces: boolean }): Promise<readonly string[]>;
   html(
     figure: FigureParts,
     size: Output,
     live: { readonly data: readonly PlotlyPart[]; readonly layout: PlotlyPart; readonly config: PlotlyPart },
   ): Promise<string>;
 }
+
+/** Whether the exporter has refused a plot that only a browser can draw. */
+export const needsBrowser = (error: unknown): error is Error =>
+  (error as NodeJS.ErrnoException | null)?.code === 'ERR_QUORUMLAB_NEEDS_BROWSER';
 
 const NAME = 'quorumlab-export';
 

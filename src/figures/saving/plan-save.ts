@@ -1,6 +1,7 @@
 /** Decides how a figure is laid out and scaled for a file, for Node and the site alike. */
 import { ArgumentError } from '../../util/errors.js';
 import { withoutGuess } from '../charts/student-guess.js';
+import { isCompleted } from '../core/complete-parts.js';
 import type { FigureParts, PlotlyPart, Size } from '../core/figure-types.js';
 import { relayoutFigure } from '../core/redraw.js';
 import { FONT_SIZE, HEIGHT, WIDTH } from '../core/theme.js';
@@ -54,7 +55,14 @@ export function planSave(given: FigureParts, ending: string, options: SaveOption
   }
   if (ending === '.png') checkPixelCount(page ?? { ...sizeOf(figure), unit }, dpi);
   const resolution = dpi === undefined ? {} : { dpi };
-  if (!page) return { figure, output: { ...sizeOf(figure), ...resolution }, warnings: [] };
+  if (!page) {
+    const { width, height } = sizeOf(figure);
+    // A layout that was written for the screen often sets a font that is too small for paper.
+    const isChecked = isCompleted(figure.layout) && (ending === '.pdf' || ending === '.png');
+    const paper: Page = { width: width * MM_PER_PIXEL, height: height * MM_PER_PIXEL, unit: 'mm' };
+    const warnings = isChecked ? checkLegibility(figure, paper) : [];
+    return { figure, output: { width, height, ...resolution }, warnings };
+  }
 
   const fitted = layOutForPage(given, figure, page);
   // A plotly specification cannot be scaled.

@@ -3,6 +3,8 @@ import { readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { Figure } from '../../../src/figures/core/figure.js';
+import { liveBundle } from '../../../src/figures/core/to-plotly.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab, root } from '../run-cli.js';
 
@@ -77,6 +79,28 @@ it('report renders a plot that was saved as Plotly JSON without an image', async
   });
   expect((await called(['report', 'a.ipynb', '--out', 'a.html'], folder)).stderr).toBe('');
   expect(read(folder, 'a.html')).toMatch(/image\/svg\+xml.*Mine\./);
+});
+
+it("report numbers a student's own plots, gives them their captions, and goes on after one that needs a browser", async () => {
+  const plot = (type: string) =>
+    code('', {
+      output_type: 'display_data',
+      data: liveBundle(new Figure({ data: [{ type, z: [[1, 2]] }] })),
+    });
+  const caption = { cell_type: 'markdown', metadata: {}, source: 'Figure 1: Success by loss.' };
+  const folder = folderWith({
+    'a.ipynb': createNotebook([plot('surface'), plot('heatmap'), caption, plot('heatmap')]),
+  });
+  const { code: exitCode, stderr } = await called(['report', 'a.ipynb', '--out', 'a.html'], folder);
+  expect({ exitCode, stderr }).toEqual({
+    exitCode: 0,
+    stderr: expect.stringMatching(/cell 1.*no stored picture/i),
+  });
+  const captions = read(folder, 'a.html').match(/<figcaption>.*?<\/figcaption>/gs) ?? [];
+  expect(captions.map((one) => one.replace(/<[^>]*>/g, ''))).toEqual([
+    expect.stringMatching(/^Figure 1\W+Success by loss\.$/),
+    expect.stringMatching(/^Figure 2\b/),
+  ]);
 });
 
 it('report embeds a linked file only if it is an image inside a permitted folder', async () => {

@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Figure } from '../../../src/figures/core/figure.js';
+import { liveBundle } from '../../../src/figures/core/to-plotly.js';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { renderVersion } from '../../../src/grading/gradebook/html-page.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
@@ -80,6 +82,18 @@ test.each([
     expect(verdicts).toEqual(['not started', 'by hand']);
   },
 );
+
+test("a heat map of Plotly's traces, which the site stores without a picture, is drawn for the card", async () => {
+  const data = liveBundle(
+    new Figure({ data: [{ type: 'heatmap', z: [[1, 2]] }], layout: { title: 'Risk' } }),
+  );
+  const cell = {
+    source: "Plotly.newPlot('plot', traces);",
+    outputs: [{ output_type: 'display_data', data }],
+  };
+  const { card } = await grade(answer(), change(FIGURE, cell));
+  expect(card).toMatch(/<img [^>]*alt="Plot \(heatmap\): Risk"/);
+});
 
 test.each([
   ['above the question of a blank answer', [addBelow('bounded-answer', DRAWN)]],

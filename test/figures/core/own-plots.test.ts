@@ -1,0 +1,165 @@
+/** `new Figure({ data, layout })`, with traces and a layout that were written for plotly. */
+import type { Data, Layout } from 'plotly.js-dist-min';
+import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
+import { Figure, type FigureParts } from '../../../src/figures/core/figure.js';
+import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
+import { plotlySpecification } from '../../../src/figures/core/to-plotly.js';
+import { planSave } from '../../../src/figures/saving/plan-save.js';
+import { compare, lossCurve, twoGenerals } from '../../../src/index.js';
+
+const y = [1, 0.97, 0.74];
+
+test('the title gives the name and the alt text', () => {
+  const figure = new Figure({ data: [{ type: 'bar', y }], layout: { title: 'Paxos <b>&amp;</b> Raft' } });
+  expect(figure).toMatchObject({
+    name: 'paxos-raft',
+    alt: 'Plot (bar): Paxos & Raft',
+    caption: '',
+    rows: [],
+  });
+  expect(new Figure({ data: [{ y }], name: 'mine', caption: 'Seed 1.' })).toMatchObject({
+    name: 'mine',
+    caption: 'Seed 1.',
+  });
+});
+
+test("any title may be a string, but a field of the user's own records stays as it is", () => {
+  const { data, layout } = new Figure({
+    data: [{ y, marker: { colorbar: { title: 'Rate' } }, customdata: [{ title: 'mine' }] }],
+    layout: { title: 'Paxos', yaxis2: { title: 'Time' }, legend: { title: 'Nodes' } },
+  });
+  expect(data).toEqual([
+    { y, marker: { colorbar: { title: { text: 'Rate' } } }, customdata: [{ title: 'mine' }] },
+  ]);
+  expect(layout).toMatchObject({
+    title: { text: 'Paxos' },
+    yaxis2: { title: { text: 'Time' } },
+    legend: { title: { text: 'Nodes' } },
+  });
+});
+
+test('a long title is wrapped, and gets more room', () => {
+  const draw = (title: string) =>
+    new Figure({ data: [{ y }], layout: { title } }).layout as {
+      title: { text: string };
+      margin: { t: number };
+    };
+  const long = 'How the success of one round falls as more of its messages are lost, for five nodes';
+  expect(draw(long).title.text.split('<br>').join(' ')).toBe(long);
+  expect(draw(long).title.text).toContain('<br>');
+  expect(draw(long).margin.t).toBeGreaterThan(draw('Short').margin.t);
+});
+
+test("the user's layout overrides the user's template, and both override the defaults", () => {
+  const template = { layout: { font: { color: 'white', size: 30 }, height: 300, width: 500 } };
+  const { layout } = new Figure({ data: [{ y }], layout: { template, width: 900, font: { size: 20 } } });
+  expect(layout).toMatchObject({ width: 900, height: 300, font: { color: 'white', size: 20 }, template });
+});
+
+test('the default text is legible on paper, and a font for the screen causes a warning', () => {
+  const plan = (layout: object) => planSave(new Figure({ data: [{ y }], layout }), '.pdf', {});
+  expect(plan({}).warnings).toEqual([]);
+  // 640 pixels print as 85 mm, so 12 pixels are 4.52 pt.
+  expect(plan({ font: { size: 12 } }).warnings).toEqual([expect.stringContaining('only 4.5 pt')]);
+});
+
+test('the figure has a copy of its data, in plain arrays', () => {
+  const x = new Float64Array([0, 0.5]);
+  const trace = { x, y: [new Date('2020-01-02T03:04:05Z'), 7n] };
+  const figure = new Figure({ data: [trace] });
+  x[0] = 9;
+  trace.y.pop();
+  expect(figure.data).toEqual([{ x: [0, 0.5], y: ['2020-01-02T03:04:05.000Z', 7] }]);
+});
+
+test('a stored figure is restored as it was drawn', () => {
+  const figure = new Figure({ data: [{ y }], layout: { title: 'Paxos' } });
+  expect(figureFromPlotly(plotlySpecification(figure))).toEqual(figure);
+});
+
+test.each([
+  [{ data: { y } }, /`data` of a figure must be an array/],
+  [{ data: y }, /`data\[0\]` of a figure must be a trace/],
+  [{ data: [{ loss: 0.1, rate: 0.9 }] }, /has no x, y or type.*curve\(rows/],
+  [{ data: [{ y, type: 'line' }] }, /`data\[0\]\.type`.*'line'.*'scatter'/],
+  [{ data: [{ x: y, y: 3 }] }, /`data\[0\]\.y` of a figure must be an array/],
+  [{ data: [{ y: [{ rate: 1, low: 0.9 }] }] }, /`data\[0\]\.y\[0\]`.*fields: rate, low/],
+  [{ data: [{ type: 'heatmap', z: [[1, { rate: 1 }]] }] }, /`data\[0\]\.z\[0\]\[1\]`/],
+  [{ data: [{ y: new Map([[1, 2]]).values() }] }, /`data\[0\]\.y`.*Array\.from/],
+  [{ data: [{ y, text: () => 'a' }] }, /`data\[0\]\.text`.*a function/],
+  [{ data: [{ y }], layout: 'Paxos' }, /`layout` of a figure must be an object/],
+  [{ data: [{ y }], layout: { template: 'plotly_dark' } }, /no named templates/],
+])('%j, which plotly would misread, is refused', (parts, message) => {
+  expect(() => new Figure(parts as never)).toThrow(message);
+});
+
+test('x and y of different lengths cause a warning', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const categories = [
+    ['a', 'a', 'b'],
+    ['1', '2', '1'],
+  ];
+  new Figure({
+    data: [
+      { x: y, y },
+      { x: categories, y },
+      { x: [0, 1], y },
+    ],
+  });
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/`data\[2\]`.* 2 values in x but 3 in y/)]]);
+});
+
+test('a trace that is added to a chart keeps its numbers, whereas `reference` converts fractions to per cent', () => {
+  const rows = compare(twoGenerals, { loss: [0, 0.5] }, { trials: 10 });
+  const chart = lossCurve(rows, { reference: { label: 'Mine', y: (loss) => 1 - loss } });
+  const { data } = new Figure({
+    ...chart,
+    data: [...chart.data, { name: 'Added', x: [0, 50], y: [100, 50] }],
+  });
+  const ends = ['Mine', 'Added'].map((label) => {
+    const trace = data.find(({ name }) => name === label) as { x: number[]; y: number[] };
+    return [trace.x.at(-1), trace.y.at(-1)];
+  });
+  expect(ends).toEqual([
+    [50, 50],
+    [50, 50],
+  ]);
+});
+
+const COMPLETE: FigureParts = {
+  name: 'whole',
+  data: [{ y, type: 'line' }],
+  layout: { title: 'Paxos' },
+  alt: '',
+  caption: '',
+  rows: [],
+};
+
+test('a figure with all its fields is drawn as it is given', () => {
+  const figure = new Figure(COMPLETE);
+  expect(figure.data).toBe(COMPLETE.data);
+  expect(figure.layout).toEqual({ title: 'Paxos' });
+  expect(planSave(figure, '.pdf', {}).warnings).toEqual([]);
+});
+
+test("the calls of earlier releases, and Plotly's own types, compile", () => {
+  expectTypeOf<ConstructorParameters<typeof Figure>>().toEqualTypeOf<[parts: FigureParts]>();
+  class Inherited extends Figure {}
+  class Shouted extends Figure {
+    constructor(...[parts]: ConstructorParameters<typeof Figure>) {
+      super({ ...parts, alt: parts.name.toUpperCase() });
+    }
+  }
+  const create: new (parts: FigureParts) => Figure = Figure;
+  const data: Data[] = [{ y, type: 'box' }];
+  const layout: Partial<Layout> = { title: { text: 'Typed' } };
+  const figures = [
+    new Inherited(COMPLETE),
+    new Shouted(COMPLETE),
+    new create({ ...new Figure(COMPLETE), alt: 'copy' }),
+    new Figure({ ...COMPLETE, relayout: ({ width }) => ({ data: [], layout: { width } }) }),
+    new Inherited({ data, layout }),
+  ];
+  expect(figures.map(({ alt }) => alt)).toEqual(['', 'WHOLE', 'copy', '', 'Plot (box): Typed']);
+});
