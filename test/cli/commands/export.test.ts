@@ -117,6 +117,25 @@ describe('quorumlab export', () => {
     expect(readFileSync(path)).toEqual(before);
   });
 
+  it('writes the other figures and formats if only a browser can draw one, and then fails', async () => {
+    const surface = { data: [{ type: 'surface', z: [[1]] }], layout: { meta: createMetadata('hill') } };
+    const cell = { source: '', outputs: [{ output_type: 'display_data', data: { [PLOTLY]: surface } }] };
+    const path = notebook('surface.ipynb', cell, createCellWithOutput(1, 'line'));
+    const to = join(folder, 'surface');
+    const { code, stderr } = await called([
+      'export',
+      path,
+      '--no-execute',
+      '--to',
+      to,
+      '--formats',
+      'svg,json',
+    ]);
+    expect(readdirSync(to).sort()).toEqual(['hill.json', 'line.json', 'line.svg']);
+    expect(stderr).toMatch(/^Figure 'hill' cannot be rendered without a browser.*\n.*except .*hill\.svg/);
+    expect(code).toBe(1);
+  });
+
   it('lays out charts for --width, and passes each format only the options that apply to it', async () => {
     const cell = `import { Figure } from 'quorumlab';
 const relayout = (size: { width: number; height: number }) =>
