@@ -323,6 +323,33 @@ for (const path of ['sized.svg', 'sized.pdf']) await sized.save(path, { width: '
     expect(box?.slice(1).map(Number)).toEqual([expect.closeTo(4 * 72), expect.closeTo(3 * 72)]);
   });
 
+  test("Plotly.newPlot draws a type of trace that the library's charts do not use, and a Figure saves it", async () => {
+    const notebook = 'jupyterapp.shell.currentWidget.content';
+    const source = `import Plotly from 'plotly.js-dist-min';
+const boxes: Plotly.Data[] = [{ type: 'box', y: [1, 2, 4] }];
+Plotly.newPlot('plot', boxes, { title: 'Times' });`;
+    await page.evaluate(`(async () => {
+      ${notebook}.model.sharedModel.insertCell(0, ${JSON.stringify({ cell_type: 'code', source })});
+      ${notebook}.activeCellIndex = 0;
+      await ${notebook}.scrollToItem(0);
+      await jupyterapp.commands.execute('notebook:run-cell');
+    })()`);
+    const outputs = page.locator('.jp-Cell.jp-mod-active .jp-OutputArea-output');
+    await outputs.locator('.boxlayer path.box').waitFor();
+    expect(await outputs.count()).toBe(1);
+    await page.evaluate(`${notebook}.model.sharedModel.deleteCell(0)`);
+
+    const saving =
+      "(await new (await import('quorumlab')).Figure({ data: boxes }).svg()).includes('boxlayer')";
+    expect(await runCode(page, saving)).toEqual(['true']);
+    expect(await runCode(page, "Plotly.toImage('plot')")).toEqual([
+      expect.stringContaining(".save('plot.png')"),
+    ]);
+    expect(await runCode(page, "import Other from 'plotly.js-dist';\nOther")).toEqual([
+      expect.stringContaining('You do not need it'),
+    ]);
+  });
+
   test('save writes beside the notebook, where readRows and recorded find the files', async () => {
     const printed = await runCode(
       page,

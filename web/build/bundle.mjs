@@ -171,6 +171,7 @@ export async function bundle(folder) {
         worker: 'src/worker/main.ts',
         merge: 'src/site/merge-bundle.ts',
         plotly: 'src/site/plotly-bundle.ts',
+        'plotly-full': 'src/site/full-plotly-bundle.ts',
         pdf: 'src/site/svg-to-pdf.ts',
       },
       loader: { '.ttf': 'file' },

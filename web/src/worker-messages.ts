@@ -1,7 +1,7 @@
 /** The interfaces between the page and the kernel's worker. */
 import type { ProxyMarked, Remote } from 'comlink';
 import type { SavedNotebook } from '../../dist/notebook/saved-notebooks.node.js';
-import type { Output } from '../../export/src/figure-types.js';
+import type { Drawing, Output } from '../../export/src/figure-types.js';
 import type { InterruptChannel } from './stand-ins/kernel/interrupt-polling.js';
 
 type Content = Record<string, unknown>;
@@ -32,7 +32,7 @@ export interface OutgoingMessage {
 
 export interface Picture extends Output {
   readonly format: 'svg' | 'png' | 'pdf';
-  readonly plot: { readonly data: unknown; readonly layout: unknown };
+  readonly plot: Pick<Drawing, 'data' | 'layout'>;
 }
 
 export interface Rendered {

@@ -6,12 +6,11 @@ import { completeSvg } from '../../../scripts/complete-svg.js';
 import { base } from '../page/base-urls.js';
 import type { Picture, Rendered } from '../worker-messages.js';
 import { encodeBase64 } from './base64.js';
+import { loadPlotly } from './load-plotly.js';
 
 export async function draw(picture: Picture): Promise<Rendered> {
   const { format, plot, width, height, page } = picture;
-  const { default: plotly, locateFace } = (await import(
-    new URL('plotly.js', base).href
-  )) as typeof import('./plotly-bundle.js');
+  const { default: plotly, locateFace } = await loadPlotly(plot);
   const plotted = await plotly.toImage(
     { ...plot, config: plotlyConfig },
     { format: 'svg', imageDataOnly: true, width, height },
