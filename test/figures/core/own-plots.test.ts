@@ -23,6 +23,11 @@ test('the title gives the name and the alt text', () => {
   });
 });
 
+test('a title that is longer than a file name may be gives a short name', () => {
+  const { name } = new Figure({ data: [{ y }], layout: { title: 'word '.repeat(100) } });
+  expect(name).toMatch(/^(word-){2,12}\w+$/);
+});
+
 test("any title may be a string, but a field of the user's own records stays as it is", () => {
   const { data, layout } = new Figure({
     data: [{ y, marker: { colorbar: { title: 'Rate' } }, customdata: [{ title: 'mine' }] }],
