@@ -33,5 +33,5 @@ export function* rehearse(): Generator<string | undefined, void, undefined> {
 async function draw(figure: Figure): Promise<void> {
   const exporter = await findExporter();
   await exporter?.svg(figure, sizeOf(figure));
-  await exporter?.checkLayout(figure);
+  await exporter?.checkLayout(figure, { withTraces: false });
 }
