@@ -345,9 +345,10 @@ Plotly.newPlot('plot', boxes, { title: 'Times' });`;
     expect(await runCode(page, "Plotly.toImage('plot')")).toEqual([
       expect.stringContaining(".save('plot.png')"),
     ]);
-    expect(await runCode(page, "import Other from 'plotly.js-dist';\nOther")).toEqual([
-      expect.stringContaining('You do not need it'),
-    ]);
+    // This advice comes from the compiler, which may still be loading.
+    await expect
+      .poll(() => runCode(page, "import Other from 'plotly.js-dist';\nOther"))
+      .toEqual([expect.stringContaining('You do not need it')]);
   });
 
   test('save writes beside the notebook, where readRows and recorded find the files', async () => {

@@ -46,7 +46,9 @@ function parseTrace(path: string, given: unknown): PlotlyPart {
     );
   }
   for (const key of COLUMNS) checkColumn(`${path}.${key}`, trace[key]);
-  if (/^(scatter(gl)?|bar)$/.test(String(type))) warnOfUnpaired(path, x, y);
+  if (/^(scatter(gl)?|bar)$/.test(String(type))) warnOfUnpaired(path, trace, 'x', 'y');
+  if (type === 'pie') warnOfUnpaired(path, trace, 'labels', 'values');
+  if (/^(heatmap|contour|surface)$/.test(String(type))) warnOfTransposed(path, trace);
   return trace;
 }
 
@@ -62,14 +64,29 @@ function checkColumn(path: string, column: unknown): void {
   }
 }
 
-function warnOfUnpaired(path: string, x: unknown, y: unknown): void {
-  if (!Array.isArray(x) || !Array.isArray(y) || x.length === y.length) return;
+function warnOfUnpaired(path: string, trace: PlotlyPart, one: string, other: string): void {
+  const [first, second] = [trace[one], trace[other]];
+  if (!Array.isArray(first) || !Array.isArray(second) || first.length === second.length) return;
   // An axis with two levels of categories has an array for each.
-  if (Array.isArray(x[0]) || Array.isArray(y[0])) return;
+  if (Array.isArray(first[0]) || Array.isArray(second[0])) return;
   console.warn(
-    `Warning: \`${path}\` of a figure has ${x.length} values in x but ${y.length} in y, so plotly leaves out the surplus. Give both the same length.`,
+    `Warning: \`${path}\` of a figure has ${first.length} values in ${one} but ${second.length} in ${other}, so plotly leaves out the surplus. Give both the same length.`,
   );
 }
+
+/** Plotly would take a surplus value of x or y for the edge of a cell, and label the cells wrongly. */
+function warnOfTransposed(path: string, { x, y, z, transpose }: PlotlyPart): void {
+  if (!Array.isArray(x) || !Array.isArray(y) || !Array.isArray(z) || !Array.isArray(z[0]) || transpose)
+    return;
+  if (x.length === y.length || z.length !== x.length || z[0].length !== y.length) return;
+  console.warn(
+    `Warning: \`${path}.z\` of a figure has a row for each value of x, but plotly expects one for each value of y. Swap x and y.`,
+  );
+}
+
+/** Plotly draws a date in local time, whereas JSON would write it in UTC. */
+const formatLocalTime = (date: Date): string | null =>
+  new Date(date.getTime() - 60_000 * date.getTimezoneOffset()).toJSON()?.replace('Z', '') ?? null;
 
 const copyPart = (path: string, part: unknown, expected: string): PlotlyPart =>
   copyValue(path, checkRecord(`${path} of a figure`, part, expected), false) as PlotlyPart;
@@ -79,7 +96,7 @@ function copyValue(path: string, value: unknown, isRecord: boolean): unknown {
   if (typeof value !== 'function' && (typeof value !== 'object' || value === null)) return value;
   if (Array.isArray(value) || ArrayBuffer.isView(value))
     return Array.from(value as unknown[], (item, i) => copyValue(`${path}[${i}]`, item, isRecord));
-  if (value instanceof Date) return value.toJSON();
+  if (value instanceof Date) return formatLocalTime(value);
   if (typeof value === 'function' || Symbol.iterator in value || value instanceof Promise) {
     const hint =
       Symbol.iterator in value ? 'Make an array of it with Array.from.' : 'Pass its result instead.';

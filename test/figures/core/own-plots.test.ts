@@ -70,11 +70,11 @@ test('the default text is legible on paper, and a font for the screen causes a w
 
 test('the figure has a copy of its data, in plain arrays', () => {
   const x = new Float64Array([0, 0.5]);
-  const trace = { x, y: [new Date('2020-01-02T03:04:05Z'), 7n] };
+  const trace = { x, y: [new Date('2020-01-02T03:04:05'), 7n] };
   const figure = new Figure({ data: [trace] });
   x[0] = 9;
   trace.y.pop();
-  expect(figure.data).toEqual([{ x: [0, 0.5], y: ['2020-01-02T03:04:05.000Z', 7] }]);
+  expect(figure.data).toEqual([{ x: [0, 0.5], y: ['2020-01-02T03:04:05.000', 7] }]);
 });
 
 test('a stored figure is restored as it was drawn', () => {
@@ -96,6 +96,31 @@ test.each([
   [{ data: [{ y }], layout: { template: 'plotly_dark' } }, /no named templates/],
 ])('%j, which plotly would misread, is refused', (parts, message) => {
   expect(() => new Figure(parts as never)).toThrow(message);
+});
+
+test('a date keeps its local time, as in plotly', () => {
+  vi.spyOn(Date.prototype, 'getTimezoneOffset').mockReturnValueOnce(-60);
+  const { data } = new Figure({ data: [{ x: [new Date('2024-01-01T00:00+01:00')], y: [1] }] });
+  vi.restoreAllMocks();
+  expect(data[0]?.x).toEqual(['2024-01-01T00:00:00.000']);
+});
+
+test('a title that the user has placed is not moved', () => {
+  const title = { text: 'Paxos', yref: 'paper', automargin: true };
+  expect(new Figure({ data: [{ y }], layout: { title } }).layout.title).not.toHaveProperty('pad');
+});
+
+test.each([
+  [{ type: 'pie', labels: ['a', 'b', 'c'], values: [1, 2] }, ['3 values in labels but 2 in values']],
+  [{ type: 'heatmap', x: [1, 2], y: [1], z: [[1], [2]] }, ['Swap x and y']],
+  [{ type: 'heatmap', x: [1, 2], y: [1], z: [[1, 2]] }, []],
+  [{ type: 'heatmap', x: [0, 1, 2], y: [0, 1], z: [[1, 2]] }, []],
+])('the lengths in %j cause the warnings %j', (trace, warnings) => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  new Figure({ data: [trace] });
+  const printed = warn.mock.calls.flat();
+  warn.mockRestore();
+  expect(printed).toEqual(warnings.map((text) => expect.stringContaining(text)));
 });
 
 test('x and y of different lengths cause a warning', () => {
