@@ -1,4 +1,4 @@
-/* The workbook's cells, and Linux's accounts of the kernel that runs them. */
+/* The workbook's cells, and Linux's statistics of the kernel that runs them. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
@@ -44,7 +44,7 @@ export interface Footprint {
 let ticksPerSecond: number | undefined;
 
 /**
- * Reads Linux's accounts of a process, in MB of 2²⁰ bytes. They cover all its threads. Child processes, such as the one
+ * Reads Linux's statistics of a process, in MB of 2²⁰ bytes. They cover all its threads. Child processes, such as the one
  * that draws a PNG, count towards the CPU time only.
  */
 export function readFootprint(pid: number): Footprint {

@@ -73,7 +73,7 @@ export function runtimeError(thrown: unknown): CellError {
 }
 
 /** The compiler accepts `new` before any function, because missing types are allowed. */
-const WITHOUT_NEW = 'Only a class needs `new`. Call a function without it.';
+const WITHOUT_NEW = 'Only a class takes `new`. If this is a function, call it without `new`.';
 
 const readMessage = (error: Error): string => hideScopeName(String(error.message ?? ''));
 

@@ -86,6 +86,7 @@ describe('after the first cells', () => {
     ['[0, 0.1].map(() => run(paxos))', 'run'],
     ['paxos(5, 0.2)', 'paxos'],
     ['paxos(5)', 'paxos'],
+    ['run(paxos(), { loss: 0.2 })', 'run'],
     ['paxos({ nodes: [3, 5] })', 'paxos'],
     ['sample(paxos({ nodes: 5, loss: 0.2 }), 1000)', 'sample'],
     ['compare(paxos)', 'compare'],
@@ -117,7 +118,8 @@ describe('after the first cells', () => {
     ["q.guessed('half', 0.5)", /'string' is not .*\n +Or, for another form of the call: .*'number' is not/],
     ['visualize(rates)', 'run `help`'],
     ['rates.success', 'rates.map((item) => item.success)'],
-    ['new paxos({ nodes: 3 })', 'Call a function without it'],
+    ['new paxos({ nodes: 3 })', 'call it without `new`'],
+    ['function build(nodes: number) { return paxos({ nodes }); } run(build)', 'pass its result: build(…)'],
   ])('%s is told: %s', async (cell, advice) => {
     expect(await fail(cell)).toMatch(advice);
   });
@@ -128,7 +130,7 @@ describe('after the first cells', () => {
       .filter((name) => typeof Reflect.get(library, name) === 'function');
     const without: string[] = [];
     for (const name of functions) {
-      const text = await fail(`q.${name}(0, 0, 0, 0, 0, 0, 0)`);
+      const text = await fail(`${name === 'Figure' ? 'new ' : ''}q.${name}(0, 0, 0, 0, 0, 0, 0)`);
       const example = readCode(text, EXAMPLE);
       if (example === '') {
         expect(text).toContain(`run \`${name}?\``);
@@ -165,6 +167,13 @@ describe('after the first cells', () => {
     expect(text.split(MAIN_CALLS)[0]?.length).toBeLessThan(300);
   });
 
+  test('an estimate in a string causes a warning, but an error does not', async () => {
+    expect((await kernel.run("'success: ' + rates[0].success")).stderr).toContain(
+      'JSON.stringify(rates[0].success)',
+    );
+    expect((await kernel.run("'failed: ' + new q.ArgumentError('no') + new Error('no')")).stderr).toBe('');
+  });
+
   test('a help query for an unknown name lists the main calls', async () => {
     expect((await kernel.run('plot?')).stdout).toContain(MAIN_CALLS);
   });
@@ -175,8 +184,11 @@ describe('after the first cells', () => {
     ['paxos.run()', 'run(paxos())'],
     ['paxos().sample({ trials: 10 })', 'sample(paxos(), { trials: 10 })'],
     ['rates.table()', 'table(rates)'],
+    ['paxos().sample(100)', 'sample(paxos())'],
+    ['paxos().run({ nodes: 5 })', 'run(paxos())'],
+    ['figure.show({ width: 300 })', 'show(figure)'],
   ])('%s is rewritten as %s, which runs', async (cell, call) => {
-    expect((await fail(cell)).split(' Write ')[1]).toBe(call);
+    expect((await fail(cell)).split(/ Write |\n/)[1]).toBe(call);
     await succeed(call);
   });
 
@@ -214,6 +226,14 @@ describe('after the first cells', () => {
     [
       'compare(({ nodes }: { nodes: number }) => ({ nodes }), { nodes: [3] })',
       "Type '{ nodes: number; }' is missing",
+    ],
+    [
+      'system({ nodes: 3, role: ownBit, outcomes: { ok: (end) => end.nodes.every((one) => one.hasDecided()) } })',
+      "Did you mean 'decided'?",
+    ],
+    [
+      "function ask(node: q.Context<{ type: 'Prepare'; ballot: number; sender: number } | { type: 'Promise'; accepted: number | null }>) { node.send(1, 'Prepare'); }",
+      'ballot: number',
     ],
     ['run(rates.find((row) => row.nodes === 3))', 'write ! after it'],
     ['rates.append(1)', 'rates.push(1)'],

@@ -117,7 +117,7 @@ describe("the bar of an assignment's checks", () => {
     expect(bars.join()).not.toContain('left');
   });
 
-  test("shows the time left of an only check's search", async () => {
+  test("shows the time left of a single check's search", async () => {
     const bars = await watchChecks(`checks: () => !!${SEARCH}`, (bars) => /left|Check/.test(bars.join()));
     expect(bars.at(-1)).toContain('left');
   });

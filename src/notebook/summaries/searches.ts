@@ -49,7 +49,7 @@ function tellAttacks(verdicts: readonly FuzzVerdict[]): string | undefined {
 export function summarizeToleranceRow(row: ToleranceRow): Summary {
   const { attack, property, run } = row;
   const rows = [{ ...row, protocol: '' }];
-  // A warning has the remedies too.
+  // The remedies for weak evidence would repeat the row's warning, if it has one.
   const doubts = row.withoutTraitors || row.warning === undefined ? summarizeDoubts(row) : '';
   return {
     lines: [

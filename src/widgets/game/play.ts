@@ -46,6 +46,7 @@ export type { Play, PlayOptions };
  *   properties: [consistency],
  *   goal: 'Make the two leaders decide different values.',
  * });
+ * show(game);
  * game.moves        // []: nothing has been played yet
  */
 export function play<Outcome extends string>(

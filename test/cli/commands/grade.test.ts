@@ -116,6 +116,7 @@ test('with per-student inputs, grade checks each answer against the inputs of th
 });
 
 test('grades a class with correct, partial, empty, broken and hostile submissions', async () => {
+  useOwnGraders();
   const folder = folderWith({
     'all/right/two-generals.ipynb': whole,
     'all/half/two-generals.ipynb': notebook(letter, `${stub}bothAttack(f);`),

@@ -1,5 +1,6 @@
 /** Strings that do not say what they seem to, and pasted characters that look like letters. */
 import type { Ts } from '../../compiler/typescript-api.js';
+import { isProvidedType } from '../../modules/provided-packages.js';
 import { TEMPLATE, writeFormatted } from './foreign-syntax.js';
 import { type Advice, type Habit, onError, onMethod, onNode, onOperator } from './habit.js';
 import type { TypedSource } from './typed-source.js';
@@ -109,11 +110,15 @@ const adviseRetyping = (word: string): string =>
 
 /** Finds a value that becomes "[object Object]" in a string, where Python and Java would list its contents. */
 function adviseOnText(value: Ts.Expression, source: TypedSource): Advice {
-  const { ObjectLiteral, TypeLiteral } = source.ts.SymbolFlags;
+  const { Interface, ObjectLiteral, TypeLiteral } = source.ts.SymbolFlags;
+  // Another interface may stand for a class with its own text, as Error does. The library's stand for plain data.
+  const isLibraryData = ({ flags, declarations }: Ts.Symbol): boolean =>
+    flags === Interface && isProvidedType(declarations?.[0]?.getSourceFile().fileName ?? '');
   const isRecord = (type: Ts.Type | undefined): boolean =>
     /^(object|dictionary)$/.test(source.classify(type) ?? '') &&
-    ((type?.symbol?.flags ?? 0) & (ObjectLiteral | TypeLiteral)) !== 0 &&
-    !type?.getProperties().some(({ name }) => /^(toString|valueOf|__@toPrimitive)/.test(name));
+    type?.symbol !== undefined &&
+    ((type.symbol.flags & (ObjectLiteral | TypeLiteral)) !== 0 || isLibraryData(type.symbol)) &&
+    !type.getProperties().some(({ name }) => /^(toString|valueOf|__@toPrimitive)/.test(name));
   const isCollection = source.is(value, 'set map');
   const type = source.is(value, 'array') ? source.itemTypeOf(value) : source.typeOf(value);
   if (!isCollection && !isRecord(type)) return undefined;

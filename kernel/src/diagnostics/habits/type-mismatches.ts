@@ -210,6 +210,8 @@ function findFieldType(field: Field, source: TypedSource): Ts.Type | undefined {
   return member ? source.checker.getTypeOfSymbolAtLocation(member, field) : type?.getStringIndexType();
 }
 
+export const UNKNOWN_FIELD = 'This object cannot have a field';
+
 function adviseOnField(field: Field, source: TypedSource): Advice {
   const name = nameOf(field);
   const types = listExpectedTypes(field, source);
@@ -219,7 +221,7 @@ function adviseOnField(field: Field, source: TypedSource): Advice {
   )
     return undefined;
   const advice = suggestNames(name, types, source);
-  return advice && { message: `This object cannot have a field '${name}'. ${advice}`, at: field.name };
+  return advice && { message: `${UNKNOWN_FIELD} '${name}'. ${advice}`, at: field.name };
 }
 
 /** A run records messages and states as the library's `Value`, a union that has no fields. */

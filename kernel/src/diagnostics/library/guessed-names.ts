@@ -62,7 +62,8 @@ function adviseOnMember(
   const isAboutMember = /^Property '\w+' does not exist|^This expression is not callable/.test(
     advice.message,
   );
-  if (!isAboutMember || !source.isLibraryType(type) || isHandlerArgument(receiver, source)) return undefined;
+  const isInProtocol = source.isInCallback(node) || isHandlerArgument(receiver, source);
+  if (!isAboutMember || !source.isLibraryType(type) || isInProtocol) return undefined;
   const call = source.callOf(node);
   if (type.getProperty(name.text)) {
     const message = `${name.text} is a property, not a method. Write ${source.quote(node)}`;
@@ -79,7 +80,7 @@ function adviseOnMember(
   const shortened = advice.message.startsWith('Property')
     ? { message: abbreviateTypes(advice.message), details: advice.details }
     : { message: `${source.quote(receiver)} has no method '${name.text}'.`, details: [] };
-  if (!call && source.getItemType(type)?.getProperty(name.text)) {
+  if (!call && !source.isAssigned(node) && source.getItemType(type)?.getProperty(name.text)) {
     const column = `${source.quoteOperand(receiver)}.map((item) => item.${name.text})`;
     return { ...shortened, details: [`It is a field of each item. Write ${column}`], calls: [] };
   }
@@ -125,17 +126,33 @@ function suggestFunction(
     const fits = source.hasShape(type, wanted);
     // In `paxos.run({ nodes: 3 })`, the arguments could be meant for either function.
     if (!fits && (call.arguments.length > 0 || !source.returnsShape(type, wanted))) continue;
-    const args = [receiver, ...call.arguments].map((one) => source.quote(one));
+    // An argument that the function does not take would only lead to the next error.
+    const misfit = call.arguments.findIndex((one, i) => !mayTake(signature.parameters[i + 1], one, source));
+    const kept = misfit < 0 ? call.arguments : call.arguments.slice(0, misfit);
+    const args = [receiver, ...kept].map((one) => source.quote(one));
     if (!fits) args[0] += '()';
     if (args.length < source.countRequired(signature)) args.push('…');
     const imports = source.isInScope(exported, call) ? [] : suggestImports(source.ts, name.text);
     return {
       message: `${name.text} is a function, not a method. Write ${name.text}(${args.join(', ')})`,
       details: imports.filter((one) => !one.includes("'node:")).map((one) => `${IMPORT_IT} ${one}`),
-      calls: [],
+      calls: misfit < 0 ? [] : [`For its other arguments, run \`${name.text}?\` in a cell of its own.`],
     };
   }
   return undefined;
+}
+
+/** False if there is no such parameter, or if it takes options and `argument` is a plain value or has another field. */
+function mayTake(parameter: Ts.Symbol | undefined, argument: Ts.Expression, source: LibrarySource): boolean {
+  if (!parameter) return false;
+  const { ts, checker } = source;
+  const wanted = checker.getTypeOfSymbolAtLocation(parameter, argument).getNonNullableType();
+  if (!(wanted.flags & ts.TypeFlags.Object) || wanted.getStringIndexType()) return true;
+  if (!ts.isObjectLiteralExpression(argument)) return !source.is(argument, 'number string boolean');
+  return checker
+    .getTypeAtLocation(argument)
+    .getProperties()
+    .every(({ name }) => wanted.getProperty(name));
 }
 
 /** Checks for a parameter such as a handler's `node`, to which the main calls do not apply, unlike to an array's item. */

@@ -47,6 +47,13 @@ export class LibrarySource extends TypedSource {
     return this.isLibrarySymbol(symbol) && symbol.flags & this.ts.SymbolFlags.Function ? symbol : undefined;
   }
 
+  /** Checks whether `node` is in a function that is passed to the library, such as a handler. */
+  isInCallback(node: Ts.Node): boolean {
+    const isLibraryCall = (one: Ts.Node): boolean =>
+      this.ts.isCallOrNewExpression(one) && this.findCalled(one.expression) !== undefined;
+    return this.ts.findAncestor(this.functionOf(node), isLibraryCall) !== undefined;
+  }
+
   findExport(name: string): Ts.Symbol | undefined {
     const module = this.#entry && this.checker.getSymbolAtLocation(this.#entry);
     return this.#followAlias(module && this.checker.tryGetMemberInModuleExports(name, module));

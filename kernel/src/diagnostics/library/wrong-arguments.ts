@@ -1,5 +1,6 @@
 /** Shortens an error about the arguments of one of the library's functions, and adds a call that works. */
 import type { Ts } from '../../compiler/typescript-api.js';
+import { UNKNOWN_FIELD } from '../habits/type-mismatches.js';
 import type { Advice } from '../missing-import-hints.js';
 import { abbreviateTypes } from './abbreviate-types.js';
 import { findExample } from './doc-example.js';
@@ -37,9 +38,9 @@ export function adviseOnArguments(
   if (!call || !called) return undefined;
   const { Method, Property } = source.ts.SymbolFlags;
   const isMethod = (called.flags & (Method | Property)) !== 0;
-  const isInProtocol = isInCallback(call, source);
-  // A handler that sends a wrong message needs the compiler's account of its own types.
-  if (isMethod && isInProtocol && value) return undefined;
+  const isInProtocol = source.isInCallback(call);
+  // A handler, or its helper, that sends a wrong message needs the compiler's whole message about its own types.
+  if (isMethod && value && source.functionOf(call) !== source.file) return undefined;
 
   const isOwn = value !== undefined && hasOwnFunction(value, source);
   const lines = dropOverloadHeadings([message, ...details], value === undefined);
@@ -50,7 +51,7 @@ export function adviseOnArguments(
   if (hasRemedy) return { message: head, details: reasons, calls: [] };
   const shortened = {
     message: head,
-    details: value ? explainMismatch(value, reasons, source) : reasons,
+    details: value && WRONG_TYPE.includes(code) ? explainMismatch(value, reasons, source) : reasons,
     array: value && source.ts.isArrayLiteralExpression(value.parent) ? value.parent : undefined,
   };
   if (isMethod) return { ...shortened, calls: describeMethod(call, source) };
@@ -92,7 +93,9 @@ function findMistake(
     const call = ts.findAncestor(isSurplus ? node.parent : node, ts.isCallOrNewExpression);
     return call && (isCountError || node.end <= call.expression.end) ? { call } : undefined;
   }
-  if (!WRONG_TYPE.includes(code)) return undefined;
+  // An option may belong in another argument, unless it is only misspelt.
+  const isMisplaced = message.startsWith(UNKNOWN_FIELD) && !message.includes('Did you mean');
+  if (!WRONG_TYPE.includes(code) && !isMisplaced) return undefined;
   // If the overloads fail at different arguments, the error is at the call.
   const whole = source.callOf(node) ?? source.callOf(node.parent) ?? node;
   if (code === NO_OVERLOAD && ts.isCallOrNewExpression(whole) && isOverloaded(whole)) return { call: whole };
@@ -119,18 +122,14 @@ function explainMismatch(
   const { ts, checker } = source;
   const given = checker.getTypeAtLocation(value);
   const wanted = ts.isExpression(value) ? checker.getContextualType(value) : undefined;
-  if (wanted && source.returnsShape(given, wanted) && !ts.isFunctionLike(value)) {
-    return [`${source.quote(value)} is a function. Call it, and pass its result: ${source.quote(value)}()`];
+  const builder = given
+    .getCallSignatures()
+    .find((one) => wanted && source.hasShape(one.getReturnType(), wanted));
+  if (builder && !ts.isFunctionLike(value)) {
+    const call = `${source.quote(value)}(${source.countRequired(builder) > 0 ? '…' : ''})`;
+    return [`${source.quote(value)} is a function. Call it, and pass its result: ${call}`];
   }
   return source.isLibraryType(given) || source.is(value, 'number string boolean') ? [] : reasons;
-}
-
-/** Checks whether `node` is in a function that is passed to the library, such as a handler. */
-function isInCallback(node: Ts.Node, source: LibrarySource): boolean {
-  const { ts } = source;
-  const isLibraryCall = (one: Ts.Node): boolean =>
-    ts.isCallOrNewExpression(one) && source.findCalled(one.expression) !== undefined;
-  return ts.findAncestor(source.functionOf(node), isLibraryCall) !== undefined;
 }
 
 /** Checks whether `value` is or contains a function that the user has written. */
