@@ -1,4 +1,5 @@
 /* The summaries of an experiment, a system and a role. */
+import { hasTossingRoles, tossesInputs } from '../../engines/changed-copies.js';
 import { listHandlerNames } from '../../engines/explore/diagnostics/coverage.js';
 import { getUnprovenPoint } from '../../engines/results/unproven-results.js';
 import { listSettings } from '../../engines/simulate/result-provenance.js';
@@ -10,7 +11,7 @@ import { findRoundProtocol } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
 import type { Parameters, System } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { nameSystem, type Summary } from './summary.js';
+import { formatSetting, nameSystem, type Summary } from './summary.js';
 
 export function summarizeExperiment(protocol: Experiment): Summary {
   const { experiment, about, parameters } = protocol;
@@ -42,6 +43,8 @@ export function summarizeSystem(system: System): Summary {
   const { name, nodes, inputs, until } = system;
   const [outcomes, measures] = [Object.keys(system.outcomes), Object.keys(system.measures)];
   const unproven = getUnprovenPoint(system);
+  // The `inputs` of such a system are only placeholders.
+  const isTossed = tossesInputs(system) || hasTossingRoles(system);
   const listsInputs = nodes <= MAX_LISTED_INPUTS && inputs.some((input) => input !== null);
   const settings: Parameters = { nodes, ...listSettings(system) };
   // The parameters do not tell everything about a changed copy of a system.
@@ -52,8 +55,8 @@ export function summarizeSystem(system: System): Summary {
   return {
     lines: [
       `A system that is ready to run. ${nameSystem(name, settings)}`,
-      conditions.length > 0 && `Network and faults: ${conditions.map((one) => one.join(' ')).join(', ')}`,
-      listsInputs && `Inputs: ${inputs.map(describeNested).join(', ')}`,
+      conditions.length > 0 && `Network and faults: ${conditions.map(formatSetting).join(', ')}`,
+      isTossed ? 'Inputs: random bits' : listsInputs && `Inputs: ${inputs.map(describeNested).join(', ')}`,
       outcomes.length > 0 && `Outcomes: ${outcomes.join(', ')}`,
       measures.length > 0 && `Measures: ${measures.join(', ')}`,
     ],

@@ -1,5 +1,6 @@
 /* What a cell shows of a value, and its HTML and plain text. */
 import type { Run } from '../../engines/results/run-record.js';
+import { countListedNodes } from '../../engines/simulate/result-provenance.js';
 import { escapeMarkup, formatHeading, truncate } from '../../figures/core/format-text.js';
 import { displaySymbol, type MimeBundle } from '../../jupyter/display.js';
 import { disableMath, enableMath } from '../../jupyter/html-bundle.js';
@@ -27,13 +28,18 @@ export interface Summary {
 /** A setting may be a long list, such as that of the messages to lose. */
 const MAX_SETTING_LENGTH = 60;
 
-/** Names a system with its settings, as in `paxos: nodes 5, loss 0.2`. */
-export function nameSystem(name: string, parameters: Parameters): string {
-  const settings = Object.entries(parameters).map(
-    ([key, value]) => `${key} ${truncate(String(value), MAX_SETTING_LENGTH)}`,
-  );
-  return formatHeading({ name: name === 'system' ? 'your system' : name, parameters: {} }, settings);
+export function formatSetting([name, value]: readonly [string, Parameters[string]]): string {
+  // Otherwise `byzantine [3]` would read as three traitors.
+  const noun = ['byzantine', 'crash'].includes(name) && countListedNodes(value) !== null ? ' at nodes' : '';
+  return `${name}${noun} ${truncate(String(value), MAX_SETTING_LENGTH)}`;
 }
+
+/** Names a system with its settings, as in `paxos: nodes 5, loss 0.2`. */
+export const nameSystem = (name: string, parameters: Parameters): string =>
+  formatHeading(
+    { name: name === 'system' ? 'your system' : name, parameters: {} },
+    Object.entries(parameters).map(formatSetting),
+  );
 
 /** Returns the code that reads a field, such as `.success` or `['all agree']`. */
 export const formatAccess = (field: string): string =>
