@@ -116,6 +116,9 @@ describe('after the first cells', () => {
     ["const options = { nodes: '5' }; paxos(options)", "property 'nodes'"],
     ['result.messages()', 'a property, not a method. Write result.messages'],
     ["q.guessed('half', 0.5)", /'string' is not .*\n +Or, for another form of the call: .*'number' is not/],
+    ['show([3, 5].map((nodes) => paxos({ nodes }).run()))', 'Write run(paxos({ nodes }))'],
+    ['async function saveAll() { await figure.save(rates); }', 'figure.save(path, options?)'],
+    ['paxos().run({ nodes: 5 })', 'run cannot take { nodes: 5 }'],
     ['visualize(rates)', 'run `help`'],
     ['rates.success', 'rates.map((item) => item.success)'],
     ['new paxos({ nodes: 3 })', 'call it without `new`'],
@@ -167,10 +170,21 @@ describe('after the first cells', () => {
     expect(text.split(MAIN_CALLS)[0]?.length).toBeLessThan(300);
   });
 
-  test('an estimate in a string causes a warning, but an error does not', async () => {
-    expect((await kernel.run("'success: ' + rates[0].success")).stderr).toContain(
-      'JSON.stringify(rates[0].success)',
+  test('a function whose parameters compare cannot fill is not taken for a system', async () => {
+    const text = await fail(
+      'function make(nodes: number, loss: number) { return paxos({ nodes, loss }); } compare(make, {})',
     );
+    expect(text).not.toContain('Call it');
+  });
+
+  test("the example of compare runs with a role of one's own, as its comment says", async () => {
+    const [comment = '', call = ''] = readCode(await fail('compare(ownBit, {})'), EXAMPLE).split('\n');
+    const own = /pass (.*) in place of paxos/.exec(comment)?.[1] ?? 'missing';
+    await runWithImports(`const role = ownBit;\n${call.replace('paxos', () => own)}`);
+  });
+
+  test('an estimate in a string causes a warning, but an error does not', async () => {
+    expect((await kernel.run("'success: ' + rates[0].success")).stderr).toMatch(/fields: .*\brate\b/);
     expect((await kernel.run("'failed: ' + new q.ArgumentError('no') + new Error('no')")).stderr).toBe('');
   });
 

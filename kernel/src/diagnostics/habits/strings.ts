@@ -111,7 +111,7 @@ const adviseRetyping = (word: string): string =>
 /** Finds a value that becomes "[object Object]" in a string, where Python and Java would list its contents. */
 function adviseOnText(value: Ts.Expression, source: TypedSource): Advice {
   const { Interface, ObjectLiteral, TypeLiteral } = source.ts.SymbolFlags;
-  // Another interface may stand for a class with its own text, as Error does. The library's stand for plain data.
+  // Another interface may stand for a class with its own text, as Error does. The library's interfaces describe plain data.
   const isLibraryData = ({ flags, declarations }: Ts.Symbol): boolean =>
     flags === Interface && isProvidedType(declarations?.[0]?.getSourceFile().fileName ?? '');
   const isRecord = (type: Ts.Type | undefined): boolean =>
@@ -123,8 +123,14 @@ function adviseOnText(value: Ts.Expression, source: TypedSource): Advice {
   const type = source.is(value, 'array') ? source.itemTypeOf(value) : source.typeOf(value);
   if (!isCollection && !isRecord(type)) return undefined;
   const contents = isCollection ? `[...${source.quote(value)}]` : source.quote(value);
+  const fields =
+    !source.is(value, 'array') && type?.symbol && isLibraryData(type.symbol) ? type.getProperties() : [];
+  const remedy =
+    fields.length > 0
+      ? `Choose one of its fields: ${fields.map(({ name }) => name).join(', ')}`
+      : `Write JSON.stringify(${contents})`;
   return {
-    message: `A string shows an object as [object …], without its contents. Write JSON.stringify(${contents})`,
+    message: `A string shows an object as [object …], without its contents. ${remedy}`,
     at: value,
   };
 }

@@ -62,7 +62,7 @@ function adviseOnMember(
   const isAboutMember = /^Property '\w+' does not exist|^This expression is not callable/.test(
     advice.message,
   );
-  const isInProtocol = source.isInCallback(node) || isHandlerArgument(receiver, source);
+  const isInProtocol = source.isInCallback(node) || source.isHandlerArgument(receiver);
   if (!isAboutMember || !source.isLibraryType(type) || isInProtocol) return undefined;
   const call = source.callOf(node);
   if (type.getProperty(name.text)) {
@@ -136,7 +136,12 @@ function suggestFunction(
     return {
       message: `${name.text} is a function, not a method. Write ${name.text}(${args.join(', ')})`,
       details: imports.filter((one) => !one.includes("'node:")).map((one) => `${IMPORT_IT} ${one}`),
-      calls: misfit < 0 ? [] : [`For its other arguments, run \`${name.text}?\` in a cell of its own.`],
+      calls:
+        misfit < 0
+          ? []
+          : [
+              `${name.text} cannot take ${source.quote(call.arguments[misfit])}. To see what it takes, run \`${name.text}?\`.`,
+            ],
     };
   }
   return undefined;
@@ -153,12 +158,4 @@ function mayTake(parameter: Ts.Symbol | undefined, argument: Ts.Expression, sour
     .getTypeAtLocation(argument)
     .getProperties()
     .every(({ name }) => wanted.getProperty(name));
-}
-
-/** Checks for a parameter such as a handler's `node`, to which the main calls do not apply, unlike to an array's item. */
-function isHandlerArgument(receiver: Ts.Node, source: LibrarySource): boolean {
-  const { ts } = source;
-  const declaration = source.declarationOf(receiver.getFirstToken() ?? receiver);
-  if (!declaration || !ts.findAncestor(declaration, ts.isParameter)) return false;
-  return !source.is(source.asMethodCall(source.functionOf(declaration).parent)?.receiver, 'array');
 }

@@ -47,11 +47,26 @@ export class LibrarySource extends TypedSource {
     return this.isLibrarySymbol(symbol) && symbol.flags & this.ts.SymbolFlags.Function ? symbol : undefined;
   }
 
-  /** Checks whether `node` is in a function that is passed to the library, such as a handler. */
+  /** Checks whether `node` is in a function that is passed to the library, such as a handler, also within an object. */
   isInCallback(node: Ts.Node): boolean {
-    const isLibraryCall = (one: Ts.Node): boolean =>
-      this.ts.isCallOrNewExpression(one) && this.findCalled(one.expression) !== undefined;
-    return this.ts.findAncestor(this.functionOf(node), isLibraryCall) !== undefined;
+    const { ts } = this;
+    const isPassed = (one: Ts.Node): boolean => {
+      const call = ts.findAncestor(
+        one.parent,
+        (outer) => ts.isCallOrNewExpression(outer) || ts.isFunctionLike(outer),
+      );
+      return (
+        call !== undefined && ts.isCallOrNewExpression(call) && this.findCalled(call.expression) !== undefined
+      );
+    };
+    return ts.findAncestor(node, (one) => ts.isFunctionLike(one) && isPassed(one)) !== undefined;
+  }
+
+  /** Checks for a parameter such as a handler's `node`, to which the main calls do not apply, unlike to an array's item. */
+  isHandlerArgument(receiver: Ts.Node): boolean {
+    const declaration = this.declarationOf(receiver.getFirstToken() ?? receiver);
+    if (!declaration || !this.ts.findAncestor(declaration, this.ts.isParameter)) return false;
+    return !this.is(this.asMethodCall(this.functionOf(declaration).parent)?.receiver, 'array');
   }
 
   findExport(name: string): Ts.Symbol | undefined {

@@ -40,7 +40,7 @@ export function adviseOnArguments(
   const isMethod = (called.flags & (Method | Property)) !== 0;
   const isInProtocol = source.isInCallback(call);
   // A handler, or its helper, that sends a wrong message needs the compiler's whole message about its own types.
-  if (isMethod && value && source.functionOf(call) !== source.file) return undefined;
+  if (isMethod && value && (isInProtocol || source.isHandlerArgument(call.expression))) return undefined;
 
   const isOwn = value !== undefined && hasOwnFunction(value, source);
   const lines = dropOverloadHeadings([message, ...details], value === undefined);
@@ -125,7 +125,11 @@ function explainMismatch(
   const builder = given
     .getCallSignatures()
     .find((one) => wanted && source.hasShape(one.getReturnType(), wanted));
-  if (builder && !ts.isFunctionLike(value)) {
+  // Where a function is accepted too, the mistake is in its parameters.
+  const takesFunction = (wanted?.isUnion() ? wanted.types : []).some(
+    (one) => one.getCallSignatures().length > 0,
+  );
+  if (builder && !takesFunction && !ts.isFunctionLike(value)) {
     const call = `${source.quote(value)}(${source.countRequired(builder) > 0 ? '…' : ''})`;
     return [`${source.quote(value)} is a function. Call it, and pass its result: ${call}`];
   }
