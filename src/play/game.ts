@@ -93,6 +93,8 @@ export interface Game {
   readonly isAll: boolean;
   /** Whether the game shows a failure of the player's own protocol, so that a violation is no win. */
   readonly isReview?: boolean;
+  /** Whether this is a predefined challenge or its repair, whose narration leaves the changes of states to the board. */
+  readonly isChallenge?: boolean;
   /** Whether this is the repair of a challenge, whose board always shows the safeguards. */
   readonly isRepair?: boolean;
   /** The words with which a challenge tells its story. Other games have at most `timers`. */
@@ -123,7 +125,7 @@ export function gameOf(system: System, options: GameOptions): Game {
   const lasting =
     options.lasting === undefined ? null : checkInteger('lasting of play()', options.lasting, 1, 1_000);
   const rules = resolveFaults(faults, system);
-  const hintLabel = lasting === null ? chooseHintLabel([...properties, ...atRest]) : 'Can it continue?';
+  const canEnd = lasting !== null || properties.length + atRest.length > 0;
   return {
     given: system,
     faults,
@@ -136,7 +138,7 @@ export function gameOf(system: System, options: GameOptions): Game {
     shows,
     goal,
     hints,
-    asks: hints ? hintLabel : '',
+    asks: hints && canEnd ? 'Can I win?' : '',
     isAll: true,
     ...(options.timers !== undefined && { wording: { timers: checkTimers(system, options.timers) } }),
   };
@@ -156,11 +158,6 @@ function checkTimers({ roles }: System, given: unknown): NonNullable<Wording['ti
       return [name, checkString(`${name} of \`timers\``, action)];
     }),
   );
-}
-
-function chooseHintLabel(properties: readonly Property[]): string {
-  if (properties.length === 0) return '';
-  return properties.some(({ kind }) => kind === 'always') ? 'Can it still go wrong?' : 'Can it still happen?';
 }
 
 /** Returns the property that ends the game in the given state, or null. */

@@ -135,8 +135,6 @@ export function restoreGame(saved: SavedGame): { readonly game: Game; readonly l
     ...(lasting && { lasting }),
     ...(shows && { shows }),
   });
-  return {
-    game: { ...game, isAll: system.isAll, ...(isReview && { isReview }), ...(wording && { wording }) },
-    lost,
-  };
+  const kind = { ...(isReview && { isReview }), ...(saved.challenge && { isChallenge: true }) };
+  return { game: { ...game, isAll: system.isAll, ...kind, ...(wording && { wording }) }, lost };
 }

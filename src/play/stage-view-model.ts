@@ -1,6 +1,7 @@
 import type { Run, RunEvent } from '../engines/simulate/run.js';
 import { initialLocals } from '../engines/state-space/initial-local-states.js';
 import type { Move } from '../engines/state-space/moves.js';
+import { consistency, isAgreement, type Property } from '../engines/state-space/properties.js';
 import { Replay } from '../engines/state-space/replay.js';
 import { capitalize } from '../figures/core/format-text.js';
 import {
@@ -12,6 +13,7 @@ import {
 import type { Sentence } from '../figures/narration/narrate-run.js';
 import { readRoundState } from '../figures/narration/round-states.js';
 import type { Local } from '../model/step/local-step.js';
+import type { End } from '../model/system.js';
 import { deepEqual, type Value } from '../model/values/value.js';
 import { groupBy } from '../util/collections.js';
 import { findEndingProperty, type Game } from './game.js';
@@ -101,6 +103,8 @@ export interface Ended {
   readonly after: number;
   /** The player wins by triggering a property, or by lasting without that. A check's counterexample is only shown. */
   readonly result: 'won' | 'lasted' | 'lost' | 'shown';
+  /** If the property asks for agreement, the two outcomes that violate it: `A decides 0, but B decides 1`. Absent otherwise. */
+  readonly contradiction?: string;
 }
 
 /**
@@ -113,9 +117,13 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
   const replayed = new Replay(system, initialLocals(system));
   const findEnding = (after: number): Ended | null => {
     const { messages, timers } = replayed.position();
-    const by = findEndingProperty(game, replayed.end(), messages.length + timers.length === 0);
+    const at = replayed.end();
+    const by = findEndingProperty(game, at, messages.length + timers.length === 0);
     const result = game.isReview ? 'shown' : game.lasting === null ? 'won' : 'lost';
-    if (by) return { name: by.name, kind: by.kind, after, result };
+    if (by) {
+      const contradiction = describeContradiction(game, by, at);
+      return { name: by.name, kind: by.kind, after, result, ...(contradiction && { contradiction }) };
+    }
     return after === game.lasting
       ? { name: `${after} moves`, kind: 'sometimes', after, result: 'lasted' }
       : null;
@@ -151,11 +159,7 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
       short: shorts[node] as string,
       up: local.up,
       started: local.started || system.faults.byzantine[node] !== undefined,
-      state: listFields(
-        selectVisible(game, local.state),
-        selectVisible(game, (before.locals[node] as Local).state),
-      ),
-      decided: formatDecisions(game, local.decisions),
+      ...describeLocal(game, local, before.locals[node] as Local),
       ...(isLeftOut(local, node) && { undecided: game.wording?.undecided ?? 'never decides' }),
       crash: crashes.get(node) ?? null,
     })),
@@ -182,6 +186,33 @@ export function stageOf(game: Game, moves: readonly Move[]): Stage {
     ...(game.isRepair && { isRepair: true }),
     ended: end,
   };
+}
+
+/** Returns what a node's card shows after the step from `before` to `local`. */
+export const describeLocal = (
+  game: Game,
+  local: Local,
+  before: Local,
+): Pick<StageNode, 'state' | 'decided'> => ({
+  state: listFields(selectVisible(game, local.state), selectVisible(game, before.state)),
+  decided: formatDecisions(game, local.decisions),
+});
+
+/** Names two outcomes that differ, if that is what `property` forbids. */
+function describeContradiction(game: Game, property: Property, { nodes }: End): string | undefined {
+  // A challenge that has words for not deciding is about that.
+  const undecided = game.wording?.undecided;
+  if (property.kind !== 'always' || !(isAgreement(property) || undecided)) return undefined;
+  const outcomes = nodes.flatMap(({ byzantine, crashed, decisions }, node) => {
+    if (byzantine || (crashed && property.holds !== consistency.holds)) return [];
+    const deeds = decisions.map((decision) => `decides ${describeDecision(game, decision)}`);
+    return (deeds.length === 0 && undecided ? [undecided] : deeds).map((deed) => ({ node, deed }));
+  });
+  const [first] = outcomes;
+  const second = outcomes.find(({ deed }) => deed !== first?.deed);
+  if (first === undefined || second === undefined) return undefined;
+  const subject = second.node === first.node ? 'then' : game.names[second.node];
+  return `${game.names[first.node]} ${first.deed}, but ${subject} ${second.deed}`;
 }
 
 /** Maps each message number to the node whose start or timer caused it, so that a leader's round has one colour. */

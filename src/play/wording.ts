@@ -71,12 +71,13 @@ export function captionTimer({ wording }: Game, name: string): string[] {
 }
 
 /**
- * Describes a run of a game in sentences, one for each of its events.
+ * Describes a run of a game in sentences, one for each of its events. A challenge is told without its changes of state,
+ * because the name of a field is no English word in "sets proposes to tea".
  *
  * @param isWhole whether long states are told in full
  */
 export function narrateGame(game: Game, run: Pick<Run, 'events' | 'messages'>, isWhole: boolean): Sentence[] {
-  const { names, wording = {} } = game;
+  const { names, wording = {}, isChallenge } = game;
   const findAction = (timer = ''): string | undefined => lookUp(wording.timers, timer);
   // A timer with a wording is told as something that the node does, so setting or cancelling it is no news.
   const listPlainTimers = (timers: readonly string[] = []): string[] =>
@@ -90,14 +91,19 @@ export function narrateGame(game: Game, run: Pick<Run, 'events' | 'messages'>, i
     }),
   );
   const describe = (message: Value): string => describeMessage(reword(game.wording, message));
-  return narrateRun(
+  const selectTold = (state: Value): Value => (isChallenge ? null : selectVisible(game, state));
+  const sentences = narrateRun(
     { events, messages: run.messages },
     names,
     describe,
-    isWhole ? (state) => selectVisible(game, state) : undefined,
+    isWhole || isChallenge ? selectTold : undefined,
     (event) => {
       const action = event.kind === 'timer' && findAction(event.name);
       return action ? `chooses to ${action}` : describeEvent(event, names, describe);
     },
   );
+  // A challenge's traitor has that word in its name.
+  return isChallenge
+    ? sentences.map((one) => ({ ...one, text: one.text.replace(', a traitor,', '') }))
+    : sentences;
 }

@@ -7,6 +7,17 @@ const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll("'", '&#39;').replaceAll('<', '&lt;');
 
 /**
+ * A module starts every widget of its kind that it finds, so one that an earlier release stored in the same page would draw
+ * this release's games in its own look. A classic script runs before any module, and hides its widget under another attribute.
+ */
+const reserveWidget = (kind: string): string =>
+  `{ const el = document.currentScript.previousElementSibling; el.setAttribute('data-ql-reserved', '${kind} v4'); el.qlState = el.getAttribute('data-ql-${kind}'); el.removeAttribute('data-ql-${kind}'); }`;
+
+/** Undoes {@link reserveWidget} for a module, which must then read the states before it awaits anything. */
+const releaseWidgets = (kind: string): string =>
+  `for (const el of document.querySelectorAll('[data-ql-reserved="${kind} v4"]')) { el.removeAttribute('data-ql-reserved'); el.setAttribute('data-ql-${kind}', el.qlState); }`;
+
+/**
  * Returns self-contained HTML that stores `state` in the attribute `data-ql-KIND`, for `script` to read. `about` is the
  * fallback text where scripts do not run, as on GitHub and in an untrusted notebook.
  */
@@ -16,8 +27,10 @@ export function embedState(
   { about, css, script }: { readonly about: string; readonly css: string; readonly script: string },
 ): string {
   return `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}' class="${NO_MATH_CLASSES}">${escapeHtml(about)}</div>
+<script>${reserveWidget(kind)}</script>
 <style>${css}</style>
-<script type="module">${script}</script>`;
+<script type="module">${releaseWidgets(kind)}
+${script}</script>`;
 }
 
 /**
@@ -33,12 +46,15 @@ export function embedWidget<State extends object>(
   input: keyof State & string,
 ): string {
   const script = `
+const widgets = Array.from(document.querySelectorAll('[data-ql-${kind}]'), (el) => {
+  const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
+  el.removeAttribute('data-ql-${kind}');
+  return { el, state };
+});
 const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
 const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
 const { default: { render }, createLocalModel, warnOfUnsavedMoves } = await import(url);
-for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
-  const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
-  el.removeAttribute('data-ql-${kind}');
+for (const { el, state } of widgets) {
   const model = createLocalModel(state);
   render({ model, el });
   if (!state.isChallenge) warnOfUnsavedMoves?.(el, model, '${input}');

@@ -2,12 +2,22 @@
 // @module-tag browser
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { challenge, play, playGenerals, practiceProblem, referencePaxos } from '../../src/index.js';
+import {
+  challenge,
+  consistency,
+  machine,
+  play,
+  playGenerals,
+  practiceProblem,
+  referencePaxos,
+  system,
+} from '../../src/index.js';
 import { displaySymbol } from '../../src/jupyter/display.js';
 import { type ChallengeName, challenges } from '../../src/widgets/game/challenges.js';
 import type { PlayGeneralsOptions } from '../../src/widgets/generals/play-generals.js';
 import { PATIENCE } from '../patience.js';
 import { addForRelease } from '../support/release-tier.js';
+import { readPackedFile } from '../support/releases.js';
 import { openBrowser } from './launch-browser.js';
 
 /** The height of JupyterLab's notebook pane in a window of 1366 × 768, in pixels. */
@@ -130,5 +140,83 @@ test.each([
     expect(await measureGame()).toMatchObject({ hiddenHeight: 0, hiddenWidth: 0, cut: [] });
     await page.click('.leave');
     expect(await page.textContent('.ended')).toContain('You won');
+  },
+);
+
+test.each([950, 360])(
+  'at %i px, no button of six nodes with long names moves when their cards grow',
+  async (width) => {
+    const names = [
+      'Accounting',
+      'Warehouse',
+      'Customer relations',
+      'Payroll',
+      'Shipping',
+      'Emergency standby',
+    ].map((name) => `${name} department server`);
+    const role = machine<{ outcomesReceived: string[] }, { type: 'Announce'; outcome: string }>({
+      state: () => ({ outcomesReceived: [] }),
+      start: (_, node) => node.broadcast({ type: 'Announce', outcome: node.input as string }),
+      on: {
+        Announce(me, { outcome }, _, node) {
+          if (me.outcomesReceived.push(outcome) === 5) node.decide('commit');
+        },
+      },
+    });
+    const six = system({ nodes: 6, role, inputs: names.map(() => 'commit') });
+    await showGame(play(six, { names, properties: [consistency], faults: { crash: 1 } }).html, width);
+    const layouts = await page.evaluate(() => {
+      const readLayout = () =>
+        [...document.querySelectorAll('.steps > button, .waiting, .crash')].map((one) => {
+          const { x, y } = one.getBoundingClientRect();
+          return `${x} ${Math.round(y)}`;
+        });
+      // The last of the 36 moves would end the game, and remove the buttons.
+      return Array.from({ length: 35 }, () => {
+        [...document.querySelectorAll<HTMLElement>('.go:not([aria-disabled=true])')].at(-1)?.click();
+        return readLayout().join();
+      });
+    });
+    expect(await page.locator('.decided', { hasText: 'commit' }).count()).toBe(5);
+    expect(new Set(layouts).size).toBe(1);
+    const overflow = await page
+      .locator('.go')
+      .evaluate((one) => one.offsetHeight - one.parentElement!.offsetHeight);
+    expect(overflow).toBeLessThanOrEqual(0);
+  },
+);
+
+test.each(['first', 'last'])(
+  'games of release 1.9.0 that come %s in a page leave new games as they are, and can be won',
+  async (order) => {
+    const stored = readPackedFile<string>('766dd7e3', 'games.json.gz');
+    const games = {
+      old: `<div id="old">${stored.board}${stored.table}</div>`,
+      fresh: `<div id="new">${challenge('lone attack').html}${challenge('three generals').html}</div>`,
+    };
+    const measure = async (id: string, html: string) => {
+      await page.setContent(`<!doctype html><main style="width: 900px">${html}</main>`);
+      await page.locator(`#${id} .board`).nth(1).waitFor();
+      return page.$$eval(`#${id} .ql-page`, (games) =>
+        games.map((game) =>
+          Array.from(game.querySelectorAll('*'), (one) => {
+            const { x, width, height } = one.getBoundingClientRect();
+            return `${one.getAttribute('class')} ${x} ${width} ${height}`;
+          }),
+        ),
+      );
+    };
+    const [oldAlone, newAlone] = [await measure('old', games.old), await measure('new', games.fresh)];
+    const both = order === 'first' ? games.old + games.fresh : games.fresh + games.old;
+    // Whichever script comes first may start an old game.
+    for (const [i, old] of (await measure('old', both)).entries())
+      expect([oldAlone[i], newAlone[i]]).toContainEqual(old);
+    expect(await measure('new', both)).toEqual(newAlone);
+
+    for (const id of ['#old', '#new']) {
+      for (const button of ['.go', '.go', '.go', '.lose', '[data-key="2 2 1"]'])
+        await page.click(`${id} ${button}`);
+      expect(await page.locator(`${id} .won`).count()).toBe(2);
+    }
   },
 );

@@ -158,7 +158,9 @@ test('the hint finds a shortest path to a violation, which the End key plays', a
     .poll(readNarration)
     .toMatch(/^Yes, the shortest way takes 9 more moves \([\d,]+ states searched\)/);
   await page.keyboard.press('End');
-  expect(await page.locator('.ended').textContent()).toBe("You won in 10 moves: you broke 'consistency'");
+  expect(await page.locator('.ended').textContent()).toMatch(
+    /^You won in 10 moves: you broke 'consistency' \(node 0 decides 1, but node 1 decides 2\)$/,
+  );
   expect(await page.locator('.decided:visible').allTextContents()).toContain('decides 1');
   // The end of a game hides its buttons, until the player asks for them.
   expect(await page.locator('.choice').count()).toBe(0);

@@ -6,7 +6,12 @@ import { gameOf } from '../../src/play/game.js';
 import { wayOn } from '../../src/play/hint-search.js';
 import { restoreGame, type SavedGame, saveGame } from '../../src/play/saved-game.js';
 import { stageOf } from '../../src/play/stage-view-model.js';
-import { type ChallengeName, challenges, createChallengeGame } from '../../src/widgets/game/challenges.js';
+import {
+  type ChallengeName,
+  challenges,
+  createChallengeGame,
+  describeChallenge,
+} from '../../src/widgets/game/challenges.js';
 
 /** Restores a game after a round trip through JSON. */
 const roundTrip = (saved: SavedGame) => restoreGame(JSON.parse(JSON.stringify(saved)));
@@ -16,7 +21,7 @@ describe('after saving and restoring, the built-in game', () => {
     '"%s" shows the same state and choices as the original after every move',
     (name, one) => {
       const game = createChallengeGame(name as ChallengeName);
-      const saved = saveGame(game, []);
+      const saved = { ...saveGame(game, []), challenge: describeChallenge(name as ChallengeName) };
       expect(saved.system.isAll).toBe(true);
       const { game: again, lost } = roundTrip(saved);
       expect(lost).toEqual([]);

@@ -1,9 +1,21 @@
 /** What a board says about a run: its labels, its notes and the quantity in question. */
-import { expect, test } from 'vitest';
-import { always, type Move, referencePaxos, twoGenerals } from '../../src/index.js';
+import { describe, expect, test } from 'vitest';
+import {
+  always,
+  consistency,
+  decide,
+  type Move,
+  referencePaxos,
+  role,
+  setTimer,
+  survivorAgreement,
+  system,
+  twoGenerals,
+} from '../../src/index.js';
 import { type Game, type GameOptions, gameOf } from '../../src/play/game.js';
+import { wayOn } from '../../src/play/hint-search.js';
 import { type Stage, stageOf } from '../../src/play/stage-view-model.js';
-import { challenges, createChallengeGame } from '../../src/widgets/game/challenges.js';
+import { type ChallengeName, challenges, createChallengeGame } from '../../src/widgets/game/challenges.js';
 
 /** Clicks the first button whose caption starts with each of `clicks`, or for `lose …` its ×. */
 function playButtons(game: Game, ...clicks: readonly string[]): Stage {
@@ -75,4 +87,67 @@ test('a node is marked as undecided only once the game has ended at rest', () =>
     playButtons(game, ...clicks).nodes.map(({ undecided }) => undecided);
   expect(listMarks('start', 'Propose')).toEqual([undefined, undefined]);
   expect(listMarks('start', 'Propose', 'lose Acknowledge')).toEqual(['never decides', undefined]);
+});
+
+test.each(Object.keys(challenges) as ChallengeName[])(
+  "the challenge '%s' narrates no field and no timer",
+  (name) => {
+    const game = createChallengeGame(name);
+    const moves: Move[] = [];
+    const sentences: string[] = [];
+    for (let move = 0; move < 12; move++) {
+      const { choices, said } = stageOf(game, moves);
+      sentences.push(said, ...choices.map(({ tells }) => tells));
+      const possible = choices.flatMap((choice) => choice.move ?? []);
+      if (possible.length > 0) moves.push(possible[(move * 7) % possible.length] as Move);
+    }
+    expect(sentences.join(' ')).toContain('receives');
+    expect(sentences.join(' ')).not.toMatch(/ sets | timer|timeout|a traitor,/);
+  },
+);
+
+test.each([
+  ['half is enough', 'leader 1 decides tea, but leader 2 decides coffee'],
+  ['lone attack', 'general A decides to attack, but general B stays home'],
+  ['a traitor counts twice', expect.stringMatching(/^A decides (0, but B decides 1|1, but B decides 0)$/)],
+  ['money from nowhere', undefined],
+  ['two leaders', undefined],
+] as const)("a win in '%s' names a contradiction only if the goal is one", (name, contradiction) => {
+  const game = createChallengeGame(name);
+  const { ended } = stageOf(game, wayOn(game, []).moves as Move[]);
+  expect([ended?.result, ended?.contradiction]).toEqual(['won', contradiction]);
+});
+
+describe('the contradiction of a game', () => {
+  /** Decides its input when it starts, and something else on its timeout. */
+  const fickle = role({
+    start: ({ input }) => [{}, decide(input), setTimer('doubt', 1)],
+    timer: { doubt: (me) => [me, decide('z')] },
+  });
+  const three = system({ nodes: 3, role: fickle, inputs: ['a', 'b', 'c'] });
+  const start = (node: number): Move => ({ move: 'start', node });
+  const findEnd = (options: GameOptions, ...moves: Move[]) =>
+    stageOf(gameOf(three, { names: ['A', 'B', 'C'], faults: { crash: 1 }, ...options }), moves).ended;
+
+  test('is not named if another property has won, although nodes disagree', () => {
+    const properties = [always('C stays out', ({ nodes }) => nodes[2]?.decided === undefined)];
+    const ended = findEnd({ properties }, start(0), start(1), start(2));
+    expect(ended).toEqual({ name: 'C stays out', kind: 'always', after: 3, result: 'won' });
+  });
+
+  test('is that of the winning move, whatever is played afterwards', () => {
+    const ended = findEnd({ properties: [consistency] }, start(1), start(2), start(0));
+    expect(ended?.contradiction).toBe('B decides b, but C decides c');
+  });
+
+  test('involves a crashed node only if the property counts its decision', () => {
+    const moves: Move[] = [start(0), { move: 'crash', node: 0 }, start(1), start(2)];
+    expect(findEnd({ properties: [consistency] }, ...moves)?.contradiction).toMatch(/^A .* but B /);
+    expect(findEnd({ properties: [survivorAgreement] }, ...moves)?.contradiction).toMatch(/^B .* but C /);
+  });
+
+  test('may be that of a single node', () => {
+    const ended = findEnd({ properties: [consistency] }, start(0), { move: 'timer', node: 0, name: 'doubt' });
+    expect(ended?.contradiction).toBe('A decides a, but then decides z');
+  });
 });

@@ -22,7 +22,8 @@
  * @property {Element[]} code the sources of the cells that lead to it
  */
 
-const WIDGET = '.ql-page, [data-ql-saved], [data-ql-generals], [data-ql-rounds], [data-ql-sliders]';
+const WIDGET =
+  '.ql-page, [data-ql-saved], [data-ql-generals], [data-ql-rounds], [data-ql-sliders], [data-ql-reserved]';
 const CAPTION = /^Fig(?:ure|\.) \w+(?:\.\w+)*[.:]\s/;
 /** The bold words that give a paragraph a slide of its own. */
 const LEAD = /^(Guess|Claim \d+|(Learning o|O)bjectives|(System m|M)odel)\b/;

@@ -191,6 +191,11 @@ export const challenges = {
     },
     fewest: 8,
     why: 'Each leader has a majority, because a server voted for both in the same term.',
+    // The logs stay empty.
+    wording: {
+      timers: { election: 'stand for election' },
+      omits: ['entries', 'lastLogIndex', 'lastLogTerm', 'leaderCommit', 'prevLogIndex', 'prevLogTerm'],
+    },
   },
   'half is enough': {
     system: referencePaxos({ leaders: 2, acceptors: 2, mutant: 'half-quorum' }),
@@ -300,7 +305,7 @@ export function createChallengeGame(name: ChallengeName): Game {
   const { system, options, fewest, wording }: Challenge = challenges[name];
   const moves = options.lasting === undefined ? ` Fewest moves: ${fewest}.` : '';
   const game = gameOf(system, { ...options, goal: `${options.goal}${moves}` });
-  return { ...game, ...(wording && { wording }) };
+  return { ...game, isChallenge: true, ...(wording && { wording }) };
 }
 
 /** Returns the game of a challenge's repaired protocol, if it has one. */
@@ -308,7 +313,7 @@ export function createRepairGame(name: ChallengeName): Game | undefined {
   const { options, wording, repair }: Challenge = challenges[name];
   if (repair === undefined) return undefined;
   const game = gameOf(repair.system, { ...options, ...repair.options });
-  return { ...game, isRepair: true, ...(wording && { wording }) };
+  return { ...game, isChallenge: true, isRepair: true, ...(wording && { wording }) };
 }
 
 /** Returns what the end of a challenge reports: the fewest moves, why the player has won or not, and the offer of a repair. */

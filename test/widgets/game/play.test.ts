@@ -280,3 +280,15 @@ describe('the result of a game', () => {
     }
   });
 });
+
+test('a game opens although a handler will throw in a later move', () => {
+  const faulty = role({
+    start: () => [{}, setTimer('fail', 1)],
+    timer: {
+      fail() {
+        throw new Error('not yet written');
+      },
+    },
+  });
+  expect(play(system({ nodes: 2, role: faulty })).moves).toEqual([]);
+});

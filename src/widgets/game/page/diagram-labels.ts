@@ -39,11 +39,15 @@ const MAX_NOTE_LINES = 2;
 /** In characters. A longer change is left to the node's state and to the description of the move. */
 const MAX_NOTE_LENGTH = 24;
 
-/** Replaces the labels in `layer`. The important ones are placed first, and one that finds no room is shortened or left out. */
+/**
+ * Replaces the labels in `layer`. The important ones are placed first, and one that finds no room is shortened or left out.
+ *
+ * @returns where the labels of the messages are, by their numbers
+ */
 export function drawLabels(
   layer: SVGElement,
   { stage, isFinished, lines, locate, frame, panels }: Drawing,
-): void {
+): ReadonlyMap<number, Box> {
   const left = frame.x - frame.width / 2;
   const events = stage.events.filter(({ time, node }) => locate(time, node).x >= left);
   const visible = lines.filter(({ to }) => to.x >= left);
@@ -70,7 +74,7 @@ export function drawLabels(
     forms: readonly string[][],
     listPlaces: (width: number, height: number) => Box[],
     wanted: readonly Box[] = [],
-  ): void {
+  ): Box | undefined {
     const isBadge = name.startsWith('badge');
     for (const texts of forms.filter((form) => form.length > 0)) {
       const widths = texts.map((text, i) =>
@@ -83,9 +87,10 @@ export function drawLabels(
       );
       if (box) {
         drawn.push(createLabel(name, texts, box, isBadge));
-        return;
+        return box;
       }
     }
+    return undefined;
   }
   /** The outer side of a lane has the fewest arrows. `lift` leaves room for a badge between the point and the label. */
   const placeBeside =
@@ -126,17 +131,20 @@ export function drawLabels(
           1,
         ),
   );
+  const places = new Map<number, Box>();
   for (const { arrow, state, from, to } of labelled) {
     const fate = state === 'lost' ? 'lost' : state === 'flying' && isFinished ? 'still on its way' : '';
-    addLabel(
+    const box = addLabel(
       `message ${colour(arrow.thread)}`,
       listArrowForms(arrow, fate),
       placeAlong(coverLine(from, to)),
       wanted,
     );
+    if (box) places.set(arrow.number, box);
   }
   for (const { forms, listPlaces } of notes) addLabel('change', forms, listPlaces);
   layer.replaceChildren(...drawn);
+  return places;
 }
 
 /** Lists the labels of an arrow from the longest to the shortest. The first field goes first: it is often the round, which the colour shows. */

@@ -11,7 +11,7 @@ for (const el of document.querySelectorAll<HTMLElement>('[data-ql-saved]')) {
   const saved: SavedGame = JSON.parse(el.dataset.qlSaved as string);
   delete el.dataset.qlSaved;
   const { game, lost } = restoreGame(saved);
-  const repair = saved.repair && { ...restoreGame(saved.repair).game, isRepair: true };
+  const repair = saved.repair && { ...restoreGame(saved.repair).game, isChallenge: true, isRepair: true };
   const model = mountGame(el, game, saved.moves, describeMissingProperties(lost), saved.challenge, repair);
   if (saved.repair?.isShown) {
     model.set('wantsRepair', true);
