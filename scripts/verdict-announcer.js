@@ -45,7 +45,7 @@ function listOutputs({ model }) {
 }
 
 /**
- * Returns the first line of a verdict, which has the points, or of an error. Other outputs have no announcement.
+ * Returns a verdict's first line and the list below it, or an error's first line. Other outputs have no announcement.
  * @param {Lab} output
  * @returns {string[]}
  */
@@ -58,6 +58,7 @@ function describeOutput(output) {
   return VERDICT in output.data
     ? String(output.data['text/plain'])
         .replace(/^[✓✗○] /, '')
+        .replaceAll('\n• ', ' ')
         .split('\n', 1)
     : [];
 }

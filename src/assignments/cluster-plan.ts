@@ -1,6 +1,7 @@
 import { replyProbability } from '../experiments/paxos/paxos.js';
 import { assignment } from './authoring/assignment.js';
 import { AnswerError, describeResult, type Finding, isNumber, requireFunction } from './shared/feedback.js';
+import { formatItems } from './shared/message-parts.js';
 import { callWithOpenParts, reportOpenParts, selectAnswered } from './shared/open-parts.js';
 
 /** The three numbers that the first notebook asks for. */
@@ -85,9 +86,11 @@ export const clusterPlan = assignment({
           'All three are right. Four nodes do worse than three or five: they need as many replies as five, from fewer nodes.',
       };
     }
+    const corrections = wrong.map(({ message }) => message);
     const fault: Finding = {
       verdict: wrong.some(({ isKnown }) => isKnown) ? 'known mistake' : 'wrong',
-      message: wrong.map(({ message }) => message).join(' '),
+      message:
+        wrong.length > 1 ? formatItems('Several numbers are wrong.', corrections) : (corrections[0] ?? ''),
     };
     return {
       ...reportOpenParts(open, wrong.length > 0 ? fault : undefined),

@@ -4,8 +4,8 @@
  */
 import { createInterface } from 'node:readline';
 import { isReused, listNames } from '../assignments/editions/editions.js';
-import { escapeMarkup } from '../figures/core/format-text.js';
 import { toFileCells } from '../jupyter/parse-ipynb.js';
+import { renderMessage } from '../notebook/display-feedback.js';
 import { ArgumentError } from '../util/errors.js';
 import { findFailedSolutions, withholdGrade } from './check-solutions.node.js';
 import { readCourseChecks } from './course-checks.node.js';
@@ -84,7 +84,7 @@ async function respond({ name, source, notebook, student }: Request): Promise<ob
 const renderSuggestion = ({ suggestion, of }: Grade): string =>
   suggestion === undefined
     ? ''
-    : `<p>Suggestion of the checks: ${suggestion.verdict} (${suggestion.points} of ${of} points). ${escapeMarkup(suggestion.feedback)}</p>`;
+    : `<p>Suggestion of the checks: ${suggestion.verdict} (${suggestion.points} of ${of} points). ${renderMessage(suggestion.feedback)}</p>`;
 
 for await (const line of createInterface({ input: process.stdin })) {
   const reply = await respond(JSON.parse(line) as Request).catch((error: Error) => {

@@ -1,4 +1,5 @@
 import type { Feedback, Task, Verdict } from '../assignments/shared/feedback.js';
+import { formatItems, splitMessage } from '../assignments/shared/message-parts.js';
 import { listSteps } from '../engines/results/list-steps.js';
 import type { Run } from '../engines/results/run-record.js';
 import { resolveNodeNames } from '../figures/core/check-arguments.js';
@@ -81,8 +82,8 @@ async function renderFeedback(feedback: Feedback): Promise<MimeBundle> {
     : `assignment ${assignment}, ${points} of ${of} ${of === 1 ? 'point' : 'points'}`;
   const heading = feedback.incomplete ? 'incomplete' : describeVerdict(verdict, points);
   const { mark, colour } = chooseStyle(heading);
-  const [headline = '', ...more] = message.split('\n');
-  const where = location === undefined ? more : [location, ...more];
+  const { headline, items, verbatim } = splitMessage(message);
+  const where = location === undefined ? verbatim : [location, ...verbatim];
   // All parts start before the first `await`: a figure may call the answer, which the grader allows only until then.
   const parts = await Promise.all([
     renderPart('Your case', () => (task ? renderTask(task) : NOTHING)),
@@ -97,9 +98,9 @@ async function renderFeedback(feedback: Feedback): Promise<MimeBundle> {
   const box =
     `<div style="border-left:6px solid ${colour};padding:.5em 1em;background:#f7f7f7;color:#1a1a1a">` +
     `<strong style="color:${colour}">${mark} ${heading}</strong> <span>(${score})</span>${isPass ? ' ' : '<br>'}` +
-    `${renderMessage(headline, feedback.mistake)}${where.length > 0 ? renderVerbatim(where) : ''}` +
+    `${renderMessage(headline, feedback.mistake)}${renderList(items)}${where.length > 0 ? renderVerbatim(where) : ''}` +
     `${isPass ? foldDetails(details, foldsEvidence ? evidence : '') : ''}</div>`;
-  const plain = `${mark} ${heading} (${score}). ${headline}`;
+  const plain = `${mark} ${heading} (${score}). ${formatItems(headline, items)}`;
   return {
     ...createHtmlBundle(
       foldsEvidence ? box : box + evidence + renderHints(hints),
@@ -120,18 +121,22 @@ async function renderPart(name: string, render: () => Rendered | Promise<Rendere
   }
 }
 
-/** Typesets only the explanation of a known mistake, because the rest may quote the student. */
+const renderLines = (text: string): string => escapeMarkup(text).replaceAll('\n', '<br>');
+
+const renderList = (items: readonly string[]): string =>
+  items.length === 0 ? '' : `<ul>${items.map((item) => `<li>${renderLines(item)}</li>`).join('')}</ul>`;
+
+/** Keeps a message's lines. Typesets only the explanation of a known mistake, because the rest may quote the student. */
 export function renderMessage(message: string, mistake = ''): string {
   const [prose = ''] = mistake.split('\n');
   const start = prose === '' ? -1 : message.indexOf(prose);
-  if (start < 0) return escapeMarkup(message);
+  if (start < 0) return renderLines(message);
   const [before, after] = [message.slice(0, start), message.slice(start + prose.length)];
-  return escapeMarkup(before) + enableMath(escapeMarkup(prose)) + escapeMarkup(after);
+  return renderLines(before) + enableMath(escapeMarkup(prose)) + renderLines(after);
 }
 
 function foldDetails(details: readonly string[], evidence: string): string {
-  const items = details.map((detail) => `<li>${escapeMarkup(detail)}</li>`).join('');
-  const content = (items && `<ul>${items}</ul>`) + evidence;
+  const content = renderList(details) + evidence;
   return content && `<details><summary>What was checked</summary>${content}</details>`;
 }
 

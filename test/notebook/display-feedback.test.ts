@@ -1,12 +1,15 @@
 // @module-tag long
 import { parseHTML } from 'linkedom';
 import { describe, expect, test } from 'vitest';
+import { assignment } from '../../src/assignments/authoring/assignment.js';
 import type { Feedback, Verdict } from '../../src/assignments/shared/feedback.js';
 import { todo } from '../../src/assignments/shared/feedback.js';
 import { run } from '../../src/engines/simulate/run.js';
 import { always } from '../../src/engines/state-space/properties.js';
 import { judge } from '../../src/experiments/consensus/judge-candidates.js';
 import { twoGenerals } from '../../src/experiments/two-generals.js';
+import type { Grade } from '../../src/grading/grade.js';
+import { renderGrade } from '../../src/grading/gradebook/html-page.js';
 import { displaySymbol, type MimeBundle } from '../../src/jupyter/display.js';
 import { decide, send } from '../../src/model/actions.js';
 import { check } from '../../src/notebook/check-assignments.js';
@@ -27,6 +30,52 @@ const createFeedback = (verdict: Verdict, message: string, more: Partial<Feedbac
 const bundleOf = async (found: Feedback): Promise<MimeBundle> => await toDisplayable(found)[displaySymbol]();
 
 const page = (bundle: MimeBundle) => parseHTML(`<html><body>${bundle['text/html']}</body></html>`).document;
+
+describe('a verdict with several corrections', () => {
+  const wrong = check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 12, percent: 55 }));
+  const corrections = ['forCrashes is not 8', 'forTraitors is not 12', 'percent is not 55'].map((start) =>
+    expect.stringMatching(new RegExp(`^(• )?${start}\\.`)),
+  );
+  const listItems = (bundle: MimeBundle) =>
+    [...page(bundle).querySelectorAll('li')].map(({ textContent }) => textContent);
+
+  test("has each on its own line, in a cell's HTML and text", async () => {
+    const bundle = await bundleOf(wrong);
+    expect(listItems(bundle)).toEqual(corrections);
+    expect(String(bundle['text/plain']).split('\n').slice(1)).toEqual(corrections);
+  });
+
+  test("has each on its own line in the grader's feedback", () => {
+    expect(
+      renderGrade(wrong as Grade)
+        .split('<br>')
+        .slice(1),
+    ).toEqual(corrections);
+  });
+
+  test('names the unanswered parts above the list', () => {
+    const { message } = check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 12, percent: todo() }));
+    expect(message.split('\n')).toEqual([
+      expect.stringContaining('Not answered yet: percent.'),
+      ...corrections.slice(0, 2),
+    ]);
+  });
+
+  test("of a teacher's check keeps the credit above the list, and other lines verbatim below it", async () => {
+    const twoFaults = assignment({
+      name: 'twoFaults',
+      points: 2,
+      checks: {
+        first: { points: 1, run: () => true },
+        second: () => 'Two faults.\n• <one>\n• two\n  a trace',
+      },
+    });
+    const bundle = await bundleOf(twoFaults(0));
+    expect(String(bundle['text/plain']).split('\n')[0]).toContain('Two faults. You earn partial credit');
+    expect(listItems(bundle)).toEqual(['<one>', 'two']);
+    expect(page(bundle).querySelector('pre')?.textContent).toBe('  a trace');
+  });
+});
 
 describe('the feedback display', () => {
   test.each<[Verdict, string, string]>([

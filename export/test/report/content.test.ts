@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { compare, lossCurve, paxosRound, sweep, table } from '../../../src/index.js';
+import { check, compare, lossCurve, paxosRound, sweep, table } from '../../../src/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
 import { createReport } from '../../src/report/index.js';
 import { code, display, markdown, openReport, PNG, plot, SVG, stream } from './notebooks.js';
@@ -338,4 +338,12 @@ it('repeats the columns that tell the rows apart where a wide table continues', 
   const headings = texts('th').map((heading) => heading.trim());
   expect(headings.filter((heading) => heading === 'nodes')).toHaveLength(2);
   expect(headings.filter((heading) => heading.startsWith('undecided'))).toEqual(results);
+});
+
+it("gives each of a verdict's corrections its own paragraph", async () => {
+  const verdict = check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 12, percent: 55 }));
+  const cells = [code('check()', display(await verdict[displaySymbol]()))];
+  const { texts } = await openReport(cells, { format: 'docx' });
+  const starts = texts('w:p').flatMap((text) => /^\w+ is not \d+/.exec(text) ?? []);
+  expect(starts).toEqual(['forCrashes is not 8', 'forTraitors is not 12', 'percent is not 55']);
 });

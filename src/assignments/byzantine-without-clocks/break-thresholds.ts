@@ -9,6 +9,7 @@ import { listNodes } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import { formatItems } from '../shared/message-parts.js';
 
 /** A message that the traitorous sender sends to some of the loyal nodes. */
 export type SenderLie = BrachaMessage & { readonly to: readonly number[] };
@@ -97,13 +98,12 @@ function requireLies(answer: Answer, name: SystemName): readonly SenderLie[] {
   return lies;
 }
 
-function describeEnd({ end }: Run): string {
-  const sentences = end.nodes.slice(1).map(({ state, decisions }, i) => {
+function describeLoyalNodes({ end }: Run): string[] {
+  return end.nodes.slice(1).map(({ state, decisions }, i) => {
     const { ready } = state as unknown as State;
     const readiness = ready === null ? 'is not ready' : `is ready for ${ready}`;
     return `Node ${i + 1} ${readiness}, and delivers ${decisions.join(' and ') || 'nothing'}.`;
   });
-  return sentences.join(' ');
 }
 
 const checkSystem =
@@ -118,7 +118,10 @@ const checkSystem =
     const violated = delivered.size > 1 ? 'agreement' : isPartial ? 'totality' : null;
     const result = violated === null ? 'Agreement and totality both hold.' : `This violates ${violated}.`;
     // A diagram of the run would have some fifty arrows.
-    return { verdict: violated === null ? 'wrong' : 'right', message: `${describeEnd(attacked)} ${result}` };
+    return {
+      verdict: violated === null ? 'wrong' : 'right',
+      message: formatItems(result, describeLoyalNodes(attacked)),
+    };
   };
 
 /** The messages with which a traitorous sender breaks two versions of Bracha's broadcast that have wrong thresholds. */

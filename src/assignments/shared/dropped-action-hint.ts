@@ -3,6 +3,7 @@ import type { Run } from '../../engines/results/run-record.js';
 import { isMachine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { type Finding, passes } from './feedback.js';
+import { extendHeadline } from './message-parts.js';
 
 export const DROPPED_ACTION_HINT =
   'If you use `role` and not `machine`, an action that is called but not returned is dropped. Write `return [me, send(…)]`, not `send(…); return me`.';
@@ -13,7 +14,10 @@ export function explainDroppedAction(answers: readonly unknown[], failure: Findi
   if ((verdict !== 'wrong' && verdict !== 'known mistake') || !run || hasSent(run)) return failure;
   // A machine's calls always take effect.
   if (!passes(() => answers.flatMap(listRoles).some((role) => !isMachine(role)))) return failure;
-  return { ...failure, message: `${message} Your nodes sent nothing to each other. ${DROPPED_ACTION_HINT}` };
+  return {
+    ...failure,
+    message: extendHeadline(message, 'Your nodes sent nothing to each other.', DROPPED_ACTION_HINT),
+  };
 }
 
 /** Traitors and clients belong to the check, so their messages do not count. */

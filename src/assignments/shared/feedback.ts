@@ -23,7 +23,7 @@ export type Verdict = 'not started' | 'wrong shape' | 'known mistake' | 'wrong' 
 /** The result of checking one answer, before it is scored. */
 export interface Finding {
   readonly verdict: Verdict;
-  /** The explanation, in one to three sentences. */
+  /** The explanation, in one to three sentences. Lines that follow are a list if they start with `• `, and otherwise shown verbatim. */
   readonly message: string;
   /** A flaw that costs no points, such as a failure at a size that is not graded. It is added to the message, and `run` is shown even after a pass. */
   readonly caution?: string;

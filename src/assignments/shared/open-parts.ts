@@ -5,6 +5,7 @@
 import { type Fields, isRecord } from '../../util/argument-checks.js';
 import { formatList } from '../../util/format-text.js';
 import { type Finding, ignoreRejection, NOT_STARTED, NotStarted, passes } from './feedback.js';
+import { extendHeadline } from './message-parts.js';
 import { withStandIns } from './stand-ins.js';
 
 /** Takes the place of an open part in a result. */
@@ -118,5 +119,7 @@ export function reportOpenParts(names: readonly string[], fault: Finding | undef
     message: 'The parts that you have answered are right.',
     incomplete: true,
   };
-  return names.length === 0 ? found : { ...found, message: `${found.message} ${describeOpenParts(names)}` };
+  return names.length === 0
+    ? found
+    : { ...found, message: extendHeadline(found.message, describeOpenParts(names)) };
 }

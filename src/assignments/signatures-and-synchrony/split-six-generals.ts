@@ -2,6 +2,7 @@ import { formatValue } from '../../util/argument-checks.js';
 import { listNodes } from '../../util/collections.js';
 import { assignment } from '../authoring/assignment.js';
 import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import { formatItems } from '../shared/message-parts.js';
 import { listVotes, type Path, relayOrders, takeMajority } from './oral-messages-model.js';
 
 const NODES = 6;
@@ -48,20 +49,22 @@ function checkAttack({ order, lies }: OralAttack): Finding {
   const loyal = listNodes(NODES)
     .filter((node) => node !== 0 && !traitors.includes(node))
     .map((node) => ({ node, votes: listVotes(NODES, receive, node) }));
-  const outcome = loyal
-    .map(
-      ({ node, votes }) =>
-        `Lieutenant ${node} decides ${takeMajority(votes)} by the votes ${votes.join(', ')}.`,
-    )
-    .join(' ');
+  const decisions = loyal.map(
+    ({ node, votes }) =>
+      `Lieutenant ${node} decides ${takeMajority(votes)} by the votes ${votes.join(', ')}.`,
+  );
   if (new Set(loyal.map(({ votes }) => takeMajority(votes))).size > 1) {
-    if (inverted.size <= FEWEST_LIES) return { verdict: 'right', message: outcome };
+    if (inverted.size <= FEWEST_LIES)
+      return { verdict: 'right', message: formatItems('IC1 is violated.', decisions) };
     const message = `IC1 is violated, but with ${inverted.size} lies. The last point needs at most ${FEWEST_LIES}.`;
     return { verdict: 'wrong', share: 0.7, message };
   }
   return {
     verdict: 'wrong',
-    message: `The loyal lieutenants agree. ${outcome} The first vote is the commander's, and the others are the results for the other lieutenants.`,
+    message: formatItems(
+      "The loyal lieutenants agree. The first vote is the commander's, and the others are the results for the other lieutenants.",
+      decisions,
+    ),
   };
 }
 

@@ -107,7 +107,7 @@ function renderFeedback(grade: GradebookRow): string {
     return `<p><strong>Not due yet</strong> (up to ${of} points).${hint}</p>`;
   }
   return awaitsMark(grade) || grade.unmatched
-    ? `<p class="pending"><strong>Awaits your teacher</strong> (up to ${of} points). ${escapeMarkup(message)}</p>`
+    ? `<p class="pending"><strong>Awaits your teacher</strong> (up to ${of} points). ${renderMessage(message)}</p>`
     : renderGrade(grade);
 }
 
