@@ -86,7 +86,7 @@ export function describeStep(steps, index) {
     const position = `step ${index + 1} of ${steps.length}`;
     return { text: label, valueText: label === '' ? position : `${label}, ${position}` };
   }
-  // The sentence of the last position is an instruction, not a value.
+  // The text of the last position only counts the steps.
   return { text: sentence, valueText: label === 'all' ? 'All steps' : sentence };
 }
 

@@ -17,7 +17,7 @@ test("every step of the workbook's diagrams has a value of its own for a screen 
     const { steps } = findSlider(layout)!;
     const values = steps.map((_, i) => describeStep(steps, i).valueText);
     expect(new Set(values).size).toBe(steps.length);
-    for (const value of values) expect(value).not.toMatch(/^\d*$|<br>|&(lt|gt|amp|quot);|Move the slider/);
+    for (const value of values) expect(value).not.toMatch(/^\d*$|<br>|&(lt|gt|amp|quot);|^\d+ steps$/);
   }
 });
 

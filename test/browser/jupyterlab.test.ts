@@ -666,14 +666,16 @@ test('a screen reader is told each verdict with its points, also when it repeats
     `import { check, show } from 'quorumlab';
 console.log('not announced');
 show(check.clusterPlan(() => ({ forCrashes: 9, forTraitors: 13, percent: 24 })));
-check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 13, percent: 24 }));`,
+check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 12, percent: 24 }));`,
     "throw new RangeError('too few nodes\\nsecond line');",
   ];
   const page = await lab.open(writeNotebook(folder, 'announced.ipynb', cells), { kernel: 'shared' });
   const listAnnounced = await recordAnnouncements(page);
   const verdicts = [
     expect.stringMatching(/^right \(assignment S\.1, 3 of 3 points\)\. All three/),
-    expect.stringMatching(/^partly right \(assignment S\.1, 2 of 3 points\)\. forCrashes is not 8/),
+    expect.stringMatching(
+      /^partly right \(assignment S\.1, 1 of 3 points\)\. .*forCrashes is not 8.*forTraitors is not 12/,
+    ),
   ];
   await start(page, 0);
   await expect.poll(listAnnounced).toEqual(verdicts);
@@ -715,7 +717,7 @@ spaceTime(run(twoGenerals({ messages: 2, loss: 0 }), { lose: [2] }))`;
   await withScreenshot(page, 'steps', async () => {
     await run(page, 0);
     const sentence = page.locator('.jp-OutputArea .step-slider output');
-    await sentence.filter({ hasText: 'Move the slider' }).waitFor();
+    await sentence.filter({ hasText: /^4 steps$/ }).waitFor();
     const rail = page.locator('.jp-OutputArea .step-slider input');
     const clickRail = async (share: number): Promise<void> => {
       const box = await measureAtRest(rail);

@@ -71,13 +71,20 @@ describe('the step slider of an interactive space-time diagram', () => {
     expect(stepsOf(figure).at(-1)?.args[0]).toMatchObject({ [over]: false, [around]: false });
   });
 
+  test('shows only the number of steps at its last position, since the page labels it', () => {
+    const steps = stepsOf(figure);
+    expect(steps.at(-1)?.args[0]).toMatchObject({
+      'title.text': expect.stringMatching(new RegExp(`^${steps.length - 1} steps(<br>\\s)*$`)),
+    });
+  });
+
   test('does not appear in the static SVG or add to its height', async () => {
     const bundle = await displayBundle(figure);
     const { layout } = bundle['application/vnd.plotly.v1+json'] as { layout: Record<string, unknown> };
     expect(layout.sliders).toHaveLength(1);
     expect(layout.height).toBeGreaterThan(figure.layout.height as number);
     const still = bundle['image/svg+xml'] as string;
-    expect(still).not.toContain('Move the slider');
+    expect(still).not.toMatch(/>\d+ steps/);
     expect(still).toContain(`height="${Math.round(figure.layout.height as number)}"`);
   });
 

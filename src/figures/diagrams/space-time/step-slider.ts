@@ -133,7 +133,7 @@ export function createStepSlider(stops: readonly SliderStep[], layout: PlotlyPar
   const room = width - margin.l - margin.r;
   const sentences = [
     ...stops.map(({ number, text }) => `${number}. ${text}`),
-    `Move the slider to step through this run (${formatQuantity(stops.length, 'step')}).`,
+    formatQuantity(stops.length, 'step'),
   ].map((text) => wrapLines(text, room));
   const lines = Math.max(...sentences.map(({ length }) => length));
   // Pad to the same number of lines, because plotly shifts a title by its line count.
