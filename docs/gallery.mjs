@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// Regenerates docs/gallery/ by running the examples of figures.md and the README, which save their own pictures.
+// Regenerates docs/gallery/ by running the examples of figures.md and the README, which save their own pictures,
+// and then the README's screenshot.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
@@ -34,3 +35,4 @@ for (const code of readExamples('../README.md')) {
   if (code.includes('.save(')) runExample(code, 'docs/gallery');
   if (code.includes('tolerance(')) runExample(code.replace('show(rows);', SAVE_KING), 'docs/gallery');
 }
+await import('./screenshot.mjs');

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
-import { PATIENCE } from '../patience.js';
-import { openBrowser, POLLING_MS } from './launch-browser.js';
+import { PATIENCE } from '../patience.ts';
+import { openBrowser, POLLING_MS } from './launch-browser.ts';
 
 /* Runs a real JupyterLab in Chromium, for end-to-end tests of the workbook. */
 

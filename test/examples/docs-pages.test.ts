@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type Displayable, displaySymbol } from '../../src/jupyter/display.js';
 import { collectDiagnostics, importedBy, parseExpectation, runExample } from './expected-values.js';
 import { pages, readPage, repository } from './markdown-pages.js';
 
@@ -64,6 +65,14 @@ afterAll(() => {
 
 test('finds examples in the documentation pages', () => {
   expect(examples.length).toBeGreaterThan(10);
+});
+
+test('the README quotes the verdict on its sample answer', async () => {
+  const [, code = '', quoted] =
+    /^```ts\n([^`]*\bcheck\.[^`]*)```\n\n> (.*)$/m.exec(readPage('README.md')) ?? [];
+  const returnsVerdict = code.replace(/^check\..*;$/m, '$& // the verdict');
+  const [verdict] = (await runExample(returnsVerdict, await load('quorumlab'))).actualValues;
+  expect((await (verdict as Displayable)[displaySymbol]())['text/plain']).toBe(quoted);
 });
 
 test.each(examples)('the example at %s compiles and produces the stated results', async (_, one) => {
