@@ -2,12 +2,15 @@ import { expect, test } from 'vitest';
 import {
   type AnyRole,
   compare,
+  consistency,
   type End,
   explore,
   run,
   solve,
   system,
+  termination,
   totality,
+  validity,
 } from '../../../dist/index.js';
 import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
@@ -94,6 +97,16 @@ test("the notebook's search refutes sending twice only if A may crash, and never
     { protocol: 'send twice', 'one loss': 'holds', 'one loss, and A may crash': 'violated' },
     { protocol: 'relaying', 'one loss': 'holds', 'one loss, and A may crash': 'holds' },
   ]);
+});
+
+test('even with a loss and a crash of A together, only all or none tells relaying from sending twice', () => {
+  const listVerdicts = (role: AnyRole) =>
+    explore(system({ nodes: 3, role, inputs: [1, 0, 1] }), {
+      properties: [consistency, validity, termination, totality],
+      faults: { lose: 1, crash: { nodes: [0], atMost: 1 } },
+    }).properties.map(({ verdict }) => verdict);
+  expect(listVerdicts(sendTwice)).toEqual(['holds', 'holds', 'violated', 'violated']);
+  expect(listVerdicts(relaying)).toEqual(['holds', 'holds', 'violated', 'holds']);
 });
 
 test.each([
