@@ -12,6 +12,7 @@ import {
   run,
   type System,
   sample,
+  scriptedRun,
   sometimes,
   system,
   together,
@@ -125,6 +126,36 @@ describe('conditional liveness', () => {
       return decides(cluster([0, null, null, null, null], fixed, { faults }));
     });
     expect(results).toEqual([true, false]);
+  });
+
+  test('a single leader outbids a crashed rival only if it stays up and retries', () => {
+    const rivalCrashes = { node: 1, at: 0.5 };
+    const decidesWith = (timeout: unknown, crash: object[]) =>
+      decides(cluster([0, 0, null, null, null], timeout, { faults: { crash: [rivalCrashes, ...crash] } }));
+    const afterTheRun = () => 1_000;
+    expect(decidesWith(fixed, [])).toBe(true);
+    expect(decidesWith(fixed, [{ node: 0, at: 6 }])).toBe(false);
+    expect(decidesWith(afterTheRun, [])).toBe(false);
+  });
+
+  test('without a bound on delays, a single leader stays undecided however its timeout grows', () => {
+    // A script ignores the lengths of timers. Every message arrives, but each Last only after the next timeout.
+    const late = range(1, 28, 3).flatMap((round) => [
+      `node 0 -> node 1, node 2: Collect ${round}`,
+      'node 0 times out',
+      `node 1, node 2 -> node 0: Last ${round}`,
+    ]);
+    const timely = [
+      'node 0 -> node 1: Collect',
+      'node 1 -> node 0: Last',
+      'node 0 -> node 1: Begin',
+      'node 1 -> node 0: Accept',
+    ];
+    const decide = (script: string[]) =>
+      scriptedRun(cluster([0, null, null], exponential), ['node 0 times out', ...script]).end.nodes[0]
+        ?.decided;
+    expect(decide(late)).toBeUndefined();
+    expect(decide([...late, ...timely])).toBe('value 0');
   });
 
   test('a livelock ends once only one leader is left', () => {
