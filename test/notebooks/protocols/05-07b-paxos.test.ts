@@ -374,7 +374,7 @@ describe('notebook 06', async () => {
     expect(countBegins([...script, 'node 0 -> node 1: Collect 4', 'node 1 -> node 0: Last 4'])).toBe(2);
   });
 
-  test('a leader that reuses its round after a restart gets a second quorum with a duplicated Last', () => {
+  test('a leader that reuses its round after a restart gets two values decided, thanks to a duplicated Last', () => {
     const deliver = (from: number, to: number, message: object, move = 'deliver') =>
       ({ move, from, to, message }) as Move;
     const last = (round: number, accepted: object | null = null) => ({ type: 'Last', round, accepted });
@@ -393,21 +393,36 @@ describe('notebook 06', async () => {
       deliver(1, 2, last(3)),
       deliver(0, 2, last(3, { round: 1, value: 'a' })),
     ];
-    const listProposals = (leading: AnyRole) => {
-      const role = (id: number) =>
-        id === 1 ? acceptor([]) : together({ acceptor: acceptor([]), leader: leading });
-      return replay(system({ nodes: 3, role, inputs: [...'abc'] }), moves)
+    const decide = (leading: AnyRole) => {
+      const following = { acceptor: acceptor([0, 1]), learner: learner(false) };
+      const role = (id: number) => together(id === 1 ? following : { ...following, leader: leading });
+      const paxos = system({ nodes: 3, role, inputs: [...'abc'] });
+      const proposals = replay(paxos, moves)
         .messages.filter(
           ({ from, to, message }) => from === 2 && to === 1 && Object(message).type === 'Begin',
         )
-        .map(({ message }) => message);
+        .map(({ message }) => message as object);
+      // Node 2 has accepted its own proposals, so one more acceptor makes a majority.
+      const complete = (to: number, begin: object) => [
+        deliver(2, to, begin),
+        deliver(2, to, { ...begin, type: 'Accept' }),
+      ];
+      const { end } = replay(paxos, [
+        ...moves,
+        ...complete(1, proposals[0]!),
+        ...complete(0, proposals.at(-1)!),
+      ]);
+      return { proposals, decided: [1, 0].map((id) => end.nodes[id]?.decided) };
     };
     const forgetful = { ...leader(1), stable: () => ({ round: 0, lasts: [], highest: null }) };
-    expect(listProposals(forgetful)).toMatchObject([
-      { round: 3, value: 'c' },
-      { round: 3, value: 'a' },
-    ]);
-    expect(listProposals(leader(1))).toMatchObject([{ round: 3, value: 'c' }]);
+    expect(decide(forgetful)).toMatchObject({
+      proposals: [
+        { round: 3, value: 'c' },
+        { round: 3, value: 'a' },
+      ],
+      decided: ['c', 'a'],
+    });
+    expect(decide(leader(1))).toMatchObject({ proposals: [{ round: 3, value: 'c' }], decided: ['c', 'c'] });
   });
 
   /** The theorem's S², where only `up` of the other nodes can reply. */
