@@ -38,6 +38,17 @@ export const isCaption = (kind: Kind, block: Block | undefined): block is Captio
 export const isAnyCaption = (block: Block | undefined): block is Caption =>
   KINDS.some((kind) => isCaption(kind, block));
 
+/** Whether a block is only the `**Answer 4.4.**` that begins a written answer. */
+export function isAnswerHeading(block: Block | undefined): boolean {
+  const [first] = block?.type === 'paragraph' ? block.content : [];
+  const isBold = first?.type === 'text' && first.bold === true;
+  return isBold && block?.type === 'paragraph' && /^Answer \S+\s*$/.test(toPlainText(block.content));
+}
+
+/** The only advice on where to put a caption, because an answer that does not begin with its heading is not recognized. */
+export const advisePlacement = (kind: Kind): string =>
+  `Give each ${kind} a single caption, as one plain paragraph directly below it. In a written answer, keep **Answer N.** first, and put the caption directly below that.`;
+
 /** Sets the label that begins a caption in bold, together with its punctuation. */
 export function emboldenLabel(content: readonly Inline[]): Inline[] {
   const text = toPlainText(content);

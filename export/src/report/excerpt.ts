@@ -2,7 +2,8 @@
 import { checkNode } from '../node-version.js';
 import { convertCell } from './build-document.js';
 import { addBuiltInCaption } from './caption-numbers.js';
-import { moveCaptions, type Section } from './captions.js';
+import type { Section } from './caption-subjects.js';
+import { moveCaptions } from './captions.js';
 import {
   type Block,
   cleanText,

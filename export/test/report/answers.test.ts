@@ -238,3 +238,22 @@ it("the table of points uses the text's numbers, also for a check that another e
     ...['4.1 (retired)', 'right', '2 of 2'],
   ]);
 });
+
+it.each(['.**\n\n', '.**\n', '.** ', '**: '])(
+  "a caption after the heading's ending %j goes to the assignment's figure, and the answer still counts",
+  async (ending) => {
+    const start = generals.cells.findIndex(({ id }) => id === 'figure-retransmission-experiment') - 1;
+    const handout = { cells: generals.cells.slice(start, start + 3) };
+    const cells = [
+      handout.cells[0],
+      code('show(mine);', plot({ caption: 'Built in.' })),
+      markdown(`**Answer 4.4${ending}Figure 1. Mine.\n\nIt peaks.`),
+    ];
+    const { texts, warnings } = await openReport(cells, { answers: true, handout });
+    expect([texts('figcaption'), warnings]).toEqual([['Figure 1. Mine.'], []]);
+    expect(texts('tr')).toContain('4.4awaits the teacher? of 3');
+    expect(texts('p')).toEqual(
+      expect.arrayContaining([expect.stringMatching(/^Answer 4\.4\.?$/), 'It peaks.']),
+    );
+  },
+);

@@ -73,7 +73,11 @@ it.each([
   ['between two plots', [drawn, markdown(`Text.\n\n${one}`), drawn], /^cell 2: .*to the next figure/],
   ['between a table and a plot', [markdown(`|n|\n|-|\n\n${one}`), drawn], /^cell 1: .*to the next figure/],
   ['between a plot and an image', [drawn, markdown(`${one}\n\n${SVG}`)], /^cell 2: .*to the figure above/],
-  ['within a text', [drawn, markdown(`Text.\n\n${one}\n\nText.`)], /^cell 1: .*Figure A1.*"Figure 1"/],
+  [
+    'within a text',
+    [drawn, markdown(`Text.\n\n${one}\n\nText.`)],
+    /^cell 2: .*"Figure 1" is given to no figure/,
+  ],
   ['with a repeated number', [drawn, markdown(one), drawn, markdown(one)], /^cell 3: .*second.*"Figure 1"/],
 ])('warns about a caption %s', async (_, cells, warning) => {
   expect((await openReport(cells)).warnings).toEqual([expect.stringMatching(warning)]);

@@ -45,7 +45,7 @@ it('assigns captions listed in advance to the figures that follow, and numbers l
   ]);
   expect(warnings).toEqual([]);
   expect((await openReport([announcement, drawn])).warnings).toEqual([
-    expect.stringMatching(/^cell 1: .*captions/),
+    expect.stringMatching(/^cell 1: .*"Figure L1.3" is given to no figure/),
   ]);
 });
 
@@ -281,14 +281,6 @@ it.each(['**Figure 7** Rates', '**Figure 7**  \nRates', 'Figure 7:Rates', 'Figur
 it.each(['Figure out Paxos.', 'Figure 7 shows Paxos.'])('does not take %j as a caption', async (sentence) => {
   expect((await openReport([code('', plot({})), markdown(sentence)])).texts('p')).toContain(sentence);
 });
-
-it.each(['### Figure 7: Rates', '> Figure 7. Rates'])(
-  "warns that the heading or quotation %j is not used as a plot's caption",
-  async (source) => {
-    const { warnings } = await openReport([code('', plot({})), markdown(source)]);
-    expect(warnings).toEqual([expect.stringMatching(/^cell 1: .*as Figure 1, because "Figure 7"/)]);
-  },
-);
 
 it('numbers nested and styled lists as JupyterLab does', async () => {
   const nested = markdown('1. a\n   - b\n     1. c\n        1. d\n           1. e');

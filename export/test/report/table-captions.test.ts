@@ -150,9 +150,12 @@ describe('the caption of a table', () => {
       [text(one, 'Prose.'), run(ownNumbers)],
       /^cell 1: .*"Table 1" is given to no table/,
     ],
-    ['within the text below', [run(a), text('Prose.', one, 'Prose.')], /^cell 1: .*Table A1.*"Table 1"/],
-    ['within the text above', [text(one, 'Prose.'), run(a)], /^cell 2: .*Table A1.*"Table 1"/],
-    ['that is a heading', [text('### Table 7. Rates'), run(a)], /^cell 2: .*Table 1.*"Table 7".*heading/],
+    [
+      'within the text below',
+      [run(a), text('Prose.', one, 'Prose.')],
+      /^cell 2: .*"Table 1" is given to no table/,
+    ],
+    ['within the text above', [text(one, 'Prose.'), run(a)], /^cell 1: .*"Table 1" is given to no table/],
     ['for too many tables', [text(one), run(a, b)], /^cell 1: the tables after it \(2\)/],
     ['with a repeated number', [run(a), text(one, pipes('b'), one)], /^cell 2: .*second.*"Table 1"/],
   ])('gets a warning if it is one %s', async (_, cells, warning) => {

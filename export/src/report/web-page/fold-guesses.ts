@@ -1,5 +1,5 @@
 /** A page shows all outputs at once, so the result of a guess is folded until the reader asks for it. */
-import type { Section } from '../captions.js';
+import type { Section } from '../caption-subjects.js';
 import { type Block, COLORS, toPlainText } from '../document-model.js';
 
 export const RESULT_LABEL = 'Make your guess, then show the result';

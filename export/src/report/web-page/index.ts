@@ -1,6 +1,7 @@
 /** A notebook as the body of a web page. Unlike a report, it keeps its links, hints and widgets. */
 import { convertCell } from '../build-document.js';
-import { moveCaptions, type Section } from '../captions.js';
+import type { Section } from '../caption-subjects.js';
+import { moveCaptions } from '../captions.js';
 import {
   type Block,
   COLORS,
