@@ -1,5 +1,6 @@
 /* Tests a formula against the points that it is drawn through, and reports the lines that it misses. */
 
+import type { Parameters } from '../../model/system.js';
 import { isEstimate, normalQuantile, rulesOut, wilson } from '../../stats/confidence-interval.js';
 import { isMeasured, type Measured } from '../../stats/histogram.js';
 import { formatValue } from '../../util/argument-checks.js';
@@ -161,10 +162,18 @@ function allowForRareRuns(
 const isFunctionOfX = ({ exact }: PlottedLine): boolean => exact?.origin === 'given' && !exact.parameters;
 
 const ONE_FORMULA_PER_LINE =
-  'In curve(), a formula receives only x. If the lines need different formulas, give `exact` an array with a function or null for each line.';
+  'In curve(), a formula receives only x. If the lines need different formulas, give `exact` an array with a function or null for each line, or use lossCurve() with `x`, whose formula receives the row.';
 
-/** Warns of the lines that their formula misses, and returns the sentences to append to the caption. */
-export function reportFormulas({ missed, untested }: FormulaFindings, { lines }: Plotted): string {
+/**
+ * Warns of the lines that their formula misses, and returns the sentences to append to the caption.
+ *
+ * @param sharesFormula whether several lines have the same formula
+ */
+export function reportFormulas(
+  { missed, untested }: FormulaFindings,
+  { lines }: Plotted,
+  sharesFormula: boolean,
+): string {
   const name = (some: readonly PlottedLine[]): string => (lines.length > 1 ? ` for ${listLabels(some)}` : '');
   const doubt =
     untested.length > 0 ? ` The points${name(untested)} neither confirm the formula nor rule it out.` : '';
@@ -173,19 +182,48 @@ export function reportFormulas({ missed, untested }: FormulaFindings, { lines }:
   printWarning(
     [
       sentence,
-      ...describeBooleans(lines),
-      ...(lines.length > 1 && missed.some(isFunctionOfX) ? [ONE_FORMULA_PER_LINE] : []),
+      ...describeBooleans(lines.map(({ exact }) => exact?.parameters ?? {})),
+      ...(sharesFormula && missed.some(isFunctionOfX) ? [ONE_FORMULA_PER_LINE] : []),
       'Check the formula and the protocol. If it is a bound or an approximation, give it as `reference` instead of `exact`.',
     ].join(' '),
   );
   return ` ${sentence}${doubt}`;
 }
 
+/**
+ * Warns of the formula of `lossCurve` that is not drawn, and names the words that it may have misspelt.
+ *
+ * @param received its argument for each line
+ */
+export function warnOfUnusedFormula(received: readonly Parameters[], outcomes: readonly unknown[]): void {
+  const words = received
+    .flatMap(Object.entries)
+    .filter(([, value]) => typeof value === 'string' && !isBoolean(value));
+  printWarning(
+    [
+      `The option \`exact\` covers no line, so it is not drawn. For every point of a line, return a number, or an object with the key ${listValues(outcomes)}.`,
+      ...Array.from(
+        groupBy(words, ([name]) => name),
+        ([name, entries]) =>
+          `The formula received \`${name}\` as ${listValues(entries.map(([, value]) => value))}.`,
+      ),
+      ...describeBooleans(received),
+    ].join(' '),
+  );
+}
+
+const listValues = (values: readonly unknown[]): string =>
+  formatList(
+    distinct(values).map((value) => formatValue(value)),
+    'or',
+  );
+
+const isBoolean = (value: unknown): boolean =>
+  typeof value === 'boolean' || value === 'true' || value === 'false';
+
 /** A grid's boolean reaches a formula as a word, but that of a user's row stays a boolean. Each fails the test that suits the other. */
-function describeBooleans(lines: readonly PlottedLine[]): string[] {
-  const received = lines
-    .flatMap(({ exact }) => Object.entries<unknown>(exact?.parameters ?? {}))
-    .filter(([, value]) => typeof value === 'boolean' || value === 'true' || value === 'false');
+function describeBooleans(parameters: readonly Parameters[]): string[] {
+  const received = parameters.flatMap(Object.entries).filter(([, value]) => isBoolean(value));
   return Array.from(
     groupBy(received, ([name]) => name),
     ([name, entries]) => {
@@ -196,11 +234,7 @@ function describeBooleans(lines: readonly PlottedLine[]): string[] {
         : values.every((value) => typeof value === 'boolean')
           ? ['a boolean', `\`${column} === true\`, without quotes`]
           : ['a word or a boolean', `\`String(${column}) === 'true'\``];
-      const listed = formatList(
-        values.map((value) => formatValue(value)),
-        'or',
-      );
-      return `The formula received \`${name}\` as ${kind} (${listed}). If it tests that, write ${test}.`;
+      return `The formula received \`${name}\` as ${kind} (${listValues(values)}). If it tests that, write ${test}.`;
     },
   );
 }

@@ -1,5 +1,12 @@
-import { checkFunction, checkOptionNames, checkString, suggestFraction } from '../../util/argument-checks.js';
+import {
+  checkFunction,
+  checkOptionNames,
+  checkString,
+  formatValue,
+  suggestFraction,
+} from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 import { toAxisUnits, toPercent } from '../core/format-text.js';
 import { warnOfFraction, warnOfPercentages } from './check-units.js';
 import { findExtent } from './line-chart/axes.js';
@@ -52,6 +59,10 @@ export function buildReference(reference: ReferenceLine, plotted: Plotted): Seri
     .map((at) => ({ x: at, y: reference.y(at) }))
     .filter(({ y }) => Number.isFinite(y));
   const heights = path.map(({ y }) => y);
+  if (heights.length === 0)
+    printWarning(
+      `The reference ${formatValue(reference.label)} gives no number at any point, so it is not drawn. Its \`y\` is a function of x alone, as in (loss) => 1 - loss.`,
+    );
   // A bound such as 8 × loss may exceed 1, but it is below 1 wherever it says anything.
   const isBound = heights.some((y) => y > 0 && y <= 1) && Math.max(...heights) <= 50;
   if ((shares || failure) && !isBound) warnOfPercentages('`reference.y`', heights);

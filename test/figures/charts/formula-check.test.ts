@@ -332,3 +332,59 @@ describe('a right formula raises no alarm over many seeds', () => {
     }
   });
 });
+
+describe('a formula that is not drawn', () => {
+  const grid = { twice: [false, true], loss: [0.1, 0.3, 0.5] };
+  const rows = compare({ Tell: tell }, grid, { trials: 200 });
+  const own = rows.map(({ loss, twice, success }) => ({
+    loss,
+    twice: Boolean(twice),
+    success: success.rate,
+  }));
+
+  test.each<[string, () => Figure, RegExp]>([
+    [
+      'tests a boolean that is a word',
+      () => lossCurve(rows, { exact: (row) => (row.twice ? {} : 1 - row.loss) }),
+      /covers no line.*row\.twice === 'true'/,
+    ],
+    [
+      'misspells the protocol',
+      () => lossCurve(rows, { exact: (row) => (row.protocol === 'tell' ? 1 - row.loss : {}) }),
+      /covers no line/,
+    ],
+    [
+      'misspells the outcome',
+      () => lossCurve(rows, { exact: (row) => ({ sucess: 1 - row.loss }) }),
+      /covers no line.*the key 'success'/,
+    ],
+    ["skips all of a user's rows", () => lossCurve(own, { exact: () => ({}) }), /covers no line/],
+    [
+      'is one of several',
+      () => curve(rows, { x: 'loss', y: 'success', exact: [(loss) => 1 - loss, () => Number.NaN] }),
+      /Function 2 of the option `exact` gives no number/,
+    ],
+    [
+      'is a reference',
+      () => lossCurve(rows, { reference: { label: 'bound', y: () => Number.NaN } }),
+      /The reference 'bound' gives no number/,
+    ],
+  ])('causes a warning if it %s', (_, draw, warning) => {
+    const read = captureWarnings();
+    draw();
+    expect(read()).toMatch(warning);
+  });
+
+  test('causes none if it covers another line', () => {
+    const read = captureWarnings();
+    lossCurve(rows, { exact: (row) => (row.twice === 'true' ? {} : 1 - row.loss) });
+    expect(read()).toBe('');
+  });
+
+  test('is not confused with a wrong one in an array, whose warning does not ask for an array', () => {
+    const read = captureWarnings();
+    curve(rows, { x: 'loss', y: 'success', exact: [(loss) => 1 - loss, (loss) => loss] });
+    expect(read()).toMatch(MISS);
+    expect(read()).not.toContain('array');
+  });
+});

@@ -18,7 +18,7 @@ import type { Style } from '../../core/options.js';
 import { describeRate, formatTitle, renameParameter } from '../axis-titles.js';
 import { recordOpening } from '../caption-opening.js';
 import { formatFigureNotice, UNPROVEN_KEY } from '../captions.js';
-import { checkFormulas, isConfirmed, reportFormulas } from '../check-formula.js';
+import { checkFormulas, isConfirmed, reportFormulas, warnOfUnusedFormula } from '../check-formula.js';
 import { checkParameterUnit, warnOfPercentages } from '../check-units.js';
 import { FEW_ATTACKS_KEY, hasFewAttacks } from '../few-attacks.js';
 import { drawPlainLevel, evaluateLevel } from '../level.js';
@@ -86,6 +86,7 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
   const shares = table.isRate && (!failure || options.percent === true);
   const split = applyFormulas(
     splitLines(failure ? table.entries.map(renameAsFailure) : table.entries, table.systems),
+    table.entries.map(({ key }) => key[QUANTITY]),
     options,
   );
   const lines = split.filter(({ entries }) => entries.length > 0);
@@ -134,7 +135,10 @@ export function plotTable(table: Table, style: Style, options: TableOptions): Fi
     style,
   );
   const findings = checkFormulas(plotted, chart.y);
-  const notice = reportFormulas(findings, plotted) + formatFigureNotice([...unproven.values()].flat());
+  const formulas = lines.flatMap(({ exact }) => exact?.at ?? []);
+  const sharesFormula = distinct(formulas).length < formulas.length;
+  const notice =
+    reportFormulas(findings, plotted, sharesFormula) + formatFigureNotice([...unproven.values()].flat());
   const unconfirmed = plotted.lines.filter((line) => !isConfirmed(line)).map(({ label }) => label);
   const empty = split.filter((line) => !lines.includes(line));
   const description = { table, lines, empty, chart, style, quantities: { x: table.xQuantity, y: yQuantity } };
@@ -170,17 +174,22 @@ function renameAsFailure(entry: Entry): Entry {
 }
 
 /** A formula belongs to a quantity, unless there are more formulas than quantities: then each belongs to a line. */
-function applyFormulas(lines: readonly Line[], { formulas = [], lineFormula }: TableOptions): Line[] {
+function applyFormulas(
+  lines: readonly Line[],
+  outcomes: readonly unknown[],
+  { formulas = [], lineFormula }: TableOptions,
+): Line[] {
   if (formulas.length > lines.length) {
     throw new ArgumentError(
       `The option \`exact\` has ${formulas.length} functions, but curve() draws ${formatQuantity(lines.length, 'line')}. Give at most one per line.`,
     );
   }
   const quantities = distinct(lines.map(({ key }) => key[QUANTITY]));
-  const applied = lines.map((line, i): Line => {
-    const index = formulas.length > quantities.length ? i : quantities.indexOf(line.key[QUANTITY]);
-    const parameters = lineFormula && index === 0 ? findCommonColumns(line) : undefined;
-    const at = parameters ? lineFormula?.bind(null, parameters) : formulas[index];
+  const findIndex = (line: Line): number =>
+    formulas.length > quantities.length ? lines.indexOf(line) : quantities.indexOf(line.key[QUANTITY]);
+  const applied = lines.map((line): Line => {
+    const parameters = lineFormula && findIndex(line) === 0 ? findCommonColumns(line) : undefined;
+    const at = parameters ? lineFormula?.bind(null, parameters) : formulas[findIndex(line)];
     if (at) {
       // Without any value, the points are joined, which must not pass for a perfect match with the theory.
       const hasValue = line.entries.some(({ x }) => Number.isFinite(at(x)));
@@ -193,13 +202,23 @@ function applyFormulas(lines: readonly Line[], { formulas = [], lineFormula }: T
     const known = line.entries.map(({ x }) => Number.isFinite(line.exact?.at(x)));
     return known.includes(false) ? { ...line, exact: undefined } : line;
   });
-  if (!lineFormula && formulas.some(Boolean) && applied.every(({ exact }) => exact?.origin !== 'given'))
-    printWarning(NO_FORMULA_WARNING);
+  const covered = lines.filter((_, i) => applied[i]?.exact?.origin === 'given').map(findIndex);
+  // The formula of lossCurve() is either `lineFormula` or already in the lines.
+  const received = lines
+    .map((line) => (lineFormula ? findCommonColumns(line) : line.exact?.parameters))
+    .filter((parameters) => parameters !== undefined);
+  if (received.length > 0) {
+    if (covered.length === 0) warnOfUnusedFormula(received, outcomes);
+    return applied;
+  }
+  for (const [index, formula] of formulas.entries()) {
+    if (formula && !covered.includes(index))
+      printWarning(
+        `${formulas.length > 1 ? `Function ${index + 1} of the` : 'The'} option \`exact\` gives no number at any point, so it is not drawn. In curve(), it is a function of x alone, as in (loss) => 1 - loss. For a function of the row, use lossCurve().`,
+      );
+  }
   return applied;
 }
-
-const NO_FORMULA_WARNING =
-  'The option `exact` gives no number at any point, so it is not drawn. In curve(), it is a function of x alone, as in (loss) => 1 - loss. For a function of the row, use lossCurve().';
 
 function findCommonColumns({ entries }: Line): Parameters {
   const [first = {}, ...others] = entries.flatMap(({ rows = [] }) => rows);
