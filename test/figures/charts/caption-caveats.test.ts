@@ -1,19 +1,26 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest';
 import {
+  bracha,
   compare,
   curve,
   generals,
   heatMap,
   lossCurve,
   lying,
+  majorityVote,
   oralMessages,
   paxosRound,
+  phaseKing,
   range,
+  type System,
   sample,
+  signedMessages,
+  silent,
   sweep,
   system,
   table,
+  traitorProbability,
 } from '../../../src/index.js';
 import { captureWarnings } from '../../engines/compare/protocols.js';
 
@@ -49,6 +56,45 @@ describe('a caption says that a stronger attack may exist', () => {
     ].map(({ caption }) => caption);
     expect(captions.map((caption) => caption.split(CAVEAT).length - 1)).toEqual([1, 1, 1, 1, 1]);
     expect(readTable(rows)).toContain(CAVEAT);
+  });
+
+  const EXPERIMENTS = { bracha, majorityVote, oralMessages, phaseKing, signedMessages };
+  const LOSSES = { loss: [0, 0.1] };
+
+  test.each(Object.entries(EXPERIMENTS))('for a copy of %s, unless it gets a notice', (_, experiment) => {
+    captureWarnings();
+    const copy = ({ loss }: { loss: number }) =>
+      system({
+        ...(experiment({ nodes: 5, traitors: 1, loss }) as System),
+        faults: { byzantine: { 4: silent } },
+      });
+    expect(lossCurve(sweep(copy, LOSSES, OPTIONS)).caption).toContain(CAVEAT);
+    const { caption } = lossCurve(compare({ copy }, LOSSES, OPTIONS));
+    expect([CAVEAT, 'proven range'].filter((text) => caption.includes(text))).toHaveLength(1);
+  });
+
+  test.each<[string, () => System, boolean]>([
+    ['another time limit', () => system({ ...phaseKing({ nodes: 4, traitors: 1 }), until: 99 }), true],
+    [
+      'other outcomes',
+      () => system({ ...phaseKing({ nodes: 4, traitors: 1 }), outcomes: { ends: () => true } }),
+      true,
+    ],
+    ['random traitors', () => system({ ...traitorProbability({ probability: 0.1 }), until: 99 }), true],
+    ['no change', () => system({ ...phaseKing({ nodes: 4, traitors: 1 }) }), false],
+    ['no traitors', () => system({ ...phaseKing({ nodes: 4, traitors: 0 }), until: 99 }), false],
+  ])(
+    'for the sample of a copy with %s, unless it keeps its proven range or has no traitors',
+    (_, copy, isQualified) => {
+      captureWarnings();
+      const [estimate] = Object.values(sample(copy(), OPTIONS).outcomes);
+      expect(readTable([{ estimate }]).includes(CAVEAT)).toBe(isQualified);
+    },
+  );
+
+  test('not for a copy whose traitors were searched for', () => {
+    const copy = system({ ...phaseKing({ nodes: 4 }), until: 99 });
+    expect(readTable(compare({ copy }, { traitors: 1 }, OPTIONS))).not.toContain(CAVEAT);
   });
 
   test('only for the protocol that has them, and not beside the notice of a built-in one', () => {
