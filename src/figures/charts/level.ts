@@ -11,7 +11,7 @@ import { formatList, formatPercent } from '../../util/format-text.js';
 import { printWarning } from '../../util/warn-in-cell.js';
 import type { LevelCrossing } from '../core/figure-types.js';
 import {
-  capitalize,
+  capitalizeName,
   formatNumeral,
   formatSetting,
   formatShare,
@@ -126,7 +126,7 @@ export function drawPlainLevel(given: number | undefined, plotted: Plotted, unit
       series,
       x,
       line: line.name,
-      hover: lines.length > 1 ? `${capitalize(line.label)}: ${place}` : `The curve ${place}`,
+      hover: lines.length > 1 ? `${capitalizeName(line.label)}: ${place}` : `The curve ${place}`,
     };
   });
   const reached = found.flatMap(({ x, ...spot }) => (x === undefined ? [] : { ...spot, x, low: x, high: x }));

@@ -3,7 +3,7 @@
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import type { FigureParts } from '../core/figure-types.js';
-import { capitalize } from '../core/format-text.js';
+import { capitalizeName } from '../core/format-text.js';
 import { findOpening, formatOpening, type Opening } from './caption-opening.js';
 
 /** A sentence starts with a capital or a digit, or with a protocol's name and a colon. An abbreviation does not end one. */
@@ -41,7 +41,7 @@ export function joinCaptions(figures: readonly FigureParts[], labels: readonly s
   const parts = sentences.map(([first, ...rest], i) => [
     labels[i],
     common
-      ? capitalize(formatOpening(removeParts(openings[i] as Opening, common)))
+      ? capitalizeName(formatOpening(removeParts(openings[i] as Opening, common)))
       : isOpeningShared
         ? []
         : first,

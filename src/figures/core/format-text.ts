@@ -52,9 +52,14 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Lets a title or a sentence continue another sentence. An abbreviation, such as `RTT`, keeps its capital. */
+/** Capitalizes a text that may begin with a user's name for something. A symbol keeps its case, since p, q1 and α differ from P, Q1 and Α. */
+export function capitalizeName(text: string): string {
+  return /^(?!a \p{L})([a-z](?!\p{L})|[α-ω])/u.test(text) ? text : capitalize(text);
+}
+
+/** Lets a title or a sentence continue another sentence. An abbreviation or a symbol, such as `RTT` or `T`, keeps its capital. */
 export function decapitalize(text: string): string {
-  return text.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
+  return text.replace(/^([A-Z](?=[a-z])|A(?= \p{L}))/u, (letter) => letter.toLowerCase());
 }
 
 /** Formats a count with its noun: `1 message`, `3 messages`. */

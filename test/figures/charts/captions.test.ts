@@ -503,3 +503,22 @@ test('a renamed time is still described as one', () => {
 test('a table has no column for the label of a single unnamed protocol', () => {
   expect(readTable(table(compare(() => announce(4), { loss }, OPTIONS)))).not.toMatch(/protocol/i);
 });
+
+test('a name of one letter keeps its case on axes, on a colour bar and in captions', () => {
+  const rows = [1, 2].flatMap((n) => [1, 2].map((k) => ({ n, k, p: n / k, T_ms: n, t_ms: k })));
+  const map = heatMap(rows, { x: 'n', y: 'k', value: 'p' });
+  const figures = [curve(rows, { x: 'n', y: 'p' }), curve(rows, { x: 't_ms', y: 'T_ms' }), map];
+  expect(figures.map(({ layout }) => layout)).toMatchObject(
+    [
+      ['n', 'p'],
+      ['t (ms)', 'T (ms)'],
+      ['n', 'k'],
+    ].map(([x, y]) => ({ xaxis: { title: { text: x } }, yaxis: { title: { text: y } } })),
+  );
+  expect(figures.map(({ caption }) => caption.split(/[,.]/)[0])).toEqual([
+    'p against n',
+    'T against t',
+    'p by n and k',
+  ]);
+  expect(JSON.stringify([map.data, map.layout])).not.toMatch(/"[NKP]"/);
+});

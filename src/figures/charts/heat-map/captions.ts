@@ -6,7 +6,7 @@ import { CONFIDENCE, DEFAULT_CONFIDENCE } from '../../../sweep-files/columns.js'
 import { formatList } from '../../../util/format-text.js';
 import type { Row } from '../../core/figure-types.js';
 import {
-  capitalize,
+  capitalizeName,
   decapitalize,
   formatAxisName,
   formatNumeral,
@@ -88,7 +88,7 @@ export function formatAltText<R>(heatMap: HeatMap<R>): string {
   });
   return (
     `${cells.length === 1 ? 'Heat map' : `${cells.length} heat maps (${formatList(headings)})`} of ${label}, ${extent}, by ${span(x, xs)}, and ${span(y, ys)}. ` +
-    `${capitalize(found.join('; '))}.`
+    `${capitalizeName(found.join('; '))}.`
   );
 }
 
@@ -153,7 +153,9 @@ export function describeOpening<R>(map: HeatMap<R>, sweep: Sweep | undefined): O
   );
   const axes = [x, y].map((name) => formatNoun(describeColumn(name, systems)));
   const isRate = scale.isPercent && cells.some(({ estimate }) => isEstimate(estimate));
-  const shown = isRate ? nameRates([label], systems) : capitalize(formatNoun(describeNumbers(map), false));
+  const shown = isRate
+    ? nameRates([label], systems)
+    : capitalizeName(formatNoun(describeNumbers(map), false));
   return {
     plotted: `${shown} by ${formatList(axes)}`,
     ...describeScope(subjects, maps.length > 0 ? [{ text: maps.join(' or ') }] : []),
