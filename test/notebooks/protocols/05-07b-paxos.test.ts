@@ -248,6 +248,16 @@ describe('notebook 05', async () => {
     },
   );
 
+  test('later leaders add far less to the majority protocol than to Paxos', async () => {
+    const measure = async (LEADERS: number): Promise<number[]> => {
+      const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS });
+      return compare(attempts, { loss: 0.2 }, { seed: 1 }).map(({ success }) => success.rate);
+    };
+    const [alone, three] = [await measure(1), await measure(3)];
+    const [, majority, paxos] = three.map((rate, i) => rate - alone[i]!);
+    expect(majority).toBeLessThan(paxos! / 4);
+  });
+
   test.each([
     [2, 0.2],
     [3, 0.1],
