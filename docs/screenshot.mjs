@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// Regenerates the README's picture of JupyterLab by playing a game of the first notebook. Needs Chromium.
-import { copyFile, mkdtemp, rm } from 'node:fs/promises';
+// Regenerates the README's picture of JupyterLab, and that of play.md, by playing their games. Needs Chromium.
+import { copyFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startServer, waitUntilRestored } from '../test/browser/jupyterlab-fixture.ts';
@@ -15,6 +15,7 @@ const GAME_CELL = 'majority-game';
 const WIDTH = 1100;
 /** The space above and below the game, in pixels. */
 const MARGIN = 4;
+const EXAMPLE_MOVES = 7;
 
 /**
  * Runs the game's cell, so that the picture shows the built library and not a stored output. Returns the game.
@@ -29,6 +30,25 @@ async function startGame(page) {
     jupyterapp.commands.execute('notebook:run-cell').then(() => notebook.scrollToCell(notebook.activeCell));
   }`);
   return page.locator('.jp-Cell.jp-mod-active .ql-game');
+}
+
+/**
+ * Replaces the active cell with the first example of play.md, and plays the beginning of its shortest win.
+ * @param {import('playwright-core').Locator} game
+ */
+async function playExample(game) {
+  const manual = await readFile(join(import.meta.dirname, 'play.md'), 'utf8');
+  const source = `${/^```ts\r?\n(.*?)^```/ms.exec(manual)?.[1]}game;`;
+  await game.page().evaluate(`{
+    jupyterapp.shell.currentWidget.content.activeCell.model.sharedModel.setSource(${JSON.stringify(source)});
+    jupyterapp.commands.execute('notebook:run-cell');
+  }`);
+  await game.locator('.lane').nth(4).waitFor();
+  await game.locator('.asks').click();
+  for (let move = 1; move <= EXAMPLE_MOVES; move++) {
+    await game.locator('.redo').click();
+    await game.locator(`.lines[aria-label*="after ${move} move"]`).waitFor();
+  }
 }
 
 /**
@@ -76,6 +96,9 @@ try {
   await replayWin(game);
   const clip = await frameGame(game);
   await page.screenshot({ path: join(import.meta.dirname, 'notebook.png'), clip });
+  await playExample(game);
+  await frameGame(game);
+  await game.screenshot({ path: join(import.meta.dirname, 'play.png') });
 } finally {
   await browser.close();
   await close();

@@ -13,14 +13,21 @@ import { describeLocal, type StageNode } from './stage-view-model.js';
 /** The parts of a node's card that change during a game. */
 export type Card = Pick<StageNode, 'state' | 'decided'>;
 
-/** Enough for six nodes to start and to hear from each other. Few players click more often. */
+/** Enough for six nodes to start and to hear from each other. */
 const MAX_MOVES = 40;
 
 /** Counts the characters of a card's fields. */
 export const measureState = ({ state }: Card): number =>
   state.reduce((sum, { name, text }) => sum + name.length + text.length + 2, 0);
 
-/** Returns each node's longest state, with its decision, in a short run without faults. */
+/** A changed field may also show its old value. */
+const measureChange = ({ state }: Card): number => state.reduce((sum, { was = '' }) => sum + was.length, 0);
+const measureCard = (card: Card): number => measureState(card) + measureChange(card);
+
+/**
+ * Returns each node's longest state, with its decision, in a short run without faults. Nodes with the same fields share
+ * theirs, because in another run they may swap parts.
+ */
 export function findLargestCards(game: Game): Card[] {
   const largest = game.names.map((): Card => ({ state: [], decided: null }));
   try {
@@ -34,7 +41,7 @@ export function findLargestCards(game: Game): Card[] {
           const earlier = before.locals[node] as Local;
           if (local === earlier || isUnknown(local.state)) continue;
           const [card, known] = [describeLocal(game, local, earlier), largest[node] as Card];
-          const { state } = measureState(card) >= measureState(known) ? card : known;
+          const { state } = measureCard(card) >= measureCard(known) ? card : known;
           largest[node] = { state, decided: card.decided };
         }
       }
@@ -43,7 +50,12 @@ export function findLargestCards(game: Game): Card[] {
     // A faulty handler is reported when the player gets there.
     if (!(error instanceof ProtocolError)) throw error;
   }
-  return largest;
+  const listNames = ({ state }: Card): string => state.map(({ name }) => name).join();
+  return largest.map((own) => {
+    const peers = largest.filter((card) => listNames(card) === listNames(own));
+    const [{ state } = own] = peers.toSorted((a, b) => measureCard(b) - measureCard(a));
+    return { state, decided: own.decided ?? peers.find(({ decided }) => decided !== null)?.decided ?? null };
+  });
 }
 
 function chooseOldestEvent({ locals, messages: [oldest], timers: [timer] }: Position): Move | null {

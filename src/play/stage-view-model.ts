@@ -103,7 +103,7 @@ export interface Ended {
   readonly after: number;
   /** The player wins by triggering a property, or by lasting without that. A check's counterexample is only shown. */
   readonly result: 'won' | 'lasted' | 'lost' | 'shown';
-  /** If the property asks for agreement, the two outcomes that violate it: `A decides 0, but B decides 1`. Absent otherwise. */
+  /** If the property asks for agreement, the two outcomes that violate it: `A decides 0, but B decides 1`. Absent otherwise, or if that is long. */
   readonly contradiction?: string;
 }
 
@@ -198,6 +198,9 @@ export const describeLocal = (
   decided: formatDecisions(game, local.decisions),
 });
 
+/** In characters. Longer decisions are left to the cards. */
+const MAX_CONTRADICTION_LENGTH = 110;
+
 /** Names two outcomes that differ, if that is what `property` forbids. */
 function describeContradiction(game: Game, property: Property, { nodes }: End): string | undefined {
   // A challenge that has words for not deciding is about that.
@@ -212,7 +215,8 @@ function describeContradiction(game: Game, property: Property, { nodes }: End): 
   const second = outcomes.find(({ deed }) => deed !== first?.deed);
   if (first === undefined || second === undefined) return undefined;
   const subject = second.node === first.node ? 'then' : game.names[second.node];
-  return `${game.names[first.node]} ${first.deed}, but ${subject} ${second.deed}`;
+  const text = `${game.names[first.node]} ${first.deed}, but ${subject} ${second.deed}`;
+  return text.length > MAX_CONTRADICTION_LENGTH ? undefined : text;
 }
 
 /** Maps each message number to the node whose start or timer caused it, so that a leader's round has one colour. */

@@ -122,7 +122,7 @@ test.each([
   ['no-preference', true],
   ['reduce', false],
 ] as const)(
-  'if the preference for motion is %s, the next move is on offer at once',
+  'a move is animated unless motion is reduced (%s), and the next move never waits',
   async (reducedMotion, isAnimated) => {
     const page = await openChallenge('lone attack', 1, { reducedMotion });
     // Within one task, no animation can have ended.
@@ -142,4 +142,22 @@ test("a screen reader hears the change that a challenge's narration leaves to th
   expect(await spoken.textContent()).toContain('leader 2 now shows: proposes coffee');
   expect((await spoken.boundingBox())?.width).toBe(1);
   expect(await page.locator('[aria-live]').ariaSnapshot()).toMatch(/Leader 2 receives .* proposes coffee/);
+});
+
+test('on a phone, a tap on crowded arrows never delivers another message unconfirmed', async () => {
+  const page = await openChallenge('half is enough', 6, {
+    hasTouch: true,
+    viewport: { width: 360, height: 1100 },
+  });
+  const before = await listDelivered(page);
+  let delivered = 0;
+  for (const { number, x, y } of await listPoints(page, '.flying', [0.7, 0.9])) {
+    await page.touchscreen.tap(x, y);
+    const arrived = (await listDelivered(page)).filter((one) => !before.includes(one));
+    expect([[], [number]]).toContainEqual(arrived);
+    delivered += arrived.length;
+    // Stepping back and forth also withdraws the request for confirmation.
+    for (const moves of [5, 6]) await page.locator('.ways button').nth(moves).dispatchEvent('click');
+  }
+  expect(delivered).toBeGreaterThan(0);
 });

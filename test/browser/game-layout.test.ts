@@ -97,8 +97,8 @@ test('of a game that is too large for the pane, only the board scrolls', async (
 test("a win has the same banner in every game, and a practice game names its goal's property", async () => {
   const readBanner = () =>
     page.locator('.banner', { hasText: /^You won/ }).evaluate((one) => {
-      const { color, backgroundColor, font } = getComputedStyle(one);
-      return { color, backgroundColor, font: font.split('"')[0] };
+      const { color, backgroundColor, fontSize, fontWeight } = getComputedStyle(one);
+      return { color, backgroundColor, fontSize, fontWeight };
     });
   await showGame(await renderGenerals({ nodes: 3, depth: 1, traitors: [2] }));
   await page.click('.told');
@@ -206,6 +206,8 @@ test.each(['first', 'last'])(
         ),
       );
     };
+    // A pointer over a game would change its panel.
+    await page.mouse.move(0, 0);
     const [oldAlone, newAlone] = [await measure('old', games.old), await measure('new', games.fresh)];
     const both = order === 'first' ? games.old + games.fresh : games.fresh + games.old;
     // Whichever script comes first may start an old game.

@@ -19,6 +19,7 @@ const CELLS = [
   `const figure = lossCurve(compare(paxosRound, { nodes: 3, loss: [0, 0.3] }), { name: 'rates' });
 show(figure);
 await figure.save('saved.svg');`,
+  "challenge('three generals');",
 ];
 
 const PLOT = /^<svg.*Message loss.*<\/svg>\s*$/s;
@@ -47,10 +48,23 @@ class Student {
 
   /** Tries again if the element has been replaced, or is still covered. */
   async click(selector: string, text = ''): Promise<void> {
-    await vi.waitFor(async () => (await this.find(selector, text)).click(), {
-      timeout: 2 * PATIENCE,
-      interval: POLLING_MS,
-    });
+    const attempt = async (): Promise<void> => {
+      const element = await this.find(selector, text);
+      // WebKit's driver does not scroll the notebook.
+      await this.driver.executeScript("arguments[0].scrollIntoView({ block: 'center' })", element);
+      await element.click();
+    };
+    await vi.waitFor(attempt, { timeout: 2 * PATIENCE, interval: POLLING_MS });
+  }
+
+  /** Clicks the middle of the only arrow in flight. It takes no pointer events itself, so the pointer is moved there. */
+  async clickArrow(): Promise<void> {
+    const script = `const line = document.querySelector('.ql-game .flying .line');
+      line.closest('.board').scrollIntoView({ block: 'center' });
+      const { x, y, width, height } = line.getBoundingClientRect();
+      return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };`;
+    const middle = await this.driver.executeScript<{ x: number; y: number }>(script);
+    await this.driver.actions().move(middle).click().perform();
   }
 
   async type(...keys: string[]): Promise<void> {
@@ -108,11 +122,15 @@ async function doTasks(browser: BrowserName): Promise<void> {
 
   // Start, deliver two messages, and lose the third.
   await student.run(2);
-  for (const [i, move] of ['go', 'go', 'go', 'lose'].entries()) {
-    await student.click(`.ql-game .choice .${move}`);
+  for (const [i, move] of ['go', 'arrow', 'go', 'lose'].entries()) {
+    await (move === 'arrow' ? student.clickArrow() : student.click(`.ql-game .choice .${move}`));
     await student.find(`.ql-game svg.lines[aria-label*="after ${i + 1} move"]`);
   }
   await student.find('.ql-game .ended', 'You won in 4 moves');
+
+  await student.run(4);
+  await student.click('.ql-rounds [data-key="2 2 1"]');
+  await student.find('.ql-rounds .result', 'You won');
 
   await student.run(3);
   await student.find(`${selectCell(3)} .main-svg[role=img] .scatterlayer .trace`);
@@ -141,7 +159,7 @@ async function doTasks(browser: BrowserName): Promise<void> {
   expect(readIfPresent(downloads, 'tasks.pdf')).toContain('/S /Figure');
 }
 
-const TASKS = 'a student answers in a new kernel, wins a game, saves a figure, and exports after an edit';
+const TASKS = 'a student answers in a new kernel, wins two games, saves a figure, and exports after an edit';
 
 test(`in Firefox, ${TASKS}`, { tags: ['firefox', 'geckodriver'] }, () => doTasks('Firefox'));
 test(`in WebKitGTK, ${TASKS}`, { tags: ['webkit', 'xvfb'] }, () => doTasks('WebKitGTK'));

@@ -8,26 +8,26 @@ const REACH = 14;
 const ON_LINE = 3;
 
 /**
- * Returns the arrow that is nearest to the pointer, if it is within reach and its message is in flight. A label counts as
- * part of its arrow. Where lines cross, one in flight comes first.
+ * Returns the arrow that is nearest to the pointer, followed by those in flight that are about as near. It returns none unless
+ * the nearest is within reach and in flight. A label counts as part of its arrow. Where lines cross, one in flight comes first.
  *
  * @param labels by the numbers of their messages
  */
-export function findNearestArrow(
+export function findNearestArrows(
   pointer: Point,
   lines: readonly ArrowLine[],
   labels: ReadonlyMap<number, Box>,
-): ArrowLine | undefined {
+): ArrowLine[] {
   const measure = (line: ArrowLine): number => {
     const label = labels.get(line.arrow.number);
     const isOnLabel = label !== undefined && overlaps(label, { ...pointer, width: 1, height: 1, angle: 0 });
     const distance = Math.min(measureDistance(pointer, line), isOnLabel ? ON_LINE : Infinity);
     return line.state === 'flying' ? distance : Math.max(distance, ON_LINE + 1);
   };
-  const distances = lines.map(measure);
-  const least = Math.min(...distances);
-  const nearest = lines[distances.indexOf(least)];
-  return least <= REACH && nearest?.state === 'flying' ? nearest : undefined;
+  const sorted = lines.toSorted((a, b) => measure(a) - measure(b));
+  const [nearest] = sorted;
+  if (nearest?.state !== 'flying' || measure(nearest) > REACH) return [];
+  return sorted.filter((line) => line.state === 'flying' && measure(line) < measure(nearest) + ON_LINE);
 }
 
 function measureDistance({ x, y }: Point, { from, to }: ArrowLine): number {
