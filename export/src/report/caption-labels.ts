@@ -38,6 +38,29 @@ export const isCaption = (kind: Kind, block: Block | undefined): block is Captio
 export const isAnyCaption = (block: Block | undefined): block is Caption =>
   KINDS.some((kind) => isCaption(kind, block));
 
+/** Markdown joins captions on consecutive lines into one paragraph. Splits its content before each further caption. */
+export function splitBetweenCaptions(content: readonly Inline[]): Inline[][] {
+  const lines: Inline[][] = [[]];
+  for (const inline of content) {
+    const pieces =
+      inline.type === 'text' ? inline.text.split(/(?<=\n)/).map((text) => ({ ...inline, text })) : [inline];
+    for (const piece of pieces) {
+      lines.at(-1)?.push(piece);
+      if (toPlainText([piece]).endsWith('\n')) lines.push([]);
+    }
+  }
+  // A label without a title may end a sentence that began on the line above.
+  const starts = lines.flatMap((line, at) => {
+    const text = toPlainText(line).trim();
+    return KINDS.some((kind) => LABELS[kind].test(text) && text.replace(LABELS[kind], '') !== '') ? at : [];
+  });
+  if (starts.length < 2) return [[...content]];
+  return starts.map((start, at) => {
+    const part = lines.slice(at === 0 ? 0 : start, starts[at + 1]).flat();
+    return part.at(-1)?.type === 'break' ? part.slice(0, -1) : part;
+  });
+}
+
 /** Whether a block is only the `**Answer 4.4.**` that begins a written answer. */
 export function isAnswerHeading(block: Block | undefined): boolean {
   const [first] = block?.type === 'paragraph' ? block.content : [];

@@ -1,6 +1,6 @@
 /** Converts HTML, from an output or from Markdown, to document blocks. Unknown elements contribute their text. */
 import type { Element, RootContent } from 'hast';
-import { emboldenLabel, isCaption } from './caption-labels.js';
+import { emboldenLabel, isCaption, splitBetweenCaptions } from './caption-labels.js';
 import {
   type Block,
   COLORS,
@@ -120,10 +120,11 @@ async function convertBlocks(nodes: readonly RootContent[], context: Context): P
   const blocks: Block[] = [];
   let pending: Inline[] = [];
   const flush = (): void => {
-    const content = collapseSpaces(pending);
-    if (content.length === 1 && content[0]?.type === 'image')
-      blocks.push({ type: 'figure', image: content[0], caption: [] });
-    else if (content.length > 0) blocks.push({ type: 'paragraph', content });
+    for (const content of splitBetweenCaptions(pending).map(collapseSpaces)) {
+      if (content.length === 1 && content[0]?.type === 'image')
+        blocks.push({ type: 'figure', image: content[0], caption: [] });
+      else if (content.length > 0) blocks.push({ type: 'paragraph', content });
+    }
     pending = [];
   };
   for (const node of await convertNodes(nodes, context)) {

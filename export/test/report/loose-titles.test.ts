@@ -97,6 +97,18 @@ describe.each([
     },
   );
 
+  it.each(['\n', '  \n', '<br>'])('captions that only %j separates go to a result each', async (ending) => {
+    const cells = [shown, shown, text(`**Answer 4.4.**\n${one}${ending}**${label} 2.** Two.`)];
+    expect(await open(cells)).toEqual({ captions: [one, two], warnings: [] });
+  });
+
+  it('a label that ends a sentence stays in its caption', async () => {
+    expect(await open([shown, text(`${two} As in\n${label} 1.`)])).toEqual({
+      captions: [`${two} As in ${label} 1.`],
+      warnings: [],
+    });
+  });
+
   it('the caption of a cell that was not run adds no warning', async () => {
     expect((await open([code('draw()'), text(one, 'Prose.')])).warnings).toEqual([
       expect.stringMatching(/not run/),
