@@ -42,6 +42,9 @@ describe.each([
     ['images with labels', [text(one, `(a) ${SVG} (b) ${SVG}`)]],
     ['a drawing in text', [text(one, DRAWING)]],
     ['printed text', [printed, text(one, 'Prose.')]],
+    ['a drawing, at the end of its cell,', [text(DRAWING, one), text('Prose.')]],
+    ['printed text, in a cell of its own,', [printed, text(one), text('Prose.')]],
+    ['a picture or a table, at the end of its cell,', [text(other, one), text('Prose.')]],
     ['a formula', [text('$$x^2$$', one, 'Prose.')]],
     ['a picture or a table in its place', [text(one, other, 'Prose.')]],
   ])('a caption beside %s causes no warning, and counts in the numbering', async (_, cells) => {
