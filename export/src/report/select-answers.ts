@@ -119,6 +119,7 @@ export function selectAnswers(
   });
   if (cells.length === 0)
     warn('the notebook has no assignments and no cells of your own. Leave out --answers to print all of it.');
+  warnOfLateHeadings(cells, warn);
   return { cells, ownCells, summary: summarizePoints(cells, ownCells), showsCollapsed: true };
 }
 
@@ -136,6 +137,22 @@ function parseWrittenAnswer({ type, source, metadata }: Cell): { name: string; t
   const [, name = asText(asObject(metadata.quorumlab).answer), text = source] =
     WRITTEN_ANSWER.exec(source) ?? [];
   return { name: type === 'markdown' ? name : '', text };
+}
+
+/** Neither the table of points nor the grader recognizes an answer whose heading has something above it. */
+function warnOfLateHeadings(cells: readonly Cell[], warn: Warn): void {
+  const answered = new Set(cells.map((cell) => parseWrittenAnswer(cell).name));
+  for (const cell of cells.filter(({ type }) => type === 'markdown')) {
+    const { name } = parseWrittenAnswer({
+      ...cell,
+      source: cell.source.slice(cell.source.indexOf('**Answer ')),
+    });
+    if (answered.has(name) || name === '') continue;
+    warn(
+      `answer ${name} is not counted, because its cell does not begin with **Answer ${name}.** Move what is above that heading to below it.`,
+      cell.number,
+    );
+  }
 }
 
 const isProse = (cell: Cell): boolean =>

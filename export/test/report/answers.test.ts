@@ -257,3 +257,15 @@ it.each(['.**\n\n', '.**\n', '.** ', '**: '])(
     );
   },
 );
+
+it('warns of an answer that does not count because a caption is above its heading', async () => {
+  const handout = { cells: [markdown('**4.4 (3 points).** Plot it.'), markdown('**Answer 4.4.**')] };
+  const cells = [
+    handout.cells[0],
+    code('show(mine);', plot({})),
+    markdown('Figure 1. Mine.\n\n**Answer 4.4.**\n\nIt peaks.'),
+  ];
+  expect((await openReport(cells, { answers: true, handout })).warnings).toEqual([
+    expect.stringMatching(/^cell 3: answer 4\.4 is not counted, .*Move what is above that heading/),
+  ]);
+});
