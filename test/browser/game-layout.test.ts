@@ -181,7 +181,7 @@ test.each([950, 360])(
     expect(new Set(layouts).size).toBe(1);
     const overflow = await page
       .locator('.go')
-      .evaluate((one) => one.offsetHeight - one.parentElement!.offsetHeight);
+      .evaluate((one: HTMLElement) => one.offsetHeight - one.parentElement!.offsetHeight);
     expect(overflow).toBeLessThanOrEqual(0);
   },
 );

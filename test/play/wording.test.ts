@@ -121,7 +121,7 @@ test.each([
 describe('the contradiction of a game', () => {
   /** Decides its input when it starts, and something else on its timeout. */
   const fickle = role({
-    start: ({ input }) => [{}, decide(input), setTimer('doubt', 1)],
+    start: ({ input }) => [{}, decide(String(input)), setTimer('doubt', 1)],
     timer: { doubt: (me) => [me, decide('z')] },
   });
   const three = system({ nodes: 3, role: fickle, inputs: ['a', 'b', 'c'] });
