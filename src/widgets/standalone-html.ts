@@ -13,23 +13,26 @@ const escapeHtml = (text: string): string =>
 const reserveWidget = (kind: string): string =>
   `{ const el = document.currentScript.previousElementSibling; el.setAttribute('data-ql-reserved', '${kind} v4'); el.qlState = el.getAttribute('data-ql-${kind}'); el.removeAttribute('data-ql-${kind}'); }`;
 
-/** Undoes {@link reserveWidget} for a module, which must then read the states before it awaits anything. */
+/** Undoes {@link reserveWidget} for a script that reads the states at once. */
 const releaseWidgets = (kind: string): string =>
   `for (const el of document.querySelectorAll('[data-ql-reserved="${kind} v4"]')) { el.removeAttribute('data-ql-reserved'); el.setAttribute('data-ql-${kind}', el.qlState); }`;
 
 /**
  * Returns self-contained HTML that stores `state` in the attribute `data-ql-KIND`, for `script` to read. `about` is the
  * fallback text where scripts do not run, as on GitHub and in an untrusted notebook.
+ *
+ * @param prelude code that runs first. Unlike `script`, it may await something
  */
 export function embedState(
   kind: string,
   state: object,
   { about, css, script }: { readonly about: string; readonly css: string; readonly script: string },
+  prelude = '',
 ): string {
   return `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}' class="${NO_MATH_CLASSES}">${escapeHtml(about)}</div>
 <script>${reserveWidget(kind)}</script>
 <style>${css}</style>
-<script type="module">${releaseWidgets(kind)}
+<script type="module">${prelude}${releaseWidgets(kind)}
 ${script}</script>`;
 }
 
@@ -45,22 +48,20 @@ export function embedWidget<State extends object>(
   options: Required<WidgetOptions<State>>,
   input: keyof State & string,
 ): string {
-  const script = `
-const widgets = Array.from(document.querySelectorAll('[data-ql-${kind}]'), (el) => {
-  const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
-  el.removeAttribute('data-ql-${kind}');
-  return { el, state };
-});
+  const prelude = `
 const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
 const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
 const { default: { render }, createLocalModel, warnOfUnsavedMoves } = await import(url);
-for (const { el, state } of widgets) {
+`;
+  const script = `for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
+  const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
+  el.removeAttribute('data-ql-${kind}');
   const model = createLocalModel(state);
   render({ model, el });
   if (!state.isChallenge) warnOfUnsavedMoves?.(el, model, '${input}');
 }
 `;
-  return embedState(kind, options.state, { ...options, script });
+  return embedState(kind, options.state, { ...options, script }, prelude);
 }
 
 /** Creates a widget that also works without a kernel, such as in nbconvert's output. See {@link embedWidget}. */

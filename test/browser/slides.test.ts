@@ -238,3 +238,12 @@ test('exported slides have the licence of every package that their template incl
 test('the game in an exported HTML page works offline', async () => {
   expect(await winLoneAttack(await openExport(`${NOTEBOOK}.html`))).toMatch(/^You won in 5 moves/);
 });
+
+test('the slides of the first notebook keep all its games, also the tables that are drawn late', async () => {
+  const sitting = CHAPTERS.find(({ file }) => file.startsWith('0-'))!;
+  const page = await openSlides(basename(sitting.file, '.ipynb'));
+  const games = sitting.cells.filter(({ source }) => source.includes("challenge('"));
+  expect(games.length).toBeGreaterThan(0);
+  await expect.poll(() => page.locator('.slides .widget .ql-page .story').count()).toBe(games.length);
+  await page.close();
+});
