@@ -45,7 +45,7 @@ function setUp(name: string): ChildProcess {
 const log = () => (existsSync(join(folder, 'log')) ? readFileSync(join(folder, 'log'), 'utf8').trim() : '');
 
 async function waitForLog(line: string): Promise<void> {
-  while (!log().split('\n').includes(line)) await new Promise((resolve) => setTimeout(resolve, 10));
+  await expect.poll(() => log().split('\n'), { interval: 10 }).toContain(line);
 }
 
 const finish = (name: string) => writeFileSync(join(folder, `${name} done`), '');

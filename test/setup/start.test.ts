@@ -121,11 +121,14 @@ test('the log filter prints the server URL once, after any startup warnings, and
 });
 
 test('waitUntilListening() waits for a server that prints its URL before listening, and gives up if the server has exited', async () => {
+  // The port is below the ephemeral range, so the system gives it to no other test while it is closed.
   const program = `
     const server = require('node:http').createServer((_, answer) => answer.end('here'));
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address();
+    let port = 20000;
+    server.on('error', () => server.listen(++port, '127.0.0.1'));
+    server.listen(port, '127.0.0.1', () => {
       server.close(() => {
+        server.removeAllListeners('error');
         console.log('http://127.0.0.1:' + port + '/');
         setTimeout(() => server.listen(port, '127.0.0.1'), 300);
       });

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, type Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
@@ -58,8 +58,17 @@ describe('running a notebook on the site', () => {
   );
 });
 
-// These tests share one page and depend on their order.
 describe('a student', () => {
+  // Each test continues on the page of the one before, so after a failure the rest would only wait in vain.
+  let hasFailed = false;
+  beforeEach(({ skip, onTestFailed }) => {
+    skip(hasFailed, 'An earlier step of the student has failed.');
+    onTestFailed(async () => {
+      hasFailed = true;
+      await page.close();
+    });
+  });
+
   const answerCell = chapter.cells.findIndex(({ source }) => source.includes('check.breakTwoReports('));
   // Two complete rounds, whose majorities share only C.
   const SCRIPT = `[${['A, C, D', 'B, C, E'].flatMap((quorum, i) => [
@@ -178,8 +187,8 @@ describe('a student', () => {
 
 describe('in a notebook on the site', () => {
   beforeAll(async () => {
-    // The student's tests may not have been selected.
-    page ??= await site.open(chapter.file);
+    // The student's tests may have failed, or not have been selected.
+    if (page === undefined || page.isClosed()) page = await site.open(chapter.file);
   });
 
   test('running the notebook reproduces its committed outputs', async () => {

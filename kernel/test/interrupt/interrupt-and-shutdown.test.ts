@@ -353,7 +353,7 @@ test('an interrupt skips the remaining user_expressions of an execute request', 
       second: "Object.assign(globalThis, { second: 'ran' })",
     },
   });
-  while (!existsSync(started)) await sleep(20);
+  await expect.poll(() => existsSync(started)).toBe(true);
   await kernel.ask('interrupt_request', {}, 'control');
   const { first, second } = (await kernel.answer(id)).reply.user_expressions;
   expect(first.ename).toBe('Interrupted');
@@ -450,7 +450,7 @@ test.runIf(process.platform !== 'win32')(
       const id = await other.begin('console.log("on"); while (true) {}');
       await other.until(() => other.printed(id).includes('on\n'));
       other.process.kill('SIGKILL');
-      while (isAlive(pid)) await sleep(100);
+      await expect.poll(() => isAlive(pid)).toBe(false);
     } finally {
       await other.close();
     }

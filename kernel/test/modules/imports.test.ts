@@ -590,11 +590,8 @@ test('old versions of a module are garbage-collected after 30 edits', async () =
     );
   }
   expect(await evaluate('edit')).toBe('30');
-  await kernel.run('collect();\nawait new Promise((resolve) => setTimeout(resolve, 50));');
-  const alive = Number(
-    await evaluate('collect();\nawait new Promise((resolve) => setTimeout(resolve, 50));\nalive'),
-  );
-  expect(alive).toBeLessThan(10);
+  // Finalizers run at some time after a collection.
+  await expect.poll(async () => Number(await evaluate('collect();\nalive'))).toBeLessThan(10);
 });
 
 test('hover help reflects an edit to an imported file', async () => {

@@ -75,9 +75,12 @@ test('appends output to the overflow file even after the cell has finished', asy
   );
   const { reply } = await kernel.answer(id);
   const file = join(folder, 'out', `cell-${reply.execution_count}.txt`);
-  // The next cell keeps the kernel busy, and prints nothing.
-  while (!readFileSync(file, 'utf8').endsWith('late\n'))
+  const readEnd = async () => {
+    // The next cell keeps the kernel busy, and prints nothing.
     await kernel.run('await new Promise((go) => setTimeout(go, 50));');
+    return readFileSync(file, 'utf8').slice(-'late\n'.length);
+  };
+  await expect.poll(readEnd).toBe('late\n');
 });
 
 test('loses no line when a cell is interrupted after exceeding the output limit', {

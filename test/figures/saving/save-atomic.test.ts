@@ -16,7 +16,6 @@ import {
 } from 'node:fs/promises';
 import { platform, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { example } from '../example-figure.js';
@@ -69,7 +68,7 @@ test('a process killed during a save leaves a complete file, and the next save r
   const path = join(folder, 'killed', 'killed.csv');
   const child = spawn(process.execPath, [script, path], { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(child.stdout as NonNullable<ChildProcess['stdout']>, 'data');
-  while ((await readdir(join(folder, 'killed'))).length === 1) await setTimeout(1);
+  await expect.poll(() => readdir(join(folder, 'killed')), { interval: 1 }).not.toHaveLength(1);
   child.kill('SIGKILL');
   await once(child, 'exit');
   const lines = (await readFile(path, 'utf8')).split('\n');
