@@ -1,4 +1,11 @@
-/* Lets the trials of a line reuse each other's steps, across casts and loss rates. */
+/*
+ * Lets the trials of a line reuse each other's steps, across casts and loss rates.
+ *
+ * In the event loop, all casts at one loss rate share a step cache, so a state's key includes the node's input and whether it is
+ * silenced. Loss rates share it too if their delays are equal, and their roles are the same objects or come from calls of a built-in
+ * experiment that differ only in `loss`. Any other role may have captured the rate, as those of `snapshot` and an experiment's own
+ * traitors can. test/engines/compare/shared-steps.test.ts compares shared caches with separate ones.
+ */
 import type { System } from '../../../model/system.js';
 import { deepEqual } from '../../../model/values/value.js';
 import { originalRoles } from '../../attacks/restore-protocol.js';
@@ -15,7 +22,10 @@ export interface KnownSteps {
   readonly getCache?: GetCache | undefined;
 }
 
-/** Creates a cache when it is first needed, and again after a simulation has retired it. */
+/**
+ * Creates a cache when it is first needed, and again after a simulation has retired it. That happens when the cache is full, or misses
+ * so often that the simulation stops using it.
+ */
 export function deferCache({ system }: Setup): GetCache {
   let cache: StepCache | undefined;
   return () => {

@@ -1,6 +1,11 @@
 /*
  * Runs trials of a protocol from `inRounds` a round at a time, through a table from a node's state and what it hears to its next
- * state. It draws the same random numbers as a `Simulation`. A subclass says where the entries of the table come from.
+ * state. It draws the same random numbers as a `Simulation`, so a trial has the same result on both paths. It does not handle plans,
+ * crashes during a run, or a network on which a message can arrive after its round.
+ *
+ * A subclass says where the entries of the table come from. That of `round-trials.ts` measures rows and ranks candidate attacks, and
+ * that of `search/scripts/cached-rounds.ts` serves the search for scripts. test/engines/compare/round-table.test.ts compares each
+ * with the event loop that it replaces.
  *
  * The key of an entry has one digit for each sender: the position of its value in the round's alphabet, or 0 if nothing arrived.
  */

@@ -1,7 +1,10 @@
 /*
- * A fast path for the trials of silent and scripted traitors against a protocol in rounds. It looks up whole rounds in a table, whose
- * entries come from the transitions of the exact search. It reports no errors: if a handler throws or uses chance, or a property reads
- * `heardSoFar` before the end, that trial and all later ones fall back on the simulation.
+ * A fast path for the trials of silent and scripted traitors against a protocol in rounds: those that measure a row, and those of the
+ * search's competitions. It looks up whole rounds in a table, whose entries come from `NodeStates`, the transitions of the exact
+ * search, and get the same audits.
+ *
+ * It reports no errors. If a handler throws, uses chance or depends on key order, or a property reads `heardSoFar` before the end,
+ * that trial and all later ones fall back on the simulation. The remaining trials also do so once the table does not pay off: see `WORK`.
  */
 import type { RoundMessage } from '../../../../model/in-rounds.js';
 import type { NodeEnd, System } from '../../../../model/system.js';

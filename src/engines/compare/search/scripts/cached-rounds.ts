@@ -1,7 +1,7 @@
 /*
  * Runs the trials of `CachedTrials` a round at a time, for a protocol in rounds. The misses of the step cache decide how long a
- * search goes on, so they must stay the same. An entry of the table therefore stands for a sequence of cached steps, and a missing
- * one takes those steps in the order of the event loop.
+ * search goes on, so they must stay the same. An entry of the table therefore stands for a sequence of steps of
+ * `TransitionCache`, and a missing one takes those steps in the order of the event loop.
  */
 import { ROUND_TIMER } from '../../../../model/in-rounds.js';
 import { longestDelay } from '../../../../model/network.js';
