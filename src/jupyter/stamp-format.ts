@@ -1,10 +1,19 @@
-/** What a copy records about its release. Updates write it, and the grader reads it too. */
+/**
+ * What a copy records about its release, in `metadata.quorumlab_release`. It is the base of the copy's next merge. Updates write it,
+ * and the grader reads it too.
+ *
+ * Three records complete it: `Removal` in updates/update-notes.ts and `recordQuestionPlace` in updates/merge-cells.ts for the cells
+ * that a release has removed, and `MANIFEST` in updates/update-other-files.node.ts for the files that are not notebooks.
+ */
 import type { Notebook } from './notebook.js';
 
 export interface Stamp {
   /** Changes with everything in the release except its outputs. */
   readonly version: string;
-  /** `id:fingerprint` for each cell of the release, in order, separated by spaces. */
+  /**
+   * `id:fingerprint` for each cell of the release, in order, separated by spaces. A fingerprint is 48 bits of the SHA-256 of the
+   * cell's type and text.
+   */
   readonly cells: string;
   /** Set in a teacher's release, which the workbook's notebook of the same name must not replace. */
   readonly course?: boolean;

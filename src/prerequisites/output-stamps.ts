@@ -1,4 +1,8 @@
-/** A stamp identifies the lines from which an output was made. Notebooks store it, so that later edits can be noticed. */
+/**
+ * A stamp identifies the lines from which an output was made. It is an edition, a dot, and a hash of those lines. Notebooks store it in
+ * the output's `metadata.quorumlab_stamp`, so that later edits can be noticed. Printed text has no metadata, so a display with empty
+ * `data` follows it, and carries its stamp.
+ */
 import { hashText } from '../jupyter/cell-fingerprint.js';
 import type { Moment } from './find-mismatches.js';
 
@@ -20,9 +24,9 @@ export const hashSteps = (moments: readonly Moment[]): string[] =>
 export const toStamp = (hashes: readonly string[]): string => EDITION + hashText(hashes.join(' '));
 
 interface JudgedCell {
-  /** Those of its outputs. */
+  /** The stamps that the cell's outputs carry. */
   readonly stamps: readonly string[];
-  /** Those of its present statements. */
+  /** The hashes of the cell's present statements. */
   readonly hashes: readonly string[];
 }
 

@@ -138,7 +138,10 @@ function isAnsweredBeside(match: Match, matches: readonly Match[]): boolean {
   return match.wasRemoved || matches.slice(question + 1, next === -1 ? undefined : next).some(isWork);
 }
 
-/** Once the question of a written answer is gone, the grader needs to be told where the work on that answer begins. */
+/**
+ * Once the question of a written answer is gone, the grader needs to be told where the work on that answer begins. So the answer's
+ * `metadata.quorumlab_below_question` lists the ids of the added cells and the figure's cell that stood between its question and it.
+ */
 function recordQuestionPlace(merged: MergedCell): MergedCell {
   const { cell, isRemoved, cellsAbove } = merged;
   if (!isRemoved || !isWrittenAnswer(cell)) return merged;

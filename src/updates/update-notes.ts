@@ -81,9 +81,13 @@ export const isRemovalNote = (cell: Cell): boolean =>
   (getSource(cell).startsWith(`**${NOTE_MARK}:** the new version no longer has`) &&
     isNoteId(cell.id, fingerprintCell(cell)));
 
-/** What a student's cell was in the last release that had it. A later update needs this to find its place again. */
+/**
+ * What a student's cell was in the last release that had it. A later update needs this to find its place again. The cell stores it in
+ * `metadata.quorumlab_removed`.
+ */
 export interface Removal {
   readonly baseId: string;
+  /** The fingerprints with which the cell was released. */
   readonly originals: readonly string[];
 }
 

@@ -8,7 +8,7 @@ import { chooseBackupPath, readIfPresent } from './update-copy.node.js';
 export const OLDER_RELEASE =
   'it has a newer version than this release. Use the latest release or, to go back to this one, run quorumlab update with --allow-older.';
 
-/** Holds the hashes that each file has had in releases: oldest first, separated by spaces. */
+/** Holds the SHA-256 hashes that each file has had in releases: oldest first, separated by spaces. */
 const MANIFEST = '.released-files.json';
 
 const hash = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('base64url');
