@@ -124,7 +124,7 @@ async function start(): Promise<void> {
   ]);
   // The specification asks for a 'starting' status here, but it would reach only a client that has subscribed during the
   // binding, and ahead of its welcome. Without it, Jupyter's server lists a kernel that has been restarted after a
-  // crash as busy, until the next cell runs.
+  // crash as busy, and does not cull it, until the next cell runs.
   notifyMain({ kind: 'ready' });
   void echoHeartbeats();
   void readControl();

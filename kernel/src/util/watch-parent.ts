@@ -1,6 +1,10 @@
 /**
  * Ends the kernel when Jupyter is gone, so that an orphan does not run forever. Jupyter omits JPY_PARENT_PID for
  * kernels that should outlive it.
+ *
+ * If that process is missing from the start, Jupyter has either ended already or runs outside the kernel's container. The kernel
+ * then exits unless a client connects within `CONNECT_CHECKS` checks, or it can tell that Jupyter started the container. `npm start`
+ * does not wait for such a kernel.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { isAlive } from './process-alive.js';
