@@ -50,8 +50,6 @@ interface Judgement {
   readonly problems: readonly string[];
 }
 
-const isOnTime = ({ late, problems }: Judgement): boolean => late === 0 && problems.length === 0;
-
 const MISSING_WORKSHEET =
   'An earlier run had Moodle\'s worksheet for this submission, and this one lacks it. List it under "students" in course.json.';
 
@@ -109,7 +107,9 @@ export class LatenessJudge {
       return deadlines === null ? {} : { late: daysLate ?? 0 };
     }
     if (daysLate !== undefined)
-      return { late: this.isOnTimeVersion(student, file, notebook, own, overrides, due) ? 0 : daysLate };
+      return {
+        late: Math.min(daysLate, this.findMostDaysLate(student, file, notebook, own, overrides, due)),
+      };
     const deadline = { due, until: due, ...this.findDeadline(student, notebook, overrides) };
     const { late, problems } = this.judgeByEvidence(student, file, notebook, own, deadline);
     if (problems.length === 0) return { late };
@@ -147,24 +147,31 @@ export class LatenessJudge {
     return this.rules.times.find(listing, file) ?? listing.row.submitted;
   }
 
-  /** Whether a file is known to be on time while another version is not. The teacher's days late are then those of the other. */
-  private isOnTimeVersion(
+  /**
+   * Finds the limit on the days late that the teacher can enter for a file. They are meant for the latest version, so a file
+   * keeps its own known days if another version is later, or may be. Otherwise the limit is Infinity.
+   */
+  private findMostDaysLate(
     student: string,
     file: Submission,
     notebook: string,
     own: readonly Submission[],
     overrides: readonly Override[],
     due: Date,
-  ): boolean {
+  ): number {
     const others = own.filter((one) => one !== file && one.handouts.some(({ name }) => name === notebook));
-    if (others.length === 0) return false;
+    if (others.length === 0) return Infinity;
     // Do not report what the teacher has settled as an assumption.
     const quiet = this.copyQuietly();
     const deadline = { due, until: due, ...quiet.findDeadline(student, notebook, overrides) };
-    const judgement = quiet.judgeByEvidence(student, file, notebook, own, deadline);
-    if (!isOnTime(judgement) || judgement.evidence === 'none') return false;
-    if (judgement.evidence === 'marker' && !this.isLastDueInDownload(file, notebook, own)) return false;
-    return others.some((other) => !isOnTime(quiet.judgeByEvidence(student, other, notebook, own, deadline)));
+    const countKnownDays = (version: Submission): number => {
+      const { late, evidence, problems } = quiet.judgeByEvidence(student, version, notebook, own, deadline);
+      const hasEvidence =
+        evidence === 'marker' ? this.isLastDueInDownload(version, notebook, own) : evidence !== 'none';
+      return hasEvidence && problems.length === 0 ? late : Infinity;
+    };
+    const days = countKnownDays(file);
+    return others.some((other) => countKnownDays(other) > days) ? days : Infinity;
   }
 
   /** Canvas's marker is about the assignment of the download, which may be that of any notebook in it. */

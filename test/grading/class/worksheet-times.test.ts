@@ -162,6 +162,51 @@ describe('a correction that is two days late', () => {
   });
 });
 
+describe('the days late that the teacher enters, if the first version was two days late,', () => {
+  async function gradeLate() {
+    const course = setUp();
+    course.download('first', generals, LATE);
+    await course.grade();
+    const enter = async (days: number) => {
+      course.write({ 'overrides.csv': `${HEADER}Ann Able,generals,,,,${days}\n` });
+      return (await course.grade()).points;
+    };
+    return { ...course, enter };
+  }
+
+  test.each([
+    ['is known to be later', LATER],
+    ['has no time yet', undefined],
+  ])('never add to its penalty if the correction %s', async (_, time) => {
+    const { download, enter } = await gradeLate();
+    download('second', solved, time);
+    expect(await enter(7)).toEqual([1.6, 0.9]);
+    expect(await enter(1)).toEqual([1.8, 2.7]);
+    expect(await enter(0)).toEqual([2, 3]);
+  });
+
+  test('never add to its penalty if the correction came by email', async () => {
+    const { write, enter } = await gradeLate();
+    write({ 'submitted/Ann Able/a.ipynb': solved });
+    expect(await enter(7)).toEqual([1.6, 0.9]);
+  });
+
+  test('apply only to the last of three versions', async () => {
+    const { download, grade, enter } = await gradeLate();
+    download('second', solved, LATER);
+    await grade();
+    download('third', `${solved}\n`, morning(16));
+    expect(await enter(9)).toEqual([1.6, 1.5]);
+  });
+
+  test('apply to it if no version is later', async () => {
+    const { download, enter } = await gradeLate();
+    expect(await enter(7)).toEqual([0.6, 0]);
+    download('second', generals, LATE);
+    expect(await enter(7)).toEqual([0.6, 0]);
+  });
+});
+
 describe('a new version never gets the time of another', () => {
   test.each([
     ['in a second download', 'second', {}, ON_TIME, [2, 'open']],
