@@ -40,6 +40,8 @@ export interface CourseGrade extends Omit<Grade, 'verdict'> {
 
 export interface GradebookRow extends CourseGrade {
   readonly review?: Review;
+  /** The mark or the automatic points, if the late penalty has changed them. */
+  readonly pointsBeforePenalty?: number;
 }
 
 /** The grade of an answer in one file, before overrides and penalties. */
@@ -181,4 +183,5 @@ export const roundPoints = (points: number): number => Math.round(100 * points) 
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Removes what only the pages show. */
-export const toCourseGrade = ({ review: _, ...grade }: GradebookRow): CourseGrade => grade;
+export const toCourseGrade = ({ review: _, pointsBeforePenalty: __, ...grade }: GradebookRow): CourseGrade =>
+  grade;

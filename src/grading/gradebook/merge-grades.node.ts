@@ -208,7 +208,8 @@ export function mergeGrades(
       const matters = lateUnknown !== undefined && (grade.points > 0 || awaitsMark(grade));
       const points = penalize(grade.late, grade.points);
       if (lateUnknown !== undefined) delete grade.late;
-      return [{ ...grade, points, ...(matters && { lateUnknown }) }];
+      const penalized = points !== grade.points && { points, pointsBeforePenalty: grade.points };
+      return [{ ...grade, ...penalized, ...(matters && { lateUnknown }) }];
     });
     const ungraded = candidates.filter((candidate) => candidate.ungraded);
     judged.push(...attempts);

@@ -99,6 +99,7 @@ function renderAnswer(
   return `${heading}${renderFeedback(grade)}${renderCounted(grade, files)}${renderLateness(grade)}${renderComment(comment)}${renderWrittenAnswer(grade)}`;
 }
 
+/** Shows the points before the late penalty, which `renderLateness` then deducts. */
 function renderFeedback(grade: GradebookRow): string {
   const { verdict, of, message, mistake } = grade;
   if (grade.notDue) {
@@ -108,7 +109,7 @@ function renderFeedback(grade: GradebookRow): string {
   }
   return awaitsMark(grade) || grade.unmatched
     ? `<p class="pending"><strong>Awaits your teacher</strong> (up to ${of} points). ${renderMessage(message)}</p>`
-    : renderGrade(grade);
+    : renderGrade({ ...grade, points: grade.pointsBeforePenalty ?? grade.points });
 }
 
 /** Names the file that an answer's points are for, if the student has handed in several versions. */

@@ -342,6 +342,31 @@ describe('manual grade overrides', () => {
     },
   );
 
+  test.each([
+    ['a full mark', wrong, '2\nida,generals,,,,3', 'set by teacher (2 of 2 points).', '3 days late: 1.4'],
+    ['a partial mark', flagged, '1.5', 'set by teacher (1.5 of 2 points).', '5 days late: 0.75'],
+    ['a lowered grade', generals, '1', 'set by teacher (1 of 2 points).', '5 days late: 0.5'],
+    ['a mark of zero', generals, '0', 'set by teacher (0 of 2 points).', '5 days late: 0'],
+    [
+      'a mark that is lost',
+      wrong,
+      '2\nida,generals,,,,12',
+      'set by teacher (2 of 2 points).',
+      '12 days late: 0',
+    ],
+    ['a waiver', wrong, '1.5\nida,generals,,,,0', 'set by teacher (1.5 of 2 points).', undefined],
+    ['no mark', generals, '', 'right (2 of 2 points).', '5 days late: 1'],
+  ])('appear in the feedback before the late penalty: %s', async (_, answer, cells, mark, penalty) => {
+    const overrides = `${HEADER}ida,generals,#4.1,${cells}\n`;
+    const submitted = { 'ida/a.ipynb': answer, 'ida/timestamp.txt': late['ida/timestamp.txt'] };
+    const gradebook = await grade(submitted, { ...DEADLINE, 'overrides.csv': overrides });
+    const text = renderStudentPage('ida', gradebook).replace(/<[^>]*>/g, '');
+    const [, feedback = ''] = text.split(/Assignment 4\.\d/);
+    expect(feedback).toContain(mark);
+    expect(/\n(.*) points after the penalty/.exec(feedback)?.[1]).toBe(penalty);
+    expect(formatGradesJson(gradebook.grades)).not.toContain('BeforePenalty');
+  });
+
   test('have all their errors reported together, with line numbers', async () => {
     const rows = {
       'eve,,4.1,1': "there is no student 'eve'",
