@@ -112,6 +112,37 @@ test('the grading page saves marks directly to overrides.csv, keeping edits made
   expect(read('overrides.csv')).toMatch(/\nada,hw,#W\.2,2,,,,a\w+\nbob,hw,#W\.2,4,,,,a\w+\nbob,hw,,,3,,,\n$/);
 });
 
+test.each(['saves into', 'loads'])(
+  "a second marker who %s the first one's file keeps both markers' corrected marks",
+  async (how) => {
+    const { page, locate, read, write, gradeAndOpen, allowWriting } = await setUp({
+      'overrides.csv': 'student,assignment,points\nada,W.2,1\nbob,W.2,1\n',
+    });
+    if (how === 'loads') await page.addInitScript('delete window.showOpenFilePicker');
+    else await allowWriting();
+    await gradeAndOpen();
+    for (const student of ['ada', 'bob']) write(`submitted/${student}/hw.ipynb`, essay('Corrected.'));
+    await gradeAndOpen();
+    await enterMark(page, 'ada', '2');
+    await downloadOverrides(page, locate('overrides.csv'));
+
+    // The second marker has the same page in another browser.
+    await page.evaluate('localStorage.clear()');
+    await page.reload();
+    await enterMark(page, 'bob', '3');
+    if (how === 'loads') {
+      await page.locator('input[type=file]').setInputFiles(locate('overrides.csv'));
+      await page.getByText('The next download').waitFor();
+      await downloadOverrides(page, locate('overrides.csv'));
+    } else {
+      await page.getByText('Save to overrides.csv').click();
+      await page.getByText('Saved overrides.csv').waitFor();
+    }
+    await gradeAndOpen();
+    expect(read('results/totals.csv')).toContain('\nada,2,2\nbob,3,3\n');
+  },
+);
+
 test('a figure that is corrected elsewhere in the notebook empties the saved mark, until the teacher keeps it', async () => {
   const draw = (colour: string): string =>
     notebook([plot(colour), text('**W.2 (4 points).** Why?'), text('**Answer W.2.**\n\nIt rises.')]);

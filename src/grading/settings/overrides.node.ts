@@ -78,7 +78,7 @@ export function readOverrides(path: string, context: OverridesContext): Override
       const row = nameCells(cells, titles);
       if (!row.points && !row.extension && !row['days late'] && !row.comment) return;
       const override = parseRow(row, context);
-      if (override !== undefined) overrides.push(omitRepeated(override, line, decided));
+      if (override !== undefined) overrides.push(omitRepeated(override, line, decided, context));
     };
     collectProblem(problems, parse, `line ${line}: `);
   }
@@ -110,7 +110,12 @@ const DECIDING_COLUMNS = [
  *
  * @throws ArgumentError if an earlier row disagrees
  */
-function omitRepeated(override: Override, line: number, decided: Map<string, Decision>): Override {
+function omitRepeated(
+  override: Override,
+  line: number,
+  decided: Map<string, Decision>,
+  context: OverridesContext,
+): Override {
   const rest = { ...override };
   for (const [column, field] of DECIDING_COLUMNS) {
     if (override[field] === undefined) continue;
@@ -120,7 +125,7 @@ function omitRepeated(override: Override, line: number, decided: Map<string, Dec
       decided.set(key, { line, override });
       continue;
     }
-    const conflict = `line ${first.line} already sets this student's ${column} here`;
+    const conflict = `line ${first.line} already sets the ${column} of ${describeTarget(override, context)}`;
     if (!isDeepStrictEqual(first.override[field], override[field]))
       throw new ArgumentError(`${conflict}, to another value. Keep one of them.`);
     if (column !== 'extension' && !isDeepStrictEqual(first.override.answerId, override.answerId))
@@ -128,6 +133,14 @@ function omitRepeated(override: Override, line: number, decided: Map<string, Dec
     rest[field] = undefined;
   }
   return rest;
+}
+
+/** Names an assignment by its number, as the class page does, and by its id, as the rows from that page do. */
+function describeTarget({ student, notebook, id }: Override, { handouts }: OverridesContext): string {
+  if (id === undefined) return `${student} for ${notebook ?? 'all notebooks'}`;
+  const assignments = handouts.find(({ name }) => name === notebook)?.assignments;
+  const number = assignments?.find((one) => one.id === id)?.assignment ?? id;
+  return `${student} for assignment ${number === id ? id : `${number} (#${id})`} in ${notebook}`;
 }
 
 function parseRow(row: Record<Column, string>, context: OverridesContext): Override | undefined {

@@ -376,7 +376,7 @@ describe('manual grade overrides', () => {
       'ida,,4.1,1,5': 'apply to a whole notebook',
       'ida,generals,,4': 'points need an assignment',
       'ida,generals,,,2/5/2021 23:59': 'could have the day or the month first',
-      'ida,generals,4.2,2': "line 2 already sets this student's points",
+      'ida,generals,4.2,2': 'line 2 already sets the points of ida for assignment 4.2',
     };
     const overrides = `${HEADER}ida,,4.2,1\n${Object.keys(rows).join('\n')}`;
     const error = await grade(late, { 'overrides.csv': overrides }).catch((thrown: Error) => thrown.message);

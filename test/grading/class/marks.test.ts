@@ -173,11 +173,17 @@ describe("two markers' files, joined", () => {
   });
 
   test.each([
-    ['2.5', '3', 'points here, to another value'],
-    ['Say which', 'Say why', 'comment here, to another value'],
-    ['12:00', '13:00', 'extension here, to another value'],
-    ['UTC,0', 'UTC,1', 'days late here, to another value'],
-    ['af3eb605026', 'a0123456789', 'points here, with another answer id'],
+    ['2.5', '3', 'line 2 already sets the points of ada for assignment W.2 in hw, to another value'],
+    ['Say which', 'Say why', 'the comment of ada for assignment W.2 in hw, to another value'],
+    ['12:00', '13:00', 'the extension of ada for hw, to another value'],
+    ['UTC,0', 'UTC,1', 'the days late of ada for hw, to another value'],
+    ['af3eb605026', 'a0123456789', 'the points of ada for assignment W.2 in hw, with another answer id'],
+    [
+      'ada,hw,#W.2,2.5,,,Say which.,af3eb605026',
+      'ADA,,4.1,2',
+      'of ada for assignment 4.1 (#bothAttack) in hw,',
+    ],
+    ['ada,hw,#W.2,2.5,,,Say which.,af3eb605026', 'ada,,,,1\nada,,,,2', 'extension of ada for all notebooks,'],
   ])('are refused if one has %s where the other has %s', async (one, other, problem) => {
     await expect(joinWith(shared.replace(one, other)).grade()).rejects.toThrow(problem);
   });
