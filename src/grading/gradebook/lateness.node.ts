@@ -368,6 +368,12 @@ export class LatenessJudge {
     }
 
     const late = countDaysLate(until, time);
+    const earlier = listings.find((one) => countDaysLate(until, times.findEarlierTime(one) ?? time) < late);
+    if (earlier !== undefined) {
+      const { row, assignment } = earlier;
+      return `${file.path} was first graded with the time "${submitted}", but line ${row.line} of ${assignment.worksheet.path} has "${row.submitted}", and no resubmission makes a time earlier. If that worksheet is outdated or from another time zone, download it again. If it is right, replace "${submitted}" with "${row.submitted}" for each of this student's files under "worksheetTimes" in ${recordPath}.`;
+    }
+
     const isBehind = listings.some((one) => times.isAheadOfFiles(one));
     if ((late > 0 || isBehind) && times.isShared(listing, copies, submitted)) {
       const remedy = recordPath

@@ -80,6 +80,13 @@ export class WorksheetTimes {
     return (this.readTime(participant.row.submitted) ?? 0) > Math.max(0, ...times);
   }
 
+  /** Returns the row's time if it is earlier than that of every file, which no resubmission explains. */
+  findEarlierTime(participant: Participant): Date | undefined {
+    const time = this.readTime(participant.row.submitted);
+    const times = this.listEntries(participant).map((entry) => this.readTime(entry.time) ?? 0);
+    return time !== undefined && time < Math.min(...times) ? new Date(time) : undefined;
+  }
+
   /** Whether a notebook of an upload before `time` was graded, and is no longer among the files. */
   hasLostVersion(participant: Participant, time: string): boolean {
     const present = new Set(listWork(participant).map((file) => this.getChecksum(file)));

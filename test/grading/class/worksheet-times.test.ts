@@ -309,6 +309,71 @@ test('a time that cannot be read is not remembered', async () => {
   expect(told).not.toContain('first graded');
 });
 
+describe('a worksheet whose time is earlier than every remembered one', () => {
+  const [BEFORE_MIDNIGHT, AFTER_MIDNIGHT] = ['2021-02-10T23:30:00-03:00', '2021-02-11T00:30:00-03:00'];
+
+  /** Ann is on time, but the first worksheet is from a profile that is one hour ahead. */
+  async function gradeInWrongZone(student?: Participant) {
+    const course = setUp(student);
+    course.download('first', solved, AFTER_MIDNIGHT);
+    expect((await course.grade()).points).toEqual([1.8, 2.7]);
+    course.download('first', solved, BEFORE_MIDNIGHT);
+    return course;
+  }
+
+  test.each([ANN, { ...ANN, group: { id: 7, name: 'Red' } }])(
+    'leaves the grade open in every run, until the time is replaced as the message says: %j',
+    async (student) => {
+      const { grade, editRecord } = await gradeInWrongZone(student);
+      let advice = '';
+      for (const { points, told } of [await grade(), await grade(), await grade()]) {
+        expect(points).toEqual(['open', 'open']);
+        expect(told).toMatch(/first graded with .*12:30 AM.*line 2 of .*worksheet\.csv.*11:30 PM.*time zone/);
+        expect(told).not.toContain('as they should');
+        advice = told;
+      }
+      const [, from = '', to = ''] =
+        /replace "(.*?)" with "(.*?)".*overrides\.marked\.json/.exec(advice) ?? [];
+      editRecord(new RegExp(from, 'g'), to);
+      for (const result of [await grade(), await grade()])
+        expect(result).toMatchObject({ points: [2, 3], told: '' });
+    },
+  );
+
+  test('gives way to a new download that has the remembered time', async () => {
+    const { download, grade } = await gradeInWrongZone();
+    await grade();
+    download('first', solved, AFTER_MIDNIGHT);
+    expect((await grade()).points).toEqual([1.8, 2.7]);
+  });
+
+  test('gives way to the days late that the teacher enters', async () => {
+    const { write, grade } = await gradeInWrongZone();
+    write({ 'overrides.csv': `${HEADER}Ann Able,generals,,,,0\n` });
+    expect(await grade()).toMatchObject({ points: [2, 3], told: '' });
+  });
+
+  test('leaves the grade open if course.json lists it beside the first', async () => {
+    const { write, formatWorksheet, grade } = await gradeInWrongZone();
+    write({
+      'first.csv': formatWorksheet({ submitted: AFTER_MIDNIGHT }),
+      'course.json': formatSettings({ students: ['first.csv', 'worksheet.csv'] }),
+    });
+    expect((await grade()).points).toEqual(['open', 'open']);
+  });
+
+  test.each([
+    ['fewer days late, though not none', morning(11), ['open', 'open']],
+    ['as many days late', '2021-02-12T08:30:20-03:00', [1.6, 2.4]],
+  ])('matters only if it lessens the days late, and here gives %s', async (_, time, expected) => {
+    const { download, grade } = setUp();
+    download('first', solved, LATE);
+    await grade();
+    download('first', solved, time);
+    expect((await grade()).points).toEqual(expected);
+  });
+});
+
 test('a corrected time zone applies to a remembered time', async () => {
   const { write, download, grade } = await gradeOnTime();
   download('second', solved, LATE);
