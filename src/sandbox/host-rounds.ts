@@ -6,6 +6,14 @@ import type { SentRounds } from './round-format.js';
 /**
  * Builds a role with the host's own `inRounds`, so that the engines treat it as they do in a notebook. The guest supplies only a
  * node's next state and the value that it says. Whatever it replies, the role is a protocol in rounds, and a proof is about that role.
+ *
+ * If a node's input is an object and a handler changes it through `node.input`, the answer goes to the teacher. But the host sees only
+ * copies, so three mistakes that prevent a proof in a notebook go unnoticed:
+ *
+ * - A handler changes a variable that is declared outside it, but its results stay the same.
+ * - The state holds the input object in a field, and a handler changes the input through that field.
+ * - Two places in the state refer to the same object, as after `me.old = me.votes`. The guest notices this if the student writes
+ *   the whole role. It does not if, say, the student writes only `receive`, and the check passes that to `inRounds`.
  */
 export function rebuildRounds({ rounds, roundLength, roundName, values, step }: SentRounds): AnyRole {
   return inRounds<object, readonly Value[]>({

@@ -25,6 +25,14 @@ interface Attempt {
 /**
  * Runs a check on the host, against an answer whose functions are in the sandbox.
  *
+ * An answer that exceeds a limit is `stopped`. In four cases it may merely be slow, and goes to the teacher instead. The session
+ * detects the last two:
+ *
+ * - It is a protocol in rounds, and exceeded any limit while the check ran it.
+ * - It returned from the check's first call, and ran out of steps in a later one.
+ * - It calls a simulation or a search, such as `sample`.
+ * - It exceeded the CPU time, which depends on the machine.
+ *
  * @param maxSteps the answer's budget
  */
 export function judgeAnswer(
