@@ -8,13 +8,14 @@ import { isSystem, type Parameters, type System } from '../../../model/system.js
 import { rulesOut } from '../../../stats/confidence-interval.js';
 import { checkFunction, formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../../util/errors.js';
+import type { NotInferred } from '../../../util/not-inferred.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
 import type { Exact } from '../line-chart/series.js';
 
+type ByOutcome<Outcome extends string> = { readonly [name in Outcome]?: number };
+
 /** The exact probabilities for any parameters. */
-export type ExactAt<Outcome extends string> = (parameters: Parameters) => {
-  readonly [name in Outcome]?: number;
-};
+export type ExactAt<Outcome extends string> = (parameters: Parameters) => ByOutcome<Outcome>;
 
 /**
  * Any number. The optional keys let a program read an outcome from the result of its own formula without narrowing its type.
@@ -25,13 +26,21 @@ type Probability<Outcome extends string> = number & {
   readonly [name in Outcome as string extends name ? 'success' : name]?: any;
 };
 
+/**
+ * Always `unknown`, but the compiler infers `Outcome` from the unused branch. There a number matches `number`. It does not
+ * match `Probability`, so its methods, such as `toFixed`, would be inferred as the outcomes of the object beside that.
+ */
+type InferOutcome<Outcome extends string> = [Outcome] extends [string]
+  ? unknown
+  : number | ByOutcome<Outcome>;
+
 /** A user's formula for the probability of the first plotted outcome, or for that of each outcome by its name. */
 export type ExactFormula<Outcome extends string> = {
   // Method syntax is bivariant, so the argument may be declared as { loss: number }.
   bivarianceHack(parameters: {
     // biome-ignore lint/suspicious/noExplicitAny: a parameter is a number or a word, and `1 - row.loss` must compile
     readonly [name: string]: any;
-  }): Probability<Outcome> | { readonly [name in Outcome]?: number };
+  }): (Probability<Outcome> & InferOutcome<Outcome>) | NotInferred<ByOutcome<Outcome>>;
 }['bivarianceHack'];
 
 /** Exact probabilities with their origin: the solved protocol, a closed form, or the option `exact`. */
