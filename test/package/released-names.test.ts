@@ -1,11 +1,23 @@
-/** Every public name of every release still imports from where it did: from its entry, and from its path under dist/. */
+/**
+ * Every public name of every release still imports from where it did: from its entry, and from its path under dist/.
+ * The calls in released-calls/ still compile.
+ */
 // @module-tag main
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
+import { prepareReview } from '../../kernel/test/diagnostics/review-cells.js';
 import { listReleaseFiles } from '../support/releases.js';
 import { repository } from './consumer-project.js';
 
@@ -44,6 +56,8 @@ const folder = mkdtempSync(join(tmpdir(), 'quorumlab-names-'));
 mkdirSync(join(folder, 'node_modules'));
 symlinkSync(repository, join(folder, 'node_modules', 'quorumlab'), 'junction');
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const tsc = join(repository, 'node_modules', 'typescript', 'bin', 'tsc');
 
 function runNode(...args: string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
@@ -87,7 +101,22 @@ test('TypeScript resolves every previously released export, including types', ()
     join(folder, 'types.mts'),
     writeImports(imports, () => true),
   );
-  const tsc = join(repository, 'node_modules', 'typescript', 'bin', 'tsc');
   const options = ['--noEmit', '--skipLibCheck', '--module', 'nodenext'];
   expect(runNode(tsc, ...options, 'types.mts')).toEqual({ status: 0, output: '' });
+});
+
+describe('calls that compiled with an earlier release', () => {
+  const calls = join(import.meta.dirname, 'released-calls');
+  const files = readdirSync(calls).map((name) => join(calls, name));
+
+  test('compile with tsc', () => {
+    const options = ['--strict', '--noEmit', '--skipLibCheck', '--module', 'nodenext', '--target', 'es2022'];
+    expect(runNode(tsc, ...options, ...files)).toEqual({ status: 0, output: '' });
+  });
+
+  test("compile with the kernel's compiler", () => {
+    const cells = files.map((file) => readFileSync(file, 'utf8'));
+    const review = prepareReview(cells);
+    for (const [i, cell] of cells.entries()) expect.soft(review(cell).errors, files[i]).toEqual([]);
+  });
 });
