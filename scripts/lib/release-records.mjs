@@ -123,13 +123,13 @@ function listNotebooks() {
 }
 
 /** Loads tslab's compiler, because the project's own has no programming interface. A fresh clone has neither until it is set up. */
-function loadCompiler() {
+export function loadCompiler() {
   try {
     return createRequire(import.meta.url)('@tslab/typescript-for-tslab');
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'MODULE_NOT_FOUND') throw error;
     throw new UserError(
-      'Recording a release needs the npm packages. Run `npm run setup`, then the same command again.',
+      'This command needs the npm packages. Run `npm run setup`, then the same command again.',
     );
   }
 }
