@@ -35,11 +35,14 @@ let places: Places;
 let ran: string[];
 /** Commands that fail once, leaving partial output behind. */
 let failing: string[];
+/** The version of Python with which an environment is created. */
+let pythonVersion: string;
 
 beforeEach(() => {
   places = resolvePaths(realpathSync(mkdtempSync(join(tmpdir(), 'quorumlab set-up é '))));
   ran = [];
   failing = [];
+  pythonVersion = '3.12.1';
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   vi.spyOn(console, 'error').mockReturnValue();
   put('package.json', '{"engines":{"node":">=18.0.0"}}');
@@ -95,6 +98,7 @@ function work(name: string, args: string[], cwd: string, half: boolean): void {
     const venv = String(args.at(-1));
     put('python', '', commandsOf(venv));
     put('python.exe', '', commandsOf(venv));
+    put('pyvenv.cfg', `home = /usr/bin\r\nversion = ${pythonVersion}\r\n`, venv);
     mkdirSync(join(venv, 'lib', 'python3.12'), { recursive: true });
     mkdirSync(sitePackagesOf(venv)!, { recursive: true });
   } else if (name === 'ci') {
@@ -274,6 +278,23 @@ test.each([
   expect(await run()).toEqual([]);
   expect(isOld()).toBe(true);
 });
+
+test.each([
+  ['3.99.0', false],
+  ['3.12.0', true],
+])(
+  'after .venv is recreated with Python 3.12.1, an additional environment of %s is kept: %s',
+  async (version, isKept) => {
+    pythonVersion = version;
+    await run(['pythonTestTools']);
+    const isOld = markVenv(places.testVenv);
+    rmSync(places.venv, { recursive: true });
+    pythonVersion = '3.12.1';
+    await run(['pythonTestTools']);
+    expect(isOld()).toBe(isKept);
+    expect(await run(['pythonTestTools'])).toEqual([]);
+  },
+);
 
 test('puts the old .venv back if it cannot be recreated', async () => {
   await run();

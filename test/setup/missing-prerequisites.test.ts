@@ -6,15 +6,22 @@ import { afterAll, expect, test } from 'vitest';
 import { diagnose } from '../../scripts/lib/diagnose-failure.mjs';
 import { findSystemNpm } from '../../scripts/lib/node-runtime.mjs';
 import { places } from '../../scripts/lib/paths.mjs';
-import { checkPathLength, findPython } from '../../scripts/lib/step-python.mjs';
+import {
+  checkPathLength,
+  findPython,
+  isEnvironmentActive,
+  SUPPORTED_PYTHONS,
+} from '../../scripts/lib/step-python.mjs';
 import { capture } from '../../scripts/lib/subprocess.mjs';
+import { readPage } from '../examples/markdown-pages.js';
 
 const repository = resolve(import.meta.dirname, '..', '..');
 const empty = mkdtempSync(join(tmpdir(), 'quorumlab-empty-'));
 afterAll(() => rmSync(empty, { recursive: true, force: true }));
 
 /** Simulates a machine on which these Python commands exist and answer the probe as given. */
-const machine = (pythons: Record<string, string>) => async (name: string) => {
+const machine = (pythons: Record<string, string>) => async (program: string, args: string[]) => {
+  const name = [program, ...args.slice(0, args.indexOf('-c'))].join(' ');
   const probeOutput = pythons[name];
   return probeOutput
     ? { code: 0, output: `/usr/bin/${name}\n${probeOutput}\n` }
@@ -34,7 +41,7 @@ test.each([
   async (_, pythons, found) => {
     const search = findPython(machine(pythons));
     await expect(search).rejects.toThrow(
-      `The workbook needs Python 3.10 or later, with the venv module. ${found}`,
+      `The workbook needs ${SUPPORTED_PYTHONS}, with the venv module. ${found}`,
     );
     await expect(search).rejects.toThrow(/Debian, Ubuntu: .*python3-venv\n.*macOS: .*\n.*Windows: /);
   },
@@ -47,6 +54,42 @@ test('finds python3.12 even if python3 is an outdated version', async () => {
 
 test('finds Python 3.15 when it is installed only as python3.15', async () => {
   expect(await findPython(machine({ 'python3.15': '3.15.1\nable' }))).toBe('/usr/bin/python3.15');
+});
+
+const LATER = '3.99.0\nable';
+
+test.each([
+  ['python3.15', { python3: LATER, 'python3.15': '3.15.1\nable', 'python3.10': '3.10.9\nable' }],
+  ['python', { python3: LATER, python: '3.12.1\nable' }],
+  ['py -3.13', { python: LATER, py: LATER, 'py -3.13': '3.13.2\nable', 'py -3.11': '3.11.9\nable' }],
+])('prefers the supported Python `%s` to a later default', async (command, pythons) => {
+  expect(await findPython(machine(pythons))).toBe(`/usr/bin/${command}`);
+});
+
+test('keeps a supported default although a newer Python is installed', async () => {
+  const pythons = { python3: '3.11.2\nable', 'python3.15': '3.15.1\nable' };
+  expect(await findPython(machine(pythons))).toBe('/usr/bin/python3');
+});
+
+test('takes a later Python if no supported one can create an environment', async () => {
+  const pythons = { python3: LATER, python: LATER, 'python3.12': '3.12.1\nwithout venv' };
+  expect(await findPython(machine(pythons))).toBe('/usr/bin/python3');
+});
+
+test.each([
+  [{ VIRTUAL_ENV: join(empty, 'mine') }, 'python3'],
+  [{ CONDA_DEFAULT_ENV: 'course' }, 'python3'],
+  [{ PYENV_VERSION: '3.99.0' }, 'python3'],
+  [{ CONDA_DEFAULT_ENV: 'base' }, 'python3.15'],
+  [{ VIRTUAL_ENV: places.venv }, 'python3.15'],
+  [{}, 'python3.15'],
+])('a later Python stays chosen only if the user has activated it: %j gives %s', async (env, command) => {
+  const pythons = machine({ python3: LATER, 'python3.15': '3.15.1\nable' });
+  expect(await findPython(pythons, isEnvironmentActive(places.venv, env))).toBe(`/usr/bin/${command}`);
+});
+
+test.each(['README.md', 'docs/setup.md'])('%s names the supported versions of Python', (page) => {
+  expect(readPage(page)).toContain(SUPPORTED_PYTHONS);
 });
 
 test.each(['mingw_x86_64_ucrt_gnu', 'msys-3.5.4-x86_64', 'cygwin-3.5.4-x86_64'])(
@@ -150,6 +193,39 @@ test.each([
   ['cause: error sending request\n  cause: invalid peer certificate: UnknownIssuer', 'certificate'],
 ])('diagnose() gives the matching advice for the installer error %s', (output, advice) => {
   expect(diagnose(output)).toContain(advice);
+});
+
+test.each([
+  [
+    'pip 23 without a C compiler',
+    '  ERROR: Failed building wheel for cffi\nFailed to build cffi\nERROR: Could not build wheels for cffi',
+  ],
+  [
+    'pip 26 without a C compiler',
+    '  ERROR: Failed building wheel for cffi\nFailed to build cffi\nerror: failed-wheel-build-for-install',
+  ],
+  [
+    'pip 26 without Rust',
+    'error: metadata-generation-failed\n\n× Encountered error while generating package metadata.\n╰─> rpds-py\n',
+  ],
+  [
+    'pip 26 with a failing build script',
+    "ERROR: Failed to build 'pyyaml' when getting requirements to build wheel",
+  ],
+  ['pip without a matching release', 'ERROR: No matching distribution found for cffi==2.1.1'],
+])('the advice on the error of %s names the supported versions, and how to change to one', (_, output) => {
+  expect(diagnose(output)).toContain(SUPPORTED_PYTHONS);
+  expect(diagnose(output)).toContain('delete the folder .venv');
+});
+
+test('a build that fails for another reason is not blamed on the version of Python', () => {
+  expect(diagnose('No space left on device\nERROR: Failed building wheel for cffi')).toContain(
+    'disk is full',
+  );
+  expect(diagnose('ERROR: Failed building wheel for quorumlab-papermill')).toBeUndefined();
+  expect(
+    diagnose("ERROR: Failed to build 'file:///home/ada/quorumlab/kernel/python' when getting requirements"),
+  ).toBeUndefined();
 });
 
 test('offers no diagnosis for an unknown failure', () => {
