@@ -215,3 +215,27 @@ test("the phase king algorithm and Bracha's reliable broadcast decide 1 when all
     expect(new Set(end.nodes.map(({ decided }) => decided))).toEqual(new Set([1]));
   }
 });
+
+test.each([
+  [5, 1, 4],
+  [6, 1, 5],
+  [9, 2, 7],
+  [10, 2, 8],
+])(
+  'among %i nodes with k = %i, it takes %i votes, more than n/2 + k, to ignore the king',
+  (nodes, k, needed) => {
+    // The last node counts, and the voters answer each of its votes with a 1. No king sends a bit, which counts as 0.
+    const voter = role<object, Message>({
+      start: () => ({}),
+      on: { Prefer: (me, _, from) => [me, send(from, vote('Prefer', 1))] },
+    });
+    const decideWith = (votes: number) => {
+      const counter = protocols.phaseKingNode(k, 3);
+      const roleOf = (id: number): AnyRole =>
+        id === nodes - 1 ? counter : id < votes - 1 ? voter : protocols.silent;
+      return run(system({ nodes, role: roleOf, inputs: Array(nodes).fill(1) })).end.nodes.at(-1)?.decided;
+    };
+    expect(decideWith(needed)).toBe(1);
+    expect(decideWith(needed - 1)).toBe(0);
+  },
+);

@@ -259,6 +259,16 @@ describe('cost', () => {
     ]);
   });
 
+  test('every trial counts in messages, also if its run repeats an earlier one', () => {
+    // The first general sends one message, and the second answers if it arrives.
+    const rows = compare(twoGenerals, { messages: 2, loss: [0, 0.25, 1] }, { trials: 400 });
+    expect(rows.map(({ messages }) => messages.trials)).toEqual([400, 400, 400]);
+    expect(rows[0]?.messages.distribution).toEqual([{ value: 2, count: 400 }]);
+    expect(rows[2]?.messages.distribution).toEqual([{ value: 1, count: 400 }]);
+    // The mean is 1 + 0.75, and its standard error √(0.25 · 0.75 / 400).
+    expect(Math.abs(rows[1]!.messages.mean - 1.75)).toBeLessThan(5 * Math.sqrt((0.25 * 0.75) / 400));
+  });
+
   test('time and messages are those of the recorded runs', () => {
     const lossy = announce({ network: { loss: 0.2, delay: uniform(1, 5), duplication: 0.3 } })({ nodes: 4 });
     const recorded = measure(

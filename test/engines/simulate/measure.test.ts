@@ -47,6 +47,25 @@ describe('measuring a geometrically distributed number of flips with p = 1/4', (
   });
 });
 
+test.each([
+  [0.8, 1.281552],
+  [0.99, 2.575829],
+])(
+  'measure() gives an interval at the confidence level %d, of %d standard errors',
+  (confidence, quantile) => {
+    const { once } = measure(
+      flipUntilHeads(0.5),
+      { once: ({ end }) => Number(end.nodes[0]?.state === 1) },
+      { trials: 200, confidence },
+    );
+    // Values of 0 and 1 with the mean p have the sample variance p (1 − p) n / (n − 1).
+    const standardError = Math.sqrt((once.mean * (1 - once.mean)) / 199);
+    expect(standardError).toBeGreaterThan(0);
+    expect(once.confidence).toBe(confidence);
+    expect(once.high - once.mean).toBeCloseTo(quantile * standardError, 6);
+  },
+);
+
 test('the measurements of two parts of a sample add up to those of the whole', () => {
   const whole = countOutcomes(flipUntilHeads(0.5), { trials: 300 });
   const parts = [
