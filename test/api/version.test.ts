@@ -1,7 +1,9 @@
 /** package.json has the version. Other manifests cannot refer to it, so they are checked to agree. */
 // @module-tag quick
 import { globSync } from 'node:fs';
+import semver from 'semver';
 import { expect, test } from 'vitest';
+import { RELEASED_EDITIONS } from '../../src/assignments/editions/released-editions.js';
 import { VERSION } from '../../src/util/version.js';
 import { pages, readPage, repository } from '../examples/markdown-pages.js';
 
@@ -39,4 +41,16 @@ test('the documented commands name the archives of this version', () => {
   const archives = pages.flatMap((page) => readPage(page).match(/quorumlab[\w-]*-\d+\.\d+\.\d+/g) ?? []);
   expect(archives).toContain(`quorumlab-${version}`);
   expect(archives.filter((name) => !name.endsWith(`-${version}`))).toEqual([]);
+});
+
+test('the table of versions and the editions list the releases in ascending order, up to this version', () => {
+  const rows = [...readPage('docs/compatibility.md').matchAll(/^\| (\d+\.\d+\.\d+) \| `([\da-f]+)` \|/gm)];
+  const versions = [...rows.map(([, released]) => released), version];
+  expect(versions).toEqual(versions.toSorted(semver.compare));
+  // An edition's key may be a longer form of the hash.
+  const editions = Object.keys(RELEASED_EDITIONS).map((key) =>
+    rows.findIndex(([, , commit]) => key.startsWith(commit!)),
+  );
+  expect(editions).toEqual(editions.toSorted((a, b) => a - b));
+  expect(editions.at(-1)).toBe(rows.length - 1);
 });

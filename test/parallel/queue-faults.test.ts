@@ -187,6 +187,17 @@ describe('a client that connects to Redis', () => {
       expect(log()).toMatch(/^.*allkeys-lru.*noeviction.*\n.*Delete the keys quorumlab:jobs:\*.*$/);
   });
 
+  it("lists the workers' other versions in ascending order, with 1.10.0 after 1.9.0", async () => {
+    const redis = await startRedis();
+    for (const version of ['1.10.0 (a)', '1.9.0 (b)'])
+      await redis.client.zadd('quorumlab:workers', '+inf', version);
+    const caller = await startCaller(redis.address());
+    const answer = caller.ask('liskov');
+    await expect.poll(caller.log).toContain('another version of quorumlab: 1.9.0 (b), 1.10.0 (a).');
+    (await startWorker(redis.address())).release();
+    expect(await answer).toBe('LISKOV');
+  });
+
   it('explains why it waits if all workers belong to an earlier release (commit d3982ea)', async () => {
     const redis = await startRedis();
     const options = { prefix: 'quorumlab', connection: redis.client, stalledInterval: 5000 };

@@ -129,6 +129,19 @@ test('recording a commit again completes a partial record without repeating an e
   expect(git('diff', 'HEAD')).toBe('');
 });
 
+test('a version with two digits in a part is released and recorded after one with a single digit', () => {
+  const { read, release } = createProject();
+  for (const version of ['99.9.0', '99.10.0'])
+    expect(release(version)).toMatchObject({ status: 0, stderr: '' });
+  expect(read('README.md')).toBe('npm install ./quorumlab-export-99.10.0.tgz\n');
+
+  const rows = [...read(FILES.versions).matchAll(/^\| (99\.[\d.]+) \| `(\w+)` \|/gm)];
+  expect(rows.map(([, version]) => version)).toEqual(['99.9.0', '99.10.0']);
+  const editions = read(FILES.releasedEditions).match(/(?<=^ {2}'?)\w+(?='?: {)/gm);
+  expect(editions?.slice(-2)).toEqual(rows.map(([, , commit]) => commit));
+  expect(release('99.9.1').stderr).toContain('package.json already has 99.10.0');
+});
+
 test('an earlier version, uncommitted changes and an unknown layout are refused before anything changes', () => {
   const { root, git, release } = createProject();
   expect(release('0.9.0').stderr).toContain('package.json already has 1.0.0');

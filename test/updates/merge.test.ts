@@ -5,7 +5,7 @@ import { isUneditedNote } from '../../src/jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { parseNotebook } from '../../src/jupyter/parse-ipynb.js';
 import { stampOutputs } from '../../src/prerequisites/stored-outputs.js';
-import { planUpdate } from '../../src/updates/plan-update.js';
+import { describeUpdate, planUpdate, type Update } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { isNote } from '../../src/updates/update-notes.js';
 import { chooseByTier } from '../support/release-tier.js';
@@ -392,4 +392,27 @@ describe('with random edits by both the student and the teacher,', () => {
     });
     await fc.assert(property, { seed: SEED, numRuns: RUNS });
   });
+});
+
+test('a notebook of 1.10.0 is newer than one of 1.9.0, for the command and for the site', async () => {
+  const createRelease = (version: string) =>
+    createNotebook(text('intro', `Quorumlab ${version}`), task, stub);
+  const first = stampRelease(createRelease('1.9.0'));
+  const plan = (copy: Notebook, version: string, allowOlder: boolean) =>
+    planUpdate({
+      release: createRelease(version),
+      copy: JSON.stringify(copy),
+      allowOlder,
+      loadHistory: async () => [],
+    });
+
+  // The site has only one version of a notebook, so it allows an older one, and says so.
+  for (const allowOlder of [false, true]) {
+    const forward = (await plan(first, '1.10.0', allowOlder)) as Update;
+    expect(describeUpdate('lab', forward)).toBe('lab was updated.');
+    expect(getSource(forward.notebook.cells[0]!)).toBe('Quorumlab 1.10.0');
+    expect(await plan(forward.notebook, '1.9.0', allowOlder)).toMatchObject(
+      allowOlder ? { status: 'updated', isOlder: true } : { status: 'older' },
+    );
+  }
 });

@@ -26,7 +26,7 @@ export async function sendHeartbeat(redis: Redis, side: Side): Promise<void> {
 export async function listVersions(redis: Redis, side: Side): Promise<string[]> {
   const versions = (await redis.eval(LIST, 1, `${PREFIX}:${side}`)) as string[];
   if (await redis.exists(LEGACY_SIGNS[side])) versions.push('an older build');
-  return versions.sort();
+  return versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
 }
 
 export function describeMismatch(versions: readonly string[]): string {
