@@ -43,7 +43,7 @@ declare function listOutcomes<Outcome extends string>(options: LossCurveOptions<
 const inferredOutcomes = listOutcomes({ exact: mixed });
 export const fromFormula: 'success'[] = inferredOutcomes;
 
-// The same in an experiment, whose formula may be silent on an outcome.
+// The formulas of an experiment and a system, whose branches may have different outcomes.
 experiment({
   name: 'mine',
   about: 'Two generals.',
