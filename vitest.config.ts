@@ -43,8 +43,9 @@ const shared = {
 
 export default defineConfig({
   test: {
-    // Two per processor, because many tests wait for a kernel, a server or a browser.
-    maxWorkers: 2 * availableParallelism(),
+    // More than the processors, because many tests wait for a kernel, a server or a browser. With twice as many,
+    // the same files took a fifth more CPU time.
+    maxWorkers: Math.ceil(1.5 * availableParallelism()),
     globalSetup: [resolve(import.meta.dirname, 'test/support/built-library.ts')],
     sequence: { sequencer: DurationSequencer },
     tags: shared.tags,
