@@ -38,6 +38,8 @@ export const isCaption = (kind: Kind, block: Block | undefined): block is Captio
 export const isAnyCaption = (block: Block | undefined): block is Caption =>
   KINDS.some((kind) => isCaption(kind, block));
 
+const ANSWER_HEADING = /^Answer \S+\s*$/;
+
 /** Markdown joins captions on consecutive lines into one paragraph. Splits its content before each further caption. */
 export function splitBetweenCaptions(content: readonly Inline[]): Inline[][] {
   const lines: Inline[][] = [[]];
@@ -54,7 +56,9 @@ export function splitBetweenCaptions(content: readonly Inline[]): Inline[][] {
     const text = toPlainText(line).trim();
     return KINDS.some((kind) => LABELS[kind].test(text) && text.replace(LABELS[kind], '') !== '') ? at : [];
   });
-  if (starts.length < 2) return [[...content]];
+  // In prose, a label at the start of a line is only a reference.
+  const opening = toPlainText(lines.slice(0, starts[0]).flat());
+  if (starts.length < 2 || !(opening === '' || ANSWER_HEADING.test(opening))) return [[...content]];
   return starts.map((start, at) => {
     const part = lines.slice(at === 0 ? 0 : start, starts[at + 1]).flat();
     return part.at(-1)?.type === 'break' ? part.slice(0, -1) : part;
@@ -65,7 +69,7 @@ export function splitBetweenCaptions(content: readonly Inline[]): Inline[][] {
 export function isAnswerHeading(block: Block | undefined): boolean {
   const [first] = block?.type === 'paragraph' ? block.content : [];
   const isBold = first?.type === 'text' && first.bold === true;
-  return isBold && block?.type === 'paragraph' && /^Answer \S+\s*$/.test(toPlainText(block.content));
+  return isBold && block?.type === 'paragraph' && ANSWER_HEADING.test(toPlainText(block.content));
 }
 
 /** The only advice on where to put a caption, because an answer that does not begin with its heading is not recognized. */

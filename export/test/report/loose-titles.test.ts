@@ -105,6 +105,11 @@ describe.each([
     expect(await open(cells)).toEqual({ captions: [one, two], warnings: [] });
   });
 
+  it('prose whose lines begin with references gives no caption', async () => {
+    const prose = `The loss is low in\n${label} 1. It is higher in\n${label} 2. That explains the gap.`;
+    expect(await open([text(prose), shown, text(one)])).toEqual({ captions: [one], warnings: [] });
+  });
+
   it('a label that ends a sentence stays in its caption', async () => {
     expect(await open([shown, text(`${two} As in\n${label} 1.`)])).toEqual({
       captions: [`${two} As in ${label} 1.`],
