@@ -394,7 +394,8 @@ describe('with random edits by both the student and the teacher,', () => {
   });
 });
 
-test('a notebook of 1.10.0 is newer than one of 1.9.0, for the command and for the site', async () => {
+// As text, '1.10.0' would come before '1.9.0'.
+test('the command and the site order releases by the history of the copy, so 1.10.0 follows 1.9.0', async () => {
   const createRelease = (version: string) =>
     createNotebook(text('intro', `Quorumlab ${version}`), task, stub);
   const first = stampRelease(createRelease('1.9.0'));

@@ -108,7 +108,7 @@ export class LatenessJudge {
     }
     if (daysLate !== undefined)
       return {
-        late: Math.min(daysLate, this.findMostDaysLate(student, file, notebook, own, overrides, due)),
+        late: Math.min(daysLate, this.findDaysLateLimit(student, file, notebook, own, overrides, due)),
       };
     const deadline = { due, until: due, ...this.findDeadline(student, notebook, overrides) };
     const { late, problems } = this.judgeByEvidence(student, file, notebook, own, deadline);
@@ -151,7 +151,7 @@ export class LatenessJudge {
    * Finds the limit on the days late that the teacher can enter for a file. They are meant for the latest version, so a file
    * keeps its own known days if another version is later, or may be. Otherwise the limit is Infinity.
    */
-  private findMostDaysLate(
+  private findDaysLateLimit(
     student: string,
     file: Submission,
     notebook: string,
