@@ -1,9 +1,16 @@
 /** The kernel's memory settings take effect, and yield to the user's own. */
 import { spawn } from 'node:child_process';
 import { getHeapStatistics } from 'node:v8';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { Client } from '../support/kernel-client.js';
 import { evaluate } from '../windows/windows-traits.js';
+
+/** A kernel without settings of the user's. No test changes its options. */
+let plain: Client;
+beforeAll(async () => {
+  plain = await Client.start();
+});
+afterAll(() => plain.close());
 
 async function startKernel(env: Record<string, string> = {}, options: string[] = []): Promise<Client> {
   const kernel = await Client.start({
@@ -35,7 +42,7 @@ async function measureHeap(kernel: Client): Promise<{ young: number; limit: numb
 }
 
 test("the young generation is bounded without a lower heap limit, unless the user's options say otherwise", async () => {
-  const usual = await measureHeap(await startKernel());
+  const usual = await measureHeap(plain);
   const own = await measureHeap(await startKernel({ NODE_OPTIONS: '--max_semi_space_size=4' }));
   expect(usual.young).toBeLessThanOrEqual(2 * 32);
   expect(own.young).toBeLessThanOrEqual(2 * 4);
@@ -67,7 +74,7 @@ test("garbage is collected once the heap has grown by 40%, unless the user's opt
 
 test('a thread can choose a smaller young generation than the main thread has', async () => {
   const printed = await evaluate(
-    await startKernel(),
+    plain,
     `import { once } from 'node:events';
     import { Worker } from 'node:worker_threads';
     const program = "require('node:worker_threads').parentPort.postMessage(require('node:v8').getHeapStatistics().heap_size_limit)";
@@ -78,12 +85,11 @@ test('a thread can choose a smaller young generation than the main thread has', 
 });
 
 test.runIf(process.platform === 'linux')('glibc gets two arenas, unless the user has chosen', async () => {
-  const read = async (env: Record<string, string>) =>
-    evaluate(await startKernel(env), 'process.env.MALLOC_ARENA_MAX');
-  expect(await read({})).toBe(`'${process.env.MALLOC_ARENA_MAX ?? 2}'`);
-  expect(await read({ MALLOC_ARENA_MAX: '5' })).toBe("'5'");
+  const read = (kernel: Client) => evaluate(kernel, 'process.env.MALLOC_ARENA_MAX');
+  expect(await read(plain)).toBe(`'${process.env.MALLOC_ARENA_MAX ?? 2}'`);
+  expect(await read(await startKernel({ MALLOC_ARENA_MAX: '5' }))).toBe("'5'");
 });
 
 test('a kernel that a cell starts would get the settings too', async () => {
-  expect(await evaluate(await startKernel(), "'QUORUMLAB_RELAUNCHED' in process.env")).toBe('false');
+  expect(await evaluate(plain, "'QUORUMLAB_RELAUNCHED' in process.env")).toBe('false');
 });
