@@ -1,9 +1,10 @@
 /** The real notebooks of earlier releases, answered, and graded before and after an update. */
 // @module-tag long
-import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { upgradeId } from '../../../src/assignments/editions/editions.js';
 import { findAssignments } from '../../../src/grading/find-assignments.js';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
@@ -18,7 +19,7 @@ import { readPackedFile } from '../../support/releases.js';
 import { readOldNotebooks } from '../../updates/sample-notebooks.js';
 import { answerCell as fillStub } from '../stub-answers.js';
 import { grader } from './stand-in.js';
-import { createFolder } from './support.js';
+import { createFolder, writeFiles } from './support.js';
 
 const SOLVED = '// solved';
 
@@ -138,13 +139,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   const ALL = [SIX, NINE, NINE_A, NINE_B];
   const MOVED = 'oral-messages-experiment';
 
-  /** Ada, Bob and Cyd update their copies, and Gus joins with today's. `replaced` lists the notebooks of a new `source`. */
-  async function upgradeClass(replaced?: readonly string[]) {
-    const workbook = ALL.map((name) => [
-      `today/${name}.ipynb`,
-      readFileSync(join(root, 'notebooks', `${name}.ipynb`)),
-    ]);
-    const folder = createFolder({ ...stored, ...Object.fromEntries(workbook) });
+  function openFolder(folder: string) {
     const run = async (command: string): Promise<string> => {
       const { code, stderr } = await called(command.split(' '), folder);
       expect(code, stderr).toBe(0);
@@ -156,11 +151,29 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
       const notebook = JSON.parse(read(path));
       writeFileSync(join(folder, path), JSON.stringify({ ...notebook, cells: change(notebook.cells) }));
     };
+    return { run, read, edit };
+  }
+
+  /** The class after Ada, Bob and Cyd have updated their copies, and Gus has joined with today's. */
+  let upgraded: string;
+  beforeAll(async () => {
+    upgraded = mkdtempSync(join(tmpdir(), 'quorumlab-class-'));
+    writeFiles(upgraded, stored);
+    for (const name of ALL)
+      cpSync(join(root, 'notebooks', `${name}.ipynb`), join(upgraded, 'today', `${name}.ipynb`));
+    const { run, edit } = openFolder(upgraded);
     await run('course new new --from today');
     await run('course release new --to release');
     await run('update release --to submitted/bob');
     for (const student of ['ada', 'cyd', 'gus']) await run(`update today --to submitted/${student}`);
     edit('gus', NINE_B, (cells) => cells.map((cell) => fillStub(cell, 'right')));
+    return () => rmSync(upgraded, { recursive: true, force: true });
+  });
+
+  /** Gives a test its own copy of the upgraded class. `replaced` lists the notebooks of a new `source`. */
+  function copyClass(replaced?: readonly string[]) {
+    const folder = createFolder({});
+    cpSync(upgraded, folder, { recursive: true });
     if (replaced) rmSync(join(folder, 'source'), { recursive: true });
     for (const name of replaced ?? [])
       cpSync(join(folder, 'new/source', name), join(folder, 'source', name), { recursive: true });
@@ -170,11 +183,11 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
         results.grades.filter((one) => one.student === student && one.id === id);
       return { ...results, list };
     };
-    return { folder, run, read, edit, grade };
+    return { ...openFolder(folder), folder, grade };
   }
 
   test("keeps every answer, point and mark under today's notebooks, and the command names what has changed", async () => {
-    const { run, read } = await upgradeClass(ALL);
+    const { run, read } = copyClass(ALL);
     const output = await run('grade . --workers 1');
     const grades = csvParse(read('results/grades.csv'));
     for (const { student, id, points, possible } of earlier)
@@ -204,7 +217,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   ])(
     'has each mark where that student has the answer, also with --notebook, if the course %s',
     async (_, replaced) => {
-      const { grade } = await upgradeClass(replaced);
+      const { grade } = copyClass(replaced);
       const [whole, first, second] = [await grade(), await grade(['09']), await grade(['09b'])];
       expect(second.changes).toContainEqual(
         expect.objectContaining({ student: 'ada', id: MOVED, cause: expect.stringContaining(NINE) }),
@@ -231,7 +244,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   );
 
   test('keeps the marks for an assignment that has moved to a notebook which the course lacks', async () => {
-    const { folder, read, grade } = await upgradeClass([SIX, NINE, NINE_A]);
+    const { folder, read, grade } = copyClass([SIX, NINE, NINE_A]);
     writeFileSync(join(folder, 'overrides.csv'), read('overrides.csv').replace(/^.*,09b-.*\n/gm, ''));
     const { list } = await grade();
     for (const student of ['ada', 'eli'])
@@ -240,7 +253,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   });
 
   test('counts a retired answer only once the student has a mark or a final grade for it', async () => {
-    const { folder, edit, grade } = await upgradeClass(ALL);
+    const { folder, edit, grade } = copyClass(ALL);
     edit('gus', NINE_B, (cells) => [...cells, { cell_type: 'code', source: 'check.repairedKing(right);' }]);
     const pasted = await grade();
     expect(pasted.list('gus', 'repairedKing')).toEqual([]);
@@ -252,7 +265,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   });
 
   test('reopens a mark if the student changes a moved or retired answer, even beside the earlier copy', async () => {
-    const { folder, edit, grade } = await upgradeClass(ALL);
+    const { folder, edit, grade } = copyClass(ALL);
     mkdirSync(join(folder, 'submitted/bob/first'));
     writeFileSync(join(folder, 'submitted/bob/first/09.ipynb'), stored[`submitted/bob/${NINE}.ipynb`]!);
     expect((await grade()).list('bob', MOVED)).toMatchObject([{ notebook: NINE, points: 1.5 }]);
@@ -267,7 +280,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   });
 
   test('does not take a deleted assignment for one that was added later', async () => {
-    const { edit, grade } = await upgradeClass(ALL);
+    const { edit, grade } = copyClass(ALL);
     for (const student of ['bob', 'gus'])
       edit(student, SIX, (cells) =>
         cells.filter((cell) => !/\*\*6\.4 |check\.resumeRound/.test(getSource(cell))),
@@ -278,7 +291,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   test.each(['untouched' as const, ...addForRelease('right' as const)])(
     'keeps the added cells and the marks of moved and retired answers whose own cell is %s',
     async (student) => {
-      const { folder, run, edit, grade } = await upgradeClass(ALL);
+      const { folder, run, edit, grade } = copyClass(ALL);
       const paste = (id: string, text: string) => ({
         ...{ cell_type: 'markdown', id, metadata: {}, source: '![](attachment:image.png)' },
         attachments: { 'image.png': { 'image/png': text } },
@@ -341,7 +354,7 @@ describe('a class with copies and marks of 1.5.0 and 1.6.0', () => {
   });
 
   test('exports the answers of each copy without a warning about its untouched cells, and without the notes of an update', async () => {
-    const { run, read } = await upgradeClass();
+    const { run, read } = copyClass();
     for (const name of ALL) {
       expect(await run(`report submitted/fox/${name}.ipynb --answers --out answers.html`)).toBe('');
       expect(await run(`report submitted/ada/${name}.ipynb --answers --out answers.html`)).not.toContain(
