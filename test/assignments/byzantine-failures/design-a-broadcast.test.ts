@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import * as library from '../../../dist/index.js';
 import { displaySymbol } from '../../../dist/jupyter/display.js';
 import { evaluateCells } from '../../notebooks/evaluate-cells.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { applyEdits, type Edit, evaluateAfter } from '../shared/edit-cell.js';
 import { BROADCAST_DESIGNS, BROADCAST_RIVALS, COMMANDER_FIRST } from './broadcast-designs.js';
 
@@ -13,12 +14,17 @@ const checkCell = (cell: string) =>
   check.broadcastInRounds(evaluateAfter(cell, library, '(size) => library.inRounds(define(size))'));
 const checkEdited = (...edits: Edit[]) => checkCell(applyEdits(COMMANDER_FIRST, edits));
 
-test.each(Object.entries(BROADCAST_DESIGNS))('a broadcast with %s is proved', (_, cell) => {
-  const { verdict, message, details } = checkCell(cell);
-  expect(verdict).toBe('right');
-  expect(message).toBe('All 3 checks passed.');
-  expect(details?.[1]).toContain('Proved for n = 7 and k = 2');
-});
+const designs = Object.entries(BROADCAST_DESIGNS);
+
+test.each(chooseByTier({ ci: designs.slice(0, 1), release: designs }))(
+  'a broadcast with %s is proved',
+  (_, cell) => {
+    const { verdict, message, details } = checkCell(cell);
+    expect(verdict).toBe('right');
+    expect(message).toBe('All 3 checks passed.');
+    expect(details?.[1]).toContain('Proved for n = 7 and k = 2');
+  },
+);
 
 const NO_FIRST_VOTE: Edit = ['votes >= quorum ? winner : null', 'winner'];
 

@@ -6,7 +6,7 @@ import { compareVerdicts, listDesigns, shuffleMutants } from './audit.ts';
 import { toScript } from './mutate.ts';
 import { loadSubjects } from './subject.ts';
 
-/** Their oracles enumerate every run. CI tries the designs of these assignments in the tests of their chapters. */
+/** Their oracles enumerate every run. CI tries designs for these assignments in the tests of their chapters. */
 const SLOW_ORACLES = ['broadcastInRounds', 'commitInRounds'];
 
 const subjects = (await loadSubjects()).filter(
@@ -34,7 +34,7 @@ describe.each(subjects)('the check $id and its oracle', (subject) => {
 
   test('agree on a sample of mutants, some of which are wrong', () => {
     const results = shuffleMutants(designs)
-      .slice(0, sample)
+      .slice(0, sample && chooseByTier({ ci: Math.ceil(sample / 2), release: sample }))
       .map((mutant) => compareVerdicts(subject, mutant));
     expect(results.filter(({ name, outcome }) => (outcome === 'disagreement') !== name in known)).toEqual([]);
     expect(results.map(({ outcome }) => outcome)).toContain('wrong');

@@ -18,7 +18,7 @@ export interface Subject {
    * false or the reason for a wrong one, and null if it cannot tell. An exception means that the answer is wrong.
    */
   readonly oracle: (answer: never) => boolean | string | null;
-  /** The number of mutants that the tests try, over all designs. With 0, they omit the subject. Default: all. */
+  /** The number of mutants that the release tier tries, over all designs. CI tries half. With 0, both omit the subject. Default: all, in both. */
   readonly sample?: number;
   /** The designs that the tests use, if all would take too long. */
   readonly sampledDesigns?: readonly string[];

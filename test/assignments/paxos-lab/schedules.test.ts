@@ -10,6 +10,7 @@ import {
 } from '../../../src/assignments/paxos-lab/warm-ups.js';
 import type { Finding, Witness } from '../../../src/assignments/shared/feedback.js';
 import * as library from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { buildCell, type Edit, evaluateCell } from './answers.js';
 import { DESIGNS, type Design } from './leader-mistakes.js';
 import { MISTAKES, type Mistake } from './mistakes.js';
@@ -65,11 +66,14 @@ test.each([
 });
 
 test.each([
-  ['Raft', 'compares only the lengths of logs'],
   ['Raft', 'does not store its vote'],
-  ['Raft without a no-op', "commits an earlier term's entry by counting"],
   ['Multi-Paxos', 'reads from a deposed leader'],
-  ['Viewstamped Replication', 'truncates on a repeated StartView'],
+  // Further bugs that the same search finds.
+  ...addForRelease(
+    ['Raft', 'compares only the lengths of logs'],
+    ['Raft without a no-op', "commits an earlier term's entry by counting"],
+    ['Viewstamped Replication', 'truncates on a repeated StartView'],
+  ),
 ])('the lab finds a non-linearizable run of a store based on %s that %s', (name, mistake) => {
   const { solution, edits, mistakes } = DESIGNS.find((one) => one.name === name) as Design;
   const cell = buildCell(solution, [...edits, ...(mistakes[mistake] as Edit[])]);

@@ -40,7 +40,7 @@ test('check.repairedKing refuses adoption on 2k proposals, which fails only with
 test.each<[string, Edit]>([
   ['proposing on one vote too few', ['>= node.nodes - traitors', '> node.nodes - 2 * traitors']],
   ['being sure on k + 2 proposals', ['> 2 * traitors', '>= traitors + 2']],
-])('check.repairedKing refuses %s with two traitors', (_, edit) => {
+])('check.repairedKing refuses %s with two traitors', { tags: ['release'] }, (_, edit) => {
   expect(grade([...Object.values(REPAIRS), edit])).toMatchObject({
     points: 2,
     message: expect.stringContaining('n = 7'),
