@@ -24,7 +24,7 @@ import {
 import { type Delay, getTypicalDelay } from '../../src/model/network.js';
 import { normalizeStep, wrapHandlers } from '../../src/model/role.js';
 import { addTime, roundTime } from '../../src/model/time.js';
-import { chooseByTier } from '../support/release-tier.js';
+import { chooseByTier, runsReleaseTier } from '../support/release-tier.js';
 import { requireCases } from '../support/require-cases.js';
 import { SEED } from '../support/seed.js';
 import { systems } from './random-systems.js';
@@ -124,7 +124,9 @@ test('generated protocols have the same runs and samples in every unit', () => {
       };
     };
     const expected = observe(1);
-    for (const unit of UNITS) expect(observe(unit), `system ${seed}, unit ${unit}`).toEqual(expected);
+    // In CI, the systems take turns with the units.
+    const units = UNITS.filter((_, i) => runsReleaseTier || i % 3 === seed % 3);
+    for (const unit of units) expect(observe(unit), `system ${seed}, unit ${unit}`).toEqual(expected);
     const { events, isStopped } = expected;
     meet(
       'a tie',

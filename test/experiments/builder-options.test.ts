@@ -403,8 +403,10 @@ describe.each([...Object.entries(CASES), ...experimentCases])('%s', (name, param
   });
 
   test('behaves differently for another value of each option', () => {
+    const usualBySeed: string[] = [];
+    const observeUsual = (seed: number) => (usualBySeed[seed] ??= observe(name, build(...usual), seed));
     const ignored = variants.filter(([, given]) =>
-      SEEDS.every((seed) => observe(name, build(...given), seed) === observe(name, build(...usual), seed)),
+      SEEDS.every((seed) => observe(name, build(...given), seed) === observeUsual(seed)),
     );
     // A bank uses its topology only to validate the transfers.
     expect(ignored.map(([option]) => option)).toEqual(name === 'bank' ? ['topology'] : []);

@@ -38,16 +38,18 @@ import {
   validity,
 } from '../../src/index.js';
 import { captureWarnings } from '../engines/compare/protocols.js';
+import { addForRelease } from '../support/release-tier.js';
 
 const QUICK = { trials: 10, workers: 1 };
-const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
+const SEEDS = [1, 2, 3, 4, ...addForRelease(5, 6, 7, 8)];
 
 const copy = (old: System, change: object): System => system({ ...old, ...change });
 const changeNetwork = (old: System, change: object) => copy(old, { network: { ...old.network, ...change } });
 const fill = ({ nodes }: System, value: Value): Value[] => Array(nodes).fill(value);
 const compareAlone = (built: System) => compare(built, {}, QUICK)[0]!;
-const captionCompared = (built: System) =>
-  curve([compareAlone(built)], { x: 'protocol', y: 'success' }).caption;
+const captionRow = (row: ReturnType<typeof compareAlone>) =>
+  curve([row], { x: 'protocol', y: 'success' }).caption;
+const captionCompared = (built: System) => captionRow(compareAlone(built));
 const captionSwept = (built: System) =>
   lossCurve(
     sweep(() => built, { repeat: [1, 2] }, { trials: 5 }),
@@ -110,7 +112,7 @@ describe.each(experiments.map((one) => [one.experiment, one] as const))(
       const runs = SEEDS.flatMap((seed) => [run(changed, { seed }), run(row, { trial: seed })]);
       expect(new Set(runs.flatMap(({ end }) => decisionsIn(end)))).toEqual(new Set([decision]));
       expect(row.unsafe.rate).toBe(0);
-      expect(captionCompared(changed)).toContain('Inputs are fixed (');
+      expect(captionRow(row)).toContain('Inputs are fixed (');
       expect(warnings()).toBe('');
     });
 

@@ -19,6 +19,7 @@ import {
   uniform,
 } from '../../src/index.js';
 import { parseDelay } from '../../src/model/network.js';
+import { addForRelease } from '../support/release-tier.js';
 
 describe('a number is a constant delay', () => {
   test('wherever a delay is taken', () => {
@@ -68,7 +69,7 @@ test.each(
     .filter(({ experiment }) => !ABOUT_DELAY.includes(experiment))
     .map((one): [string, Experiment] => [one.experiment, one]),
 )('%s succeeds without faults at any bounded delay', (name, experiment) => {
-  const delays = [0.1, 0.5, 1, 5, 20, 100, 'uniform:1:4'];
+  const delays = [0.1, 1, 100, 'uniform:1:4', ...addForRelease(0.5, 5, 20)];
   const rows = compare(experiment, { ...SUCCEEDING[name], delay: delays }, { trials: 20, workers: 1 });
   expect(rows.map(({ success }) => success.rate)).toEqual(delays.map(() => 1));
 
@@ -78,7 +79,8 @@ test.each(
     Object.values(sample(experiment({ ...values, delay }), { trials: 20, workers: 1 }).outcomes).map(
       ({ rate }) => rate,
     );
-  for (const delay of delays) expect(sampleAt(delay), `delay ${delay}`).toEqual(sampleAt());
+  const usual = sampleAt();
+  for (const delay of delays) expect(sampleAt(delay), `delay ${delay}`).toEqual(usual);
 });
 
 describe('a default timeout', () => {

@@ -4,6 +4,7 @@ import { sample } from '../../src/engines/simulate/sample.js';
 import { solve } from '../../src/engines/solve/solve.js';
 import { gossip } from '../../src/experiments/gossip.js';
 import { exchanges } from '../../src/protocols/gossip.js';
+import { addForRelease } from '../support/release-tier.js';
 
 /** A random number generator that is independent of the library (Marsaglia's xorshift). */
 function createRandom(seed: number): () => number {
@@ -50,7 +51,7 @@ describe('gossip', () => {
     'in %s mode reaches the same share of nodes as an independent simulation',
     (exchange) => {
       const trials = 600;
-      for (const loss of [0, 0.2, 0.5]) {
+      for (const loss of [0, ...addForRelease(0.2), 0.5]) {
         const random = createRandom(1987 + 10 * loss);
         const shares = Array.from({ length: trials }, () => shareReached(exchange, 50, 3, loss, random));
         const mean = shares.reduce((sum, share) => sum + share, 0) / trials;

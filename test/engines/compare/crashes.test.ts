@@ -27,7 +27,7 @@ import {
   termination,
   uniform,
 } from '../../../src/index.js';
-import { addForRelease, chooseByTier } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import {
   announce,
@@ -42,6 +42,7 @@ import {
 const strategy = 'crash';
 const ONE = { traitors: 1, strategy };
 const QUICK = { trials: 100, workers: 1 };
+const FEWER_PLANS = chooseByTier({ ci: { plans: 24 }, release: {} });
 
 /** A protocol of synchronous rounds. Each node that speaks sends its bit to all, and each node then takes a new bit. */
 interface Rules {
@@ -139,7 +140,11 @@ describe('the worst crashes agree with theory', () => {
   );
 
   test('among too many cases, the search finds the chain of crashes, and claims no proof', () => {
-    const [short, enough] = compare(floodSet, { nodes: 9, traitors: 4, rounds: [4, 5], strategy }, QUICK);
+    const [short, enough] = compare(
+      floodSet,
+      { nodes: 9, traitors: 4, rounds: [4, 5], strategy },
+      { ...QUICK, ...FEWER_PLANS },
+    );
     expect([short!.success.rate, enough!.success.rate]).toEqual([0, 1]);
     expect(explain(enough!).attack).toContain('a worse one may exist');
   });
@@ -222,7 +227,7 @@ describe('a protocol of one’s own', () => {
     const rows = compare(
       ({ rounds }: { rounds: number }) => build(flooding(rounds), 4, { network }),
       { traitors: 2, rounds: [2, 3], strategy },
-      QUICK,
+      { ...QUICK, ...FEWER_PLANS },
     );
     expect(rows.map(({ success }) => success.rate)).toEqual([0, 1]);
     expect(explain(rows[1]!).attack).not.toContain('exhaustive');
@@ -230,7 +235,8 @@ describe('a protocol of one’s own', () => {
 
   test('may toss coins, and never fall silent', () => {
     captureWarnings();
-    const [tossing] = compare(textbookBenOr(), ONE, {
+    // Each step copies the state, so a growing inbox makes the search several times slower.
+    const [tossing] = compare(textbookBenOr({}, { forgets: !runsReleaseTier }), ONE, {
       ...QUICK,
       plans: chooseByTier({ ci: 3, release: 12 }),
     });

@@ -36,7 +36,7 @@ test.each([
   expect(explain(rows[1]!).attack.includes('limits.steps')).toBe(isMarked);
 });
 
-test.each([[20, 4], ...addForRelease([30, 2])])(
+test.each([[14, 4], ...addForRelease([20, 4], [30, 2])])(
   'FloodSet among %i nodes fails if %i crashes meet as many rounds',
   (nodes, rounds) => {
     const grid = { nodes, rounds, traitors: rounds, strategy: 'crash' };

@@ -77,14 +77,24 @@ function hearVote(me: Voter, vote: Vote, _from: number, node: Context<Vote, numb
   beginRound(me, node, bit);
 }
 
-/** Ben-Or as in a textbook: a node goes on voting after it has decided, and keeps every vote. */
-export const textbookBenOr = (options: Partial<SystemOptions<string, unknown>> = {}) =>
+function hearVoteAndForget(me: Voter, vote: Vote, from: number, node: Context<Vote, number>) {
+  hearVote(me, vote, from, node);
+  me.inbox = me.inbox.filter(({ round }) => round >= me.round);
+}
+
+/** Ben-Or as in a textbook: a node goes on voting after it has decided, and keeps every vote unless it `forgets` past rounds. */
+export const textbookBenOr = (
+  options: Partial<SystemOptions<string, unknown>> = {},
+  { forgets = false } = {},
+) =>
   system({
     nodes: 3,
     role: machine<Voter, Vote, number>({
       state: () => ({ round: 0, phase: 'Report', inbox: [] }),
       start: (me, node) => beginRound(me, node, node.input),
-      on: { Report: hearVote, Propose: hearVote },
+      on: forgets
+        ? { Report: hearVoteAndForget, Propose: hearVoteAndForget }
+        : { Report: hearVote, Propose: hearVote },
       toss: { coin: (me, face, node) => beginRound(me, node, face) },
     }),
     inputs: [1, 0, 1],

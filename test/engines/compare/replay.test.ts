@@ -37,7 +37,12 @@ describe('the replayed trials of a row add up to its results', () => {
     [
       'a machine with traitors',
       vote,
-      { nodes: 5, traitors: [0, 1], strategy: ['strongest', 'silent', 'random'], loss: [0, 0.2] },
+      {
+        nodes: chooseByTier({ ci: 3, release: 5 }),
+        traitors: [0, 1],
+        strategy: ['strongest', 'silent', 'random'],
+        loss: [0, 0.2],
+      },
     ],
     ['the phase king', phaseKing, { nodes: 5, traitors: 1, crashed: [0, 1], loss: 0.1 }],
     ['two-phase commit', commit, { nodes: 4, loss: 0.2, crash: 0.3 }],

@@ -23,7 +23,7 @@ const search = {
 };
 
 // The k traitors hand a signed order to one loyal lieutenant so late that its n - k - 1 relays must all arrive.
-test.each([[3, 7, 1], ...addForRelease([2, 7, 3], [2, 7, 10], [5, 8, 1])])(
+test.each([[3, 6, 1], ...addForRelease([3, 7, 1], [2, 7, 3], [2, 7, 10], [5, 8, 1])])(
   '%i traitors find the late order among %i generals, with seed %i',
   (traitors, nodes, seed) => {
     const [row] = compare(

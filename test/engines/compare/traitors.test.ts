@@ -30,7 +30,12 @@ import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import pbft from '../models/byzantine/pbft.mjs';
 import { captureWarnings, expectRate } from './protocols.js';
 
-const limits = { steps: 30_000 };
+const limits = { steps: chooseByTier({ ci: 10_000, release: 30_000 }) };
+/** For rates of 0 or 1, without loss. */
+const EFFORT = chooseByTier<{ plans: number; trials?: number }>({
+  ci: { plans: 8, trials: 100 },
+  release: { plans: 16 },
+});
 
 test.each([
   ['oral messages', oralMessages, (nodes: number, traitors: number) => nodes > 3 * traitors],
@@ -42,7 +47,7 @@ test.each([
   (_, protocol, holds) => {
     const read = captureWarnings();
     const sizes = range(3, chooseByTier({ ci: 5, release: 9 }), 1);
-    const rows = compare(protocol, { nodes: sizes, traitors: [0, 1, 2, 3] }, { limits, plans: 16 });
+    const rows = compare(protocol, { nodes: sizes, traitors: [0, 1, 2, 3] }, { limits, ...EFFORT });
     // Three traitors leave none of three nodes loyal.
     expect(rows).toHaveLength(sizes.length * 4 - 1);
     for (const { nodes, traitors, success } of rows)
@@ -67,7 +72,7 @@ test('a crashed node counts against the threshold like a traitor', () => {
   for (const { traitors, crashed, success } of compare(
     [oralMessages, bracha],
     { nodes: 7, traitors: [...addForRelease(1), 2], crashed: [0, 1] },
-    { limits },
+    { limits, ...chooseByTier({ ci: EFFORT, release: {} }) },
   ))
     expect(success.rate).toBe(Number(traitors + crashed <= 2));
   expect(read()).toBe('');
@@ -137,7 +142,7 @@ test("a user's protocol is built for the most traitors that it tolerates, all al
       system({ nodes, role: oralGeneral(depth, 2), inputs: [1, ...Array(nodes - 1).fill(null)] }),
     wrapped: ({ nodes, traitors }: ProtocolSize) => generals({ nodes, depth: traitors, order: 1 }),
   };
-  const rows = compare(protocols, { nodes: 7, traitors: [0, 1, 2, 3] }, { limits, plans: 16 });
+  const rows = compare(protocols, { nodes: 7, traitors: [0, 1, 2, 3] }, { limits, ...EFFORT });
   expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 0, 0, 1, 1, 1, 0, 1, 1, 1, 0]);
   // Rounds take 2 ms. Two phases have four of them, and OM(2) has three.
   expect(rows.filter(({ success }) => success.rate === 1).map(({ time }) => time.mean)).toEqual([

@@ -2,6 +2,7 @@
 // @module-tag long
 import { consistency, fuzz, phaseKing, unanimity } from 'quorumlab';
 import { expect, test } from 'vitest';
+import { chooseByTier } from '../../support/release-tier.js';
 import { waitForWorkers } from '../batches/wait-for-workers.js';
 import twoPhaseCommit, { properties } from '../models/two-phase-commit.js';
 
@@ -24,7 +25,11 @@ test('nor do the coverage and the count of decided runs in a search with traitor
     faults: { byzantine: 1 },
   } as const;
   const [alone, shared] = [1, 2].map((workers) =>
-    fuzz(phaseKing({ nodes: 5 }), { ...options, limits: { steps: 150_000 }, workers }),
+    fuzz(phaseKing({ nodes: 5 }), {
+      ...options,
+      limits: { steps: chooseByTier({ ci: 50_000, release: 150_000 }) },
+      workers,
+    }),
   );
   expect(shared).toEqual(alone);
   expect(batches.answered).toBeGreaterThan(0);

@@ -25,6 +25,9 @@ import { createProtocol, designs, listDecisions, reachesConsensus, STYLES } from
 
 const CONSENSUS = { properties: [consistency, unanimity, termination], timing: 'synchronous' } as const;
 
+/** No exact search applies to a machine, so a correct one uses up the whole budget. */
+const BUDGET = chooseByTier({ ci: { limits: { steps: 10_000 } }, release: {} });
+
 test('tolerance and compare give the verdict of a brute force, for rounds and for machines', () => {
   captureWarnings();
   const met = requireCases(
@@ -41,12 +44,14 @@ test('tolerance and compare give the verdict of a brute force, for rounds and fo
       for (const style of STYLES) {
         const protocol = createProtocol(design, style);
         // A machine has no default properties, and is asynchronous by default.
-        const verdicts = tolerance(protocol, sizes, style === 'machine' ? CONSENSUS : {});
+        const verdicts = tolerance(protocol, sizes, style === 'machine' ? { ...CONSENSUS, ...BUDGET } : {});
         expect(
           verdicts.map(({ verdict }) => verdict === 'open'),
           `tolerance of ${style}`,
         ).toEqual(expected);
-        const rates = compare(protocol, sizes).map(({ success }) => success.rate);
+        const rates = compare(protocol, sizes, style === 'machine' ? BUDGET : {}).map(
+          ({ success }) => success.rate,
+        );
         expect(rates, `compare of ${style}`).toEqual(expected.map(Number));
       }
       met('right', expected[0]);

@@ -12,6 +12,7 @@ import { exponential } from '../../../src/model/network.js';
 import { role } from '../../../src/model/role.js';
 import { system } from '../../../src/model/system.js';
 import { ArgumentError } from '../../../src/util/errors.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { axisOf, labelsOf, pathsOf, type Trace, the, tracesOf } from '../inspect-figure.js';
 
 const names = ['General A', 'General B'];
@@ -125,7 +126,7 @@ test('message types differ in colour and dash', () => {
 });
 
 test('each message type is named in a label or in a line-only legend entry', () => {
-  for (const seed of [1, 2, 3, 4, 5, 6]) {
+  for (const seed of [1, 2, 3, ...addForRelease(4, 5, 6)]) {
     const execution = run(paxosRound({ nodes: 7, loss: 0.4 }), { seed });
     const types = new Set(execution.messages.map(({ message }) => (message as { type: string }).type));
     const figure = spaceTime(execution);

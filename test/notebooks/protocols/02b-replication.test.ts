@@ -13,7 +13,7 @@ import {
   type TimedCall,
   uniform,
 } from '../../../dist/index.js';
-import { addForRelease } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { createOffice, listBuyers, oneWinner, replicate, waitingList, testService, leadership, londonCutOff } =
@@ -55,7 +55,7 @@ describe('ordering updates', () => {
         { node: 0, at: 1, operation: 'Zoe' },
         { node: 1, at, operation: 'Ada' },
       ];
-      for (const seed of range(1, 10, 1)) {
+      for (const seed of range(1, chooseByTier({ ci: 3, release: 10 }), 1)) {
         const listFirst = (rule: string): string[] =>
           replicate(rule, waitingList, customers, seed)
             .history.filter(({ answer }: TimedCall) => answer === 'position 1')

@@ -28,7 +28,7 @@ import {
   uniform,
   validity,
 } from '../../../dist/index.js';
-import { addForRelease } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const bothDecide = sometimes(
@@ -197,6 +197,9 @@ describe('notebook 05', async () => {
     const shown: Figure[] = [];
     const { testAcceptor } = await evaluateCells('05', ['testAcceptor'], {
       show: (one: Figure) => shown.push(one),
+      // The split vote needs two leaders, and proving agreement for a third would take nearly all of the time.
+      askingCluster: (leaders: number, ...rest: unknown[]) =>
+        askingCluster(chooseByTier({ ci: 2, release: leaders }), ...rest),
     });
     testAcceptor(createAcceptor(({ accepted }, { value }) => (accepted?.value ?? value) === value));
     expect(shown[1]?.alt).toMatch(/accepts tea.*nothing is chosen.*accepts coffee.*nothing is chosen/);
@@ -258,11 +261,7 @@ describe('notebook 05', async () => {
     expect(majority).toBeLessThan(paxos! / 4);
   });
 
-  test.each([
-    [2, 0.2],
-    [3, 0.1],
-    [3, 0.4],
-  ])(
+  test.each([[2, 0.2], [3, 0.1], ...addForRelease([3, 0.4])])(
     'with %i leaders and a loss of %f, the majority mostly fails to learn a chosen value',
     async (LEADERS, loss) => {
       const { attempts } = await evaluateCells('05', ['attempts'], { LEADERS });

@@ -84,7 +84,7 @@ describe("Ben-Or's protocol", () => {
     ({ inputs, defeated }) => {
       const undecided = (fallback: unknown, rounds: number) =>
         chanceUndecided(system({ nodes: 3, role: benOr(1, fallback), inputs }), rounds);
-      for (const rounds of [1, 3, 7]) {
+      for (const rounds of [1, 3, chooseByTier({ ci: 4, release: 7 })]) {
         expect(undecided(defeated, rounds)).toBe(1);
         expect(undecided('coin', rounds)).toBe(2 ** (1 - rounds));
       }

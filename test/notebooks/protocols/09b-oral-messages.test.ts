@@ -17,7 +17,7 @@ import {
   system,
   tolerance,
 } from '../../../dist/index.js';
-import { addForRelease } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 import { alwaysAgree, listLoyalDecisions } from './always-agree.js';
 
@@ -57,7 +57,7 @@ test('the attack that breaks OM(1) with seven generals fails against OM(2)', () 
 });
 
 test('the same plot splits OM(1) but never OM(2), whatever the number of generals and wherever F divides them', () => {
-  for (const nodes of [7, 8, 9]) {
+  for (const nodes of [7, 8, ...addForRelease(9)]) {
     for (const favoured of range(1, nodes - 3, 1)) {
       const countDecisions = (m: number) => {
         const traitors = {
@@ -95,7 +95,8 @@ test('a traitor cannot change the decisions of OM(1) by forging relay paths or s
 });
 
 test("the notebook's OM(m) relays the same orders and reaches the same decisions as the library's", () => {
-  for (let lies = 0; lies < 32; lies++) {
+  // An odd step keeps both a loyal and a lying commander.
+  for (let lies = 0; lies < 32; lies += chooseByTier({ ci: 3, release: 1 })) {
     const corrupt = (loyal: AnyRole) => lying(loyal, (bit, to) => bit ^ ((lies >> (to - 1)) & 1));
     const first = lies % 2;
     const roles = { [first]: corrupt(first === 0 ? commander : lieutenant(2)), 5: corrupt(lieutenant(2)) };

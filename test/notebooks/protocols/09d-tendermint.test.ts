@@ -14,7 +14,7 @@ import {
   termination,
   uniform,
 } from '../../../dist/index.js';
-import { addForRelease } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const ATTEMPTS = ['oneRound', 'withTimeouts', 'withLocks', 'withUnlocking', 'tendermint'];
@@ -36,11 +36,7 @@ function findOverriders({ events, byzantine }: Run): number[] {
 }
 
 /** The attacks need A and B to have different inputs. */
-const INPUTS = [
-  [0, 1, 0, 1],
-  [0, 1, 1, 0],
-  [1, 0, 0, 0],
-];
+const INPUTS = [[0, 1, 0, 1], [1, 0, 0, 0], ...addForRelease([0, 1, 1, 0])];
 
 const search = (rules: unknown, properties: object[], steps: number, seed: number) =>
   fuzz(cells.fourNodes(machine(rules as never)), {
@@ -91,8 +87,10 @@ test('a hidden decision is contradicted only if locks are ignored', () => {
 });
 
 test('divided locks stall every later round without unlocking, even with forwarding', () => {
-  const silence = { rounds: Array.from({ length: 9 }, (_, i) => i + 2), from: 'D' };
-  const longer = { ...cells.dividedLocks, rounds: 10, held: [...cells.dividedLocks.held, silence] };
+  // In CI too, each node proposes again after the locks are divided.
+  const rounds = chooseByTier({ ci: 6, release: 10 });
+  const silence = { rounds: Array.from({ length: rounds - 1 }, (_, i) => i + 2), from: 'D' };
+  const longer = { ...cells.dividedLocks, rounds, held: [...cells.dividedLocks.held, silence] };
   for (const rules of [cells.withLocks, cells.neverUnlocking]) {
     const played = playRounds(rules, longer);
     expect(listDecisions(played)).toEqual(NOBODY);
@@ -101,7 +99,9 @@ test('divided locks stall every later round without unlocking, even with forward
       { round: 1, value: 1 },
       { round: 1, value: 1 },
     ];
-    expect(played.end.nodes.slice(0, 3)).toMatchObject(locks.map((lock) => ({ state: { round: 10, lock } })));
+    expect(played.end.nodes.slice(0, 3)).toMatchObject(
+      locks.map((lock) => ({ state: { round: rounds, lock } })),
+    );
   }
 });
 
@@ -176,7 +176,12 @@ test('a round that is shorter than the timeline never decides', async () => {
 });
 
 test('a short search neither breaks Tendermint nor makes a handler fail', () => {
-  const { properties, handlerFailure } = search(tendermint(), [consistency, termination], 30_000, 1);
+  const { properties, handlerFailure } = search(
+    tendermint(),
+    [consistency, termination],
+    chooseByTier({ ci: 15_000, release: 30_000 }),
+    1,
+  );
   expect(properties.map(({ verdict }) => verdict)).toEqual(['open', 'open']);
   expect(handlerFailure).toBeUndefined();
 });

@@ -104,17 +104,25 @@ function countDelivering(told: readonly Told[], arrives: Losses['arrives']): num
   }
 }
 
+/** The counts for each combination of losses are the same at every loss rate, and take seconds to compute. */
+const deliveringByTold = new Map<string, number[]>();
+
 /**
  * Bracha's broadcast among four nodes. All loyal nodes must deliver a loyal sender's bit, and all or none a traitor's. A quorum of
  * echoes needs two of the three loyal nodes, so only one bit can get one. Let that be 1.
  */
 export function findWorstBracha(loss: number): number {
   const losses = listLosses(12, loss);
-  const measure = (told: readonly Told[], allowed: readonly number[]): number =>
-    losses.reduce(
-      (total, { chance, arrives }) => total + (allowed.includes(countDelivering(told, arrives)) ? chance : 0),
+  const measure = (told: readonly Told[], allowed: readonly number[]): number => {
+    const key = JSON.stringify(told);
+    const delivering =
+      deliveringByTold.get(key) ?? losses.map(({ arrives }) => countDelivering(told, arrives));
+    deliveringByTold.set(key, delivering);
+    return losses.reduce(
+      (total, { chance }, i) => total + (allowed.includes(delivering[i]!) ? chance : 0),
       0,
     );
+  };
 
   // The rules are monotonic, so another traitor than the sender does best to stay silent. The sender hears itself.
   const ofReceiver = listLosses(2, loss).reduce((total, { chance, arrives }) => {

@@ -6,6 +6,7 @@ import { generals, oralMessages } from '../../../src/experiments/byzantine/oral-
 import type { AnyRole } from '../../../src/model/role.js';
 import type { OrdersMessage } from '../../../src/protocols/byzantine/oral-messages.js';
 import { anything } from '../../../src/protocols/byzantine/traitors.js';
+import { chooseByTier } from '../../support/release-tier.js';
 
 /*
  * A recursive OM(m), as in the paper, applied to the messages of a run. It shares no code with the protocol, which is
@@ -77,7 +78,7 @@ test.each([
     for (const commander of ['loyal', 'traitor'] as const) {
       for (const loss of [0, 0.2]) {
         const scenario = oralMessages({ nodes, depth, traitors, commander, loss });
-        for (let trial = 0; trial < 10; trial++) {
+        for (let trial = 0; trial < chooseByTier({ ci: 4, release: 10 }); trial++) {
           const one = run(scenario, { trial });
           for (const [id, { byzantine, decided }] of one.end.nodes.entries()) {
             if (id > 0 && !byzantine)

@@ -136,6 +136,6 @@ test('each of several concurrent snapshots records the same state as it would if
         }
       },
     ),
-    { numRuns: 50 },
+    { numRuns: chooseByTier({ ci: 20, release: 50 }) },
   );
 });

@@ -12,7 +12,7 @@ import {
   verify,
 } from 'quorumlab';
 import { describe, expect, test } from 'vitest';
-import { runsReleaseTier } from '../../../support/release-tier.js';
+import { chooseByTier, runsReleaseTier } from '../../../support/release-tier.js';
 import { listMissingChecks } from '../../models/byzantine/missing-checks.mjs';
 
 type Cases = Record<string, { flawed: System; correct: System; property: Property }>;
@@ -25,6 +25,9 @@ const attack = (attacked: System, property: Property, steps: number, options: Fu
     limits: { steps },
     ...options,
   });
+
+/** A search of a correct protocol uses up its whole budget. */
+const CONTROL_STEPS = chooseByTier({ ci: 4_000, release: 10_000 });
 
 describe('a protocol that lacks one check', () => {
   const cases = listMissingChecks() as Cases;
@@ -45,7 +48,7 @@ describe('a protocol that lacks one check', () => {
   test('survives once it has the check', () => {
     const controls = new Map(Object.values(cases).map(({ correct, property }) => [correct, property]));
     for (const [correct, property] of controls) {
-      const { properties, handlerFailure, warning = '' } = attack(correct, property, 10_000);
+      const { properties, handlerFailure, warning = '' } = attack(correct, property, CONTROL_STEPS);
       expect([properties[0]?.verdict, handlerFailure]).toEqual(['open', undefined]);
       expect(warning).not.toMatch(/discarded/);
     }
@@ -56,7 +59,7 @@ describe('a protocol that lacks one check', () => {
       'a signer may count three times'
     ]!;
     expect(attack(flawed, property, 250_000).properties[0]?.verdict).toBe('violated');
-    const control = attack(correct, property, 10_000);
+    const control = attack(correct, property, CONTROL_STEPS);
     expect([control.properties[0]?.verdict, control.handlerFailure]).toEqual(['open', undefined]);
     expect(control.warning ?? '').not.toMatch(/discarded/);
   });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as library from '../../../../src/index.js';
 import { DRAFT, REPAIRS } from '../../../assignments/retired/phase-king-repairs.js';
 import { applyEdits, evaluateAfter } from '../../../assignments/shared/edit-cell.js';
-import { addForRelease } from '../../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../../support/release-tier.js';
 
 const { consistency, fuzz, machine, obedience, signingWith, system, termination, tolerance, unanimity } =
   library;
@@ -36,7 +36,9 @@ test.each([
   [4, 1],
   [7, 2],
 ])('the three-round phase king is not accused with n = %i and k = %i', (nodes, traitors) => {
-  const { verdict, warning = '' } = attackKing(nodes, traitors, { limits: { steps: 50_000 } });
+  const { verdict, warning = '' } = attackKing(nodes, traitors, {
+    limits: { steps: chooseByTier({ ci: 20_000, release: 50_000 }) },
+  });
   expect(verdict).toBe('open');
   expect(warning).not.toMatch(/discarded|flood/);
 });
