@@ -322,7 +322,6 @@ test("cached grades are reused until an assignment's points change", async () =>
 });
 
 test('a killed grading run resumes and produces identical output', async () => {
-  useOwnGraders();
   const count = chooseByTier({ ci: 6, release: 12 });
   const students = Object.fromEntries(
     Array.from({ length: count }, (_, i) => [`all/student ${i}/a.ipynb`, notebook(`// ${i}\n${attack}`)]),
@@ -348,6 +347,7 @@ test('a killed grading run resumes and produces identical output', async () => {
   expect(await called(['grade', 'all', '--workers', '1'], folder)).toMatchObject({ code: 0 });
   const resumed = readFileSync(join(folder, 'grades.csv'), 'utf8');
   expect(existsSync(journal)).toBe(false);
+  useOwnGraders();
   await called(['grade', 'all', '--out', 'again.csv', '--workers', '2'], folder);
   expect(resumed).toBe(readFileSync(join(folder, 'again.csv'), 'utf8'));
 });

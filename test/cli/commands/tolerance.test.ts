@@ -6,7 +6,7 @@ import { commit, decisionsIn, floodSet, oralMessages, replay, type ToleranceRow,
 import { expect, it } from 'vitest';
 import { MODELS } from '../../engines/models/byzantine/index.js';
 import { addForRelease } from '../../support/release-tier.js';
-import { quorumlab } from '../run-cli.js';
+import { called, quorumlab } from '../run-cli.js';
 
 const FILE = './test/engines/models/byzantine/oral-messages.mjs';
 const SIZES = ['--nodes', '3,4', '--traitors', '1', '--max-steps', '3000'];
@@ -23,7 +23,7 @@ it('tolerance prints a verdict for each system size, describes each attack found
 
 it('tolerance prints replayable attacks as JSON, and saves its results as an SVG chart', async () => {
   const out = join(folder, 'map.svg');
-  const { stdout } = await quorumlab(['tolerance', FILE, ...SIZES, '--json', '--out', out]);
+  const { stdout } = await called(['tolerance', FILE, ...SIZES, '--json', '--out', out]);
   const [{ attack }] = JSON.parse(stdout);
   const three = MODELS['oral messages'].default({ nodes: 3, traitors: 1 });
   expect(decisionsIn(replay(three, attack.moves, { faults: attack.faults }).end)).toHaveLength(2);
@@ -31,14 +31,14 @@ it('tolerance prints replayable attacks as JSON, and saves its results as an SVG
 });
 
 it('tolerance refuses an unknown output format before it searches', async () => {
-  const { code, stderr } = await quorumlab(['tolerance', FILE, '--out', 'map.xlsx']);
+  const { code, stderr } = await called(['tolerance', FILE, '--out', 'map.xlsx']);
   expect(code).not.toBe(0);
   expect(stderr).toMatch(/--out must end in one of \.csv/);
 });
 
 it('fuzz accepts the number of Byzantine nodes and the timing model as flags', async () => {
   const flags = ['--byzantine', '1', '--timing', 'partial', '--values', '0,1', '--fail-fast'];
-  const { stdout } = await quorumlab(['fuzz', FILE, ...flags]);
+  const { stdout } = await called(['fuzz', FILE, ...flags]);
   expect(stdout).toMatch(
     /up to 1 traitor\.\nTiming: partially synchronous.*\nInputs of loyal nodes: 0 and 1\./,
   );
@@ -50,8 +50,8 @@ it.each([
   ['tolerance', '--traitors'],
 ])('%s says that it searched with --no-malformed', async (command, traitors) => {
   const args = [command, FILE, '--nodes', '4', traitors, '1', '--max-steps', '500'];
-  expect((await quorumlab([...args, '--no-malformed'])).stdout).toContain('no malformed messages');
-  expect((await quorumlab(args)).stdout).not.toContain('malformed');
+  expect((await called([...args, '--no-malformed'])).stdout).toContain('no malformed messages');
+  expect((await called(args)).stdout).not.toContain('malformed');
 });
 
 it('fuzz passes --values to a protocol file that has its own parameter named `values`', async () => {
@@ -59,7 +59,7 @@ it('fuzz passes --values to a protocol file that has its own parameter named `va
   const source =
     "import { ownBit, system } from 'quorumlab';\nexport default ({ values = 1 } = {}) => system({ nodes: 2, role: ownBit, inputs: [0, values - 1] });";
   writeFileSync(file, source);
-  const result = JSON.parse((await quorumlab(['fuzz', file, '--values', '2', '--json'])).stdout);
+  const result = JSON.parse((await called(['fuzz', file, '--values', '2', '--json'])).stdout);
   expect(result).toMatchObject({ parameters: { values: 2 }, properties: [{ verdict: 'violated' }] });
   expect(result).not.toHaveProperty('timing');
 });
@@ -67,7 +67,7 @@ it('fuzz passes --values to a protocol file that has its own parameter named `va
 it('tolerance attacks a built-in experiment, and says what it searched and what needs no traitor', async () => {
   const search = async (properties: string) => {
     const flags = ['--nodes', '5', '--traitors', '1', '--timing', 'synchronous', '--max-steps', '2000'];
-    return (await quorumlab(['tolerance', 'phase-king', ...flags, '--property', properties])).stdout;
+    return (await called(['tolerance', 'phase-king', ...flags, '--property', properties])).stdout;
   };
   expect(await search('unanimity')).toMatch(
     /no attack found.*few runs.*\n\nChecked unanimity: synchronous timing.*Every handler ran\./,
@@ -80,9 +80,9 @@ it.each([
   ['tolerance', '--traitors'],
 ])('%s stops at --max-seconds, and refuses a limit of 0', async (command, traitors) => {
   const args = [command, FILE, '--nodes', '4', traitors, '1', '--max-steps', '1000000000', '--max-seconds'];
-  const [result] = [JSON.parse((await quorumlab([...args, '0.2', '--json'])).stdout)].flat();
+  const [result] = [JSON.parse((await called([...args, '0.2', '--json'])).stdout)].flat();
   expect(result.stopped).toBe('seconds');
-  const refused = await quorumlab([...args, '0']);
+  const refused = await called([...args, '0']);
   expect(refused.code).not.toBe(0);
   expect(refused.stderr).toContain('--max-seconds');
 });
@@ -103,7 +103,7 @@ it.each<[string, unknown]>([
   ['oral-messages', oralMessages],
   ...addForRelease<[string, unknown]>(['floodset', floodSet], ['commit', commit]),
 ])('tolerance of %s has the defaults of the function', async (name, experiment) => {
-  const { stdout } = await quorumlab(['tolerance', name, ...SIZES, '--json']);
+  const { stdout } = await called(['tolerance', name, ...SIZES, '--json']);
   const expected = tolerance(experiment as never, { nodes: [3, 4], traitors: [1] }, FEW_STEPS);
   expect(summarize(JSON.parse(stdout))).toEqual(summarize(expected));
 });
@@ -115,7 +115,7 @@ it('tolerance does not prove "always decide 0", and says that consistency alone 
       file,
       `import { alwaysZero, inRounds, system } from 'quorumlab';\nexport default ({ nodes }) => system({ nodes, role: ${role} });`,
     );
-    return (await quorumlab(['tolerance', file, ...SIZES])).stdout;
+    return (await called(['tolerance', file, ...SIZES])).stdout;
   };
   const inRounds =
     'inRounds({ rounds: 1, values: [0, 1], send: () => null, receive(me, heard, round, node) { node.decide(0); } })';
