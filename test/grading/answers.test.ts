@@ -7,7 +7,7 @@ import { withStudentQuestions } from '../../src/assignments/shared/per-student-q
 import type { CellGrade } from '../../src/grading/grade.js';
 import { check } from '../../src/notebook/check-assignments.js';
 import { isLongAssignment } from '../assignments/shared/long-assignments.js';
-import { chooseByTier } from '../support/release-tier.js';
+import { chooseByTier, runsReleaseTier } from '../support/release-tier.js';
 import { right } from './correct-answers.js';
 import { gradeSources } from './grade-sources.js';
 import { hostile } from './hostile-answers.js';
@@ -30,16 +30,19 @@ test('the fixtures contain a correct answer for every graded assignment, except 
   );
 });
 
-// workbook-course.test.ts grades the answers to the notebooks' assignments, most of them only in the release tier.
-test.each(Object.keys(RETIRED).filter((name) => !withoutPoints.includes(name) && !isLongAssignment(name)))(
-  'a correct answer to the retired assignment %s earns full points',
-  async (name) => {
-    const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);
-    expect(others).toEqual([]);
-    expect(grade).toMatchObject({ verdict: 'right', points: grade?.of });
-    expect(grade?.of).toBeGreaterThan(0);
-  },
+// `oneValue` has by far the longest search, and updates/answered-workbook.test.ts grades the same answer to it.
+const retired = Object.keys(RETIRED).filter(
+  (name) =>
+    !withoutPoints.includes(name) && !isLongAssignment(name) && (runsReleaseTier || name !== 'oneValue'),
 );
+
+// workbook-course.test.ts grades the answers to the notebooks' assignments, most of them only in the release tier.
+test.each(retired)('a correct answer to the retired assignment %s earns full points', async (name) => {
+  const [grade, ...others] = await gradeSources(['const judged = judge({});', right[name] as string]);
+  expect(others).toEqual([]);
+  expect(grade).toMatchObject({ verdict: 'right', points: grade?.of });
+  expect(grade?.of).toBeGreaterThan(0);
+});
 
 test.each(hostile)(
   'an answer that %s gets the verdict "%s" and %i points',
