@@ -5,6 +5,7 @@ import { serializeClosure } from '../../dist/engines/batches/serializer/closure-
 import { importProgram } from '../../dist/engines/batches/serializer/library-modules.js';
 import type { AnyRole, End, System } from '../../dist/index.js';
 import * as library from '../../dist/index.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { SEED } from '../support/seed.js';
 import { waitForWorkers } from './batches/wait-for-workers.js';
 import { Draw } from './draw.js';
@@ -61,14 +62,14 @@ function searchAll(target: Target) {
 }
 
 test.each<[string, Size, number, (target: Target) => unknown]>([
-  ['run', SMALL, 40, listEvents],
-  ['sample', SMALL, 15, countTrials(200)],
-  ['sample, where states do not recur', GROWING, 4, countTrials(150)],
+  ['run', SMALL, chooseByTier({ ci: 20, release: 40 }), listEvents],
+  ['sample', SMALL, chooseByTier({ ci: 8, release: 15 }), countTrials(200)],
+  ['sample, where states do not recur', GROWING, chooseByTier({ ci: 2, release: 4 }), countTrials(150)],
   ['rare', SMALL, 4, (target) => rare(target, { population: 20, repetitions: 10 }).rate],
   ['solve', SMALL, 10, (target) => solve(target).outcomes.even.toLatex()],
   ['explore', SMALL, 8, searchAll],
   ['fuzz', SMALL, 5, searchRandomly],
-  ['fuzz, where states do not recur', GROWING, 3, searchRandomly],
+  ['fuzz, where states do not recur', GROWING, chooseByTier({ ci: 2, release: 3 }), searchRandomly],
 ])(
   'a protocol written with machine() and its equivalent written with role() produce equal results in %s',
   (name, size, count, engine) => {

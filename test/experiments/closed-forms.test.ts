@@ -17,6 +17,7 @@ import { type Delay, exponential, pareto, uniform } from '../../src/model/networ
 import type { System } from '../../src/model/system.js';
 import { mutants } from '../../src/protocols/paxos/reference-paxos.js';
 import { isLikely } from '../engines/statistics.js';
+import { addForRelease, chooseByTier } from '../support/release-tier.js';
 import { allPatterns, probabilityOf } from './brute-force.js';
 
 const LOSSES = [0, 0.01, 0.2, 0.5, 0.77, 1];
@@ -197,7 +198,7 @@ describe('without message loss', () => {
       expectLikelyCounts(floodSet({ nodes: 5, rounds: 1, crashed }), `${crashed}`);
   });
 
-  test.each(['constant:1', 'exponential:1', 'pareto:1.1:0.5'])(
+  test.each(['constant:1', 'exponential:1', ...addForRelease('pareto:1.1:0.5')])(
     'Ben-Or takes the expected number of rounds on average with delay %s',
     (delay) => {
       for (const [nodes, crashed] of [
@@ -379,13 +380,14 @@ describe('built-in experiments', () => {
   );
 
   test('fire their retry timers only when no message is still in transit', () => {
+    const trials = chooseByTier({ ci: 60, release: 200 });
     let waited = 0;
     for (const delay of [uniform(0, 3), uniform(1, 4)]) {
       for (const system of [
         twoGeneralsResend({ tries: 4, loss: 0.5, delay }),
         paxos({ nodes: 4, loss: 0.5, delay }),
       ]) {
-        for (let trial = 0; trial < 200; trial++) {
+        for (let trial = 0; trial < trials; trial++) {
           const { events, messages } = run(system as System, { trial });
           for (const { time } of events.filter(({ kind }) => kind === 'timer')) {
             waited++;
@@ -397,7 +399,7 @@ describe('built-in experiments', () => {
         }
       }
     }
-    expect(waited).toBeGreaterThan(500);
+    expect(waited).toBeGreaterThan(2.5 * trials);
   });
 
   test('reject unbounded delays if they rely on a timeout', () => {

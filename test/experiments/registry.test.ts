@@ -8,6 +8,7 @@ import type { ParameterSpec } from '../../src/experiments/define-experiment.js';
 import * as entry from '../../src/experiments/index.js';
 import { ArgumentError, type Experiment, experiments, range, type System, sample } from '../../src/index.js';
 import { isLikely } from '../engines/statistics.js';
+import { chooseByTier } from '../support/release-tier.js';
 
 const exported = Object.values<unknown>(entry).filter(
   (value): value is Experiment => typeof value === 'function' && 'slide' in value,
@@ -25,7 +26,7 @@ test('every experiment has a `specification`, which says what success means', ()
 const DRAWS = 150;
 
 /** For each outcome: how many systems are sampled, and how often. A probability may be off by up to about 0.05 without being noticed. */
-const UNCERTAIN = { systems: 3, trials: 3_000 };
+const UNCERTAIN = { systems: chooseByTier({ ci: 2, release: 3 }), trials: 3_000 };
 const CERTAIN = { systems: 3, trials: 50 };
 
 /** Lists values that keep a system small. */

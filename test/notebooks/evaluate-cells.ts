@@ -2,12 +2,24 @@ import * as library from '../../dist/index.js';
 import { toCommonJs } from '../../src/syntax/strip-types.node.js';
 import { splitStatements } from '../../src/syntax/typescript-statements.js';
 import { listVariables } from './cell-analysis.js';
-import { notebooks } from './load-notebooks.js';
+import { type Notebook, notebooks } from './load-notebooks.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: the kernel checks a cell's types; a test cannot know them
 type Values = Record<string, any>;
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
+
+const listStatements = ({ cells }: Notebook) =>
+  cells.flatMap(({ id, cell_type, source }, cell) =>
+    cell_type === 'code'
+      ? splitStatements(source).map(({ text }) => ({ id, cell, text, ...listVariables(text) }))
+      : [],
+  );
+
+type Statement = ReturnType<typeof listStatements>[number];
+
+/** Parsing a notebook takes longer than evaluating most of its declarations. */
+const statementsByNotebook = new Map<Notebook, Statement[]>();
 
 /**
  * Evaluates declarations from a notebook's cells against the built library. Only the declarations that they depend on
@@ -24,12 +36,8 @@ export async function evaluateCells(
 ): Promise<Values> {
   const found = notebooks.find(({ file }) => file.startsWith(`${notebook}-`) || file === notebook);
   if (!found) throw new Error(`There is no notebook ${notebook}.`);
-  const statements = found.cells.flatMap(({ id, cell_type, source }, cell) =>
-    cell_type === 'code'
-      ? splitStatements(source).map(({ text }) => ({ id, cell, text, ...listVariables(text) }))
-      : [],
-  );
-  type Statement = (typeof statements)[number];
+  const statements = statementsByNotebook.get(found) ?? listStatements(found);
+  statementsByNotebook.set(found, statements);
   const findDeclaration = (name: string, lastCell = Infinity): Statement | undefined =>
     statements.findLast(({ cell, declared }) => cell <= lastCell && declared.includes(name));
   for (const name of Object.keys(overrides)) {

@@ -29,6 +29,7 @@ import {
   twoGenerals,
   uniform,
 } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { announce, beacon, captureWarnings, expectRate, listener, voter } from './protocols.js';
 
 describe('rates', () => {
@@ -249,7 +250,7 @@ describe('success', () => {
 });
 
 describe('cost', () => {
-  test.each([9, 13])("messages and time are the textbook's at %i nodes", (n) => {
+  test.each([9, ...addForRelease(13)])("messages and time are the textbook's at %i nodes", (n) => {
     const rows = compare([paxosRound, oralMessages, phaseKing, bracha], { nodes: n, depth: 2 });
     expect(rows.map(({ messages, time }) => [messages.mean, time.mean])).toEqual([
       [4 * (n - 1), 4],

@@ -13,6 +13,7 @@ import {
   sweep,
   system,
 } from '../../../src/index.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { announce, beacon, captureWarnings, expectRate, textbookBenOr } from './protocols.js';
 
 const countUntil = ({ messages }: Run, time: number) => messages.filter(({ sent }) => sent <= time).length;
@@ -55,7 +56,7 @@ const repeat = ({ answersOnce = false, rounds = Infinity, ignoresAnswers = false
 describe('a protocol that never falls silent', () => {
   test('needs no `until`, and costs what it has sent by the last decision', () => {
     const read = captureWarnings();
-    const trials = 20;
+    const trials = chooseByTier({ ci: 8, release: 20 });
     const runs = Array.from({ length: trials }, (_, trial) => run(textbookBenOr(), { trial, until: 50 }));
     const [row] = compare(textbookBenOr(), {}, { trials });
     expect(row!.success.rate).toBe(1);

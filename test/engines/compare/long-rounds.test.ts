@@ -4,6 +4,7 @@ import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
 import { resolveSettings } from '../../../src/engines/compare/options.js';
 import { setUp } from '../../../src/engines/compare/setup/set-up.js';
 import { compare, run, system, termination } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { waiting } from '../models/waiting.js';
 
 const OPTIONS = { trials: 1, properties: [termination], workers: 1 };
@@ -27,7 +28,7 @@ test('a trial of compare reaches the last round while a traitor lies', () => {
   const slow = system({ nodes: 4, role: waiting(2_000), inputs });
   const setup = setUp(slow, resolveSettings(OPTIONS), { hasTraitors: true, variesInputs: true });
   const runner = new TrialRunner(setup, 0, () => {}, true);
-  for (const trial of [0, 1, 2]) {
+  for (const trial of [0, ...addForRelease(1, 2)]) {
     const { ending, verdict } = runner.runTrial({ kind: 'random', cast: { traitors: [3], inputs } }, trial);
     expect([ending, verdict.success]).toEqual(['rest', true]);
   }

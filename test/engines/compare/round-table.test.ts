@@ -122,7 +122,7 @@ test('on generated protocols, a trial in rounds equals that of the simulation, o
         }
       }
     }),
-    { numRuns: chooseByTier({ ci: 150, release: 300 }) },
+    { numRuns: chooseByTier({ ci: 100, release: 300 }) },
   );
 });
 

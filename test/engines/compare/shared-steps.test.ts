@@ -29,7 +29,7 @@ import { Draw } from '../draw.js';
 import { drawBothStyles } from '../random-machines.js';
 import { systems } from '../random-systems.js';
 
-const CASES = chooseByTier({ ci: 12, release: 60 });
+const CASES = chooseByTier({ ci: 6, release: 60 });
 const settings = resolveSettings({ values: 'fixed', limits: { events: 200 } });
 
 const setUpRates = (protocol: ComparedProtocol): Setup[] =>

@@ -18,13 +18,14 @@ test('the exact worst cases agree with what is known by hand', () => {
   expect(findWorstVote(5, 0)).toBe(0);
 });
 
+// In CI, `protocols/byzantine/loss-curves` compares the phase king and the vote with the same exact values.
 test.each([
-  ['the phase king', 5, phaseKing, findWorstBuiltInKing],
+  ...addForRelease(['the phase king', 5, phaseKing, findWorstBuiltInKing] as const),
   ...addForRelease(['the phase king', 6, phaseKing, findWorstBuiltInKing] as const),
   ...addForRelease(['the phase king', 7, phaseKing, findWorstBuiltInKing] as const),
   ['oral messages', 4, oralMessages, findWorstOralMessages],
   ...addForRelease(['oral messages', 5, oralMessages, findWorstOralMessages] as const),
-  ['the majority vote', 4, majorityVote, findWorstVote],
+  ...addForRelease(['the majority vote', 4, majorityVote, findWorstVote] as const),
   ...addForRelease(['the majority vote', 5, majorityVote, findWorstVote] as const),
   ...addForRelease([
     'a machine',

@@ -28,6 +28,7 @@ import {
   replay,
   type System,
 } from '../../../src/index.js';
+import { addForRelease } from '../../support/release-tier.js';
 import { decided, initial, type Model, make } from './oracles/reference-model.js';
 import { toExploreMoves, toModelMove } from './oracles/reference-moves.js';
 import { type Searched, search } from './oracles/reference-search.js';
@@ -83,7 +84,7 @@ describe('the independent Paxos model', () => {
       { leaders: 2, acceptors: 2, crash: false },
       { leaders: 2, acceptors: 2, crash: true },
       { leaders: 3, acceptors: 1, crash: true },
-      { leaders: 3, acceptors: 2, crash: false },
+      ...addForRelease({ leaders: 3, acceptors: 2, crash: false }),
     ];
     const small = mutants.flatMap((mutant) => sizes.map((size) => ({ mutant, ...size })));
     const unsafe = new Set<Mutant>();

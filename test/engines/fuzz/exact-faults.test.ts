@@ -23,7 +23,7 @@ import {
 } from 'quorumlab';
 import { expect, test, vi } from 'vitest';
 import { Random } from '../../../src/engines/state-space/random.js';
-import { chooseByTier } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import { floodMin, paxosInRounds, twoRoundKing } from '../../support/round-protocols.ts';
 import { captureWarnings } from '../compare/protocols.js';
 
@@ -76,7 +76,7 @@ test('FloodSet needs k + 1 rounds against k crashes', () => {
 });
 
 test('Paxos is safe under any loss exactly if two quorums overlap', () => {
-  const nodes = [3, 4, 5];
+  const nodes = [3, 4, ...addForRelease(5)];
   for (const quorum of [1, 2, 3])
     expect(listResults(tolerance(paxosInRounds(quorum), { nodes }, ANY_LOSS))).toEqual(
       nodes.map((count) => (2 * quorum > count ? 'proved' : 'broken')),

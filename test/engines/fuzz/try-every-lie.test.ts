@@ -23,6 +23,7 @@ import {
 } from 'quorumlab';
 import { expect, test } from 'vitest';
 import { Random } from '../../../src/engines/state-space/random.js';
+import { chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
 import { gathering, relay, threeRoundKing, twoRoundKing, vote } from '../../support/round-protocols.ts';
 
 const FEW_STEPS = { limits: { steps: 500 }, workers: 1 };
@@ -32,7 +33,7 @@ const judge = (protocol: Parameters<typeof tolerance>[0], nodes: number[], trait
 
 test('the phase kings need n > 4k and n > 3k, and k + 1 phases', () => {
   expect(judge((size) => twoRoundKing(size), [4, 5], 1)).toEqual(['broken', 'proved']);
-  expect(judge((size) => twoRoundKing(size), [8, 9], 2)).toEqual(['broken', 'proved']);
+  if (runsReleaseTier) expect(judge((size) => twoRoundKing(size), [8, 9], 2)).toEqual(['broken', 'proved']);
   expect(judge((size) => threeRoundKing(size), [3, 4], 1)).toEqual(['broken', 'proved']);
   expect(judge((size) => threeRoundKing(size), [6, 7], 2)).toEqual(['broken', 'proved']);
   for (const king of [twoRoundKing, threeRoundKing])
@@ -128,7 +129,7 @@ function survivesEveryRun(role: ReturnType<typeof generateProtocol>, properties:
 
 test('the search agrees with brute force on generated protocols', () => {
   const random = new Random(1, 0);
-  const verdicts = Array.from({ length: 12 }, (_, i) => {
+  const verdicts = Array.from({ length: chooseByTier({ ci: 6, release: 12 }) }, (_, i) => {
     const role = generateProtocol(random);
     const properties = [consistency, termination, ...(i % 4 === 0 ? [unanimity] : [])];
     const [row] = tolerance(

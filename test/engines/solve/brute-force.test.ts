@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { solve } from '../../../src/engines/solve/solve.js';
 import type { System } from '../../../src/model/system.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { allRuns, denominator, type Leaf, probabilityOf, type Twentieths } from './brute-force-oracle.js';
 import { randomSystem } from './random-systems.js';
 
@@ -11,7 +12,7 @@ import { randomSystem } from './random-systems.js';
 const SCALE = 16;
 const FEWEST_RUNS = 4;
 const MOST_RUNS = 1500;
-const SYSTEMS = 40;
+const SYSTEMS = chooseByTier({ ci: 20, release: 40 });
 
 const UNKNOWN = 0.25;
 
@@ -65,8 +66,8 @@ test('solve matches a brute-force sum over all runs on random protocols with tos
     seen.degrees += Math.max(...degrees) > 3 ? 1 : 0;
   }
   // Guard against trivial cases.
-  expect(seen.runs).toBeGreaterThan(2500);
+  expect(seen.runs).toBeGreaterThan(62.5 * SYSTEMS);
   for (const many of [seen.tosses, seen.crashes, seen.partitions, seen.links, seen.degrees]) {
-    expect(many).toBeGreaterThan(5);
+    expect(many).toBeGreaterThan(SYSTEMS / 8);
   }
 });

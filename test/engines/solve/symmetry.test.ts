@@ -9,6 +9,7 @@ import type { NetworkOptions } from '../../../src/model/network.js';
 import { role, type Step } from '../../../src/model/role.js';
 import { type End, type System, system } from '../../../src/model/system.js';
 import type { Acceptor } from '../../../src/protocols/paxos/paxos.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
 import { Draw } from '../draw.js';
 import { randomStar } from './random-star-systems.js';
@@ -16,6 +17,8 @@ import { randomSystem } from './random-systems.js';
 import { withoutSymmetry } from './solve-without-symmetry.js';
 
 const LIMITS = { states: 1000, draws: 1000 };
+/** The share of the random protocols that are tried. */
+const SHARE = chooseByTier({ ci: 0.5, release: 1 });
 
 const solveUnreduced = (one: System) => withoutSymmetry(one, { states: LIMITS.states });
 const polynomials = ({ outcomes }: Pick<ReturnType<typeof solveUnreduced>, 'outcomes'>) =>
@@ -35,7 +38,7 @@ describe('symmetry reduction preserves the solved polynomials', () => {
   test('for random protocols on a star topology with interchangeable leaves', () => {
     let used = 0;
     let peers = 0;
-    for (let seed = 0; seed < 100; seed++) {
+    for (let seed = 0; seed < 100 * SHARE; seed++) {
       const star = randomStar(seed);
       const fast = solve(star, { limits: LIMITS });
       if (!fast.complete) continue;
@@ -50,13 +53,13 @@ describe('symmetry reduction preserves the solved polynomials', () => {
       }
     }
     // Guard against trivial cases.
-    expect(used).toBeGreaterThan(16);
-    expect(peers).toBeGreaterThan(4);
+    expect(used).toBeGreaterThan(16 * SHARE);
+    expect(peers).toBeGreaterThan(4 * SHARE);
   });
 
   test('for random protocols on a star topology whose leaves mostly share a crash schedule', () => {
     let used = 0;
-    for (let seed = 0; seed < 80; seed++) {
+    for (let seed = 0; seed < 80 * SHARE; seed++) {
       const star = randomStar(`crash ${seed}`);
       const draw = new Draw(`fate ${seed}`);
       const drawCrash = () => ({
@@ -84,12 +87,12 @@ describe('symmetry reduction preserves the solved polynomials', () => {
       expect(terms(fast), `seed ${seed}`).toEqual(terms(plain));
       if (fast.symmetry.length > 0 && fast.states < plain.states) used++;
     }
-    expect(used).toBeGreaterThan(12);
+    expect(used).toBeGreaterThan(12 * SHARE);
   });
 
   test('for unrestricted random protocols', () => {
     const meet = requireCases('a degree above 2');
-    for (let seed = 0; seed < 150; seed++) {
+    for (let seed = 0; seed < 150 * SHARE; seed++) {
       const one = randomSystem(`plain ${seed}`);
       const plain = solveUnreduced(one);
       if (!plain.complete) continue;

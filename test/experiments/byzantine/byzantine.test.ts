@@ -14,7 +14,7 @@ import { strategies } from '../../../src/experiments/byzantine/traitor-strategie
 import { exponential, uniform } from '../../../src/model/network.js';
 import type { System } from '../../../src/model/system.js';
 import type { SignedOrder } from '../../../src/protocols/byzantine/signed-messages.js';
-import { runsReleaseTier } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
 
 const first = ['loyal', 'traitor'] as const;
 const trials = { trials: 100, seed: 9 };
@@ -121,7 +121,7 @@ describe('signatures', () => {
 
   test('lead to the same decisions with Ed25519 as with the symbolic scheme', () => {
     const ends = (signatures: 'ed25519' | 'symbolic') =>
-      Array.from({ length: 20 }, (_, trial) => {
+      Array.from({ length: chooseByTier({ ci: 8, release: 20 }) }, (_, trial) => {
         const scenario = signedMessages({
           nodes: 5,
           traitors: 2,
@@ -146,7 +146,7 @@ test('sample(), solve() and everyRun() agree on the failure rate caused by a tra
 
 test('if each node is a traitor with some probability, the share of runs with a tolerable number of traitors matches its formula and is a lower bound on the success rate', () => {
   for (const protocol of ['oral-messages', 'phase-king', 'majority-vote'] as const) {
-    for (const nodes of [4, 5, 7]) {
+    for (const nodes of [4, 5, ...addForRelease(7)]) {
       const scenario = traitorProbability({ nodes, protocol, probability: 0.2 });
       const found = sample(scenario, { trials: 400, seed: 2, confidence: 0.9999 });
       const { low, high } = found['within-threshold'];

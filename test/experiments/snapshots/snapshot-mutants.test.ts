@@ -23,6 +23,7 @@ import {
 } from '../../../src/protocols/snapshots/chandy-lamport-mutants.js';
 import { channelsOf, type Shape, type Topology, topology } from '../../../src/protocols/topology.js';
 import { type Property as PlainProperty, plainSearch } from '../../engines/explore/oracles/plain-search.js';
+import { chooseByTier } from '../../support/release-tier.js';
 
 /*
  * Explores all schedules of three accounts with a balance of 2 each. Snapshots are checked against the accounts'
@@ -179,6 +180,7 @@ test("checking a cut's consistency from the recorded bank transfers gives the sa
   const graph = topology('complete', 3);
   const branch = randomBank({ topology: graph, balances: [9, 9, 9], payments: 6, every: 0.7, most: 2 });
   const answers = { true: 0, false: 0 };
+  const RUNS = chooseByTier({ ci: 50, release: 100 });
   fc.assert(
     fc.property(
       fc.constantFrom(...snapshotMutants),
@@ -197,8 +199,8 @@ test("checking a cut's consistency from the recorded bank transfers gives the sa
         answers[`${booksAgree(snapshot)}`]++;
       },
     ),
-    { numRuns: 100 },
+    { numRuns: RUNS },
   );
-  expect(answers.true).toBeGreaterThan(10);
-  expect(answers.false).toBeGreaterThan(10);
+  expect(answers.true).toBeGreaterThan(RUNS / 10);
+  expect(answers.false).toBeGreaterThan(RUNS / 10);
 });

@@ -52,35 +52,40 @@ test('every experiment has a name in prose, and words only for what it has', () 
   }
 });
 
-test.each(Object.keys(WORDING))('a user’s system called %s is described as any other', async (builtIn) => {
+/** Returns the texts about a user's system, with its name replaced. */
+function describeSystem(name: string): string[] {
   const outcomes = { success: haveAllDecided, both: haveAllDecided, everyone: haveAllDecided };
-  const describe = (name: string) => {
-    const build = ({ every, loss }: { every: number; loss: number }) =>
-      system({
-        name,
-        nodes: 2 + every,
-        role: listener,
-        inputs: Array(2 + every).fill(1),
-        network: { loss },
-        outcomes,
-      });
-    const rows = compare({ [name]: build }, { every: [1, 2], loss }, quick);
-    const swept = sweep(build, { every: 1, loss }, quick);
-    const sizes = tolerance(
-      () => build({ every: 1, loss: 0 }),
-      { nodes: [3], traitors: [1] },
-      { properties: [consistency], limits: { steps: 200 }, workers: 1 },
-    );
-    return [
-      toleranceMap(sizes).caption,
-      readWords(lossCurve(rows, { exact: false })),
-      readWords(curve(rows, { x: 'every', y: 'everyone' })),
-      readWords(lossCurve(swept, { outcomes: 'both', exact: false })),
-      JSON.stringify(table(rows)[displaySymbol]()),
-      spaceTime(run(build({ every: 1, loss: 0 }))).caption,
-    ].map((text) => text.replaceAll(name, 'NAME').replace(/[ -]+/g, ' '));
-  };
-  expect(describe(builtIn)).toEqual(describe('zzz'));
+  const build = ({ every, loss }: { every: number; loss: number }) =>
+    system({
+      name,
+      nodes: 2 + every,
+      role: listener,
+      inputs: Array(2 + every).fill(1),
+      network: { loss },
+      outcomes,
+    });
+  const rows = compare({ [name]: build }, { every: [1, 2], loss }, quick);
+  const swept = sweep(build, { every: 1, loss }, quick);
+  const sizes = tolerance(
+    () => build({ every: 1, loss: 0 }),
+    { nodes: [3], traitors: [1] },
+    { properties: [consistency], limits: { steps: 200 }, workers: 1 },
+  );
+  return [
+    toleranceMap(sizes).caption,
+    readWords(lossCurve(rows, { exact: false })),
+    readWords(curve(rows, { x: 'every', y: 'everyone' })),
+    readWords(lossCurve(swept, { outcomes: 'both', exact: false })),
+    JSON.stringify(table(rows)[displaySymbol]()),
+    spaceTime(run(build({ every: 1, loss: 0 }))).caption,
+  ].map((text) => text.replaceAll(name, 'NAME').replace(/[ -]+/g, ' '));
+}
+
+let usualTexts: string[] | undefined;
+
+test.each(Object.keys(WORDING))('a user’s system called %s is described as any other', (builtIn) => {
+  usualTexts ??= describeSystem('zzz');
+  expect(describeSystem(builtIn)).toEqual(usualTexts);
 });
 
 test('a copy of an experiment with other outcomes loses its titles', () => {

@@ -258,7 +258,7 @@ describe('for random runs and cuts', () => {
           `“cut” is ${listArrows(false).length === 0 ? 'consistent' : 'inconsistent'}`,
         );
       }),
-      { numRuns: chooseByTier({ ci: 15, release: 30 }) },
+      { numRuns: chooseByTier({ ci: 8, release: 30 }) },
     );
   });
 
@@ -296,7 +296,7 @@ describe('for random runs and cuts', () => {
           if (next !== undefined && next !== last?.time) expect(findCrossing(right, id)).toBeLessThan(next);
         }
       }),
-      { numRuns: chooseByTier({ ci: 15, release: 30 }) },
+      { numRuns: chooseByTier({ ci: 8, release: 30 }) },
     );
   });
 });

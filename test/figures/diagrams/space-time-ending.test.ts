@@ -153,7 +153,7 @@ describe('a default depth that the traitors exceed', () => {
     const figure = spaceTime(source);
     return [labelsOf(figure).join(' ').replaceAll('<br>', ' '), figure.caption, String(explain(source))];
   };
-  const OPTIONS = { trials: 2 };
+  const OPTIONS = { trials: 2, plans: 2, limits: { steps: 2_000 } };
 
   test('is named in the picture, the caption and the story', () => {
     const [oral] = compare(oralMessages, { nodes: 3, traitors: 1 }, OPTIONS);

@@ -17,13 +17,13 @@ function solvesConsensus(choose: (heard: Said[]) => number, traitor: number, lie
     send: (me) => me.bit,
     receive: (_me, heard, _round, node) => node.decide(choose(heard)),
   });
-  return INPUTS.every((inputs) =>
-    lies.every((told) => {
-      const faults = { byzantine: { [traitor]: lying(role, (_, to) => told[to] as number) } };
+  return lies.every((told) => {
+    const faults = { byzantine: { [traitor]: lying(role, (_, to) => told[to] as number) } };
+    return INPUTS.every((inputs) => {
       const [first, second] = listLoyalDecisions(run(system({ nodes: 3, role, inputs, faults })));
       return first === second && inputs.toSpliced(traitor, 1).includes(first as number);
-    }),
-  );
+    });
+  });
 }
 
 test.each([0, 1, 2])('a majority vote withstands the traitor %i only if it cannot equivocate', (traitor) => {
