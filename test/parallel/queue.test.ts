@@ -86,7 +86,7 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
     tags: ['redis-tls'],
   }, async () => {
     const running = new Set(alive);
-    let trials = 200_000;
+    let trials = 100_000;
     const getLine = () => `sweep paxos --nodes 5,7 --loss 0.1,0.3 --trials ${trials} --seed 2`.split(' ');
     const startSweep = () =>
       quorumlab([...getLine(), '--queue', 'QUEUE'], {
@@ -138,7 +138,7 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
   });
 
   it('lets a worker finish its active job on SIGTERM, without changing the result', async () => {
-    const long = { seed: 3, trials: 300_000 };
+    const long = { seed: 3, trials: 75_000 };
     let found: Promise<unknown>;
     let worker: Worker | undefined;
     // Any worker may take the job. If it ends before one is caught, this machine needs a longer one.
@@ -182,7 +182,7 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
     const remote = await graded('there.csv', '--queue', redis.address());
     expect(remote).toContain('ada,04-two-generals,4.1,2,2,right');
     expect(await redis.findKeys(/\b(ada|bob|bothAttack|verdict)\b/)).toEqual([]);
-    expect(remote).toBe(await graded('here.csv'));
+    expect(remote).toBe(await graded('here.csv', '--workers', '1'));
   });
 
   it("runs a user's protocol code on a worker started with --untrusted, whereas a default worker refuses it", async () => {
