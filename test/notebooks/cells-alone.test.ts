@@ -35,7 +35,8 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function withKernel<Result>(use: (kernel: Client) => Promise<Result>): Promise<Result> {
-  const kernel = await Client.start(work);
+  // On a busy machine, threads only add their start-up, and they never change a result.
+  const kernel = await Client.start({ cwd: work, env: runsReleaseTier ? {} : { CPU_LIMIT: '1' } });
   try {
     return await use(kernel);
   } finally {

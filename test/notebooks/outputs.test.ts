@@ -23,7 +23,9 @@ describe('re-running a notebook', () => {
       'check',
       ...files.map((file) => join(folder, file)),
     ];
-    const checked = promisify(execFile)(python, program, { cwd: root });
+    // On a busy machine, threads only add their start-up, and they never change a result. Notebook 04 has them in CI too.
+    const env = { ...process.env, ...(!runsReleaseTier && { CPU_LIMIT: '1' }) };
+    const checked = promisify(execFile)(python, program, { cwd: root, env });
     const { stdout } = await checked.catch((error: { stdout: string }) => error);
     reports = stdout.split(/^(?=(?:\d\w*|lab)-[\w-]+\.ipynb: )/m).map((text) => text.trim());
     // This one wait covers every notebook, beside the other slow tests.

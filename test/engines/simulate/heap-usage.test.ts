@@ -5,7 +5,7 @@
 // @module-tag long
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { addForRelease } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 
 const library = new URL('../../../dist/index.js', import.meta.url).href;
 
@@ -44,8 +44,11 @@ test('a run that would exhaust memory throws an error that reports its progress 
   );
 });
 
-const TRY_THREE_TIMES = `
-  for (let attempt = 0; attempt < 3; attempt++) {
+/** The later attempts meet the garbage of the earlier ones. */
+const ATTEMPTS = chooseByTier({ ci: 2, release: 3 });
+
+const TRY_REPEATEDLY = `
+  for (let attempt = 0; attempt < ${ATTEMPTS}; attempt++) {
     try {
       run(counters, { maxEvents: 10_000_000 });
     } catch (error) {
@@ -59,7 +62,7 @@ test.each<Limit>([
   ['on the command line', { flags: ['--max-old-space-size=64'], NODE_OPTIONS: '--max-old-space-size=200' }],
   ...addForRelease<Limit>(['in NODE_OPTIONS', { flags: [], NODE_OPTIONS: '--max_old_space_size=64' }]),
 ])('a heap limit %s is respected even if it is smaller than the young generation', (_, options) => {
-  expect(runProgram(TRY_THREE_TIMES, options).match(/^Memory is nearly full/gm)).toHaveLength(3);
+  expect(runProgram(TRY_REPEATEDLY, options).match(/^Memory is nearly full/gm)).toHaveLength(ATTEMPTS);
 });
 
 test('checking the heap does not abort a process whose own data already fills most of it', {
@@ -70,10 +73,10 @@ test('checking the heap does not abort a process whose own data already fills mo
     globalThis.kept = [];
     for (gc(); getHeapStatistics().used_heap_size < 165 * 2 ** 20; )
       kept.push(Array.from({ length: 20_000 }, (_, n) => ({ n })));
-    ${TRY_THREE_TIMES}`,
+    ${TRY_REPEATEDLY}`,
     { flags: ['--max-old-space-size=200', '--expose-gc'] },
   );
-  expect(output.match(/^Memory is nearly full/gm)).toHaveLength(3);
+  expect(output.match(/^Memory is nearly full/gm)).toHaveLength(ATTEMPTS);
 });
 
 test('using `until` or sample, as the memory error suggests, avoids it', () => {

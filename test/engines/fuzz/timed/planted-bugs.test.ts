@@ -15,6 +15,9 @@ const NAMES = chooseByTier<ModelName[]>({
   release: Object.keys(MODELS) as ModelName[],
 });
 
+/** A search of a correct protocol uses up its whole budget. */
+const STEPS = chooseByTier({ ci: 8_000, release: 20_000 });
+
 /** Checks a synchronous or unhealed run with a delay bound of 1 ms, using none of the library's own audit. */
 function findCheating({ run, times = [], gst = null }: FuzzVerdict): string[] {
   const { messages, byzantine } = run!;
@@ -60,7 +63,7 @@ describe.each(NAMES)('fuzz on %s', (name) => {
     const rows = tolerance(
       build,
       { nodes: [least - 1, least], traitors: [1] },
-      { properties, timing, limits: { steps: 20_000 } },
+      { properties, timing, limits: { steps: STEPS } },
     );
     expect(rows.map(({ verdict }) => verdict)).toEqual(least > 3 ? ['violated', 'open'] : ['open']);
     for (const { warning = '' } of rows)
@@ -88,7 +91,7 @@ test('traitors can re-sign their own messages with Ed25519, but cannot forge sig
       ...prepare(
         'Dolev-Strong',
         { nodes: 4, signatures: 'ed25519', ...(bug && { bug }) },
-        { limits: { steps: bug ? 200_000 : 10_000 } },
+        { limits: { steps: bug ? 200_000 : STEPS / 2 } },
       ),
     );
   expect(search('origin-unchecked').stopped).toBe('violated');
@@ -98,7 +101,7 @@ test('traitors can re-sign their own messages with Ed25519, but cannot forge sig
 });
 
 test('a correct protocol that embeds signatures in longer strings gets a warning, but no reported violation', () => {
-  const found = fuzz(...prepare('signed echo', { nodes: 4, shape: 'joined' }, { limits: { steps: 20_000 } }));
+  const found = fuzz(...prepare('signed echo', { nodes: 4, shape: 'joined' }, { limits: { steps: STEPS } }));
   expect(found.properties.map(({ verdict }) => verdict)).toEqual(['open', 'open']);
   expect(found.warning).toMatch(/signature inside the longer string/);
 });
