@@ -203,7 +203,7 @@ describe('in JupyterLab', () => {
 
   beforeAll(async () => {
     lab = await startLab(folder);
-    page = await lab.open(writeOutputs('stored.ipynb', bundles));
+    page = await lab.open(writeOutputs('stored.ipynb', bundles), { kernel: 'shared' });
     await page.locator('.main-svg[role=img]').nth(3).waitFor({ state: 'attached' });
   });
   afterAll(() => lab?.close());
@@ -289,7 +289,8 @@ describe('in JupyterLab', () => {
 
   test('a stored plot is its named picture until it comes into view, as it does with the focus', async () => {
     const stored = { ...bundles[0], 'image/svg+xml': await chart.svg() };
-    await lab.open(writeOutputs('long.ipynb', [stored, { 'text/plain': 'line\n'.repeat(100) }, stored]));
+    const file = writeOutputs('long.ipynb', [stored, { 'text/plain': 'line\n'.repeat(100) }, stored]);
+    await lab.open(file, { kernel: 'shared' });
     await cellAt(page, 0).locator('.main-svg[role=img]').waitFor();
     const picture = cellAt(page, 2).locator('.ql-stand-in');
     expect(await picture.getAttribute('alt')).toBe(chart.alt);
@@ -301,7 +302,7 @@ describe('in JupyterLab', () => {
 
   test('text with dollar signs stays visible once MathJax is loaded, also in a downloaded SVG', async () => {
     const formula = { 'text/latex': '$x^2$' };
-    await lab.open(writeOutputs('dollars.ipynb', [formula, { 'text/plain': '' }]));
+    await lab.open(writeOutputs('dollars.ipynb', [formula, { 'text/plain': '' }]), { kernel: 'shared' });
     await page.locator('mjx-container').first().waitFor();
     await page.evaluate(
       `jupyterapp.shell.currentWidget.content.widgets[1].model.outputs.get(0).setData(${JSON.stringify({ data: { [PLOT]: livePlot(dollars) } })})`,

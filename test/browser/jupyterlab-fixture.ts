@@ -25,15 +25,20 @@ export interface Lab {
   close(): Promise<void>;
 }
 
+export interface LabOptions {
+  /** Whether new kernels rehearse, as a user's do. That takes seconds, even in a notebook that is only read. */
+  readonly rehearse?: boolean;
+}
+
 /**
  * Starts JupyterLab on `folder`, and a browser.
  *
  * @throws Error if there is no Chromium or the server does not start
  */
-export async function startLab(folder: string): Promise<Lab> {
+export async function startLab(folder: string, options: LabOptions = {}): Promise<Lab> {
   // The browser starts first, so that no server is left running if it fails.
   const browser = await openBrowser();
-  const { home, address, close } = await startServer(folder);
+  const { home, address, close } = await startServer(folder, options);
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
   page.context().setDefaultTimeout(PATIENCE);
   let shared: Kernel | undefined;
@@ -66,7 +71,7 @@ export interface LabServer {
 }
 
 /** Starts JupyterLab on `folder`, bound to loopback with a token. */
-export async function startServer(folder: string): Promise<LabServer> {
+export async function startServer(folder: string, { rehearse = false }: LabOptions = {}): Promise<LabServer> {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
   // An autosave that overlaps a test's own save opens a dialog about a conflict.
   const settings = join(home, 'settings', '@jupyterlab', 'docmanager-extension');
@@ -91,6 +96,7 @@ export async function startServer(folder: string): Promise<LabServer> {
     {
       env: {
         ...process.env,
+        QUORUMLAB_REHEARSE: rehearse ? '1' : '0',
         JUPYTER_CONFIG_DIR: home,
         JUPYTER_RUNTIME_DIR: join(home, 'run'),
         JUPYTERLAB_SETTINGS_DIR: join(home, 'settings'),
@@ -114,7 +120,9 @@ export async function startServer(folder: string): Promise<LabServer> {
 
 /** Waits until JupyterLab has restored its layout and then opened the file that the page's address names. */
 export async function waitUntilRestored(page: Page): Promise<void> {
-  await page.waitForFunction('globalThis.jupyterapp?.restored.then(() => true)');
+  await page.waitForFunction('globalThis.jupyterapp?.restored.then(() => true)', undefined, {
+    polling: POLLING_MS,
+  });
   await page.waitForSelector('#filebrowser:not(.jp-mod-restoring)', { state: 'attached' });
 }
 

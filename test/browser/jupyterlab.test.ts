@@ -7,8 +7,10 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { sample } from '../../src/engines/simulate/sample.js';
 import { paxosRound } from '../../src/experiments/paxos/paxos.js';
+import { type Cell, getSource } from '../../src/jupyter/notebook.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
+import { runsReleaseTier } from '../support/release-tier.js';
 import { type Lab, openDocument, runAllCells, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
 import {
   cellAt,
@@ -36,7 +38,8 @@ beforeAll(async () => {
   mkdirSync(artifacts, { recursive: true });
   // Inside the project, where cells find the library.
   folder = mkdtempSync(join(artifacts, 'live-'));
-  lab = await startLab(folder);
+  // In CI, next-evening.test.ts has the kernels that rehearse.
+  lab = await startLab(folder, { rehearse: runsReleaseTier });
 });
 
 afterAll(async () => {
@@ -66,6 +69,11 @@ async function withScreenshot(page: Page, name: string, test: () => Promise<void
   }
 }
 
+/** Returns the execution count of a cell that has run. */
+async function readCount(page: Page, index: number): Promise<number> {
+  return Number(/\d+/.exec((await prompt(page, index).textContent()) ?? '')?.[0]);
+}
+
 /** Checks that no cell failed or warned, and that each plot has visible lines or points, at a legible size. */
 async function expectLegiblePlots(page: Page): Promise<void> {
   expect(await page.locator('[data-mime-type="application/vnd.jupyter.error"]').count()).toBe(0);
@@ -83,6 +91,7 @@ async function expectLegiblePlots(page: Page): Promise<void> {
   }
 }
 
+// This comes first, so that the shared kernel is still new.
 test.each(runInBrowser)(
   '%s runs in JupyterLab without errors, shows every plot, and reproduces its committed outputs',
   async (name) => {
@@ -90,7 +99,7 @@ test.each(runInBrowser)(
     const expected = cells
       .flatMap((cell) => cell.outputs)
       .filter(({ data }) => data?.['application/vnd.plotly.v1+json'] !== undefined).length;
-    const page = await lab.open(withoutOutputs(folder, name));
+    const page = await lab.open(withoutOutputs(folder, name), { kernel: 'shared' });
     const plots = page.locator('.js-plotly-plot');
     expect(await plots.count()).toBe(0);
 
@@ -369,6 +378,9 @@ test('a report exported from the menu shows the name that the student typed into
 test("the export menu offers a PDF of the student's answers, without the chapter's text", async () => {
   const file = '04-two-generals.ipynb';
   const notebook = JSON.parse(readFileSync(join(committed, file), 'utf8'));
+  // The sections before the assignments would take seconds to render.
+  const cells: Cell[] = notebook.cells;
+  notebook.cells = cells.slice(cells.findIndex((cell) => getSource(cell).startsWith('## Assignments')));
   notebook.cells.push({ cell_type: 'markdown', id: 'mine', metadata: {}, source: '## My own findings' });
   writeFileSync(join(folder, `my ${file}`), JSON.stringify(notebook));
   const page = await lab.open(`my ${file}`, { kernel: 'shared' });
@@ -568,25 +580,6 @@ test('prompt() shows an input box, resumes the cell when answered, and can be in
   });
 });
 
-test('Restart Kernel and Run All Cells starts a new process and resets the execution counts', async () => {
-  const cells = ['const born = process.pid;', 'console.log(born === process.pid, process.pid)'];
-  const page = await lab.open(writeNotebook(folder, 'restart.ipynb', cells));
-  await run(page, 0);
-  await run(page, 1);
-  // JupyterLab adds an output's element first, and its text in a later animation frame.
-  const before = await outputs(page, 1).filter({ hasText: /\d/ }).textContent();
-  await run(page, 1);
-  await expect.poll(() => prompt(page, 1).first().textContent()).toBe('[3]:');
-  await choose(page, 'Run', 'runmenu:restart-and-run-all');
-  await page.click('.jp-Dialog button:has-text("Restart")');
-  await withScreenshot(page, 'restarted', async () => {
-    await expect.poll(() => prompt(page, 1).first().textContent()).toBe('[2]:');
-    const after = await outputs(page, 1).filter({ hasText: /\d/ }).textContent();
-    expect(after).toMatch(/^true \d+/);
-    expect(after).not.toBe(before);
-  });
-});
-
 test('an output is labelled when a line behind it changes, also in a new kernel, until it is made again', async () => {
   const cells = ['const size = 2;', 'console.log(size);', '3 * size', "'unrelated'", 'console.log(1);'];
   const file = writeNotebook(folder, 'outdated.ipynb', cells);
@@ -690,13 +683,14 @@ test('an error is shown in colour, with its source line and a caret', async () =
     "const loss: number = '20 %';",
     "console.error('a warning'); throw new Error('outer', { cause: new TypeError('inner') });",
   ];
-  const page = await lab.open(writeNotebook(folder, 'errors.ipynb', cells));
+  const page = await lab.open(writeNotebook(folder, 'errors.ipynb', cells), { kernel: 'shared' });
   await run(page, 0);
+  const count = await readCount(page, 0);
   await withScreenshot(page, 'errors', async () => {
     for (const i of [1, 2, 3]) await run(page, i);
     const error = outputs(page, 1);
     await expect.poll(() => error.textContent()).toContain('RangeError: no such round');
-    await expect.poll(() => error.textContent()).toMatch(/Cell \[1\], line 2/);
+    await expect.poll(() => error.textContent()).toContain(`Cell [${count}], line 2`);
     await expect.poll(() => error.textContent()).toMatch(/\n *\| +\^/);
     // The error's name is coloured, and no escape sequence is left.
     const name = error.locator('.ansi-red-fg, .ansi-red-intense-fg').first();
@@ -792,5 +786,26 @@ check.least('from $5 to $9');`,
     await output.getByText('Hint 1').click();
     await output.locator('details mjx-container').waitFor();
     expect(await output.textContent()).toContain('You said: from $5 to $9');
+  });
+});
+
+// This comes last, because the tests after it would have to load the library into the shared kernel again.
+test('Restart Kernel and Run All Cells starts a new process and resets the execution counts', async () => {
+  const cells = ['const born = process.pid;', 'console.log(born === process.pid, process.pid)'];
+  const page = await lab.open(writeNotebook(folder, 'restart.ipynb', cells), { kernel: 'shared' });
+  await run(page, 0);
+  const count = await readCount(page, 0);
+  await run(page, 1);
+  // JupyterLab adds an output's element first, and its text in a later animation frame.
+  const before = await outputs(page, 1).filter({ hasText: /\d/ }).textContent();
+  await run(page, 1);
+  await expect.poll(() => prompt(page, 1).first().textContent()).toBe(`[${count + 2}]:`);
+  await choose(page, 'Run', 'runmenu:restart-and-run-all');
+  await page.click('.jp-Dialog button:has-text("Restart")');
+  await withScreenshot(page, 'restarted', async () => {
+    await expect.poll(() => prompt(page, 1).first().textContent()).toBe('[2]:');
+    const after = await outputs(page, 1).filter({ hasText: /\d/ }).textContent();
+    expect(after).toMatch(/^true \d+/);
+    expect(after).not.toBe(before);
   });
 });

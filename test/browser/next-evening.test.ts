@@ -9,6 +9,7 @@ import { called } from '../cli/run-cli.js';
 import { answerCell } from '../grading/stub-answers.js';
 import { root } from '../notebooks/load-notebooks.js';
 import { startLab } from './jupyterlab-fixture.js';
+import { POLLING_MS } from './launch-browser.js';
 import { save } from './notebook-helpers.js';
 
 const FILE = '03b-three-phase-commit.ipynb';
@@ -34,7 +35,7 @@ test('after a new start, one keystroke gives the verdict on 3b.1, and the games 
     (JSON.parse(readFileSync(path, 'utf8')) as Notebook).cells.find((cell) => cell.id === id)!;
   async function spendEvening(work: (page: Page) => Promise<void>): Promise<void> {
     expect((await called(['update', join(root, 'notebooks', FILE), '--to', path], folder)).code).toBe(0);
-    const lab = await startLab(folder);
+    const lab = await startLab(folder, { rehearse: true });
     try {
       const page = await lab.open(FILE);
       await work(page);
@@ -58,7 +59,9 @@ test('after a new start, one keystroke gives the verdict on 3b.1, and the games 
         // The kernel stores a move in the output before it draws its picture.
         const before = await readPicture();
         await game.locator(`[data-key="${key}"]`).click();
-        await expect.poll(async () => ['', before].includes(await readPicture())).toBe(false);
+        await expect
+          .poll(async () => ['', before].includes(await readPicture()), { interval: POLLING_MS })
+          .toBe(false);
       }
       await game.locator('.won').waitFor();
     }

@@ -71,10 +71,14 @@ beforeAll(async () => {
     writeFileSync(file, JSON.stringify({ nbformat: 4, nbformat_minor: 4, metadata: {}, cells }));
     return file;
   });
+  const chapter = JSON.parse(readFileSync(join(folder, `${NOTEBOOK}.ipynb`), 'utf8'));
+  const games = chapter.cells.filter((cell: object) => JSON.stringify(cell).includes('data-ql-'));
+  const gameFile = join(outputFolder, 'game.ipynb');
+  writeFileSync(gameFile, JSON.stringify({ ...chapter, cells: games }));
   [browser] = await Promise.all([
     openBrowser(),
     nbconvert('slides', [...CHAPTERS.map(({ file }) => join(folder, file)), ...samples]),
-    nbconvert('html', [join(folder, `${NOTEBOOK}.ipynb`)]),
+    nbconvert('html', [gameFile]),
   ]);
 });
 afterAll(async () => {
@@ -236,7 +240,7 @@ test('exported slides have the licence of every package that their template incl
 });
 
 test('the game in an exported HTML page works offline', async () => {
-  expect(await winLoneAttack(await openExport(`${NOTEBOOK}.html`))).toMatch(/^You won in 5 moves/);
+  expect(await winLoneAttack(await openExport('game.html'))).toMatch(/^You won in 5 moves/);
 });
 
 test('the slides of the first notebook keep all its games, also the tables that are drawn late', async () => {
