@@ -1,10 +1,15 @@
 /** A pin without a wheel would make the set-up compile it, which needs tools that a student does not have. */
 // @module-tag install
-import { test } from 'vitest';
+import { beforeAll, test } from 'vitest';
 import { places } from '../../scripts/lib/paths.mjs';
 import { readInstallEnvironment } from '../../scripts/lib/pip-settings.mjs';
 import { capture } from '../../scripts/lib/subprocess.mjs';
 import { addForRelease } from '../support/release-tier.js';
+
+let env: NodeJS.ProcessEnv;
+beforeAll(async () => {
+  env = { ...(await readInstallEnvironment(places.python)), MACOSX_DEPLOYMENT_TARGET: '14.0' };
+});
 
 /** The oldest and the newest Python of each system. CI tries one of the two. */
 test.concurrent.for([
@@ -23,7 +28,6 @@ test.concurrent.for([
 ])(
   'every Python package that npm start installs has a wheel for %s with Python %s',
   async ([platform, python], { expect }) => {
-    const env = { ...(await readInstallEnvironment(places.python)), MACOSX_DEPLOYMENT_TARGET: '14.0' };
     const requirements = ['requirements.txt', 'scripts/python/requirements-node.txt'];
     const args = ['-m', 'uv', 'pip', 'compile', ...requirements, '-c', 'scripts/python/constraints.txt'];
     const target = ['--only-binary=:all:', `--python-platform=${platform}`, `--python-version=${python}`];
