@@ -4,10 +4,21 @@ import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { site as folder, root } from '../../web/build/paths.mjs';
-import { addForRelease } from '../support/release-tier.js';
 import { ready, type Site } from './site-driver.js';
 
 const normalize = (text: string): string => text.replace(/\s+/g, ' ').trim();
+
+/** @param jupyter a page of one of JupyterLite's applications */
+export async function expectLicencesInHelpMenu(site: Site, jupyter: Page): Promise<void> {
+  await jupyter.getByRole('menuitem', { name: 'Help' }).click();
+  const [opened] = await Promise.all([
+    site.context.waitForEvent('page'),
+    jupyter.getByText('Licences of This Site').click(),
+  ]);
+  onTestFinished(() => opened.close());
+  await opened.waitForURL(`${site.url}/licences.html`);
+  expect(await opened.textContent('h1')).toBe('Licences');
+}
 
 export function describeLicencesPage(getSite: () => Site): void {
   describe('the licences page', () => {
@@ -78,22 +89,13 @@ export function describeLicencesPage(getSite: () => Site): void {
       expect([...new Set(targets)]).toEqual([join(folder, 'licences.html')]);
     });
 
-    test.each(['notebooks', ...addForRelease('lab')])(
-      'opens from the Help menu of the application in %s/',
-      async (application) => {
-        const jupyter = await getSite().context.newPage();
-        onTestFinished(() => jupyter.close());
-        await jupyter.goto(`${getSite().url}/${application}/index.html?path=notebooks/00-start-here.ipynb`);
-        await ready(jupyter);
-        await jupyter.getByRole('menuitem', { name: 'Help' }).click();
-        const [opened] = await Promise.all([
-          getSite().context.waitForEvent('page'),
-          jupyter.getByText('Licences of This Site').click(),
-        ]);
-        onTestFinished(() => opened.close());
-        await opened.waitForURL(`${getSite().url}/licences.html`);
-        expect(await opened.textContent('h1')).toBe('Licences');
-      },
-    );
+    // CI tries the menu of the application in notebooks/, on the student's page.
+    test('opens from the Help menu of the application in lab/', { tags: ['release'] }, async () => {
+      const jupyter = await getSite().context.newPage();
+      onTestFinished(() => jupyter.close());
+      await jupyter.goto(`${getSite().url}/lab/index.html?path=notebooks/00-start-here.ipynb`);
+      await ready(jupyter);
+      await expectLicencesInHelpMenu(getSite(), jupyter);
+    });
   });
 }

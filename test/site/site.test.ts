@@ -8,12 +8,13 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
+import { POLLING_MS } from '../browser/launch-browser.js';
 import { choose, downloadSvg, exportAs, recordAnnouncements } from '../browser/notebook-helpers.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
-import { describeLicencesPage } from './licences-page.js';
+import { describeLicencesPage, expectLicencesInHelpMenu } from './licences-page.js';
 import { describeReadingEdition } from './reading-edition.js';
 import { openSite, runAll, runCode, type Site } from './site-driver.js';
 
@@ -41,11 +42,11 @@ describeReadingEdition(() => site, isLong);
 describeLicencesPage(() => site);
 
 /** The student's notebook and its page, reused because loading JupyterLite takes as long as running a notebook. */
-const chapter = notebooks.find(({ file }) => file === '05-paxos-idea.ipynb')!;
+const chapter = notebooks.find(({ file }) => file === '00-start-here.ipynb')!;
 let page: Page;
 
 describe('running a notebook on the site', () => {
-  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(00?|09a)-/.test(one.file)));
+  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(0|05|09a)-/.test(one.file)));
   // CI runs the student's chapter, below.
   test.each(chosen)(
     'reproduces the committed outputs of $file',
@@ -69,15 +70,9 @@ describe('a student', () => {
     });
   });
 
-  const answerCell = chapter.cells.findIndex(({ source }) => source.includes('check.breakTwoReports('));
-  // Two complete rounds, whose majorities share only C.
-  const SCRIPT = `[${['A, C, D', 'B, C, E'].flatMap((quorum, i) => [
-    `'leader ${i + 1} -> ${quorum}: Collect'`,
-    `'${quorum} -> leader ${i + 1}: Last'`,
-    `'leader ${i + 1} -> ${quorum}: Begin'`,
-    `'${quorum} -> leader ${i + 1}: Accept'`,
-  ])}]`;
-  const ANSWER = chapter.cells[answerCell]!.source.replace('todo()', SCRIPT);
+  const answerCell = chapter.cells.findIndex(({ source }) => source.includes('check.countMessages('));
+  const SOLUTION = "count + (count === 1 ? ' message' : ' messages')";
+  const ANSWER = chapter.cells[answerCell]!.source.replace('todo()', SOLUTION);
   const model = 'jupyterapp.shell.currentWidget.content.model';
   const getSources = () =>
     page.evaluate<string[]>(`${model}.sharedModel.cells.map((cell) => cell.getSource())`);
@@ -105,10 +100,11 @@ describe('a student', () => {
     page = await site.context.newPage();
     page.setDefaultTimeout(PATIENCE);
     await page.goto(`${site.url}/`);
-    await page.click('.chapters a[href*="05-paxos-idea"]');
+    await page.click('.chapters a[href*="00-start-here"]');
     await page.getByRole('link', { name: 'Open as a notebook' }).click();
     await site.ready(page);
     // Nothing has run yet.
+    await page.locator('.jp-OutputArea-output').first().scrollIntoViewIfNeeded();
     await page.locator('.js-plotly-plot .main-svg').first().waitFor();
     await page.getByText('Trusted', { exact: true }).waitFor();
 
@@ -124,7 +120,7 @@ describe('a student', () => {
     await cell.getByText('✓ right').waitFor();
     await expect
       .poll(listAnnounced)
-      .toEqual([expect.stringMatching(/^right \(assignment .*, 4 of 4 points\)/)]);
+      .toEqual([expect.stringMatching(/^right \(assignment .*, 1 of 1 point\)/)]);
     expect(await page.getByText(STORAGE_WARNING).count()).toBe(0);
     await page.evaluate("jupyterapp.commands.execute('docmanager:save')");
 
@@ -156,12 +152,12 @@ describe('a student', () => {
     const counted = (await list('notebooks')).filter((path) => path.endsWith('.ipynb'));
     expect(counted.sort()).toEqual(notebooks.map(({ file }) => `notebooks/${file}`).sort());
     const backups = await list('notebooks/backups');
-    expect(backups.filter((path) => /05-paxos-idea|\(mine/.test(path))).toHaveLength(2);
+    expect(backups.filter((path) => /00-start-here|\(mine/.test(path))).toHaveLength(2);
 
     const { name, bytes } = await exportAs(page, 'Notebook (ipynb)');
     const grades = gradeSubmission(name, bytes);
     expect(grades.filter(({ points }) => points > 0)).toMatchObject([
-      { student: 'ada', id: 'breakTwoReports', points: 4, verdict: 'right' },
+      { student: 'ada', id: 'countMessages', points: 1, verdict: 'right' },
     ]);
     expect(grades.length).toBeGreaterThan(1);
   });
@@ -180,8 +176,8 @@ describe('a student', () => {
     await page.click('.jp-Dialog button:has-text("Reset")');
     await expect.poll(getSources).not.toContain(ANSWER);
     expect((await getSources())[0]).toMatch(/ corrected$/);
-    const backups = (await list('notebooks/backups')).filter((path) => path.includes('05-paxos-idea'));
-    expect(await read(backups.sort().at(-1)!)).toContain(SCRIPT);
+    const backups = (await list('notebooks/backups')).filter((path) => path.includes('00-start-here'));
+    expect(await read(backups.sort().at(-1)!)).toContain(SOLUTION);
   });
 });
 
@@ -258,6 +254,8 @@ describe('in a notebook on the site', () => {
     expect(opened.url().split('#')[0]).toBe(`${site.url}/docs/glossary.html`);
     await opened.close();
   });
+
+  test('the Help menu opens the licences page', () => expectLicencesInHelpMenu(site, page));
 
   test('File > Print and the export menu output the whole notebook, with every figure', async () => {
     const notebook = JSON.parse((await exportAs(page, 'Notebook (ipynb)')).bytes.toString());
@@ -475,40 +473,6 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     await page.evaluate(`${notebook}.model.sharedModel.deleteCellRange(0, ${cells.length})`);
   });
 
-  test('a cell that is run while the kernel starts is queued', async () => {
-    // A service worker would answer the requests that are held here.
-    const fresh = await site.context.browser()!.newPage({ serviceWorkers: 'block' });
-    fresh.setDefaultTimeout(PATIENCE);
-    let release = (): void => {};
-    const held = new Promise<void>((resolve) => {
-      release = resolve;
-    });
-    // The compiler stays unavailable, as in a student's first seconds.
-    await fresh.route('**/compiler.js', () => {});
-    await fresh.route('**/worker.js', (route) => held.then(() => route.continue()));
-    // One cell stands in for the chapter, whose text and figures take seconds to render.
-    const path = 'notebooks/03-fault-tolerance.ipynb';
-    const notebook = JSON.parse(readFileSync(join(root, 'site', 'files', path), 'utf8'));
-    const first = notebook.cells.find(({ cell_type }: Cell) => cell_type === 'code');
-    // A collapsed cell would show no prompt.
-    const cells = [{ ...first, metadata: {}, outputs: [] }];
-    await fresh.route(`**/files/${path}*`, (route) => route.fulfill({ json: { ...notebook, cells } }));
-    await fresh.goto(`${site.url}/notebooks/index.html?path=${path}`);
-    await fresh.waitForFunction('globalThis.jupyterapp?.shell.currentWidget?.context?.isReady');
-    const outputs = fresh.evaluate(`(async () => {
-      const { content } = jupyterapp.shell.currentWidget;
-      content.activeCellIndex = content.widgets.findIndex(({ model }) => model.type === 'code');
-      const { model } = content.activeCell;
-      model.sharedModel.setSource('check.isQuorum(answer)');
-      await jupyterapp.commands.execute('notebook:run-cell-and-select-next');
-      return model.outputs.toJSON().map(({ evalue }) => evalue);
-    })()`);
-    await fresh.locator('.jp-InputPrompt', { hasText: '[*]' }).waitFor({ state: 'attached' });
-    release();
-    expect(await outputs).toEqual([expect.stringMatching(/run the cells above this one first/i)]);
-    await fresh.close();
-  });
-
   test('a protocol in rounds is proved against crashes, and told from a lucky one under loss', async () => {
     const printed = await runCode(
       page,
@@ -593,19 +557,52 @@ console.log(search(model({ leaders: 1, acceptors: 3 }), { workers: 2 }).states);
   });
 });
 
-test("a notebook tells Safari's user to download the work, which that browser may delete", async () => {
-  const { userAgent } = devices['Desktop Safari'];
-  const safari = await site.context.browser()!.newPage({ userAgent, serviceWorkers: 'block' });
-  onTestFinished(() => safari.close());
-  safari.setDefaultTimeout(PATIENCE);
-  // The warning needs neither the kernel nor the chapter, which take seconds to load.
-  await safari.route(/\/(compiler|worker)\.js$/, () => {});
-  const path = `notebooks/${chapter.file}`;
-  const notebook = JSON.parse(readFileSync(join(root, 'site', 'files', path), 'utf8'));
-  const json = { ...notebook, cells: notebook.cells.slice(0, 1) };
-  await safari.route(`**/files/${path}*`, (route) => route.fulfill({ json }));
-  await safari.goto(`${site.url}/notebooks/index.html?path=${path}`);
-  await safari.getByRole('alert').getByText(STORAGE_WARNING).click({ trial: true });
+describe('before the kernel has started', () => {
+  let fresh: Page;
+  let releaseKernel = (): void => {};
+
+  beforeAll(async () => {
+    const { userAgent } = devices['Desktop Safari'];
+    // A service worker would answer the requests that are held here.
+    fresh = await site.context.browser()!.newPage({ userAgent, serviceWorkers: 'block' });
+    fresh.setDefaultTimeout(PATIENCE);
+    const held = new Promise<void>((resolve) => {
+      releaseKernel = resolve;
+    });
+    // The compiler stays unavailable, as in a student's first seconds.
+    await fresh.route('**/compiler.js', () => {});
+    await fresh.route('**/worker.js', (route) => held.then(() => route.continue()));
+    // One cell stands in for the chapter, whose text and figures take seconds to render.
+    const path = 'notebooks/03-fault-tolerance.ipynb';
+    const notebook = JSON.parse(readFileSync(join(root, 'site', 'files', path), 'utf8'));
+    const first = notebook.cells.find(({ cell_type }: Cell) => cell_type === 'code');
+    // A collapsed cell would show no prompt.
+    const cells = [{ ...first, metadata: {}, outputs: [] }];
+    await fresh.route(`**/files/${path}*`, (route) => route.fulfill({ json: { ...notebook, cells } }));
+    await fresh.goto(`${site.url}/notebooks/index.html?path=${path}`);
+  });
+  afterAll(() => fresh?.close());
+
+  test("a notebook tells Safari's user to download the work, which that browser may delete", async () => {
+    await fresh.getByRole('alert').getByText(STORAGE_WARNING).click({ trial: true });
+  });
+
+  test('a cell that is run is queued', async () => {
+    await fresh.waitForFunction('globalThis.jupyterapp?.shell.currentWidget?.context?.isReady', undefined, {
+      polling: POLLING_MS,
+    });
+    const outputs = fresh.evaluate(`(async () => {
+      const { content } = jupyterapp.shell.currentWidget;
+      content.activeCellIndex = content.widgets.findIndex(({ model }) => model.type === 'code');
+      const { model } = content.activeCell;
+      model.sharedModel.setSource('check.isQuorum(answer)');
+      await jupyterapp.commands.execute('notebook:run-cell-and-select-next');
+      return model.outputs.toJSON().map(({ evalue }) => evalue);
+    })()`);
+    await fresh.locator('.jp-InputPrompt', { hasText: '[*]' }).waitFor({ state: 'attached' });
+    releaseKernel();
+    expect(await outputs).toEqual([expect.stringMatching(/run the cells above this one first/i)]);
+  });
 });
 
 test("a link to the site's root with a ?path= query redirects to that file in JupyterLab", async () => {
