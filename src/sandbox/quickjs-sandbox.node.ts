@@ -65,8 +65,9 @@ function runAs<Result>(side: 'guest' | 'host', run: () => Result): Result {
   }
 }
 
-/** Reused, because allocating it would take longer than most checks. */
+/** Reused, because allocating them would take longer than most checks. */
 let spareCheckpoint: Uint8Array | undefined;
+let spareUndo: Uint8Array | undefined;
 
 /**
  * A sandbox for untrusted code: QuickJS in WebAssembly, with resource limits and no files, network or clock. The code
@@ -188,13 +189,16 @@ export class Sandbox {
   runAndUndo<Result>(steps: number, work: () => Result): Result {
     const { sample, serializer } = this;
     const { references } = serializer;
-    const saved = this.instance.memory.save();
+    const saved = this.instance.memory.save(spareUndo);
+    // `work` may call this method again.
+    spareUndo = undefined;
     this.sample = new CallSample(0);
     this.refill(steps);
     try {
       return work();
     } finally {
       this.instance.memory.restore(saved);
+      spareUndo = saved;
       serializer.forget();
       serializer.references = references;
       this.sample = sample;
