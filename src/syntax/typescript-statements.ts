@@ -1,3 +1,4 @@
+import { memoize } from '../util/memoize.js';
 import { findDeclaredVariables, findFreeVariables, type SyntaxNode } from './free-variables.js';
 import { findErasedNames, type ParsedSource, splitCell } from './split-cell.js';
 
@@ -13,13 +14,21 @@ export interface TypeScriptStatement {
   readonly importsFrom?: string;
 }
 
-/** Splits TypeScript into statements. It stops at a syntax error, and reports every word after it as used. */
+/**
+ * Splits TypeScript into statements. It stops at a syntax error, and reports every word after it as used.
+ * Each call returns new objects, so that the statements of two equal cells can be told apart.
+ */
 export const splitStatements = (source: string): TypeScriptStatement[] =>
+  analyzeSource(source).map((statement) => ({ ...statement }));
+
+/** Most cells are identical in a release and in all its copies. */
+const analyzeSource = memoize((source: string): readonly TypeScriptStatement[] =>
   Array.from(splitCell(source), ({ start, end, parsed }) => {
     const comment = /^[ \t]*\/\/.*/.exec(source.slice(end))?.[0] ?? '';
     const text = source.slice(start, end) + comment;
     return parsed ? analyzeStatement(text, parsed) : { text, declares: [], uses: findErasedNames(text, '') };
-  });
+  }),
+);
 
 function analyzeStatement(text: string, { body, erased }: ParsedSource): TypeScriptStatement {
   const type = /^(?:export )?(?:type|interface) ([\w$]+)/.exec(text)?.slice(1) ?? [];
