@@ -43,7 +43,7 @@ describe.each(['start', 'whole', 'sheets'] as const)('the copies from "%s"', (or
 
 test.each([
   ['whole', chooseByTier({ ci: ['05-paxos-idea.ipynb'], release: chapters })],
-  ['sheets', chapters.slice(0, chooseByTier({ ci: 2, release: 3 }))],
+  ['sheets', chapters.slice(0, 3)],
 ] as const)(
   'a course grades untouched, wrong and right answers to the chapters of the "%s" release',
   async (origin, files) => {
