@@ -32,11 +32,14 @@ export const countReads = (): number => reads;
  * Searches the handlers, and the functions that they refer to, for an unwatched source of nondeterminism. The sources must be wrapped.
  *
  * @param start the role's own `start`, which leads to what its wrappers add, such as the lies of a traitor
+ * @param captured what the searches of a system's other roles have read. Roles share most of their helpers, and asking V8 is the slowest step.
  */
-export function findGenerator(handlers: readonly object[], start: object): FoundGenerator | undefined {
+export function findGenerator(
+  handlers: readonly object[],
+  start: object,
+  captured: Map<object, CapturedFunctions>,
+): FoundGenerator | undefined {
   return withScopes((getScopes, readHidden) => {
-    // Handlers share most of their helpers, and asking V8 is the slowest step.
-    const captured = new Map<object, CapturedFunctions>();
     const listCaptured = (owner: object): CapturedFunctions => {
       if (!captured.has(owner)) {
         reads++;

@@ -9,6 +9,7 @@ import type { System } from '../../model/system.js';
 import { ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
 import { type NodeModules, tryInNode } from '../try-in-node.js';
+import type { CapturedFunctions } from './captured-functions.node.js';
 
 /**
  * A sweep or a check builds many systems from the same code, and inspecting each would take longer than running it. So the
@@ -30,6 +31,7 @@ export function refuseGenerators({ roles }: System): void {
   const { countAnalyses, countReads, findGenerator } = finder;
 
   let callSite: string | undefined;
+  const captured = new Map<object, CapturedFunctions>();
   for (const [node, role] of roles.entries()) {
     if (inspected.has(role)) continue;
     const handlers = listUserHandlers(role);
@@ -44,7 +46,7 @@ export function refuseGenerators({ roles }: System): void {
     }
     const [analyses, reads] = [countAnalyses(), countReads()];
     // Inside a scope the sources are wrapped, so only true aliases are still the originals.
-    const found = tryInNode(() => runMuted(() => findGenerator(functions, role.start)));
+    const found = tryInNode(() => runMuted(() => findGenerator(functions, role.start, captured)));
     if (found) {
       const { name } = handlers[found.index] as NamedHandler;
       throw new ProtocolError(node, name, describeNondeterminism(`uses ${found.description}`, found.kind));
