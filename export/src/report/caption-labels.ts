@@ -57,7 +57,7 @@ export function splitBetweenCaptions(content: readonly Inline[]): Inline[][] {
     return KINDS.some((kind) => LABELS[kind].test(text) && text.replace(LABELS[kind], '') !== '') ? at : [];
   });
   // In prose, a label at the start of a line is only a reference.
-  const opening = toPlainText(lines.slice(0, starts[0]).flat());
+  const opening = toPlainText(lines.slice(0, starts[0]).flat()).trim();
   if (starts.length < 2 || !(opening === '' || ANSWER_HEADING.test(opening))) return [[...content]];
   return starts.map((start, at) => {
     const part = lines.slice(at === 0 ? 0 : start, starts[at + 1]).flat();

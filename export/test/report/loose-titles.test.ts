@@ -105,6 +105,12 @@ describe.each([
     expect(await open(cells)).toEqual({ captions: [one, two], warnings: [] });
   });
 
+  it('captions on the lines of an HTML element go to a result each', async () => {
+    const shownTwice = { ...shown, outputs: [...shown.outputs, ...shown.outputs] };
+    const cells = [shownTwice, text(`<center>\n${one}\n${two}</center>`)];
+    expect(await open(cells)).toEqual({ captions: [one, two], warnings: [] });
+  });
+
   it('prose whose lines begin with references gives no caption', async () => {
     const prose = `The loss is low in\n${label} 1. It is higher in\n${label} 2. That explains the gap.`;
     expect(await open([text(prose), shown, text(one)])).toEqual({ captions: [one], warnings: [] });
