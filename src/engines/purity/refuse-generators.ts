@@ -53,7 +53,9 @@ export function refuseGenerators({ roles }: System): void {
     }
     if (inspections.size === 0) queueMicrotask(forgetInspections);
     if (countAnalyses() !== analyses) spent.roles = spent.reads = 0;
-    inspections.set(key, { roles: spent.roles + 1, reads: spent.reads + countReads() - reads });
+    // Functions that an earlier role shares cost no reads. Charge at least the handlers, or the budget might never run out.
+    const cost = Math.max(countReads() - reads, functions.length);
+    inspections.set(key, { roles: spent.roles + 1, reads: spent.reads + cost });
     inspected.add(role);
   }
 }
