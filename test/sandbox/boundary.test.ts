@@ -161,3 +161,12 @@ test('a role from the sandbox is not refused for what the grader itself can reac
   await new Response('').text();
   expect(run(system({ nodes: 1, role: values[0] as AnyRole })).finished).toBe(true);
 });
+
+test('runAndUndo restores the state after repeated and nested calls', async () => {
+  const { value: count, sandbox } = await evaluate('((calls) => () => ++calls)(0)');
+  const undo = <Result>(work: () => Result) => sandbox.runAndUndo(1_000, work);
+  for (const before of [0, 1]) {
+    expect(undo(() => [count(), undo(count), count()])).toEqual([before + 1, before + 2, before + 2]);
+    expect(count()).toBe(before + 1);
+  }
+});

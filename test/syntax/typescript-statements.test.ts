@@ -32,3 +32,9 @@ test.each([
 ])('splitStatements finds the declaration after %s', (_, source) => {
   expect(splitStatements(source).at(-1)).toMatchObject({ text: 'const helper = 1;', declares: ['helper'] });
 });
+
+test('the statements of two equal cells are equal, but can be told apart', () => {
+  const [first, second] = ['const size = 3;', 'const size = 3;'].flatMap(splitStatements);
+  expect(second).toEqual(first);
+  expect(second).not.toBe(first);
+});
