@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
 import { waitUntilListening } from '../../scripts/lib/start-jupyterlab.mjs';
 import { PATIENCE } from '../patience.ts';
+import { runsReleaseTier } from '../support/release-tier.ts';
 import { openBrowser, POLLING_MS } from './launch-browser.ts';
 
 /* Runs a real JupyterLab in Chromium, for end-to-end tests of the workbook. */
@@ -26,7 +27,7 @@ export interface Lab {
 }
 
 export interface LabOptions {
-  /** Whether new kernels rehearse, as a user's do. That takes seconds, even in a notebook that is only read. */
+  /** Whether new kernels rehearse, as a user's do. That takes seconds, so it is the default only in the release tier. */
   readonly rehearse?: boolean;
 }
 
@@ -71,7 +72,10 @@ export interface LabServer {
 }
 
 /** Starts JupyterLab on `folder`, bound to loopback with a token. */
-export async function startServer(folder: string, { rehearse = false }: LabOptions = {}): Promise<LabServer> {
+export async function startServer(
+  folder: string,
+  { rehearse = runsReleaseTier }: LabOptions = {},
+): Promise<LabServer> {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
   // An autosave that overlaps a test's own save opens a dialog about a conflict.
   const settings = join(home, 'settings', '@jupyterlab', 'docmanager-extension');

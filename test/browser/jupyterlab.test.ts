@@ -10,7 +10,7 @@ import { paxosRound } from '../../src/experiments/paxos/paxos.js';
 import { type Cell, getSource } from '../../src/jupyter/notebook.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
-import { runsReleaseTier } from '../support/release-tier.js';
+import { chooseByTier } from '../support/release-tier.js';
 import { type Lab, openDocument, runAllCells, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
 import {
   cellAt,
@@ -38,8 +38,7 @@ beforeAll(async () => {
   mkdirSync(artifacts, { recursive: true });
   // Inside the project, where cells find the library.
   folder = mkdtempSync(join(artifacts, 'live-'));
-  // In CI, next-evening.test.ts has the kernels that rehearse.
-  lab = await startLab(folder, { rehearse: runsReleaseTier });
+  lab = await startLab(folder);
 });
 
 afterAll(async () => {
@@ -378,9 +377,10 @@ test('a report exported from the menu shows the name that the student typed into
 test("the export menu offers a PDF of the student's answers, without the chapter's text", async () => {
   const file = '04-two-generals.ipynb';
   const notebook = JSON.parse(readFileSync(join(committed, file), 'utf8'));
-  // The sections before the assignments would take seconds to render.
+  // CI omits the sections before the assignments, which take seconds to render.
   const cells: Cell[] = notebook.cells;
-  notebook.cells = cells.slice(cells.findIndex((cell) => getSource(cell).startsWith('## Assignments')));
+  const assignments = cells.findIndex((cell) => getSource(cell).startsWith('## Assignments'));
+  notebook.cells = cells.slice(chooseByTier({ ci: assignments, release: 0 }));
   notebook.cells.push({ cell_type: 'markdown', id: 'mine', metadata: {}, source: '## My own findings' });
   writeFileSync(join(folder, `my ${file}`), JSON.stringify(notebook));
   const page = await lab.open(`my ${file}`, { kernel: 'shared' });

@@ -35,6 +35,7 @@ test('after a new start, one keystroke gives the verdict on 3b.1, and the games 
     (JSON.parse(readFileSync(path, 'utf8')) as Notebook).cells.find((cell) => cell.id === id)!;
   async function spendEvening(work: (page: Page) => Promise<void>): Promise<void> {
     expect((await called(['update', join(root, 'notebooks', FILE), '--to', path], folder)).code).toBe(0);
+    // In CI, no other test in JupyterLab has kernels that rehearse.
     const lab = await startLab(folder, { rehearse: true });
     try {
       const page = await lab.open(FILE);

@@ -72,9 +72,13 @@ beforeAll(async () => {
     return file;
   });
   const chapter = JSON.parse(readFileSync(join(folder, `${NOTEBOOK}.ipynb`), 'utf8'));
+  // CI converts only the cells with games, because the whole chapter takes longer.
   const games = chapter.cells.filter((cell: object) => JSON.stringify(cell).includes('data-ql-'));
   const gameFile = join(outputFolder, 'game.ipynb');
-  writeFileSync(gameFile, JSON.stringify({ ...chapter, cells: games }));
+  writeFileSync(
+    gameFile,
+    JSON.stringify({ ...chapter, cells: chooseByTier({ ci: games, release: chapter.cells }) }),
+  );
   [browser] = await Promise.all([
     openBrowser(),
     nbconvert('slides', [...CHAPTERS.map(({ file }) => join(folder, file)), ...samples]),

@@ -23,7 +23,8 @@ describe('re-running a notebook', () => {
       'check',
       ...files.map((file) => join(folder, file)),
     ];
-    // On a busy machine, threads only add their start-up, and they never change a result. Notebook 04 has them in CI too.
+    // On a busy machine, threads only add their start-up, and they never change a result.
+    // In CI, browser/jupyterlab.test.ts runs notebook 04 with threads.
     const env = { ...process.env, ...(!runsReleaseTier && { CPU_LIMIT: '1' }) };
     const checked = promisify(execFile)(python, program, { cwd: root, env });
     const { stdout } = await checked.catch((error: { stdout: string }) => error);

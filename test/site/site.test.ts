@@ -12,6 +12,7 @@ import { POLLING_MS } from '../browser/launch-browser.js';
 import { choose, downloadSvg, exportAs, recordAnnouncements } from '../browser/notebook-helpers.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
+import { chooseByTier } from '../support/release-tier.js';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
 import { describeLicencesPage, expectLicencesInHelpMenu } from './licences-page.js';
@@ -41,12 +42,31 @@ afterAll(() => site?.close());
 describeReadingEdition(() => site, isLong);
 describeLicencesPage(() => site);
 
+/** Two complete rounds, whose majorities share only C. */
+const TWO_ROUNDS = `[${['A, C, D', 'B, C, E'].flatMap((quorum, i) => [
+  `'leader ${i + 1} -> ${quorum}: Collect'`,
+  `'${quorum} -> leader ${i + 1}: Last'`,
+  `'leader ${i + 1} -> ${quorum}: Begin'`,
+  `'${quorum} -> leader ${i + 1}: Accept'`,
+])}]`;
+
+/** The assignment that the student answers. CI takes it from a notebook that runs faster. */
+const ASSIGNMENT = chooseByTier({
+  ci: {
+    notebook: '00-start-here',
+    id: 'countMessages',
+    solution: "count + (count === 1 ? ' message' : ' messages')",
+    points: 1,
+  },
+  release: { notebook: '05-paxos-idea', id: 'breakTwoReports', solution: TWO_ROUNDS, points: 4 },
+});
+
 /** The student's notebook and its page, reused because loading JupyterLite takes as long as running a notebook. */
-const chapter = notebooks.find(({ file }) => file === '00-start-here.ipynb')!;
+const chapter = notebooks.find(({ file }) => file === `${ASSIGNMENT.notebook}.ipynb`)!;
 let page: Page;
 
 describe('running a notebook on the site', () => {
-  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(0|05|09a)-/.test(one.file)));
+  const chosen = notebooks.filter((one) => one !== chapter && (isLong || /^(00?|09a)-/.test(one.file)));
   // CI runs the student's chapter, below.
   test.each(chosen)(
     'reproduces the committed outputs of $file',
@@ -70,9 +90,8 @@ describe('a student', () => {
     });
   });
 
-  const answerCell = chapter.cells.findIndex(({ source }) => source.includes('check.countMessages('));
-  const SOLUTION = "count + (count === 1 ? ' message' : ' messages')";
-  const ANSWER = chapter.cells[answerCell]!.source.replace('todo()', SOLUTION);
+  const answerCell = chapter.cells.findIndex(({ source }) => source.includes(`check.${ASSIGNMENT.id}(`));
+  const ANSWER = chapter.cells[answerCell]!.source.replace('todo()', ASSIGNMENT.solution);
   const model = 'jupyterapp.shell.currentWidget.content.model';
   const getSources = () =>
     page.evaluate<string[]>(`${model}.sharedModel.cells.map((cell) => cell.getSource())`);
@@ -100,7 +119,7 @@ describe('a student', () => {
     page = await site.context.newPage();
     page.setDefaultTimeout(PATIENCE);
     await page.goto(`${site.url}/`);
-    await page.click('.chapters a[href*="00-start-here"]');
+    await page.click(`.chapters a[href*="${ASSIGNMENT.notebook}"]`);
     await page.getByRole('link', { name: 'Open as a notebook' }).click();
     await site.ready(page);
     // Nothing has run yet.
@@ -120,7 +139,11 @@ describe('a student', () => {
     await cell.getByText('✓ right').waitFor();
     await expect
       .poll(listAnnounced)
-      .toEqual([expect.stringMatching(/^right \(assignment .*, 1 of 1 point\)/)]);
+      .toEqual([
+        expect.stringMatching(
+          `^right \\(assignment .*, ${ASSIGNMENT.points} of ${ASSIGNMENT.points} points?\\)`,
+        ),
+      ]);
     expect(await page.getByText(STORAGE_WARNING).count()).toBe(0);
     await page.evaluate("jupyterapp.commands.execute('docmanager:save')");
 
@@ -152,12 +175,14 @@ describe('a student', () => {
     const counted = (await list('notebooks')).filter((path) => path.endsWith('.ipynb'));
     expect(counted.sort()).toEqual(notebooks.map(({ file }) => `notebooks/${file}`).sort());
     const backups = await list('notebooks/backups');
-    expect(backups.filter((path) => /00-start-here|\(mine/.test(path))).toHaveLength(2);
+    expect(
+      backups.filter((path) => path.includes(ASSIGNMENT.notebook) || path.includes('(mine')),
+    ).toHaveLength(2);
 
     const { name, bytes } = await exportAs(page, 'Notebook (ipynb)');
     const grades = gradeSubmission(name, bytes);
     expect(grades.filter(({ points }) => points > 0)).toMatchObject([
-      { student: 'ada', id: 'countMessages', points: 1, verdict: 'right' },
+      { student: 'ada', id: ASSIGNMENT.id, points: ASSIGNMENT.points, verdict: 'right' },
     ]);
     expect(grades.length).toBeGreaterThan(1);
   });
@@ -176,8 +201,8 @@ describe('a student', () => {
     await page.click('.jp-Dialog button:has-text("Reset")');
     await expect.poll(getSources).not.toContain(ANSWER);
     expect((await getSources())[0]).toMatch(/ corrected$/);
-    const backups = (await list('notebooks/backups')).filter((path) => path.includes('00-start-here'));
-    expect(await read(backups.sort().at(-1)!)).toContain(SOLUTION);
+    const backups = (await list('notebooks/backups')).filter((path) => path.includes(ASSIGNMENT.notebook));
+    expect(await read(backups.sort().at(-1)!)).toContain(ASSIGNMENT.solution);
   });
 });
 

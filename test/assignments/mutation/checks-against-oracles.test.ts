@@ -33,8 +33,9 @@ describe.each(subjects)('the check $id and its oracle', (subject) => {
     });
 
   test('agree on a sample of mutants, some of which are wrong', () => {
+    const count = sample === undefined ? Infinity : Math.ceil(sample * chooseByTier({ ci: 0.5, release: 1 }));
     const results = shuffleMutants(designs)
-      .slice(0, sample && chooseByTier({ ci: Math.ceil(sample / 2), release: sample }))
+      .slice(0, count)
       .map((mutant) => compareVerdicts(subject, mutant));
     expect(results.filter(({ name, outcome }) => (outcome === 'disagreement') !== name in known)).toEqual([]);
     expect(results.map(({ outcome }) => outcome)).toContain('wrong');

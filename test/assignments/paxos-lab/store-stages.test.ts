@@ -59,8 +59,8 @@ test.each([
   ['the log that notebook 07c prints', connectPrintedLog()],
 ])('%s serves clients while nothing fails, but earns no points', (_, store) => {
   expect(run(storeCluster(store)).outcomes.success).toBe(true);
-  // Every stage starts with the checks that these stores fail.
-  for (const stage of STORE_STAGES.slice(0, chooseByTier({ ci: 1, release: Infinity })))
+  // The stages after the first all start with the same checks, which these stores fail.
+  for (const stage of STORE_STAGES.slice(0, chooseByTier({ ci: 2, release: Infinity })))
     expect(check[stage](store)).toMatchObject({ verdict: 'wrong', points: 0 });
 });
 

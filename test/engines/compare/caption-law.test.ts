@@ -131,7 +131,11 @@ test('every view of a generated protocol defines its column and names its fault'
       const [outcomes, unsafe, undecided] = CRITERIA[criterion];
       const Mine = ({ k, copy }: { k: number; copy: number }) =>
         buildBroadcast({ name: `copy ${copy}`, ...createParts(varies ? k : 1), outcomes });
-      const rows = compare({ Mine }, { k: [1, 2], copy: [1, 2] }, quick);
+      const rows = compare(
+        { Mine },
+        { k: [1, 2], copy: [1, 2] },
+        chooseByTier<object>({ ci: quick, release: {} }),
+      );
       const caption = VIEWS[view]!(rows, y);
       expect(caption).toContain(y === 'unsafe' ? unsafe : undecided);
       expect(caption).toContain(varies ? varied : fixed);

@@ -26,7 +26,7 @@ import {
   tolerance,
   totality,
 } from '../../../src/index.js';
-import { addForRelease, chooseByTier, runsReleaseTier } from '../../support/release-tier.js';
+import { addForRelease, chooseByTier } from '../../support/release-tier.js';
 import pbft from '../models/byzantine/pbft.mjs';
 import { captureWarnings, expectRate } from './protocols.js';
 
@@ -72,7 +72,7 @@ test('a crashed node counts against the threshold like a traitor', () => {
   for (const { traitors, crashed, success } of compare(
     [oralMessages, bracha],
     { nodes: 7, traitors: [...addForRelease(1), 2], crashed: [0, 1] },
-    { limits, ...(!runsReleaseTier && EFFORT) },
+    { limits, ...chooseByTier<object>({ ci: EFFORT, release: {} }) },
   ))
     expect(success.rate).toBe(Number(traitors + crashed <= 2));
   expect(read()).toBe('');

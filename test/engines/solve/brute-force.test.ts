@@ -66,7 +66,7 @@ test('solve matches a brute-force sum over all runs on random protocols with tos
     seen.degrees += Math.max(...degrees) > 3 ? 1 : 0;
   }
   // Guard against trivial cases.
-  expect(seen.runs).toBeGreaterThan(62.5 * SYSTEMS);
+  expect(seen.runs).toBeGreaterThan(chooseByTier({ ci: 1250, release: 2500 }));
   for (const many of [seen.tosses, seen.crashes, seen.partitions, seen.links, seen.degrees]) {
     expect(many).toBeGreaterThan(SYSTEMS / 8);
   }

@@ -28,6 +28,7 @@ import {
   termination,
   tolerance,
 } from '../../../src/index.js';
+import { chooseByTier } from '../../support/release-tier.js';
 import { labelsOf, tracesOf } from '../inspect-figure.js';
 
 /** Lists the labels at the ends of the nodes' lines, each after its node. */
@@ -153,7 +154,10 @@ describe('a default depth that the traitors exceed', () => {
     const figure = spaceTime(source);
     return [labelsOf(figure).join(' ').replaceAll('<br>', ' '), figure.caption, String(explain(source))];
   };
-  const OPTIONS = { trials: 2, plans: 2, limits: { steps: 2_000 } };
+  const OPTIONS = {
+    trials: 2,
+    ...chooseByTier<object>({ ci: { plans: 2, limits: { steps: 2_000 } }, release: {} }),
+  };
 
   test('is named in the picture, the caption and the story', () => {
     const [oral] = compare(oralMessages, { nodes: 3, traitors: 1 }, OPTIONS);
