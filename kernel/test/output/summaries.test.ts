@@ -7,6 +7,7 @@ import { renderExcerpt } from '../../../export/src/report/excerpt.js';
 import { code, markdown, openReport } from '../../../export/test/report/notebooks.js';
 import { renderCells } from '../../../src/grading/gradebook/html-page.js';
 import { listPictures } from '../../../src/grading/marking/student-work.js';
+import { readPackedFile } from '../../../test/support/releases.js';
 import { type Answer, Client } from '../support/kernel-client.js';
 
 const PLOT = 'application/vnd.plotly.v1+json';
@@ -185,4 +186,16 @@ test("the teacher's card has a run's summary and diagram, but not the next call,
   }
   // A mark is tied to these.
   expect(listPictures({ ...shown, printed: '' })).toHaveLength(1);
+});
+
+test('the summary stored by 1.10.0 loses its next call, and its diagram is known to be unasked', async () => {
+  const { cells } = JSON.parse(readPackedFile<string>('3cd7bee9', 'summary-notebook.json.gz')['lab.ipynb']!);
+  expect(JSON.stringify(cells)).toContain('explain(x)');
+
+  const { text, warnings } = await openReport(cells);
+  for (const shown of [text, (await renderExcerpt(cells)).content]) {
+    expect(shown).toContain('A run of two-generals');
+    expect(shown).not.toContain('explain(x)');
+  }
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2: the caption "Figure 1" is given to/)]);
 });
