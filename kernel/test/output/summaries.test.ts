@@ -188,12 +188,13 @@ test("the teacher's card has a run's summary and diagram, but not the next call,
   expect(listPictures({ ...shown, printed: '' })).toHaveLength(1);
 });
 
-test('the summary stored by 1.10.0 loses its next call, and its diagram is known to be unasked', async () => {
+test('a summary stored by 1.10.0 is shown without its next call, and the export warns that its diagram takes the caption', async () => {
   const { cells } = JSON.parse(readPackedFile<string>('3cd7bee9', 'summary-notebook.json.gz')['lab.ipynb']!);
   expect(JSON.stringify(cells)).toContain('explain(x)');
 
   const { text, warnings } = await openReport(cells);
-  for (const shown of [text, (await renderExcerpt(cells)).content]) {
+  const plainCard = renderCells([{ isCode: true, source: '', outputs: cells[1].outputs, attachments: {} }]);
+  for (const shown of [text, (await renderExcerpt(cells)).content, plainCard]) {
     expect(shown).toContain('A run of two-generals');
     expect(shown).not.toContain('explain(x)');
   }
