@@ -1,4 +1,4 @@
-// Calls that compile with 1.9.0, for the declarations that the next release changed.
+// Calls that compile with 1.9.0, for the declarations that 1.10.0 changed.
 import { challenge, compare, consistency, Figure, type FigureParts, type LossCurveOptions, lossCurve, type Sweep, sweep, twoGenerals, twoGeneralsResend } from 'quorumlab';
 import { type Ended, type Game, gameOf, type Stage, stageOf, wayOn } from 'quorumlab/play';
 import { checkLayout, checkPicture, type Drawing, type Output } from 'quorumlab-export';
