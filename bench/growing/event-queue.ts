@@ -3,10 +3,10 @@
  * identical trials.
  */
 import { drawDelay } from '../../dist/engines/simulate/random-delays.js';
-import { drawFrom, trialStreams } from '../../dist/engines/simulate/random-streams.js';
+import { createStream, drawFrom, trialStreams } from '../../dist/engines/simulate/random-streams.js';
 import type { RandomDelay } from '../../dist/model/network.js';
 
-const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
+const stream = createStream();
 const start = trialStreams(7);
 export const startTrial = (trial: number): void => start(trial, stream);
 

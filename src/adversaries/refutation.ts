@@ -1,4 +1,4 @@
-import { type Run, type RunOptions, run } from '../engines/simulate/run.js';
+import { type Run, type RunOptions, recordRun } from '../engines/simulate/run.js';
 import type { ExploreFaults } from '../engines/state-space/fault-rules.js';
 import type { Move } from '../engines/state-space/moves.js';
 import { replay } from '../engines/state-space/replay.js';
@@ -69,7 +69,7 @@ export function rerun(witness: Witness): Run {
       `rerun() needs the witness of a refutation, such as lastMessage(plan).witness, but was given ${formatValue(witness)}.`,
     );
   }
-  if ('options' in witness) return run(witness.system, witness.options);
+  if ('options' in witness) return recordRun(witness.system, witness.options);
   const { system, moves, times, faults = {} } = witness;
   const made = replay(system, moves, { faults });
   if (times === undefined) return made;

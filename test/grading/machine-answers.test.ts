@@ -49,3 +49,13 @@ test.each([
     message: expect.stringMatching(error),
   });
 });
+
+test('an answer earns its points although its cell repeats a random run', async () => {
+  const answer = `
+    import { check, run, twoGenerals } from 'quorumlab';
+    const countSent = () => run(twoGenerals({ messages: 1, loss: 0.5 })).messages.length;
+    let sent = 0;
+    for (let i = 0; i < 12; i++) sent += countSent();
+    check.safeQuorums((lasts, accepts, nodes) => lasts + accepts >= nodes + sent / 12);`;
+  expect(await gradeSources([answer])).toMatchObject([{ verdict: 'right' }]);
+});

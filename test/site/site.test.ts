@@ -258,6 +258,16 @@ describe('in a notebook on the site', () => {
     expect(loop.at(-1)).toContain('only 10 diagrams');
   });
 
+  test('a loop of equal random runs gets one warning, and a loop over trials none', async () => {
+    await runCode(page, "import { paxosRound, run } from 'quorumlab';");
+    const loop = async (options: string) =>
+      (
+        await runCode(page, `for (let i = 0; i < 30; i++) run(paxosRound({ loss: 0.3 }), ${options});`)
+      ).join();
+    expect((await loop('{}')).match(/calls of run had the same seed and trial/g)).toHaveLength(1);
+    expect(await loop('{ trial: i }')).not.toContain('Warning');
+  });
+
   test('an infinite loop can be interrupted, and the variables are kept', async () => {
     await runCode(page, 'let rounds = 0; const kept = 42;');
     const loop = "for (;;) try { for (;;) if (++rounds === 1) console.log('looping'); } catch {}";

@@ -270,3 +270,20 @@ describe('after the first cells', () => {
     expect((await fail(cell)).split('\n')).toHaveLength(1);
   });
 });
+
+describe('a repeated run', () => {
+  const countWarnings = async (code: string) =>
+    (await kernel.run(code)).stderr.split('calls of run had the same seed').length - 1;
+  const loop = (times: number, more = '') =>
+    `for (let i = 0; i < ${times}; i++) { run(paxosRound({ loss: 0.3 })); ${more} }`;
+  beforeAll(() => succeed("import { paxosRound, run } from 'quorumlab';"));
+
+  test('gets one warning in each cell that loops, even if the loop waits', async () => {
+    expect(await countWarnings(loop(30))).toBe(1);
+    expect(await countWarnings(loop(30, 'await new Promise((done) => setTimeout(done, 1));'))).toBe(1);
+  });
+
+  test('is not counted across cells', async () => {
+    expect([await countWarnings(loop(9)), await countWarnings(loop(9))]).toEqual([0, 0]);
+  });
+});

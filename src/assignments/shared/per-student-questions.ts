@@ -1,4 +1,4 @@
-import { drawFrom, trialStreams } from '../../engines/simulate/random-streams.js';
+import { createStream, drawFrom, trialStreams } from '../../engines/simulate/random-streams.js';
 import { invalidArgument } from '../../util/argument-checks.js';
 
 /** The student whose answer the grader is checking. */
@@ -32,7 +32,7 @@ export function getStudentRandom(): (() => number) | null {
 }
 
 export function createRandom(seed: string): () => number {
-  const stream = { s0: 0, s1: 0, s2: 0, c: 1 };
+  const stream = createStream();
   trialStreams(seed)(0, stream);
   return () => drawFrom(stream);
 }

@@ -1,13 +1,19 @@
 import type { Toss } from '../../model/event.js';
 import type { Delay } from '../../model/network.js';
 import { drawDelay } from '../simulate/random-delays.js';
-import { drawFrom, type Seed, type StreamState, trialStreams } from '../simulate/random-streams.js';
+import {
+  createStream,
+  drawFrom,
+  type Seed,
+  type StreamState,
+  trialStreams,
+} from '../simulate/random-streams.js';
 
 const UNIT_EXPONENTIAL = { law: 'exponential', mean: 1 } as const;
 
 /** Random choices from the numbered streams of a seed, which are the same on every platform. */
 export class Random {
-  private readonly state: StreamState = { s0: 0, s1: 0, s2: 0, c: 1 };
+  private readonly state: StreamState = createStream();
   private readonly streams: ReturnType<typeof trialStreams>;
 
   /** @param purpose separates the streams that one seed gives to different users */

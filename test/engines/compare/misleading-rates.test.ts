@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findOuterWrite } from '../../../src/engines/simulate/check-setup.js';
+import { findOuterWrite } from '../../../src/engines/purity/find-outer-write.js';
 import {
   compare,
   decisionsIn,
@@ -8,6 +8,7 @@ import {
   exponential,
   machine,
   majorityVoter,
+  run,
   sample,
   signingWith,
   stopping,
@@ -58,6 +59,17 @@ describe('a function that reads `loss`', () => {
   });
 });
 
+test('an outcome with another name gets the advice to call it `success`, and following that gives its rates', () => {
+  const read = captureWarnings();
+  const { success } = deliver(() => true).outcomes;
+  const rename = (name: string) => system({ ...deliver(() => true), outcomes: { [name]: success! } });
+  expect(compare(rename('acked'), { loss: [0, 1] }, OPTIONS).map((row) => row.success.rate)).toEqual([0, 0]);
+  expect(read()).toContain('outcomes: { success: ');
+  expect(compare(rename('success'), { loss: [0, 1] }, OPTIONS).map((row) => row.success.rate)).toEqual([
+    1, 0,
+  ]);
+});
+
 describe('a handler that changes an outer variable', () => {
   let calls = 0;
   const seen: number[] = [];
@@ -76,6 +88,15 @@ describe('a handler that changes an outer variable', () => {
     expect(sweep(({ loss }) => deliver(accepts, { loss }), { loss: [0, 0.3] }, OPTIONS).warning).toContain(
       warning,
     );
+  });
+
+  test('is named once by a loop of run, also after the same handlers have had a pure helper', () => {
+    const read = captureWarnings();
+    run(deliver(() => true));
+    expect(read()).toBe('');
+    const counting = deliver(() => ++calls < 1e9);
+    for (let trial = 0; trial < 20; trial++) run(counting, { trial });
+    expect(read().match(/changes the outer variable `calls`/g)).toHaveLength(1);
   });
 
   test.each(Object.values(experiments).map((one) => [one.experiment, one] as const))(
