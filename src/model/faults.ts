@@ -7,6 +7,7 @@ import {
   checkRecord,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { checkNamesWithExamples, checkWithExamples } from './fault-examples.js';
 import { type AnyRole, checkRole } from './role.js';
 
 /**
@@ -32,9 +33,11 @@ export type Faults = Required<FaultOptions>;
 
 /** Validates fault options and applies the defaults. */
 export function createFaults(options: FaultOptions, nodes: number): Faults {
-  checkOptionNames('`faults`', options, ['crash', 'byzantine']);
+  checkNamesWithExamples('`faults`', options, ['crash', 'byzantine'], ['crash', 'traitor']);
   const { crash = [], byzantine = {} } = options;
-  const crashes = Array.from(checkArray('crash', crash), (one) => checkCrash(one, nodes));
+  const crashes = checkWithExamples(['crash'], () =>
+    Array.from(checkArray('crash', crash), (one) => checkCrash(one, nodes)),
+  );
   const crashing = new Set<number>();
   for (const { node } of crashes) {
     if (crashing.has(node))
@@ -43,7 +46,12 @@ export function createFaults(options: FaultOptions, nodes: number): Faults {
       );
     crashing.add(node);
   }
-  checkRecord('byzantine', byzantine, 'an object that maps node ids to roles, such as { 2: liar }');
+  checkWithExamples(['traitor'], () => checkTraitors(byzantine, nodes));
+  return Object.freeze({ crash: Object.freeze(crashes), byzantine: Object.freeze({ ...byzantine }) });
+}
+
+function checkTraitors(given: unknown, nodes: number): void {
+  const byzantine = checkRecord('byzantine', given, 'an object that maps node ids to roles');
   for (const [key, strategy] of Object.entries(byzantine)) {
     // A key such as '01' would never match a node id.
     if (String(Number(key)) !== key) {
@@ -52,7 +60,6 @@ export function createFaults(options: FaultOptions, nodes: number): Faults {
     checkInteger('The id of a Byzantine node', Number(key), 0, nodes - 1);
     checkRole(`The strategy of Byzantine node ${key}`, strategy);
   }
-  return Object.freeze({ crash: Object.freeze(crashes), byzantine: Object.freeze({ ...byzantine }) });
 }
 
 /** Validates a crash. The result omits undefined keys, because engines test which keys are present. */

@@ -9,6 +9,7 @@ import {
   invalidArgument,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
+import { checkNamesWithExamples, checkWithExamples } from './fault-examples.js';
 import { roundTime } from './time.js';
 
 /** A distribution of message or timer delays, in ms. */
@@ -137,7 +138,14 @@ export type Network = Required<Omit<NetworkOptions, 'delay'>> & { readonly delay
 
 /** Validates network options and applies the defaults. */
 export function createNetwork(options: NetworkOptions, nodes: number): Network {
-  checkOptionNames('`network`', options, ['loss', 'delay', 'lifetime', 'fifo', 'duplication', 'partitions']);
+  checkNamesWithExamples('`network`', options, [
+    'loss',
+    'delay',
+    'lifetime',
+    'fifo',
+    'duplication',
+    'partitions',
+  ]);
   const { loss = 0, delay = constant(1), fifo = false, duplication = 0, partitions = [] } = options;
   checkBoolean('fifo', fifo);
   return Object.freeze({
@@ -150,7 +158,9 @@ export function createNetwork(options: NetworkOptions, nodes: number): Network {
     fifo,
     duplication: checkProbability('duplication', duplication),
     partitions: Object.freeze(
-      Array.from(checkArray('partitions', partitions), (partition) => checkPartition(partition, nodes)),
+      checkWithExamples(['partition'], () =>
+        Array.from(checkArray('partitions', partitions), (partition) => checkPartition(partition, nodes)),
+      ),
     ),
   });
 }

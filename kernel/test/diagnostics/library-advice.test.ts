@@ -57,6 +57,7 @@ const MAIN_CALLS = 'These are the main calls:';
 test('help lists the main calls before anything is imported, and they run as printed', async () => {
   const calls = readCode(await fail('help'), MAIN_CALLS);
   expect(calls).toContain("table(rows).save('x.csv')");
+  expect(calls).toContain('new Figure({ data, layout })');
   await succeed(calls);
   expect(listFiles().sort()).toEqual(['x.csv', 'x.svg']);
   for (const name of listFiles()) rmSync(join(folder, name));
@@ -125,6 +126,54 @@ describe('after the first cells', () => {
     ['function build(nodes: number) { return paxos({ nodes }); } run(build)', 'pass its result: build(…)'],
   ])('%s is told: %s', async (cell, advice) => {
     expect(await fail(cell)).toMatch(advice);
+  });
+
+  const CRASH = 'faults: { crash: [{ node: 1, at: 0 }]';
+  const PARTITION = 'partitions: [{ from: 0, until: 5, groups: [[0], [1';
+  const TRAITOR = 'byzantine: { ';
+  test.each([
+    ['faults: { crash: [2] }', CRASH],
+    ['faults: { crash: 2 }', CRASH],
+    ['faults: { crash: { 2: 0 } }', CRASH],
+    ['faults: { crash: [{ node: 2 }] }', CRASH],
+    ['faults: { crash: [{ node: 2, time: 0 }] }', CRASH],
+    ['faults: { crash: (id) => id === 2 }', CRASH],
+    ['faults: { crashed: [2] }', CRASH],
+    ['faults: [{ crash: 2 }]', CRASH],
+    ['crash: [2]', CRASH],
+    ['crashed: 1', CRASH],
+    ['network: { crash: [2] }', CRASH],
+    ['faults: { byzantine: [3] }', TRAITOR],
+    ["faults: { byzantine: { 3: 'liar' } }", TRAITOR],
+    ['faults: { byzantine: (id) => id === 3 }', TRAITOR],
+    ['faults: { traitors: 1 }', TRAITOR],
+    ['byzantine: [3]', TRAITOR],
+    ['traitors: [3]', TRAITOR],
+    ['network: { partitions: [[0, 1], [2, 3, 4]] }', PARTITION],
+    ['network: { partitions: [{ groups: [[0, 1]] }] }', PARTITION],
+    ['network: { partition: [[0, 1], [2, 3, 4]] }', PARTITION],
+    ['faults: { partitions: [[0, 1], [2, 3, 4]] }', PARTITION],
+    ['partitions: [[0, 1], [2, 3, 4]]', PARTITION],
+  ])('the error about %s shows the shape of that option', async (guess, shape) => {
+    const options = `{ nodes: 5, role: ownBit, outcomes: { success: () => true }, ${guess} }`;
+    expect(readCode(await fail(`system(${options})`), EXAMPLE)).toContain(shape);
+    const untyped = await fail(`system(${options} as any)`);
+    expect(untyped).toContain('ArgumentError');
+    expect(untyped).toContain(shape);
+  });
+
+  test.each([
+    'compare(({ nodes }) => system({ nodes, role: ownBit, faults: { crash: [2] } }), { nodes: 3 })',
+    'compare(() => system({ nodes: 3, role: ownBit, crashed: 1 }), {})',
+    'system({ ...paxos(), crash: [2] })',
+  ])('a builder or a copy gets that example too: %s', async (cell) => {
+    expect(readCode(await fail(cell), EXAMPLE)).toContain(CRASH);
+  });
+
+  test.each(['crash', 'partitions', 'byzantine'])('the advice on a misplaced `%s` runs', async (name) => {
+    const [option] =
+      /(faults|network): \{.*\}/.exec(await fail(`system({ nodes: 2, ${name}: 1 } as any)`)) ?? [];
+    await succeed(`void run(system({ nodes: 2, role: ownBit, inputs: [0, 1], ${option} }))`);
   });
 
   test('each function of the core API gets an example that is short, runs and writes no file', async () => {

@@ -42,7 +42,10 @@ export function adviseOnArguments(
   // A handler, or its helper, that sends a wrong message needs the compiler's whole message about its own types.
   if (isMethod && value && (isInProtocol || source.isHandlerArgument(call.expression))) return undefined;
 
-  const isOwn = value !== undefined && hasOwnFunction(value, source);
+  const isOption = value !== undefined && value.parent !== call;
+  // A function in place of a list or an object has the wrong shape, whatever its own types are.
+  const isOwn =
+    value !== undefined && hasOwnFunction(value, source) && !(isOption && isUnwantedFunction(value, source));
   const lines = dropOverloadHeadings([message, ...details], value === undefined);
   // The last reason is the mistake itself, and may need all of the user's type.
   const [head = message, ...reasons] = new Set(
@@ -55,8 +58,8 @@ export function adviseOnArguments(
     array: value && source.ts.isArrayLiteralExpression(value.parent) ? value.parent : undefined,
   };
   if (isMethod) return { ...shortened, calls: describeMethod(call, source) };
-  // An example would distract from a mistake in the user's own protocol.
-  const example = isOwn || isInProtocol ? undefined : findExample(called, source);
+  // An example would distract from a mistake in the user's own protocol, but a builder's options are no part of that.
+  const example = isOwn || (isInProtocol && !isOption) ? undefined : findExample(called, source);
   return {
     ...shortened,
     calls: example
@@ -93,8 +96,10 @@ function findMistake(
     const call = ts.findAncestor(isSurplus ? node.parent : node, ts.isCallOrNewExpression);
     return call && (isCountError || node.end <= call.expression.end) ? { call } : undefined;
   }
-  // An option may belong in another argument, unless it is only misspelt.
-  const isMisplaced = message.startsWith(UNKNOWN_FIELD) && !message.includes('Did you mean');
+  // An option may belong in another argument, unless it is only misspelt. Even then, a list or an object may have the wrong shape.
+  const given = ts.isPropertyAssignment(node.parent) ? node.parent.initializer : node;
+  const hasShape = ts.isArrayLiteralExpression(given) || ts.isObjectLiteralExpression(given);
+  const isMisplaced = message.startsWith(UNKNOWN_FIELD) && (hasShape || !message.includes('Did you mean'));
   if (!WRONG_TYPE.includes(code) && !isMisplaced) return undefined;
   // If the overloads fail at different arguments, the error is at the call.
   const whole = source.callOf(node) ?? source.callOf(node.parent) ?? node;
@@ -143,6 +148,13 @@ function hasOwnFunction(value: Ts.Node, source: LibrarySource): boolean {
     ts.isFunctionLike(node) || (ts.forEachChild(node, containsFunction) ?? false);
   if (source.isLibraryType(checker.getTypeAtLocation(value))) return false;
   return source.is(value, 'function') || containsFunction(source.resolve(value));
+}
+
+/** Checks whether `value` is a function in a place that is known to take none. */
+function isUnwantedFunction(value: Ts.Node, source: LibrarySource): boolean {
+  const wanted = source.ts.isExpression(value) ? source.checker.getContextualType(value) : undefined;
+  if (!wanted || !source.is(value, 'function')) return false;
+  return (wanted.isUnion() ? wanted.types : [wanted]).every((one) => one.getCallSignatures().length === 0);
 }
 
 /** Methods have no examples of their own, so this names their parameters. */
