@@ -1,4 +1,5 @@
 /* The text that a cell shows for the result of `explore` or `fuzz`. */
+import { findRecordedChange } from '../engines/changed-copies.js';
 import type { Exploration, ExploreOptions, Verdict } from '../engines/explore/explore.js';
 import type { ReduceOptions } from '../engines/explore/reduction/plan-reductions.js';
 import type { Fuzzing } from '../engines/fuzz/fuzz.js';
@@ -6,6 +7,7 @@ import { listTableNames } from '../figures/diagrams/round-table/round-table.js';
 import { formatExploration } from '../figures/narration/format-exploration.js';
 import { formatFuzzing } from '../figures/narration/format-fuzzing.js';
 import type { System } from '../model/system.js';
+import { formatChange } from './summaries/summary.js';
 
 type ExploreContext = ExploreOptions & { readonly reduce?: ReduceOptions; readonly explored: System };
 
@@ -15,6 +17,18 @@ export const selectDrawn = <One extends Verdict>(verdicts: readonly One[]): One 
 
 /** @param context what the search has passed to `attachDisplay` */
 export function formatSearch(
+  kind: 'explore' | 'fuzz',
+  result: { readonly properties: readonly Verdict[] },
+  context: unknown,
+): string {
+  const [first] = result.properties;
+  const change = formatChange(first && findRecordedChange(first));
+  const text = formatFindings(kind, result, context);
+  // It belongs below the heading, which names the protocol.
+  return change ? text.replace('\n', `\n${change}\n`) : text;
+}
+
+function formatFindings(
   kind: 'explore' | 'fuzz',
   result: { readonly properties: readonly Verdict[] },
   context: unknown,

@@ -68,6 +68,8 @@ test.each([
   ['solve(paxosRound({ nodes: 3 })).outcomes.success', 0],
   ['[short(), short()]', 0],
   ['{ tries: 3, found: short() }', 0],
+  ['[lossCurve(rates), lossCurve(rates)]', 0],
+  ['{ a: rates, b: rates }', 0],
   ['verdicts', 1],
   ['verdicts[1]', 0],
   ['sizes[0]', 0],

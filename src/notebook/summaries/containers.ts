@@ -18,8 +18,13 @@ const MAX_ITEMS = 12;
 const MAX_FIELDS = 30;
 const MAX_DEPTH = 3;
 
+/** An array of the user's own rows gets no summary, because the kernel shows it as a table. */
+export const summarizeArray = (array: readonly unknown[], find: FindSummary): Summary | undefined =>
+  listItems(array, find) ??
+  (array.length > MAX_FIELDS || array.every(isPlainObject) ? undefined : summarizeObject(array, find));
+
 /** Lists the first items, if each has a summary, and the caveats of all. */
-export function summarizeArray(array: readonly unknown[], find: FindSummary): Summary | undefined {
+function listItems(array: readonly unknown[], find: FindSummary): Summary | undefined {
   if (find(array[0]) === undefined || listFields(array).length !== array.length) return undefined;
   const parts: Part[] = [];
   for (const [i, value] of array.entries()) {

@@ -1,5 +1,5 @@
 /* The summaries of an experiment, a system and a role. */
-import { hasTossingRoles, tossesInputs } from '../../engines/changed-copies.js';
+import { findChangedProtocol, hasTossingRoles, tossesInputs } from '../../engines/changed-copies.js';
 import { listHandlerNames } from '../../engines/explore/diagnostics/coverage.js';
 import { getUnprovenPoint } from '../../engines/results/unproven-results.js';
 import { listSettings } from '../../engines/simulate/result-provenance.js';
@@ -11,7 +11,7 @@ import { findRoundProtocol } from '../../model/in-rounds.js';
 import type { AnyRole } from '../../model/role.js';
 import type { Parameters, System } from '../../model/system.js';
 import { formatValue } from '../../util/argument-checks.js';
-import { formatSetting, nameSystem, type Summary } from './summary.js';
+import { formatChange, formatSetting, nameSystem, type Summary } from './summary.js';
 
 export function summarizeExperiment(protocol: Experiment): Summary {
   const { experiment, about, parameters } = protocol;
@@ -61,6 +61,7 @@ export function summarizeSystem(system: System): Summary {
       measures.length > 0 && `Measures: ${measures.join(', ')}`,
     ],
     caveats: [
+      formatChange(findChangedProtocol(system)),
       until !== undefined && `Its runs are stopped at ${until} ms.`,
       unproven !== undefined && `It is outside the protocol's proven range (${unproven.range}).`,
     ],

@@ -1,5 +1,6 @@
 /* The summaries of a search's verdicts, and of the rows of `tolerance`. */
 import type { ToleranceRow } from '../../engines/attacks/tolerance-rows.js';
+import { findRecordedChange } from '../../engines/changed-copies.js';
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
 import { nameProperty } from '../../engines/question/criterion.js';
 import { listTableNames } from '../../figures/diagrams/round-table/round-table.js';
@@ -15,7 +16,7 @@ import { tellAttack } from '../../figures/narration/tell-attack.js';
 import { groupBy } from '../../util/collections.js';
 import { searchesByVerdict } from '../../util/result-display.js';
 import { formatSearch, selectDrawn } from '../format-search.js';
-import { formatWarning, nameSystem, type Summary } from './summary.js';
+import { formatChange, formatWarning, nameSystem, type Summary } from './summary.js';
 
 /** A verdict alone does not say what was searched, so it is told as its search is. Undefined if that is not known. */
 export function summarizeVerdicts(verdicts: readonly FuzzVerdict[], isList: boolean): Summary | undefined {
@@ -42,7 +43,10 @@ export function summarizeVerdicts(verdicts: readonly FuzzVerdict[], isList: bool
 function tellAttacks(verdicts: readonly FuzzVerdict[]): string | undefined {
   if (!verdicts.every(({ run, times }) => run && times)) return undefined;
   return verdicts
-    .map((one) => tellAttack(one, one.run ? listTableNames(one.run) : undefined).join('\n'))
+    .map((one) => {
+      const told = tellAttack(one, one.run ? listTableNames(one.run) : undefined);
+      return [...told, formatChange(findRecordedChange(one))].filter((line) => line !== false).join('\n');
+    })
     .join('\n\n');
 }
 
@@ -57,6 +61,7 @@ export function summarizeToleranceRow(row: ToleranceRow): Summary {
       property !== null && `The attack violates ${nameProperty(property)}.`,
     ],
     caveats: [
+      formatChange(findRecordedChange(row)),
       ...describeSearched(rows),
       ...describeEffort(rows),
       ...describeDoubts(rows),

@@ -45,6 +45,10 @@ export const nameSystem = (name: string, parameters: Parameters): string =>
 export const formatAccess = (field: string): string =>
   /^[A-Za-z_$][\w$]*$/.test(field) ? `.${field}` : `[${quoteString(field)}]`;
 
+/** @param protocol the name of the built-in protocol that was changed, if any */
+export const formatChange = (protocol: string | undefined, subject = 'The system'): string | false =>
+  protocol !== undefined && `${subject} is a changed copy of ${protocol}.`;
+
 export const formatWarning = (warning: string | undefined): string | false =>
   Boolean(warning) && `Warning: ${warning}`;
 
