@@ -55,6 +55,8 @@ export function createResolver(
     const specifier = written.startsWith('file:') ? toPosixPath(fileURLToPath(written)) : written;
     // Built-in modules take precedence, and their types are ambient declarations.
     if (isBuiltin(specifier)) return { resolvedModule: undefined };
+    // So are those of Plotly's stand-in, in `types/cell-plotly`. The package's own would be loaded in vain.
+    if (specifier === 'plotly.js-dist-min') return { resolvedModule: undefined };
     const found = ts.resolveModuleName(specifier, file, options, host, cache);
     if (isRelative(specifier) || isTyped(found)) return found;
     const older = ts.resolveModuleName(specifier, file, classic, host);
