@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../src/engines/simulate/run.js';
 import { type GeneralsTraitor, generals } from '../../../src/experiments/byzantine/oral-messages.js';
+import { LINE_HEIGHT, measureWidest } from '../../../src/figures/core/text-layout.js';
+import { FONT_SIZE, WIDTH } from '../../../src/figures/core/theme.js';
 import { sameView } from '../../../src/figures/diagrams/indistinguishable-runs.js';
 import { orderTree } from '../../../src/figures/diagrams/order-tree.js';
 import type { AnyRole } from '../../../src/model/role.js';
@@ -96,6 +98,52 @@ test('sameView reports whether a node receives the same messages in two runs, an
   expect(other.alt).toContain('node 1 receives different messages in them');
   expect(labelsOf(other).filter((text) => text.endsWith('(differs)'))).toHaveLength(2);
 });
+
+test('sameView labels every arrow of three generals, and only the received ones of four', () => {
+  const listOrders = (nodes: number): string[] => {
+    const lied = run(generals({ nodes, depth: 1, order: 1, traitors: { 2: opposite } }));
+    return labelsOf(sameView([lied, lied], { node: 1 })).filter((text) => /^(attack|retreat)/.test(text));
+  };
+  // In each run, the commander sends two orders, and each lieutenant relays one.
+  expect(listOrders(3)).toHaveLength(8);
+  expect(listOrders(4)).toEqual(['attack', 'retreat', 'attack', 'attack', 'retreat', 'attack']);
+});
+
+test.each([1, 2])(
+  'no text of sameView covers another or leaves the picture, with four generals at depth %i',
+  (depth) => {
+    const names = ['Commander', 'Lieutenant 1', 'Lieutenant 2', 'Lieutenant 3'];
+    const runs = names.map((_, node) =>
+      run(generals({ nodes: 4, depth, order: 1, traitors: { [node]: opposite } })),
+    );
+    const figures = runs.flatMap((left) =>
+      runs.flatMap((right) => names.map((_, node) => sameView([left, right], { node, names }))),
+    );
+    for (const { layout } of figures) {
+      const boxes = (layout.annotations as { text: string; x: number; y: number }[]).map(({ text, x, y }) => {
+        const lines = text.split('<br>');
+        return {
+          text,
+          x,
+          y,
+          width: measureWidest(lines, FONT_SIZE),
+          height: lines.length * FONT_SIZE * LINE_HEIGHT,
+        };
+      });
+      for (const [at, one] of boxes.entries()) {
+        const covered = boxes
+          .slice(at + 1)
+          .filter(
+            ({ x, y, width, height }) =>
+              Math.abs(x - one.x) < (width + one.width) / 2 &&
+              Math.abs(y - one.y) < (height + one.height) / 2,
+          );
+        expect(covered, one.text).toEqual([]);
+        expect(Math.abs(one.x - WIDTH / 2) + one.width / 2, one.text).toBeLessThanOrEqual(WIDTH / 2);
+      }
+    }
+  },
+);
 
 test('the label of the last vote is wrapped if it would pass the right edge', () => {
   const figure = orderTree(run(generals({ nodes: 6, depth: 2 })), { lieutenant: 1 });
