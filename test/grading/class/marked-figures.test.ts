@@ -281,3 +281,12 @@ test('the marks of 1.8.0 keep their chosen version, and hold until a figure from
     write(path, readFileSync(join(folder, path), 'utf8').replaceAll('crimson', 'blue'));
   expect(await listPoints()).toEqual(['open', 'open']);
 });
+
+test("a mark of 1.10.0 for an own plot and a run's automatic diagram holds, until that plot changes", async () => {
+  const stored = readPackedFile<string>('3cd7bee9', 'marked-plots.json.gz');
+  const { write, grade, listPoints } = setUp(stored);
+  expect(await grade()).toMatchObject({ changes: [], warnings: [] });
+  expect(await listPoints()).toEqual([3, 2]);
+  for (const path of [ADA, 'submitted/bob/hw.ipynb']) write(path, stored[path]!.replaceAll('10%', '20%'));
+  expect(await listPoints()).toEqual(['open', 'open']);
+});
