@@ -38,6 +38,10 @@ export const isCaption = (kind: Kind, block: Block | undefined): block is Captio
 export const isAnyCaption = (block: Block | undefined): block is Caption =>
   KINDS.some((kind) => isCaption(kind, block));
 
+/** Whether a caption is only a label, such as "Figure 3." */
+export const isBareLabel = (kind: Kind, content: readonly Inline[]): boolean =>
+  toPlainText(content).replace(LABELS[kind], '').trim() === '' && findNumber(kind, content) !== undefined;
+
 const ANSWER_HEADING = /^Answer \S+\s*$/;
 
 /** Markdown joins captions on consecutive lines into one paragraph. Splits its content before each further caption. */

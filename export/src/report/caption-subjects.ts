@@ -1,6 +1,6 @@
 /** What a caption can describe: a subject, which takes it, or a stand-in, beside which it stays a paragraph. */
 import { findLabel, isCaption, type Kind } from './caption-labels.js';
-import { isPlot } from './convert-outputs.js';
+import { isPlot, isSummary } from './convert-outputs.js';
 import {
   type Block,
   COLORS,
@@ -40,7 +40,8 @@ export function findBuiltInCaption(block: Block): string | undefined {
 export const isEmpty = ({ cell: { type, source, outputs } }: Section): boolean =>
   outputs.length === 0 && (type === 'code' ? source.replace(/^[ \t]*\/\/.*/gm, '') : source).trim() === '';
 
-export const isSource = (block: Block): boolean => 'isSource' in block;
+/** Whether a block is a cell's source or a value's summary, which no caption describes. */
+export const isIgnored = (block: Block): boolean => 'isSource' in block || isSummary(block);
 
 export const hasFailed = ({ type, wasRun, outputs }: Cell): boolean =>
   type === 'code' && (!wasRun || outputs.some(({ output_type }) => output_type === 'error'));
@@ -77,13 +78,13 @@ export function listNested(block: Block): Block[] {
 export function isStandIn(kind: Kind, block: Block, section: Section): boolean {
   // A game keeps its own caption.
   if (isSubject(kind, block)) return block.caption.length > 0 && findLabel(block) === undefined;
-  if (section.cell.type === 'code' && !showedNone(kind, section)) return false;
+  if (isIgnored(block) || (section.cell.type === 'code' && !showedNone(kind, section))) return false;
   switch (block.type) {
     case 'figure':
     case 'table':
       return block.caption.length === 0 && findBuiltInCaption(block) === undefined;
     case 'code':
-      return !isSource(block);
+      return true;
     case 'output':
       return block.lines.length > 1 && block.lines.flat().some(({ color }) => color !== COLORS.error);
     case 'paragraph':
@@ -94,8 +95,8 @@ export function isStandIn(kind: Kind, block: Block, section: Section): boolean {
 }
 
 /**
- * Whether a block may stand between a subject and its caption: prose, code that prints a line, as `save` does, or an
- * output of the other kind.
+ * Whether a block may stand between a subject and its caption: prose, code that prints a line, as `save` does, a
+ * summary, or an output of the other kind.
  */
 export function isInterlude(kind: Kind, block: Block, { cell, blocks }: Section): boolean {
   if (cell.type !== 'code')
@@ -104,5 +105,5 @@ export function isInterlude(kind: Kind, block: Block, { cell, blocks }: Section)
     );
   if (block.type === 'figure' || block.type === 'table')
     return block.type !== kind && blocks.some(({ type }) => type === kind);
-  return block.type === 'code' || (block.type === 'output' && block.lines.length === 1);
+  return block.type === 'code' || isSummary(block) || (block.type === 'output' && block.lines.length === 1);
 }

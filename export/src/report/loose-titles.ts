@@ -13,8 +13,8 @@ import {
   hasFailed,
   hasImages,
   isEmpty,
+  isIgnored,
   isInterlude,
-  isSource,
   isStandIn,
   isSubject,
   isUncaptioned,
@@ -96,7 +96,7 @@ function listBlocks(kind: Kind, sections: readonly Section[]): Placed[] {
     const isMissing = hasFailed(section.cell) && showedNone(kind, section);
     const blocks = isMissing ? [createParagraph(createNote('missing'))] : section.blocks;
     return blocks
-      .filter((block) => !isSource(block) && !isAnswerHeading(block))
+      .filter((block) => !isIgnored(block) && !isAnswerHeading(block))
       .map((block) => ({ block, section }));
   });
 }

@@ -1,10 +1,18 @@
-import { findNumber } from './caption-labels.js';
+import { findLabel, findNumber } from './caption-labels.js';
+import { findBuiltInCaption } from './caption-subjects.js';
 import { isPlot } from './convert-outputs.js';
-import { type Block, createParagraph, createText, type Table, toPlainText } from './document-model.js';
+import {
+  type Block,
+  cleanText,
+  createParagraph,
+  createText,
+  type Table,
+  toPlainText,
+} from './document-model.js';
 import { asArray, asObject, asText, type JsonObject } from './parse-notebook.js';
 import { createTable } from './tables.js';
 
-/** The version, and the parameters, seed and trials behind each plot and each table of simulated results. */
+/** The version, and the parameters, seed and trials behind each plot and each table of simulated results, and their replaced captions. */
 export function createAppendix(blocks: readonly Block[], version: string | undefined): Block[] {
   const rows: string[][] = [];
   const unrecorded: string[] = [];
@@ -13,12 +21,11 @@ export function createAppendix(blocks: readonly Block[], version: string | undef
   for (const { caption, meta } of blocks.filter(isPlot)) {
     const number = findNumber('figure', caption) ?? '';
     const provenance = asObject(meta.provenance);
-    const sources = asArray(provenance.sources).map(asObject);
+    const sources = listSources(meta);
     if (provenance.version) versions.add(asText(provenance.version));
     if (sources.length === 0) {
       unrecorded.push(number);
-      // Earlier versions stored the seed and the trials in the built-in caption only.
-      if (/\b(seed|trials)\b/.test(asText(meta.caption))) descriptions.push([number, asText(meta.caption)]);
+      if (hasOnlyDescription(meta)) descriptions.push([number, asText(meta.caption)]);
     }
     rows.push(...sources.map((source) => formatSource(number, source)));
   }
@@ -32,7 +39,32 @@ export function createAppendix(blocks: readonly Block[], version: string | undef
     ...(unrecorded.length > 0 ? [createParagraph(createText(missing))] : []),
     ...(descriptions.length > 0 ? createTable([['Figure', 'Stored description'], ...descriptions]) : []),
     ...(tables.length > 0 ? createTable([['Table', ...HEADINGS], ...tables]) : []),
+    ...blocks.flatMap(quoteReplacedCaption),
   ];
+}
+
+const listSources = (meta: JsonObject): JsonObject[] =>
+  asArray(asObject(meta.provenance).sources).map(asObject);
+
+/** Earlier versions stored the seed and the trials in the built-in caption only. */
+const hasOnlyDescription = (meta: JsonObject): boolean =>
+  listSources(meta).length === 0 && /\b(seed|trials)\b/.test(asText(meta.caption));
+
+/** How a built-in caption qualifies a chart that has one trial per point, or that plots the user's own samples. */
+const SAMPLING_NOTE = /\b(trials?|runs per|confidence intervals?|log axis omits)\b/;
+
+/** The diagram of a run has a seed too, but only one trial. */
+const isSampled = (meta: JsonObject): boolean =>
+  listSources(meta).some(({ trials }) => [trials].flat().some((count) => Number(count) > 1)) ||
+  SAMPLING_NOTE.test(asText(meta.caption));
+
+/** An author's caption replaces the built-in one, which alone explains the intervals and gives the caveats. */
+function quoteReplacedCaption(block: Block): Block[] {
+  if (isPlot(block) && (!isSampled(block.meta) || hasOnlyDescription(block.meta))) return [];
+  const builtIn = cleanText(findBuiltInCaption(block) ?? '');
+  if (!('caption' in block) || toPlainText(block.caption).includes(builtIn)) return [];
+  const label = createText(`Built-in caption of ${findLabel(block)}:`, { bold: true });
+  return [createParagraph(label, createText(` ${builtIn}`))];
 }
 
 const HEADINGS = ['System', 'Parameters', 'Seed', 'Trials'];

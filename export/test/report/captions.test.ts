@@ -90,3 +90,22 @@ it.each(['Figure 7.', 'Fig. 7:', 'Figure 7'])(
     expect(source).toContain(`<figcaption><strong>${label}</strong> Rates</figcaption>`);
   },
 );
+
+const own = code('draw()', plot({ caption: '' }));
+
+it.each([
+  ['has no built-in caption', [own]],
+  ['has a number from its heading', [own, markdown('### Figure 1')]],
+  ['is given only a label', [drawn, markdown('**Figure 1.**')]],
+])('warns of a bare number if a plot %s', async (_, cells) => {
+  expect((await openReport(cells)).warnings).toEqual([
+    expect.stringMatching(/^cell 1: its plot is numbered "Figure 1", but has no caption/),
+  ]);
+});
+
+it.each([
+  ['has a caption', [own, markdown(one)]],
+  ['is hidden', [{ ...own, metadata: { tags: ['remove-cell'] } }]],
+])('does not warn of a plot without a built-in caption that %s', async (_, cells) => {
+  expect((await openReport(cells)).warnings).toEqual([]);
+});

@@ -81,6 +81,16 @@ describe.each([
     expect(await open(cells)).toEqual({ captions: [one, builtIn(2)], warnings: [] });
   });
 
+  it('a heading that repeats a number is announced if it is the only title of what is directly below it', async () => {
+    const listWarnings = async (...below: object[]) => (await open([shown, text(one), ...below])).warnings;
+    const heading = `### ${label} 1: Another`;
+    expect(await listWarnings(text(heading, written))).toEqual([
+      expect.stringMatching(`^cell 3: .* second one with the caption "${label} 1"`),
+    ]);
+    expect(await listWarnings(text(heading, 'Prose.', written))).toEqual([]);
+    expect(await listWarnings(text(heading), shown)).toEqual([]);
+  });
+
   it('a caption directly above what is written in its cell belongs to that', async () => {
     const cells = [text('Prose.', `${one}\n${written}`, 'Prose.', two, written), shown];
     const { captions, warnings } = await open(cells);
@@ -139,7 +149,7 @@ describe.each([
 });
 
 it('a heading between two plots is announced if it has the number of the upper one', async () => {
-  const drawn = code('draw()', plot({}));
+  const drawn = code('draw()', plot({ caption: 'Built in.' }));
   expect((await openReport([drawn, text('### Figure 1: Rates'), drawn])).warnings).toEqual([
     expect.stringMatching(/^cell 1: the caption "Figure 1" below it is given to the next figure/),
   ]);

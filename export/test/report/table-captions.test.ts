@@ -77,7 +77,7 @@ describe('the caption of a table', () => {
     for (const showsCode of [true, false]) {
       const { tables, text, warnings } = await openTables(cells, { code: showsCode });
       expect([tables, warnings]).toEqual([[`a: ${one}`, `b: ${two}`], []]);
-      expect(text.match(/Table \d|Simulated results/g)).toEqual(['Table 1', 'Table 2']);
+      expect(text.split('Appendix')[0]?.match(/Table \d|Simulated results/g)).toEqual(['Table 1', 'Table 2']);
     }
   });
 
@@ -205,7 +205,7 @@ describe('the caption of a table', () => {
     const report = await openReport([cell, text('Prose.', one)]);
     expect(report.texts('figcaption')).toEqual([one]);
     expect(report.text).toMatch(/2 more rows\. save\(\) writes them all\.\s*† Not proved\./);
-    expect(report.text).not.toContain('per row');
+    expect(report.text.split('Appendix')[0]).not.toContain('per row');
   });
 });
 
