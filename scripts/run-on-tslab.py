@@ -10,6 +10,7 @@ import io
 import json
 import os
 import shutil
+import subprocess
 import sys
 import tempfile
 from pathlib import Path
@@ -30,23 +31,28 @@ def list_hoisted_dependencies(package: Path) -> set[str]:
     return {name for name in dependencies if not (package / "node_modules" / name).exists()}
 
 
-def install(folder: Path, with_export: bool) -> None:
-    """Lays out `folder` as npm would, and registers tslab as a kernel."""
+def install(folder: Path, with_export: bool, as_clone: bool = False) -> None:
+    """Lays out `folder` as npm would a user's project or a clone, and registers tslab as a kernel."""
     modules = folder / "node_modules"
+    library = folder if as_clone else modules / "quorumlab"
     # A copy, because TypeScript names the types of a linked package differently.
     for part in ("dist", "data"):
-        shutil.copytree(ROOT / part, modules / "quorumlab" / part)
-    shutil.copy(ROOT / "package.json", modules / "quorumlab")
+        shutil.copytree(ROOT / part, library / part)
+    shutil.copy(ROOT / "package.json", library)
     # Also a copy. tslab watches the node_modules that it is in, and fails with "Unexpected pending
     # rebuildTimer" if another program adds or removes something there.
     shutil.copytree(ROOT / "node_modules" / "tslab", modules / "tslab")
-    linked = list_hoisted_dependencies(modules / "quorumlab") | list_hoisted_dependencies(modules / "tslab")
+    linked = list_hoisted_dependencies(library) | list_hoisted_dependencies(modules / "tslab")
     for name in [*linked, *(["quorumlab-export"] if with_export else [])]:
         (modules / name).parent.mkdir(exist_ok=True)
         (modules / name).symlink_to(ROOT / "node_modules" / name, target_is_directory=True)
     tslab = str(modules / "tslab" / "bin" / "tslab")
     # The set-up's own Node, if it has one, because the system's may be too old.
     node = shutil.which("node", path=Path(sys.executable).parent) or "node"
+    if as_clone:
+        writer = (ROOT / "scripts" / "lib" / "library-package.mjs").as_uri()
+        script = f"import({json.dumps(writer)}).then((module) => module.writeLibraryPackage(process.cwd()))"
+        subprocess.run([node, "--eval", script], cwd=folder, check=True)
     argv = [node, tslab, "kernel", "--config-path", "{connection_file}"]
     spec = folder / "kernels" / "tslab" / "kernel.json"
     spec.parent.mkdir(parents=True)
@@ -103,14 +109,17 @@ def main() -> int:
     parser.add_argument("notebooks", nargs="*", type=Path, help="default: the workbook's notebooks")
     parser.add_argument("--out", type=Path, help="a folder for the executed notebooks")
     parser.add_argument("--without-export", action="store_true", help="do not install quorumlab-export")
+    parser.add_argument("--as-clone", action="store_true", help="find the library as in a clone's notebooks/")
     arguments = parser.parse_args()
     with_export = not arguments.without_export
     failed = False
     with tempfile.TemporaryDirectory() as folder:
-        install(Path(folder), with_export)
+        install(Path(folder), with_export, arguments.as_clone)
+        place = Path(folder, "notebooks") if arguments.as_clone else Path(folder)
+        place.mkdir(exist_ok=True)
         for path in arguments.notebooks or sorted((ROOT / "notebooks").glob("[0-9l]*-*.ipynb")):
             notebook = nbformat.read(path, as_version=4)
-            problems = run(notebook, Path(folder), with_export)
+            problems = run(notebook, place, with_export)
             figures = sum(PLOT in o.get("data", {}) for c in notebook.cells for o in c.get("outputs", []))
             summary = "fails on tslab" if problems else f"runs on tslab, with {figures} figures"
             print(f"{path.name}: {summary}", *problems, sep="\n  ", flush=True)

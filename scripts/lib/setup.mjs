@@ -6,6 +6,7 @@ import { environment } from './child-environment.mjs';
 import { diagnose } from './diagnose-failure.mjs';
 import { CommandError, UserError } from './errors.mjs';
 import { remove } from './file-operations.mjs';
+import { writeLibraryPackage } from './library-package.mjs';
 import { linkCompiler } from './link-compiler.mjs';
 import { listWorkbookDependencies, TOOLS } from './lockfile.mjs';
 import { findSystemNpm, isSystemNodeSupported, wheelNode } from './node-runtime.mjs';
@@ -85,6 +86,7 @@ export async function setUp(parts = WORKBOOK, { places = here, execute = capture
   ];
   await runPendingSteps(stages, places, execute);
   await linkCompiler(places.nodeModules);
+  await writeLibraryPackage(places.root);
   if (needs('jupyter')) await writeJupyterFiles(places, node());
   // Make `node` on the PATH resolve to the chosen one. For the wheel, use the wrappers in .venv: the `npm` next to its
   // binary is a copy of what should be a symlink, and does not run.

@@ -29,6 +29,18 @@ test('notebooks run on unmodified tslab, with all their figures', async () => {
   expect(report.trim().split(/\r?\n/)).toEqual(expected);
 });
 
+test('in a clone, unmodified tslab finds the library and its entry points, and loads it once', async () => {
+  const source = `import { Figure, paxos, run } from 'quorumlab';
+    import { spaceTime } from 'quorumlab/figures';
+    const figure = spaceTime(run(paxos({ nodes: 3 })));
+    if (!(figure instanceof Figure)) throw new Error('The library was loaded twice.');
+    figure`;
+  const cell = { cell_type: 'code', id: 'only', source, metadata: {}, outputs: [], execution_count: null };
+  const path = join(scratch, 'clone.ipynb');
+  writeFileSync(path, JSON.stringify({ cells: [cell], metadata: {}, nbformat: 4, nbformat_minor: 5 }));
+  expect((await runOnTslab(path, '--as-clone')).trim()).toBe('clone.ipynb: runs on tslab, with 1 figures');
+});
+
 test('on unmodified tslab, outputs appear in order in their own cells, and an output that fails is reported', async () => {
   const sources = [
     `import { challenge, check, clearOutput, paxos, run, show, spaceTime, table } from 'quorumlab';

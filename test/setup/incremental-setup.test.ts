@@ -134,6 +134,14 @@ test('the build step names the packages that are out of date', async () => {
   expect(step.name).toBe('Build: quorumlab-export, quorumlab-kernel');
 });
 
+test("the library's package, which npm prunes, is restored although no step has to run", async () => {
+  await run(['quorumlab']);
+  const folder = join(places.nodeModules, 'quorumlab');
+  rmSync(folder, { recursive: true });
+  expect(await run(['quorumlab'])).toEqual([]);
+  expect(realpathSync(join(folder, 'dist'))).toBe(join(places.root, 'dist'));
+});
+
 test('a failed build of a ZIP download says how to start afresh and keep the answers', async () => {
   put('work/04.ipynb', 'my answers');
   failing = ['build'];
@@ -410,9 +418,9 @@ test('recreates a .venv-test that has its own copy of the packages, as earlier r
 test('a development tool such as vitest is installed on first use, without triggering a rebuild', async () => {
   lockfile({ typescript: '1.0.0', vitest: '4.0.0', '@biomejs/biome': '2.0.0' });
   await run();
-  expect(readdirSync(places.nodeModules)).toEqual(['typescript']);
+  expect(readdirSync(places.nodeModules).sort()).toEqual(['quorumlab', 'typescript']);
   expect(await run([...WORKBOOK, 'testRunner'])).toEqual(packages);
-  expect(readdirSync(places.nodeModules).sort()).toEqual(['typescript', 'vitest']);
+  expect(readdirSync(places.nodeModules).sort()).toEqual(['quorumlab', 'typescript', 'vitest']);
   expect(await run([...WORKBOOK, 'testRunner'])).toEqual([]);
   expect(await run()).toEqual([]);
 });

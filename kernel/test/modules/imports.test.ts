@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Client } from '../support/kernel-client.js';
+import { Client, repo } from '../support/kernel-client.js';
 
 /** A folder outside any project, which contains the notebook's folder. */
 let root: string;
@@ -535,6 +535,28 @@ test('prefers a copy of the library that is installed next to the notebook', asy
   try {
     const { outputs } = await other.run("import { mine } from 'quorumlab';\nmine");
     expect(outputs[0]?.content.data['text/plain']).toBe('true');
+  } finally {
+    await other.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+});
+
+test('in a folder of the clone that has its own package.json, every entry point has its types, and loads once', async () => {
+  mkdirSync(join(repo, 'artifacts'), { recursive: true });
+  const folder = mkdtempSync(join(repo, 'artifacts', 'own-project-'));
+  writeFileSync(join(folder, 'package.json'), '{}');
+  const other = await Client.start(folder);
+  try {
+    const { outputs } = await other.run(`
+      import { Figure, paxos, run } from 'quorumlab';
+      import { spaceTime } from 'quorumlab/figures';
+      import { show } from 'quorumlab/dist/jupyter/display';
+      const figure = spaceTime(run(paxos()));
+      [figure instanceof Figure, typeof show]`);
+    expect(outputs[0]?.content.data['text/plain']).toBe("[ true, 'function' ]");
+    expect((await other.run('figure.wrong')).reply.evalue).toContain(
+      "'wrong' does not exist on type 'Figure",
+    );
   } finally {
     await other.close();
     rmSync(folder, { recursive: true, force: true });
