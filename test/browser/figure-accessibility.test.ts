@@ -11,9 +11,11 @@ import { livePlot } from '../../src/figures/core/to-plotly.js';
 import {
   challenge,
   curve,
+  distribution,
   generals,
   markdown,
   orderTree,
+  panels,
   paxosRound,
   playGenerals,
   run,
@@ -52,6 +54,15 @@ const chart = curve(
   ],
   { x: 'nodes', y: 'quorum' },
 );
+
+/** Three equal lines with markers, and three without markers of their own. */
+const coinciding = panels([
+  curve(
+    [...'ABC'].flatMap((protocol) => [1, 2, 3].map((nodes) => ({ protocol, nodes, cost: nodes }))),
+    { x: 'nodes', y: 'cost' },
+  ),
+  distribution({ A: [1, 2], B: [1, 2], C: [1, 2] }, 'latency'),
+]);
 
 /** Dollar signs in a line's label, a column's name, a title and a layout's own text, and quotation marks. */
 const dollars = curve(
@@ -191,6 +202,7 @@ describe('in JupyterLab', () => {
     { [PLOT]: livePlot(tree), 'text/plain': tree.alt },
     { [PLOT]: { data: [{ y: [1, 2] }], layout: {} }, 'text/plain': 'Only in the plain text.' },
     { [PLOT]: { data: [{ y: [1, 2] }], layout: { title: { text: 'Another library' } } } },
+    { [PLOT]: livePlot(coinciding), 'text/plain': coinciding.alt },
   ];
   let lab: Lab;
   let page: Page;
@@ -222,6 +234,19 @@ describe('in JupyterLab', () => {
   test('a plot without any description keeps its text', async () => {
     await (await scrollTo(4)).getByText('Another library').waitFor();
     expect(await treeOf(4)).toContain('StaticText: Another library');
+  });
+
+  test('hovering over a marker of coinciding lines names its own line', async () => {
+    const cell = await scrollTo(5);
+    for (const panel of ['xy', 'x2y2']) {
+      const markers = cell.locator(`.subplot.${panel} .point[style*="opacity: 1; stroke"]`);
+      await expect.poll(() => markers.count()).toBe(3);
+      for (const [i, line] of [...'ABC'].entries()) {
+        // Plotly's own layer lies above the markers, and receives the pointer.
+        await markers.nth(i).hover({ force: true });
+        await expect.poll(() => cell.locator('.hoverlayer').textContent()).toMatch(new RegExp(`^${line}, `));
+      }
+    }
   });
 
   test('the toolbar is one tab stop, in which the arrow keys reach every button and Enter presses it', async () => {

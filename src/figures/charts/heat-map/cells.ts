@@ -177,8 +177,12 @@ export function chooseScale(
 export const isFullScale = ({ low, high, isPercent }: ColourScale): boolean =>
   isPercent && low === 0 && high === 100;
 
-export function computeLightness({ low, high, isPercent }: ColourScale, value: number): number {
-  return Math.min(1, Math.max(0, ((isPercent ? toPercent(value) : value) - low) / (high - low)));
+/** The place of a value on the scale: from 0 at its dark end to 1 at its light end, or beyond them. */
+export const placeOnScale = ({ low, high, isPercent }: ColourScale, value: number): number =>
+  ((isPercent ? toPercent(value) : value) - low) / (high - low);
+
+export function computeLightness(scale: ColourScale, value: number): number {
+  return Math.min(1, Math.max(0, placeOnScale(scale, value)));
 }
 
 /** The number in a cell, without its unit. */

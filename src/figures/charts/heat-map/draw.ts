@@ -19,12 +19,12 @@ import { describeColumn, formatTitle } from '../axis-titles.js';
 import { formatCategory, formatHover, formatKey } from './captions.js';
 import {
   type Cell,
-  type ColourScale,
   computeLightness,
   formatCell,
   type HeatMap,
   isFullScale,
   mixColour,
+  placeOnScale,
 } from './cells.js';
 
 /** In pixels at the default font size. */
@@ -35,6 +35,8 @@ const MAX_PLOT_HEIGHT = 560;
 /** Numbers that would be smaller than this share of the font size give way to a colour bar. */
 const MIN_NUMBER_SCALE = 0.7;
 const BAR_STEPS = 32;
+/** As a share of the colour scale. */
+const ROUNDING_ERROR = 1e-9;
 
 type Plan = ReturnType<typeof planFrame>;
 
@@ -108,7 +110,7 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
     xanchor: 'center',
     align: 'center',
   }));
-  const bar = hasBar ? drawColourBar(scale, fontSize) : { shapes: [], annotations: [] };
+  const bar = hasBar ? drawColourBar(map, fontSize) : { shapes: [], annotations: [] };
   return {
     data: cells.map((group, i) =>
       createTrace(
@@ -173,7 +175,7 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
   const yTitle = wrapText(style.yTitle ?? escapeMarkup(titleAxis(y)), sizeOf('yaxis.title.font'), yRoom);
   const { l, r } = {
     l: scale(22) + yTitle.height + measureWidest(yLabels, yFont),
-    r: hasBar ? scale(44) + measureWidest(listBarLabels(map.scale), fontSize) : scale(16),
+    r: hasBar ? scale(44) + measureWidest(listBarLabels(map), fontSize) : scale(16),
     ...overrides,
   };
   const [columns, gap] = [cells.length * xs.length, scale(MAP_GAP)];
@@ -250,13 +252,24 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
 
 const formatFlag = <R>({ flag }: HeatMap<R>, row: R): string => (flag?.(row) ? '*' : '');
 
-const listBarLabels = ({ low, high, isBoolean }: ColourScale): string[] =>
-  isBoolean ? ['no', '', 'yes'] : [low, roundValue((low + high) / 2), high].map(String);
+/** Labels the dark end, the middle and the light end. An end whose colour also stands for values beyond it says so: '≤ 90'. */
+function listBarLabels<R>({ scale, cells }: HeatMap<R>): string[] {
+  const { low, high, isBoolean } = scale;
+  if (isBoolean) return ['no', '', 'yes'];
+  const places = cells.flat().map(({ value }) => placeOnScale(scale, value));
+  const [darker, lighter] = low < high ? ['≤ ', '≥ '] : ['≥ ', '≤ '];
+  return [
+    `${places.some((place) => place < -ROUNDING_ERROR) ? darker : ''}${low}`,
+    String(roundValue((low + high) / 2)),
+    `${places.some((place) => place > 1 + ROUNDING_ERROR) ? lighter : ''}${high}`,
+  ];
+}
 
-function drawColourBar(
-  scale: ColourScale,
+function drawColourBar<R>(
+  map: HeatMap<R>,
   size: number,
 ): { shapes: PlotlyPart[]; annotations: PlotlyPart[] } {
+  const { scale } = map;
   const paper = { xref: 'paper', yref: 'paper' };
   const bar = {
     ...paper,
@@ -277,7 +290,7 @@ function drawColourBar(
   }));
   return {
     shapes: [...steps, { ...bar, y0: 0, line: { color: FAINT, width: 1 } }],
-    annotations: listBarLabels(scale).map((text, i) => ({
+    annotations: listBarLabels(map).map((text, i) => ({
       ...annotateAbove({ text, size }, 0),
       x: 1,
       y: i / 2,
