@@ -31,6 +31,8 @@ lossCurve(rows, { exact: () => rates });
 lossCurve(rows, { exact: (row): Rates => ({ success: 1 - row.loss, unsafe: 0 }) });
 lossCurve(rows, { exact: (): Partial<Rates> => ({}) });
 export const draw = <Outcome extends string>(own: Sweep<Outcome>, options: LossCurveOptions<Outcome>) => lossCurve(own, { ...options, level: 0.9 });
+export const plotTyped = (exact: LossCurveOptions['exact']) => lossCurve(swept, { exact });
+export const plotFormula = (exact: Formula) => lossCurve(sweep(twoGenerals, { loss: [0, 0.5] }), { exact, outcomes: 'both' });
 export const drawExact = <Outcome extends string>(exact: Formula<Outcome>) => lossCurve(rows, { exact });
 export const drawRates = <Outcome extends string>(own: Sweep<Outcome>, given: Record<Outcome, number>) => lossCurve(own, { exact: () => given });
 export const wrap = <Outcome extends string>(exact: Formula<Outcome>): LossCurveOptions<Outcome> => ({ exact });
