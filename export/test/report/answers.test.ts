@@ -1,6 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { hideGuessResults } from '../../../src/grading/hide-guess-results.js';
 import { createStudentCopy, type Notebook } from '../../../src/grading/student-copy.js';
 import { asText } from '../../src/report/parse-notebook.js';
@@ -9,6 +11,22 @@ import { code, display, markdown, openReport, plot } from './notebooks.js';
 
 const folder = join(import.meta.dirname, '../../../notebooks');
 const read = (name: string): Notebook => JSON.parse(readFileSync(join(folder, name), 'utf8'));
+
+it('npm run handouts resolves a merge conflict, and keeps the entries of both sides', () => {
+  const scratch = mkdtempSync(join(tmpdir(), 'quorumlab-handouts-'));
+  onTestFinished(() => rmSync(scratch, { recursive: true, force: true }));
+  const file = join(scratch, 'handouts.txt');
+  const conflict = [
+    '<'.repeat(7),
+    '06-a.ipynb old ours',
+    '='.repeat(7),
+    '06-a.ipynb old theirs',
+    '>'.repeat(7),
+  ];
+  writeFileSync(file, ['05-gone.ipynb kept', ...conflict, ''].join('\r\n'));
+  execFileSync(process.execPath, [join(folder, '../scripts/handouts.mjs'), scratch, file]);
+  expect(readFileSync(file, 'utf8')).toBe('05-gone.ipynb kept\n06-a.ipynb old ours theirs\n');
+});
 
 it.each(readdirSync(folder).filter((name) => name.endsWith('.ipynb')))(
   'handouts.txt has a fingerprint for every cell of %s',
