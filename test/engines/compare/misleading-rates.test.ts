@@ -79,7 +79,7 @@ describe('a handler that changes an outer variable', () => {
     ['calls', () => ++calls < 1e9],
     ['seen', () => seen.push(1) < 1e9],
     ['totals.received', () => ++totals.received < 1e9],
-  ])('is named: %s', (name, accepts) => {
+  ])('is named: %s', { tags: ['build'] }, (name, accepts) => {
     const read = captureWarnings();
     const warning = `changes the outer variable \`${name}\``;
     compare(deliver(accepts), { loss: [0, 0.3] }, OPTIONS);
@@ -90,7 +90,9 @@ describe('a handler that changes an outer variable', () => {
     );
   });
 
-  test('is named once by a loop of run, also after the same handlers have had a pure helper', () => {
+  test('is named once by a loop of run, also after the same handlers have had a pure helper', {
+    tags: ['build'],
+  }, () => {
     const read = captureWarnings();
     run(deliver(() => true));
     expect(read()).toBe('');

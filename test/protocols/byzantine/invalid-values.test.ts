@@ -118,6 +118,7 @@ describe('signed orders other than bits', () => {
 
   test.each([1, 2])(
     'are obeyed in signedMessages if they are the values of a search with %i workers',
+    { tags: ['build'] },
     (workers) => {
       const { properties } = fuzz(signed, {
         properties: [consistency, obedience, termination],
