@@ -239,7 +239,7 @@ describe('in JupyterLab', () => {
   test('hovering over a marker of coinciding lines names its own line', async () => {
     const cell = await scrollTo(5);
     for (const panel of ['xy', 'x2y2']) {
-      const markers = cell.locator(`.subplot.${panel} .point[style*="opacity: 1; stroke"]`);
+      const markers = cell.locator(`.subplot.${panel} .point[style^="opacity: 1"]`);
       await expect.poll(() => markers.count()).toBe(3);
       for (const [i, line] of [...'ABC'].entries()) {
         // Plotly's own layer lies above the markers, and receives the pointer.
