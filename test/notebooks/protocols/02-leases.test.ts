@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type End, explore, run, sometimes, system } from '../../../dist/index.js';
+import { type End, explore, machine, run, sometimes, system } from '../../../dist/index.js';
 import { evaluateCells } from '../evaluate-cells.js';
 
 const { lockServer, client, plainStore, fencedStore, lockProperties, counterSystem, storeAt } =
@@ -46,3 +46,33 @@ test.each([
     expect(results).toEqual([plain, fenced]);
   },
 );
+
+test('a store without tokens that refuses a write after the counter has changed is as safe as fencing', () => {
+  type Message =
+    | { type: 'Read' }
+    | { type: 'Refused' }
+    | { type: 'Value'; value: number }
+    | { type: 'Write'; value: number };
+  const conditionalStore = machine<{ counter: number; writes: number }, Message>({
+    state: () => ({ counter: 0, writes: 0 }),
+    on: {
+      Read(me, _, from, node) {
+        node.send(from, { type: 'Value', value: me.counter });
+      },
+      Write(me, { value }, from, node) {
+        const valueRead = value - 1;
+        if (valueRead !== me.counter) {
+          node.send(from, { type: 'Refused' });
+          return;
+        }
+        me.counter = value;
+        me.writes += 1;
+      },
+    },
+  });
+  const listVerdicts = (store: unknown) =>
+    explore(counterSystem(store), { properties: lockProperties }).properties.map((one) => one.verdict);
+  expect(listVerdicts(conditionalStore)).toEqual(['holds', 'found']);
+  expect(listVerdicts(fencedStore)).toEqual(['holds', 'found']);
+  expect(listVerdicts(plainStore)).toEqual(['violated', 'found']);
+});
