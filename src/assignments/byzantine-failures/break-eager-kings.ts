@@ -4,11 +4,17 @@ import { machine } from '../../model/machine/machine.js';
 import type { AnyRole } from '../../model/role.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { formatValue } from '../../util/argument-checks.js';
 import { listNodes } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
-import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import {
+  AnswerError,
+  type Finding,
+  formatEntries,
+  requireFields,
+  requireFunction,
+  wrongField,
+} from '../shared/feedback.js';
 
 const NAMES = ['A', 'B', 'C', 'D'];
 const QUORUM = 3;
@@ -69,29 +75,28 @@ const isTriple = (list: unknown, allowed: readonly unknown[]): boolean =>
   Array.isArray(list) && list.length === 3 && [...list].every((one) => allowed.includes(one));
 
 function requireAttack(answer: unknown): KingAttack {
-  const { traitor = '', inputs, says } = (answer ?? {}) as Partial<KingAttack>;
-  if (!NAMES.includes(traitor) || !Array.isArray(inputs) || !Array.isArray(says)) {
-    throw new AnswerError(
-      `The check needs the traitor's name, three inputs and a list for each round, such as ${EXAMPLE}, but got ${formatValue(answer)}.`,
+  const { traitor, inputs, says } = requireFields(
+    answer,
+    `the traitor's name, three inputs and a list for each round, such as ${EXAMPLE}`,
+  );
+  if (!NAMES.includes(traitor as string))
+    throw wrongField('traitor', "the traitor's name, 'A', 'B', 'C' or 'D'", traitor);
+  if (!isTriple(inputs, [0, 1]))
+    throw wrongField(
+      'inputs',
+      'a list with 0 or 1 for each of the three loyal nodes, and none for the traitor',
+      inputs,
     );
-  }
-  if (!isTriple(inputs, [0, 1])) {
-    throw new AnswerError(
-      `\`inputs\` needs 0 or 1 for each of the three loyal nodes, and none for the traitor, but is ${formatItems(inputs)}.`,
-    );
-  }
+  if (!Array.isArray(says))
+    throw wrongField('says', 'a list for each round, such as [[1, 1, 0], [0, null, 1]]', says);
   if (says.length > ROUNDS)
     throw new AnswerError(`The protocol has ${ROUNDS} rounds, but \`says\` has ${says.length} lists.`);
   const invalid = says.findIndex((said) => !isTriple(said, [0, 1, null]));
   if (invalid === -1) return answer as KingAttack;
   throw new AnswerError(
-    `The list for round ${invalid + 1} needs 0, 1 or null for each of the three loyal nodes, but is ${formatItems(says[invalid])}.`,
+    `The list for round ${invalid + 1} needs 0, 1 or null for each of the three loyal nodes, but is ${formatEntries(says[invalid])}.`,
   );
 }
-
-/** Unlike JSON, this keeps `undefined` and `NaN` apart from `null`. */
-const formatItems = (list: unknown): string =>
-  Array.isArray(list) ? `[${Array.from(list, (item) => formatValue(item)).join(', ')}]` : formatValue(list);
 
 function checkAttack({ traitor, inputs, says }: KingAttack): Finding {
   const loyal = listNodes(NAMES.length).filter((id) => NAMES[id] !== traitor);

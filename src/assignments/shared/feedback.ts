@@ -8,7 +8,7 @@ import type { Judgement } from '../../experiments/consensus/judge-candidates.js'
 import type { SpaceTimeOptions } from '../../figures/diagrams/space-time/options.js';
 import type { System } from '../../model/system.js';
 import { AddressSpaceError } from '../../util/address-space.js';
-import { formatValue } from '../../util/argument-checks.js';
+import { type Fields, formatValue, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { formatThrown, isThenable } from '../../util/user-values.js';
 import { locateError } from './locate-error.js';
@@ -207,6 +207,19 @@ export function wrongResult(call: string, expected: string, result: unknown): An
   return new AnswerError(`${call} must be ${expected}, but is ${describeResult(result)}.`);
 }
 
+/** Ends the check with the verdict "wrong shape" unless `answer` is an object. `expected` says what it should hold. */
+export function requireFields(answer: unknown, expected: string): Fields {
+  if (isRecord(answer) && !isThenable(answer)) return answer;
+  throw new AnswerError(`The check needs ${expected}, but got ${describeResult(answer)}.`);
+}
+
+/** Reports that a field of an answer is missing, or is not what is `expected`, such as '0 or 1'. */
+export function wrongField(name: string, expected: string, value: unknown): AnswerError {
+  return value === undefined
+    ? new AnswerError(`The field \`${name}\` is missing. It must be ${expected}.`)
+    : wrongResult(`The field \`${name}\``, expected, value);
+}
+
 /** Reports a wrong answer, starting with the known mistake that it matches, if any. */
 export function reportWrong(mistake: { readonly message: string } | undefined, explanation: string): Finding {
   return mistake === undefined
@@ -260,5 +273,24 @@ export const formatCall = (name: string, ...given: readonly Argument[]): string 
 export function describeResult(value: unknown): string {
   if (value === undefined) return 'undefined (is a return missing?)';
   if (typeof value === 'string') return `${formatValue(value)}, a string`;
-  return isThenable(value) ? 'a Promise (the function must not be async)' : formatValue(value);
+  return isThenable(value) ? 'a Promise (the function must not be async)' : formatEntries(value);
+}
+
+const MAX_SHOWN_ENTRIES = 10;
+
+/**
+ * Shows the entries of a small array or plain object, since the fault may be in one of them. Unlike JSON, this keeps
+ * `undefined` and `NaN` apart from `null`.
+ */
+export function formatEntries(value: unknown, depth = 2): string {
+  // A symbol stands in for a part that is still open.
+  if (typeof value === 'symbol') return value.description ?? formatValue(value);
+  if (depth === 0) return formatValue(value);
+  const formatEntry = (entry: unknown): string => formatEntries(entry, depth - 1);
+  if (Array.isArray(value) && value.length <= MAX_SHOWN_ENTRIES)
+    return `[${Array.from(value, formatEntry).join(', ')}]`;
+  const fields =
+    isRecord(value) && Object.getPrototypeOf(value) === Object.prototype ? Object.entries(value) : [];
+  if (fields.length === 0 || fields.length > MAX_SHOWN_ENTRIES) return formatValue(value);
+  return `{ ${fields.map(([name, entry]) => `${name}: ${formatEntry(entry)}`).join(', ')} }`;
 }

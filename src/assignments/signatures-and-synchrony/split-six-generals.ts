@@ -1,7 +1,6 @@
-import { formatValue } from '../../util/argument-checks.js';
 import { listNodes } from '../../util/collections.js';
 import { assignment } from '../authoring/assignment.js';
-import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import { AnswerError, type Finding, requireFields, requireFunction, wrongField } from '../shared/feedback.js';
 import { formatItems } from '../shared/message-parts.js';
 import { listVotes, type Path, relayOrders, takeMajority } from './oral-messages-model.js';
 
@@ -19,12 +18,13 @@ export interface OralAttack {
 const isNode = (node: unknown): boolean => listNodes(NODES).includes(node as number);
 
 function requireAttack(answer: unknown): OralAttack {
-  const { order, lies } = (answer ?? {}) as Partial<OralAttack>;
-  if ((order !== 0 && order !== 1) || !Array.isArray(lies)) {
-    throw new AnswerError(
-      `The check needs an order and a list of lies, such as { order: 0, lies: [{ path: [0, 2], to: 3 }] }, but got ${formatValue(answer)}.`,
-    );
-  }
+  const example = '[{ path: [0, 2], to: 3 }]';
+  const { order, lies } = requireFields(
+    answer,
+    `an order and a list of lies, such as { order: 0, lies: ${example} }`,
+  );
+  if (order !== 0 && order !== 1) throw wrongField('order', '0 or 1', order);
+  if (!Array.isArray(lies)) throw wrongField('lies', `a list such as ${example}`, lies);
   for (const lie of lies) {
     const route: unknown[] = Array.isArray(lie?.path) ? [...lie.path, lie.to] : [];
     const isSent = route[0] === 0 && route.length >= 2 && route.length <= 4 && route.every(isNode);

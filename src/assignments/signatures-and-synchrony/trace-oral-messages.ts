@@ -1,6 +1,12 @@
-import { formatValue } from '../../util/argument-checks.js';
 import { assignment } from '../authoring/assignment.js';
-import { AnswerError, type Finding, type Mistake, requireFunction, type Task } from '../shared/feedback.js';
+import {
+  type Finding,
+  type Mistake,
+  requireFields,
+  requireFunction,
+  type Task,
+  wrongField,
+} from '../shared/feedback.js';
 import { callWithOpenParts, reportOpenParts, selectAnswered } from '../shared/open-parts.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import { createRandom } from '../shared/per-student-questions.js';
@@ -85,11 +91,14 @@ function readAnswer(answer: unknown, key: string): [list: unknown, decision: unk
 
 function requireTrace(answer: unknown): Trace {
   const [results, decision] = readAnswer(answer, 'results');
-  const isList = Array.isArray(results) && results.length === OTHERS.length;
-  if (isList && [...results].every(isBit) && isDecision(decision)) return { results, decision };
-  throw new AnswerError(
-    `The check needs five results and a decision, each 0 or 1, such as { results: [0, 0, 0, 0, 0], decision: 0 }, but got ${formatValue(answer)}.`,
+  requireFields(
+    answer,
+    'five results and a decision, each 0 or 1, such as { results: [0, 0, 0, 0, 0], decision: 0 }',
   );
+  const isList = Array.isArray(results) && results.length === OTHERS.length;
+  if (!isList || ![...results].every(isBit)) throw wrongField('results', 'a list of five bits', results);
+  if (!isDecision(decision)) throw wrongField('decision', '0 or 1', decision);
+  return { results, decision };
 }
 
 const listOpenParts = (decision: unknown): string[] => (decision === undefined ? ['decision'] : []);
@@ -153,12 +162,14 @@ const needsDirectVote = (receive: Receive): boolean =>
 
 function checkVotes(answer: unknown, receive: Receive): Finding {
   const [attackVotes, decision] = readAnswer(answer, 'attackVotes');
+  requireFields(
+    answer,
+    'five counts and a decision of 0 or 1, such as { attackVotes: [2, 2, 2, 2, 2], decision: 0 }',
+  );
   const isList = Array.isArray(attackVotes) && attackVotes.length === OTHERS.length;
-  if (!isList || ![...attackVotes].every(Number.isInteger) || !isDecision(decision)) {
-    throw new AnswerError(
-      `The check needs five counts and a decision of 0 or 1, such as { attackVotes: [2, 2, 2, 2, 2], decision: 0 }, but got ${formatValue(answer)}.`,
-    );
-  }
+  if (!isList || ![...attackVotes].every(Number.isInteger))
+    throw wrongField('attackVotes', 'a list of five whole numbers', attackVotes);
+  if (!isDecision(decision)) throw wrongField('decision', '0 or 1', decision);
   if (attackVotes.join() === countAttackVotes(receive).join())
     return checkTrace({ results: listResults(receive), decision }, receive);
   return reportOpenParts(listOpenParts(decision), {

@@ -5,15 +5,18 @@ import { system } from '../../model/system.js';
 import { type Account, bank, type ScheduledTransfer, type Transfer } from '../../protocols/snapshots/bank.js';
 import { snapshotting } from '../../protocols/snapshots/chandy-lamport.js';
 import { topology } from '../../protocols/topology.js';
-import { isRecord } from '../../util/argument-checks.js';
+import { formatValue, isRecord } from '../../util/argument-checks.js';
+import { formatList } from '../../util/format-text.js';
 import { assignment } from '../authoring/assignment.js';
 import {
+  AnswerError,
   catchFinding,
   type Finding,
   ignoreRejection,
+  requireFields,
   requireFunction,
   type Task,
-  wrongResult,
+  wrongField,
 } from '../shared/feedback.js';
 import { checkStudentCase } from '../shared/per-student-cases.js';
 import { shuffle } from '../shared/shuffle.js';
@@ -110,17 +113,32 @@ const describeTask = ({ messages }: Run): Task => ({
   })),
 });
 
-function isRecordedState(value: unknown): value is RecordedState {
-  if (!isRecord(value) || !isRecord(value.channels)) return false;
-  const { balances, channels } = value;
-  const isAmounts = (list: unknown): list is number[] =>
-    Array.isArray(list) && [...list].every(Number.isInteger);
-  return (
-    isAmounts(balances) &&
-    balances.length === NAMES.length &&
-    Object.keys(channels).length === CHANNELS.length &&
-    CHANNELS.every((channel) => isAmounts(channels[channel]))
+const isAmounts = (list: unknown): list is number[] =>
+  Array.isArray(list) && [...list].every(Number.isInteger);
+
+function requireRecordedState(answer: unknown): RecordedState {
+  const example = '{ AB: [], BA: [], BC: [3, 4], CB: [] }';
+  const { balances, channels } = requireFields(
+    answer,
+    `a snapshot such as { balances: [20, 15, 18], channels: ${example} }`,
   );
+  if (!isAmounts(balances) || balances.length !== NAMES.length)
+    throw wrongField('balances', 'a list of three whole numbers, for A, B and C', balances);
+  if (!isRecord(channels)) throw wrongField('channels', `an object such as ${example}`, channels);
+  const unknown = Object.keys(channels).find((name) => !CHANNELS.includes(name as Channel));
+  if (unknown !== undefined)
+    throw new AnswerError(
+      `There is no channel ${formatValue(unknown)}. The channels are ${formatList(CHANNELS)}.`,
+    );
+  for (const name of CHANNELS) {
+    if (!isAmounts(channels[name]))
+      throw wrongField(
+        `channels.${name}`,
+        'a list of whole amounts, or [] for an empty channel',
+        channels[name],
+      );
+  }
+  return answer as RecordedState;
 }
 
 function isRecorded({ balances, channels }: RecordedState, one: Run): boolean {
@@ -154,11 +172,7 @@ function explainFault({ balances, channels }: RecordedState, { messages }: Run):
 /** There is no partial credit, because the points would show which parts are right. */
 function checkSnapshot(answer: () => unknown, one: Run): Finding {
   requireFunction(answer, 'recordedSnapshot()');
-  const given = ignoreRejection(answer());
-  if (!isRecordedState(given)) {
-    const form = '{ balances: [20, 15, 18], channels: { AB: [], BA: [], BC: [3, 4], CB: [] } }';
-    throw wrongResult('recordedSnapshot()', `of the form ${form}`, given);
-  }
+  const given = requireRecordedState(ignoreRejection(answer()));
   if (!isRecorded(given, one)) return { verdict: 'wrong', message: explainFault(given, one) };
   return {
     verdict: 'right',

@@ -2,10 +2,9 @@ import { run } from '../../engines/simulate/run.js';
 import { machine } from '../../model/machine/machine.js';
 import { system } from '../../model/system.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { formatValue } from '../../util/argument-checks.js';
 import { listNodes } from '../../util/collections.js';
 import { assignment } from '../authoring/assignment.js';
-import { AnswerError, type Finding, requireFunction } from '../shared/feedback.js';
+import { type Finding, requireFields, requireFunction, wrongField } from '../shared/feedback.js';
 
 const NAMES = ['A', 'B', 'C'];
 const ROUND_MS = 2;
@@ -72,14 +71,21 @@ const createTraitor = ({ first, second }: RingScenario) =>
     },
   });
 
+const isPair = (bits: unknown): boolean =>
+  Array.isArray(bits) && bits.length === 2 && [...bits].every((bit) => bit === 0 || bit === 1);
+
 function requireScenario(answer: unknown): RingScenario {
-  const { traitor = '', inputs, first, second } = (answer ?? {}) as Partial<RingScenario>;
-  const isPair = (bits: unknown): boolean =>
-    Array.isArray(bits) && bits.length === 2 && [...bits].every((bit) => bit === 0 || bit === 1);
-  if (NAMES.includes(traitor) && [inputs, first, second].every(isPair)) return answer as RingScenario;
-  throw new AnswerError(
-    `The check needs a traitor's name and three lists of two bits, such as { traitor: 'A', inputs: [0, 1], first: [1, 1], second: [1, 0] }, but got ${formatValue(answer)}.`,
+  const fields = requireFields(
+    answer,
+    "a traitor's name and three lists of two bits, such as { traitor: 'A', inputs: [0, 1], first: [1, 1], second: [1, 0] }",
   );
+  if (!NAMES.includes(fields.traitor as string))
+    throw wrongField('traitor', "'A', 'B' or 'C'", fields.traitor);
+  for (const name of ['inputs', 'first', 'second']) {
+    if (!isPair(fields[name]))
+      throw wrongField(name, 'a list of two bits, one for each loyal node', fields[name]);
+  }
+  return answer as RingScenario;
 }
 
 /** Whether two neighbours in the ring have these inputs, and receive these bits from the rest of it. */

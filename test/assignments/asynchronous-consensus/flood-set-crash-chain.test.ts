@@ -19,7 +19,7 @@ describe('check.chain (two crashes that make FloodSet disagree)', () => {
 
   test.each([
     [undefined, /needs the numbers of messages .* such as \[3, 3\], but got undefined/],
-    [[1], /needs the numbers of messages.* an array of length 1/],
+    [[1], /needs the numbers of messages.* but got \[1\]/],
     [[1, 7], /after 0 to 6 of them, but not after 7/],
     [[1.5, 5], /not after 1\.5/],
     [['1', 5], /not after '1'/],

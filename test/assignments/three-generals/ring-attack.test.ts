@@ -45,7 +45,7 @@ test.each([
   ],
   ['a split that is not from the ring', [1, 1], [0, 0], [1, 0], 1, /violates agreement/],
   ['a scenario of the ring that does not fail', [0, 0], [1, 0], [1, 1], 0, /violates neither/],
-  ['a list that is too short', [1], [0, 0], [0, 0], 0, /three lists of two bits/],
+  ['a list that is too short', [1], [0, 0], [0, 0], 0, /`inputs` must be a list of two bits/],
 ])('%s gets the expected points and feedback', (_, inputs, first, second, points, message) => {
   expect(grade({ traitor: 'C', inputs, first, second })).toMatchObject({
     points,
