@@ -262,7 +262,7 @@ describe('in a notebook on the site', () => {
     await runCode(page, "import { paxosRound, run } from 'quorumlab';");
     const loop = async (options: string) =>
       (
-        await runCode(page, `for (let i = 0; i < 30; i++) run(paxosRound({ loss: 0.3 }), ${options});`)
+        await runCode(page, `for (let i = 0; i < 30; i++) await run(paxosRound({ loss: 0.3 }), ${options});`)
       ).join();
     expect((await loop('{}')).match(/calls of run had the same seed and trial/g)).toHaveLength(1);
     expect(await loop('{ trial: i }')).not.toContain('Warning');
