@@ -28,7 +28,17 @@ const code = (...data: object[]) => ({
   execution_count: 1,
   outputs: data.map((one) => ({ output_type: 'display_data', metadata: {}, data: one })),
 });
+const saving = (source: string, output: object) => ({ ...code(), source, outputs: [output] });
+const result = (value: string) => ({ output_type: 'execute_result', execution_count: 1, metadata: {}, data: { 'text/plain': value } });
 const SAMPLES = {
+  saved: [
+    text('## Files'),
+    saving('await plot.save("out/one.svg"); // <b> & "c"', result("'out/one.svg'")),
+    saving('await Promise.all(names.map((name) => plot.save(name)));', result("[ 'out/a.png', 'out/b.pdf' ]")),
+    saving('console.log(await plot.save(name));', { output_type: 'stream', name: 'stdout', text: 'out/printed.svg\nSee also notes.md\n' }),
+    saving('await plot.save(name);\nrate;', result('0.75')),
+    saving('name;', result("'input.csv'")),
+  ],
   lecture: [
     text('# A lecture\n\n**Does it work?**\n\nAbout an hour.'),
     text('## 1 Loss\n\nFirst this.'),
@@ -191,6 +201,13 @@ test('a notebook without captioned figures keeps its text on the slides', async 
     { title: 'Quorums', text: 'They intersect. Always.', notes: 'Say why.' },
     { title: 'Quorums', text: 'A new slide.' },
   ]);
+});
+
+test('slides leave out the paths that save returns, and keep other outputs', async () => {
+  const page = await openSlides('saved');
+  const outputs = await page.locator('.slides .jp-OutputArea-child').allTextContents();
+  expect(outputs.map((output) => output.trim())).toEqual(['See also notes.md', '0.75', "'input.csv'"]);
+  await page.close();
 });
 
 test("S opens the speaker's notes, offline", async () => {

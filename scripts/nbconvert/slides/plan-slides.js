@@ -38,10 +38,32 @@ const MAX_REMARK = 200;
 const getText = (node) => node?.textContent?.trim() ?? '';
 
 /**
+ * Leaves out the paths that `save` returns, by the same rule as reports.
+ * @param {Element} cell
+ */
+function removeSavedPaths(cell) {
+  /** @type {typeof import('../../../export/src/saved-paths.js')} */
+  const { isSavedPath, removePrintedPaths } = /** @type {any} */ (globalThis).savedPaths;
+  const source = cell.getAttribute('data-source') ?? '';
+  for (const text of cell.querySelectorAll('.jp-RenderedText > pre')) {
+    const output = text.closest('.jp-OutputArea-child');
+    if (output?.matches('.jp-OutputArea-executeResult')) {
+      if (isSavedPath(getText(text), source)) output.remove();
+      continue;
+    }
+    const rest = removePrintedPaths(text.textContent ?? '', source);
+    if (rest === text.textContent) continue;
+    if (rest.trim() === '') output?.remove();
+    else text.textContent = rest;
+  }
+}
+
+/**
  * @param {Element} cell
  * @returns {Part[]}
  */
 function listParts(cell) {
+  removeSavedPaths(cell);
   for (const link of cell.querySelectorAll('.anchor-link')) link.remove();
   for (const summary of cell.querySelectorAll('details > summary')) {
     if (getText(summary) !== SPOILER_LABEL) continue;
