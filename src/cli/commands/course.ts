@@ -24,7 +24,12 @@ export function addCourse(program: Command): void {
     )
     .option('--sheets', SHEETS)
     .option('--own-cases', OWN_CASES)
-    .addHelpText('after', '\nExample:\n  quorumlab course new ../agreement --sheets')
+    .addHelpText('after', `
+JupyterLab shows only Quorumlab's folder, so create the course there to edit its notebooks with npm start.
+
+Examples:
+  quorumlab course new agreement --from notebooks/06-paxos-algorithm.ipynb
+  quorumlab course new agreement --sheets`)
     .action(async (folder, flags) =>
       (await import('../course/create-course.js')).createCourse(folder, { from: [WORKBOOK], ...flags }),
     );
@@ -47,12 +52,13 @@ export function addCourse(program: Command): void {
 A student copy has no outputs, solutions or hidden checks. It has the visible checks and the points of its course. Text
 that would give away a prediction is collapsed. Solutions must earn full points and stubs none, or nothing is released.
 A built-in assignment needs no solution. Only notebooks are released, not the files that they import.
+A warning names each question that will not be graded as its heading says, and each name that no earlier cell declares.
 
 Releasing again keeps the answers that are already in the folder, and generates only the missing individual copies.
 A zip or a commit never has individual copies: they go to the course's folder individual.
 
 Examples:
-  quorumlab course release ../agreement --to students
+  quorumlab course release agreement --to students
   quorumlab course release notebooks --sheets --to sheets.zip`,
     )
     .action(async (from, flags) =>
@@ -77,8 +83,8 @@ the folder for the sheets must not contain the course.
 In your own family, code that has no notation in the pseudocode appears as JavaScript between « and ».
 
 Examples:
-  quorumlab course exam ../agreement --family paxos --name final --to print
-  quorumlab course exam ../agreement --family commit --variants 4 --to print`,
+  quorumlab course exam agreement --family paxos --name final --to print
+  quorumlab course exam agreement --family commit --variants 4 --to print`,
     )
     .action(async (folder, flags) => (await import('../course/write-exam.js')).writeExam(folder, flags));
 }

@@ -144,9 +144,9 @@ extension without a time means the end of that day. It has passed once this comp
 submission, is after it.
 
 Examples:
-  quorumlab grade ../agreement
+  quorumlab grade agreement
   quorumlab grade submissions --out grades.csv --report class.html
-  quorumlab grade ../agreement --notebook 04 --students worksheet.csv --moodle filled.csv --moodle-feedback feedback.zip
+  quorumlab grade agreement --notebook 04 --students worksheet.csv --moodle filled.csv --moodle-feedback feedback.zip
   quorumlab grade download.zip --students class.csv --totals moodle.csv --feedback feedback`,
     )
     .action(gradeCommand);

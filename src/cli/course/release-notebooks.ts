@@ -56,15 +56,17 @@ export async function releaseNotebooks(
   if (taken !== undefined)
     throw new ArgumentError(`${taken} has the name of a homework in course.json. Rename one of them.`);
   const releases = new Map<string, Release>();
+  const warn = (warning: string): void => void stderr.write(`warning: ${warning}\n`);
   const grader = new GraderPool();
   try {
     for (const file of files) {
       if (!isZip && isSameFile(dirname(file), to))
         throw new ArgumentError(`${file} would be overwritten. Choose a different folder with --to.`);
-      const release = await createRelease(file, readNotebook(file) as Notebook, options);
+      const release = await createRelease(file, readNotebook(file) as Notebook, { ...options, warnOfOmitted: warn });
       if (release === null) continue;
-      for (const warning of [...release.warnings, ...(await verifyRelease(file, release, grader))])
-        stderr.write(`warning: ${warning}\n`);
+      // These come first, because they may explain why the verification fails.
+      for (const warning of release.warnings) warn(warning);
+      for (const warning of await verifyRelease(file, release, grader)) warn(warning);
       releases.set(file, release);
     }
   } finally {
