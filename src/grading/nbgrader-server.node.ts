@@ -50,7 +50,7 @@ async function respond({ name, source, notebook, student }: Request): Promise<ob
   );
   const course = adoptHandoutPoints(defined, handouts, () => {});
   if (source !== undefined) {
-    const released = applyPoints(await readReleasedNotebook(source), name, course);
+    const released = applyPoints(await readReleasedNotebook(source, console.warn), name, course);
     return { notebook: addNbgraderMetadata(released, name, course) };
   }
   const { ownCases, deadlines } = readCourseSettings(folder);

@@ -29,13 +29,25 @@ const code = (...data: object[]) => ({
   outputs: data.map((one) => ({ output_type: 'display_data', metadata: {}, data: one })),
 });
 const saving = (source: string, output: object) => ({ ...code(), source, outputs: [output] });
-const result = (value: string) => ({ output_type: 'execute_result', execution_count: 1, metadata: {}, data: { 'text/plain': value } });
+const result = (value: string) => ({
+  output_type: 'execute_result',
+  execution_count: 1,
+  metadata: {},
+  data: { 'text/plain': value },
+});
 const SAMPLES = {
   saved: [
     text('## Files'),
     saving('await plot.save("out/one.svg"); // <b> & "c"', result("'out/one.svg'")),
-    saving('await Promise.all(names.map((name) => plot.save(name)));', result("[ 'out/a.png', 'out/b.pdf' ]")),
-    saving('console.log(await plot.save(name));', { output_type: 'stream', name: 'stdout', text: 'out/printed.svg\nSee also notes.md\n' }),
+    saving(
+      'await Promise.all(names.map((name) => plot.save(name)));',
+      result("[ 'out/a.png', 'out/b.pdf' ]"),
+    ),
+    saving('console.log(await plot.save(name));', {
+      output_type: 'stream',
+      name: 'stdout',
+      text: 'out/printed.svg\nSee also notes.md\n',
+    }),
     saving('await plot.save(name);\nrate;', result('0.75')),
     saving('name;', result("'input.csv'")),
   ],

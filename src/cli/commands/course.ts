@@ -24,12 +24,15 @@ export function addCourse(program: Command): void {
     )
     .option('--sheets', SHEETS)
     .option('--own-cases', OWN_CASES)
-    .addHelpText('after', `
+    .addHelpText(
+      'after',
+      `
 JupyterLab shows only Quorumlab's folder, so create the course there to edit its notebooks with npm start.
 
 Examples:
   quorumlab course new agreement --from notebooks/06-paxos-algorithm.ipynb
-  quorumlab course new agreement --sheets`)
+  quorumlab course new agreement --sheets`,
+    )
     .action(async (folder, flags) =>
       (await import('../course/create-course.js')).createCourse(folder, { from: [WORKBOOK], ...flags }),
     );

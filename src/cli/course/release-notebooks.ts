@@ -62,7 +62,10 @@ export async function releaseNotebooks(
     for (const file of files) {
       if (!isZip && isSameFile(dirname(file), to))
         throw new ArgumentError(`${file} would be overwritten. Choose a different folder with --to.`);
-      const release = await createRelease(file, readNotebook(file) as Notebook, { ...options, warnOfOmitted: warn });
+      const release = await createRelease(file, readNotebook(file) as Notebook, {
+        ...options,
+        warnOfOmitted: warn,
+      });
       if (release === null) continue;
       // These come first, because they may explain why the verification fails.
       for (const warning of release.warnings) warn(warning);
