@@ -1,6 +1,6 @@
 /** Compares what each kind of chart draws with the rows that it was given. The generated lines often coincide. */
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { curve, distribution, type Figure, heatMap, lossCurve, panels } from '../../../src/index.js';
 import { wilson } from '../../../src/stats/confidence-interval.js';
 import { chooseByTier } from '../../support/release-tier.js';
@@ -180,6 +180,17 @@ test('a distribution draws each value at the share of the runs up to it', () => 
     }),
     RUNS,
   );
+});
+
+test('words in a column that is named like a probability each get their bar', () => {
+  const warn = vi.spyOn(console, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  const rows = ['0', '5%', 'high'].map((loss, i) => ({ loss, success: 1 - i / 4 }));
+  for (const figure of [curve(rows, { x: 'loss', y: 'success' }), lossCurve(rows)]) {
+    expect(axisOf(figure, 'x')).toMatchObject({ tickvals: [0, 1, 2], ticktext: ['0', '5%', 'high'] });
+    expect(listMarks(figure).map(({ x }) => x)).toEqual([0, 1, 2]);
+  }
+  expect(warn).not.toHaveBeenCalled();
 });
 
 test('a bar ends at its value, and the picture counts those that it cannot show', () => {
