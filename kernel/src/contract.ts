@@ -42,6 +42,10 @@ export const getImmediateBundle = (value: unknown): MimeBundle | undefined =>
 export const getBundleBelow = (value: unknown): MimeBundle | Promise<MimeBundle> | undefined =>
   callDisplayMethod(value, 'quorumlab.display.below') as MimeBundle | undefined;
 
+/** Returns the metadata of the output that shows `value`, which is empty unless it provides some. */
+export const getOutputMetadata = (value: unknown): Record<string, unknown> =>
+  (callDisplayMethod(value, 'quorumlab.display.metadata') ?? {}) as Record<string, unknown>;
+
 /** Returns the bundle that replaces the traceback of `thrown`, if it provides one. */
 export const getBundleInstead = (thrown: unknown): MimeBundle | undefined =>
   callDisplayMethod(thrown, 'quorumlab.display.instead') as MimeBundle | undefined;

@@ -1,6 +1,6 @@
 import { warnOfPercentages } from '../figures/charts/check-units.js';
 import { escapeMarkup } from '../figures/core/format-text.js';
-import { type Displayable, html } from '../jupyter/display.js';
+import { type Displayable, html, metadataSymbol } from '../jupyter/display.js';
 import { disableMath } from '../jupyter/html-bundle.js';
 import { checkNumber, checkOptionNames, checkString, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
@@ -61,9 +61,14 @@ export function guessed(
     html(disableMath(`<b>${verdict}</b>: ${escapeMarkup(why === '' ? `${words}.` : `${words}. ${why}`)}`));
   const format = (value: number | string) => formatGuess(value, unit);
   if (guess === null) return answer('Result', format(actual));
-  if (format(guess) === format(actual)) return answer('Right', `it is ${format(actual)}`);
+  if (format(guess) === format(actual)) return markAsVerdict(answer('Right', `it is ${format(actual)}`));
   const verdict = isClose(guess, actual, unit, options.close) ? 'Close' : 'Not so';
-  return answer(verdict, `you said ${format(guess)}, and it is ${format(actual)}`);
+  return markAsVerdict(answer(verdict, `you said ${format(guess)}, and it is ${format(actual)}`));
+}
+
+/** The workbook's JupyterLab announces an output with this mark to a screen reader. */
+function markAsVerdict(shown: Displayable): Displayable {
+  return Object.assign(shown, { [metadataSymbol]: () => ({ quorumlab: { judgesGuess: true } }) });
 }
 
 function formatGuess(value: number | string, unit: string): string {

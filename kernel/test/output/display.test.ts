@@ -37,6 +37,14 @@ test('all MIME representations of a figure are sent in a single message', async 
   });
 });
 
+test.each(['marked', 'show(marked)'])("the output of `%s` has the value's own metadata", async (line) => {
+  const { outputs } = await kernel.run(`
+    const marked = { ...html('text'), [Symbol.for('quorumlab.display.metadata')]: () => ({ mine: 1 }) };
+    ${line}
+  `);
+  expect(outputs.map(({ content }) => content.metadata)).toMatchObject([{ mine: 1 }]);
+});
+
 test('show() needs no await and produces a single output', async () => {
   expect(summarize(await kernel.run("show(figure('slow', 50))"))).toEqual(['display_data: slow']);
 });
