@@ -43,11 +43,10 @@ const {
   openingBank,
   runOpening,
 } = await evaluateCells('01', [
-  'bank-code',
+  'record-code',
   'bank',
   'rules',
   'literal',
-  'helpers-code',
   'explore-claims',
   'moments',
   'overtaken',

@@ -31,7 +31,7 @@ function expectCurve(curve: (loss: number) => number, formula: (p: number, q: nu
 }
 
 describe('01: snapshots', async () => {
-  const { bank, ring, complete, isFinished, isWrong } = await evaluateCells('01', ['bank-code', 'bank']);
+  const { bank, ring, complete, isFinished, isWrong } = await evaluateCells('01', ['record-code', 'bank']);
 
   test.each([
     ['a pair', complete(2), 2],
