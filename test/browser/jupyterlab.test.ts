@@ -17,6 +17,7 @@ import {
   choose,
   ended,
   exportAs,
+  findChoice,
   listLabelled,
   openExportMenu,
   outputs,
@@ -674,6 +675,94 @@ check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 12, percent: 24 }));`,
   await expect.poll(listAnnounced).toEqual(verdicts);
   await choose(page, 'Run', 'runmenu:run-all');
   await expect.poll(listAnnounced).toEqual([...verdicts, ...verdicts, 'RangeError: too few nodes']);
+});
+
+describe('a guess', () => {
+  /** Returns a guess whose judge is the cell at `judge`. */
+  const createGuess = (name: string, judge: number, choices?: unknown[]) => ({
+    source: `const ${name} = null; // yours`,
+    metadata: { quorumlab: { choices, judgedBy: `cell-${judge}` } },
+  });
+  const createJudge = (...args: string[]) => `import { guessed } from 'quorumlab';\nguessed(${args.join()});`;
+  const CELLS = 'jupyterapp.shell.currentWidget.model.sharedModel';
+  const openCells = (file: string, cells: Parameters<typeof writeNotebook>[2]) =>
+    lab.open(writeNotebook(folder, file, cells), { kernel: 'shared' });
+
+  test('of each kind is answered by a click, by the keyboard or by typing, and its verdict is announced', async () => {
+    const quoted = "it's\n'; throw 1; '";
+    const page = await openCells('guesses.ipynb', [
+      createGuess('word', 1, ['yes', 'no', quoted, ['no choice']]),
+      createJudge('word', "'no'"),
+      createGuess('few', 3, [0, 1, 2]),
+      createJudge('few', '0'),
+      createGuess('share', 5, [0, 0.5, 1]),
+      createJudge('share', '0.53', "{ unit: '%' }"),
+      createGuess('count', 7),
+      createJudge('count', '20'),
+    ]);
+    const listAnnounced = await recordAnnouncements(page);
+    const expectVerdict = async (judge: number, verdict: string) => {
+      await expect.poll(async () => (await listAnnounced()).at(-1)).toBe(verdict);
+      expect(await outputs(page, judge).last().textContent()).toBe(verdict);
+    };
+
+    await findChoice(cellAt(page, 0), 'yes').click();
+    await expectVerdict(1, 'Not so: you said yes, and it is no.');
+    expect(await page.evaluate(`${CELLS}.cells[0].source`)).toBe("const word = 'yes'; // yours");
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expectVerdict(1, 'Right: it is no.');
+    expect(await page.locator('.ql-choices [aria-pressed="true"]').allTextContents()).toEqual(['no']);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Space');
+    await expect.poll(() => outputs(page, 1).textContent()).toContain(`you said ${quoted}, and`);
+    expect(await cellAt(page, 0).locator('.ql-choices button').count()).toBe(3);
+
+    await findChoice(cellAt(page, 2), '0').click();
+    await expectVerdict(3, 'Right: it is 0.');
+    await findChoice(cellAt(page, 4), '0.5').click();
+    await expectVerdict(5, 'Close: you said 50.0%, and it is 53.0%.');
+    await page.evaluate(`${CELLS}.cells[6].setSource('const count = 5 // yours')`);
+    await start(page, 6);
+    await expectVerdict(7, 'Not so: you said 5, and it is 20.');
+  });
+
+  test('runs only its judge: not while it is empty or below the judge, and not twice in Run All', async () => {
+    const page = await openCells('judges.ipynb', [
+      createGuess('bit', 2, [0, 1]),
+      "'a cell of the student';",
+      createJudge('bit', '1'),
+      "'the end';",
+    ]);
+    const listAnnounced = await recordAnnouncements(page);
+    const listRun = () =>
+      page.evaluate(`${CELLS}.cells.filter((cell) => cell.execution_count !== null).map(({ id }) => id)`);
+    // The kernel runs cells in order, so the last one shows that nothing else is pending.
+    const runLast = async () => {
+      await page.evaluate(`${CELLS}.cells[3].execution_count = null`);
+      await run(page, 3);
+    };
+
+    await run(page, 0);
+    await runLast();
+    expect(await listRun()).toEqual(['cell-0', 'cell-3']);
+
+    await findChoice(cellAt(page, 0), '1').click();
+    await ended(page, 2);
+    expect(await listRun()).toEqual(['cell-0', 'cell-2', 'cell-3']);
+
+    const before = await readCount(page, 2);
+    await page.evaluate("jupyterapp.commands.execute('notebook:run-all-cells')");
+    await runLast();
+    expect(await readCount(page, 3)).toBe(before + 5);
+
+    await page.evaluate('jupyterapp.shell.currentWidget.content.moveCell(0, 2)');
+    await findChoice(cellAt(page, 2), '0').click();
+    await expect.poll(() => readCount(page, 2)).toBe(before + 6);
+    await runLast();
+    expect(await readCount(page, 3)).toBe(before + 7);
+    expect(await listAnnounced()).toEqual(['Right: it is 1.', 'Right: it is 1.']);
+  });
 });
 
 test('an error is shown in colour, with its source line and a caret', async () => {

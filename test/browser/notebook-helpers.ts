@@ -6,14 +6,17 @@ import { PATIENCE } from '../patience.js';
 
 /* Creates notebooks for tests, and operates their cells through JupyterLab's interface. */
 
-/** Writes a notebook of code cells into `folder`. */
-export function writeNotebook(folder: string, file: string, cells: readonly string[]): string {
+/** Writes a notebook of code cells into `folder`. A cell is given by its source, or by that and its metadata. */
+export function writeNotebook(
+  folder: string,
+  file: string,
+  cells: readonly (string | { source: string; metadata: object })[],
+): string {
   const notebook = {
-    cells: cells.map((source, i) => ({
+    cells: cells.map((cell, i) => ({
       cell_type: 'code',
       id: `cell-${i}`,
-      source,
-      metadata: {},
+      ...(typeof cell === 'string' ? { source: cell, metadata: {} } : cell),
       outputs: [],
       execution_count: null,
     })),
@@ -97,6 +100,10 @@ export async function recordAnnouncements(page: Page): Promise<() => Promise<str
   });
   return () => heard.jsonValue();
 }
+
+/** Finds a button of the guess in `cell`. */
+export const findChoice = (cell: Locator, name: string): Locator =>
+  cell.getByRole('group', { name: 'Your guess' }).getByRole('button', { name, exact: true });
 
 /** The prompt of a cell: `[*]:` while it runs, `[3]:` afterwards. */
 export const prompt = (page: Page, index: number): Locator => cellAt(page, index).locator('.jp-InputPrompt');

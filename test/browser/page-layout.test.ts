@@ -427,6 +427,32 @@ describe('on a page of 1366 by 657 pixels', () => {
     expect(await readSources()).toEqual(['Why?', `${question}Two`]);
   });
 
+  test("an opening's links arrive at their headings, although another open notebook has the same ones", async () => {
+    const kernelPreference = { shouldStart: false, canStart: false };
+    await openTexts('## Assignments', '## 8 Your experiment');
+    const path = '09-byzantine-failures.ipynb';
+    copyFileSync(join(committed, path), join(folder, path));
+    await execute('docmanager:open', { path, options: { mode: 'tab-after' }, kernelPreference });
+    const notebook = page.locator('.jp-Notebook:visible');
+    for (const [link, title] of [
+      ['plot against message loss', '8 Your experiment'],
+      ['assignments', 'Assignments'],
+    ]) {
+      await notebook.locator('.jp-Cell').first().getByRole('link', { name: link!, exact: true }).click();
+      const heading = notebook.locator('h2', { hasText: title! });
+      const measureOffset = async () => Math.abs((await measure(heading)).top - (await measurePane()).top);
+      await expect.poll(measureOffset).toBeLessThan(100);
+    }
+  });
+
+  test('a link to a footnote arrives too', async () => {
+    await openTexts('A claim.[1](#note)', 'More.\n\n'.repeat(60), '<span id="note">The footnote.</span>');
+    const footnote = page.locator('.jp-RenderedMarkdown').getByText('The footnote.');
+    await footnote.waitFor();
+    await page.getByRole('link', { name: '1', exact: true }).click();
+    await expect.poll(async () => (await measure(footnote)).top).toBeLessThan((await measurePane()).bottom);
+  });
+
   test('the next start finds the last notebook in the layout that JupyterLab saves', async () => {
     const findStart = () => chooseStartPath({ ...resolvePaths(folder), jupyterState: lab.home });
     const first = await openTexts('First');

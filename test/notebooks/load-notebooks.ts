@@ -26,6 +26,7 @@ export interface Cell {
   readonly metadata: {
     readonly slideshow?: { readonly slide_type: string };
     readonly jupyter?: { readonly source_hidden?: boolean };
+    readonly quorumlab?: { readonly choices?: readonly (string | number)[]; readonly judgedBy?: string };
   };
   readonly outputs: readonly Output[];
 }

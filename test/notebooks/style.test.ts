@@ -151,6 +151,36 @@ describe.each(notebooks)('$file', ({ file, cells }) => {
     },
   );
 
+  test.runIf(isCore(file))(
+    'links its first game, its plots and its assignments in its line about minutes',
+    () => {
+      const opening = cells.findIndex(({ source }) => /^\*About \d+ minutes/m.test(source));
+      const line = /^\*About \d+ minutes.*/m.exec(cells[opening]?.source ?? '')?.[0] ?? '';
+      const linked = Array.from(line.matchAll(/\]\(#(.+?)\)/g), ([, fragment]) => fragment);
+      /** The anchor of the heading above each cell. */
+      const sections = cells.map((_, i) => {
+        const heading = cells.slice(0, i + 1).findLast(({ source }) => /^#+ /.test(source));
+        return /^#+ (.*)/.exec(heading?.source ?? '')?.[1]?.replaceAll(' ', '-');
+      });
+      const findSections = (matches: (cell: Cell) => boolean) =>
+        sections.filter((_, i) => i > opening && matches(cells[i]!));
+      const targets = [
+        findSections(({ outputs }) => JSON.stringify(outputs).includes('<div data-ql-')).slice(0, 1),
+        findSections(({ cell_type, source }) => cell_type === 'code' && source.includes('lossCurve(')),
+        findSections(({ cell_type, source }) => cell_type === 'code' && source.includes('toleranceMap(')),
+        findSections(({ source }) => source.startsWith('## Assignments')),
+      ].filter((found) => found.length > 0);
+      for (const found of targets) expect(linked).toContainEqual(expect.toBeOneOf(found));
+      expect(sections).toEqual(expect.arrayContaining(linked));
+    },
+  );
+
+  test('has no stack of three collapsed cells', () => {
+    const isCollapsed = (cell?: Cell) => cell?.metadata.jupyter?.source_hidden === true;
+    const stacked = cells.filter((cell, i) => [cell, cells[i + 1], cells[i + 2]].every(isCollapsed));
+    expect(stacked.map(({ id }) => id)).toEqual([]);
+  });
+
   test('has no broken relative links', () => {
     for (const cell of prose) {
       for (const [, target] of cell.source.matchAll(/\]\(([^)#:]+)\)/g)) {

@@ -9,7 +9,13 @@ import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { POLLING_MS } from '../browser/launch-browser.js';
-import { choose, downloadSvg, exportAs, recordAnnouncements } from '../browser/notebook-helpers.js';
+import {
+  choose,
+  downloadSvg,
+  exportAs,
+  findChoice,
+  recordAnnouncements,
+} from '../browser/notebook-helpers.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { chooseByTier } from '../support/release-tier.js';
@@ -505,6 +511,26 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     await page.locator('.jp-Cell').first().locator('em').click();
     await page.keyboard.type('For example');
     expect(await page.evaluate(`${notebook}.widgets[0].model.sharedModel.source`)).toBe('For example');
+    await page.evaluate(`${notebook}.model.sharedModel.deleteCellRange(0, ${cells.length})`);
+  });
+
+  test('a click on a guess shows its verdict, and announces it', async () => {
+    const quorumlab = { choices: ['yes', 'no'], judgedBy: 'judge' };
+    const cells = [
+      { cell_type: 'code', source: 'const isSafe = null; // yours', metadata: { quorumlab } },
+      {
+        cell_type: 'code',
+        id: 'judge',
+        source: "import { guessed } from 'quorumlab';\nguessed(isSafe, 'no');",
+      },
+    ];
+    const notebook = 'jupyterapp.shell.currentWidget.content';
+    const listAnnounced = await recordAnnouncements(page);
+    await page.evaluate(
+      `${notebook}.model.sharedModel.insertCells(0, ${JSON.stringify(cells)}); ${notebook}.scrollToItem(0)`,
+    );
+    await findChoice(page.locator('.jp-Cell').first(), 'no').click();
+    await expect.poll(listAnnounced).toEqual(['Right: it is no.']);
     await page.evaluate(`${notebook}.model.sharedModel.deleteCellRange(0, ${cells.length})`);
   });
 

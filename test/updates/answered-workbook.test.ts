@@ -135,6 +135,17 @@ test('a student who has only filled in predictions gets no merge-conflict note',
   expect(notes.filter((note) => note.includes('your version of the cell above'))).toEqual([]);
 });
 
+test('the answered guesses of 1.10.0 keep their values and gain their buttons, without a note', async () => {
+  const isGuess = (cell: Cell) => isCode(cell) && getSource(cell).includes('// yours');
+  const listGuesses = (folder: Folder) => Object.values(folder).flatMap(({ cells }) => cells.filter(isGuess));
+  const answer = (cell: Cell) => (isGuess(cell) ? answerCell(cell) : getSource(cell));
+  const { before, after } = await answerAndUpdate('buttons', answer, readOldNotebooks('3cd7bee9'));
+  expect(listGuesses(before)).toHaveLength(32);
+  expect(listGuesses(after).map(getSource).sort()).toEqual(listGuesses(before).map(getSource).sort());
+  expect(listGuesses(after)).toMatchObject(listGuesses(current).map(({ metadata }) => ({ metadata })));
+  expect(Object.values(after).flatMap(({ cells }) => cells.filter(isNote))).toEqual([]);
+});
+
 async function gradeChapters(folder: Folder): Promise<Record<string, number>> {
   const toCells = (notebook: Notebook) => parseNotebookCells(Buffer.from(JSON.stringify(notebook)));
   const handouts = Object.entries(current).map(([name, notebook]) =>
