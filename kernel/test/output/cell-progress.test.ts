@@ -10,10 +10,11 @@ beforeAll(async () => {
     const generals = twoGenerals({ messages: 3, loss: 0.2 });
     const greeter = machine<{ calls: number }, never>({ state: () => ({ calls: 0 }), start(me) { me.calls++; } });
     /** Calls \`work\` once more after the bar has become due, however slow the machine is. */
-    function repeat(work: () => unknown): void {
-      work();
-      for (const end = Date.now() + 1100; Date.now() < end; ) work();
-      work();
+    function repeat(work: (seed: number) => unknown): void {
+      let seed = 0;
+      work(seed++);
+      for (const end = Date.now() + 1100; Date.now() < end; ) work(seed++);
+      work(seed);
     }`);
 });
 afterAll(() => kernel.close());
@@ -38,17 +39,17 @@ function listKept(messages: readonly Received[]): string[] {
 }
 
 test.each([
-  ['short samples', 'sample(generals, { trials: 10 })'],
+  ['short samples', 'sample(generals, { trials: 10, seed })'],
   ["single runs of a user's machine", 'run(system({ nodes: 2, role: greeter }))'],
 ])('a loop of %s shows one bar, which is cleared before the result', async (_, call) => {
-  const { outputs } = await kernel.run(`repeat(() => ${call}); 7`, ATTENDED);
+  const { outputs } = await kernel.run(`repeat((seed) => ${call}); 7`, ATTENDED);
   expect(new Set(listBars(outputs).map(({ content }) => content.transient.display_id)).size).toBe(1);
   expect(listKept(outputs)).toEqual(['7']);
 });
 
 test('removing the bar keeps the earlier output, also if the cell fails', async () => {
   const { outputs } = await kernel.run(
-    "console.log('before'); repeat(() => run(generals)); throw new RangeError();",
+    "console.log('before'); repeat((seed) => run(generals, { seed })); throw new RangeError();",
     ATTENDED,
   );
   expect(listBars(outputs)).not.toEqual([]);
@@ -56,19 +57,22 @@ test('removing the bar keeps the earlier output, also if the cell fails', async 
 });
 
 test('the bar does not replace a frame that waits to be cleared', async () => {
-  const code = "console.log('frame'); clearOutput(true); repeat(() => run(generals));";
+  const code = "console.log('frame'); clearOutput(true); repeat((seed) => run(generals, { seed }));";
   const { outputs } = await kernel.run(code, ATTENDED);
   expect(outputs.map(({ type }) => type)).toEqual(['stream', 'clear_output']);
 });
 
 test('the bar is removed before a clear that waits for an output', async () => {
-  const { outputs } = await kernel.run('repeat(() => run(generals)); clearOutput(true);', ATTENDED);
+  const { outputs } = await kernel.run(
+    'repeat((seed) => run(generals, { seed })); clearOutput(true);',
+    ATTENDED,
+  );
   expect(listBars(outputs)).not.toEqual([]);
   expect(outputs.slice(-2).map(({ content }) => content.wait)).toEqual([false, true]);
 });
 
 test('an interrupt removes the bar', async () => {
-  const id = await kernel.begin('for (;;) run(generals);', ATTENDED);
+  const id = await kernel.begin('for (let seed = 0; ; seed++) run(generals, { seed });', ATTENDED);
   await kernel.until(() => listBars(kernel.under(id)).length > 0);
   await kernel.ask('interrupt_request', {}, 'control');
   expect(listKept((await kernel.answer(id)).outputs)).toEqual(['Interrupted']);
@@ -88,7 +92,7 @@ test.each([
 });
 
 test('a client that runs a notebook unattended gets no bar', async () => {
-  const { outputs } = await kernel.run('repeat(() => sample(generals, { trials: 10 })); 7');
+  const { outputs } = await kernel.run('repeat((seed) => sample(generals, { trials: 10, seed })); 7');
   expect(outputs.map(({ type }) => type)).toEqual(['execute_result']);
 });
 
@@ -125,7 +129,7 @@ describe("the bar of an assignment's checks", () => {
   test('counts the same checks as the verdict, names none, and leaves only the result', async () => {
     const { outputs } = await kernel.run(
       `import { assignment } from 'quorumlab';
-      const slow = () => (repeat(() => run(generals)), true);
+      const slow = () => (repeat((seed) => run(generals, { seed })), true);
       assignment({ name: 'slow', points: 1, checks: { open: slow }, hidden: { secret: slow } })(0).message`,
       ATTENDED,
     );

@@ -19,7 +19,7 @@ beforeAll(async () => {
   const { reply } = await kernel.run(`
     import { attackIn, compare, consistency, curve, explain, explore, inRounds, lossCurve, machine, ownBit, paxos, paxosRound, play,
       roundTable, run, sample, show, solve, spaceTime, sweep, system, table, tolerance, toleranceTable, twoGenerals, validity } from 'quorumlab';
-    const short = () => run(twoGenerals({ messages: 1 }));
+    const short = (trial = 0) => run(twoGenerals({ messages: 1 }), { trial });
     const rates = compare(paxosRound, { nodes: 3, loss: [0, 0.2] }, { trials: 50 });
     const stubborn = system({ nodes: 3, role: ownBit, inputs: [0, 1, 1] });
     const verdicts = explore(stubborn, { properties: [consistency, validity] }).properties;
@@ -131,7 +131,7 @@ test('one broadcast among many nodes is not drawn, although it has few events', 
 });
 
 test('a loop over a thousand runs draws ten, says so, and leaves the next cell its own ten', async () => {
-  const outputs = await runCell('for (let i = 0; i < 1000; i++) show(short());\nshow(spaceTime(short()));');
+  const outputs = await runCell('for (let i = 0; i < 1000; i++) show(short(i));\nshow(spaceTime(short()));');
   expect([outputs.length, countPlots(outputs)]).toEqual([1000 + 11, 11]);
   expect(listTexts(outputs)[20]).toMatch(/only 10 diagrams.*show\(spaceTime\(x\)\)/s);
   expect(countPlots(await runCell('short()'))).toBe(1);
