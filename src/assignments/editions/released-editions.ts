@@ -364,4 +364,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
   },
   '766dd7e3': {},
   '3cd7bee9': {},
+  e9f1177c: {},
 };
