@@ -11,6 +11,7 @@ import { type Cell, getSource } from '../../src/jupyter/notebook.js';
 import { folder as committed, notebooks, root, runInBrowser } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { chooseByTier } from '../support/release-tier.js';
+import { readPackedFile } from '../support/releases.js';
 import { type Lab, openDocument, runAllCells, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
 import {
   cellAt,
@@ -725,6 +726,28 @@ describe('a guess', () => {
     await page.evaluate(`${CELLS}.cells[6].setSource('const count = 5 // yours')`);
     await start(page, 6);
     await expectVerdict(7, 'Not so: you said 5, and it is 20.');
+  });
+
+  test('that 1.11.0 stored has its buttons, also in a second view, and gets a verdict of the same form', async () => {
+    const stored = readPackedFile<{ outputs: { metadata: object }[] }[]>(
+      'e9f1177c',
+      'guess-notebook.json.gz',
+    );
+    const file = writeNotebook(folder, 'stored-guess.ipynb', []);
+    writeFileSync(join(folder, 'stored-guess.ipynb'), JSON.stringify(stored));
+    const page = await lab.open(file, { kernel: 'shared' });
+    const listAnnounced = await recordAnnouncements(page);
+    const pressed = page.locator('.ql-choices [aria-pressed="true"]');
+    await expect.poll(() => pressed.allTextContents()).toEqual(['yes']);
+
+    await findChoice(cellAt(page, 0), 'no').click();
+    await expect.poll(listAnnounced).toEqual(['Right: it is no.']);
+    expect(await page.evaluate(`${CELLS}.cells[1].outputs[0].metadata`)).toMatchObject(
+      stored.cells![1]!.outputs[0]!.metadata,
+    );
+
+    await page.evaluate("void jupyterapp.commands.execute('docmanager:clone')");
+    await expect.poll(() => pressed.allTextContents()).toEqual(['no', 'no']);
   });
 
   test('runs only its judge: not while it is empty or below the judge, and not twice in Run All', async () => {
