@@ -208,6 +208,16 @@ describe('the exercise to design an attack plan', () => {
       );
     });
 
+    test.each([2, 3])(
+      'shows a lost acknowledgement if %i tries with acknowledgements fail too often',
+      (tries) => {
+        const found = check(resendingGeneral(tries, 3), acknowledgingGeneral);
+        expect(found).toMatchObject({ verdict: 'wrong', points: 0 });
+        expect(found.message).toContain(`Here ${tries} lost messages make General B attack alone.`);
+        expect(found.run?.messages).toContainEqual(expect.objectContaining({ from: 1, lost: true }));
+      },
+    );
+
     test('diagnoses a variable that both generals share', () => {
       let heard = false;
       const A = createRole(
