@@ -5,8 +5,11 @@ import { listMeanings } from '../assignments/editions/editions.js';
 import { fingerprintCell } from '../jupyter/cell-fingerprint.js';
 import { type Cell, getSource } from '../jupyter/notebook.js';
 
-/** A guess, such as `const rate = 0.5; // yours: a fraction`. The groups are the text before the value, and the value. */
-const GUESS = /^(const [\w$]+(?:: [^=\n]+)? =\s+)(.+?)(?=;\s*\/\/ yours)/m;
+/**
+ * A guess, such as `const rate = 0.5; // yours: a fraction`, with any spacing and with or without the semicolon.
+ * The groups are the declaration, the equals sign, the value, and the text between the value and the comment.
+ */
+const GUESS = /^(const [\w$]+(?:: [^=\n]*[^=\s])?)(\s*=\s*)(.*?[^;\s])([;\s]*)(?=\/\/ yours)/m;
 
 /**
  * Returns the student's cell as it should appear in place of `released`, or undefined if the two conflict.
@@ -17,12 +20,26 @@ export function fitAnswer(answer: Cell, released: Cell, originals: readonly stri
   if (answer.cell_type === 'markdown' && released.cell_type === 'markdown')
     return renumberAnswer(answer, released);
   if (answer.cell_type !== 'code' || released.cell_type !== 'code') return undefined;
-  const value = GUESS.exec(getSource(answer))?.[2];
-  if (value !== undefined && GUESS.exec(getSource(released))?.[2] === 'null') {
-    const isOnlyEdit = originals.includes(fingerprintCell(setGuess(answer, 'null')));
-    if (isOnlyEdit) return { ...answer, source: setGuess(released, value).source };
-  }
-  return fillsStub(tokenize(answer), tokenize(released)) ? answer : undefined;
+  const guess = fitGuess(answer, released, originals);
+  return guess ?? (fillsStub(tokenize(answer), tokenize(released)) ? answer : undefined);
+}
+
+/** Puts the student's value into the new version of a guess. Lines that the student has added around a one-line guess stay. */
+function fitGuess(answer: Cell, released: Cell, originals: readonly string[]): Cell | undefined {
+  const source = getSource(answer);
+  const value = GUESS.exec(source)?.[3];
+  if (value === undefined || GUESS.exec(getSource(released))?.[3] !== 'null') return undefined;
+  const filled = setGuess(getSource(released), value);
+  const isFilledOriginal = (text: string): boolean =>
+    [setGuess(text, 'null'), resetGuess(text)].some((blank) =>
+      originals.includes(fingerprintCell({ ...answer, source: blank })),
+    );
+  if (isFilledOriginal(source)) return { ...answer, source: filled };
+
+  // The added lines may use the guess, so it must have kept its name.
+  if (findGuess(answer) !== findGuess(released)) return undefined;
+  const line = source.split(/\r?\n/).find((one) => GUESS.test(one) && isFilledOriginal(one));
+  return line === undefined ? undefined : { ...answer, source: source.replace(line, () => filled) };
 }
 
 /** Gives a written answer of the workbook the number that its question has now. */
@@ -34,13 +51,14 @@ function renumberAnswer(answer: Cell, released: Cell): Cell | undefined {
   return { ...answer, source: getSource(answer).replace(ANSWER_HEADING, `**Answer ${after.number}.**`) };
 }
 
-/** Returns the declaration of a cell's guess, such as `const rate = `. */
+/** Returns the declaration of a cell's guess, such as `const rate`. */
 export const findGuess = (cell: Cell): string | undefined => GUESS.exec(getSource(cell))?.[1];
 
-const setGuess = (cell: Cell, value: string): Cell => ({
-  ...cell,
-  source: getSource(cell).replace(GUESS, (_, declaration) => declaration + value),
-});
+const setGuess = (source: string, value: string): string =>
+  source.replace(GUESS, (_, declaration, equals, _old, end) => declaration + equals + value + end);
+
+/** Empties a guess and restores its usual layout, because typing a value may also change the spaces or the semicolon around it. */
+const resetGuess = (source: string): string => source.replace(GUESS, '$1 = null; ');
 
 const HOLE = 'todo()';
 const TOKEN = /\/\/.*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|todo\(\)|[\w$]+|\S/g;

@@ -1,4 +1,4 @@
-/** The three-way merge of a student's copy with a new release. It never mixes the lines of two versions of a cell. */
+/** The three-way merge of a student's copy with a new release. Except for a guess, it never mixes the lines of two versions of a cell. */
 
 import { isFigureId, parseWrittenAnswer } from '../assignments/authoring/notebook-text.js';
 import { assignIds, fingerprintCell, isUneditedDefinitionsCell } from '../jupyter/cell-fingerprint.js';

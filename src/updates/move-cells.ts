@@ -99,7 +99,7 @@ function isSameQuestion(
   // Unlike a guess, the placeholder of a written answer is the same for every question.
   if (guess === undefined) return cell.cell_type === 'code' && originals.includes(fingerprintCell(target));
   return (
-    originals.includes(fingerprintCell(target)) || (guess === findGuess(target) && guess !== 'const guess = ')
+    originals.includes(fingerprintCell(target)) || (guess === findGuess(target) && guess !== 'const guess')
   );
 }
 

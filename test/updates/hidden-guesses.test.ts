@@ -8,8 +8,9 @@ import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.
 import { planUpdate, type Update } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { updateFolder } from '../../src/updates/update-folder.node.js';
+import { isNote } from '../../src/updates/update-notes.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
-import { code, createNotebook, text } from './sample-notebooks.js';
+import { code, createNotebook, text, update as updateCopy } from './sample-notebooks.js';
 
 const shown = (id: string, source: string): Cell => ({
   ...code(id, source),
@@ -76,6 +77,27 @@ test.each([
 ])('a student who %s keeps the result', async (_, id, source) => {
   const { outputs } = await update(edit(stampRelease(original), id, source));
   expect(outputs).toEqual(['before', 'result', 'after']);
+});
+
+test.each([
+  [
+    'stay if its comment changes',
+    'const count = null; // yours: 0 to 3',
+    'const count = 3; // yours: 0 to 3',
+    0,
+  ],
+  [
+    'get a note if its name changes',
+    'const sum = null; // yours: a number',
+    'const count = 3; // yours: a number',
+    1,
+  ],
+])('lines that a student has added around a guess %s', async (_, released, expected, notes) => {
+  const surround = (guess: string) => `// My reason.\n${guess}\nconsole.log(count);`;
+  const copy = edit(stampRelease(original), 'guess', surround('const count = 3; // yours: a number'));
+  const { cells } = await updateCopy(copy, edit(original, 'guess', released));
+  expect(getSource(cells.find(({ id }) => id === 'guess')!)).toBe(surround(expected));
+  expect(cells.filter(isNote)).toHaveLength(notes);
 });
 
 test("a student's note in the second of two folds survives their merging", async () => {
