@@ -4,10 +4,12 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { readGuess, writeGuess } from '../../scripts/guess-plugin.js';
 import { upgradeId } from '../../src/assignments/editions/editions.js';
 import { findCheckCalls } from '../../src/grading/find-assignments.js';
 import { gradeNotebook, pickBestGrades } from '../../src/grading/grade-notebook.node.js';
 import { recordHandout } from '../../src/grading/handout-cells.node.js';
+import { hideGuessResults } from '../../src/grading/hide-guess-results.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { parseNotebookCells } from '../../src/jupyter/parse-ipynb.js';
 import { splitStatements } from '../../src/syntax/typescript-statements.js';
@@ -135,16 +137,39 @@ test('a student who has only filled in predictions gets no merge-conflict note',
   expect(notes.filter((note) => note.includes('your version of the cell above'))).toEqual([]);
 });
 
+const isGuess = (cell: Cell): boolean => isCode(cell) && getSource(cell).includes('// yours');
+const listGuesses = (folder: Folder) => Object.values(folder).flatMap(({ cells }) => cells.filter(isGuess));
+const listValues = (folder: Folder) => listGuesses(folder).map((cell) => readGuess(getSource(cell)));
+
 test('the answered guesses of 1.10.0 keep their values and gain their buttons, without a note', async () => {
-  const isGuess = (cell: Cell) => isCode(cell) && getSource(cell).includes('// yours');
-  const listGuesses = (folder: Folder) => Object.values(folder).flatMap(({ cells }) => cells.filter(isGuess));
   const answer = (cell: Cell) => (isGuess(cell) ? answerCell(cell) : getSource(cell));
   const { before, after } = await answerAndUpdate('buttons', answer, readOldNotebooks('3cd7bee9'));
   expect(listGuesses(before)).toHaveLength(32);
-  expect(listGuesses(after).map(getSource).sort()).toEqual(listGuesses(before).map(getSource).sort());
+  expect(listValues(after).sort()).toEqual(listValues(before).sort());
   expect(listGuesses(after)).toMatchObject(listGuesses(current).map(({ metadata }) => ({ metadata })));
   expect(Object.values(after).flatMap(({ cells }) => cells.filter(isNote))).toEqual([]);
 });
+
+test.each<[string, (source: string) => string]>([
+  ['a click', (source) => writeGuess(source, 'the same')],
+  ['typing', (source) => source.replace('null', '"the same"')],
+  ['typing without spaces or a semicolon', (source) => source.replace(' = null; ', "='the same'")],
+  ['a click after such typing', (source) => writeGuess(source.replace(' = null; ', '=1 '), 'the same')],
+])(
+  'a guess of 1.11.0 that was answered by %s keeps its value under a reordered comment',
+  async (way, fill) => {
+    const listComments = (folder: Folder) =>
+      listGuesses(folder).map((cell) => getSource(cell).split('//')[1]);
+    // The students' copies hide the results.
+    const edition = mapFolder(readOldNotebooks('e9f1177c'), hideGuessResults);
+    const answer = (cell: Cell) => (isGuess(cell) ? fill(getSource(cell)) : getSource(cell));
+    const { before, after } = await answerAndUpdate(way, answer, edition);
+    expect(listComments(before)).not.toEqual(listComments(current));
+    expect(Object.values(after).flatMap(({ cells }) => cells.filter(isNote))).toEqual([]);
+    expect(listComments(after)).toEqual(listComments(current));
+    expect(listValues(after)).toEqual(listGuesses(current).map(() => expect.stringMatching(/^.the same.$/)));
+  },
+);
 
 async function gradeChapters(folder: Folder): Promise<Record<string, number>> {
   const toCells = (notebook: Notebook) => parseNotebookCells(Buffer.from(JSON.stringify(notebook)));

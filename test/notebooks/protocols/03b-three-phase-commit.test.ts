@@ -1,9 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   compare,
   consistency,
+  inRounds,
   run,
   type System,
+  stopping,
   system,
   type ToleranceRow,
   termination,
@@ -13,6 +15,7 @@ import { evaluateCells } from '../evaluate-cells.js';
 
 const cells = await evaluateCells('03b', [
   'requirements',
+  'status',
   'twoPhase',
   'threePhase',
   'deputies',
@@ -23,6 +26,8 @@ const cells = await evaluateCells('03b', [
 ]);
 const { veto, noNeedlessAbort, twoPhase, threePhase, waits, hasty, careful, ifAllUncertain, testDeputy } =
   cells;
+
+const { adopt, listReports, aborts, STATUSES } = cells;
 
 const values = ['yes', 'no'];
 const summarize = ({ proved, property }: ToleranceRow) => (proved ? 'proved' : property);
@@ -51,6 +56,79 @@ test.each([
   const protocol = twoPhase(3, 1, cells[deputy]);
   expect(searchCrashes(protocol, 0)).toBe('proved');
   expect(searchCrashes(protocol, 1, [consistency, termination])).toBe(property);
+});
+
+type Rule = (reports: string[]) => string;
+
+const countVotes =
+  (nodes: number): Rule =>
+  (votes) =>
+    votes.length === nodes && !votes.includes('abort') ? 'commit' : 'abort';
+
+describe('two phases in which a leader announces before it decides', () => {
+  function announceFirst(nodes: number, crashes: number, deputy: Rule): System {
+    const findLeader = (round: number) => Math.floor((round - 1) / 2);
+    const role = inRounds({
+      rounds: 2 * (crashes + 1),
+      values: STATUSES,
+      state: ({ input }) => ({ status: input === 'yes' ? 'yes' : 'abort', plan: 'yes' }),
+      send(me, round, node) {
+        const isLeader = node.id === findLeader(round);
+        if (round % 2 === 1) return isLeader ? null : me.status;
+        return isLeader ? me.plan : null;
+      },
+      receive(me, heard, round, node) {
+        const leader = findLeader(round);
+        if (node.id !== leader) adopt(me, heard[leader] ?? me.status, node);
+        else if (round % 2 === 0) adopt(me, me.plan, node);
+        else me.plan = (leader === 0 ? countVotes(nodes) : deputy)(listReports(me, heard));
+      },
+    });
+    return system({ nodes, role, inputs: Array(nodes).fill('yes') });
+  }
+
+  test.each([3, 4, 5])(
+    'survive one crash among %i nodes, unlike those in which it decides first',
+    (nodes) => {
+      expect(searchCrashes(announceFirst(nodes, 1, aborts), 1)).toBe('proved');
+      expect(searchCrashes(twoPhase(nodes, 1, aborts), 1)).toBe('consistency');
+    },
+  );
+
+  test.each([3, 4])(
+    'fail with two crashes among %i nodes whatever the deputy does, unlike three phases',
+    (nodes) => {
+      const verdicts = [waits, aborts, cells.commits].map((deputy) =>
+        searchCrashes(announceFirst(nodes, 2, deputy), 2, [consistency, termination]),
+      );
+      expect(verdicts).toEqual(['termination', 'consistency', 'consistency']);
+      expect(searchCrashes(threePhase(nodes, 2, careful), 2)).toBe('proved');
+    },
+  );
+
+  test('let B commit and crash, and leave C with what it would hear if A had voted no', () => {
+    function runWithVoteOfA(vote: string) {
+      const { roles } = announceFirst(3, 2, aborts);
+      // Each round takes 2 ms. A crashes before round 2 ends, and B before its announcement in round 4.
+      const crash = [
+        { node: 0, at: 3.5 },
+        { node: 1, at: 5.5 },
+      ];
+      const role = (id: number) => (id === 0 ? stopping(roles[0]!, { after: 1 }) : roles[id]!);
+      const { end, events } = run(
+        system({ nodes: 3, role, inputs: [vote, 'yes', 'yes'], faults: { crash } }),
+      );
+      const heardByC = events.filter(({ node, kind }) => node === 2 && kind === 'message');
+      return {
+        decisions: end.nodes.map(({ decided }) => decided),
+        heardByC: heardByC.map(({ from, message }) => ({ from, message })),
+      };
+    }
+    const [yes, no] = [runWithVoteOfA('yes'), runWithVoteOfA('no')];
+    expect(yes.decisions).toEqual([undefined, 'commit', 'abort']);
+    expect(no.decisions.slice(1)).toEqual(['abort', 'abort']);
+    expect(no.heardByC).toEqual(yes.heardByC);
+  });
 });
 
 test('a protocol that always aborts meets every requirement but one', () => {
@@ -117,15 +195,62 @@ test('the partition splits three-phase commit, and blocks two-phase commit', () 
   expect(decide(twoPhase(3, 1, waits))).toEqual(['commit', undefined, undefined]);
 });
 
+const searchLosses = (protocol: System) =>
+  tolerance(
+    () => protocol,
+    { nodes: [protocol.nodes] },
+    { faults: { lose: 'any' }, properties: [consistency, veto], values },
+  ).map(summarize);
+
 test.each([3, 4])('among %i nodes, only a deputy that decides is unsafe under loss', (nodes) => {
-  const search = (protocol: System) =>
-    tolerance(
-      () => protocol,
-      { nodes: [nodes] },
-      { faults: { lose: 'any' }, properties: [consistency, veto], values },
-    ).map(summarize);
   const protocols = [twoPhase(nodes, 1, waits), threePhase(nodes, 0, careful), threePhase(nodes, 1, careful)];
-  expect(protocols.flatMap(search)).toEqual(['proved', 'proved', 'consistency']);
+  expect(protocols.flatMap(searchLosses)).toEqual(['proved', 'proved', 'consistency']);
+});
+
+test('three phases are safe under any loss if their deputy waits instead of aborting', () => {
+  const patient: Rule = (reports) => ifAllUncertain(reports.includes('ready') ? 'ready' : 'yes')(reports);
+  const protocols = [patient, careful].map((deputy) => threePhase(3, 1, deputy));
+  expect(protocols.flatMap(searchLosses)).toEqual(['proved', 'consistency']);
+});
+
+describe('two-phase commit whose leaders announce twice', () => {
+  const findLeader = (round: number) => Math.floor((round - 1) / 3);
+  const role = inRounds({
+    rounds: 6,
+    values: STATUSES,
+    state: ({ input }) => ({ status: input === 'yes' ? 'yes' : 'abort' }),
+    send(me, round, node) {
+      const isLeader = node.id === findLeader(round);
+      const speaks = round % 3 === 1 ? !isLeader : isLeader;
+      return speaks ? me.status : null;
+    },
+    receive(me, heard, round, node) {
+      const leader = findLeader(round);
+      if (node.id !== leader) adopt(me, heard[leader] ?? me.status, node);
+      else if (round % 3 === 1)
+        adopt(me, (leader === 0 ? countVotes(3) : waits)(listReports(me, heard)), node);
+    },
+  });
+  const announcingTwice = system({ nodes: 3, role, inputs: ['yes', 'yes', 'yes'] });
+
+  test('stays safe under any loss', () => {
+    expect(searchLosses(announcingTwice)).toEqual(['proved']);
+  });
+
+  test('closes most of the gap to three phases at 50% loss', () => {
+    const [once, twice, three] = [twoPhase(3, 1, waits), announcingTwice, threePhase(3, 1, careful)].map(
+      (protocol) => sampleLoss(protocol, 0.5).undecided,
+    );
+    expect(twice!.low).toBeGreaterThan(three!.high);
+    expect(twice!.high).toBeLessThan((once!.low + three!.low) / 2);
+  });
+
+  test('decides more often than three phases at 20% loss', () => {
+    const [twice, three] = [announcingTwice, threePhase(3, 1, careful)].map(
+      (protocol) => sampleLoss(protocol, 0.2).undecided,
+    );
+    expect(twice!.high).toBeLessThan(three!.low);
+  });
 });
 
 test.each([0.4, 0.6, 0.8])(

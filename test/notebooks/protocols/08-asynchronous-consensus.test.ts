@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   check,
+  compare,
   consistency,
   constant,
   decides,
@@ -27,6 +28,7 @@ import { restoreGame, saveGame } from '../../../src/play/saved-game.js';
 import { stageOf } from '../../../src/play/stage-view-model.js';
 import { addForRelease } from '../../support/release-tier.js';
 import { evaluateCells } from '../evaluate-cells.js';
+import { addResending } from './add-resending.js';
 
 const {
   floodSet,
@@ -102,6 +104,19 @@ describe('repeated voting', () => {
       expect(Math.max(...lastRounds)).toBeLessThan(15);
     },
   );
+
+  test.each([0.3, 0.6])('loses to FloodSet at a loss of %d only because it does not resend', (loss) => {
+    const connect = (role: typeof repeatedVoting) => system({ nodes: 4, role, inputs: [0, 1, 1, 1] });
+    const protocols = {
+      once: connect(repeatedVoting),
+      flooding: connect(floodSet(2)),
+      resending: connect(addResending(repeatedVoting)),
+    };
+    const [once, flooding, resending] = compare(protocols, { loss }, { trials: 60, values: 'fixed' });
+    expect(once!.success.high).toBeLessThan(flooding!.success.low);
+    expect(flooding!.unsafe.count).toBeGreaterThan(0);
+    expect(resending!.success.rate).toBe(1);
+  });
 
   test('is safe under the random schedules that break the single-round vote', () => {
     const attack = (role: typeof voteOnce) =>

@@ -43,6 +43,23 @@ test.each([1, 2, 3])(
   },
 );
 
+test('equivocation splits three generals with oral messages, but with signatures it is provable and splits nobody', async () => {
+  expect(tolerance(kings, { nodes: [3], traitors: [1] })).toMatchObject([{ verdict: 'violated' }]);
+
+  const { runScript, allRules } = await evaluateCells('09b', ['runScript', 'allRules']);
+  const sign = (round: number, to: number, bit: number) => ({ round, to, bit, signers: [0] });
+  // Each lieutenant ends with the commander's signature on both orders.
+  const [, ...lieutenants] = runScript(allRules, [sign(1, 1, 0), sign(1, 2, 1)]).end.nodes;
+  expect(lieutenants).toMatchObject([{ state: { accepted: [0, 1] } }, { state: { accepted: [1, 0] } }]);
+
+  const orders = [1, 2].flatMap((round) => [1, 2].flatMap((to) => [0, 1].map((bit) => sign(round, to, bit))));
+  const outcomes = Array.from({ length: 2 ** orders.length }, (_, subset) => {
+    const script = orders.filter((_, i) => (subset >> i) & 1);
+    return listLoyalDecisions(runScript(allRules, script)).join();
+  });
+  expect(new Set(outcomes)).toEqual(new Set(['0,0', '1,1']));
+});
+
 test('with enough nodes, the control is broken only because its one king is a traitor', () => {
   const rows = tolerance((size) => kings(size, 1), { nodes: [4, 5], traitors: [1] });
   expect(rows.map(({ run }) => run?.byzantine)).toEqual([[0], [0]]);
