@@ -3,6 +3,7 @@ import { listPublicMembers } from '../../compiler/type-members.js';
 import { suggestSpelling, type Ts } from '../../compiler/typescript-api.js';
 import { type Advice, type Habit, onError } from './habit.js';
 import type { TypedSource } from './typed-source.js';
+import { WIDENED_STRINGS } from './widened-strings.js';
 import { writeCode } from './write-code.js';
 
 const MAX_LISTED = 30;
@@ -16,7 +17,7 @@ const VALUES = [
 export const TYPE_MISMATCHES: readonly Habit[] = [
   ...onError('CallExpression', adviseOnTypeArguments),
   ...onError('CallExpression', adviseOnRows),
-  ...onError('Identifier', adviseOnWidenedString),
+  ...WIDENED_STRINGS,
   ...onError(['ArrowFunction', 'FunctionExpression', 'MethodDeclaration', 'Identifier'], adviseOnCallback),
   ...onError(['ArrowFunction', 'FunctionExpression', 'MethodDeclaration'], adviseOnParameterOrder),
   ...onError(['PropertyAssignment', 'ShorthandPropertyAssignment', 'MethodDeclaration'], adviseOnField),
@@ -107,6 +108,21 @@ function findUse(node: Ts.Node, source: TypedSource): Ts.Node {
   return isAccessed ? findUse(parent, source) : node;
 }
 
+/** Checks whether a parameter is declared as a number or, if it has no type, is passed on as one. */
+function isTakenForNumber({ name, type, parent }: Ts.ParameterDeclaration, source: TypedSource): boolean {
+  if (type) return source.is(name, 'number');
+  const isInside = (use: Ts.Node): boolean =>
+    source.ts.findAncestor(use, (one) => one === parent) !== undefined;
+  const isKey = (use: Ts.Node): boolean =>
+    source.ts.isPropertyAssignment(use.parent) && use.parent.name === use;
+  return source
+    .listIdentifiers(name.getText())
+    .some(
+      (use) =>
+        isInside(use) && !isKey(use) && source.classify(source.checker.getContextualType(use)) === 'number',
+    );
+}
+
 /** Finds a function that does not fit the place to which it is passed. */
 function adviseOnCallback(node: Ts.Expression | Ts.MethodDeclaration, source: TypedSource): Advice {
   const { ts, checker } = source;
@@ -138,6 +154,17 @@ function adviseOnCallback(node: Ts.Expression | Ts.MethodDeclaration, source: Ty
         : names.some((name) => type.getProperty(name));
     if (isObject) {
       const message = `${subject} is called with one object, not with ${names.length} arguments. Write its parameters in braces: ({ ${names.join(', ')} })`;
+      return { message, at, scope: field || node };
+    }
+  }
+  const [sole] = required.length === 1 ? required : [];
+  if (only && !second && sole && isTakenForNumber(sole, source)) {
+    const type = checker.getTypeOfSymbolAtLocation(only, node);
+    const fields = source.classify(type) === 'object' ? listFields(type, 'number', node, source) : [];
+    if (fields.length > 0 && fields.length === type.getProperties().length) {
+      const names = fields.includes(sole.name.getText()) ? [sole.name.getText()] : fields;
+      const types = sole.type ? `: { ${names.map((name) => `${name}: number`).join('; ')} }` : '';
+      const message = `${subject} is called with one object, not with a number. Write its parameter in braces: ({ ${names.join(', ')} }${types})`;
       return { message, at, scope: field || node };
     }
   }
@@ -304,33 +331,6 @@ function adviseOnOwnerAsField(node: Ts.Expression, source: TypedSource): Advice 
     );
     if (field)
       return `This argument must have the type '${checker.typeToString(wanted)}', which its field '${field.name}' has. Write ${source.quoteOperand(node)}.${field.name}`;
-  }
-  return undefined;
-}
-
-/** Finds options in a variable, where a string has the type `string` and so is none of the permitted words. */
-function adviseOnWidenedString(node: Ts.Identifier, source: TypedSource): Advice {
-  const { ts, checker } = source;
-  const options = ts.isSpreadAssignment(node.parent) ? node.parent.parent : node;
-  if (!ts.isCallExpression(options.parent) || source.callOf(options) || !source.is(node, 'object'))
-    return undefined;
-  const wanted = checker.getContextualType(options)?.getNonNullableType();
-  for (const field of checker.getTypeAtLocation(options).getProperties()) {
-    const member = wanted?.getProperty(field.name);
-    const words = member && checker.getTypeOfSymbolAtLocation(member, node);
-    if (!words || !source.includes(words, ts.TypeFlags.StringLiteral)) continue;
-    if (!(checker.getTypeOfSymbolAtLocation(field, node).flags & ts.TypeFlags.String)) continue;
-    const [declaration] = field.declarations ?? [];
-    const value = declaration && ts.isPropertyAssignment(declaration) ? declaration.initializer : undefined;
-    // Of a variable from an earlier cell, only the type remains.
-    const isEarlier =
-      declaration?.getSourceFile().isDeclarationFile &&
-      ts.findAncestor(declaration, ts.isVariableDeclaration);
-    if (!isEarlier && !(value && ts.isStringLiteralLike(value))) continue;
-    return {
-      message: `${node.text}.${field.name} has the type string, but only certain words are allowed. Where you declare ${node.text}, add \`as const\` after the string: ${field.name}: ${value?.getText() ?? "'…'"} as const`,
-      scope: options,
-    };
   }
   return undefined;
 }
