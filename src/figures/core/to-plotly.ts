@@ -1,4 +1,5 @@
 import type { FigureParts, PlotlyPart } from './figure-types.js';
+import { prepareOutput } from './prepare-output.js';
 import { isPlain } from './theme.js';
 
 /** A figure as plotly JSON. Its name, caption, alt text and rows are in `layout.meta`. */
@@ -52,7 +53,7 @@ export function livePlot(figure: FigureParts): PlotlySpecification & { readonly 
 /** The MIME bundle without an SVG: the interactive plot and the alt text. */
 export function liveBundle(figure: FigureParts): Record<string, unknown> {
   return {
-    'application/vnd.plotly.v1+json': livePlot(figure),
+    'application/vnd.plotly.v1+json': livePlot(prepareOutput(figure)),
     'text/plain': figure.alt,
   };
 }

@@ -3,6 +3,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { withoutGuess } from '../charts/student-guess.js';
 import { isCompleted } from '../core/complete-parts.js';
 import type { FigureParts, PlotlyPart, Size } from '../core/figure-types.js';
+import { prepareOutput } from '../core/prepare-output.js';
 import { relayoutFigure } from '../core/redraw.js';
 import { FONT_SIZE, HEIGHT, WIDTH } from '../core/theme.js';
 import {
@@ -45,7 +46,8 @@ export function planSave(given: FigureParts, ending: string, options: SaveOption
   if (dpi !== undefined && ending !== '.png') {
     throw new ArgumentError(`\`dpi\` applies only to .png: a ${ending} file has no resolution. Remove dpi.`);
   }
-  const figure = request.guess ? given : withoutGuess(given);
+  const shown = prepareOutput(given);
+  const figure = request.guess ? shown : withoutGuess(shown);
   const page = choosePage(sizeOf(figure), request);
   if (page && !takesSize(ending, unit)) {
     const problem = `A ${ending} file has no size on paper. Remove width and height.`;
@@ -64,7 +66,7 @@ export function planSave(given: FigureParts, ending: string, options: SaveOption
     return { figure, output: { width, height, ...resolution }, warnings };
   }
 
-  const fitted = layOutForPage(given, figure, page);
+  const fitted = layOutForPage(shown, figure, page);
   // A plotly specification cannot be scaled.
   if (ending === '.json') return { figure: setSize(fitted, page), output: page, warnings: [] };
   return {

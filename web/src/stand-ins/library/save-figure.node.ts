@@ -1,6 +1,7 @@
 /** Saves figures on the site, where the page renders them and stores the files. */
 
 import type { FigureParts } from '../../../../dist/figures/core/figure-types.js';
+import { prepareOutput } from '../../../../dist/figures/core/prepare-output.js';
 import { plotlySpecification } from '../../../../dist/figures/core/to-plotly.js';
 import { formatFigureCsv } from '../../../../dist/figures/saving/figure-csv.js';
 import { type Output, planSave, printWarnings, sizeOf } from '../../../../dist/figures/saving/plan-save.js';
@@ -31,8 +32,10 @@ export async function saveFigure(
   return path;
 }
 
-export const svgOf = (figure: FigureParts): Promise<string> =>
-  draw(figure, 'svg', sizeOf(figure), figure.name);
+export function svgOf(given: FigureParts): Promise<string> {
+  const figure = prepareOutput(given);
+  return draw(figure, 'svg', sizeOf(figure), figure.name);
+}
 
 async function draw(
   { data, layout }: FigureParts,
