@@ -3,10 +3,11 @@ import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
 import { escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
 import { describeChanges, describeMessage, describeValue } from '../figures/narration/describe-value.js';
 import { mergeLateStarts } from '../figures/narration/late-starts.js';
-import { describeEvent, groupBySendingEvent, groupCopies } from '../figures/narration/narrate-run.js';
+import { describeEvent, groupCopies } from '../figures/narration/narrate-run.js';
 import { type Displayable, displaySymbol, type MimeBundle } from '../jupyter/display.js';
 import { createHtmlBundle } from '../jupyter/html-bundle.js';
 import { checkInteger, checkOptionNames } from '../util/argument-checks.js';
+import { groupBy } from '../util/collections.js';
 
 /** Options of {@link eventList}. */
 export interface EventListOptions {
@@ -44,7 +45,11 @@ export class EventList implements Displayable {
   readonly left: number;
 
   constructor(run: Run, { names, most }: { readonly names: readonly string[]; readonly most: number }) {
-    const sent = groupBySendingEvent(run.messages);
+    // A search duplicates a message in a later step, which is not an event.
+    const sent = groupBy(
+      run.messages.filter(({ sent, duplicatedAt = sent }) => duplicatedAt === sent),
+      ({ sentBy }) => sentBy,
+    );
     const { events } = mergeLateStarts(run);
     this.events = events
       .slice(0, most)
@@ -110,6 +115,8 @@ export function eventList(run: Run, options: EventListOptions = {}): EventList {
   return new EventList(run, { names, most: checkInteger('most', options.most ?? 200, 1) });
 }
 
+const isDuplicate = ({ duplicatedAt }: RunMessage): boolean => duplicatedAt !== undefined;
+
 function toDescription(
   event: RunEvent,
   sent: readonly RunMessage[],
@@ -122,7 +129,12 @@ function toDescription(
     node: names[node] as string,
     what: describeEvent(event, names, describeMessage),
     does: [
-      ...describeSends(sent, names),
+      ...describeSends(
+        'sends',
+        sent.filter((one) => !isDuplicate(one)),
+        names,
+      ),
+      ...describeSends('the network adds a copy of', sent.filter(isDuplicate), names),
       ...(decided === undefined ? [] : [`decides ${describeValue(decided)}`]),
     ],
     state:
@@ -133,9 +145,9 @@ function toDescription(
 }
 
 /** Describes the copies of one message in a single phrase, and marks the lost ones. */
-function describeSends(sent: readonly RunMessage[], names: readonly string[]): string[] {
+function describeSends(verb: string, sent: readonly RunMessage[], names: readonly string[]): string[] {
   return groupCopies(sent).map((copies) => {
     const to = copies.map((copy) => `${names[copy.to]}${copy.lost ? ' (lost)' : ''}`);
-    return `sends ${describeMessage((copies[0] as RunMessage).message)} to ${to.join(', ')}`;
+    return `${verb} ${describeMessage((copies[0] as RunMessage).message)} to ${to.join(', ')}`;
   });
 }

@@ -4,8 +4,8 @@
  * Other tests compare the engines with oracles, which show that a result is valid. These show that it is still the same
  * one, because users store seeds and counterexamples. The files in `record/` are therefore the program's own output,
  * taken from commit bfe19fcd. The first two cases of `fuzz-traitors` are newer: they include traitors that recite.
- * `sample-machines` and `compare` were taken from commit 66877d8b. The tests run the built package, because only there do
- * machines run in place.
+ * `sample-machines` and `compare` were taken from commit 66877d8b. The digests of the runs in `sample-generated` include
+ * `duplicatedAt`, which those commits did not set. The tests run the built package, because only there do machines run in place.
  *
  * A difference means that a released result has changed. If that is intended, or if a model or a generator of the tests
  * has changed, renew the record, review its diff, and update the commit above:
