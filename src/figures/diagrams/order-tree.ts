@@ -1,12 +1,26 @@
 import type { Run } from '../../engines/simulate/run.js';
-import { buildOrderTree, type ReceivedOrder } from '../../experiments/byzantine/order-tree.js';
+import {
+  buildOrderTree,
+  type OrderSubtree,
+  type ReceivedOrder,
+} from '../../experiments/byzantine/order-tree.js';
+import type { NodeEnd } from '../../model/system.js';
+import type { Value } from '../../model/values/value.js';
+import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { checkRun, resolveNodeNames } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
-import { escapeLines, escapeMarkup, formatQuantity, slugify } from '../core/format-text.js';
+import {
+  capitalize,
+  escapeLines,
+  escapeMarkup,
+  formatQuantity,
+  slugify,
+  truncate,
+} from '../core/format-text.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../core/options.js';
 import { describeRunSource } from '../core/provenance.js';
 import { textWidth } from '../core/text-layout.js';
@@ -22,6 +36,7 @@ import {
   WIDTH,
 } from '../core/theme.js';
 import { createPathTrace, createTrace } from '../core/traces.js';
+import { describeValue } from '../narration/describe-value.js';
 import { formatOrder } from '../narration/message-labels.js';
 import { createDiagram, drawSlider, drawText, SLIDER_HEIGHT } from './create-diagram.js';
 import { countLeaves, layOutOrderTree, measureDepth, type PlacedNode } from './order-tree-layout.js';
@@ -45,6 +60,8 @@ const FOOTER_HEIGHT = 88;
 /** The size of a marker that has room for the word 'retreat'. */
 const WORD_MARKER_SIZE = 62;
 const SMALL_FONT = 16;
+/** In characters. */
+const MAX_DECISION_LENGTH = 20;
 
 /** The gap between the orders of two votes, as a fraction of the leaf spacing. */
 const VOTE_GAP = 0.5;
@@ -64,6 +81,9 @@ type TreeNode = PlacedNode<ReceivedOrder>;
  * A traitor's altered orders are red and labelled as lies; a
  * commander who sends different orders equivocates. In JupyterLab, a slider reveals the votes from the bottom up.
  *
+ * An order that has not arrived when the lieutenant decides counts as 0, and has a dash. If the lieutenant's decision is
+ * not the majority at the root, or it has not decided, the figure states both.
+ *
  * @param run a run of the oral-messages protocol: the library's, or your own with messages `{ type: 'Order', path, bit }`
  * @throws ArgumentError for a run of another protocol, an invalid `lieutenant`, an unknown option, or more
  *   orders than fit
@@ -82,12 +102,15 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   });
   const lieutenant = checkInteger('lieutenant of orderTree', options.lieutenant, 1, run.nodes - 1);
   const names = resolveNodeNames(run.nodes, options.names);
-  const vote = buildOrderTree(run, lieutenant);
+  const whole = buildOrderTree(run, lieutenant);
+  // Up to version 1.11.0, the tree of a silent commander lacked a level, so such a run must fit with one level fewer.
+  const isCropped = !isDrawable(whole) && run.messages.every(({ from }) => from !== COMMANDER);
+  const vote = isCropped ? cropTree(whole, measureDepth(whole) - 1) : whole;
   const leaves = countLeaves(vote);
   const depth = measureDepth(vote);
-  if (leaves * MIN_LEAF_SPACING > MAX_WIDTH) {
+  if (!isDrawable(vote)) {
     throw new ArgumentError(
-      `${names[lieutenant]} received ${leaves} orders, but orderTree can draw at most ${Math.floor(MAX_WIDTH / MIN_LEAF_SPACING)}. Use fewer nodes or a smaller depth.`,
+      `${names[lieutenant]} received ${countLeaves(whole)} orders, but orderTree can draw at most ${Math.floor(MAX_WIDTH / MIN_LEAF_SPACING)}. Use fewer nodes or a smaller depth.`,
     );
   }
   // A gap separates the orders of one vote from those of the next. The commander's order is on another level.
@@ -113,7 +136,23 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const subVotes = root.children.filter(({ order }) => order === null);
   const levels = [...groupBy(majorities, ({ y }) => y).values()];
 
-  const decision = `${names[lieutenant]} ${root.bit === 1 ? 'attacks' : 'retreats'}`;
+  const { decided } = run.end.nodes[lieutenant] as NodeEnd;
+  const majority = root.bit === 1 ? 1 : 0;
+  const obeys = readOrder(decided) === majority;
+  const deed = `${names[lieutenant]} ${describeDecision(decided)}`;
+  const decision = obeys ? deed : `the majority is ${formatOrder(majority)}, but ${deed}`;
+  const late = orders.filter(({ order }) => order.late).length;
+  const remarks = [
+    ...(isCropped
+      ? ['The orders of the last round count in the votes, but there is no room to draw them.']
+      : []),
+    ...(late === 0
+      ? []
+      : [
+          `${formatQuantity(late, 'order')} arrived after the decision, and count${late === 1 ? 's' : ''} as retreat (–).`,
+        ]),
+    ...(obeys ? [] : [`${capitalize(decision)}.`]),
+  ];
   const small = { size: SMALL_FONT, color: INK };
   const pickFitting = (...texts: string[]) =>
     texts.find((text) => textWidth(text, SMALL_FONT) <= spacing - 2) ?? (texts.at(-1) as string);
@@ -158,7 +197,9 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
         };
       }),
       { ...drawText(escapeMarkup(key), { x: 4, y: height - 14 }, INK, { xanchor: 'left' }), font: small },
-      drawText(escapeMarkup(decision), { x: root.x, y: root.y - size / 2 - 4 }, INK, { yanchor: 'bottom' }),
+      drawText(escapeMarkup(decision), { x: obeys ? root.x : width / 2, y: root.y - size / 2 - 4 }, INK, {
+        yanchor: 'bottom',
+      }),
     ],
   });
   const truths = orders.filter(({ order }) => !order.lie);
@@ -176,8 +217,8 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
     live: levels.length === 0 ? {} : createSlider(data, layout),
     alt:
       `Tree of the ${formatQuantity(orders.length, 'order')} that ${names[lieutenant]} received, with majority votes on ${formatQuantity(levels.length, 'level')}. ` +
-      `${altered === 0 ? 'No relayed order is a lie' : `${formatQuantity(altered, 'relayed order')} ${altered === 1 ? 'is a lie' : 'are lies'}`}, ${equivocation && `${equivocation}, `}and ${decision} (${root.bit === 1 ? 1 : 0}).`,
-    caption: `The orders that ${names[lieutenant]} received. ${key}`,
+      `${altered === 0 ? 'No relayed order is a lie' : `${formatQuantity(altered, 'relayed order')} ${altered === 1 ? 'is a lie' : 'are lies'}`}, ${equivocation && `${equivocation}, `}and ${decision}${obeys ? ` (${majority})` : ''}.`,
+    caption: [`The orders that ${names[lieutenant]} received.`, key, ...remarks].join(' '),
     rows: orders.map(({ bit, order }) => ({
       said: bit,
       by: order.path.join(' '),
@@ -186,16 +227,35 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   });
 }
 
+const isDrawable = (tree: OrderSubtree): boolean => countLeaves(tree) * MIN_LEAF_SPACING <= MAX_WIDTH;
+
+const cropTree = (tree: OrderSubtree, depth: number): OrderSubtree => ({
+  ...tree,
+  others: depth === 0 ? [] : tree.others.map((other) => cropTree(other, depth - 1)),
+});
+
+/** Returns the order that a decision stands for, or undefined if it is another value. */
+const readOrder = (decided: Value | undefined): number | undefined =>
+  [0, 1].find((bit) => decided === bit || decided === (bit === 1) || decided === formatOrder(bit));
+
+function describeDecision(decided: Value | undefined): string {
+  if (decided === undefined) return 'has not decided';
+  const order = readOrder(decided);
+  if (order === undefined) return `decides ${truncate(describeValue(decided), MAX_DECISION_LENGTH)}`;
+  return order === 1 ? 'attacks' : 'retreats';
+}
+
 const flattenTree = (one: TreeNode): TreeNode[] => [one, ...one.children.flatMap(flattenTree)];
 
 /** `node 3 says that node 2 says that node 0 said 1`. */
-function describeOrder({ path, bit, silent, lie }: ReceivedOrder, names: readonly string[]): string {
+function describeOrder({ path, bit, silent, late, lie }: ReceivedOrder, names: readonly string[]): string {
   const [commander, ...others] = path.map((node) => names[node]);
   const way = others
     .reverse()
     .map((name) => `${name} says that `)
     .join('');
-  return `${way}${commander} said ${bit}${silent ? ' (no message arrived)' : ''}${lie ? (path.length > 1 ? ': a lie' : ': others received a different order') : ''}`;
+  const absence = late ? ' (the message arrived after the decision)' : ' (no message arrived)';
+  return `${way}${commander} said ${bit}${silent ? absence : ''}${lie ? (path.length > 1 ? ': a lie' : ': others received a different order') : ''}`;
 }
 
 const drawEdges = (all: readonly TreeNode[]): PlotlyPart => {
