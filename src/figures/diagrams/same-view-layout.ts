@@ -1,7 +1,7 @@
 /* Places the nodes, arrows and labels of `sameView`, in one panel for each run. Lengths are in pixels. */
-import { escapeMarkup } from '../core/format-text.js';
+import { escapeMarkup, unescapeMarkup } from '../core/format-text.js';
 import { type Box, boxesOverlap, isWithin, measureInside, type Point } from '../core/geometry.js';
-import { LINE_HEIGHT, measureWidest, textWidth, wrapText } from '../core/text-layout.js';
+import { LINE_HEIGHT, textWidth, wrapText } from '../core/text-layout.js';
 import { FONT_SIZE, WIDTH } from '../core/theme.js';
 
 export const NODE_SIZE = 40;
@@ -251,5 +251,6 @@ function fitLines(lines: readonly string[], width: number): string {
 
 function measureText(markup: string): Omit<Box, 'x' | 'y'> {
   const lines = markup.split('<br>');
-  return { width: measureWidest(lines, FONT_SIZE), height: lines.length * TEXT_LINE, angle: 0 };
+  const width = Math.max(...lines.map((line) => textWidth(unescapeMarkup(line), FONT_SIZE)));
+  return { width, height: lines.length * TEXT_LINE, angle: 0 };
 }
