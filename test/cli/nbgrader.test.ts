@@ -7,7 +7,9 @@ import { dirname, join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
 import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
+import type { Notebook } from '../../src/jupyter/notebook.js';
 import { right } from '../grading/correct-answers.js';
+import { describeGuess, EDITED_GUESSES, STORED_VERDICT } from '../grading/release/edited-guesses.js';
 import { readPackedFile } from '../support/releases.js';
 import { folderWith } from '../support/temp-folder.js';
 import { WINDOWS_CODE_PAGE } from '../support/windows-code-page.js';
@@ -148,6 +150,49 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
   expect(stdout).toContain('review: broken cheating cheating disputing markdown\n');
   const page = readFileSync(path('feedback', 'broken', NAME, `${NAME}.html`), 'utf8');
   expect(page).toContain('Check it for infinite recursion.');
+});
+
+test("nbgrader hands out the same guesses as `course release`, and grading and feedback keep a student's own", async () => {
+  const course = join(jupyter.folder, 'guesses');
+  const file = `${NAME}.ipynb`;
+  const read = (...parts: string[]): Notebook =>
+    JSON.parse(readFileSync(join(course, ...parts, file), 'utf8'));
+  const run = async (...commands: string[]): Promise<string> => {
+    const plugin = join(root, 'dist', 'grading', 'nbgrader');
+    const args = ['-c', RUN, plugin, process.execPath, ...commands];
+    const { code, stdout, stderr } = await jupyter.python('tests', args, course);
+    expect(code, stdout + stderr).toBe(0);
+    return stderr;
+  };
+  await called(['course', 'new', course, '--from', `notebooks/${file}`]);
+  const source = read('source', NAME);
+  const cells = [...EDITED_GUESSES.flatMap((one) => one.cells), ...source.cells];
+  writeFileSync(join(course, 'source', NAME, file), JSON.stringify({ ...source, cells }));
+
+  const warnings = await run(`generate_assignment ${NAME}`);
+  const released = await called(['course', 'release', '.', '--to', 'students'], course);
+  const handout = read('release', NAME);
+  for (const [notebook, stderr] of [
+    [handout, warnings],
+    [read('students'), released.stderr],
+  ] as const) {
+    for (const { name, cells, expected, warning } of EDITED_GUESSES) {
+      expect(describeGuess(notebook, cells[0]?.id), name).toEqual(expected);
+      if (warning) expect(stderr, name).toMatch(warning);
+    }
+    expect(JSON.stringify(notebook)).not.toContain(STORED_VERDICT);
+  }
+
+  const answer = 'const riskierTries = 5;';
+  mkdirSync(join(course, 'submitted', 'ada', NAME), { recursive: true });
+  const submitted = JSON.stringify(handout).replace('const riskierTries = null;', answer);
+  writeFileSync(join(course, 'submitted', 'ada', NAME, file), submitted);
+  await run(`autograde ${NAME}`, `generate_feedback ${NAME}`);
+  await called(['grade', '.'], course);
+  for (const folder of ['submitted', 'autograded'])
+    expect(JSON.stringify(read(folder, 'ada', NAME)), folder).toContain(answer);
+  const page = readFileSync(join(course, 'feedback', 'ada', NAME, `${NAME}.html`), 'utf8');
+  expect(page.replace(/<[^>]*>/g, '')).toContain(answer);
 });
 
 test('the configuration that an earlier release (b5914b42) wrote still finds the plugin, and grades with it', async () => {

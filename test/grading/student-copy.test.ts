@@ -83,6 +83,25 @@ test.each([
   },
 );
 
+test('a cell that held only a solution is dropped, unless it takes an answer', () => {
+  const solution = '<details><summary>Solution</summary>\r\n\r\n42\r\n\r\n</details>\r\n';
+  const cells = [
+    { ...markdown(solution), id: 'solution' },
+    { ...markdown(fold(solution)), id: 'folded' },
+    { ...markdown('<!-- BEGIN MARK SCHEME -->\n42\n<!-- END MARK SCHEME -->'), id: 'scheme' },
+    { ...markdown(''), id: 'blank' },
+    { ...markdown(solution), id: 'answer', metadata: { quorumlab: { id: 'A.1' } } },
+    { ...markdown(solution), id: 'graded', metadata: { nbgrader: { grade: true, grade_id: 'why' } } },
+    { ...code('1 + 1;'), id: 'code' },
+  ];
+  expect(createStudentCopy({ cells }).cells.map(({ id }) => id)).toEqual([
+    'blank',
+    'answer',
+    'graded',
+    'code',
+  ]);
+});
+
 test('findWrittenAnswers finds an answer in a cell that an earlier release collapsed', () => {
   expect(findWrittenAnswers([{ source: fold('**Answer L1.6.**\n\nMine is faster.') }])).toMatchObject([
     { assignment: 'L1.6', of: 4, text: 'Mine is faster.' },
@@ -96,6 +115,10 @@ test('every workbook notebook yields a student copy without solutions, and an as
   const sheets = new Map<string, string>();
   for (const file of files) {
     const copy = createStudentCopy(JSON.parse(readFileSync(join(folder, file), 'utf8')) as Notebook);
+    expect(
+      copy.cells.filter(({ source }) => source === '').map(({ id }) => id),
+      file,
+    ).toEqual([]);
     const sheet = createAssignmentSheet(copy);
     if (file.startsWith('lab-')) {
       expect(sheet, file).toEqual(copy);
