@@ -5,7 +5,7 @@ import { checkGuesses } from '../../../src/grading/release/reset-guesses.js';
 import { createStudentCopy } from '../../../src/grading/student-copy.js';
 import { type Cell, getSource, type Notebook } from '../../../src/jupyter/notebook.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
-import { createNotebook, readOldNotebooks, update } from '../../updates/sample-notebooks.js';
+import { createNotebook, readOldNotebooks, text, update } from '../../updates/sample-notebooks.js';
 import { createJudge, describeGuess, EDITED_GUESSES, pasteGuess, STORED_VERDICT } from './edited-guesses.js';
 
 test.each(EDITED_GUESSES)('a handout follows the text of an edited guess: $name', (edited) => {
@@ -58,6 +58,16 @@ test("a corrected handout keeps a student's answer, and replaces its buttons and
   expect(cells[0]?.metadata).toEqual({ quorumlab: {} });
 });
 
+test("an update removes the empty cell that a solution left in an earlier handout, but keeps a student's text in it", async () => {
+  const create = (source: string): Notebook =>
+    createNotebook(text('game', 'Play.'), text('solution', source));
+  const earlier = JSON.stringify(stampRelease(create(''), { course: true }));
+  const corrected = release(create('<details><summary>Solution</summary>Lie.</details>'));
+  expect((await update(earlier, corrected)).cells.map(getSource)).toEqual(['Play.']);
+  const noted = earlier.replace('"source":""', '"source":"My note."');
+  expect((await update(noted, corrected)).cells.map(getSource)).toContain('My note.');
+});
+
 test('a course of 1.11.0 gets its buttons in the order of the comments, and its answered copies update without a note', async () => {
   let reordered = 0;
   for (const notebook of Object.values(readOldNotebooks('e9f1177c'))) {
@@ -69,7 +79,7 @@ test('a course of 1.11.0 gets its buttons in the order of the comments, and its 
       metadata: notebook.cells.find(({ id }) => id === cell.id)?.metadata,
     }));
     const earlier = stampRelease({ ...handout, cells } as Notebook, { course: true });
-    const answer = (text: string): string => text.replaceAll('null; // yours', '7; // yours');
+    const answer = (source: string): string => source.replaceAll('null; // yours', '7; // yours');
     const updated = await update(answer(JSON.stringify(earlier)), release(notebook));
     expect(updated.cells.map(getSource)).toEqual(handout.cells.map(getSource).map(answer));
     for (const { id } of handout.cells.filter((cell) => getSource(cell).includes('// yours'))) {
