@@ -87,8 +87,8 @@ describe('a chart of success against loss rate for three cluster sizes', () => {
     expect(figure.caption).toMatch(/95% confidence intervals/);
   });
 
-  test('has a two-sentence alt text with the chart type, axes, ranges and trend', () => {
-    expect(figure.alt.match(/\.( |$)/g)).toHaveLength(2);
+  test('has a three-sentence alt text with the chart type, axes, ranges, trend and crossing', () => {
+    expect(figure.alt.match(/\.( |$)/g)).toHaveLength(3);
     expect(figure.alt).toMatch(/^Line chart of paxos-round/);
     expect(figure.alt).toMatch(/success rate, 0 to 100%, against message loss, 0 to 100%/);
     // S² = 1/2 with S = 1 − (1 − q²)² has q² = 1 − √(1 − 1/√2), so 3 nodes pass the half at a loss of 32%.
