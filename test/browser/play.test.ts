@@ -197,6 +197,39 @@ test('winning a challenge shows whether the fewest possible moves were used, and
   expect(await page.locator('.badge').allTextContents()).toEqual(['decides to attack', 'stays home']);
 });
 
+test('a game is silent until it is used, and then announces a win before its reason', async () => {
+  await page.evaluate("challenge('lone attack')");
+  const region = page.locator('[aria-live], [role=status]');
+  expect(await region.allTextContents()).toEqual(['']);
+  await choice('start').locator('.go').click();
+  expect(await region.textContent()).toMatch(/^General A starts and sends Propose/);
+  for (const label of ['Propose', 'Acknowledge']) await choice(label).locator('.go').click();
+  await page.locator('.lose:visible').click();
+  expect(await region.textContent()).toMatch(/^You won in 4 moves/);
+  expect(await region.textContent()).toContain(challenges['lone attack'].why);
+  expect(await region.getAttribute('aria-live')).toBe('assertive');
+  // Without a name, a screen reader would read the whole game when it gets the focus.
+  expect(await page.getByRole('group', { name: 'Game' }).and(page.locator(':focus')).count()).toBe(1);
+  await page.keyboard.press('ArrowLeft');
+  expect(await region.textContent()).not.toContain('You won');
+  expect(await region.getAttribute('aria-live')).toBe('polite');
+});
+
+test('Tab leads from the chosen message to its Duplicate and Lose, and then leaves the choices', async () => {
+  await page.evaluate("begin({ lose: 'any', duplicate: 1 })");
+  await choice('start').locator('.go').click();
+  await collect(1).locator('.go').focus();
+  await page.keyboard.press('ArrowDown');
+  const readFocus = () => page.locator(':focus').getAttribute('aria-label');
+  await page.keyboard.press('Tab');
+  expect(await readFocus()).toMatch(/^Duplicate Collect/);
+  await page.keyboard.press('Tab');
+  expect(await readFocus()).toMatch(/^Lose Collect/);
+  expect(await page.locator('.choice:has([tabindex="0"])').count()).toBe(1);
+  await page.keyboard.press('Enter');
+  expect(await moves()).toEqual(['start', 'lose 0 3']);
+});
+
 test('a game without a further move says so, and can be started again', async () => {
   await page.evaluate("challenge('lone attack')");
   await choice('start').locator('.go').click();

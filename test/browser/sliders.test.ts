@@ -74,6 +74,9 @@ test('two saved widgets work on one page without a kernel', async () => {
   await page.setContent(`<body>${pages.join('')}</body>`);
   const verdict = page.locator('.verdict');
   await verdict.filter({ hasText: 'The loyal lieutenants agree.' }).waitFor();
+  const readAnnounced = () => page.locator('[aria-live]').allTextContents();
+  await page.locator('.ql-sliders').waitFor();
+  expect(await readAnnounced()).toEqual(['', '']);
   // The commander tells one lieutenant to retreat: by mouse, and by keyboard back and again.
   const orderButton = page.locator('.told').first();
   await orderButton.click();
@@ -88,4 +91,9 @@ test('two saved widgets work on one page without a kernel', async () => {
     'Lieutenant 2 attacks',
   ]);
   expect(await page.locator('.ql-sliders .reading').textContent()).toContain('20% lost');
+  await page.getByRole('slider').first().press('ArrowRight');
+  expect(await readAnnounced()).toEqual([
+    await verdict.textContent(),
+    expect.stringMatching(/^21% lost.*: success \d/),
+  ]);
 });

@@ -1,3 +1,4 @@
+import { createAnnouncer } from '../../page/announcer.js';
 import { captureKeys, html, setAttributes, setText, svg } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';
 import { storeSnapshots } from '../../page/store-snapshots.js';
@@ -15,8 +16,8 @@ function render({ model, el }: RenderContext<GeneralsState>): void {
   const plan = model.get('plan');
   const root = html('div', 'ql-page ql-generals');
   const [verdict, trees] = [html('p', 'verdict banner'), html('div', 'trees board')];
-  verdict.setAttribute('aria-live', 'polite');
   root.append(verdict, trees, html('p', 'how', INSTRUCTIONS));
+  const announce = createAnnouncer(root);
   el.replaceChildren(root);
 
   function draw(): void {
@@ -39,7 +40,9 @@ function render({ model, el }: RenderContext<GeneralsState>): void {
     );
     const bits = heard.map(({ tree }) => tree.bit);
     const { text, isBroken } = judgeDecisions(plan, bits);
-    setText(verdict, isBroken ? `You won. ${text}` : text);
+    const result = isBroken ? `You won. ${text}` : text;
+    setText(verdict, result);
+    announce(result, isBroken);
     verdict.classList.toggle('won', isBroken);
     if (focused) root.querySelector<SVGElement>(`[data-key="${focused}"]`)?.focus();
   }

@@ -1,4 +1,5 @@
 import { formatShortPercent } from '../../../util/format-text.js';
+import { createAnnouncer } from '../../page/announcer.js';
 import { captureKeys, html, setAttributes, setText, svg } from '../../page/dom.js';
 import type { RenderContext } from '../../page/model.js';
 import { storeSnapshots } from '../../page/store-snapshots.js';
@@ -49,7 +50,6 @@ function render({ model, el }: RenderContext<SlidersState>): void {
     point: picture.appendChild(svg('circle', `thread-${i % 6}`)),
   }));
   const reading = html('p', 'reading');
-  reading.setAttribute('aria-live', 'polite');
   const readings = outcomes.map((name, i) => ({ name, part: html('b', `thread-${i % 6}`) }));
   const where = html('span');
   reading.append(where, ...readings.map(({ part }) => part));
@@ -73,6 +73,7 @@ function render({ model, el }: RenderContext<SlidersState>): void {
       model.save_changes();
       show();
       draw();
+      announce([...reading.children].map(({ textContent }) => textContent).join(' '));
     });
     label.append(html('span', '', name), input, value);
     controls.append(label);
@@ -112,6 +113,7 @@ function render({ model, el }: RenderContext<SlidersState>): void {
   }
   draw();
   root.append(reading, picture, controls, caveat);
+  const announce = createAnnouncer(root);
   el.replaceChildren(root);
 }
 
