@@ -678,6 +678,32 @@ check.clusterPlan(() => ({ forCrashes: 8, forTraitors: 12, percent: 24 }));`,
   await expect.poll(listAnnounced).toEqual([...verdicts, ...verdicts, 'RangeError: too few nodes']);
 });
 
+test('a screen reader is told each warning once, whether it is printed or part of a result', async () => {
+  const cells = [
+    `import { curve } from 'quorumlab';
+console.log('Warning: only printed');
+console.error('no warning');
+curve([{ nodes: 3, rate: 50 }, { nodes: 5, rate: 60 }], { x: 'nodes', y: 'rate', percent: true });`,
+    `console.warn('Warning: too few trials.\\n  Use more.');
+console.warn('Warning: repeated.');
+({ [Symbol.for('Jupyter.display')]: () => ({ 'text/plain': 'A result.\\nWarning: repeated.\\nWarning: only in the result.' }) });`,
+    'for (let i = 1; i <= 7; i++) console.warn("Warning: number " + i + ".");',
+  ];
+  const page = await lab.open(writeNotebook(folder, 'warned.ipynb', cells), { kernel: 'shared' });
+  const listAnnounced = await recordAnnouncements(page);
+  await choose(page, 'Run', 'runmenu:run-all');
+  await expect
+    .poll(listAnnounced)
+    .toEqual([
+      expect.stringMatching(/^Warning: With `percent`, .* Or remove that option\.$/),
+      'Warning: too few trials. Use more.',
+      'Warning: repeated.',
+      'Warning: only in the result.',
+      ...[1, 2, 3, 4, 5].map((i) => `Warning: number ${i}.`),
+      "The cell's output has 7 warnings in all.",
+    ]);
+});
+
 describe('a guess', () => {
   /** Returns a guess whose judge is the cell at `judge`. */
   const createGuess = (name: string, judge: number, choices?: unknown[]) => ({

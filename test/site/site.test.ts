@@ -514,6 +514,19 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     await page.evaluate(`${notebook}.model.sharedModel.deleteCellRange(0, ${cells.length})`);
   });
 
+  test('a warning is announced', async () => {
+    const cell = { cell_type: 'code', source: "console.warn('Warning: too few trials.');" };
+    const notebook = 'jupyterapp.shell.currentWidget.content';
+    const listAnnounced = await recordAnnouncements(page);
+    await page.evaluate(
+      `${notebook}.model.sharedModel.insertCell(0, ${JSON.stringify(cell)}); ${notebook}.scrollToItem(0)`,
+    );
+    await page.locator('.jp-Cell').first().locator('.cm-content').click();
+    await page.keyboard.press('Control+Enter');
+    await expect.poll(listAnnounced).toEqual(['Warning: too few trials.']);
+    await page.evaluate(`${notebook}.model.sharedModel.deleteCell(0)`);
+  });
+
   test('a click on a guess shows its verdict, and announces it', async () => {
     const quorumlab = { choices: ['yes', 'no'], judgedBy: 'judge' };
     const cells = [
