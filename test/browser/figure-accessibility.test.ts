@@ -457,6 +457,13 @@ describe('in a page without a kernel', () => {
     await expectSteps(page, page.locator('figure'));
   });
 
+  test("the icons of a figure's toolbar are no images of their own", async () => {
+    await page.goto(pathToFileURL(await chart.save(join(folder, 'icons.html'))).href);
+    await page.locator('.main-svg[role=img]').waitFor();
+    expect(await page.locator('.modebar-btn svg').count()).toBeGreaterThan(5);
+    expect(await page.getByRole('img').count()).toBe(1);
+  });
+
   test('a saved HTML figure shows text with dollar signs and quotation marks', async () => {
     await page.goto(pathToFileURL(await dollars.save(join(folder, 'dollars.html'))).href);
     await expectDollars(page.locator('#plot'));
