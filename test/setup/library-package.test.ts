@@ -60,6 +60,14 @@ describe.each([
     expect(loadsOnce(root)).toBe(true);
   });
 
+  test('a copy of the build, which a tool has made by following the link, is replaced', async () => {
+    const root = createClone();
+    prepareDrive();
+    cpSync(join(root, 'dist'), join(root, 'node_modules/quorumlab/dist'), { recursive: true });
+    await writeLibraryPackage(root);
+    expect(loadsOnce(root)).toBe(true);
+  });
+
   test('the package follows a new build', async () => {
     const root = createClone();
     prepareDrive();
