@@ -13,6 +13,7 @@ export type {
   MimeBundle,
   PageCell,
   ProgressArea,
+  RenderingStages,
   SuppliedLines,
 } from '../../src/jupyter/kernel-contract.js';
 
@@ -37,6 +38,16 @@ function callDisplayMethod(value: unknown, key: string): unknown {
 /** Returns the bundle to show while the full one is rendering, if `value` provides one. */
 export const getImmediateBundle = (value: unknown): MimeBundle | undefined =>
   callDisplayMethod(value, 'quorumlab.display.atOnce') as MimeBundle | undefined;
+
+/** Calls the display method that `value` must have. A promise gets the `RenderingStages` of a value with a placeholder. */
+export function renderInStages(value: unknown): MimeBundle | Promise<MimeBundle> {
+  const atOnce = getImmediateBundle(value);
+  const render = getDisplayMethod(value) as () => MimeBundle | Promise<MimeBundle>;
+  const bundle = render();
+  return atOnce && bundle instanceof Promise
+    ? Object.assign(bundle, { atOnce, renderAgain: render })
+    : bundle;
+}
 
 /** Returns the bundle of a second output below `value`, if it provides one. */
 export const getBundleBelow = (value: unknown): MimeBundle | Promise<MimeBundle> | undefined =>

@@ -53,3 +53,31 @@ test('settle() also waits for outputs that are added while it waits', async () =
   await output.settle();
   expect(sent).toEqual(['display_data outer', 'display_data inner']);
 });
+
+test('a placeholder holds nothing back, and settle() waits for its content', async () => {
+  const { sent, output } = createQueue();
+  const rendered = Promise.resolve({ name: 'picture' });
+  output.waitFor(output.placeholders.add('a', { renderAgain: () => rendered, isNew: true }, rendered));
+  output.write('stdout', 'after');
+  expect(sent).toEqual(['stream after']);
+  await output.settle();
+  expect(sent).toEqual(['stream after', 'update_display_data picture']);
+});
+
+test.each([
+  ['writes', 1000, (output: CellOutput, i: number) => output.write('stdout', `${i}`)],
+  [
+    'updates of one display',
+    10,
+    (output: CellOutput, i: number) =>
+      output.message('update_display_data', { text: i, transient: { display_id: 'a' } }),
+  ],
+])('a flood of %s takes %i messages in 50 ms, and ends with the last one', (_, limit, send) => {
+  const { sent, output } = createQueue();
+  const start = performance.now();
+  for (let i = 1; i <= 200_000; i += 1) send(output, i);
+  const windows = Math.ceil((performance.now() - start) / 50) + 1;
+  output.flush();
+  expect(sent.length).toBeLessThanOrEqual(windows * limit + 1);
+  expect(sent.at(-1)?.slice(-6)).toBe('200000');
+});
