@@ -1,10 +1,11 @@
 /** The size and font of prose and figures in JupyterLab on a laptop's screen, and the toolbar's SVG download. */
 // @module-tag browser
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { chooseStartPath } from '../../scripts/lib/last-notebook.mjs';
+import { readLinks } from '../../scripts/lib/markdown-links.mjs';
 import { resolvePaths } from '../../scripts/lib/paths.mjs';
 import { ANSWER_PLACEHOLDER } from '../../src/assignments/authoring/notebook-text.js';
 import { FONT, FONT_SIZE } from '../../src/figures/core/theme.js';
@@ -443,6 +444,58 @@ describe('on a page of 1366 by 657 pixels', () => {
       const measureOffset = async () => Math.abs((await measure(heading)).top - (await measurePane()).top);
       await expect.poll(measureOffset).toBeLessThan(100);
     }
+  });
+
+  describe('a link to a section', () => {
+    const SPACE = 'More.\n\n'.repeat(60);
+    const linksToOtherFiles = notebooks
+      .flatMap(({ file }) => readLinks(join(committed, file)))
+      .filter((link) => link.indexOf('#') > 0);
+    const simplify = (text: string) => text.toLowerCase().replace(/[^a-z0-9]/g, '');
+    /** Lists the anchors at the top of the document, or all that are in view if it cannot scroll further. */
+    const listArrivals = async () =>
+      (await page.evaluateHandle<HTMLElement>('jupyterapp.shell.currentWidget.node')).evaluate((pane) => {
+        const { top, bottom } = pane.getBoundingClientRect();
+        const preview = pane.querySelector('.jp-MarkdownViewer .jp-RenderedMarkdown');
+        const isAtEnd = preview && preview.scrollTop + preview.clientHeight >= preview.scrollHeight - 1;
+        return [...pane.querySelectorAll<HTMLElement>('[data-jupyter-id]')]
+          .filter((one) => one.checkVisibility())
+          .filter((one) => {
+            const { y } = one.getBoundingClientRect();
+            return y > top - 5 && y < (isAtEnd ? bottom : top + 130);
+          })
+          .map((one) => one.dataset.jupyterId ?? '');
+      });
+    const click = (name: string) => page.getByRole('link', { name, exact: true }).click();
+
+    beforeAll(() => {
+      for (const path of ['README.md', 'docs', 'notebooks'])
+        cpSync(join(root, path), join(folder, path), { recursive: true });
+    });
+
+    test.each([...new Set(linksToOtherFiles)])('of another file arrives: %s', async (link) => {
+      await openTexts(`[there](notebooks/${link})`);
+      // The link has its handler once its address has been resolved.
+      await page.locator('a[href*="/files/"]').click();
+      const anchor = simplify(link.slice(link.indexOf('#')));
+      await expect.poll(async () => (await listArrivals()).map(simplify)).toContain(anchor);
+    });
+
+    const SECTIONS = ['[exact](#C++) [loose](#übung-zwei)', '## C', '## C++', '## Übung zwei', 'The end.'];
+    test.each([
+      ['exact', 'C++'],
+      ['loose', 'Übung-zwei'],
+    ])('of the same file arrives by its %s spelling, in a notebook and in the preview', async (link, id) => {
+      const [links = '', ...rest] = SECTIONS.map((text) => `${text}\n\n${SPACE}`);
+      await openTexts(links, rest.join(''));
+      await click(link);
+      await expect.poll(listArrivals).toEqual([id]);
+
+      writeFileSync(join(folder, 'sections.md'), links + rest.join(''));
+      await openDocument(page, 'sections.md', { factory: 'Markdown Preview' });
+      await click(link);
+      await expect.poll(listArrivals).toEqual([id]);
+    });
   });
 
   test('a link to a footnote arrives too', async () => {
