@@ -31,6 +31,7 @@ import {
   withoutOutputs,
   writeNotebook,
 } from './notebook-helpers.js';
+import { describeRunningCells } from './running-cells.js';
 
 const artifacts = join(root, 'artifacts');
 let lab: Lab;
@@ -580,6 +581,15 @@ test('prompt() shows an input box, resumes the cell when answered, and can be in
     await run(page, 1);
     await expect.poll(() => outputs(page, 1).textContent()).toBe('42');
   });
+});
+
+describe('in a notebook that is stopped', () => {
+  let page: Page;
+  beforeAll(async () => {
+    page = await lab.open(writeNotebook(folder, 'stopped.ipynb', ['']), { kernel: 'shared' });
+  });
+
+  describeRunningCells(() => page);
 });
 
 test('an output is labelled when a line behind it changes, also in a new kernel, until it is made again', async () => {

@@ -16,6 +16,7 @@ import {
   findChoice,
   recordAnnouncements,
 } from '../browser/notebook-helpers.js';
+import { describeRunningCells } from '../browser/running-cells.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { chooseByTier } from '../support/release-tier.js';
@@ -464,6 +465,7 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     expect(await runCode(page, 'const step = (me: Missing1): Missing2 => missing3(me)')).toEqual([
       expect.stringMatching(/run the cells above this one first/i),
     ]);
+    expect(await runCode(page, "await new Promise((go) => setTimeout(go, 1)); 'awake'")).toEqual(["'awake'"]);
     const traceback = await page.evaluate(`jupyterapp.shell.currentWidget.sessionContext.session.kernel
       .requestExecute({ code: '[1, null].filter((v) => v !== null).map((v) => v * 2)' }).done
       .then(({ content }) => content.traceback.join())`);
@@ -616,6 +618,21 @@ console.log(search(model({ leaders: 1, acceptors: 3 }), { workers: 2 }).states);
     expect(await page.evaluate(filter)).toContain('invert');
     await page.evaluate("document.body.dataset.jpThemeLight = 'true'");
   });
+});
+
+describe('in a notebook that opens at a section', () => {
+  let opened: Page;
+  beforeAll(async () => {
+    opened = await site.open('09a-three-generals.ipynb#fault-bounds-by-model');
+    return () => opened.close();
+  });
+
+  test("the link arrives, although it has GitHub's spelling", async () => {
+    const heading = opened.locator('h2', { hasText: 'Fault bounds by model' });
+    await expect.poll(async () => (await heading.boundingBox())?.y).toSatisfy((y) => y > 0 && y < 200);
+  });
+
+  describeRunningCells(() => opened);
 });
 
 describe('before the kernel has started', () => {

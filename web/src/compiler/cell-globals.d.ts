@@ -13,6 +13,8 @@ declare function setTimeout<Given extends unknown[]>(
   ms?: number,
   ...given: Given
 ): number;
+/** Accepts the `resolve` of a promise, as Node's declarations do. */
+declare function setTimeout(work: (nothing: undefined) => void, ms?: number): number;
 declare function clearTimeout(id: number | undefined): void;
 declare function setInterval<Given extends unknown[]>(
   work: (...given: Given) => void,

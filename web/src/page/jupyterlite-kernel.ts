@@ -3,6 +3,7 @@
 import typescript from 'site:typescript';
 import { proxy, type Remote, transfer, wrap } from 'comlink';
 import { VERSION } from '../../../dist/util/version.js';
+import { ABORTED_REPLY } from '../../../kernel/src/protocol/aborted-reply.js';
 import type { File, FileReply, KernelWorker, OutgoingMessage, Page } from '../worker-messages.js';
 import { base, site } from './base-urls.js';
 import { Compiler } from './compiler-client.js';
@@ -59,6 +60,10 @@ export class Kernel {
     this.#end = resolve;
   });
   #sent = Promise.resolve();
+  #served = Promise.resolve();
+  /** The cells that wait for their turn. A failure or an interrupt empties it, and so aborts them. */
+  readonly #queuedCells = new Set<Message>();
+  #stopsOnError = true;
 
   constructor(options: KernelOptions, signal: (of: object) => Signal, helpers: Helpers) {
     const { id, name, location, sendMessage } = options;
@@ -89,7 +94,18 @@ export class Kernel {
     });
   }
 
-  async handleMessage({ header, content, metadata, buffers = [] }: Message): Promise<void> {
+  /**
+   * Returns at once, so that JupyterLite's own queue stays empty. After a failure, that queue would leave its cells without a reply,
+   * and after an interrupt, it would give them an error and the number 0.
+   */
+  handleMessage(message: Message): void {
+    if (message.header.msg_type === 'execute_request') this.#queuedCells.add(message);
+    this.#served = this.#served.then(() => this.#serve(message)).catch(console.error);
+  }
+
+  async #serve(message: Message): Promise<void> {
+    if (this.isDisposed) return;
+    const { header, content, metadata, buffers = [] } = message;
     const send = (channel: OutgoingMessage['channel'], type: string, content: object): void =>
       this.#answer({ parent: header, channel, type, content: content as OutgoingMessage['content'] });
     const type = header.msg_type;
@@ -97,12 +113,14 @@ export class Kernel {
     if (typeof metadata.notebookPath === 'string')
       this.location = metadata.notebookPath.split('/').filter(Boolean).slice(0, -1).join('/');
     send('iopub', 'status', { execution_state: 'busy' });
-    const reply = REPLIES[type] ?? (await this.#compiler?.reply(type, content));
+    const isAborted = type === 'execute_request' && !this.#queuedCells.delete(message);
+    const reply = isAborted ? ABORTED_REPLY : (REPLIES[type] ?? (await this.#compiler?.reply(type, content)));
     if (reply) {
       send('shell', type.replace('request', 'reply'), reply);
     } else {
       this.#interrupts.clear();
       const request = { header, content, metadata, buffers: buffers.map(toBytes) };
+      this.#stopsOnError = content.stop_on_error !== false;
       // Stop waiting for the cell if the kernel is disposed.
       await Promise.race([this.#remote.serve(request), this.#ended]);
     }
@@ -126,6 +144,8 @@ export class Kernel {
       content,
       buffers: buffers.map(toDataView),
     };
+    if (type === 'execute_reply' && content.status === 'error' && this.#stopsOnError)
+      this.#queuedCells.clear();
     // The widget extensions must be loaded before the page receives a widget.
     if (content.target_name === 'jupyter.widget')
       this.#sent = this.#sent.then(this.#helpers.loadWidgets).catch(console.error);
@@ -133,6 +153,7 @@ export class Kernel {
   }
 
   interrupt(): void {
+    this.#queuedCells.clear();
     this.#interrupts.send();
     void this.#remote.interrupt();
   }
