@@ -1,7 +1,8 @@
 /** A parameter must not reach the handlers through an outer variable. */
 // @module-tag long
 import { join } from 'node:path';
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { restoreProtocol } from '../../dist/engines/attacks/restore-protocol.js';
 import { watchOuterVariables } from '../../dist/engines/purity/watch-outer-variables.js';
 import * as library from '../../dist/index.js';
 import { sweepInParallel } from '../../dist/parallel/sample-in-parallel.node.js';
@@ -31,6 +32,18 @@ function buildAll(build: Build, values: readonly number[] = [1, 2, 3]): void {
     Reflect.deleteProperty(globalThis, 'limitOfTest');
   }
 }
+
+test('the handlers of a built-in protocol are not inspected after a search has restored its loyal roles', () => {
+  const original = library.oralMessages({ nodes: 4 });
+  const restored = restoreProtocol(original, false) as library.System;
+  expect(restored.roles).not.toBe(original.roles);
+  const readSource = vi.spyOn(Function.prototype, 'toString');
+  onTestFinished(() => readSource.mockRestore());
+  watchOuterVariables().check(restored);
+  expect(readSource.mock.calls.length).toBe(0);
+  watchOuterVariables().check({ ...restored, roles: [...restored.roles] });
+  expect(readSource.mock.calls.length).toBeGreaterThan(0);
+});
 
 describe('a parameter is refused, with the name of its variable, if it passes through', () => {
   test.each([
