@@ -61,6 +61,57 @@ describe('a sweep with the defaults', () => {
   });
 });
 
+describe('the notice denies no failure', () => {
+  const sampleRows = (commanders: readonly ('loyal' | 'traitor')[]) =>
+    commanders.flatMap((commander) =>
+      [6, 7].map((nodes) => {
+        const { ic1, ic2 } = sample(oralMessages({ nodes, traitors: 2, depth: 1, commander }), FEW);
+        return { commander, nodes, ic1, ic2 };
+      }),
+    );
+  const showTable = async (rows: readonly object[]) =>
+    String((await table(rows as never)[displaySymbol]())['text/plain']);
+
+  test('of other rows, because it names the default in which they differ', async () => {
+    const shown = await showTable(sampleRows(['traitor', 'loyal']));
+    const swept = sweep(
+      oralMessages,
+      { nodes: [6, 7], traitors: 2, depth: 1, commander: ['loyal', 'traitor'] },
+      FEW,
+    );
+    expect(printed).toHaveLength(2);
+    for (const text of [shown, swept.warning, ...printed])
+      expect(text).toContain('at traitors 2, commander loyal, nodes 6 and 7, but');
+    expect(await showTable(sampleRows(['loyal']))).toContain('at traitors 2, nodes 6 and 7, but');
+  });
+
+  test('of another sample with the same parameters', async () => {
+    const rows = [1, 2, 3, 4, 5, 6].map((seed) => ({
+      seed,
+      both: sample(oralMessages({ nodes: 3 }), { trials: 3, seed }).both,
+    }));
+    expect(new Set(rows.map(({ both }) => both.rate === 1)).size).toBe(2);
+    expect(await showTable(rows)).not.toContain('†');
+    expect(printed).toEqual([]);
+  });
+
+  test('that solve has not reached before its limit', async () => {
+    const solved = solve(majorityVote({ nodes: 5 }), { limits: { states: 1000 } });
+    expect([solved.complete, solved.warning]).toEqual([false, undefined]);
+    await Promise.resolve();
+    expect(printed).toEqual([]);
+  });
+});
+
+test("a displayed table has the notice without the advice, which stays in the cell's warning", async () => {
+  const shown = await table(sweep(phaseKing, { nodes: [3, 4] }, FEW))[displaySymbol]();
+  for (const type of ['text/html', 'text/plain']) {
+    expect(shown[type]).toContain(NOTICE);
+    expect(shown[type]).not.toContain('compare');
+  }
+  expect(printed).toEqual([expect.stringContaining('compare() tests it')]);
+});
+
 describe('the worst case', () => {
   test.each([
     [phaseKing, { king: 'worst' }],

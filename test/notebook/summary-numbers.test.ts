@@ -205,6 +205,19 @@ test('the summary of one formula has its value at an example rate', () => {
   ]);
 });
 
+test('a system without loss is evaluated without loss, also if it lacks that parameter', () => {
+  // Without loss, the two live nodes of three hear each other, and both messages of the generals arrive.
+  const solved = solve(library.benOr({ nodes: 3, crashed: 1 }));
+  const { roles, outcomes } = twoGenerals({ messages: 2 });
+  const own = solve(
+    system({ nodes: 2, role: (id) => roles[id] as library.AnyRole, outcomes: { both: outcomes.both } }),
+  );
+  for (const value of [solved, solved.outcomes.terminated, own]) {
+    expect(readLines(value)).toContainEqual(expect.stringMatching(/ 1\.000000 at loss 0$/));
+    expect(readLines(value).join()).not.toContain('loss 0.1');
+  }
+});
+
 test('the bounds of a solution are rounded outwards', () => {
   // The limit leaves one finished run, in which the first message is lost and neither general attacks.
   const loss = 2 / 3;

@@ -218,9 +218,10 @@ describe('harm', () => {
       [1, 0],
       [0, 0],
     ]);
-    expect(read()).toMatch(
-      /With deadline: 0.5, a run violates.*3 nodes decide "leader"[\s\S]*such as two leaders/,
-    );
+    expect(read()).toContain('such as two leaders');
+    expect(read()).not.toContain('violates');
+    compare(build, { deadline: [0.25, 0.5] });
+    expect(read()).toMatch(/With deadline: 0.25, a run violates.*3 nodes decide "leader"/);
   });
 
   test('a timeout that is too short for some points is harm, and one that always is gets a warning', () => {
