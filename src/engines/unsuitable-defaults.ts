@@ -128,7 +128,8 @@ function adviseOnDepth(engine: Engine, calls: readonly Call[]): string {
     : `For the textbook's case, run ${search}, which chooses the depth itself.`;
 }
 
-function acceptsEnoughDepth({ experiment, given }: Call): boolean {
+/** Whether a call could be made with `depth: 'traitors'`. */
+export function acceptsEnoughDepth({ experiment, given }: ExperimentCall): boolean {
   const deep = { ...given, depth: 'traitors' };
   if (given.strategy === 'worst') return canBuild(experiment, deep);
   // A search for the worst positions takes too long to try here. Only under loss can it have too many of them.

@@ -1,6 +1,7 @@
 /** A default that does not suit a call gets a warning, whose advice gives the textbook's result when it is pasted. */
 // @module-tag long
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { tellDefaultDepth } from '../../src/figures/narration/default-depth.js';
 import * as library from '../../src/index.js';
 import { sampleInParallel, sweepInParallel } from '../../src/parallel/sample-in-parallel.node.js';
 import { called } from '../cli/run-cli.js';
@@ -178,6 +179,12 @@ test.each([
     'violated',
   );
   expect(await takeDefaultWarnings()).toEqual([]);
+});
+
+test('the story of a run advises only a depth that can be built', () => {
+  const tell = (nodes: number, traitors: number) => tellDefaultDepth(run(oralMessages({ nodes, traitors })));
+  expect(tell(7, 2)).toEqual([expect.stringMatching(/give depth: 2\.$/)]);
+  expect(tell(16, 5)).toEqual([expect.stringMatching(/it faces 5\.$/)]);
 });
 
 test('default loss is also added to the crashes of a copy, and to those of a candidate', async () => {

@@ -85,6 +85,14 @@ describe('the notice denies no failure', () => {
     expect(await showTable(sampleRows(['loyal']))).toContain('at traitors 2, nodes 6 and 7, but');
   });
 
+  test('that a figure or its rows show', async () => {
+    const rows = sampleRows(['loyal', 'traitor']);
+    const line = curve(rows, { x: 'nodes', y: 'ic1', by: 'commander' });
+    const map = heatMap(rows, { x: 'nodes', y: 'commander', value: 'ic1' });
+    for (const text of [line.caption, map.caption, await showTable(line.rows)])
+      expect(text).toContain('commander loyal, nodes 6 and 7, but');
+  });
+
   test('of another sample with the same parameters', async () => {
     const rows = [1, 2, 3, 4, 5, 6].map((seed) => ({
       seed,
@@ -374,6 +382,11 @@ test('a file without the field gets no notice where its closed form rules out th
   const { unproven: _, ...earlier } = JSON.parse(await readFile(path, 'utf8'));
   await writeFile(path, JSON.stringify(earlier));
   expect(recorded(path).warning).toBeUndefined();
+});
+
+test('sliders, which have their own loss, do not warn of its default', () => {
+  solveCurves(library.paxosCrash, { nodes: [3], crashed: [1] });
+  expect(printed).toEqual([]);
 });
 
 test('sliders refuse a system that has no exact curve, and name the values', () => {

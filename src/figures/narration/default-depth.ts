@@ -2,6 +2,7 @@ import { replayRecords } from '../../engines/compare/rows/replay-trial.js';
 import { runSystems } from '../../engines/simulate/result-provenance.js';
 import type { Run } from '../../engines/simulate/run.js';
 import { experimentCalls } from '../../engines/specification.js';
+import { acceptsEnoughDepth } from '../../engines/unsuitable-defaults.js';
 import { formatQuantity } from '../core/format-text.js';
 
 /**
@@ -13,9 +14,10 @@ export function tellDefaultDepth(run: Run, { advises = true } = {}): string[] {
   const depth = findDefaultDepth(run);
   const traitors = run.byzantine.length;
   if (depth === undefined || traitors <= depth) return [];
-  // Each relay needs another lieutenant.
-  const advice =
-    advises && traitors <= run.nodes - 2 ? ` To build it for ${traitors}, give depth: ${traitors}.` : '';
+  const call = experimentCalls.get(runSystems.get(run.events)?.roles ?? {});
+  // Each relay needs another lieutenant, and a built-in protocol refuses a depth that is too large to simulate.
+  const isAdvised = advises && traitors <= run.nodes - 2 && (!call || acceptsEnoughDepth(call));
+  const advice = isAdvised ? ` To build it for ${traitors}, give depth: ${traitors}.` : '';
   return [
     `With its default depth of ${depth}, the protocol is built for ${formatQuantity(depth, 'traitor')}, but it faces ${traitors}.${advice}`,
   ];

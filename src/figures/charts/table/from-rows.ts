@@ -1,6 +1,11 @@
 /* Converts a user's rows to the table of a line chart. */
 
-import { findHiddenFailures, markRow, removeNotice } from '../../../engines/results/unproven-results.js';
+import {
+  findFailures,
+  findHiddenFailures,
+  markRow,
+  removeNotice,
+} from '../../../engines/results/unproven-results.js';
 import type { Quantity } from '../../../experiments/wording.js';
 import type { Parameters } from '../../../model/system.js';
 import { type Estimate, hasRate, isEstimate } from '../../../stats/confidence-interval.js';
@@ -221,10 +226,13 @@ function tabulatePoints(
         row,
         derived.map(([label, own]) => [label, own[i] ?? null]),
       ),
-      findHiddenFailures(
-        row,
-        values.map((own) => own[i]),
-      ),
+      [
+        ...findHiddenFailures(
+          row,
+          values.map((own) => own[i]),
+        ),
+        ...findFailures(row),
+      ],
     ),
   );
 }
