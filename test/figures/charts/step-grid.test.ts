@@ -265,8 +265,8 @@ describe('an edit is shown and saved', () => {
   });
 
   test('in `live`', () => {
-    const shown = display(new Figure({ ...plot(), live: { xaxis: { range: [0, 2] } } }));
-    expect(countPanels(shown)).toBe(1);
+    const edited = new Figure({ ...plot(), live: { xaxis: { range: [0, 2] } } });
+    for (const output of listOutputs(edited)) expect(countPanels(output)).toBe(1);
   });
 
   test('of the caption, which keeps the panels', () => {
@@ -275,6 +275,10 @@ describe('an edit is shown and saved', () => {
       expect(readPanels(output)).toEqual(SIX_PANELS);
     }
   });
+});
+
+test.each([{}, { percent: true }])('a chart of the failures with %o has a panel for each line', (options) => {
+  expect(countPanels(display(plot({ failure: true, ...options })))).toBe(6);
 });
 
 describe('a file has the panels that the cell shows', () => {

@@ -63,6 +63,12 @@ test('a caption calls a duplicated message lost only if both copies are', () => 
   expect(describe(1, 2)).toContain('; “Pay” from node 0 to node 1 is lost');
 });
 
+test('an explanation calls a duplicated message lost only if both copies are', () => {
+  const describe = (...lose: number[]) => explain(run(createPayment(1, 1), { lose })).lines;
+  for (const copy of [1, 2]) expect(describe(copy)).toContain('A copy of Pay from node 0 to node 1 is lost.');
+  expect(describe(1, 2)).toContain('The messages Pay from node 0 to node 1 (2 times) are lost.');
+});
+
 test("a counterexample's caption names the duplication that causes it", () => {
   const found = counterexample(createPayment(1, 0), chargedOnce, { faults: { duplicate: 1 } });
   expect(spaceTime(found).caption).toContain('“Pay” from node 0 to node 1 is duplicated');
