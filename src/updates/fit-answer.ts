@@ -38,8 +38,10 @@ function fitGuess(answer: Cell, released: Cell, originals: readonly string[]): C
 
   // The added lines may use the guess, so it must have kept its name.
   if (findGuess(answer) !== findGuess(released)) return undefined;
-  const line = source.split(/\r?\n/).find((one) => GUESS.test(one) && isFilledOriginal(one));
-  return line === undefined ? undefined : { ...answer, source: source.replace(line, () => filled) };
+  const lines = source.split(/\r?\n/);
+  const [line, another] = lines.filter((one) => GUESS.test(one));
+  if (line === undefined || another !== undefined || !isFilledOriginal(line)) return undefined;
+  return { ...answer, source: lines.map((one) => (one === line ? filled : one)).join('\n') };
 }
 
 /** Gives a written answer of the workbook the number that its question has now. */

@@ -100,6 +100,13 @@ test.each([
   expect(cells.filter(isNote)).toHaveLength(notes);
 });
 
+test('a cell in which a student has guessed twice stays as it is', async () => {
+  const source = 'const count = 2; // yours: first try\nconst count = 3; // yours: a number';
+  const copy = edit(stampRelease(original), 'guess', source);
+  const { cells } = await updateCopy(copy, edit(original, 'guess', 'const count = null; // yours: 0 to 3'));
+  expect(getSource(cells.find(({ id }) => id === 'guess')!)).toBe(source);
+});
+
 test("a student's note in the second of two folds survives their merging", async () => {
   const note = foldSpoiler('One and one make two. Ask about this.');
   const copy = JSON.stringify(edit(stampRelease(foldedApart), 'reason', note));

@@ -7,7 +7,7 @@ export const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])
 const VALUE = String.raw`(?:${STRING}|-?\d*\.?\d+)`;
 
 /** `'yes' or 'no'`, or `3, 5, 7 or 9`. */
-const LIST = new RegExp(String.raw`^${VALUE}(?:(?:,? +or +|, +)${VALUE})+\.?$`);
+const LIST = new RegExp(String.raw`^${VALUE}(?:(?:,? +or +|, +|(?<=['"]),)${VALUE})+\.?$`);
 /** `0 to 4`, or `a number from 0 to 3`. The groups are the description and both ends. */
 const RANGE = /^(?:([\p{L} ,-]+ )?from )?(-?\d+) to (-?\d+)\.?$/u;
 const FRACTION = /\b(?:fraction|share|probability|rate)\b/;

@@ -39,6 +39,15 @@ test.each(['', 'a number from 1', 'a time in ms, up to 250', "the leader's round
   (offer) => expect(parseChoices(offer)).toEqual({}),
 );
 
+test('a list of words needs no spaces after its commas', () => {
+  expect(parseChoices("'a','b' or 'c'")).toEqual({ choices: ['a', 'b', 'c'] });
+});
+
+test.each(['// Yours', '//yours'])('an answered guess that is marked %s gets a warning', (mark) => {
+  const source = createNotebook(pasteGuess('n', `const n = 5; ${mark}: 1 or 5`), createJudge('n'));
+  expect(checkGuesses(createStudentCopy(source))).toEqual([expect.stringContaining('handed out as it is')]);
+});
+
 test('a judge gets an id in a notebook of format 4.4', () => {
   const cells = [pasteGuess('', 'const old = 1; // yours: 1 or 5'), createJudge('old')];
   const source = { nbformat_minor: 4, cells: cells.map(({ id: _, ...cell }) => cell as Cell) };
