@@ -697,6 +697,8 @@ curve([{ nodes: 3, rate: 50 }, { nodes: 5, rate: 60 }], { x: 'nodes', y: 'rate',
     `console.warn('Warning: too few trials.\\n  Use more.');
 console.warn('Warning: repeated.');
 ({ [Symbol.for('Jupyter.display')]: () => ({ 'text/plain': 'A result.\\nWarning: repeated.\\nWarning: only in the result.' }) });`,
+    `import { paxos, sample } from 'quorumlab';
+[3, 5].map((nodes) => sample(paxos({ nodes }), { trials: 20, limits: { events: 8 } }));`,
     'for (let i = 1; i <= 7; i++) console.warn("Warning: number " + i + ".");',
   ];
   const page = await lab.open(writeNotebook(folder, 'warned.ipynb', cells), { kernel: 'shared' });
@@ -709,6 +711,8 @@ console.warn('Warning: repeated.');
       'Warning: too few trials. Use more.',
       'Warning: repeated.',
       'Warning: only in the result.',
+      expect.stringMatching(/^Warning: \d+ of 20 trials were cut off/),
+      expect.stringMatching(/^Warning: All 20 trials were cut off/),
       ...[1, 2, 3, 4, 5].map((i) => `Warning: number ${i}.`),
       "The cell's output has 7 warnings in all.",
     ]);

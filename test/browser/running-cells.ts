@@ -53,7 +53,11 @@ ${ENDLESS}`);
 
     test('that fails leaves a cell that was queued behind it idle, and without a number', async () => {
       const page = getPage();
-      await replaceCells("await new Promise((go) => setTimeout(go, 500));\nthrow new Error('no');", '2', '3');
+      await replaceCells(
+        "await new Promise((go) => setTimeout(go, 3000));\nthrow new Error('no');",
+        '2',
+        '3',
+      );
       // Each cell is run by a command of its own, as with Shift+Enter.
       await page.evaluate(`for (const index of [0, 1]) {
         jupyterapp.shell.currentWidget.content.activeCellIndex = index;

@@ -187,6 +187,7 @@ describe('after the first cell', () => {
   test.each([
     ['result.nodes.length', END_NODES],
     ['[...result.nodes]', END_NODES],
+    ['for (const node of result.nodes) console.log(node)', END_NODES],
     ['const [first] = result.nodes', END_NODES],
     ['const { nodes } = result; nodes[0]', END_NODES],
     ['result.end.nodes.map(({ state }) => state.sent)', NAME_ITS_TYPE],

@@ -28,6 +28,8 @@ export function adviseOnMisusedField(
 
 function findMisusedValue(code: number, node: Ts.Node, { ts }: LibrarySource): Ts.Node | undefined {
   const { parent } = node;
+  // The advice on loops has replaced the compiler's error, and its code.
+  if (ts.isForOfStatement(parent) && parent.expression === node) return node;
   if (NOT_INDEXABLE.includes(code)) return ts.isElementAccessExpression(node) ? node.expression : undefined;
   if (![...NO_SUCH_MEMBER, ...UNKNOWN_OR_NOT_ITERABLE].includes(code)) return undefined;
   // An error in destructuring underlines the pattern, or one of its names.
