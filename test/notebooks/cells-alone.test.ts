@@ -44,12 +44,16 @@ async function withKernel<Result>(use: (kernel: Client) => Promise<Result>): Pro
   }
 }
 
-/** Returns a cell's outputs, without the note and the random ids of widgets. */
+/** Returns a cell's outputs after their updates, which arrive in any order. It omits the note and the random ids of widgets. */
 async function runCell(kernel: Client, source: string, cells?: readonly object[]): Promise<string[]> {
   const { outputs } = await kernel.runWithMetadata({ cells }, source);
-  return outputs
-    .filter(({ type, content }) => !type.startsWith('comm_') && !content.metadata?.quorumlab?.transient)
-    .map(({ content }) => JSON.stringify(content.data ?? content))
+  const shown = outputs.filter(
+    ({ type, content }) => !type.startsWith('comm_') && !content.metadata?.quorumlab?.transient,
+  );
+  // An update has the id of its display, and so takes that one's place.
+  const latest = new Map(shown.map(({ content }, i) => [content.transient?.display_id ?? i, content]));
+  return [...latest.values()]
+    .map((content) => JSON.stringify(content.data ?? content))
     .map((text) => text.replace(/"model_id":"[^"]*"/, ''));
 }
 
