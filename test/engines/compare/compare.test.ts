@@ -185,6 +185,7 @@ describe('faults', () => {
     [paxos, { retries: [1, 2] }, /`retries`, but no protocol takes it.*rounds/],
     [announce(), { nodes: 3, trials: 5 }, /It is an option/],
     [announce(), { n: 3 }, /reads `nodes`, which the grid lacks/],
+    [announce(), { nodes: 3, crashes: 1 }, /`crashes`, but.*down from the start.*strategy: 'crash'/],
     [announce(), { nodes: 3, depth: 1 }, /`depth`, but no protocol takes it/],
     [oralMessages, { strategy: 'silent' }, /add `traitors`/],
     [oralMessages, { traitors: 1, commander: 'loyal' }, /no protocol takes it/],
