@@ -96,18 +96,123 @@ describe('one warning comes from', () => {
   });
 });
 
+test('solve and a synchronous fuzz are not sent elsewhere, because the advice works there', async () => {
+  const given = { nodes: 4, crashed: 2 };
+  solve(floodSet(given));
+  fuzz(floodSet(given), { timing: 'synchronous', limits: { steps: 100 } });
+  const [ofSolve, ofFuzz] = await takeDefaultWarnings();
+  expect(ofSolve).toContain('give rounds: 3; if solve then exceeds its limits, use sample().');
+  expect(solve(floodSet({ ...given, ...paste(ofSolve) })).outcomes.agreed.at(0).value).toBe(1);
+  expect(ofFuzz).toContain('give rounds: 3. If');
+});
+
+test.each([
+  [{ nodes: 5, traitors: [1, 2, 3] }, 4],
+  [{ nodes: [3, 4], traitors: [1, 3] }, 3],
+])('compare counts the crashing traitors of %j', async (sizes, rounds) => {
+  const measureRates = (more: object) =>
+    compare(floodSet, { ...sizes, strategy: 'crash', ...more }, FEW).map(({ success }) => success.rate);
+  expect(measureRates({})).toContain(0);
+  const warnings = await takeDefaultWarnings();
+  expect(warnings.map(paste)).toEqual([{ rounds }]);
+  expect(new Set(measureRates(paste(warnings[0])))).toEqual(new Set([1]));
+  expect(await takeDefaultWarnings()).toEqual([]);
+});
+
+test('tolerance refuses to crash the built-in FloodSet, and leads to compare', () => {
+  expect(() => library.tolerance(floodSet, { nodes: [5], traitors: [2] }, { strategy: 'crash' })).toThrow(
+    "use compare(protocol, { nodes, traitors, strategy: 'crash' })",
+  );
+});
+
+describe('the faults of a search count', () => {
+  const options = { properties: [consistency], timing: 'synchronous', limits: { steps: 100_000 } } as const;
+
+  test.each([
+    [{ byzantine: 2 }, oralMessages, { nodes: 7, traitors: 0 }, { depth: 2 }],
+    [{ byzantine: 2 }, oralMessages, { nodes: 7 }, { depth: 2 }],
+    [{ crash: 2 }, floodSet, { nodes: 4, crashed: 0 }, { rounds: 3 }],
+    [{ crash: 3 }, floodSet, { nodes: 4, crashed: 0 }, { rounds: 3 }],
+    [{ crash: 1 }, floodSet, { nodes: 4, crashed: 1 }, { rounds: 3 }],
+    [{ crash: { nodes: [0, 1], atMost: 3 } }, floodSet, { nodes: 5, crashed: 0 }, { rounds: 3 }],
+  ] as unknown as [library.FuzzFaults, library.Experiment, object, object][])(
+    'in fuzz with %j (%#)',
+    async (faults, protocol, given, advised) => {
+      const search = (more: object) =>
+        fuzz(protocol({ ...given, ...more }), { ...options, faults, seed: 2 }).properties[0]?.verdict;
+      expect(search({})).toBe('violated');
+      expect((await takeDefaultWarnings()).map(paste)).toEqual([advised]);
+      expect(search(advised)).toBe('open');
+      expect(await takeDefaultWarnings()).toEqual([]);
+    },
+  );
+
+  test('in explore, which leads to fuzz, because sample would not have them', async () => {
+    const limits = { states: 100 };
+    explore(floodSet({ nodes: 4, crashed: 0 }), { faults: { crash: 2 }, limits });
+    explore(oralMessages({ nodes: 7, traitors: 0 }), { faults: { byzantine: { 0: [], 1: [] } }, limits });
+    explore(oralMessages({ nodes: 7, traitors: 1 }), { faults: { crash: 1 }, limits });
+    const warnings = await takeDefaultWarnings();
+    expect(warnings.map(paste)).toEqual([{ rounds: 3 }, { depth: 2 }, { depth: 2 }]);
+    for (const warning of warnings) expect(warning).toContain("use fuzz() with timing: 'synchronous'");
+    expect(warnings[2]).toContain('2 faulty nodes');
+  });
+
+  test.each([null, { crash: 2.5 }, { crash: { atMost: 2 } }, { crash: null }, { byzantine: 'two' }])(
+    'only if they are valid, unlike %j',
+    async (faults) => {
+      try {
+        explore(floodSet({ crashed: 0 }), { faults: faults as never, limits: { states: 100 } });
+      } catch (error) {
+        expect(error).toBeInstanceOf(library.ArgumentError);
+      }
+      expect(await takeDefaultWarnings()).toEqual([]);
+    },
+  );
+});
+
+describe('a warning in a loop names', () => {
+  test.each([
+    ['oralMessages', 7, 4],
+    ['signedMessages', 4, 3],
+    ['phaseKing', 9, 3],
+  ] as const)(
+    'the sizes of %s that it is about, and those that its advice needs',
+    async (name, from, least) => {
+      const protocol: library.Experiment = evaluate(name);
+      const build = (nodes: number, more = {}) => protocol({ nodes, traitors: 2, ...more });
+      for (const nodes of [3, 4, 7, 9, 10]) run(build(nodes));
+      const [warning, ...others] = await takeDefaultWarnings();
+      expect(others).toEqual([]);
+      expect(warning).toContain(`2 traitors among ${from} or more nodes`);
+      expect(warning).toContain(`at least ${least} nodes`);
+      expect(build(least, paste(warning)).parameters.depth).toBe(2);
+      expect(() => build(least - 1, paste(warning))).toThrow(library.ArgumentError);
+    },
+  );
+
+  test('the crashes that its rounds are for', async () => {
+    for (const crashed of [2, 3]) run(floodSet({ nodes: 6, crashed }));
+    expect(await takeDefaultWarnings()).toEqual([
+      expect.stringMatching(/for 2 crashes\..* give rounds: 3\./),
+      expect.stringMatching(/for 3 crashes\..* give rounds: 4\./),
+    ]);
+  });
+});
+
 test('an engine that ignores time, or may exceed its limits, says what to use', async () => {
   const given = { nodes: 4, crashed: 2 };
   explore(floodSet(given), { limits: { states: 100 } });
   library.everyRun(oralMessages({ nodes: 7, traitors: 2 }));
   const [ofExplore, ofEveryRun] = await takeDefaultWarnings();
   expect(ofExplore).toContain('rounds: 3, and use sample()');
-  expect(ofEveryRun).toContain("depth: 'traitors', and use sample()");
+  expect(ofEveryRun).toMatch(/depth: 'traitors'; if everyRun then exceeds its limits, use sample\(\)/);
 
   const options = { properties: [consistency], timing: 'synchronous', limits: { steps: 20_000 } } as const;
   expect(fuzz(floodSet(given), options).properties[0]?.verdict).toBe('violated');
   const [warning] = await takeDefaultWarnings();
-  expect(warning).toContain("timing: 'synchronous'");
+  fuzz(floodSet(given), { limits: { steps: 100 } });
+  expect(await takeDefaultWarnings()).toEqual([expect.stringContaining("search with timing: 'synchronous'")]);
   expect(fuzz(floodSet({ ...given, ...paste(warning) }), options).properties[0]?.verdict).not.toBe(
     'violated',
   );
@@ -135,6 +240,15 @@ describe('the advice for a sweep suits all its points:', () => {
     expect(proven.map((point) => point.sample.both.rate)).toEqual([1, 1, 1, 1, 1]);
   });
 
+  test('a depth without the smallest sizes, if compare would refuse the largest', async () => {
+    sweep(oralMessages, { nodes: [3, 7, 16], traitors: 2 }, { trials: 1 });
+    const [warning] = await takeDefaultWarnings();
+    expect(warning).toContain('at least 4 nodes to run, so leave out the smaller sizes');
+    const grid = { nodes: [4, 7, 16], traitors: 2, ...paste(warning) };
+    expect(sweep(oralMessages, grid, { trials: 1 }).points).toHaveLength(3);
+    expect(await takeDefaultWarnings()).toEqual([]);
+  });
+
   test('compare, if a size has too few lieutenants for that depth', async () => {
     sweep(oralMessages, { nodes: [3, 4, 5, 6, 7], traitors: 2 }, FEW);
     const [warning = '', ...others] = await takeDefaultWarnings();
@@ -159,6 +273,10 @@ test.each([
 
 test.each<[string, () => unknown]>([
   ['16 nodes with 5 traitors', () => run(oralMessages({ nodes: 16, traitors: 5 }))],
+  [
+    'a search with as many',
+    () => fuzz(oralMessages({ nodes: 16 }), { faults: { byzantine: 5 }, limits: { steps: 100 } }),
+  ],
   ['a sweep up to there', () => sweep(oralMessages, { nodes: [7, 16], traitors: [2, 5] }, { trials: 1 })],
 ])('no call is advised for %s, where OM(5) sends too many orders', async (_, call) => {
   call();
@@ -208,6 +326,15 @@ const BRIEFLY = { limits: { steps: 200 }, workers: 1 };
 test.each<[string, () => unknown]>([
   ['every protocol with its defaults', () => library.experiments.map((one) => run(one()))],
   ['more traitors than any depth withstands', () => run(oralMessages({ nodes: 6, traitors: 2 }))],
+  [
+    'a search that replaces the traitors by fewer',
+    () => fuzz(oralMessages({ nodes: 7, traitors: 2 }), { faults: { byzantine: 1 }, ...BRIEFLY }),
+  ],
+  [
+    'a traitor in FloodSet, which no rounds withstand',
+    () => fuzz(floodSet({ nodes: 5, crashed: 0 }), { faults: { byzantine: 1, crash: 2 }, ...BRIEFLY }),
+  ],
+  ['compare with one crashing traitor', () => compare(floodSet, { traitors: 1, strategy: 'crash' }, FEW)],
   ['a single survivor', () => run(floodSet({ nodes: 4, crashed: 3 }))],
   ['no crashes', () => run(paxosCrash({ crashed: 0 }))],
   ['a mutant with one leader', () => run(referencePaxos({ mutant: 'half-quorum', leaders: 1 }))],
