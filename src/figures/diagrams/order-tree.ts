@@ -1,12 +1,12 @@
 import type { Run } from '../../engines/simulate/run.js';
 import {
   buildOrderTree,
+  isCommanderSilent,
   type OrderSubtree,
   type ReceivedOrder,
 } from '../../experiments/byzantine/order-tree.js';
 import type { NodeEnd } from '../../model/system.js';
 import type { Value } from '../../model/values/value.js';
-import { COMMANDER } from '../../protocols/byzantine/relay-paths.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -104,7 +104,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
   const names = resolveNodeNames(run.nodes, options.names);
   const whole = buildOrderTree(run, lieutenant);
   // Up to version 1.11.0, the tree of a silent commander lacked a level, so such a run must fit with one level fewer.
-  const isCropped = !isDrawable(whole) && run.messages.every(({ from }) => from !== COMMANDER);
+  const isCropped = !isDrawable(whole) && isCommanderSilent(run);
   const vote = isCropped ? cropTree(whole, measureDepth(whole) - 1) : whole;
   const leaves = countLeaves(vote);
   const depth = measureDepth(vote);
