@@ -365,4 +365,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
   '766dd7e3': {},
   '3cd7bee9': {},
   e9f1177c: {},
+  '1c8770e7': {},
 };
