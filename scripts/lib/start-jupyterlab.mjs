@@ -37,7 +37,7 @@ const encodePath = (/** @type {string} */ path) => path.split('/').map(encodeURI
  */
 export const jupyterArguments = ({ root, startNotebook, startOriginal }, { browser, port, originals }) => [
   '-Xfaulthandler', // a crash in native code then prints a traceback too
-  join(root, 'scripts', 'lab.py'),
+  join(root, 'jupyterlab', 'lab.py'),
   '--ServerApp.ip=127.0.0.1',
   `--ServerApp.root_dir=${root}`,
   '--ServerApp.contents_manager_class=trust_copies.TrustingContentsManager', // beside lab.py

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { findTarget, listSourceTargets } from '../../jupyterlab/link-plugin.js';
 import { readLinks } from '../../scripts/lib/markdown-links.mjs';
-import { findTarget, listSourceTargets } from '../../scripts/link-plugin.js';
 import { folder, notebooks } from './load-notebooks.js';
 
 function readTexts(file: string): string[] {

@@ -44,11 +44,11 @@ os.stat = stat
 function startServer(fault: string, python = ours.python) {
   expect(existsSync(ours.python), 'npm test sets .venv up before it runs this test').toBe(true);
   const home = join(folderWith({ 'Zoë 𠮷田/jupyter_server_config.py': configuration }), 'Zoë 𠮷田');
-  const readScript = (name: string) => readFileSync(join(ours.root, 'scripts', name), 'utf8');
+  const readScript = (name: string) => readFileSync(join(ours.root, 'jupyterlab', name), 'utf8');
   const places = resolvePaths(
     folderWith({
-      'scripts/lab.py': `${fault}\n${readScript('lab.py')}`,
-      'scripts/trust_copies.py': readScript('trust_copies.py'),
+      'jupyterlab/lab.py': `${fault}\n${readScript('lab.py')}`,
+      'jupyterlab/trust_copies.py': readScript('trust_copies.py'),
       'notebooks/README.md': '[Start](start.ipynb)',
       'work/0-one-sitting.ipynb': '{}',
     }),

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from nbformat.sign import NotebookNotary
 
-sys.path.insert(0, str(Path(__file__).parents[2] / "scripts"))
+sys.path.insert(0, str(Path(__file__).parents[2] / "jupyterlab"))
 
 from trust_copies import TrustingContentsManager  # noqa: E402 - it is not installed
 

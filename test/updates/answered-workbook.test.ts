@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readGuess, writeGuess } from '../../scripts/guess-plugin.js';
+import { readGuess, writeGuess } from '../../jupyterlab/guess-plugin.js';
 import { upgradeId } from '../../src/assignments/editions/editions.js';
 import { findCheckCalls } from '../../src/grading/find-assignments.js';
 import { gradeNotebook, pickBestGrades } from '../../src/grading/grade-notebook.node.js';

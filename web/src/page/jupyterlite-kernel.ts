@@ -109,7 +109,7 @@ export class Kernel {
     const send = (channel: OutgoingMessage['channel'], type: string, content: object): void =>
       this.#answer({ parent: header, channel, type, content: content as OutgoingMessage['content'] });
     const type = header.msg_type;
-    // The notebook or its folder may have been moved. See scripts/notebook-plugins.js.
+    // The notebook or its folder may have been moved. See jupyterlab/notebook-plugins.js.
     if (typeof metadata.notebookPath === 'string')
       this.location = metadata.notebookPath.split('/').filter(Boolean).slice(0, -1).join('/');
     send('iopub', 'status', { execution_state: 'busy' });

@@ -13,7 +13,7 @@ export async function createPlotRenderer(): Promise<object> {
   // Each plot has a class of its own, because plots may need different bundles.
   const createRenderer = (): object => {
     class Plot extends Widget {
-      /** For scripts/figure-plugin.js, which finds it in the same place in plotly's own renderer. */
+      /** For jupyterlab/figure-plugin.js, which finds it in the same place in plotly's own renderer. */
       static Plotly: typeof Plotly | null = null;
 
       async renderModel({ data }: { readonly data: Record<string, object> }): Promise<void> {

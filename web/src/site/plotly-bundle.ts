@@ -1,7 +1,7 @@
 /** Plotly, with the font that figures are laid out for. */
 
 import Plotly from 'plotly.js-basic-dist-min';
-import { addFont, type LocateFace, loadFont } from '../../../scripts/figure-font.js';
+import { addFont, type LocateFace, loadFont } from '../../../jupyterlab/figure-font.js';
 
 export const locateFace: LocateFace = ({ name }) => new URL(`fonts/${name}.woff2`, import.meta.url);
 

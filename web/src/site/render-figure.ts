@@ -2,7 +2,7 @@
 import { plotlyConfig } from '../../../dist/figures/core/to-plotly.js';
 import type { Output } from '../../../export/src/figure-types.js';
 import { fitToRaster, measureRaster, resizeSvg, setResolution } from '../../../export/src/print-size.js';
-import { completeSvg } from '../../../scripts/complete-svg.js';
+import { completeSvg } from '../../../jupyterlab/complete-svg.js';
 import { base } from '../page/base-urls.js';
 import type { Picture, Rendered } from '../worker-messages.js';
 import { encodeBase64 } from './base64.js';
