@@ -150,10 +150,13 @@ export function resolveSees(property: Property): Property {
 export function decisionsIn({ nodes }: End): Value[] {
   const honest: Value[] = [];
   for (const { byzantine, decisions } of nodes) {
-    // Searches call this after every step, and usually all decisions are the same.
-    for (const value of byzantine ? [] : decisions) if (value !== honest[0]) honest.push(value);
+    // Searches call this after every step. An iterator over a frozen array is slow.
+    for (let i = 0; !byzantine && i < decisions.length; i++) {
+      const value = decisions[i] as Value;
+      if (!honest.includes(value)) honest.push(value);
+    }
   }
-  if (honest.length < 2) return honest;
+  if (honest.length < 2 || honest.every((value) => typeof value !== 'object')) return honest;
   return [...new Map(honest.map((value) => [canonicalJson(value, 'a decision'), value])).values()];
 }
 

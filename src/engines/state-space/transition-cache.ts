@@ -46,6 +46,8 @@ export interface Transition {
   readonly targets: readonly (AddressedEvent | null)[];
   /** The kinds of the messages that the node sent itself. */
   readonly selfKinds: readonly EventKind[];
+  /** Whether it neither decides nor has effects, as when a node only stores a vote. Most steps do no more. */
+  readonly isQuiet: boolean;
 }
 
 /** The default of `maxBytes`, and the cost of an entry besides its JSON. */
@@ -247,6 +249,7 @@ export class TransitionCache {
       targets: effects.map((effect) => this.findTarget(node, effect)),
       selfKinds:
         selfMessages.length === 0 ? NO_KINDS : selfMessages.map((one) => this.events.address(node, one).kind),
+      isQuiet: effects.length === 0 && after.decisions.length === before.decisions.length,
     };
   }
 
@@ -289,12 +292,13 @@ const toLocal = ({ state, decisions, up, started }: Local): Local => ({ state, d
  * generation (pretenuring), where those of uncached steps would keep their states alive until a full collection.
  */
 
-function copyTransition({ after, effects, targets, selfKinds }: Transition): Transition {
-  return { after, effects: effects.map((effect) => ({ ...effect })), targets, selfKinds };
+function copyTransition({ after, effects, targets, selfKinds, isQuiet }: Transition): Transition {
+  return { after, effects: effects.map((effect) => ({ ...effect })), targets, selfKinds, isQuiet };
 }
 
 function copyLocal(local: CachedLocal): CachedLocal {
-  return { ...local, end: { ...local.end } };
+  const { state, decisions, up, started, id, variant, end, transitions } = local;
+  return { state, decisions, up, started, id, variant, end: { ...end }, transitions };
 }
 
 function copyEvent({ kind, event }: AddressedEvent): AddressedEvent {

@@ -6,7 +6,7 @@ import type { Attack, Scenario, Work } from '../measure/scenario.js';
 import type { Totals } from '../measure/totals.js';
 import { TrialRunner } from '../measure/trials.js';
 import type { UnsafeScenarios } from '../measure/unsafe-scenarios.js';
-import { capTraitors, findMissedCasts, listCasts } from './casts.js';
+import { capTraitors, findMissedCasts, listAllCasts, listCasts } from './casts.js';
 import { FIRST_COMPETITION_TRIAL, type Measured } from './competition.js';
 import type { Coverage } from './crash-search.js';
 import { countHarmless } from './harm.js';
@@ -54,6 +54,9 @@ export function* chooseCasts(line: LineSearch, toScenario: (cast: Cast) => Scena
   const usual = listCasts(lossless, traitors);
   // Under loss, a built-in protocol's worst casts are among the usual ones.
   const rates = specifications.has(lossless.system.outcomes) ? [0] : listSearchRates(line);
+  // The search for lies ranks its casts anyway, and on cached steps, which are several times faster.
+  const all = rates.length > 1 && line.isSearched && traitors > 0 ? listAllCasts(lossless, traitors) : null;
+  if (all !== null) return [...usual, ...all];
   const runners = rates.map(
     (loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true, line.knownSteps),
   );

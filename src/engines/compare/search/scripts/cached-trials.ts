@@ -103,21 +103,25 @@ export class CachedTrials {
         const { node } = event.kind;
         const before = locals[node] as CachedLocal;
         // The cache's initial states have started already, if that has no effects.
-        if (before.started && event.event.event === 'start') continue;
-        const { after, effects, targets } = cache.step(before, event);
+        if (event.kind.from < 0 && before.started && event.event.event === 'start') continue;
+        const { after, effects, targets, isQuiet } = cache.step(before, event);
         locals[node] = after;
+        if (isQuiet) continue;
         if (after.decisions.length > before.decisions.length) lastDecision = now;
         for (let i = 0; i < effects.length; i++) {
-          const effect = effects[i] as (typeof effects)[number];
           const target = targets[i] as AddressedEvent;
-          if (effect.action === 'send') {
-            onSend?.({ from: node, to: effect.to, message: getMessage(target), sent: now });
-            const isLost = network.drawLoss(node, effect.to, stream);
-            const arrival = isLost ? LOST : network.drawArrival(node, effect.to, now, isExact, stream);
-            if (arrival === LOST || isTraitor[effect.to]) continue;
+          if (target?.kind.from === node) {
+            const to = target.kind.node;
+            onSend?.({ from: node, to, message: getMessage(target), sent: now });
+            const isLost = network.drawLoss(node, to, stream);
+            const arrival = isLost ? LOST : network.drawArrival(node, to, now, isExact, stream);
+            if (arrival === LOST || isTraitor[to]) continue;
             queued[count] = target;
             queue.add(arrival, count++);
-          } else if (effect.action === 'setTimer') {
+            continue;
+          }
+          const effect = effects[i] as (typeof effects)[number];
+          if (effect.action === 'setTimer') {
             const { delay } = effect;
             hasCoins ||= typeof delay !== 'number';
             queued[count] = target;

@@ -121,6 +121,9 @@ const RANDOM_SCRIPTS = { lossy: 4, lossless: 16 };
 /** No other script can gain much on one that succeeds this seldom. */
 const HOPELESS = { trials: 200, successes: 2 };
 
+/** A script ends a competition if all its runs fail and are unsafe, in ever longer batches of up to this many trials. */
+const UNBEATABLE_TRIALS = 400;
+
 /** Pruning may cost this many successes in this many batches of trials. */
 const PRUNING = { allowance: 1, batches: 6, trials: 60, trialsIfPerfect: 240 };
 
@@ -224,7 +227,9 @@ class ScriptSearch {
     let needsPlans = false;
     for (const loss of rates) {
       const setup = setups.get(loss) ?? lossless;
-      const own = yield* this.compete(silent, setup, SHORTLIST.cast);
+      // A winner at a lower rate is the most likely to be unbeatable here.
+      const leaders = traitors > 0 && loss > 0 ? [...quiet].reverse() : [];
+      const own = yield* this.compete([...leaders, ...silent], setup, SHORTLIST.cast);
       for (const script of own) quiet.add(script);
       const known = [...own, ...harmful, ...winners.map(({ script }) => script)];
       let best = yield* this.compete(known, setup, { ...SHORTLIST.cast, winners: 1 });
@@ -304,14 +309,21 @@ class ScriptSearch {
   }
 
   /** Uses the trials of a competition among casts, so that silent traitors get the same positions as under `strategy: 'silent'`. */
-  private compete(field: readonly Draft[], setup: Setup, rules: Competition, point = 0): Work<Draft[]> {
-    const { scorer } = this;
-    return selectLowest(distinct(field), rules, function* (script, trials) {
-      return rank(
-        yield* scorer.score(script, setup, trials, FIRST_COMPETITION_TRIAL + trials, point),
-        script,
-      );
+  private *compete(field: readonly Draft[], setup: Setup, rules: Competition, point = 0): Work<Draft[]> {
+    const measure = (script: Draft, trials: number): Work<Score> =>
+      this.scorer.score(script, setup, trials, FIRST_COMPETITION_TRIAL + trials, point);
+    let unbeatable: Draft | undefined;
+    const winners = yield* selectLowest(distinct(field), rules, function* (script, trials) {
+      if (unbeatable) return 0;
+      const first = yield* measure(script, trials);
+      for (let [score, size] = [first, trials]; score.harmless === 0 && score.unsafe === size; ) {
+        size *= 2;
+        if (size > UNBEATABLE_TRIALS) unbeatable = script;
+        else score = yield* measure(script, size);
+      }
+      return rank(first, script);
     });
+    return unbeatable ? [unbeatable] : winners;
   }
 
   /** The attack that `tolerance` has found may be one that a single lost message spoils, so others that work without loss are sought. */
