@@ -132,14 +132,10 @@ test.each([
   expect(() => bivalence(ownBit, options)).toThrow(message);
 });
 
-test('limits.states bounds the size of the configuration graph, and maxConfigurations is an alias for it', () => {
+test('limits.states bounds the size of the configuration graph', () => {
   const search = (options: object) => bivalence(waitForAll, { nodes: 3, ...options });
   expect(search({}).valences).not.toBeNull();
   expect(search({ limits: { states: 2 } }).valences).toBeNull();
-  expect(search({ maxConfigurations: 2 }).valences).toBeNull();
-  expect(() => search({ maxConfigurations: 2, limits: { states: 3 } })).toThrow(
-    /both limits.states and maxConfigurations/,
-  );
   expect(() => search({ limits: { states: 0 } })).toThrow(/^`limits.states` must be/);
   expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
 });

@@ -105,14 +105,14 @@ describe('when no pattern of message losses produces the target outcome, defeat(
   });
 
   test('reports an incomplete search if it reaches the run limit', () => {
-    const found = defeat(paxosRound({ nodes: 7 }), never, { maxRuns: 50 });
+    const found = defeat(paxosRound({ nodes: 7 }), never, { limits: { runs: 50 } });
     expect(found).toEqual({ run: null, lost: [], tried: 50, complete: false });
   });
 
   test('reports a complete search if the run limit is exactly sufficient', () => {
     const { tried } = defeat(twoGenerals({ messages: 3 }), never);
-    expect(defeat(twoGenerals({ messages: 3 }), never, { maxRuns: tried }).complete).toBe(true);
-    expect(defeat(twoGenerals({ messages: 3 }), never, { mostRuns: tried - 1 }).complete).toBe(false);
+    expect(defeat(twoGenerals({ messages: 3 }), never, { limits: { runs: tried } }).complete).toBe(true);
+    expect(defeat(twoGenerals({ messages: 3 }), never, { limits: { runs: tried - 1 } }).complete).toBe(false);
   });
 
   test('reports an incomplete search if a run reaches the event limit', () => {
@@ -125,7 +125,6 @@ describe('when no pattern of message losses produces the target outcome, defeat(
     });
     const found = defeat(ticking, never, { limits: { events: 20 } });
     expect(found).toEqual({ run: null, lost: [], tried: 1, complete: false });
-    expect(defeat(ticking, never, { mostEvents: 20 }), 'by its old name').toEqual(found);
   });
 });
 
@@ -204,22 +203,14 @@ describe('defeat rejects', () => {
     expect(() => defeat(twoGenerals(), 'alone', { runs: 3 } as never)).toThrow(
       /no option 'runs': it takes limits/,
     );
-    expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 0 })).toThrow(
-      /mostRuns.* must be a whole number of at least 1, but is 0/,
+    expect(() => defeat(twoGenerals(), 'alone', { limits: { runs: 0 } })).toThrow(
+      /limits\.runs.* must be a whole number of at least 1, but is 0/,
     );
   });
 
-  test('limits.depth, but accepts limits.runs and its aliases maxRuns and mostRuns', () => {
+  test('limits.depth, but accepts limits.runs', () => {
     const search = (options: object) => defeat(twoGenerals({ messages: 3 }), () => false, options);
-    for (const options of [{ limits: { runs: 2 } }, { maxRuns: 2 }, { mostRuns: 2 }]) {
-      expect(search(options)).toMatchObject({ tried: 2, complete: false });
-    }
+    expect(search({ limits: { runs: 2 } })).toMatchObject({ tried: 2, complete: false });
     expect(() => search({ limits: { depth: 1 } })).toThrow(/no option 'depth'/);
-  });
-
-  test('maxRuns and mostRuns given together', () => {
-    expect(() => defeat(twoGenerals(), 'alone', { mostRuns: 1, maxRuns: 2 })).toThrow(
-      'defeat() was given both maxRuns and mostRuns, two old names of limits.runs; give limits.runs alone.',
-    );
   });
 });

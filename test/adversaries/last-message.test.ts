@@ -145,7 +145,10 @@ test(`lastMessage() is inconclusive for at most 1% of ${CASES} random protocols`
 describe('lastMessage options', () => {
   test.each([
     [{ deadline: -1 }, '`deadline` must be a number of at least 0, but is -1.'],
-    [{ maxEvents: 0.5 }, '`maxEvents` of lastMessage must be a whole number of at least 1, but is 0.5.'],
+    [
+      { limits: { events: 0.5 } },
+      '`limits.events` of lastMessage must be a whole number of at least 1, but is 0.5.',
+    ],
     [{ attack: new Date(0) }, /^attack/],
     [{ nodes: 3 }, "lastMessage has no option 'nodes': it takes attack, deadline, limits."],
   ])('rejects the invalid options %j', (options, message) => {

@@ -30,29 +30,18 @@ test('every public export belongs to an entry point whose argument validation is
 
 /** Functions that take options: valid leading arguments, valid options, and all option names. */
 test.each<[Name, readonly unknown[], object, readonly string[]]>([
-  ['run', [paxosRound()], {}, ['seed', 'point', 'trial', 'lose', 'until', 'maxEvents', 'mostEvents']],
+  ['run', [paxosRound()], {}, ['seed', 'point', 'trial', 'lose', 'until', 'limits']],
   [
     'sample',
     [paxosRound()],
     { trials: 2 },
-    [
-      'trials',
-      'precision',
-      'seed',
-      'from',
-      'point',
-      'confidence',
-      'until',
-      'maxEvents',
-      'maxCells',
-      'mostEvents',
-    ],
+    ['trials', 'precision', 'seed', 'from', 'point', 'confidence', 'until', 'limits'],
   ],
   [
     'sweep',
     [paxosRound, {}],
     { trials: 2 },
-    ['trials', 'precision', 'seed', 'confidence', 'until', 'maxEvents', 'maxCells'],
+    ['trials', 'precision', 'seed', 'confidence', 'until', 'limits'],
   ],
   ['sweep', [paxosRound], {}, ['nodes', 'loss', 'delay']],
   [
@@ -60,9 +49,9 @@ test.each<[Name, readonly unknown[], object, readonly string[]]>([
     // Where no option is wrong it runs with its defaults: 50,000 times.
     [paxosRound({ nodes: 1 })],
     { population: 2, repetitions: 10 },
-    ['outcome', 'level', 'population', 'repetitions', 'seed', 'confidence', 'until', 'maxEvents'],
+    ['outcome', 'level', 'population', 'repetitions', 'seed', 'confidence', 'until', 'limits'],
   ],
-  ['defeat', [paxosRound({ nodes: 3 }), 'success'], {}, ['maxRuns', 'maxEvents', 'mostRuns', 'mostEvents']],
+  ['defeat', [paxosRound({ nodes: 3 }), 'success'], {}, ['limits']],
   ['defeat', [paxosRound({ nodes: 3 })], {}, []],
   [
     'lossCurve',
@@ -71,12 +60,7 @@ test.each<[Name, readonly unknown[], object, readonly string[]]>([
     ['x', 'outcomes', 'exact', 'recorded', 'guess', 'asked', 'name', 'xTitle', 'yTitle'],
   ],
   ['curve', [rows], { x: 'nodes', y: 'rate' }, ['x', 'y', 'guess', 'name', 'xTitle', 'yTitle', 'percent']],
-  [
-    'explore',
-    [paxosRound({ nodes: 3 })],
-    {},
-    ['properties', 'faults', 'reduce', 'limits', 'workers', 'threads'],
-  ],
+  ['explore', [paxosRound({ nodes: 3 })], {}, ['properties', 'faults', 'reduce', 'limits', 'workers']],
   ['replay', [paxosRound(), []], {}, ['faults']],
   ['spaceTime', [one], {}, ['names', 'label', 'from', 'to', 'cuts', 'name']],
   ['stateGraph', [graphed], {}, ['colour', 'names', 'label', 'name']],

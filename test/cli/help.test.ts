@@ -54,7 +54,7 @@ describe('the help text', () => {
     expect(stdout).not.toMatch(/^ {2}--loss /m);
   });
 
-  it('has no experiment parameter with the name of a command flag, except --depth', () => {
+  it('has no experiment parameter with the name of a command flag', () => {
     const counting = [
       'trials',
       'precision',
@@ -69,7 +69,7 @@ describe('the help text', () => {
       'help',
       'version',
     ];
-    const exploring = ['lose', 'duplicate', 'recover', 'property', 'states', 'symmetry', 'threads'];
+    const exploring = ['lose', 'duplicate', 'recover', 'property', 'symmetry', 'maxStates', 'maxDepth'];
     const flags = [...counting, ...exploring];
     for (const { parameters } of experiments) {
       expect(Object.keys(parameters).filter((name) => flags.includes(name))).toEqual([]);

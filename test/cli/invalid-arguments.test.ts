@@ -67,8 +67,8 @@ const refused: readonly [string, readonly (string | RegExp)[]][] = [
   ],
   ['explore two-generals --property both,both', ["Two properties are named 'both'"]],
   ['explore reference-paxos --crash any', ['--crash', "'any'"]],
-  ['explore reference-paxos --states 0', ['states', 'at least 1', 'is 0']],
-  ['explore reference-paxos --depth deep', ['--depth', "'deep'"]],
+  ['explore reference-paxos --max-states 0', ['states', 'at least 1', 'is 0']],
+  ['explore reference-paxos --max-depth deep', ['--max-depth', "'deep'"]],
   // The loss rate does not apply to exploration.
   ['explore reference-paxos --loss 0.2', ['--loss', '--leaders, --acceptors, --mutant, --lose']],
   ['explore two-generals --leaders 2', ['two-generals has no --leaders; it takes --messages.']],

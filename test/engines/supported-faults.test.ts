@@ -5,7 +5,6 @@ import { type Engine, type FaultOption, SUPPORTED_FAULTS } from '../../src/engin
 import {
   ArgumentError,
   always,
-  attackUnderLoss,
   constant,
   defeat,
   type End,
@@ -92,10 +91,7 @@ const ENGINES = Object.keys(SUPPORTED_FAULTS) as Engine[];
 const OPTIONS = Object.keys(SUPPORTED_FAULTS.sample) as FaultOption[];
 
 /** How each engine with a clock finds the probability of a garbled word. */
-const FIND_PROBABILITY: Record<
-  Exclude<Engine, 'explore' | 'fuzz' | 'attackUnderLoss'>,
-  (settings: Settings) => number
-> = {
+const FIND_PROBABILITY: Record<Exclude<Engine, 'explore' | 'fuzz'>, (settings: Settings) => number> = {
   sample: (settings) => sample(createPair(settings), { trials: 3_000 }).garbled.rate,
   rare: (settings) => rare(createPair(settings), { population: 300, repetitions: 10 }).rate,
   solve: (settings) => solve(createPair(settings), { unknowns: [] }).outcomes.garbled.at({}).value,
@@ -173,55 +169,16 @@ describe.each([
   });
 });
 
-describe('attackUnderLoss', () => {
-  const intact = always('intact', (end) => (readWord(end) ?? 'ab') === 'ab');
-  const options = {
-    properties: [intact],
-    timing: 'synchronous',
-    traitors: 0,
-    loss: [0],
-    trials: 20,
-  } as const;
-  const attack = ({ network, faults = {} }: Settings) =>
-    attackUnderLoss(createPair({ network: { fifo: true, ...network }, faults }), options)[0]!;
-
-  test.each(OPTIONS)('treats %s as the table says', (option) => {
-    const support = SUPPORTED_FAULTS.attackUnderLoss[option];
-    const [settings, garbled] = CASES[option].certain;
-    if (typeof support === 'object' && 'refuses' in support) {
-      expect(() => attack(settings)).toThrow(ArgumentError);
-      return;
-    }
-    const row = attack(settings);
-    expect(row['no traitors'].rate).toBe(support === 'applies' ? 1 - garbled : 1);
-    if (typeof support === 'object')
-      expect(row.warning).toContain(`ignores the system's option \`${option}\``);
-    else expect(row.warning).toBeUndefined();
-  });
-
-  test('refuses fifo with a traitor', () => {
-    const ordered = createPair({ network: { fifo: true } });
-    expect(() => attackUnderLoss(ordered, { ...options, traitors: 1 })).toThrow('FIFO channels');
-  });
-
-  test('reorders messages without fifo', () => {
-    expect(attack({ network: { fifo: false } })['no traitors'].rate).toBeLessThan(1);
-  });
-});
-
 test('the manual prints the table', () => {
   const formatEntry = (engine: Engine, option: FaultOption) => {
     const support = SUPPORTED_FAULTS[engine][option];
-    if (typeof support === 'object')
-      return 'refuses' in support ? `refused ${support.refuses.description}` : 'ignored with a warning';
+    if (typeof support === 'object') return `refused ${support.refuses.description}`;
     return support === 'applies' ? 'applied' : 'ignored';
   };
-  // The deprecated engine has no column.
-  const engines = ENGINES.filter((engine) => engine !== 'attackUnderLoss');
   const rows = [
-    ['option', ...engines.map((engine) => `\`${engine}\``)],
-    ['---', ...engines.map(() => '---')],
-    ...OPTIONS.map((option) => [`\`${option}\``, ...engines.map((engine) => formatEntry(engine, option))]),
+    ['option', ...ENGINES.map((engine) => `\`${engine}\``)],
+    ['---', ...ENGINES.map(() => '---')],
+    ...OPTIONS.map((option) => [`\`${option}\``, ...ENGINES.map((engine) => formatEntry(engine, option))]),
   ];
   const table = rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
   expect(readPage('docs/protocol.md').replaceAll('\r\n', '\n')).toContain(table);

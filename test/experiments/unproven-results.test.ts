@@ -248,13 +248,11 @@ const myVote = experiment({
   unproven: () => ({
     range: 'one node',
     expected: { agreed: true },
-    assumptions: ['equal inputs'],
-    attack: { ones: 1 },
   }),
 });
 
 describe("a user's experiment", () => {
-  test('gets the notice that it declares, without its deprecated advice', () => {
+  test('gets the notice that it declares', () => {
     expect(sample(myVote(), FEW).warning).toMatch(/\(one node\); compare[^.]*\.$/);
     expect(sample(myVote({ ones: 1 }), FEW).warning).toBeUndefined();
   });
@@ -370,9 +368,12 @@ test('the file of a built-in experiment stores no notice, and a damaged one is r
   expect(() => recorded(path)).toThrow('no valid "unproven"');
 });
 
-test('a file that stores the deprecated advice still loads', async () => {
+test('a file of an earlier release, which stores advice beside the range, still loads', async () => {
   const path = await saveSweep(sweep(myVote, { ones: [0] }, FEW), join(folder, 'advice.json'));
-  expect(await readFile(path, 'utf8')).toMatch(/"assumptions".*"attack"/s);
+  const advice = '"assumptions": ["equal inputs"], "attack": { "ones": 1 }, "range":';
+  const earlier = (await readFile(path, 'utf8')).replace('"range":', advice);
+  expect(earlier).toContain(advice);
+  await writeFile(path, earlier);
   expect(recorded(path).warning).toContain(NOTICE);
 });
 

@@ -233,9 +233,9 @@ test('perhaps() with probability 0 or 1 produces the same messages, final states
   });
   fc.assert(
     fc.property(systems(), fc.constantFrom(0 as const, 1 as const), fc.nat(1000), (one, chance, trial) => {
-      const alone = run(one, { trial, mostEvents: 300 });
+      const alone = run(one, { trial, limits: { events: 300 } });
       fc.pre(alone.finished);
-      const perhapsSo = run(wrapped(one, chance), { trial, mostEvents: 1000 });
+      const perhapsSo = run(wrapped(one, chance), { trial, limits: { events: 1000 } });
       expect(facts(perhapsSo, (state) => (state as Perhaps | null)?.state ?? null)).toEqual(
         facts(alone, (state) => state),
       );

@@ -166,7 +166,7 @@ test('the `label` option replaces the description of a message', () => {
 
 test('the explanation of a run cut off by the event limit ends with the messages still in transit', () => {
   const generals = twoGenerals({ messages: 9, loss: 0 });
-  expect(explain(run(generals, { mostEvents: 3 })).closing).toEqual([
+  expect(explain(run(generals, { limits: { events: 3 } })).closing).toEqual([
     'Still in transit at the end: Acknowledge(number 2) from node 1 to node 0.',
   ]);
 });

@@ -94,7 +94,7 @@ test('a worker thread watches every alias, and honours runUnwatched', async () =
     evaluate(`
       import { pathToFileURL } from 'node:url';
       import Tinypool from 'tinypool';
-      const pool = new Tinypool({ filename: import.meta.resolve('quorumlab/dist/parallel/batch-worker.node.js'), minThreads: 1, maxThreads: 1, execArgv: [] });
+      const pool = new Tinypool({ filename: new URL('parallel/batch-worker.node.js', import.meta.resolve('quorumlab')).href, minThreads: 1, maxThreads: 1, execArgv: [] });
       const source = pathToFileURL(${JSON.stringify(await writeProtocol(use))}).href;
       console.log(JSON.stringify(await pool.run({ source, given: {}, options: { point: 0, from: 0, trials: 5 } })));
       await pool.destroy();`);

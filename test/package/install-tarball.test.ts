@@ -85,20 +85,7 @@ test('the package root re-exports every name of the entry points, except those o
     }
     console.log([...unseen].join());`,
   );
-  // The deprecated names of three roles are the names of their experiments at the root.
-  expect((await project.node([file])).stdout).toBe(
-    'protocols gossip\nprotocols mutualExclusion\nprotocols raft\n\n',
-  );
-});
-
-test('deprecated deep imports from dist/ still work', async () => {
-  const file = project.write(
-    'deep.mjs',
-    `import { run } from 'quorumlab/dist/engines/run.js';
-    import * as whole from 'quorumlab';
-    console.log(run === whole.run);`,
-  );
-  expect((await project.node([file])).stdout).toBe('true\n');
+  expect((await project.node([file])).stdout).toBe('\n');
 });
 
 test('importing the package loads fewer than 25 of its files', async () => {

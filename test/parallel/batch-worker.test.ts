@@ -12,5 +12,5 @@ test('a worker does not carry the time limit of one job over to the next', async
   // A round without loss takes 4 ms.
   expect(await run({ until: 1 })).toMatchObject({ counts: [{ outcomes: { success: 0 } }] });
   expect(await run({})).toMatchObject({ counts: [{ outcomes: { success: 10 } }] });
-  expect(await run({ maxEvents: 1 })).toMatchObject({ counts: [{ unfinished: 10 }] });
+  expect(await run({ limits: { events: 1 } })).toMatchObject({ counts: [{ unfinished: 10 }] });
 });

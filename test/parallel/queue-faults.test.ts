@@ -6,7 +6,6 @@ import { mkdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
-import { Worker } from 'bullmq';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { connectCaller } from '../../src/parallel/queue/caller.node.js';
 import { serveQueue } from '../../src/parallel/queue/worker.node.js';
@@ -179,12 +178,11 @@ describe('a client that connects to Redis', () => {
     await expect(startCaller(redis.address(''))).rejects.toThrow(/requires a password/);
   });
 
-  it('warns about an unsafe eviction policy, and about keys left by an older version', async () => {
+  it('warns about an unsafe eviction policy', async () => {
     const redis = await startRedis();
     await redis.client.config('SET', 'maxmemory-policy', 'allkeys-lru');
-    await redis.client.xadd('quorumlab:jobs:events', '*', 'event', 'completed');
     for (const { log } of [await startCaller(redis.address()), await startWorker(redis.address())])
-      expect(log()).toMatch(/^.*allkeys-lru.*noeviction.*\n.*Delete the keys quorumlab:jobs:\*.*$/);
+      expect(log()).toMatch(/^.*allkeys-lru.*noeviction.*$/);
   });
 
   it("lists the workers' other versions in ascending order, with 1.10.0 after 1.9.0", async () => {
@@ -194,18 +192,6 @@ describe('a client that connects to Redis', () => {
     const caller = await startCaller(redis.address());
     const answer = caller.ask('liskov');
     await expect.poll(caller.log).toContain('another version of quorumlab: 1.9.0 (b), 1.10.0 (a).');
-    (await startWorker(redis.address())).release();
-    expect(await answer).toBe('LISKOV');
-  });
-
-  it('explains why it waits if all workers belong to an earlier release (commit d3982ea)', async () => {
-    const redis = await startRedis();
-    const options = { prefix: 'quorumlab', connection: redis.client, stalledInterval: 5000 };
-    const legacy = new Worker('jobs', async () => ({ refused: 'Wrong version.' }), options);
-    onTestFinished(() => legacy.close());
-    const caller = await startCaller(redis.address());
-    const answer = caller.ask('liskov');
-    await expect.poll(caller.log).toMatch(/another version of quorumlab: an older build/);
     (await startWorker(redis.address())).release();
     expect(await answer).toBe('LISKOV');
   });

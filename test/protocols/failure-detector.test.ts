@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { run } from '../../src/engines/simulate/run.js';
 import { exponential, uniform } from '../../src/model/network.js';
 import { type NodeEnd, system } from '../../src/model/system.js';
-import { heart, watcher } from '../../src/protocols/deprecated-names.js';
 import {
   type FailureDetectorNode,
   failureDetectorNode,
@@ -54,8 +53,4 @@ describe('a failure detector', () => {
     }
     expect(Math.min(...fixed.map(({ mistakes }) => mistakes))).toBeGreaterThan(9);
   });
-});
-
-test('heart and watcher are aliases of heartbeatSender and failureDetectorNode', () => {
-  expect([heart, watcher]).toEqual([heartbeatSender, failureDetectorNode]);
 });

@@ -53,14 +53,13 @@ const others = `
 | acknowledgingGeneral, general, resendingGeneral                         | two generals, who cannot be sure of each other   |
 | bank, diners, gossipNode, mutualExclusionNode, randomBank, tokenRing, workQueue  | computations: nothing is to be agreed on         |
 | mutantSnapshotting, snapshotting                                        | look at a computation                            |
-| heartbeatSender, failureDetectorNode, heart, watcher                    | say who is up, and may be wrong                  |
+| heartbeatSender, failureDetectorNode                                    | say who is up, and may be wrong                  |
 | asking, localCopies, lockUser, oneServer, store                         | one node decides for all, or each for itself     |
 | anything, lying, silent                                                 | traitors                                         |
 | paxosLedBy, raftDeciding                                                | paxosNode and raft, asked for one value          |
 | timedLeader                                                             | leader, with a clock that starts its rounds      |
 | proposing, writing                                                      | ask paxosNode and replicatedLog for something    |
 | promising                                                               | look as if they worked                           |
-| gossip, mutualExclusion, raft                                           | deprecated aliases                               |
 `;
 
 interface Setup {

@@ -18,10 +18,9 @@ import { writeLibraryPackage } from '../../scripts/lib/library-package.mjs';
 import { refuseLinks } from './file-system-traits.ts';
 
 const manifest = readFileSync(join(import.meta.dirname, '../../package.json'), 'utf8');
-const entries = Object.entries<{ node?: string; default?: string }>(JSON.parse(manifest).exports)
-  .filter(([path]) => !/\*|json/.test(path))
-  .map(([path, target]) => [`quorumlab${path.slice(1)}`, target.node ?? target.default]);
-const MODULES = [...entries, ['quorumlab/dist/util/errors.js', './dist/util/errors.js']] as string[][];
+const MODULES = Object.entries<{ node?: string; default?: string }>(JSON.parse(manifest).exports)
+  .filter(([path]) => !path.endsWith('.json'))
+  .map(([path, target]) => [`quorumlab${path.slice(1)}`, target.node ?? target.default]) as string[][];
 
 function write(file: string, text: string): void {
   mkdirSync(dirname(file), { recursive: true });
@@ -75,7 +74,7 @@ describe.each([
     write(join(root, 'dist/added.js'), 'export const one = {};');
     writeStamp(join(root, 'dist'), 'second');
     await writeLibraryPackage(root);
-    expect(loadsOnce(root, [['quorumlab/dist/added.js', 'dist/added.js']])).toBe(true);
+    expect(loadsOnce(root, [['../node_modules/quorumlab/dist/added.js', 'dist/added.js']])).toBe(true);
   });
 });
 

@@ -38,7 +38,6 @@ function createProject() {
     'kernel/pyproject.toml': 'version = "1.0.0"\n',
     'README.md': 'npm install ./quorumlab-export-1.0.0.tgz\n',
     'data/README.md': 'Written by quorumlab 1.0.0.\n',
-    'docs/redirects.json': '{}',
     // The standard check value of CRC-32 is that of this text: cbf43926.
     'notebooks/README.md': '123456789',
     [FILES.currentEdition]: `export const CURRENT_EDITION = ${JSON.stringify(EDITION)};`,

@@ -80,9 +80,7 @@ export function describeLicencesPage(getSite: () => Site): void {
           ),
         )
         .filter((file) => file.endsWith('.html'))
-        .map((file) => ({ file, html: readFileSync(file, 'utf8') }))
-        // The others are redirects.
-        .filter(({ html }) => html.includes('<main'));
+        .map((file) => ({ file, html: readFileSync(file, 'utf8') }));
       const targets = pages.map(({ file, html }) =>
         join(dirname(file), /href="([^"]*)">Licences</.exec(html)?.[1] ?? ''),
       );

@@ -8,12 +8,9 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { listNotebooks } from '../../web/build/copy-notebooks.mjs';
 import { site as folder, root } from '../../web/build/paths.mjs';
-import { followRedirect } from '../../web/build/redirects.mjs';
-import { getPageAddress } from '../../web/src/site/page-addresses.ts';
 import { loadAxe } from '../browser/audit-page.ts';
 import { POLLING_MS } from '../browser/launch-browser.ts';
 import { PATIENCE } from '../patience.ts';
-import { listReleasedLinks } from '../support/releases.js';
 import type { Site } from './site-driver.js';
 
 const PHONE = { width: 390, height: 844 };
@@ -105,48 +102,6 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
       );
       expect(texts.size).toBeGreaterThan(chapters.length);
       expect(dead).toEqual([]);
-    });
-
-    test('keeps every link of earlier releases pointing to an existing page and anchor', () => {
-      const texts = new Map<string, string>();
-      const readPage = (file: string): string => {
-        const address = getPageAddress(file);
-        if (!texts.has(address)) texts.set(address, existsSync(join(folder, address)) ? read(address) : '');
-        return texts.get(address) as string;
-      };
-      const broken = listReleasedLinks().filter((link) => {
-        const [file = '', anchor = ''] = link.split('#');
-        const [target = '', targetAnchor] = followRedirect(link).split('#');
-        const hasMoved = followRedirect(link) !== link;
-        if (hasMoved && !readPage(file).includes(`["${anchor}","`)) return true;
-        return !readPage(target).includes(targetAnchor ? ` id="${targetAnchor}"` : '<h1');
-      });
-      expect(broken).toEqual([]);
-    });
-
-    test("keeps every manual page of earlier releases among JupyterLite's files", () => {
-      const files = listReleasedLinks().filter((link) => link.endsWith('.md'));
-      expect(files.filter((file) => !existsSync(join(folder, 'files', file)))).toEqual([]);
-      expect(read('files/docs/scale.md')).toContain('](performance.md)');
-    });
-
-    test.each([
-      ['docs/scale.html', 'docs/performance.html', 'Performance'],
-      ['docs/labs.html#no-such-section', 'docs/course.html#labs', 'Labs'],
-      ['docs/grader.html#the-sandbox', 'docs/grading.html#the-sandbox', 'The sandbox'],
-      ['docs/simulate.html#checkpoints', 'docs/parallel.html#checkpoints', 'Checkpoints'],
-      ['docs/explore.html#fewer-states', 'docs/explore.html#state-space-reduction', 'State-space reduction'],
-      [
-        'chapters/02-consensus-problem.html#4-who-leads',
-        'chapters/02b-replication.html#4-who-leads',
-        '4 Who leads',
-      ],
-    ])('redirects the link %s of an earlier release to %s', async (old, current, heading) => {
-      await page.goto(`${getSite().url}/${old}`, { waitUntil: 'commit' });
-      await page.waitForURL(`${getSite().url}/${current}`);
-      await waitForApp();
-      const title = page.getByRole('heading', { name: new RegExp(`^${heading}`) }).first();
-      await expect.poll(() => isInView(title)).toBe(true);
     });
 
     test('scrolls to a linked heading even if the font arrives late', async () => {

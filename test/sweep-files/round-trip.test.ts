@@ -125,7 +125,7 @@ describe('saving and loading a sweep', () => {
     duel,
     // A file records the grid, and not the defaults that a caption would otherwise add.
     { nodes: 5, rounds: 5, backoff: ['none', 'random'], leaders: [1, 2, 3] },
-    { trials: 20, maxEvents: 60 },
+    { trials: 20, limits: { events: 60 } },
   );
 
   test('keeps measures and unfinished trials in a CSV without metadata, and in a CSV saved from a figure', async () => {

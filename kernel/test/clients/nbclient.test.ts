@@ -8,7 +8,7 @@ test('nbclient runs a notebook and saves every output', async () => {
   const path = jupyter.write(
     'fine.ipynb',
     'for (let i = 0; i < 5000; i += 1) console.log(i);',
-    "import { html, show } from 'quorumlab/dist/jupyter/display';\nshow(html('<b>hi</b>'));\n6 * 7",
+    "import { html, show } from 'quorumlab';\nshow(html('<b>hi</b>'));\n6 * 7",
   );
   // How a stream is split into messages depends on timing, so have nbclient merge them.
   await jupyter.script(

@@ -361,7 +361,7 @@ test('an empty cell has no output and does not increment the execution count', a
 
 test('imports a library module with its types and without a warning', async () => {
   const answer = await kernel.run(
-    "import { html, show } from 'quorumlab/dist/jupyter/display';\nconst shown: void = show(html('<i>hi</i>'));\nconsole.log('said');",
+    "import { html, show } from 'quorumlab';\nconst shown: void = show(html('<i>hi</i>'));\nconsole.log('said');",
   );
   expect(answer.reply.status).toBe('ok');
   expect(answer.stderr).toBe('');
@@ -369,7 +369,7 @@ test('imports a library module with its types and without a warning', async () =
     '<i>hi</i>',
     'said\n',
   ]);
-  const wrong = await kernel.run("import { html } from 'quorumlab/dist/jupyter/display';\nhtml(5)");
+  const wrong = await kernel.run("import { html } from 'quorumlab';\nhtml(5)");
   expect(wrong.reply).toMatchObject({ status: 'error', ename: 'TypeScriptError' });
 });
 

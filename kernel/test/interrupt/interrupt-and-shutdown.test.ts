@@ -89,7 +89,7 @@ const endless = [
   [
     'a display whose promise never settles',
     `console.log('on');
-     import { show } from 'quorumlab/dist/jupyter/display';
+     import { show } from 'quorumlab';
      show({ [Symbol.for('Jupyter.display')]: () => new Promise<never>(() => {}) });`,
   ],
 ] as const;

@@ -84,7 +84,7 @@ test('an interrupt terminates withProgress() if a generator step never finishes'
 
 test('a two-thread search can be interrupted and resumed in another cell', async () => {
   await kernel.run(`
-    const inTwo = exploreSteps(referencePaxos({ leaders: 2, acceptors: 4 }), { threads: 2 });
+    const inTwo = exploreSteps(referencePaxos({ leaders: 2, acceptors: 4 }), { workers: 2 });
     const first = inTwo.next();`);
   const id = await kernel.begin('await withProgress(inTwo)');
   const drawn = () => kernel.under(id).filter(({ type }) => /display_data/.test(type));
@@ -116,7 +116,7 @@ test('an interrupted two-thread search leaks no thread', async () => {
   // A thread of the previous search may still be exiting, so its presence does not mean that this cell has started.
   await expect.poll(threads).toBe(0);
   const id = await kernel.begin(
-    'explore(referencePaxos({ leaders: 3, acceptors: 5 }), { threads: 2, limits: { states: 1e9 } });',
+    'explore(referencePaxos({ leaders: 3, acceptors: 5 }), { workers: 2, limits: { states: 1e9 } });',
   );
   await expect.poll(threads).toBe(1);
   await kernel.ask('interrupt_request', {}, 'control');

@@ -508,7 +508,7 @@ test("a notebook outside any npm project can use Node's APIs and import quorumla
     await evaluate(
       [
         "import { paxosRound, sample } from 'quorumlab';",
-        "import { show } from 'quorumlab/dist/jupyter/display';",
+        "import { show } from 'quorumlab';",
         'const system = paxosRound({ nodes: 3, loss: 0 });',
         '[sample(system, { trials: 10, seed: 1 }).trials, typeof show]',
       ].join('\n'),
@@ -550,7 +550,7 @@ test('in a folder of the clone that has its own package.json, every entry point 
     const { outputs } = await other.run(`
       import { Figure, paxos, run } from 'quorumlab';
       import { spaceTime } from 'quorumlab/figures';
-      import { show } from 'quorumlab/dist/jupyter/display';
+      import { show } from 'quorumlab';
       const figure = spaceTime(run(paxos()));
       [figure instanceof Figure, typeof show]`);
     expect(outputs[0]?.content.data['text/plain']).toBe("[ true, 'function' ]");

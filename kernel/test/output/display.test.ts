@@ -5,9 +5,7 @@ import { Client } from '../support/kernel-client.js';
 let kernel: Client;
 beforeAll(async () => {
   kernel = await Client.start();
-  await kernel.run(
-    "import { clearOutput, html, markdown, newDisplay, show } from 'quorumlab/dist/jupyter/display';",
-  );
+  await kernel.run("import { clearOutput, html, markdown, newDisplay, show } from 'quorumlab';");
   await kernel.run(`
     const figure = (name: string, delay: number) => ({
       [Symbol.for('Jupyter.display')]: async () => {
@@ -247,7 +245,7 @@ test('coalesces rapid updates of one display and sends the final value', async (
 
 test('figures still render to SVG after the rendering of an earlier figure was interrupted', async () => {
   await kernel.run(`
-    import { Figure } from 'quorumlab/dist/figures/core/figure';
+    import { Figure } from 'quorumlab';
     const words = { alt: 'a line', caption: 'It rises.' };
     const line = new Figure({ name: 'line', data: [{ y: [1, 2] }], layout: {}, rows: [], ...words });`);
   // The renderer is still loading.

@@ -110,7 +110,7 @@ test('resets the output limit for the next cell and after clearOutput()', async 
   await kernel.run('for (let i = 0; i < 200_001; i += 1) console.log(i)');
   expect((await kernel.run("console.log('here')")).stdout).toBe('here\n');
   const { outputs } = await kernel.run(`
-    import { clearOutput } from 'quorumlab/dist/jupyter/display';
+    import { clearOutput } from 'quorumlab';
     for (let i = 0; i < 200_001; i += 1) console.log(i);
     clearOutput();
     console.log('there');

@@ -5,7 +5,7 @@ import { Client } from '../support/kernel-client.js';
 let kernel: Client;
 beforeAll(async () => {
   kernel = await Client.start();
-  await kernel.run("import { openComm, registerComm } from 'quorumlab/dist/widgets/comm';");
+  await kernel.run("import { openComm, registerComm } from 'quorumlab';");
 });
 afterAll(() => kernel.close());
 

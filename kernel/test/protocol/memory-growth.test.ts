@@ -8,7 +8,7 @@ beforeAll(async () => {
   await kernel.run(`
     import v8 from 'node:v8';
     import vm from 'node:vm';
-    import { show } from 'quorumlab/dist/jupyter/display';
+    import { show } from 'quorumlab';
     v8.setFlagsFromString('--expose-gc');
     const gc: () => void = vm.runInNewContext('gc');
   `);

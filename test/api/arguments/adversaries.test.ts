@@ -10,7 +10,7 @@ testRefusals('adversaries', {
     [() => call.defeat(paxosRound), /a function \(call it/],
     [() => call.defeat(paxosRound(), 'win'), /goal of defeat\(\).*'win'/],
     [() => call.defeat(paxosRound(), 'success', { runs: 1 }), /'runs'.*limits/],
-    [() => call.defeat(paxosRound(), 'success', { maxRuns: 0 }), /maxRuns.*is 0/],
+    [() => call.defeat(paxosRound(), 'success', { limits: { runs: 0 } }), /limits\.runs.*is 0/],
   ],
   lastMessage: [
     [() => call.lastMessage(), /^The role of node 0 must be a role, .*undefined/],

@@ -133,8 +133,8 @@ testRefusals('engines', {
     [() => explored({ limits: { depth: -1 } }), /^`limits.depth` .* of at least 0, but is -1\.$/],
     [() => explored({ workers: 0 }), /^`workers` must be a whole number from 1 to 64, but is 0\.$/],
     [() => explored({ workers: 65 }), /^`workers` must be a whole number .*, but is 65\.$/],
-    [() => explored({ threads: 1.5 }), /^`workers` must be a whole number .*, but is 1\.5\.$/],
-    [() => explored({ threads: '2' }), /^`workers` must be a whole number .*, but is '2'\.$/],
+    [() => explored({ workers: 1.5 }), /^`workers` must be a whole number .*, but is 1\.5\.$/],
+    [() => explored({ workers: '2' }), /^`workers` must be a whole number .*, but is '2'\.$/],
     [
       () => explored({ reduce: { symmetrical: true } }),
       /^`reduce` of explore has no option 'symmetrical': it takes dropDead, partialOrder, symmetry\.$/,
@@ -228,20 +228,6 @@ testRefusals('engines', {
   toleranceSteps: [
     [() => call.toleranceSteps().next(), /must be a function/],
     [() => call.toleranceSteps(paxosRound, few, { trials: 9 }).next(), /has no option 'trials'/],
-  ],
-  attackUnderLoss: [
-    [
-      () => call.attackUnderLoss(paxosRound(), { ...consistent, loss: [0] }),
-      /^`traitors` of attackUnderLoss\(\) must be/,
-    ],
-    [
-      () => call.attackUnderLoss(paxosRound(), { ...consistent, traitors: 1, loss: [20] }),
-      /^Each loss rate must be.*20/,
-    ],
-  ],
-  attackUnderLossSteps: [
-    [() => call.attackUnderLossSteps(paxosRound(), { steps: 9 }).next(), /has no option 'steps'/],
-    [() => call.attackUnderLossSteps(paxosRound(), {}).next(), /needs `properties`/],
   ],
   compareSteps: [
     [() => call.compareSteps(3, {}).next(), /takes built-in experiments.*given 3/],
@@ -449,7 +435,10 @@ testRefusals('engines', {
       () => call.linearize([asked], register, { most: 3 }),
       /^linearize has no option 'most': it takes limits\.$/,
     ],
-    [() => call.linearize([asked], register, { mostSteps: 0 }), /^`mostSteps` of linearize .*, but is 0\.$/],
+    [
+      () => call.linearize([asked], register, { limits: { steps: 0 } }),
+      /^`limits\.steps` of linearize .*, but is 0\.$/,
+    ],
   ],
   run: [
     [() => call.run(), /run takes a system.*undefined/],

@@ -337,7 +337,6 @@ testRefusals('protocols', {
     [() => call.heartbeatSender({ beats: 0 }), /^`beats` of heartbeatSender .* at least 1, but is 0\.$/],
     [() => call.heartbeatSender({ every: -1 }), /^`every` of heartbeatSender .* at least 0, but is -1\.$/],
   ],
-  heart: 'the old name of heartbeatSender',
   failureDetectorNode: [
     [
       () => call.failureDetectorNode(),
@@ -356,7 +355,6 @@ testRefusals('protocols', {
       /^`grows` of failureDetectorNode .*, but is -1\.$/,
     ],
   ],
-  watcher: 'the old name of failureDetectorNode',
   floodSetNode: [
     [() => call.floodSetNode(2), /^floodSetNode takes its options as an object, but was given 2\.$/],
     [() => call.floodSetNode({ rounds: 0, step: 2 }), /^`rounds` of floodSetNode .* at least 1, but is 0\.$/],

@@ -86,9 +86,9 @@ describe('quorumlab explore --json', () => {
     expect(properties[0]?.steps).toBeGreaterThanOrEqual(10);
   });
 
-  it('--threads 2 changes only the elapsed time', async () => {
+  it('--workers 2 changes only the elapsed time', async () => {
     const { seconds: _, ...one } = await runAsJson('reference-paxos');
-    const { seconds: __, ...two } = await runAsJson('reference-paxos --threads 2');
+    const { seconds: __, ...two } = await runAsJson('reference-paxos --workers 2');
     expect(two).toEqual(one);
     expect(two).toMatchObject({ states: 101_408, transitions: 518_682, complete: true });
   });
@@ -96,7 +96,7 @@ describe('quorumlab explore --json', () => {
   it.each([
     'literal-accept --drop-dead --symmetry',
     'literal-accept --drop-dead --symmetry --lose any',
-    'literal-accept --drop-dead --symmetry --threads 2',
+    'literal-accept --drop-dead --symmetry --workers 2',
   ])('--mutant %s still finds the 18-move counterexample', async (flags) => {
     const { properties } = await runAsJson(`reference-paxos --mutant ${flags}`);
     expect(properties).toEqual([{ name: 'consistency', verdict: 'violated', steps: 18 }]);
@@ -105,7 +105,7 @@ describe('quorumlab explore --json', () => {
   it('prints the same JSON keys with and without state-space reductions', async () => {
     const plain = await runAsJson('reference-paxos --leaders 1');
     const reduced = await runAsJson(
-      'reference-paxos --leaders 1 --drop-dead --symmetry --partial-order --threads 2',
+      'reference-paxos --leaders 1 --drop-dead --symmetry --partial-order --workers 2',
     );
     expect(Object.keys(reduced)).toEqual(Object.keys(plain));
   });
@@ -254,7 +254,7 @@ describe('quorumlab explore', () => {
     ],
     ['reference-paxos --workers 0', '`workers` must be a whole number from 1 to 64, but is 0.'],
     ['reference-paxos --workers 1.5', '`workers` must be a whole number from 1 to 64, but is 1.5.'],
-    ['reference-paxos --threads x', "--threads must be a number, but is 'x'."],
+    ['reference-paxos --workers x', "--workers must be a number, but is 'x'."],
   ])('refuses %s with a one-line error', async (line, expectedMessage) => {
     expect(await runExplore(line, 2)).toEqual({ stdout: '', stderr: `quorumlab: ${expectedMessage}\n` });
   });
@@ -288,7 +288,7 @@ describe('quorumlab explore', () => {
 
   it('reports termination as inconclusive (`open`) if the liveness search reaches its limit', async () => {
     const { stdout, stderr } = await runExplore(
-      'reference-paxos --leaders 1 --drop-dead --states 80 --property termination',
+      'reference-paxos --leaders 1 --drop-dead --max-states 80 --property termination',
       3,
     );
     expect(stdout).toMatch(/\nEvery state was visited\.\n/);
@@ -297,16 +297,19 @@ describe('quorumlab explore', () => {
   });
 
   it('exits with 0 if every verdict is reached within the limit', async () => {
-    const { stdout } = await runExplore('reference-paxos --mutant half-quorum --acceptors 2 --depth 10', 0);
+    const { stdout } = await runExplore(
+      'reference-paxos --mutant half-quorum --acceptors 2 --max-depth 10',
+      0,
+    );
     expect(stdout).toContain('consistency is violated');
   });
 
-  it.each(['', ' --threads 2', ' --json'])('prints partial results after Ctrl-C%s', async (flags) => {
+  it.each(['', ' --workers 2', ' --json'])('prints partial results after Ctrl-C%s', async (flags) => {
     // Signals when the SIGINT handler is installed.
     const signalWhenReady =
       "process.on('newListener', (event) => event === 'SIGINT' && process.stderr.write('!'))";
     const { code, stdout, stderr } = await quorumlab(
-      `explore reference-paxos --leaders 4 --acceptors 4 --states 30000000${flags}`.split(' '),
+      `explore reference-paxos --leaders 4 --acceptors 4 --max-states 30000000${flags}`.split(' '),
       {
         env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(signalWhenReady)}` },
         onStart: (child) => {

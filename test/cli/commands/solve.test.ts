@@ -105,13 +105,13 @@ describe('quorumlab solve', () => {
     expect(stdout).toMatch(/states in \d+\.\d\d s; use --json for the coefficients\n$/);
   });
 
-  it('prints bounds and exits with 3 when --states truncates the solver', async () => {
+  it('prints bounds and exits with 3 when --max-states truncates the solver', async () => {
     const { code, stdout, stderr } = await called([
       'solve',
       'paxos',
       '--rounds',
       '3',
-      '--states',
+      '--max-states',
       '100',
       '--json',
     ]);
@@ -127,7 +127,7 @@ describe('quorumlab solve', () => {
   it.each([
     [['nonsense'], /nonsense/],
     [['paxos-round', '--loss', '2'], /`loss` of paxos-round must be/],
-    [['paxos-round', '--states', '0'], /states/],
+    [['paxos-round', '--max-states', '0'], /states/],
     [['paxos-round', '--trials', '5'], /--trials/],
   ])('refuses %j without a stack trace', async (args, expectedMessage) => {
     const { code, stdout, stderr } = await called(['solve', ...args]);

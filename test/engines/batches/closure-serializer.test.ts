@@ -134,7 +134,7 @@ test('does not capture an outer variable that a local declaration shadows', asyn
   ]);
 });
 
-test('a serialized program imports library values, without using deprecated deep import paths', async () => {
+test('a serialized program imports library values, from its entries', async () => {
   const value = { solve, recorded, countOutcomes, ed25519 };
   const { program } = serializeClosure(value, {}, listWorkerNames());
   expect(program).not.toContain('quorumlab/dist');

@@ -532,10 +532,3 @@ test('on a FIFO channel a duplicate directly follows its original, as in the sim
   );
   expect([...new Set(ends.map(({ got }) => got))].sort()).toEqual(['aab', 'aabb', 'ab', 'abb']);
 });
-
-test('the `threads` option is an alias of `workers`', () => {
-  const model = twoGenerals({ messages: 2 });
-  expect(explore(model, { workers: 1, threads: 1 }).complete).toBe(true);
-  expect(() => explore(model, { threads: 0 })).toThrow(/^`workers` must be/);
-  expect(() => explore(model, { workers: 1, threads: 2 })).toThrow(/both workers and threads/);
-});

@@ -4,10 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
   attackIn,
-  attackUnderLoss,
+  compare,
   consistency,
   decisionsIn,
-  machine,
   obedience,
   replay,
   system,
@@ -125,33 +124,12 @@ test('toleranceTable saves a CSV file with one row per system size', async () =>
 });
 
 test('with loss rate p, OM(1) with four nodes survives the strongest attack with probability (1 − p)⁴', () => {
-  const four = oralMessages({ nodes: 4, traitors: 1 });
-  const [lossless, lossy] = attackUnderLoss(four, {
-    ...options,
-    traitors: 1,
-    loss: [0, 0.2],
-    trials: 1_000,
-    plans: 100,
-  });
-  expect(lossless?.['strongest attack found'].rate).toBe(1);
+  const [lossless, lossy] = compare(
+    oralMessages,
+    { nodes: 4, traitors: 1, loss: [0, 0.2] },
+    { trials: 1_000 },
+  );
+  expect(lossless?.success.rate).toBe(1);
   // A traitor that always says 0 makes each loyal lieutenant need both the order and the other's relay.
-  expect(Math.abs(lossy!['strongest attack found'].rate - 0.8 ** 4)).toBeLessThan(0.06);
-  expect(lossy!['no traitors'].low).toBeGreaterThan(lossy!['strongest attack found'].high);
-  expect(lossy!['safety violated'].count).toBe(1_000 - lossy!['strongest attack found'].count);
-});
-
-test("without loss, attackUnderLoss still repeats the trials of a protocol's coins", () => {
-  const role = machine<object, never, number>({
-    state: () => ({}),
-    start: (_, node) => node.toss('coin', 2),
-    toss: { coin: (_, face, node) => node.decide(face) },
-  });
-  const [row] = attackUnderLoss(system({ nodes: 2, role, inputs: [0, 1] }), {
-    properties: [consistency],
-    traitors: 0,
-    loss: [0],
-    trials: 400,
-    plans: 3,
-  });
-  expect(row!['no traitors'].rate).toBeCloseTo(0.5, 1);
+  expect(Math.abs(lossy!.success.rate - 0.8 ** 4)).toBeLessThan(0.06);
 });

@@ -13,7 +13,7 @@ const runId = fc.record({
   point: fc.nat(1000),
   trial: fc.oneof(fc.nat(1000), fc.maxSafeNat()),
 });
-const mostEvents = 150;
+const maxEvents = 150;
 
 /** Counts the messages of a run as `sample` does. */
 const countMessages = ({ messages }: ReturnType<typeof run>) => ({
@@ -29,8 +29,8 @@ describe('the simulator on random protocols, networks and faults', () => {
   test('produces the same events, messages and final states as the reference simulator', () => {
     fc.assert(
       fc.property(systems(), runId, (system, runId) => {
-        const actual = run(system, { ...runId, mostEvents });
-        const expected = referenceRun(system, { ...runId, mostEvents });
+        const actual = run(system, { ...runId, limits: { events: maxEvents } });
+        const expected = referenceRun(system, { ...runId, maxEvents });
         expect(actual.events).toEqual(expected.events);
         expect(actual.messages).toEqual(expected.messages);
         expect(actual.finished).toBe(expected.finished);
@@ -47,9 +47,9 @@ describe('the simulator on random protocols, networks and faults', () => {
   test('produces sample counts that equal the totals of individual runs with the same seed, point and trial numbers', () => {
     fc.assert(
       fc.property(systems(), runId, fc.integer({ min: 1, max: 12 }), (system, { seed, point }, trials) => {
-        const counts = countOutcomes(system, { seed, point, trials, mostEvents });
+        const counts = countOutcomes(system, { seed, point, trials, limits: { events: maxEvents } });
         const runs = Array.from({ length: trials }, (_, trial) =>
-          run(system, { seed, point, trial, mostEvents }),
+          run(system, { seed, point, trial, limits: { events: maxEvents } }),
         );
         const count = (holds: (one: (typeof runs)[number]) => boolean | undefined) =>
           runs.filter(holds).length;
@@ -75,8 +75,8 @@ describe('the simulator on random protocols, networks and faults', () => {
   test('produces a byte-identical run for the same seed', () => {
     fc.assert(
       fc.property(systems(), runId, (system, runId) => {
-        const once = JSON.stringify(run(system, { ...runId, mostEvents }));
-        expect(JSON.stringify(run(system, { ...runId, mostEvents }))).toBe(once);
+        const once = JSON.stringify(run(system, { ...runId, limits: { events: maxEvents } }));
+        expect(JSON.stringify(run(system, { ...runId, limits: { events: maxEvents } }))).toBe(once);
       }),
       { numRuns: chooseByTier({ ci: 30, release: 60 }) },
     );
@@ -91,7 +91,7 @@ describe('the simulator on random protocols, networks and faults', () => {
         fc.integer({ min: 1, max: 20 }),
         fc.integer({ min: 1, max: 20 }),
         (system, { seed, point }, from, first, second) => {
-          const options = { seed, point, mostEvents };
+          const options = { seed, point, limits: { events: maxEvents } };
           const later = countOutcomes(system, { ...options, from: from + first, trials: second });
           const earlier = countOutcomes(system, { ...options, from, trials: first });
           const whole = countOutcomes(system, { ...options, from, trials: first + second });
@@ -106,8 +106,8 @@ describe('the simulator on random protocols, networks and faults', () => {
   test('produces the same counts when its step cache is cleared, even during a trial', () => {
     fc.assert(
       fc.property(systems(true), runId, (system, { seed, point }) => {
-        const options = { seed, point, trials: 8, mostEvents };
-        expect(countOutcomes(system, { ...options, mostCells: 1024 })).toEqual(
+        const options = { seed, point, trials: 8, limits: { events: maxEvents } };
+        expect(countOutcomes(system, { ...options, limits: { events: maxEvents, cells: 1024 } })).toEqual(
           countOutcomes(system, options),
         );
       }),
@@ -122,7 +122,7 @@ test('the random systems cover every event kind, message loss, cut-off runs, vio
     numRuns: chooseByTier({ ci: 150, release: 300 }),
     seed: 1,
   }) as System[]) {
-    const one = run(system, { mostEvents });
+    const one = run(system, { limits: { events: maxEvents } });
     for (const event of one.events) {
       seen.add(event.kind);
       if (event.kind === 'message' && event.number === undefined) seen.add('message to oneself');

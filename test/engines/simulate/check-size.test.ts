@@ -28,8 +28,8 @@ test.each([
   ['few nodes send', { senders: 2 }, {}],
   ['most messages are lost', { nodes: 400, loss: 0.5 }, {}],
   ['the trial stops before they arrive', { nodes: 400 }, { until: 0.5 }],
-  ['the limit is raised', { nodes: 400 }, { maxEvents: 200_000 }],
-  ['a low limit cuts trials off on purpose', { senders: 2 }, { maxEvents: 10 }],
+  ['the limit is raised', { nodes: 400 }, { limits: { events: 200_000 } }],
+  ['a low limit cuts trials off on purpose', { senders: 2 }, { limits: { events: 10 } }],
 ])('a large system is accepted if %s', (_, parameters, options) => {
   const warn = vi.spyOn(console, 'warn');
   checkSystemSize(buildVote(parameters), options);
@@ -38,7 +38,7 @@ test.each([
 
 test('a huge system that the limit allows gets a warning of its size', () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  checkSystemSize(buildVote({}), { maxEvents: 2e6 });
+  checkSystemSize(buildVote({}), { limits: { events: 2e6 } });
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/up to 1,000,000 messages/)]]);
 });
 

@@ -28,11 +28,11 @@ const heart = ({ loss }: { loss: number }): System =>
     }),
     outcomes: { beaten: ({ nodes }: End<{ beats: number }>) => nodes[0]?.state.beats === 1 },
   });
-const options = { trials: 40, maxEvents: 50 };
+const options = { trials: 40, limits: { events: 50 } };
 
 describe('a sample whose trials were cut off at the event limit', () => {
   test('shows the warning first when inspected or serialized', () => {
-    const found = sample(heart({ loss: 1 }), { trials: 1200, maxEvents: 50 });
+    const found = sample(heart({ loss: 1 }), { trials: 1200, limits: { events: 50 } });
     expect(found.warning).toBe(
       'All 1,200 trials were cut off after 50 events and evaluated in the state they had reached. Use until: 1000 to evaluate every trial ' +
         'at 1,000 ms instead.',

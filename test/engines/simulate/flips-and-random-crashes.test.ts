@@ -192,7 +192,8 @@ describe('a random crash', () => {
     faults: { ...one.faults, crash },
   });
   const where = fc.record({ seed: fc.integer(), trial: fc.nat(1000) });
-  const text = (one: System, options: object) => JSON.stringify(run(one, { ...options, mostEvents: 150 }));
+  const text = (one: System, options: object) =>
+    JSON.stringify(run(one, { ...options, limits: { events: 150 } }));
 
   test('with probability 1 equals an unconditional crash, and with probability 0 equals no crash', () => {
     const meet = requireCases('a crash that matters');

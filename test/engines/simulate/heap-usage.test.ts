@@ -35,7 +35,7 @@ const runProgram = (
 test('a run that would exhaust memory throws an error that reports its progress and suggests remedies', () => {
   const error = runProgram(`
     try {
-      run(counters, { maxEvents: 10_000_000 });
+      run(counters, { limits: { events: 10_000_000 } });
     } catch (error) {
       console.log(String(error));
     }`);
@@ -50,7 +50,7 @@ const ATTEMPTS = chooseByTier({ ci: 2, release: 3 });
 const TRY_REPEATEDLY = `
   for (let attempt = 0; attempt < ${ATTEMPTS}; attempt++) {
     try {
-      run(counters, { maxEvents: 10_000_000 });
+      run(counters, { limits: { events: 10_000_000 } });
     } catch (error) {
       console.log(error.message);
     }
@@ -82,7 +82,7 @@ test('checking the heap does not abort a process whose own data already fills mo
 test('using `until` or sample, as the memory error suggests, avoids it', () => {
   const output = runProgram(`
     console.log(run(counters, { until: 9_000 }).events.length);
-    console.log(sample(counters, { trials: 1, maxEvents: 400_000 }).traffic.delivered);`);
+    console.log(sample(counters, { trials: 1, limits: { events: 400_000 } }).traffic.delivered);`);
   // The two starts, and a message each ms.
   expect(output).toBe('9002\n399998\n');
 });

@@ -78,12 +78,12 @@ describe('timers', () => {
 
 describe('a run with an event limit', () => {
   test('is cut off at the limit and marked as unfinished', () => {
-    const one = run(pingPong, { maxEvents: 10 });
+    const one = run(pingPong, { limits: { events: 10 } });
     expect(one.finished).toBe(false);
     expect(one.events).toHaveLength(10);
     expect(one.messages.filter(({ arrived }) => arrived !== null)).toHaveLength(8);
     expect(one.messages.at(-1)).toMatchObject({ lost: false, arrived: null, receivedBy: null });
-    expect(sample(pingPong, { trials: 7, maxEvents: 10 })).toMatchObject({
+    expect(sample(pingPong, { trials: 7, limits: { events: 10 } })).toMatchObject({
       unfinished: 7,
       traffic: { sent: 63, lost: 0, delivered: 56 },
     });
@@ -92,13 +92,15 @@ describe('a run with an event limit', () => {
   test('is finished if it has exactly as many events as the limit', () => {
     const whole = run(twoGenerals({ messages: 5, loss: 0 }));
     const { length } = whole.events;
-    expect(run(twoGenerals({ messages: 5, loss: 0 }), { maxEvents: length })).toEqual(whole);
-    expect(run(twoGenerals({ messages: 5, loss: 0 }), { maxEvents: length - 1 }).finished).toBe(false);
-    expect(sample(twoGenerals({ messages: 5, loss: 0 }), { trials: 3, maxEvents: length }).unfinished).toBe(
-      0,
+    expect(run(twoGenerals({ messages: 5, loss: 0 }), { limits: { events: length } })).toEqual(whole);
+    expect(run(twoGenerals({ messages: 5, loss: 0 }), { limits: { events: length - 1 } }).finished).toBe(
+      false,
     );
     expect(
-      sample(twoGenerals({ messages: 5, loss: 0 }), { trials: 3, maxEvents: length - 1 }).unfinished,
+      sample(twoGenerals({ messages: 5, loss: 0 }), { trials: 3, limits: { events: length } }).unfinished,
+    ).toBe(0);
+    expect(
+      sample(twoGenerals({ messages: 5, loss: 0 }), { trials: 3, limits: { events: length - 1 } }).unfinished,
     ).toBe(3);
   });
 });
@@ -128,7 +130,7 @@ test('countOutcomes returns the same result with a tiny step cache when many mes
   const options = { trials: 12, seed: 5 };
   const counts = countOutcomes(flooded, options);
   expect(Object.values(counts.outcomes).some((count) => count > 0)).toBe(true);
-  expect(countOutcomes(flooded, { ...options, maxCells: 1024 })).toEqual(counts);
+  expect(countOutcomes(flooded, { ...options, limits: { cells: 1024 } })).toEqual(counts);
 });
 
 describe('a sweep', () => {
@@ -212,7 +214,7 @@ test.each<[string, () => unknown, string[]]>([
   ['a negative trial number', () => run(round, { trial: -1 }), ['trial', 'at least 0', '-1']],
   ['a fractional trial number', () => run(round, { trial: 0.5 }), ['trial', 'whole', '0.5']],
   ['a string as the point number', () => run(round, any({ point: 'a' })), ['point', "'a'"]],
-  ['an event limit of 0', () => run(round, { maxEvents: 0 }), ['maxEvents', 'at least 1', '0']],
+  ['an event limit of 0', () => run(round, { limits: { events: 0 } }), ['limits.events', 'at least 1', '0']],
   ['message number 0 in `lose`', () => run(round, { lose: [0] }), ['lose', 'from 1']],
   ['a number instead of an array in `lose`', () => run(round, any({ lose: 3 })), ['lose', 'array']],
   ['0 trials', () => sample(round, { trials: 0 }), ['trials', 'at least 1', '0']],
@@ -224,7 +226,11 @@ test.each<[string, () => unknown, string[]]>([
     ['confidence', 'between 0 and 1', '95'],
   ],
   ['an unknown option of sample', () => sample(round, any({ trial: 3 })), ["'trial'", 'trials, seed']],
-  ['a cache size below the minimum', () => sample(round, { maxCells: 10 }), ['maxCells', '1024', '10']],
+  [
+    'a cache size below the minimum',
+    () => sample(round, { limits: { cells: 10 } }),
+    ['limits.cells', '1024', '10'],
+  ],
   [
     'a sweep of a system instead of an experiment',
     () => sweep(any(round), {}),
@@ -280,7 +286,7 @@ test('run calls a handler exactly twice per event, to check that it is determini
       on: { Ball: (me: { hits: number }, ball, from) => counted([{ hits: me.hits + 1 }, send(from, ball)]) },
     },
   });
-  expect(run(growing, { maxEvents: 5_000 }).events).toHaveLength(5_000);
+  expect(run(growing, { limits: { events: 5_000 } }).events).toHaveLength(5_000);
   expect(calls).toBe(10_000);
 });
 

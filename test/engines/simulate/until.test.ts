@@ -70,8 +70,11 @@ describe('the `until` time limit', () => {
 
   test('does not count later events towards the event limit', () => {
     // The start and three beats.
-    expect(run(beating, { until: 35, maxEvents: 4 })).toMatchObject({ finished: true, stoppedAt: 35 });
-    const cut = run(beating, { until: 35, maxEvents: 3 });
+    expect(run(beating, { until: 35, limits: { events: 4 } })).toMatchObject({
+      finished: true,
+      stoppedAt: 35,
+    });
+    const cut = run(beating, { until: 35, limits: { events: 3 } });
     expect(cut.finished).toBe(false);
     expect(cut).not.toHaveProperty('stoppedAt');
   });
@@ -126,8 +129,8 @@ test('the run of a random system stopped at `until` matches the reference simula
   const where = fc.record({ seed: fc.integer(), until: fc.constantFrom(0, 0.5, 1, 2, 3.5, 8) });
   fc.assert(
     fc.property(systems(), where, (one, options) => {
-      const found = run(one, { ...options, maxEvents: 150 });
-      const expected = referenceRun(one, { ...options, mostEvents: 150 });
+      const found = run(one, { ...options, limits: { events: 150 } });
+      const expected = referenceRun(one, { ...options, maxEvents: 150 });
       meet('a run that is stopped', found.stoppedAt === options.until);
       meet('a run that ends earlier', found.finished && found.stoppedAt !== options.until);
       expect(found.events).toEqual(expected.events);
@@ -189,30 +192,6 @@ describe('a system with its own `until` time', () => {
 
   test('is rejected if the time is negative', () => {
     expect(() => system({ nodes: 1, role: heart, until: -1 })).toThrow(/`until` of a system/);
-  });
-});
-
-describe('deprecated option names', () => {
-  const round = paxosRound({ nodes: 3, loss: 0 });
-
-  test('still work', async () => {
-    expect(run(round, { mostEvents: 4 })).toEqual(run(round, { maxEvents: 4 }));
-    const old = { trials: 9, mostEvents: 4, mostCells: 1024 };
-    const now = { trials: 9, maxEvents: 4, maxCells: 1024 };
-    expect(sample(round, old)).toEqual(sample(round, now));
-    expect(sample(round, old).unfinished).toBe(9);
-    expect(sweep(paxosRound, { loss: 0 }, old).points).toEqual(sweep(paxosRound, { loss: 0 }, now).points);
-    const length = { length: (one: { events: readonly unknown[] }) => one.events.length };
-    expect(measure(beating, length, { trials: 9, mostEvents: 4 }).length.mean).toBe(4);
-    expect(await sampleInParallel('paxos-round', { nodes: 3, loss: 0 }, { ...old, workers: 1 })).toEqual(
-      sample(round, now),
-    );
-  });
-
-  test('are rejected if two names for the same limit have different values', () => {
-    expect(() => run(round, { mostEvents: 4, maxEvents: 5 })).toThrow(
-      'run was given both maxEvents and mostEvents, two old names of limits.events; give limits.events alone.',
-    );
   });
 });
 

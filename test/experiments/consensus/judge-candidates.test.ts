@@ -104,14 +104,9 @@ test('all verdicts are inconclusive (`open`) for a protocol with infinitely many
   expect(found.map(({ verdict }) => verdict)).toEqual(found.map(() => 'open'));
 });
 
-test('the `states` option is a deprecated alias of `limits.states`', () => {
+test('`limits.states` ends the search early, and is the only limit', () => {
   const limited = judge({ waitForAll }, { nodes: 2, limits: { states: 3 } });
   expect(limited).not.toEqual(judge({ waitForAll }, { nodes: 2 }));
-  expect(judge({ waitForAll }, { nodes: 2, states: 3 })).toEqual(limited);
-  expect(judge({ waitForAll }, { nodes: 2, states: 3, limits: { states: 3 } })).toEqual(limited);
-  expect(() => judge({ waitForAll }, { states: 3, limits: { states: 4 } })).toThrow(
-    /both limits\.states and states/,
-  );
   expect(() => judge({ waitForAll }, { limits: { depth: 4 } as never })).toThrow(/no option 'depth'/);
 });
 

@@ -170,7 +170,7 @@ describe('every finished snapshot is a consistent, reachable global state that i
         const alone = system({ nodes, inputs, network, role: (id) => roles[id] as AnyRole });
         const wrapped = roles.map((own) => snapshotting(own, { topology: graph, initiators }));
         const watched = { ...alone, roles: wrapped };
-        const one = run(watched, { seed: schedule.seed, mostEvents: 300 });
+        const one = run(watched, { seed: schedule.seed, limits: { events: 300 } });
         // A truncated run may lack the result of its last toss.
         fc.pre(one.finished);
         for (const i of initiators.keys()) if (expectCorrectSnapshot(one, i + 1, alone)) finished++;

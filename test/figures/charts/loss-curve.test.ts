@@ -208,7 +208,7 @@ describe('the exact probability curve', () => {
   });
 
   test('is not computed if runs were truncated by the event limit', () => {
-    const cut = lossCurve(sweep(build, { loss: losses }, { trials: 50, mostEvents: 3 }));
+    const cut = lossCurve(sweep(build, { loss: losses }, { trials: 50, limits: { events: 3 } }));
     expect(heights(cut)).toEqual([]);
   });
 
@@ -231,7 +231,9 @@ describe('the exact probability curve', () => {
     const { x, y } = the(tracesOf(drawn, 'exact')[0]);
     for (const [i, loss] of x.entries()) expect(y[i]).toBeCloseTo(100 - (loss as number), 9);
     expect(drawn.alt).toMatch(/solved from the protocol/);
-    const never = lossCurve(sweep(buildResending, { loss: [0, 0.5, 1] }, { trials: 20, mostEvents: 500 }));
+    const never = lossCurve(
+      sweep(buildResending, { loss: [0, 0.5, 1] }, { trials: 20, limits: { events: 500 } }),
+    );
     expect(heights(never)).toEqual([]);
   });
 

@@ -1,6 +1,6 @@
 /** `new Figure({ data, layout })`, with traces and a layout that were written for plotly. */
 import type { Data, Layout } from 'plotly.js-dist-min';
-import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Figure, type FigureParts } from '../../../src/figures/core/figure.js';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { plotlySpecification } from '../../../src/figures/core/to-plotly.js';
@@ -173,23 +173,16 @@ test('a figure with all its fields is drawn as it is given', () => {
   expect(planSave(figure, '.pdf', {}).warnings).toEqual([]);
 });
 
-test("the calls of earlier releases, and Plotly's own types, compile", () => {
-  expectTypeOf<ConstructorParameters<typeof Figure>>().toEqualTypeOf<[parts: FigureParts]>();
+test("a subclass, a copy and Plotly's own types compile", () => {
   class Inherited extends Figure {}
-  class Shouted extends Figure {
-    constructor(...[parts]: ConstructorParameters<typeof Figure>) {
-      super({ ...parts, alt: parts.name.toUpperCase() });
-    }
-  }
   const create: new (parts: FigureParts) => Figure = Figure;
   const data: Data[] = [{ y, type: 'box' }];
   const layout: Partial<Layout> = { title: { text: 'Typed' } };
   const figures = [
     new Inherited(COMPLETE),
-    new Shouted(COMPLETE),
     new create({ ...new Figure(COMPLETE), alt: 'copy' }),
     new Figure({ ...COMPLETE, relayout: ({ width }) => ({ data: [], layout: { width } }) }),
     new Inherited({ data, layout }),
   ];
-  expect(figures.map(({ alt }) => alt)).toEqual(['', 'WHOLE', 'copy', '', 'Plot (box): Typed']);
+  expect(figures.map(({ alt }) => alt)).toEqual(['', 'copy', '', 'Plot (box): Typed']);
 });

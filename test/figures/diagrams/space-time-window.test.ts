@@ -108,7 +108,7 @@ test('a run that is too long to draw can be drawn in a time window', () => {
     start: () => [{ n: 0 }, broadcast({ type: 'Ping' })],
     on: { Ping: (me, ping) => [me, broadcast(ping)] },
   });
-  const endless = run(system({ nodes: 3, role: echo }), { mostEvents: 7_000 });
+  const endless = run(system({ nodes: 3, role: echo }), { limits: { events: 7_000 } });
   expect(() => spaceTime(endless)).toThrow(/spaceTime\(run, \{ to: 10 \}\)/);
   expect(spaceTime(endless, { to: 2 }).data.length).toBeGreaterThan(0);
 });

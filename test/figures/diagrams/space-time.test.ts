@@ -297,10 +297,10 @@ test('refuses an endless run, and suggests how to draw its beginning', () => {
     on: { Ping: (me, ping) => [me, broadcast(ping)] },
   });
   const endless = system({ nodes: 2, role: echo });
-  expect(() => spaceTime(run(endless, { mostEvents: 12_000 }))).toThrow(
+  expect(() => spaceTime(run(endless, { limits: { events: 12_000 } }))).toThrow(
     /12000 events.*cut off.*limits: \{ events: 100/,
   );
-  expect(spaceTime(run(endless, { mostEvents: 100 })).data.length).toBeGreaterThan(0);
+  expect(spaceTime(run(endless, { limits: { events: 100 } })).data.length).toBeGreaterThan(0);
 });
 
 test.each([

@@ -43,7 +43,7 @@ describe('competing Paxos leaders', () => {
 
   test('livelock without back-off, even if no message is lost', () => {
     const two = system({ nodes: 5, role: member('none'), inputs: ['tea', 'coffee', null, null, null] });
-    const { end, messages, finished } = run(two, { mostEvents: 1_000 });
+    const { end, messages, finished } = run(two, { limits: { events: 1_000 } });
     expect([finished, decisionsIn(end)]).toEqual([false, []]);
     // A new round starts every ms, which is the delay of the rival's Collect.
     const begun = messages.filter(

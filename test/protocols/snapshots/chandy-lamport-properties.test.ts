@@ -55,9 +55,9 @@ describe('taking snapshots does not affect the computation', () => {
             initiators: given.map(({ node, at }) => ({ node: node % nodes, at })),
           };
           const wrapped: System = { ...quiet, roles: roles.map((own) => snapshotting(own, options)) };
-          const mostEvents = 300;
-          const alone = run(quiet, { mostEvents });
-          const watched = run(wrapped, { mostEvents: 2 * mostEvents });
+          const maxEvents = 300;
+          const alone = run(quiet, { limits: { events: maxEvents } });
+          const watched = run(wrapped, { limits: { events: 2 * maxEvents } });
           fc.pre(alone.finished);
           const own = (state: unknown) => (state === null ? null : (state as Snapshotting).own);
           expect(stripSnapshots(watched, own)).toEqual(stripSnapshots(alone, (state) => state));
