@@ -45,6 +45,10 @@ export const isBuiltIn = (name: string): boolean => builtInByName.has(name) || n
 export const findBuiltIn = (name: string, first?: unknown): AnyAssignment | undefined =>
   name === 'survives' ? selectChallenge(first) : builtInByName.get(name);
 
+/** Whether a course's checks contain code that runs outside the sandbox: its own files, or a generated problem's protocol. */
+export const containsCode = ({ program, problems = {} }: CourseChecks): boolean =>
+  program !== '' || Object.values(problems).some((problem) => problem !== null);
+
 /** Runs a course's program, which is trusted code, and returns the values that its files export and its homework. */
 export function runProgram({ program, problems = {} }: CourseChecks, library: object): unknown[] {
   const module: { exports: { default?: readonly object[] } } = { exports: {} };

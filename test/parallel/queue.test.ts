@@ -6,6 +6,7 @@ import { setTimeout as passed } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { type Job, Queue } from 'bullmq';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { connectCaller } from '../../src/parallel/queue/caller.node.js';
 import { called, type Ended, quorumlab, root } from '../cli/run-cli.js';
 import { startCommand, type Running as Worker } from '../cli/run-in-background.js';
 import { right } from '../grading/correct-answers.js';
@@ -245,6 +246,31 @@ describe.skipIf(process.platform === 'win32')('a Redis queue', () => {
       /ada,a,double,3,3,right.*bob,a,double,0,3,wrong/s,
     );
   });
+
+  it.each([[[]], [['--untrusted']]])(
+    "runs neither a homework's protocol nor a file of its own computer, if started with %j",
+    async (flags) => {
+      const print = "console.error('outside the sandbox');";
+      const file = pathToFileURL(join(folderWith({ 'local.mjs': print }), 'local.mjs')).href;
+      const grading = (problem: object | null) => ({
+        cells: [{ source: 'check.hwBreak([]);' }],
+        course: { program: '', points: {}, problems: { hw: problem } },
+      });
+      await endInitialWorkers();
+      const worker = await startWorker(flags);
+      const remote = await connectCaller(redis.address(), () => {});
+      await expect(remote.ask('cell', grading({ program: print, nodes: [] }))).rejects.toThrow(
+        /generated homework.*Start the worker with --trust-code/,
+      );
+      await expect(remote.ask('part', { source: file, given: {}, options: {} })).rejects.toThrow(
+        "it names a file on the worker's computer",
+      );
+      // The other notebooks of a course with homework carry no code.
+      expect(await remote.ask('cell', grading(null))).toMatchObject([{ id: 'hw.a' }]);
+      await remote.close();
+      expect((await worker.end('SIGINT')).stderr).not.toMatch(/^outside the sandbox/m);
+    },
+  );
 
   it.each([
     ['differs on the worker', `process.pid === ${process.pid} ? 0 : 1`, /a worker got a different result/],

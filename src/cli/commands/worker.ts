@@ -36,14 +36,14 @@ export function addWorker(program: Command): void {
     .option('--untrusted', 'run protocols from files in a sandbox, which is slower')
     .option(
       '--trust-code',
-      "run protocols from files and a course's own checks without a sandbox, with this user's full permissions",
+      "run protocols from files, a course's own checks and generated homework without a sandbox, with this user's full permissions",
     )
     .addHelpText(
       'after',
       `
 Anyone who can write to the queue can submit jobs. A job for a built-in experiment contains only its name. A job for a
 protocol file contains its code, and is rejected unless you pass --untrusted or --trust-code. Students' code always runs
-in a sandbox, but grading a course that has its own checks needs --trust-code.
+in a sandbox, but grading a course that has its own checks or generated homework needs --trust-code.
 
 Addresses:
   redis://host:6379/2               without TLS; the port and the database number are optional
@@ -84,13 +84,16 @@ async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): P
     atOnce,
     trustCode ? TRUSTED_BATCH_WORKER : untrusted ? SANDBOXED_BATCH : null,
   );
-  // Loaded on demand: no other command needs its dependencies.
+  // Loaded on demand: no other command needs their dependencies.
   const { GraderPool } = await import('../../grading/grader-pool.node.js');
+  const { containsCode } = await import('../../assignments/catalog.js');
   const graders = new GraderPool();
   const grade = async (job: GradingJob) => {
     // Checks run outside the sandbox, so those that come with a job are as powerful as any other program.
-    if (job.course?.program && !trustCode)
-      throw new ArgumentError("it contains the course's own checks. Start the worker with --trust-code.");
+    if (job.course !== undefined && containsCode(job.course) && !trustCode)
+      throw new ArgumentError(
+        "it contains the course's own checks or generated homework, whose code runs outside the sandbox. Start the worker with --trust-code.",
+      );
     return graders.grade(job);
   };
   const line = createProgressLine();

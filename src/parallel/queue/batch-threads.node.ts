@@ -1,5 +1,6 @@
 import Tinypool from 'tinypool';
 import { workerExecArgv } from '../../engines/batches/worker-exec-argv.node.js';
+import { isFileSource } from '../../loader/load-protocol.node.js';
 import { limitThreadReservation } from '../../util/address-space.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { BatchReply, BatchRequest } from '../batch-worker.node.js';
@@ -32,7 +33,13 @@ export function createBatchThreads(threads: number, foreign: URL | null): BatchT
   };
   return {
     count: async (request) => {
-      const module = typeof request.source === 'string' ? TRUSTED_BATCH_WORKER : foreign;
+      const { source } = request;
+      // Callers send a file's code. Its path would let a job run any module on the worker's disk.
+      if (isFileSource(source))
+        throw new ArgumentError(
+          "it names a file on the worker's computer. Send the protocol's code instead.",
+        );
+      const module = typeof source === 'string' ? TRUSTED_BATCH_WORKER : foreign;
       if (module !== null) return poolOf(module).run(request);
       throw new ArgumentError(
         'it contains its own protocol code. Start the worker with --untrusted, which runs such code in a sandbox, or with --trust-code.',
