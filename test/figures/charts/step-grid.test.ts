@@ -21,6 +21,7 @@ import {
   wilson,
 } from '../../../src/index.js';
 import { renderComparison } from '../../../src/notebook/compare.js';
+import { readPackedFile } from '../../support/releases.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { labelsOf, the, tracesOf } from '../inspect-figure.js';
 
@@ -91,6 +92,7 @@ describe('each line gets a panel', () => {
     [['Oral', 'Signed', 'King'], [4, 5, 7], 3],
     [['Oral', 'Signed', 'King'], [4, 5, 6, 7], 3],
     [['Oral'], [4, 5, 6, 7], 2],
+    [['Oral'], [4, 5, 7], 1],
   ])('for %j with %j nodes, in %i columns', (protocols, sizes, columns) => {
     const shown = display(curve(createRows(protocols, sizes), BY_TRAITORS));
     expect(readPanels(shown)).toEqual(predictPanels(protocols, sizes));
@@ -206,7 +208,7 @@ describe('the lines stay in one plot', () => {
 
   test.each([
     ['against loss', () => lossCurve(byLoss)],
-    ['if they are three', () => curve(createRows(['Oral', 'Signed', 'King'], [7]), BY_TRAITORS)],
+    ['if they are two', () => curve(createRows(['Oral'], [4, 5]), BY_TRAITORS)],
     ['if they fall gradually', () => curve(gradual, BY_TRAITORS)],
     [
       'if each has a stretch to itself',
@@ -236,16 +238,13 @@ describe('an edit is shown and saved', () => {
     planSave(figure, '.pdf', { width: '12cm', height: '7cm' }).figure,
   ];
 
-  test.each([
-    ['legend', { x: 0.5 }],
-    ['xaxis', { range: [0, 2] }],
-  ])('of layout.%s, also after the grid has been shown', (part, edit) => {
+  test("of `layout.xaxis`, which is the first panel's axis", () => {
     const figure = plot();
-    expect(countPanels(display(figure))).toBe(6);
-    Object.assign(figure.layout[part] as object, edit);
+    expect(readPanels(figure)).toEqual(SIX_PANELS);
+    Object.assign(figure.layout.xaxis as object, { range: [0, 2] });
     for (const output of listOutputs(figure)) {
-      expect(countPanels(output)).toBe(1);
-      expect(output.layout[part]).toMatchObject(edit);
+      expect(countPanels(output)).toBe(6);
+      expect(output.layout.xaxis).toMatchObject({ range: [0, 2] });
     }
   });
 
@@ -255,18 +254,41 @@ describe('an edit is shown and saved', () => {
     for (const { data } of listOutputs(figure)) expect(data[0]?.name).toBe('Mine');
   });
 
-  test.each([{}, { font: { size: 26 } }])('in a copy with %j, which `panels` accepts', (more) => {
-    const figure = plot();
-    const copy = new Figure({ ...figure, layout: { ...figure.layout, title: { text: 'Mine' }, ...more } });
-    for (const { layout } of listOutputs(copy))
-      expect(layout).toMatchObject({ title: { text: 'Mine' }, ...more });
-    expect(countPanels(panels([copy, figure]))).toBe(2);
-    expect(readPanels(display(figure))).toEqual(SIX_PANELS);
+  describe.each([[['Oral']], [['Oral', 'Signed']]])('by the recipes of the manual, for %j', (protocols) => {
+    const steps = createRows(protocols, [4, 5, 7]);
+    const expected = predictPanels(protocols, [4, 5, 7]);
+
+    test('of the font, in a copy', () => {
+      const figure = curve(steps, BY_TRAITORS);
+      const copy = new Figure({ ...figure, layout: { ...figure.layout, font: { size: 26 } } });
+      for (const output of listOutputs(copy)) expect(readPanels(output)).toEqual(expected);
+      expect(display(copy).layout).toMatchObject({ font: { size: 26 } });
+    });
+
+    test('of the colours, which the lines get as in one plot', () => {
+      const options = { ...BY_TRAITORS, layout: { colorway: ['red', 'green'] } };
+      const listColours = (figure: FigureParts) =>
+        tracesOf(figure as Figure, 'sampled')
+          .map(({ line }) => line?.color)
+          .sort();
+      const inOnePlot = listColours(curve(steps, { ...options, showlegend: true }));
+      expect(new Set(inOnePlot)).toEqual(new Set(['red', 'green']));
+      for (const output of listOutputs(curve(steps, options))) {
+        expect(readPanels(output)).toEqual(expected);
+        expect(listColours(output)).toEqual(inOnePlot);
+      }
+    });
   });
 
-  test('in `live`', () => {
-    const edited = new Figure({ ...plot(), live: { xaxis: { range: [0, 2] } } });
-    for (const output of listOutputs(edited)) expect(countPanels(output)).toBe(1);
+  test('of the title, in a copy that `panels` accepts only with one pair of axes', () => {
+    const retitle = (figure: Figure) =>
+      new Figure({ ...figure, layout: { ...figure.layout, title: { text: 'Mine' } } });
+    for (const output of listOutputs(retitle(plot()))) {
+      expect(output.layout).toMatchObject({ title: { text: 'Mine' } });
+      expect(readPanels(output)).toEqual(SIX_PANELS);
+    }
+    expect(() => panels([retitle(plot()), plot()])).toThrow('`showlegend: true`');
+    expect(countPanels(panels([retitle(plot({ showlegend: true })), plot()]))).toBe(2);
   });
 
   test('of the caption, which keeps the panels', () => {
@@ -315,7 +337,9 @@ describe('a file has the panels that the cell shows', () => {
   });
 
   test('but a chart that was stored in one plot stays in one', () => {
-    const stored = figureFromPlotly(plotlySpecification(plot()));
+    const file = readPackedFile('1c8770e7', 'step-chart.json.gz');
+    const stored = figureFromPlotly(file);
+    expect(display(stored).data).toEqual(file.data);
     expect(countPanels(display(stored))).toBe(1);
     expect(countPanels(planSave(stored, '.pdf', { width: '12cm' }).figure)).toBe(1);
   });
