@@ -2,39 +2,20 @@
  * Answers a guess in one click. In `metadata.quorumlab`, a guess's cell lists its `choices`, and `judgedBy` is the id of the cell
  * that gives the verdict. A notebook may come from anyone, so neither is trusted.
  */
+import { readGuess, writeGuess } from '../export/src/guess-line.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 /** @typedef {(options: Lab) => Promise<boolean>} RunCell */
 /** @typedef {string | number} Choice */
 
-/** A guess, such as `const rate = 0.5; // yours: a fraction`. The groups are the text before the value, and the value. */
-const GUESS = /^([ \t]*const [^=\n]+=\s*)(.*[^;\s])?[; \t]*(?=\/\/ yours)/m;
-
 /** @type {(cell: Lab) => string} */
 const getSource = ({ model }) => model.sharedModel.getSource();
-
-/**
- * Returns the code of a cell's guess, or undefined if it has none or an empty one.
- * @param {string} source
- */
-export function readGuess(source) {
-  const value = GUESS.exec(source)?.[2];
-  return value === 'null' ? undefined : value;
-}
-
-/**
- * Returns `source` with `choice` as the value of its guess.
- * @param {string} source
- * @param {Choice} choice
- */
-export const writeGuess = (source, choice) =>
-  source.replace(GUESS, (_, declaration) => `${declaration}${toLiteral(choice)}; `);
 
 /**
  * Writes a choice as a literal on one line, in the notebooks' single quotes.
  * @param {Choice} choice
  */
-function toLiteral(choice) {
+export function toLiteral(choice) {
   if (typeof choice === 'number') return String(choice);
   const escaped = JSON.stringify(choice)
     .slice(1, -1)
@@ -84,7 +65,7 @@ export function judgeGuesses(runCell) {
   return async (options) => {
     const { cell } = options;
     const judge = findJudge(cell);
-    if (!judge || readGuess(getSource(cell)) === undefined) return run(options);
+    if (!judge || readGuess(getSource(cell))?.value === undefined) return run(options);
     const isDone = await run(options);
     // Without a kernel, a cell succeeds but gets no execution count.
     if (!isDone || judge.isDisposed || cell.model.executionCount === null) return isDone;
@@ -121,7 +102,7 @@ export async function createGuessPlugin(name, getSharedModule) {
   const offerChoices = (/** @type {Lab} */ { content: notebook, sessionContext }) => {
     const seen = new WeakSet();
     const choose = (/** @type {Lab} */ cell, /** @type {Choice} */ choice) => {
-      cell.model.sharedModel.setSource(writeGuess(getSource(cell), choice));
+      cell.model.sharedModel.setSource(writeGuess(getSource(cell), toLiteral(choice)));
       void NotebookActions.runCells(notebook, [cell], sessionContext);
     };
     const addButtons = () => {
@@ -160,10 +141,10 @@ function createButtons(cell, onChoose) {
     const button = Object.assign(document.createElement('button'), { textContent: String(choice) });
     button.addEventListener('click', () => onChoose(choice));
     const showState = () => {
-      const source = getSource(cell);
+      const guess = readGuess(getSource(cell));
       // Without the guess's line, a click has nowhere to write.
-      button.disabled = !GUESS.test(source);
-      button.setAttribute('aria-pressed', String(readGuess(source) === toLiteral(choice)));
+      button.disabled = guess === undefined;
+      button.setAttribute('aria-pressed', String(guess?.value === toLiteral(choice)));
     };
     cell.model.contentChanged.connect(showState, cell);
     showState();

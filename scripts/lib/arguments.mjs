@@ -198,6 +198,7 @@ const explainDashes = (command) =>
   '(PowerShell can drop them, so there type npm.cmd instead of npm).';
 
 /**
+ * `parseArgs` of node:util is missing before Node 18.3, and the set-up runs on every Node 18.
  * @param {string[]} rest
  * @returns {Request}
  */

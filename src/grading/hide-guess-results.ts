@@ -7,13 +7,12 @@ import {
   parseWrittenAnswer,
   unfoldSpoiler,
 } from '../assignments/authoring/notebook-text.js';
+import { listGuesses } from '../jupyter/guess-line.js';
 import { type Cell, getNbgrader, getSource, type Notebook } from '../jupyter/notebook.js';
 
 const GUESS = '**Guess.**';
-export const GUESS_MARK = '// yours';
 /** Tags a code cell that shows the solution of the game above it. */
 const SOLUTION_TAG = 'game-solution';
-const EMPTY_GUESS = /= null;\s*\/\/ yours/;
 
 /**
  * Folds the text that discusses each guess, and clears the outputs that answer a guess which is still empty. Both reach
@@ -105,7 +104,8 @@ function findResults(cells: readonly Cell[]): Result[] {
     const source = getSource(cell);
     if (showsSolution(cell)) [stage, isEmpty] = ['asked', true];
     if (cell.cell_type === 'code' && stage !== 'none') {
-      if (source.includes(GUESS_MARK)) isEmpty = EMPTY_GUESS.test(source);
+      const guesses = listGuesses(source);
+      if (guesses.length > 0) isEmpty = guesses.some(({ value }) => value === undefined);
       else stage = 'shown';
       return { cell, spoilerLength: 0, isUnguessed: isEmpty };
     }

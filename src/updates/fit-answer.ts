@@ -3,13 +3,8 @@
 import { ANSWER_HEADING, parseWrittenAnswer } from '../assignments/authoring/notebook-text.js';
 import { listMeanings } from '../assignments/editions/editions.js';
 import { fingerprintCell } from '../jupyter/cell-fingerprint.js';
+import { clearGuesses, readGuess, writeGuess } from '../jupyter/guess-line.js';
 import { type Cell, getSource } from '../jupyter/notebook.js';
-
-/**
- * A guess, such as `const rate = 0.5; // yours: a fraction`, with any spacing and with or without the semicolon.
- * The groups are the declaration, the equals sign, the value, and the text between the value and the comment.
- */
-const GUESS = /^(const [\w$]+(?:: [^=\n]*[^=\s])?)(\s*=\s*)(.*?[^;\s])([;\s]*)(?=\/\/ yours)/m;
 
 /**
  * Returns the student's cell as it should appear in place of `released`, or undefined if the two conflict.
@@ -27,19 +22,19 @@ export function fitAnswer(answer: Cell, released: Cell, originals: readonly stri
 /** Puts the student's value into the new version of a guess. Lines that the student has added around a one-line guess stay. */
 function fitGuess(answer: Cell, released: Cell, originals: readonly string[]): Cell | undefined {
   const source = getSource(answer);
-  const value = GUESS.exec(source)?.[3];
-  if (value === undefined || GUESS.exec(getSource(released))?.[3] !== 'null') return undefined;
-  const filled = setGuess(getSource(released), value);
+  const [own, blank] = [readGuess(source), readGuess(getSource(released))];
+  if (own === undefined || blank === undefined || blank.value !== undefined) return undefined;
+  const filled = writeGuess(getSource(released), own.value ?? 'null');
   const isFilledOriginal = (text: string): boolean =>
-    [setGuess(text, 'null'), resetGuess(text)].some((blank) =>
-      originals.includes(fingerprintCell({ ...answer, source: blank })),
+    [writeGuess(text, 'null'), clearGuesses(text)].some((original) =>
+      originals.includes(fingerprintCell({ ...answer, source: original })),
     );
   if (isFilledOriginal(source)) return { ...answer, source: filled };
 
   // The added lines may use the guess, so it must have kept its name.
-  if (findGuess(answer) !== findGuess(released)) return undefined;
+  if (own.name !== blank.name) return undefined;
   const lines = source.split(/\r?\n/);
-  const [line, another] = lines.filter((one) => GUESS.test(one));
+  const [line, another] = lines.filter((one) => readGuess(one) !== undefined);
   if (line === undefined || another !== undefined || !isFilledOriginal(line)) return undefined;
   return { ...answer, source: lines.map((one) => (one === line ? filled : one)).join('\n') };
 }
@@ -52,15 +47,6 @@ function renumberAnswer(answer: Cell, released: Cell): Cell | undefined {
   if (!listMeanings(before.number).some((id) => meanings.includes(id))) return undefined;
   return { ...answer, source: getSource(answer).replace(ANSWER_HEADING, `**Answer ${after.number}.**`) };
 }
-
-/** Returns the declaration of a cell's guess, such as `const rate`. */
-export const findGuess = (cell: Cell): string | undefined => GUESS.exec(getSource(cell))?.[1];
-
-const setGuess = (source: string, value: string): string =>
-  source.replace(GUESS, (_, declaration, equals, _old, end) => declaration + equals + value + end);
-
-/** Empties a guess and restores its usual layout, because typing a value may also change the spaces or the semicolon around it. */
-const resetGuess = (source: string): string => source.replace(GUESS, '$1 = null; ');
 
 const HOLE = 'todo()';
 const TOKEN = /\/\/.*|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`|todo\(\)|[\w$]+|\S/g;

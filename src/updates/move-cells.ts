@@ -1,8 +1,8 @@
 /** Takes a student's cells along when a release moves them to another notebook. */
 
 import { assignIds, fingerprintCell } from '../jupyter/cell-fingerprint.js';
+import { readGuess } from '../jupyter/guess-line.js';
 import { type Cell, getSource, type IdentifiedCell, type Notebook } from '../jupyter/notebook.js';
-import { findGuess } from './fit-answer.js';
 import { importEdits } from './import-edits.js';
 import { indexAssignments } from './match-cells.js';
 import { listBelowQuestion, type MergedCell, mergeCells } from './merge-cells.js';
@@ -95,11 +95,12 @@ function isSameQuestion(
 ): boolean {
   const question = cellsAbove?.at(-1)?.cell;
   if (question && above && fingerprintCell(question) === fingerprintCell(above)) return true;
-  const guess = findGuess(cell);
+  const guess = readGuess(getSource(cell))?.name;
   // Unlike a guess, the placeholder of a written answer is the same for every question.
   if (guess === undefined) return cell.cell_type === 'code' && originals.includes(fingerprintCell(target));
   return (
-    originals.includes(fingerprintCell(target)) || (guess === findGuess(target) && guess !== 'const guess')
+    originals.includes(fingerprintCell(target)) ||
+    (guess === readGuess(getSource(target))?.name && guess !== 'guess')
   );
 }
 

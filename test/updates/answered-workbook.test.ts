@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { readGuess, writeGuess } from '../../jupyterlab/guess-plugin.js';
+import { readGuess, writeGuess } from '../../export/src/guess-line.js';
 import { upgradeId } from '../../src/assignments/editions/editions.js';
 import { findCheckCalls } from '../../src/grading/find-assignments.js';
 import { gradeNotebook, pickBestGrades } from '../../src/grading/grade-notebook.node.js';
@@ -139,7 +139,7 @@ test('a student who has only filled in predictions gets no merge-conflict note',
 
 const isGuess = (cell: Cell): boolean => isCode(cell) && getSource(cell).includes('// yours');
 const listGuesses = (folder: Folder) => Object.values(folder).flatMap(({ cells }) => cells.filter(isGuess));
-const listValues = (folder: Folder) => listGuesses(folder).map((cell) => readGuess(getSource(cell)));
+const listValues = (folder: Folder) => listGuesses(folder).map((cell) => readGuess(getSource(cell))?.value);
 
 test('the answered guesses of 1.10.0 keep their values and gain their buttons, without a note', async () => {
   const answer = (cell: Cell) => (isGuess(cell) ? answerCell(cell) : getSource(cell));
@@ -151,10 +151,10 @@ test('the answered guesses of 1.10.0 keep their values and gain their buttons, w
 });
 
 test.each<[string, (source: string) => string]>([
-  ['a click', (source) => writeGuess(source, 'the same')],
+  ['a click', (source) => writeGuess(source, "'the same'")],
   ['typing', (source) => source.replace('null', '"the same"')],
   ['typing without spaces or a semicolon', (source) => source.replace(' = null; ', "='the same'")],
-  ['a click after such typing', (source) => writeGuess(source.replace(' = null; ', '=1 '), 'the same')],
+  ['a click after such typing', (source) => writeGuess(source.replace(' = null; ', '=1 '), "'the same'")],
 ])(
   'a guess of 1.11.0 that was answered by %s keeps its value under a reordered comment',
   async (way, fill) => {

@@ -6,6 +6,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { clearGuesses, removeGuesses } from '../guess-line.js';
 import type { Selection } from './build-document.js';
 import { type Block, createParagraph, createText, type Warn } from './document-model.js';
 import { asArray, asObject, asText, type Cell, findVerdicts, type Notebook } from './parse-notebook.js';
@@ -22,8 +23,6 @@ const AWAITING = 'awaits the teacher';
 const SPOILER = '<details><summary>Run the cell above, then open this</summary>';
 const FOLDED =
   /<details>\s*<summary>\s*((hint|solution|how to win)s?[\s\d.:]*<|answer\s*<\/summary>[\s*_]*(true|false)[*_]*\.)/i;
-/** A cell that is only a guess, such as `const rate = 0.5; // yours: a fraction`. The groups surround its value. */
-const BARE_GUESS = /^\s*(const [^=\n]+=)(?:(?!\/[/*])[^;\n])+(?:; *)?(\/\/ yours.*)\s*$/;
 
 export const fingerprint = (source: string): string =>
   createHash('sha256').update(source.normalize().replace(/\s+/g, ' ').trim()).digest('base64url').slice(0, 8);
@@ -57,10 +56,9 @@ export function findOwnCells(notebook: Notebook, handout: Notebook | undefined):
   );
 }
 
-const clearGuess = (cell: Cell): Cell => ({
-  ...cell,
-  source: cell.source.replace(BARE_GUESS, '$1 null; $2'),
-});
+/** Empties a cell that is only a guess. */
+const clearGuess = (cell: Cell): Cell =>
+  removeGuesses(cell.source).trim() === '' ? { ...cell, source: clearGuesses(cell.source) } : cell;
 
 /** The same as in the library's cell-fingerprint.ts, because neither package may need the other. */
 const fingerprintReleased = ({ type, source }: Cell): string =>

@@ -5,12 +5,12 @@
  */
 import { posix } from 'node:path';
 import { ANSWER_HEADING } from '../../assignments/authoring/notebook-text.js';
+import { readGuess } from '../../jupyter/guess-line.js';
 import type { FileCell } from '../../jupyter/parse-ipynb.js';
 import { formatList } from '../../util/format-text.js';
 import type { CellGrade } from '../grade.js';
 import { awaitsMark, type GradebookRow } from '../gradebook/gradebook.js';
 import type { Lateness } from '../gradebook/lateness.node.js';
-import { GUESS_MARK } from '../hide-guess-results.js';
 import type { Submission } from '../submissions/find-submissions.node.js';
 import type { FoundWrittenAnswer } from '../written-answers.js';
 import { fingerprintUnplaced, normalizeSource } from './fingerprint.node.js';
@@ -88,8 +88,8 @@ export function findUnplacedCells(
       );
   const isGuess = (cell: FileCell): boolean =>
     cell.isCode &&
-    cell.source.includes(GUESS_MARK) &&
-    listOwnLines(cell).every((line) => line.includes(GUESS_MARK));
+    readGuess(cell.source) !== undefined &&
+    listOwnLines(cell).every((line) => readGuess(line) !== undefined);
   const own = cells.filter(isOwn);
 
   function findFor(answer: FoundWrittenAnswer, isBlank: boolean): UnplacedWork {

@@ -3,7 +3,7 @@
 export type Choice = string | number;
 
 /** The pattern of a string literal whose only escapes are quotes and backslashes. */
-export const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"`;
+const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"`;
 const VALUE = String.raw`(?:${STRING}|-?\d*\.?\d+)`;
 
 /** `'yes' or 'no'`, or `3, 5, 7 or 9`. */

@@ -36,8 +36,8 @@ testRefusals('engines', {
       /^everyRun has no option 'runs': it takes limits\.$/,
     ],
     [
-      () => call.everyRun(paxosRound({ loss: 0 }), { most: 0 }),
-      /^`most` of everyRun .* at least 1, but is 0\.$/,
+      () => call.everyRun(paxosRound({ loss: 0 }), { limits: { runs: 0 } }),
+      /^`limits\.runs` of everyRun .* at least 1, but is 0\.$/,
     ],
     [() => call.everyRun(paxosRound()), /^everyRun supports no randomness other than tosses/],
     [

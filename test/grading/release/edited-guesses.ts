@@ -112,9 +112,14 @@ export const EDITED_GUESSES: readonly EditedGuess[] = [
     warning: /one and two get no buttons .* share a cell/,
   },
   {
+    name: 'a value that is computed',
+    cells: [pasteGuess('square', 'const square = (1 - 0.2) ** 2; // yours: 1 or 5'), createJudge('square')],
+    expected: { source: 'const square = null; // yours: 1 or 5', choices: [1, 5], judgedBy: 'square-judge' },
+  },
+  {
     name: 'a line of another form',
-    cells: [pasteGuess('call', 'const call = Math.sqrt(2); // yours: 1 or 5')],
-    expected: { source: 'const call = Math.sqrt(2); // yours: 1 or 5' },
+    cells: [pasteGuess('call', 'const call = 1; show(call); // yours: 1 or 5')],
+    expected: { source: 'const call = 1; show(call); // yours: 1 or 5' },
     warning: /handed out as it is.*\n {2}const call =/,
   },
   {
