@@ -4,7 +4,7 @@ import { probe } from '../../simulate/check-setup.js';
 import { readProbeLimits, type Setup } from '../setup/set-up.js';
 
 /**
- * Whether a function places liars by `traitors`. In runs without faults, each further one then makes exactly one more node change or
+ * Whether a function places liars by `traitors`, or mute nodes by `crashed`. In runs without faults, each further one then makes exactly one more node change or
  * withhold a message. A protocol that is only built for more traitors changes all nodes, none, or always the same one.
  */
 export function placesLiars(build: (traitors: number) => System, { values, settings }: Setup): boolean {

@@ -41,6 +41,8 @@ export interface FewestSuccesses {
   readonly scripts?: FoundScripts | null;
   /** Present only for crashes, in the order of `cases`. */
   readonly coverage?: readonly Coverage[];
+  /** See `WorstCase.ruinousNode`. */
+  readonly ruinousNode?: number | undefined;
 }
 
 /**

@@ -14,7 +14,7 @@ const RUN = matchAny(
 const DESIGN_NAMES = 'protocol algorithm variant strategy';
 const DESIGN = matchAny(DESIGN_NAMES);
 const PARAMETER = matchAny(`${DESIGN_NAMES} n (num|n)?nodes replicas servers (cluster)?size depth
-  traitors faults crashed (packet|message)?loss(rate)? clients threads concurrency (offered)?load batch(size)?`);
+  traitors faults crashed down (packet|message)?loss(rate)? clients threads concurrency (offered)?load batch(size)?`);
 const MEASUREMENT =
   matchAny(`success succeeded ok note comment index unsafe undecided decided agreed agreement status result
   verdict decision leader winner term elections errors? throughput tps ops served sent received dropped lost cost

@@ -159,7 +159,7 @@ function labelValues(
 }
 
 export function labelSetting(column: string, value: number | string, systems: readonly string[]): string {
-  if (typeof value === 'number' && column === 'crashed') return `${value} crashed`;
+  if (typeof value === 'number' && ['crashed', 'down'].includes(column)) return `${value} ${column}`;
   if (typeof value === 'string' && column === 'delay' && value.includes(':')) return formatDelay(value);
   return formatSetting(labelParameter(column, systems), value);
 }
