@@ -1,0 +1,37 @@
+/** A program that follows the user docs of 2f057dd8 keeps working. Its results may change, as the changelog says. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readPackedFile } from '../support/releases.js';
+import { collectDiagnostics, importedBy, runExample } from './expected-values.js';
+import { repository } from './markdown-pages.js';
+
+const examples = Object.entries(readPackedFile<string>('2f057dd8', 'examples.json.gz'));
+const getFile = (place: string) => join(repository, 'test', 'examples', `${place.replace(/\W/g, '-')}.ts`);
+
+const { resolve } = createRequire(join(repository, 'package.json'));
+const load = (module: string) => import(pathToFileURL(resolve(module)).href);
+
+let problems: ReadonlyMap<string, readonly string[]>;
+
+beforeAll(() => {
+  problems = collectDiagnostics(new Map(examples.map(([place, code]) => [getFile(place), code])));
+});
+
+// Examples save their files in a temporary folder.
+const [home, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'quorumlab-promised-'))];
+beforeAll(() => process.chdir(folder));
+afterAll(() => {
+  process.chdir(home);
+  rmSync(folder, { recursive: true, force: true });
+});
+
+test.each(examples)('the example at %s still compiles and runs', async (place, code) => {
+  expect(problems.get(getFile(place))).toEqual([]);
+  const modules = await Promise.all(importedBy(code).map(load));
+  const { claims, actualValues } = await runExample(code, Object.assign({}, ...modules));
+  expect(actualValues).toHaveLength(claims.length);
+});
