@@ -78,6 +78,8 @@ export interface Wording {
   readonly settings?: ByName<(values: string, usual: string) => string>;
   /** The parameters that a caption states only if the grid names them. */
   readonly minor?: readonly string[];
+  /** The parameters whose defaults follow the faults or the mutant. A figure states them if they differ between its points. */
+  readonly sizes?: readonly string[];
   /** Set if the name says how many nodes there are. */
   readonly statesSize?: true;
   /** The parameter that states the experiment's own crashes. */
@@ -98,6 +100,11 @@ const AGREEMENT = { outcomes: { both: 'both agreement and validity hold' } };
 
 const DEPTH = { depth: (values: string) => `a depth of ${values}` };
 
+/** For a protocol whose `depth` sets its quorums, and not its length. */
+const describeThresholds = (singular: string, plural: string) => ({
+  depth: (values: string) => `thresholds for ${values} ${values === '1' ? singular : plural}`,
+});
+
 const STRATEGY = {
   strategy: (values: string, usual: string) =>
     values === 'worst' ? 'the strategy that is worst without loss' : usual,
@@ -110,14 +117,23 @@ const GENERALS = {
     ic2: 'a loyal commander is obeyed (IC2)',
   },
   settings: { ...DEPTH, ...STRATEGY, commander: (values: string) => `a ${values} commander` },
+  sizes: ['depth'],
 };
 
 const MUTANTS = { settings: { mutant: (values: string) => `the deliberate bug “${values}”` } };
 
 /** Keyed by the experiments' names, since a saved sweep records nothing else. */
 export const WORDING: ByName<Wording> = {
-  'ben-or': { name: 'Ben-Or’s protocol' },
-  bracha: { name: 'Bracha’s broadcast', settings: { ...STRATEGY, sender: (values) => `a ${values} sender` } },
+  'ben-or': { name: 'Ben-Or’s protocol', settings: describeThresholds('crash', 'crashes'), sizes: ['depth'] },
+  bracha: {
+    name: 'Bracha’s broadcast',
+    settings: {
+      ...describeThresholds('traitor', 'traitors'),
+      ...STRATEGY,
+      sender: (values) => `a ${values} sender`,
+    },
+    sizes: ['depth'],
+  },
   candidates: { name: 'simple attempts at consensus' },
   commit: {
     name: 'atomic commit',
@@ -132,7 +148,7 @@ export const WORDING: ByName<Wording> = {
     settings: { rounds: (_, usual) => `${usual} counted per leader` },
   },
   'failure-detector': { name: 'a heartbeat failure detector' },
-  floodset: { name: 'FloodSet', quantities: { step: ROUND_LENGTH }, minor: ['step'] },
+  floodset: { name: 'FloodSet', quantities: { step: ROUND_LENGTH }, minor: ['step'], sizes: ['rounds'] },
   gossip: {
     name: 'gossip',
     quantities: {
@@ -162,6 +178,7 @@ export const WORDING: ByName<Wording> = {
     name: 'phase king',
     ...AGREEMENT,
     settings: { ...DEPTH, ...STRATEGY, king: (values) => `a ${values} king` },
+    sizes: ['depth'],
   },
   raft: {
     name: 'Raft',
@@ -173,7 +190,7 @@ export const WORDING: ByName<Wording> = {
     minor: ['least', 'spread', 'terms'],
     ...MUTANTS,
   },
-  'reference-paxos': { name: 'Paxos', ...MUTANTS },
+  'reference-paxos': { name: 'Paxos', ...MUTANTS, sizes: ['leaders', 'acceptors'] },
   replicas: { name: 'a replicated list' },
   'signed-messages': { name: 'signed messages', ...GENERALS, minor: ['signatures'] },
   snapshot: { name: 'the Chandy–Lamport snapshot', minor: ['initiators'] },

@@ -21,7 +21,7 @@ export interface InferredParameter {
 }
 
 /** An experiment, or a file's export wrapped in the same interface. */
-export type Protocol = Omit<Experiment, 'parameters' | 'exact' | 'unproven'> & {
+export type Protocol = Omit<Experiment, 'parameters' | 'completeParameters' | 'exact' | 'unproven'> & {
   (given?: object): System;
   readonly parameters: { readonly [name: string]: ParameterSpec | InferredParameter };
 };

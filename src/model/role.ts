@@ -115,23 +115,10 @@ export const wrapHandlers = <Wrapped>(role: AnyRole, wrap: (handler: AnyHandler)
 export const restartRole = (role: AnyRole, kept: unknown, self: Self): Step<unknown, unknown> =>
   role.recover === undefined ? role.start(self) : role.recover(kept as never, self);
 
-/** The `recover` handlers that wrappers supply for roles that have none. */
-const suppliedRecovers = markAsCache(new WeakSet<object>());
-
-/** Whether a role is written to survive a restart: it has a `recover` handler, and so does every role that it wraps. */
-export const isRestartable = ({ recover }: AnyRole): boolean =>
-  recover !== undefined && !suppliedRecovers.has(recover);
-
-/** Marks a `recover` handler as one that {@link isRestartable} does not count, and returns it. */
-export function markUnrestartable<Handler extends object>(recover: Handler): Handler {
-  suppliedRecovers.add(recover);
-  return recover;
-}
-
-/** Returns the `recover` handler of a role that wraps `inner`, marked unless all of those are restartable. */
+/** Returns the `recover` handler of a role that wraps `inner`. */
 export const wrapRecover = <Handler extends object>(inner: readonly AnyRole[], recover: Handler): Handler =>
   markWrapper(
-    inner.every(isRestartable) ? recover : markUnrestartable(recover),
+    recover,
     inner.map((role) => role.recover ?? role.start),
   );
 

@@ -1,3 +1,5 @@
+import { declaredParameters } from '../engines/simulate/result-provenance.js';
+import type { Grid } from '../engines/simulate/sweep.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import {
@@ -46,6 +48,24 @@ export async function serializeSweep(
 export const countGridRows = (grid: Provenance['parameters'], outcomes: readonly string[]): number =>
   Object.values(grid).reduce<number>((rows, values) => rows * [values].flat().length, outcomes.length || 1);
 
+/** Gives each point the parameters that the grid left to the system, so that a file does not depend on any default. */
+export function completePoints<Swept extends SweepData>(sweep: Swept): Swept {
+  const declared = sweep.points.map(({ sample }) => declaredParameters.get(sample) ?? {});
+  const names = Object.keys(declared[0] ?? {}).filter((name) => declared.every((own) => name in own));
+  const points = sweep.points.map((point, i) => {
+    const missing = names.filter((name) => !(name in point.parameters));
+    const values = Object.fromEntries(missing.map((name) => [name, declared[i]?.[name]]));
+    return { ...point, parameters: { ...point.parameters, ...values } };
+  });
+  return { ...sweep, points };
+}
+
+/** Returns the part of a provenance that names the parameters which follow from the others. */
+export function listDerived(grid: Grid, varied: readonly string[]): Pick<Provenance, 'derived'> {
+  const derived = Object.keys(grid).filter((name) => Array.isArray(grid[name]) && !varied.includes(name));
+  return derived.length > 0 ? { derived } : {};
+}
+
 /**
  * The provenance of a sweep that a program made or loaded. The grid comes from the points, which may have been filtered.
  *
@@ -75,6 +95,7 @@ export function deriveProvenance(
     rowCount: _,
     outcomes: __,
     unproven: ___,
+    derived: ____,
     ...earlier
   }: Partial<Provenance> = sweep.provenance ?? {};
   const parameters = Object.fromEntries(grid);
@@ -84,6 +105,7 @@ export function deriveProvenance(
     ...earlier,
     experiment: name,
     parameters,
+    ...listDerived(parameters, varied),
     seed,
     trials,
     ...(until !== undefined && { until }),

@@ -24,6 +24,8 @@ import { formatCsv, listHeadings } from './format-csv.js';
 export interface Provenance {
   readonly experiment: string;
   readonly parameters: Grid;
+  /** The parameters that differ between the points but are no axis of the grid, such as a default `depth`. */
+  readonly derived?: readonly string[];
   readonly seed: Seed;
   /** Trials per point. With `precision`, the limit, or else the largest number used. */
   readonly trials: number;

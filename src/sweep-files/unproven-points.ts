@@ -44,12 +44,17 @@ export function listUnprovenPoints({ name, points }: SweepData): Pick<Provenance
   return { unproven: Object.fromEntries(entries) };
 }
 
-/** Undefined for a point inside the proven range, or if the range is unknown. */
+/**
+ * Undefined for a point inside the proven range, or if the range is unknown.
+ *
+ * @param stored the point's parameters as the file has them, without restored defaults
+ */
 export function restoreUnproven(
   { experiment, unproven }: Provenance,
   point: PointData,
+  stored: Parameters,
 ): UnprovenPoint | undefined {
   if (unproven === undefined) return deriveUnproven(experiment, point);
-  const key = formatKey(point.parameters);
+  const key = formatKey(stored);
   return Object.hasOwn(unproven, key) ? unproven[key] : undefined;
 }

@@ -50,6 +50,7 @@ const BUSY_STEPS = 1000;
  * verdict 'not checked'.
  *
  * `engine` is `explore`, the default, or `fuzz`. Further options, such as `faults` and `limits`, go to the engine.
+ * Only the faults in `faults` happen, whatever the systems' own.
  * `explore` stops at 200,000 states by default. With an `eventually` property, `fuzz` finishes its last run even beyond
  * `limits.steps`, and a run that it abandons, as in a flood of messages, gives 'not checked'.
  *
@@ -93,7 +94,7 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
 
   const searches: Search[] = [];
   for (const system of all) {
-    const search: Search = runEngine(system, { ...defaults, ...rest, ...limits, ...finish });
+    const search: Search = runEngine(system, { faults: {}, ...defaults, ...rest, ...limits, ...finish });
     const reportViolation = ({ properties: verdicts }: Search): Finding | undefined => {
       const violated = verdicts.find(({ kind, run }) => kind !== 'sometimes' && run);
       if (violated === undefined) return undefined;

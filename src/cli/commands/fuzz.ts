@@ -44,15 +44,14 @@ export const fuzzCommandSpec: ProtocolCommand = {
   ],
   examples: [
     './vote.ts --byzantine 1 --timing synchronous',
-    './raft.ts --nodes 5 --fail-fast --workers 4',
+    './raft.ts --nodes 5 --lose any --crash any --recover any --fail-fast --workers 4',
     './paxos.ts --property termination --lose any --crash 1',
   ],
   details: `
 A step is a node starting, crashing or recovering, a message being delivered, or a timer firing. Unless --timing
 says otherwise, messages can arrive in any order, and timers can fire at any time.
 
-Without a fault flag, messages are lost, duplicated (unless a role needs noDuplicates) and cut off by partitions, and
-nodes whose role has a recover handler restart. With any fault flag or another timing, only the faults that you name happen, as in explore.
+Only the faults that you name happen, as in explore. A protocol whose system has loss or crashes needs a fault flag.
 
 termination and other liveness properties must hold after the network heals, within 5,000 steps or 50 rounds, whichever
 takes longer, or within --bound-ms. If --crash exceeds --recover, that many nodes may stay down.

@@ -61,7 +61,7 @@ export function parseLimits(flags: Flags): NonNullable<FuzzOptions['limits']> {
   };
 }
 
-/** Returns undefined, for the default faults, if no fault flag is given. */
+/** Returns undefined if no fault flag is given. */
 function parseFaults(flags: Flags): FuzzFaults | undefined {
   const given = (['lose', 'duplicate', 'crash', 'recover'] as const).flatMap((flag) => {
     if (flags[flag] === undefined) return [];

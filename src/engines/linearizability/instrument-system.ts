@@ -1,7 +1,7 @@
 import { type Action, cancelTimer, setTimer } from '../../model/actions.js';
 import type { NetworkOptions } from '../../model/network.js';
 import { mergeNeeds } from '../../model/network-requirements.js';
-import { type AnyRole, markUnrestartable, normalizeStep, type Step } from '../../model/role.js';
+import { type AnyRole, normalizeStep, type Step } from '../../model/role.js';
 import { type Call, checkSequentialObject, type SequentialObject } from '../../model/sequential-object.js';
 import { getSelf } from '../../model/step/bound-handler.js';
 import { checkSystem, type End, type System, system } from '../../model/system.js';
@@ -304,10 +304,10 @@ function mergeClients(routing: ClientRouting, callsOf: CallsOf): AnyRole {
       ...clients.flatMap(named('timer')),
     ]),
     toss: Object.fromEntries(clients.flatMap(named('toss'))),
-    recover: markUnrestartable(() => {
+    recover: () => {
       throw new ArgumentError(
         `clients ${formatList(clients.map(String))} are merged into one node by observed(), and that node cannot recover from a crash. Let only servers crash, for example with crash: { nodes: [0], atMost: 1 }`,
       );
-    }),
+    },
   };
 }

@@ -20,6 +20,7 @@ import { buildBoundedSolution, buildExactSolution, type Solution } from './solut
 import type { Symmetry } from './symmetry/detect-symmetry.js';
 import type { Classifier } from './symmetry/outcome-fractions.js';
 import type { Transitions } from './transitions.js';
+import { createLossCheck } from './unknowns.js';
 import { chargeWork } from './work-limit.js';
 
 /** A condition on the end of a run, for conditional probabilities. */
@@ -113,7 +114,7 @@ function solveOutcomes(
   const sumOf = (name: string) => sums.get(name) ?? ZERO_FUNCTION;
   const unfinished = ratioOf(undecided);
   const whyNonTerminating = (point: readonly Rational[]) => (mayNotTerminate(point) ? NEVER_ENDS : null);
-  const probability = { unknowns, isProbability: true };
+  const probability = { unknowns, checkLoss: createLossCheck(system), isProbability: true };
   if (given === undefined) {
     return mapNames(Object.keys(system.outcomes), (name) => {
       const known = lowestTerms(sumOf(outcomeKey(name)));
@@ -155,6 +156,7 @@ function solveCounts(
 ): Solutions {
   const context = {
     unknowns,
+    checkLoss: createLossCheck(system),
     whyUndefined: (point: readonly Rational[]) => (distribution.mayNotTerminate(point) ? NEVER_ENDS : null),
   };
   const tally = createStepCounter(system, steps, counts);

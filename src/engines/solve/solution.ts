@@ -68,7 +68,8 @@ export interface ExactCurve {
   /**
    * Evaluates the curve at `value`, a number from 0 to 1 or an object with such a number for each unknown. Numbers are
    * read as decimals, so 0.2 is exactly 1/5. Throws if the curve is undefined at that point, because runs may never
-   * terminate or the condition has probability 0.
+   * terminate or the condition has probability 0. A curve without unknowns has one value, `at({})`, and refuses another loss rate than
+   * its system's.
    */
   at(value: number | { readonly [unknown: string]: number }): CurveValue;
   /** Returns the derivative with respect to `unknown`, which is optional if there is only one. */
@@ -97,6 +98,8 @@ export interface Solution extends ExactCurve {
 
 export interface CurveContext {
   readonly unknowns: readonly string[];
+  /** Throws if a curve without unknowns does not hold at this loss rate. */
+  readonly checkLoss?: (loss: number) => void;
   /** False for a mean or a derivative, which can exceed 1. */
   readonly isProbability?: boolean;
   /** Returns the reason why the curve is undefined at `point`, or null. A zero denominator is detected separately. */
@@ -131,6 +134,7 @@ export function exactCurve(ratio: RationalFunction, context: CurveContext): Exac
     degree: Math.max(totalDegree(numerator), totalDegree(denominator)),
     at(value) {
       const point = parsePoint(value, unknowns);
+      if (unknowns.length === 0 && typeof value === 'number') context.checkLoss?.(value);
       const whyUndefined = context.whyUndefined?.(point) ?? null;
       const exact = valueAt(ratio, point);
       if (whyUndefined === null && exact !== null) return { ...exact, value: toNumber(exact) };

@@ -1,8 +1,9 @@
 import type { Crash } from '../../model/faults.js';
 import { rejectUnmetNeed } from '../../model/network-requirements.js';
-import type { System } from '../../model/system.js';
-import { checkArray, checkString } from '../../util/argument-checks.js';
+import type { Parameters, System } from '../../model/system.js';
+import { checkArray, checkString, formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { losesOnlyMarkers } from '../specification.js';
 import {
   constantPolynomial,
   MAX_UNKNOWNS,
@@ -98,6 +99,27 @@ export function resolveUnknowns(system: System, names: readonly string[] | undef
     },
   };
 }
+
+/** Returns the check that a solution without unknowns makes of the loss rate at which it is evaluated. */
+export function createLossCheck(system: System): (loss: number) => void {
+  const isSnapshot = losesOnlyMarkers(system);
+  // 0 also serves as a placeholder, except where the roles lose messages and a reader would take it for their rate.
+  const rates = isSnapshot ? [system.parameters.loss] : [0, system.network.loss];
+  return (loss) => {
+    if (rates.includes(loss)) return;
+    const remedy = isSnapshot
+      ? `Build the system with it: solve(snapshot({ ${formatArguments({ ...system.parameters, loss })} })).`
+      : "Solve for the rate, as with { unknowns: ['loss'] }, or write at({}) for the system's own rates.";
+    throw new ArgumentError(
+      `The loss rate is no unknown of this solution, so at(${loss}) cannot apply it. ${remedy}`,
+    );
+  };
+}
+
+const formatArguments = (parameters: Parameters): string =>
+  Object.entries(parameters)
+    .map(([name, value]) => `${name}: ${formatValue(value)}`)
+    .join(', ');
 
 interface Unknown {
   readonly name: string;

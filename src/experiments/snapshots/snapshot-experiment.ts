@@ -78,7 +78,7 @@ const everySnapshot = (initiators: number, holds: (snapshot: Snapshot<Account>) 
  * Snapshots"). Nodes 0, 1, … each start their own snapshot at the same time. All snapshots are `finished` if every
  * marker arrives, with probability (1 − loss)^(channels × initiators). Every finished snapshot is `consistent`, and
  * `conserved`: it accounts for all the money. Figures and tables therefore call `loss` marker loss. To lose payments too, give
- * a copy of `snapshot({ loss: 0 })` a `network.loss`.
+ * a copy of `snapshot()` a `network.loss`.
  *
  * The algorithm needs FIFO channels. To see it fail, give `channels: 'unordered'` and a random `delay`, such as 'uniform:1:4'.
  *

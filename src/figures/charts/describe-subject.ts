@@ -1,4 +1,5 @@
 /* Names one system of a figure, with the settings that a reader needs. Its provenance has the others. */
+import { SCRIPTING_PARAMETERS } from '../../engines/changed-copies.js';
 import { FAULTS } from '../../engines/compare/options.js';
 import { countListedNodes } from '../../engines/simulate/result-provenance.js';
 import { lookUp, WORDING } from '../../experiments/wording.js';
@@ -13,7 +14,7 @@ export interface Subject {
   /** Empty if the user has given the system no name. */
   readonly name: string;
   readonly settings: readonly Setting[];
-  /** Completes "built to tolerate …". */
+  /** Its size, as in 'built to tolerate 1 traitor', unless the settings state that. */
   readonly design?: string;
 }
 
@@ -72,7 +73,8 @@ function isWorthStating(
   // A time means little without the delay of a message.
   if (value === 'constant:1' && !shown.some((column) => isTime(column, systems))) return false;
 
-  const isOff = value === 0 || value === 'none';
+  if (values.traitors === 0 && SCRIPTING_PARAMETERS.includes(name) && !(name in chosen)) return false;
+  const isOff = (value === 0 && name !== 'depth') || value === 'none';
   if (name in chosen) return !(isOff && FAULTS.includes(name));
   return !isOff && !lookUp(WORDING, systems[0])?.minor?.includes(name);
 }

@@ -1,6 +1,11 @@
 import type { Sweep } from '../../engines/simulate/sweep.js';
 import type { RecordedSweep } from '../../sweep-files/recorded-types.js';
-import { deriveProvenance, SWEEP_FORMATS, serializeSweep } from '../../sweep-files/serialize-sweep.js';
+import {
+  completePoints,
+  deriveProvenance,
+  SWEEP_FORMATS,
+  serializeSweep,
+} from '../../sweep-files/serialize-sweep.js';
 import { checkString } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { requireOwnCell } from '../../util/require-own-cell.js';
@@ -9,7 +14,7 @@ import { VERSION } from '../../util/version.js';
 import { checkSweep } from '../core/check-arguments.js';
 
 /**
- * Saves a sweep with all its parameters, outcomes and measures, as `quorumlab sweep --out` does. `recorded` loads it again.
+ * Saves a sweep with its outcomes, its measures and all its parameters, including the defaults, as `quorumlab sweep --out` does. `recorded` loads it again.
  *
  * @param path ends in .csv, .json or .parquet; missing folders are created, and an existing file is replaced atomically
  * @returns the path, with a leading `~` replaced by the home folder
@@ -32,7 +37,8 @@ export async function saveSweep<Outcome extends string>(
   requireOwnCell('saves a file');
   const { saveFile } = await import('./save.node.js');
   const expanded = expandPath(path);
-  const files = await serializeSweep(sweep, expanded, format, deriveProvenance(sweep, VERSION));
+  const complete = completePoints(sweep);
+  const files = await serializeSweep(complete, expanded, format, deriveProvenance(complete, VERSION));
   for (const [file, content] of files) await saveFile(file, content);
   return expanded;
 }

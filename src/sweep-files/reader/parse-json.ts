@@ -73,6 +73,7 @@ export function checkProvenance(file: string, provenance: unknown, fix: string):
     until = 0,
     rowCount = 0,
     outcomes = [],
+    derived = [],
     unproven = {},
   } = fields;
   const validity = {
@@ -85,6 +86,7 @@ export function checkProvenance(file: string, provenance: unknown, fix: string):
     until: Number.isFinite(until),
     rowCount: Number.isInteger(rowCount),
     outcomes: Array.isArray(outcomes) && outcomes.every(isText),
+    derived: Array.isArray(derived) && derived.every(isText),
     unproven: isRecord(unproven) && Object.values(unproven).every(isUnprovenPoint),
   };
   for (const [name, isValid] of Object.entries(validity)) {

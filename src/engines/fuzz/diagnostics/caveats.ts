@@ -3,7 +3,7 @@ import type { System } from '../../../model/system.js';
 import { formatList } from '../../../util/format-text.js';
 import type { PurityMonitor } from '../../explore/diagnostics/purity-monitor.js';
 import { isAgreement, obedience, type Property, unanimity, validity } from '../../state-space/properties.js';
-import { chooseDefaultFaults, type FuzzOptions, type Problem } from '../options.js';
+import type { Problem } from '../options.js';
 import type { FuzzSearch, Stop } from '../search.js';
 import { dependsOnInputs } from './fault-free-runs.js';
 
@@ -17,7 +17,6 @@ import { dependsOnInputs } from './fault-free-runs.js';
  *   the runs with a decision were fewer than a quarter of that floor.
  * - 'no inputs', 'inputs ignored': the search could not vary the inputs.
  * - 'one input': the system gives only one, and there are no `values`. Only `tolerance` reports this; `fuzz` just warns.
- * - 'no faults': `timing` turned off the default faults.
  * - 'no timers': the timing was synchronous, although the protocol cannot rely on that. Only `tolerance` reports this.
  * - 'handler failed': a loyal handler threw on a traitor's message, which was then left out. Only `tolerance` reports this;
  *   `fuzz` has `handlerFailure`.
@@ -30,7 +29,6 @@ export type Caveat =
   | 'no inputs'
   | 'inputs ignored'
   | 'one input'
-  | 'no faults'
   | 'no timers'
   | 'handler failed';
 
@@ -68,13 +66,11 @@ export function getMinimumRuns({ timed }: Problem): number {
 /** @param open the properties without a counterexample */
 export function* findCaveats(
   problem: Problem,
-  { faults, timing = 'asynchronous' }: FuzzOptions,
   search: FuzzSearch,
   stopped: Stop,
   open: readonly PurityMonitor<Property>[],
 ): Generator<Finding> {
   if (stopped === 'violated' || stopped === 'interrupted') return;
-  if (faults === undefined && timing !== 'asynchronous') yield describeOmittedFaults(problem.system, timing);
   const inputs = stopped === 'seconds' ? null : findInputCaveat(problem);
   if (inputs !== null) yield inputs;
 
@@ -138,22 +134,6 @@ export function findInputCaveat(problem: Problem): Finding | null {
   if (first === undefined || others.length === 0) return null;
   if (!others.every((other) => dependsOnInputs(problem, [first, other]) === false)) return null;
   return INPUTS_IGNORED;
-}
-
-/** For a search with a `timing` and without `faults`. */
-function describeOmittedFaults(system: System, timing: string): Finding {
-  const { duplicate, recover } = chooseDefaultFaults(system);
-  const omitted = ['losses', ...(duplicate ? ['duplicates'] : []), ...(recover ? ['restarts'] : [])];
-  const example = [
-    "lose: 'any'",
-    ...(duplicate ? ['duplicate: 9'] : []),
-    ...(recover ? ['crash: 9, recover: 9'] : []),
-  ];
-  return [
-    'no faults',
-    `No faults were injected: with ${timing} timing, fuzz() leaves out the ${formatList(omitted)} that it otherwise tries by default. ` +
-      `Pass faults: { ${example.join(', ')} } to include them, or faults: {} if you want none (on the command line, --lose none).`,
-  ];
 }
 
 export const hasTimers = ({ roles }: System): boolean =>

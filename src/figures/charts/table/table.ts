@@ -12,6 +12,7 @@ import type { FigureSource, Row } from '../../core/figure-types.js';
 import { formatAxisName, formatLineName, formatSetting, formatWord } from '../../core/format-text.js';
 import { labelParameter, nameStatistic } from '../axis-titles.js';
 import { formatDelay } from '../describe-setting.js';
+import { findSizedPoint } from '../describe-size.js';
 import type { Exact, Interval } from '../line-chart/series.js';
 import { STATISTIC } from '../percentiles.js';
 import type { Value } from '../row-formula.js';
@@ -119,6 +120,7 @@ export function splitLines(entries: readonly Entry[], systems: readonly string[]
       ),
     ),
   );
+  columns.push(...labelSizes(groups, systems));
   return groups.map((group, i) => {
     const { key, exact } = group[0] as Entry;
     const drawn = group.filter(({ value }) => value !== null).sort((a, b) => readOrder(a) - readOrder(b));
@@ -135,6 +137,23 @@ export function splitLines(entries: readonly Entry[], systems: readonly string[]
       recorded: drawn.filter(({ isRecorded }) => isRecorded),
       exact,
     };
+  });
+}
+
+/** Labels the lines with each size in which they differ, so that a protocol does not seem to gain from more faults. */
+function labelSizes(lines: readonly (readonly Entry[])[], systems: readonly string[]): string[][] {
+  const sizes = lines.map((entries) => entries.map(({ source }): Parameters => findSizedPoint(source)?.sizes ?? {}));
+  return distinct(sizes.flat().flatMap(Object.keys)).flatMap((name) => {
+    const values = sizes.map((points) => {
+      const [value, ...others] = distinct(points.map((point) => point[name]).filter((one) => one !== undefined));
+      return others.length === 0 ? value : undefined;
+    });
+    if (distinct(values.filter((value) => value !== undefined)).length < 2) return [];
+    const isLabelled = (line: number): boolean => typeof lines[line]?.[0]?.key[name] === 'number';
+    const labels = values.map((value, i) =>
+      value === undefined || isLabelled(i) ? '' : labelSetting(name, value, systems).replace(' = ', ' '),
+    );
+    return labels.some(Boolean) ? [labels] : [];
   });
 }
 
