@@ -5,6 +5,7 @@ import { createFigurePlugin } from './figure-plugin.js';
 import { createGuessPlugin, judgeGuesses } from './guess-plugin.js';
 import { createLinkPlugin } from './link-plugin.js';
 import { createOutdatedPlugin } from './outdated-plugin.js';
+import { createSavePlugin } from './save-plugin.js';
 import { createTextBoxPlugin } from './text-box-plugin.js';
 import { announceVerdicts } from './verdict-announcer.js';
 
@@ -83,6 +84,7 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
     createLinkPlugin(name),
     await createGuessPlugin(name, getSharedModule),
     await createOutdatedPlugin(name, getSharedModule),
+    await createSavePlugin(name, getSharedModule),
     await createTextBoxPlugin(name, getSharedModule),
     await createFigurePlugin(name, getSharedModule, locateFace),
   ];

@@ -378,6 +378,7 @@ describe('in JupyterLab', () => {
       }
       await page.waitForFunction("jupyterapp.shell.currentWidget.model.getMetadata('language_info').version");
       expect(await isUnsaved()).toBe(false);
+      expect(readFileSync(join(folder, 'read.ipynb'), 'utf8')).not.toContain('language_info');
     });
 
     test('is exported with a picture of each plot, and gains one only where it had none', async () => {

@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -77,10 +77,6 @@ export async function startServer(
   { rehearse = runsReleaseTier }: LabOptions = {},
 ): Promise<LabServer> {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
-  // An autosave that overlaps a test's own save opens a dialog about a conflict.
-  const settings = join(home, 'settings', '@jupyterlab', 'docmanager-extension');
-  mkdirSync(settings, { recursive: true });
-  writeFileSync(join(settings, 'plugin.jupyterlab-settings'), '{ "autosave": false }');
   const server = spawn(
     join(venv, 'jupyter-lab'),
     [
@@ -90,6 +86,7 @@ export async function startServer(
       '--allow-root',
       `--ServerApp.root_dir=${folder}`,
       '--LabApp.news_url=None',
+      '--MappingKernelManager.default_kernel_name=quorumlab',
       // As in `npm start`. Otherwise the server queries PyPI and probes for language servers.
       '--LabApp.extension_manager=readonly',
       '--LanguageServerManager.autodetect=False',

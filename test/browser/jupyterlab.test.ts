@@ -477,8 +477,12 @@ describe('in a browser that, like WebKit, blocks a tab that is opened after a sa
       `jupyterapp.shell.currentWidget.model.cells.get(0).sharedModel.setSource(${JSON.stringify(source)})`,
     );
 
+  const toggleAutosave = () => page.evaluate("jupyterapp.commands.execute('docmanager:toggle-autosave')");
+
   beforeAll(async () => {
     page = await lab.open(writeNotebook(folder, 'blocked.ipynb', ['1']), { kernel: 'shared' });
+    // Each export has to come before its edit is saved.
+    await toggleAutosave();
     await page.evaluate(`{
       const { open } = (window.unrestricted = { open: window.open });
       let hasGesture = false;
@@ -487,7 +491,10 @@ describe('in a browser that, like WebKit, blocks a tab that is opened after a sa
       window.open = (...args) => (hasGesture ? open(...args) : null);
     }`);
   });
-  afterAll(() => page.evaluate('void Object.assign(window, unrestricted)'));
+  afterAll(async () => {
+    await page.evaluate('void Object.assign(window, unrestricted)');
+    await toggleAutosave();
+  });
 
   test('an export after an edit offers a button that has the focus, and a saved notebook needs none', async () => {
     await edit('const edited = 2;');

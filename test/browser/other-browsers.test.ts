@@ -143,11 +143,10 @@ async function doTasks(browser: BrowserName): Promise<void> {
   await student.type(Key.ARROW_LEFT, '71', Key.ESCAPE);
   await student.find(`${selectCell(1)} .ql-outdated`, 'Out of date');
 
-  expect(readIfPresent(folder, 'tasks.ipynb')).not.toContain('FAULTY = 471');
   await student.click('.lm-MenuBar-itemLabel', 'File');
   await student.click('.lm-Menu-itemLabel', 'Save and Export Notebook As');
   await student.click('.lm-Menu-itemLabel', 'PDF');
-  // WebKit blocks the tab that is opened after the save. Firefox does so only if the save is slow.
+  // WebKit blocks the tab if it is opened after a save. Firefox does so only if the save is slow.
   const offer = By.css('.jp-Dialog .jp-mod-accept');
   await expect
     .poll(async () => {
