@@ -2,7 +2,7 @@
  * Tests a course in nbgrader, from release to the table of grades. The points must be those of the sandboxed grader.
  */
 // @module-tag long
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
@@ -168,8 +168,12 @@ test("nbgrader hands out the same guesses as `course release`, and grading and f
   const source = read('source', NAME);
   const cells = [...EDITED_GUESSES.flatMap((one) => one.cells), ...source.cells];
   writeFileSync(join(course, 'source', NAME, file), JSON.stringify({ ...source, cells }));
+  // JupyterLab makes such backups, which have the solutions.
+  mkdirSync(join(course, 'source', NAME, 'backups'));
+  writeFileSync(join(course, 'source', NAME, 'backups', file), JSON.stringify(source));
 
   const warnings = await run(`generate_assignment ${NAME}`);
+  expect(readdirSync(join(course, 'release', NAME))).not.toContain('backups');
   const released = await called(['course', 'release', '.', '--to', 'students'], course);
   const handout = read('release', NAME);
   for (const [notebook, stderr] of [

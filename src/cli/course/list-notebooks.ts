@@ -6,7 +6,7 @@ const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: fal
 
 const listEntries = (folder: string): string[] =>
   readdirSync(folder)
-    .filter((name) => !name.startsWith('.'))
+    .filter((name) => !name.startsWith('.') && name !== 'backups')
     .sort()
     .map((name) => join(folder, name));
 

@@ -26,6 +26,7 @@ def configure(c, node, folder):
     node = os.environ.get("QUORUMLAB_NODE") or shutil.which(node) or "node"
     grader.command = [node, str(Path(__file__).parent.parent / "nbgrader-server.node.js"), str(folder)]
     c.CourseDirectory.root = str(folder)
+    c.CourseDirectory.ignore.append("backups")
     made = GenerateAssignment(coursedir=None).preprocessors
     c.GenerateAssignment.preprocessors = [Release, *(one for one in made if one is not ClearSolutions)]
     c.Autograde.sanitize_preprocessors = [GradeAsSubmitted, *Autograde(coursedir=None).sanitize_preprocessors]

@@ -52,7 +52,11 @@ export function findOrigins(
           isLate: platform?.isLate ?? false,
         }));
       if (platform !== null) return assign({ ...platform, download });
-      if (first.isClutter && children.length === 0 && (!first.isFolder || /^[._]|^node_modules$/.test(entry)))
+      if (
+        first.isClutter &&
+        children.length === 0 &&
+        (!first.isFolder || /^[._]|^(node_modules|backups)$/i.test(entry))
+      )
         return assign(null);
       const isNamedAsClass = /^(submissions|submitted)\b/i.test(name) || (level === 0 && name === archive);
       if (

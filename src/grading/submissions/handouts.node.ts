@@ -54,7 +54,7 @@ export const readWorkbookHandouts = (course: CourseChecks): Handout[] => readHan
 function readHandouts(folder: string, course: CourseChecks): (Handout & { readonly path: string })[] {
   if (!existsSync(folder)) return [];
   const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ipynb') && !/(^|[\\/])(\.|__MACOSX)/.test(path))
+    .filter((path) => path.endsWith('.ipynb') && !/(^|[\\/])(\.|__MACOSX|backups[\\/])/.test(path))
     .sort();
   const handouts = paths.flatMap((path) => {
     const cells = readCells(join(folder, path)).map(({ outputs: _, ...cell }) => cell);

@@ -39,7 +39,7 @@ const LIMITS = {
   folderDepth: 32,
 };
 
-const CLUTTER = /^(\..*|__MACOSX|__pycache__|node_modules|Thumbs\.db|desktop\.ini)$/i;
+const CLUTTER = /^(\..*|backups|__MACOSX|__pycache__|node_modules|Thumbs\.db|desktop\.ini)$/i;
 
 /** Browsers and editors also save notebooks as `.json`, as `.txt` or without an extension. */
 const isWorthReading = (name: string): boolean =>
@@ -53,7 +53,7 @@ const skipClutter = (parts: readonly string[], isFolder: boolean): ListedFile =>
   parts,
   isFolder,
   isClutter: true,
-  problem: 'It is a hidden file, a checkpoint or other data of a program.',
+  problem: 'It is a hidden file, a checkpoint, a backup or other data of a program.',
 });
 
 /**
@@ -145,10 +145,8 @@ async function listFile(
   const skip = (problem: string): ListedFile[] => [{ parts, problem, checksum }];
   if (/\.(rar|7z|tar|t?gz|bz2|xz)$/i.test(name))
     return skip('Only zip archives are opened. Unpack it to grade it.');
-  if (/\.ipynb\.bak$/i.test(name)) {
-    const problem = "It is a backup. Remove '.bak' from its name to grade it.";
-    return [{ parts, problem, isClutter: parts.at(-2) === 'backups' }];
-  }
+  if (/\.ipynb\.bak$/i.test(name))
+    return [{ parts, problem: "It is a backup. Remove '.bak' from its name to grade it." }];
   if (!isWorthReading(name)) return skip(NOT_A_NOTEBOOK);
   const limit = isZipName(name) && allowances.length === 0 ? LIMITS.zipBytes : LIMITS.fileBytes;
   if (size > limit)

@@ -44,12 +44,16 @@ describe('submitted files', () => {
     });
   });
 
-  test('that are backups are reported as skipped, unless `quorumlab update` created them', async () => {
-    const { skipped } = await grade({
+  test('that are backups are reported as skipped, unless they are in a folder `backups`, and change no grade', async () => {
+    const { skipped, totals } = await grade({
       'ida/a.ipynb': generals,
       'ida/backups/a.ipynb.bak': wrong,
+      'ida/backups/a.2027-01-05T09-00-00.000Z.ipynb': wrong,
+      'mia/work.zip': zip({ 'work/a.ipynb': wrong, 'work/backups/a.ipynb': generals }),
       'ole/a.ipynb.bak': generals,
+      'backups/zoe.ipynb': generals,
     });
+    expect(totals).toEqual(['ida,2,2', 'mia,0,2', expect.stringMatching(/^ole,0?,/)]);
     expect(skipped).toEqual({ 'ole/a.ipynb.bak': expect.stringContaining('It is a backup') });
   });
 
