@@ -12,7 +12,7 @@ export interface Site {
   readonly context: BrowserContext;
   /** Opens a notebook, and waits for its kernel. */
   open(notebook: string): Promise<Page>;
-  /** Waits for the notebook's kernel, and turns autosave off. */
+  /** Waits for the notebook's kernel. */
   ready(page: Page): Promise<void>;
   close(): Promise<void>;
 }
@@ -55,11 +55,6 @@ export async function ready(page: Page): Promise<void> {
     undefined,
     { polling: POLLING_MS },
   );
-  // An autosave that overlaps another save opens a dialog about a conflict.
-  await page.evaluate(`{
-    const { commands } = jupyterapp;
-    if (commands.isToggled('docmanager:toggle-autosave')) commands.execute('docmanager:toggle-autosave');
-  }`);
 }
 
 /** Runs `code` as a cell, and returns the text of its outputs. `interrupt` stops it at its first output. */

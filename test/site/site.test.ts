@@ -439,7 +439,6 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     await choose(page, 'View', 'application:open-tree');
     const browser = await opened;
     onTestFinished(() => browser.close());
-    await browser.locator('.jp-DirListing-item', { hasText: 'notebooks' }).dblclick();
     await browser.locator('.jp-DirListing-item', { hasText: '00-start-here' }).waitFor();
     const chooser = browser.waitForEvent('filechooser');
     await browser.getByText('Upload', { exact: true }).click();

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize, sep } from 'node:path';
+import querystring from 'node:querystring';
 
 /** @type {Record<string, string>} */
 const types = {
@@ -27,9 +28,11 @@ const types = {
  */
 export async function serve(folder, { port = 0, at = '', headers = {}, served = () => {} } = {}) {
   const server = createServer(({ url = '/' }, response) => {
+    if (!URL.canParse(url, 'http://localhost')) return response.writeHead(400).end();
     const { pathname, search } = new URL(url, 'http://localhost');
     const path = pathname.startsWith(`${at}/`) ? pathname.slice(at.length) : '/not here';
-    let file = join(folder, normalize(decodeURIComponent(path)));
+    // Unlike decodeURIComponent, this accepts a stray %.
+    let file = join(folder, normalize(querystring.unescape(path)));
     if (existsSync(file) && statSync(file).isDirectory()) {
       // Without the trailing slash, relative URLs would resolve against the parent folder.
       if (!pathname.endsWith('/'))

@@ -23,6 +23,7 @@ const settingsOverrides = {
   '@jupyterlab/mainmenu-extension:plugin': {
     menus: [{ id: 'jp-mainmenu-help', items: [{ command: 'help:open', args: licencesLink }] }],
   },
+  '@jupyterlab/notebook-extension:tracker': { autoStartDefaultKernel: true },
 };
 const settings = {
   'jupyter-lite-schema-version': 0,
@@ -32,10 +33,14 @@ const settings = {
     exposeAppInBrowser: true,
     // JupyterLab's own icon is 50 kB.
     faviconUrl: './notebooks/favicon.ico',
+    // The folder that File > Open… shows.
+    preferredPath: 'notebooks',
     settingsOverrides,
     disabledExtensions: [
       // This extension requests icons that only a Jupyter server has.
       '@jupyter-notebook/notebook-extension:tab-icon',
+      // It puts the file browser's folder into an address that only a Jupyter server serves.
+      '@jupyter-notebook/application-extension:tree-updater',
       // Replaced by ours, which queues cells while the kernel starts.
       '@jupyterlab/notebook-extension:cell-executor',
     ],

@@ -39,8 +39,13 @@ export async function read(contents: Contents, folder: string, path: string): Pr
   return { format: format === 'base64' ? 'base64' : 'text', content: String(content) };
 }
 
+/** Reads a file as text. JupyterLite stores a saved notebook as JSON, and an upload as base64. */
+export async function readText(contents: Contents, path: string): Promise<string> {
+  return (await contents.get(path, { content: true, format: 'text' })).content as string;
+}
+
 /** Creates the folders above the file `path`. */
-export async function createFolders(contents: Contents, path: string): Promise<void> {
+async function createFolders(contents: Contents, path: string): Promise<void> {
   const folders = path.split('/').slice(0, -1);
   for (let count = 1; count <= folders.length; count += 1) {
     const folder = folders.slice(0, count).join('/');
@@ -57,9 +62,9 @@ export async function readNotebooks(contents: Contents, folder: string): Promise
   }[];
   const names = files.map(({ name }) => name).filter((name) => name.endsWith('.ipynb'));
   return Promise.all(
-    names.sort().map(async (file) => {
-      const { content } = await contents.get(`${folder}/${file}`, { content: true });
-      return { file, bytes: new TextEncoder().encode(JSON.stringify(content)) };
-    }),
+    names.sort().map(async (file) => ({
+      file,
+      bytes: new TextEncoder().encode(await readText(contents, `${folder}/${file}`)),
+    })),
   );
 }

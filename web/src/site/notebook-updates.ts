@@ -4,14 +4,15 @@
  */
 
 import type { Notebook } from '../../../dist/jupyter/notebook.js';
-import { tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
+import { decodeTextFile, tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
 import { findRelease, readIdentity } from '../../../dist/updates/identify-copies.js';
 import type { UpdateRequest } from '../../../dist/updates/plan-update.js';
 import { readStamp, stampRelease } from '../../../dist/updates/release-stamp.js';
 import type { CopyStore, Moves } from '../../../dist/updates/update-together.js';
+import { backUp } from '../../../jupyterlab/backups.js';
 import { base, site } from '../page/base-urls.js';
 import type { Contents } from '../page/jupyterlab.js';
-import { createFolders } from './browser-storage.js';
+import { readText } from './browser-storage.js';
 
 type Request = Pick<UpdateRequest, 'release' | 'reset' | 'name' | 'allowOlder'> & Moves;
 
@@ -100,6 +101,34 @@ export async function updateSavedNotebooks(contents: Contents): Promise<string[]
   return messages;
 }
 
+/**
+ * Up to 1.12, the site took an uploaded notebook for a damaged one, and its backup is base64. Makes each a notebook again.
+ * Merging it could undo a later reset.
+ *
+ * @returns the paths of the recovered notebooks
+ */
+export async function recoverUploads(contents: Contents): Promise<string[]> {
+  const folder = await contents.get(`${FOLDER}backups`, { content: true }).catch(() => undefined);
+  const recovered: string[] = [];
+  for (const { path } of (folder?.content ?? []) as readonly { path: string }[]) {
+    const content = path.endsWith('.ipynb.bak') && tryDecodeUpload(await readText(contents, path));
+    if (!content) continue;
+    const notebook = path.slice(0, -'.bak'.length);
+    await contents.save(notebook, { type: 'notebook', format: 'json', content });
+    await contents.delete(path);
+    recovered.push(notebook);
+  }
+  return recovered;
+}
+
+function tryDecodeUpload(base64: string): Notebook | undefined {
+  try {
+    return tryParseNotebook(decodeTextFile(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))));
+  } catch {
+    return undefined;
+  }
+}
+
 /** The site has only one version of a notebook. If that is an earlier one, its author has undone a change. */
 const FROM_SITE = { allowOlder: true };
 
@@ -148,13 +177,13 @@ export async function updateNotebook(
   const plan = await planUpdate(complete);
   if (plan.status === 'foreign') return undefined;
   if ('notebook' in plan) {
-    if (plan.needsBackup) await backUp(contents, path, copy);
+    if (plan.needsBackup) await backUp(contents, path);
     // Another tab may have saved the notebook meanwhile.
     if ((await readText(contents, path)) !== copy) return updateNotebook(contents, path, request, renamed);
     await contents.save(path, { type: 'notebook', format: 'json', content: plan.notebook });
   }
   for (const file of renamed) {
-    await backUp(contents, file, await readText(contents, file));
+    await backUp(contents, file);
     await contents.delete(file);
     localStorage.removeItem(SAVED + file);
   }
@@ -178,18 +207,4 @@ async function readRequest(
       (await (await fetch(new URL('earlier-releases.json', base))).json())[request.name ?? getName(path)] ??
       [],
   };
-}
-
-export async function readText(contents: Contents, path: string): Promise<string> {
-  const { content } = await contents.get(path, { content: true });
-  return typeof content === 'string' ? content : JSON.stringify(content);
-}
-
-async function backUp(contents: Contents, path: string, text: string): Promise<void> {
-  const time = new Date().toISOString().replaceAll(':', '-');
-  const backup = path.replace(/([^/]*)\.ipynb$/, (_, stem) => `backups/${stem}.${time}.ipynb`);
-  await createFolders(contents, backup);
-  const content = tryParseNotebook(text);
-  if (content) await contents.save(backup, { type: 'notebook', format: 'json', content });
-  else await contents.save(`${backup}.bak`, { type: 'file', format: 'text', content: text });
 }

@@ -10,10 +10,11 @@ import {
 } from '../../../dist/updates/release-stamp.js';
 import type { Application, Contents, MainMenu, NotebookPanel, Notifications } from '../page/jupyterlab.js';
 import { getSharedModule } from '../page/shared-modules.js';
+import { readText } from './browser-storage.js';
 import {
   fetchOriginal,
   getName,
-  readText,
+  recoverUploads,
   trackSavedNotebooks,
   updateNotebook,
   updateSavedNotebooks,
@@ -27,7 +28,8 @@ export async function createUpdatePlugin(id: string): Promise<object> {
     '@jupyterlab/notebook',
   );
   const { Notification, Dialog, showDialog } = await getSharedModule<Notifications>('@jupyterlab/apputils');
-  const notify = (text: string): void => void Notification.emit(text, 'info', { autoClose: false });
+  const notify = (text: string, actions: readonly object[] = []): void =>
+    void Notification.emit(text, 'info', { autoClose: false, actions });
 
   async function confirm(title: string, body: string, label: string): Promise<boolean> {
     const buttons = [Dialog.cancelButton(), Dialog.warnButton({ label })];
@@ -103,6 +105,11 @@ export async function createUpdatePlugin(id: string): Promise<object> {
       ];
       menu.fileMenu.addGroup(items, 5);
       trackSavedNotebooks(contents);
+      // If the storage is full, the next load tries again.
+      for (const path of await recoverUploads(contents).catch(() => [])) {
+        const actions = [{ label: 'Open', callback: () => commands.execute('docmanager:open', { path }) }];
+        notify(`A notebook that you once uploaded has been recovered: ${path}`, actions);
+      }
       for (const message of await updateSavedNotebooks(contents)) notify(message);
     },
   };
