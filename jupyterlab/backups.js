@@ -4,7 +4,7 @@
 
 /**
  * Identifies one version of a file. Only a Jupyter server gives a hash.
- * @typedef {{ last_modified: string, hash?: string | null }} Version
+ * @typedef {{ last_modified: string, hash?: string | null | undefined }} Version
  */
 
 const IN_BACKUPS = /(^|\/)backups(\/[^/]*)?$/;
