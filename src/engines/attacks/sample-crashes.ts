@@ -30,7 +30,7 @@ export function* sampleCrashes(
     const { roundLength } = createRoundModel(problem);
     const settings = { ...resolveSettings({ seed }), plans: effort * DEFAULT_PLANS };
     const setup = { ...question, system, settings, horizon: null };
-    const search = new CrashSearch(setup, crashes, () => {});
+    const search = new CrashSearch(setup, { traitors: crashes, warn: () => {}, withstandsCrashes: false });
     const { candidates, cases } = yield* search.findWorst([crashAtStart([], system.inputs)]);
     const { steps } = search;
     for (const { cast, stops } of candidates)

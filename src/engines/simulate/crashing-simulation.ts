@@ -9,6 +9,7 @@ import { deepEqual, type Value } from '../../model/values/value.js';
 import { runMuted } from '../../util/mute-console.js';
 import type { Run, RunEvent, Writable } from '../results/run-record.js';
 import { typeOf } from '../state-space/handler-activity.js';
+import { NO_TICKET } from './event-queue.js';
 import type { StreamState } from './random-streams.js';
 import type { SimulationFactory } from './run.js';
 import { Simulation, type TrialObserver } from './simulation.js';
@@ -23,6 +24,8 @@ export interface CrashPoint {
   /** The position among the node's crash points, from 0. */
   readonly index: number;
   readonly recipients: readonly number[];
+  /** The recipients whose state the message changed, or who reacted to it, in the run that passed this point. */
+  readonly affected: readonly number[];
   /** Whether the step is complete, so that its decision stands. */
   readonly isAfterDecision: boolean;
   /** The number of events of the run, up to and including this step. */
@@ -48,20 +51,34 @@ export interface Interruption extends Stop, Pick<CrashPoint, 'recipients' | 'isA
 export class CrashingSimulation extends Simulation {
   /** At most one for each node. The caller may replace the list between trials. */
   stops: readonly Stop[] = [];
+  /** Whether to fill `laterPoints`. Without them, only the nodes that stop need their steps examined. */
+  listsPoints = false;
   /** The crash points that the last trial passed after its last crash, in order. */
   laterPoints: CrashPoint[] = [];
   interruptions: Interruption[] = [];
   private readonly passed = new Int32Array(this.system.nodes);
+  private readonly isExamined = new Uint8Array(this.system.nodes);
+  /** By the ticket of a message, the list `affected` of the point at which it was sent. */
+  private readonly affectedLists = new Map<number, number[]>();
+  private affected: number[] = [];
   private readonly sendsBeforeDecision = new WeakMap<Local, Map<NodeEvent, number>>();
 
   override trial(stream: StreamState, observer: TrialObserver | null = null, maxEvents?: number): boolean {
     this.passed.fill(0);
+    this.isExamined.fill(Number(this.listsPoints));
+    for (const { node } of this.stops) this.isExamined[node] = 1;
+    if (this.affectedLists.size > 0) this.affectedLists.clear();
     this.laterPoints = [];
     this.interruptions = [];
     return super.trial(stream, observer, maxEvents);
   }
 
   protected override takeStep(node: number, local: number, event: number): void {
+    if (this.isExamined[node]) this.takeExaminedStep(node, local, event);
+    else super.takeStep(node, local, event);
+  }
+
+  private takeExaminedStep(node: number, local: number, event: number): void {
     const { cache } = this.steps;
     const before = cache.locals[local] as Local;
     const cause = cache.events[event] as NodeEvent;
@@ -71,6 +88,9 @@ export class CrashingSimulation extends Simulation {
     const hasDecided = after.decisions.length > before.decisions.length;
     const first = cache.effectsFrom[result] as number;
     const end = cache.effectsFrom[result + 1] as number;
+    // The numbers of states can be compared only while they are cached.
+    if (first === end && this.isCaching && this.states[node] === local) return;
+    if (this.listsPoints) this.affectedLists.get(this.ticket)?.push(node);
     const decidedAfter = !hasDecided
       ? Infinity
       : first === end
@@ -107,7 +127,9 @@ export class CrashingSimulation extends Simulation {
       recipients.push(to);
       const isSent = stop === undefined || stop.reached.includes(to);
       if (stop && (isSent || message === null)) message = next;
-      if (isSent) this.sendMessage(node, effect, i - first);
+      if (!isSent) continue;
+      const ticket = this.sendMessage(node, effect, i - first);
+      if (this.listsPoints && ticket !== NO_TICKET) this.affectedLists.set(ticket, this.affected);
     }
     const isAfterDecision = stop === undefined && sends === decidedAfter;
     if (isAfterDecision || (sends === 0 && !hasDecided && after.started !== before.started)) {
@@ -147,14 +169,19 @@ export class CrashingSimulation extends Simulation {
   /** Records a crash point, and returns the stop that is planned for it. */
   private passPoint(node: number, recipients: readonly number[], isAfterDecision = false): Stop | undefined {
     const index = (this.passed[node] as number)++;
-    this.laterPoints.push({
-      node,
-      index,
-      recipients,
-      isAfterDecision,
-      events: this.eventCount,
-      time: this.clock,
-    });
+    if (this.listsPoints) {
+      const { eventCount: events, clock: time } = this;
+      this.affected = [];
+      this.laterPoints.push({
+        node,
+        index,
+        recipients,
+        affected: this.affected,
+        isAfterDecision,
+        events,
+        time,
+      });
+    }
     return this.stops.find((stop) => stop.node === node && stop.index === index);
   }
 
