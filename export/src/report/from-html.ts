@@ -273,7 +273,7 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
         return [{ type: 'quote', color: COLORS.rule, summary: restore(label) || 'Details', blocks }];
       }
       const isLeftFolded = LEFT_FOLDED.test(label) || CLAIM_ANSWER.test(getText(element));
-      if (isLeftFolded && !element.properties.open) return readMacros(element, context);
+      if (isLeftFolded && !element.properties.open && !context.unfolds) return readMacros(element, context);
       // A released handout folds the discussion of a result, including its figure's caption.
       if (label === 'Run the cell above, then open this') return convertBlocks(content, context);
     }

@@ -5,7 +5,7 @@ import { checkPlotLegends } from './check-plot-legends.js';
 import { collectWarnings, type Report, type ReportOptions } from './document-model.js';
 import { writeHtml } from './html.js';
 import { parseNotebook } from './parse-notebook.js';
-import { findOwnCells, selectAnswers, warnOfFoldedWork } from './select-answers.js';
+import { findOwnCells, selectAnswers } from './select-answers.js';
 
 export type { Report, ReportOptions } from './document-model.js';
 
@@ -31,10 +31,9 @@ export function createReport(
     const notebook = parseNotebook(json, warn);
     const handout = options.handout ? parseNotebook(options.handout, () => {}) : undefined;
     const ownCells = findOwnCells(notebook, handout);
-    warnOfFoldedWork(ownCells ?? [], warn);
     const selection = options.answers
       ? selectAnswers(notebook, ownCells, handout !== undefined, warn)
-      : undefined;
+      : { cells: notebook.cells, summary: [], ownCells };
     const document = await buildDocument(notebook, options, warn, selection);
     await checkPlotLegends(document.blocks, warn);
     if (options.format === 'pdf') return (await import('./pdf.js')).writePdf(document, warn);

@@ -27,6 +27,8 @@ export interface CellContext {
   readonly cell: Cell;
   readonly warn: (message: string) => void;
   readonly readImage: ReportOptions['readImage'];
+  /** Whether the cell is a student's text, in which a folded "Solution" is their own. */
+  readonly unfolds?: boolean;
   /** Holds the parser that remembers LaTeX macros, which all cells share as in JupyterLab. Starts as `{}`. */
   readonly macros: { parse?: ParseTex };
   /** Set for a web page, which keeps what paper cannot show: relative links, folded text and wide tables. */
@@ -52,6 +54,20 @@ export const asText = (value: unknown): string =>
 /** Whether the source of a code cell is collapsed in JupyterLab, as that of a cell that only draws is. */
 export const isCollapsed = ({ type, metadata }: Cell): boolean =>
   type === 'code' && asObject(metadata.jupyter).source_hidden === true;
+
+/** The heading of a written answer, and the text below it. */
+const WRITTEN_ANSWER = /^\s*\*\*Answer ([^\s*]+?)[.:]?\*\*(.*)$/s;
+
+/** A released course marks the cell of a written answer, in case the student deletes its heading. */
+export function parseWrittenAnswer({ type, source, metadata }: Cell): { name: string; text: string } {
+  const [, name = asText(asObject(metadata.quorumlab).answer), text = source] =
+    WRITTEN_ANSWER.exec(source) ?? [];
+  return { name: type === 'markdown' ? name : '', text };
+}
+
+/** Whether a cell was handed out for a written answer, or for the figure that goes with one. */
+export const isAnswerCell = (cell: Cell): boolean =>
+  cell.type === 'code' ? cell.id.startsWith('figure-') : parseWrittenAnswer(cell).name !== '';
 
 /** Matches the plain text of a check's output: its verdict, assignment, points earned and points possible. */
 const VERDICT = /^[○✗✓] ([a-z ]+) \(assignment ([^,]+), ([\d.]+) of ([\d.]+) points?\)/;

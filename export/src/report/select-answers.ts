@@ -9,20 +9,24 @@ import { readFileSync } from 'node:fs';
 import { clearGuesses, removeGuesses } from '../guess-line.js';
 import type { Selection } from './build-document.js';
 import { type Block, createParagraph, createText, type Warn } from './document-model.js';
-import { asArray, asObject, asText, type Cell, findVerdicts, type Notebook } from './parse-notebook.js';
+import {
+  asArray,
+  asObject,
+  asText,
+  type Cell,
+  findVerdicts,
+  type Notebook,
+  parseWrittenAnswer,
+} from './parse-notebook.js';
 import { createTable, sum } from './tables.js';
 
 /** "**4.2 (3 points).**" or "**L1.6 (4 points).**", or "**4.4**" for an ungraded assignment. */
 const STATEMENT = /^\*\*([^\s*]+(?= \(\d)|[A-Z]?\d+[a-z]?\.\d+)(?: \((\d+(?:\.\d+)?) points?\)|\*\*)/gm;
-/** The heading of a written answer, and the text below it. */
-const WRITTEN_ANSWER = /^\s*\*\*Answer ([^\s*]+?)[.:]?\*\*(.*)$/s;
 const EMPTY_ANSWER = /^[\s*_.]*(Write your answer here[\s*_.]*)?$/;
 /** The read-only cell that loads a course's checks. */
 const CHECKS_CELL = 'quorumlab-checks';
 const AWAITING = 'awaits the teacher';
 const SPOILER = '<details><summary>Run the cell above, then open this</summary>';
-const FOLDED =
-  /<details>\s*<summary>\s*((hint|solution|how to win)s?[\s\d.:]*<|answer\s*<\/summary>[\s*_]*(true|false)[*_]*\.)/i;
 
 export const fingerprint = (source: string): string =>
   createHash('sha256').update(source.normalize().replace(/\s+/g, ' ').trim()).digest('base64url').slice(0, 8);
@@ -80,14 +84,6 @@ function findReceivedCells({ cells, metadata }: Notebook): Set<Cell> {
 const isFromUpdate = (cell: Cell): boolean =>
   /^(?:note|definitions)-(.{8})/.exec(cell.id)?.[1] === fingerprintReleased(cell);
 
-/** A report leaves out the handout's hints and solutions, but a student may fold an answer in the same way. */
-export function warnOfFoldedWork(ownCells: Iterable<Cell>, warn: Warn): void {
-  for (const { type, source, number } of ownCells) {
-    if (type === 'markdown' && FOLDED.test(source))
-      warn('a folded hint or solution is left out. If it is your work, write <details open>.', number);
-  }
-}
-
 /**
  * @param ownCells the result of `findOwnCells`
  * @param readsTags whether the tag "assignment" selects a cell, as in a teacher's handout. The workbook's practice cells have it too.
@@ -118,7 +114,7 @@ export function selectAnswers(
   if (cells.length === 0)
     warn('the notebook has no assignments and no cells of your own. Leave out --answers to print all of it.');
   warnOfLateHeadings(cells, warn);
-  return { cells, ownCells, summary: summarizePoints(cells, ownCells), showsCollapsed: true };
+  return { cells, ownCells, summary: summarizePoints(cells, ownCells), isAnswersOnly: true };
 }
 
 /** `npm run handouts` writes the file: a line for each notebook, with its name and its fingerprints. */
@@ -129,13 +125,6 @@ const readWorkbookFingerprints = (): string[][] =>
 
 const findStatements = ({ type, source }: Cell): RegExpExecArray[] =>
   type === 'markdown' ? [...source.matchAll(STATEMENT)] : [];
-
-/** A released course marks the cell of a written answer, in case the student deletes its heading. */
-function parseWrittenAnswer({ type, source, metadata }: Cell): { name: string; text: string } {
-  const [, name = asText(asObject(metadata.quorumlab).answer), text = source] =
-    WRITTEN_ANSWER.exec(source) ?? [];
-  return { name: type === 'markdown' ? name : '', text };
-}
 
 /** Neither the table of points nor the grader recognizes an answer whose heading has something above it. */
 function warnOfLateHeadings(cells: readonly Cell[], warn: Warn): void {

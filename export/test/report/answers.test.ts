@@ -65,9 +65,6 @@ it.each([
     expect(texts('h1')).toEqual([expect.stringContaining('Two generals')]);
     expect(texts('td').slice(0, 3)).toEqual(['4.1', 'right', '5 of 5']);
     expect(texts('td')).toContain('5 of 13');
-    const folded = markdown('<details><summary>Solution</summary>mine</details>');
-    const { warnings } = await openReport([...cells, folded], { answers: true });
-    expect(warnings.join()).toContain('write <details open>');
   },
 );
 
@@ -121,13 +118,13 @@ it("an answers-only report of a teacher's notebook keeps only the guess that bel
   expect(text).not.toContain('early');
 });
 
-it("a report prints the claims without their answers, and warns if such an answer is the student's", async () => {
+it("a report prints the claims without their answers, but prints such an answer of the student's", async () => {
   const claims = generals.cells.filter(({ id }) => id === 'prove-or-refute');
   const fold = (text: string) => markdown(`<details><summary>Answer</summary>\n\n${text}\n\n</details>`);
   const { text, warnings } = await openReport([...claims, fold('My proof.'), fold('**True.** Mine.')]);
-  expect(text).toMatch(/Claim 1.*Claim 3.*My proof/s);
-  expect(text).not.toMatch(/True\.|False\./);
-  expect(warnings).toEqual([expect.stringContaining('write <details open>')]);
+  expect(text).toMatch(/Claim 1.*Claim 3.*My proof.*True\. Mine/s);
+  expect(text.match(/True\.|False\./g)).toHaveLength(1);
+  expect(warnings).toEqual([]);
 });
 
 it.each(['in the cell for it', 'in a new cell'])(
@@ -202,13 +199,19 @@ it("an answers-only report keeps the cells that a teacher's handout tags as assi
   expect(text).not.toContain('Background');
 });
 
-it('a full report warns about a folded solution that the student wrote, but not about those of the handout', async () => {
-  const folded = markdown('<details><summary>Solution</summary>mine</details>');
-  const { cells } = read('lab-1-paxos.ipynb');
-  expect((await openReport([...cells, folded])).warnings).toEqual([
-    expect.stringMatching(`^cell ${cells.length + 1}: .*write <details open>`),
-  ]);
-});
+it.each([false, true])(
+  "a report prints the student's folded and collapsed text, but not the handout's hints (answers only: %s)",
+  async (answers) => {
+    const own = [
+      markdown('<details><summary>Solution</summary>My fold.</details>'),
+      { ...markdown('My collapsed proof.'), metadata: { jupyter: { source_hidden: true } } },
+    ];
+    const { text } = await openReport([...generals.cells, ...own], { answers });
+    expect(text).toMatch(/My fold.*My collapsed proof/s);
+    expect(JSON.stringify(generals)).toContain('Hint 1');
+    expect(text).not.toContain('Hint 1');
+  },
+);
 
 it('the table of points counts assignments that are worth a fraction of a point', async () => {
   const cells = ['A.1, 0.1 of 2.5', 'A.2, 0.2 of 0.5'].map((score) =>

@@ -46,6 +46,17 @@ it('a report omits collapsed text and outputs with a warning, but an answers-onl
   expect((await openReport(cells, { answers: true })).text.match(/folded/g)).toHaveLength(2);
 });
 
+it('a report prints a collapsed or folded answer and its figure, even if the handout is unknown', async () => {
+  const collapsed = { jupyter: { source_hidden: true, outputs_hidden: true } };
+  const { text, texts, warnings } = await openReport([
+    { ...withMetadata(code('draw()', plot({ caption: 'Mine.' })), collapsed), id: 'figure-own' },
+    withMetadata(markdown('**Answer A.1.** First.'), collapsed),
+    markdown('**Answer A.2.**\n\n<details><summary>Solution</summary>\n\nSecond.\n\n</details>'),
+  ]);
+  expect(text).toMatch(/draw\(\).*First.*Second/s);
+  expect([texts('img').length, warnings]).toEqual([1, []]);
+});
+
 it('a report shows the verdict of a passed check without its collapsed details', async () => {
   const html =
     '<div>✓ right <details><summary>What was checked</summary><ul><li>runs</li></ul></details></div>';

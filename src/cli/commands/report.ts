@@ -131,14 +131,9 @@ async function readImage(folder: string, path: string): Promise<Uint8Array> {
   const file = await realpath(resolve(folder, path)).catch(() => {
     throw new Error(`there is no such file in '${folder}'`);
   });
-  const roots = await Promise.all([realpath(folder), realpath('.')]);
-  const isInside = roots
-    .map((root) => relative(root, file))
-    .some((route) => route.split(sep)[0] !== '..' && !isAbsolute(route));
-  if (!isInside)
-    throw new Error(
-      "it is outside the notebook's folder and the working directory. Copy it beside the notebook",
-    );
+  const route = relative(await realpath(folder), file);
+  if (route.split(sep)[0] === '..' || isAbsolute(route))
+    throw new Error(`it is outside the folder '${folder}'. Copy it there, and correct the link`);
   const info = await stat(file);
   if (!info.isFile() || info.size > MAX_IMAGE_BYTES)
     throw new Error(`it must be a file of at most ${MAX_IMAGE_BYTES / 1e6} MB`);

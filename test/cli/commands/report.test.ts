@@ -121,6 +121,20 @@ it('report embeds a linked file only if it is an image inside a permitted folder
   expect(read(folder, 'work/a.html').match(/<img/g)).toHaveLength(1);
 });
 
+it("report does not embed a classmate's image, although it is in the working directory", async () => {
+  const svg = '<svg width="9" height="9"></svg>';
+  const folder = folderWith({
+    'ada/a.ipynb': createNotebook([
+      { cell_type: 'markdown', source: '![](out/own.svg) ![](../bob/proof.svg)' },
+    ]),
+    'ada/out/own.svg': svg,
+    'bob/proof.svg': svg,
+  });
+  const { stderr } = await called(['report', 'ada/a.ipynb', '--out', 'a.html'], folder);
+  expect(stderr).toMatch(/bob\/proof\.svg.*is outside the folder 'ada'/);
+  expect(read(folder, 'a.html').match(/<img/g)).toHaveLength(1);
+});
+
 it.each([
   ['a.ipynb --out a.odt', '.pdf, .docx or .html'],
   ['a.ipynb --paper a5', 'a4 or letter'],
