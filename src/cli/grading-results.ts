@@ -28,6 +28,7 @@ import { OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import { readText, type Warn } from '../grading/settings/read-text.node.js';
 import { writeFileAtomically } from '../util/atomic-write.node.js';
 import { formatCount } from '../util/format-text.js';
+import { ignoreInGit } from '../util/ignore-in-git.node.js';
 
 /** The files of `quorumlab grade`, by their flags. */
 export interface ResultPaths {
@@ -79,6 +80,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   if (files !== undefined) await writeFileAtomically(files, formatFilesCsv(gradebook));
   const pages = new Map<string, string>();
   if (feedback !== undefined) {
+    await ignoreInGit(feedback, ['/*.html']);
     for (const [student, name] of nameStudentPages(gradebook)) {
       pages.set(student, join(feedback, name));
       await writeFileAtomically(join(feedback, name), renderStudentPage(student, gradebook));

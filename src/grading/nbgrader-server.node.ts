@@ -2,6 +2,7 @@
  * The server that the nbgrader plugin (`nbgrader/`) starts for the course in the folder given as its argument. It speaks
  * JSON Lines: one request per line on stdin, and one reply per line on stdout.
  */
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { isReused, listNames } from '../assignments/editions/editions.js';
 import { toFileCells } from '../jupyter/parse-ipynb.js';
@@ -19,9 +20,11 @@ import { recordHandout } from './handout-cells.node.js';
 import { addNbgraderMetadata, toGradeId } from './nbgrader-metadata.js';
 import { adoptHandoutPoints } from './release/adopt-points.js';
 import { applyPoints } from './release/apply-points.js';
-import { readReleasedNotebook } from './release/create-release.node.js';
+import { readRelease } from './release/create-release.node.js';
+import { verifyRelease } from './release/verify-release.node.js';
 import { checkPointsNames } from './settings/assignment-names.js';
 import { readCourseSettings } from './settings/course-settings.node.js';
+import { hasOverrides } from './settings/overrides.node.js';
 import { readCourseHandouts } from './submissions/handouts.node.js';
 
 interface Request {
@@ -32,6 +35,8 @@ interface Request {
   /** A submitted notebook to grade, and its student. */
   readonly notebook?: object;
   readonly student: string;
+  /** Asks only whether overrides.csv changes any grade. */
+  readonly overrides?: true;
 }
 
 const folder = process.argv[2] as string;
@@ -39,7 +44,8 @@ const graders = new GraderPool();
 /** Keeps the grades of the course's solutions from one student to the next. */
 const journal = new Journal(undefined);
 
-async function respond({ name, source, notebook, student }: Request): Promise<object> {
+async function respond({ name, source, notebook, student, overrides }: Request): Promise<object> {
+  if (overrides) return { hasOverrides: hasOverrides(join(folder, 'overrides.csv')) };
   // Read each time, because nbgrader's web pages keep this process for as long as they run.
   const defined = await readCourseChecks(folder);
   const handouts = await readCourseHandouts(folder, defined);
@@ -50,7 +56,10 @@ async function respond({ name, source, notebook, student }: Request): Promise<ob
   );
   const course = adoptHandoutPoints(defined, handouts, () => {});
   if (source !== undefined) {
-    const released = applyPoints(await readReleasedNotebook(source, console.warn), name, course);
+    const release = await readRelease(source);
+    for (const warning of release.warnings) console.warn(warning);
+    await verifyRelease(source, release, graders);
+    const released = applyPoints(release.notebook, name, course);
     return { notebook: addNbgraderMetadata(released, name, course) };
   }
   const { ownCases, deadlines } = readCourseSettings(folder);

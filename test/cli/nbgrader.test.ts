@@ -2,7 +2,7 @@
  * Tests a course in nbgrader, from release to the table of grades. The points must be those of the sandboxed grader.
  */
 // @module-tag long
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
@@ -19,19 +19,29 @@ import { called, root } from './run-cli.js';
 const jupyter = new Jupyter();
 const NAME = '04-two-generals';
 
-/** Runs all commands in one process, to load nbgrader only once, with the paths that `npm run nbgrader` supplies. */
+/**
+ * Runs all commands in one process, to load nbgrader only once, with the paths that `npm run nbgrader` supplies.
+ * `mark` gives 0 to each answer that awaits the teacher, and a command after `try` may fail.
+ */
 const RUN = `${WINDOWS_CODE_PAGE}
 import os, sys
 sys.path.insert(0, sys.argv[1])
 os.environ['QUORUMLAB_NODE'] = sys.argv[2]
 from nbgrader.apps.nbgraderapp import NbGraderApp
+from nbgrader.api import Gradebook, Grade
 for line in sys.argv[3:]:
+    if line == 'mark':
+        with Gradebook('sqlite:///gradebook.db') as book:
+            for grade in book.db.query(Grade).all():
+                if grade.needs_manual_grade: grade.manual_score = 0
+            book.db.commit()
+        continue
     NbGraderApp.clear_instance()
     try:
-        NbGraderApp.launch_instance(line.split())
+        NbGraderApp.launch_instance(line.removeprefix('try ').split())
     except SystemExit as end:
-        if end.code: raise
-from nbgrader.api import Gradebook, Grade
+        if line.startswith('try '): print('ended with:', end.code)
+        elif end.code: raise
 with Gradebook('sqlite:///gradebook.db') as book:
     print('review:', *sorted(grade.student.id for grade in book.db.query(Grade) if grade.needs_manual_grade))`;
 
@@ -114,6 +124,7 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
     `generate_assignment ${NAME}`,
     `autograde ${NAME}`,
     `generate_feedback ${NAME} --student=broken`,
+    'mark',
     'export',
   ];
   const { code, stdout, stderr } = await jupyter.python(
@@ -199,6 +210,60 @@ test("nbgrader hands out the same guesses as `course release`, and grading and f
   expect(page.replace(/<[^>]*>/g, '')).toContain(answer);
 });
 
+test('nbgrader hands out neither answers nor other files of the source, and exports only final grades', async () => {
+  const course = join(jupyter.folder, 'refusals');
+  const path = (...parts: string[]) => join(course, ...parts);
+  const write = (file: string, text: string) => {
+    mkdirSync(dirname(path(file)), { recursive: true });
+    writeFileSync(path(file), text);
+  };
+  const run = async (...commands: string[]): Promise<string> => {
+    const args = ['-c', RUN, join(root, 'dist', 'grading', 'nbgrader'), process.execPath, ...commands];
+    const { code, stdout, stderr } = await jupyter.python('tests', args, course);
+    expect(code, stdout + stderr).toBe(0);
+    return stdout + stderr;
+  };
+  const file = `${NAME}/${NAME}.ipynb`;
+  await called(['course', 'new', course, '--sheets', '--from', `notebooks/${NAME}.ipynb`]);
+  const source = readFileSync(path('source', file), 'utf8');
+  const answered = source.replace('*Write your answer here.*', 'The last message may be lost.');
+  write(`source/${NAME}/${NAME}.slides.html`, 'With solutions.');
+  write(`submitted/ada/${file}`, answered);
+  write(`submitted/bob/${NAME}/renamed.ipynb`, answered);
+  write('overrides.csv', `student,notebook,extension\nada,${NAME},3\n`);
+
+  const refused = await run(
+    `generate_assignment ${NAME}`,
+    `try autograde ${NAME}`,
+    `generate_feedback ${NAME}`,
+    'try export',
+  );
+  expect(readdirSync(path('release', NAME))).toEqual([`${NAME}.ipynb`]);
+  expect(readdirSync(path('feedback', 'ada', NAME))).toEqual([`${NAME}.html`]);
+  expect(refused).toMatch(
+    /overrides\.csv has marks.*unmarked answers of ada.*renamed\.ipynb has not been graded.*Nothing was exported/s,
+  );
+  expect(existsSync(path('grades.csv'))).toBe(false);
+
+  const released = readFileSync(path('release', file), 'utf8');
+  write(`source/${file}`, answered);
+  renameSync(path('submitted/bob', NAME, 'renamed.ipynb'), path('submitted/bob', file));
+  write('overrides.csv', `student,notebook,assignment,points\nada,${NAME},#plan,\n`);
+  const output = await run(
+    `try generate_assignment ${NAME} --force`,
+    `autograde ${NAME} --force`,
+    'mark',
+    'export',
+  );
+  expect(output).toMatch(/would give answers away:\n.*assignment 4\.3 is not empty/);
+  expect(output).not.toContain('Traceback');
+  expect(readFileSync(path('release', file), 'utf8')).toBe(released);
+  expect(csvParse(readFileSync(path('grades.csv'), 'utf8')).map((row) => row.student_id)).toEqual([
+    'ada',
+    'bob',
+  ]);
+});
+
 test('the configuration that an earlier release (b5914b42) wrote still finds the plugin, and grades with it', async () => {
   const files = readPackedFile<string>('b5914b42', 'nbgrader-course.json.gz');
   const submitted = JSON.parse(files[`source/${NAME}/${NAME}.ipynb`]!) as { cells: Cell[] };
@@ -210,7 +275,14 @@ test('the configuration that an earlier release (b5914b42) wrote still finds the
     [`submitted/ada/${NAME}/${NAME}.ipynb`]: JSON.stringify(submitted),
   });
   // The course's own folder stands where `npm run nbgrader` would put the plugin's.
-  const commands = [course, process.execPath, `generate_assignment ${NAME}`, `autograde ${NAME}`, 'export'];
+  const commands = [
+    course,
+    process.execPath,
+    `generate_assignment ${NAME}`,
+    `autograde ${NAME}`,
+    'mark',
+    'export',
+  ];
   const { code, stdout, stderr } = await jupyter.python('tests', ['-c', RUN, ...commands], course);
   expect(code, stdout + stderr).toBe(0);
   const [ada] = csvParse(readFileSync(join(course, 'grades.csv'), 'utf8'));

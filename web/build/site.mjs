@@ -4,10 +4,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { ArgumentError } from '../../dist/util/errors.js';
 import { formatJupyterJson } from '../../kernel/src/util/jupyter-json.mjs';
 import { places, pythonOf, sitePackagesOf } from '../../scripts/lib/paths.mjs';
 import { bundle } from './bundle.mjs';
-import { putContents } from './copy-notebooks.mjs';
+import { listContents, putContents, refuseAnswers } from './copy-notebooks.mjs';
 import { made, site } from './paths.mjs';
 import { buildReadingEdition } from './reading/build-edition.mjs';
 import { LICENCES_PAGE } from './reading/licences-page.mjs';
@@ -100,10 +101,16 @@ function checkAll() {
 }
 
 async function build() {
+  const contents = listContents();
+  await refuseAnswers(contents).catch((error) => {
+    if (!(error instanceof ArgumentError)) throw error;
+    console.error(error.message);
+    process.exit(2);
+  });
   // Leftovers from an earlier build would make JupyterLite skip steps.
   for (const old of [made, site]) await rm(old, { recursive: true, force: true, maxRetries: 3 });
   const extensions = join(made, 'extensions');
-  putContents(join(made, 'files'));
+  putContents(contents, join(made, 'files'));
   const bundled = await bundle(extensions);
   // The front end for `widget`. reading/licences-page.mjs names the Python packages that these come from.
   for (const name of ['@jupyter-widgets', 'anywidget']) {

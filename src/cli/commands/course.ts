@@ -5,7 +5,6 @@ import type { Command } from 'commander';
 const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.url));
 
 const SHEETS = 'keep only the graded assignments and the code that they need; a lab stays whole';
-const OWN_CASES = 'give each student an individual case, by name, in assignments that ask for a value';
 
 /** The actions load on demand, so that other commands start without the grader. */
 export function addCourse(program: Command): void {
@@ -23,7 +22,10 @@ export function addCourse(program: Command): void {
       (path: string, earlier: string[] = []) => [...earlier, path],
     )
     .option('--sheets', SHEETS)
-    .option('--own-cases', OWN_CASES)
+    .option(
+      '--own-cases',
+      'give each student an individual case, by name, in assignments that ask for a value',
+    )
     .addHelpText(
       'after',
       `
@@ -42,7 +44,6 @@ Examples:
     .argument('<notebooks>', 'a course, a notebook, or a folder of notebooks')
     .requiredOption('--to <folder>', 'the output folder, or a .zip file')
     .option('--sheets', SHEETS)
-    .option('--own-cases', `${OWN_CASES}; also set "ownCases": true in course.json`)
     .option('--git', 'commit the copies to a git repository in the folder, creating it if needed')
     .option(
       '--moodle-feedback <file>',
@@ -53,12 +54,13 @@ Examples:
       'after',
       `
 A student copy has no outputs, solutions or hidden checks. It has the visible checks and the points of its course. Text
-that would give away a prediction is collapsed. Solutions must earn full points and stubs none, or nothing is released.
-A built-in assignment needs no solution. Only notebooks are released, not the files that they import.
-A warning names each question that will not be graded as its heading says, and each name that no earlier cell declares.
+that would give away a prediction is collapsed. Only notebooks are released, not the files that they import.
 
-Releasing again keeps the answers that are already in the folder, and generates only the missing individual copies.
-A zip or a commit never has individual copies: they go to the course's folder individual.
+Nothing is written if a notebook has an answer outside a solution block, if a solution does not earn full points, or if a
+question would not be graded as its heading says. A built-in assignment needs no solution.
+
+Releasing again replaces the notebooks in the folder, and is refused if one of them has been edited. Individual copies go
+to the course's folder individual, and only the missing ones are generated.
 
 Examples:
   quorumlab course release agreement --to students

@@ -17,7 +17,11 @@ import { checkDistinctNames, listNotebooks, noAssignments } from './list-noteboo
 /** Runs `course new`. */
 export async function createCourse(
   folder: string,
-  { from, sheets, ownCases = false }: ReleaseOptions & { readonly from: readonly string[] },
+  {
+    from,
+    sheets,
+    ownCases = false,
+  }: ReleaseOptions & { readonly from: readonly string[]; readonly ownCases?: boolean },
 ): Promise<void> {
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0)) {
     throw new ArgumentError(`'${folder}' already exists. Create the course in a new or empty folder.`);

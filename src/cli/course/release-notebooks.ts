@@ -10,12 +10,14 @@ import {
   type ReleaseOptions,
 } from '../../grading/release/create-release.node.js';
 import { verifyRelease } from '../../grading/release/verify-release.node.js';
-import { readHomework } from '../../grading/settings/homework-settings.node.js';
+import { type Homework, readHomework } from '../../grading/settings/homework-settings.node.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { stampRelease } from '../../updates/release-stamp.js';
 import { ArgumentError } from '../../util/errors.js';
+import { ignoreInGit } from '../../util/ignore-in-git.node.js';
 import { isSameFile } from '../../util/same-file.node.js';
 import { readNotebook } from '../notebook-runner.js';
+import { checkApartFromCourse, checkClassFolder, checkIndividualFolder } from './check-target.js';
 import {
   addressCopies,
   createCaseCopies,
@@ -33,7 +35,7 @@ interface ReleaseFlags extends ReleaseOptions {
   readonly students?: string;
 }
 
-/** Runs `course release`. Nothing is written until every notebook has been verified. */
+/** Runs `course release`. Nothing is written until every notebook and both target folders have been verified. */
 export async function releaseNotebooks(
   from: string,
   { to, git, moodleFeedback, students, ...options }: ReleaseFlags,
@@ -55,62 +57,70 @@ export async function releaseNotebooks(
   );
   if (taken !== undefined)
     throw new ArgumentError(`${taken} has the name of a homework in course.json. Rename one of them.`);
+  const overwritten = files.find((file) => isSameFile(dirname(file), to));
+  if (overwritten !== undefined)
+    throw new ArgumentError(`${overwritten} would be overwritten. Choose a different folder with --to.`);
+  const course = existsSync(join(from, 'course.json')) ? from : findCourseFolder(files[0] as string);
+  if (!isZip && course !== undefined) checkApartFromCourse(to, course);
+
+  const releases = await createVerifiedReleases(files, options);
+  const stamp = (notebook: Notebook): Notebook => stampRelease(notebook, { course: true });
+  const common = new Map<string, Notebook>();
+  const withCases = new Map<string, Release>();
+  for (const [name, release] of releases) {
+    if (release.visible.cases === undefined) common.set(`${name}.ipynb`, stamp(release.notebook));
+    else withCases.set(name, release);
+  }
+  const hasIndividual = course !== undefined && withCases.size + homework.length > 0;
+  if (common.size === 0 && !hasIndividual) throw noAssignments(from);
+  if (moodleFeedback !== undefined && !hasIndividual)
+    throw new ArgumentError(`'${from}' has no individual copies for --moodle-feedback. Remove that option.`);
+  if (!isZip) checkClassFolder(to, [...common.keys()]);
+  const created = hasIndividual ? await createIndividualCopies(course, withCases, homework) : [];
+
+  if (common.size > 0) await (isZip ? writeZip : git ? commitCopies : writeFolder)(to, common);
+  else stdout.write(`The course has no common notebooks, so nothing is written to ${to}.\n`);
+  if (!hasIndividual) return;
+  const own = created.map((copy) => ({ ...copy, notebook: stamp(copy.notebook) }));
+  const folder = join(course, 'individual');
+  await ignoreInGit(folder);
+  await writeFolder(folder, new Map(own.map(({ label, file, notebook }) => [`${label}/${file}`, notebook])));
+  if (moodleFeedback !== undefined) await writeZip(moodleFeedback, addressCopies(own, participants));
+  stdout.write(
+    `${folder} has everybody's individual copies. Give each student only their own${moodleFeedback ? '' : ', for example with --moodle-feedback'}.\n`,
+  );
+}
+
+/** Returns the releases by the names of their notebooks. */
+async function createVerifiedReleases(
+  files: readonly string[],
+  options: ReleaseOptions,
+): Promise<Map<string, Release>> {
   const releases = new Map<string, Release>();
-  const warn = (warning: string): void => void stderr.write(`warning: ${warning}\n`);
   const grader = new GraderPool();
   try {
     for (const file of files) {
-      if (!isZip && isSameFile(dirname(file), to))
-        throw new ArgumentError(`${file} would be overwritten. Choose a different folder with --to.`);
-      const release = await createRelease(file, readNotebook(file) as Notebook, {
-        ...options,
-        warnOfOmitted: warn,
-      });
+      const release = await createRelease(file, readNotebook(file) as Notebook, options);
       if (release === null) continue;
       // These come first, because they may explain why the verification fails.
-      for (const warning of release.warnings) warn(warning);
-      for (const warning of await verifyRelease(file, release, grader)) warn(warning);
-      releases.set(file, release);
+      for (const warning of release.warnings) stderr.write(`warning: ${warning}\n`);
+      await verifyRelease(file, release, grader);
+      releases.set(getNotebookName(file), release);
     }
   } finally {
     grader.end();
   }
-  const stamp = (notebook: Notebook): Notebook => stampRelease(notebook, { course: true });
-  const common = new Map<string, Notebook>();
-  const created: OwnCopy[] = [];
-  let course = from;
-  for (const [file, release] of releases) {
-    const name = getNotebookName(file);
-    if (release.visible.cases === undefined) common.set(`${name}.ipynb`, stamp(release.notebook));
-    else {
-      course = findCourseFolder(file) as string;
-      created.push(...(await createCaseCopies(course, name, release)));
-    }
-  }
-  for (const one of homework) created.push(...(await createHomeworkCopies(from, one)));
-  if (common.size + created.length === 0) throw noAssignments(from);
-  if (moodleFeedback !== undefined && created.length === 0)
-    throw new ArgumentError(`'${from}' has no individual copies for --moodle-feedback. Remove that option.`);
-  const own = created.map((copy) => ({ ...copy, notebook: stamp(copy.notebook) }));
-  const individual = new Map(own.map(({ label, file, notebook }) => [`${label}/${file}`, notebook]));
+  return releases;
+}
 
-  // The whole class gets a zip or a repository.
-  const isShared = isZip || git === true;
-  const folder = isShared ? join(course, 'individual') : to;
-  if (common.size > 0) await (isZip ? writeZip : git ? commitCopies : writeFolder)(to, common);
-  else if (isShared)
-    stdout.write(
-      `The course has no common notebooks, so ${isZip ? `${to} is not written` : 'nothing is committed'}.\n`,
-    );
-  await writeFolder(folder, individual);
-  if (moodleFeedback !== undefined) await writeZip(moodleFeedback, addressCopies(own, participants));
-  if (own.length === 0) return;
-  stdout.write(
-    `${folder} has everybody's individual copies${isShared && common.size > 0 ? `, which are not in ${isZip ? to : 'the commit'}` : ''}. Give each student only their own${moodleFeedback ? '' : ', for example with --moodle-feedback'}.\n`,
-  );
-  const leftOver = git && [...individual.keys()].find((path) => existsSync(join(to, path)));
-  if (leftOver)
-    stderr.write(
-      `warning: ${to} still has individual copies from an earlier release, such as ${leftOver}. Remove them if the whole class can read the repository.\n`,
-    );
+async function createIndividualCopies(
+  course: string,
+  withCases: ReadonlyMap<string, Release>,
+  homework: readonly Homework[],
+): Promise<OwnCopy[]> {
+  checkIndividualFolder(join(course, 'individual'));
+  const copies: OwnCopy[] = [];
+  for (const [name, release] of withCases) copies.push(...(await createCaseCopies(course, name, release)));
+  for (const one of homework) copies.push(...(await createHomeworkCopies(course, one)));
+  return copies;
 }

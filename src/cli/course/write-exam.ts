@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { readCourseChecks } from '../../grading/course-checks.node.js';
@@ -16,7 +16,8 @@ import { checkIssueName, readHomework } from '../../grading/settings/homework-se
 import { checkChoice, checkInteger } from '../../util/argument-checks.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
-import { isSameFile } from '../../util/same-file.node.js';
+import { ignoreInGit } from '../../util/ignore-in-git.node.js';
+import { isWithin } from '../../util/same-file.node.js';
 import { loadTypesetter } from '../load-typesetter.js';
 import { parseNumber } from '../parameter-flags.js';
 import { createProgressLine } from '../progress-line.js';
@@ -57,7 +58,7 @@ export async function writeExam(
   // Apart from homework, so that a past or future homework of this name does not share the exam's problems.
   const storedName = `exams/${name}`;
   const keyPath = join(course, 'issued', storedName, 'KEY-do-not-hand-out.pdf');
-  if (isInside(resolve(keyPath), to))
+  if (isWithin(keyPath, to))
     throw new ArgumentError(
       `The folder '${to}' would also contain the key, ${keyPath}. Name a separate folder for the sheets with --to.`,
     );
@@ -87,6 +88,8 @@ export async function writeExam(
       progress.draw(`${name}: ${keys.length} of ${issued.length + earlier.length} keys are drawn.`);
       if (copy.solved) keys.push(await createKey(nameOwner(copy), copy.solved, !design));
     }
+    // The folder may have other files of the teacher's.
+    await ignoreInGit(to, [`/${name}/`, `/${name}-all-sheets.pdf`]);
     await writeFileAtomically(keyPath, writer.writeKeys(keys));
     for (const copy of issued) {
       progress.draw(`${name}: ${sheets.length} of ${issued.length} sheets are written.`);
@@ -133,9 +136,4 @@ function listVariants(count: string): Recipient[] {
 function nameOwner({ recipient: { name, email, login, canvasId } }: IssuedCopy): string {
   const identifier = email || login || canvasId;
   return identifier && identifier !== name ? `${name} (${identifier})` : name;
-}
-
-function isInside(path: string, folder: string): boolean {
-  const parent = dirname(path);
-  return parent !== path && (isSameFile(parent, folder) || isInside(parent, folder));
 }

@@ -1,27 +1,19 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { stderr, stdout } from 'node:process';
+import { stdout } from 'node:process';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { type Notebook, serializeNotebook } from '../../jupyter/notebook.js';
-import { describeUpdate } from '../../updates/plan-update.js';
-import { updateCopy } from '../../updates/update-copy.node.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { CommandError } from '../command-error.js';
 
 /** Stamped student copies, by file name. */
 type Copies = ReadonlyMap<string, Notebook>;
 
-/** Merges into the notebooks of an earlier release, since students may be working in the folder. */
 export async function writeFolder(folder: string, copies: Copies): Promise<void> {
-  for (const [name, release] of copies) {
-    const path = join(folder, name);
-    const plan = await updateCopy(path, { release, allowOlder: true });
-    stdout.write(`${path}\n`);
-    if ('notebook' in plan && plan.ownCells > 0)
-      stderr.write(
-        `warning: ${describeUpdate(path, plan)} For a clean copy to hand out, release to an empty folder.\n`,
-      );
+  for (const [name, copy] of copies) {
+    await writeFileAtomically(join(folder, name), serializeNotebook(copy));
+    stdout.write(`${join(folder, name)}\n`);
   }
 }
 
@@ -33,12 +25,8 @@ export async function writeZip(file: string, copies: Copies): Promise<void> {
   stdout.write(`${file}: ${formatQuantity(copies.size, 'notebook')}\n`);
 }
 
-/** Replaces the files instead of merging, so that a teacher's trial answers are never committed. */
 export async function commitCopies(folder: string, copies: Copies): Promise<void> {
-  for (const [name, copy] of copies) {
-    await writeFileAtomically(join(folder, name), serializeNotebook(copy));
-    stdout.write(`${join(folder, name)}\n`);
-  }
+  await writeFolder(folder, copies);
   const git = (...args: readonly string[]): string => {
     const { status, stdout, stderr, error } = spawnSync('git', ['-C', folder, ...args], { encoding: 'utf8' });
     if (status === 0) return stdout;

@@ -17,9 +17,12 @@ const createCell = (id: string, source: string): Cell => ({
   source,
 });
 
+/** The id of the cell that names the recipient of an individual copy. */
+export const OWNER_CELL = 'quorumlab-owner';
+
 const createOwnerCell = ({ label }: IssuedCopy): Cell =>
   createCell(
-    'quorumlab-owner',
+    OWNER_CELL,
     `This copy is for ${escapeText(label)}. Every copy has its own task, so hand in only yours.`,
   );
 

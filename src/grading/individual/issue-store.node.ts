@@ -11,6 +11,7 @@ import type { SolvedProblem } from '../../assignments/problems/problem.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import { ignoreInGit } from '../../util/ignore-in-git.node.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
 import { isSimilarName } from '../submissions/student-names.js';
 import { isSamePerson, type Recipient } from './recipients.node.js';
@@ -79,14 +80,9 @@ export class IssueStore {
 
   /** Creates the course's secret, if it has none yet. */
   static async open(course: string, name: string): Promise<IssueStore> {
+    await ignoreInGit(join(course, 'issued'));
     const path = join(course, 'issued', 'secret.txt');
-    if (!existsSync(path)) {
-      await writeFileAtomically(
-        join(course, 'issued', '.gitignore'),
-        "# The secret, the keys and students' names.\n*\n",
-      );
-      await writeFileAtomically(path, `${crypto.randomBytes(32).toString('hex')}\n`);
-    }
+    if (!existsSync(path)) await writeFileAtomically(path, `${crypto.randomBytes(32).toString('hex')}\n`);
     const secret = readText(path).trim();
     if (secret === '')
       throw new ArgumentError(

@@ -9,16 +9,19 @@ import math
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import nbformat
 from nbformat.v4 import new_output
-from nbgrader.api import Gradebook
-from nbgrader.converters import Autograde, GenerateAssignment
+from nbgrader import utils
+from nbgrader.api import Gradebook, MissingEntry
+from nbgrader.converters import Autograde, GenerateAssignment, base
 from nbgrader.converters.base import NbGraderException
 from nbgrader.nbgraderformat import MetadataValidator
 from nbgrader.plugins import LateSubmissionPlugin, export
 from nbgrader.preprocessors import ClearSolutions, Execute, NbGraderPreprocessor, SaveAutoGrades
+from nbgrader.utils import find_all_files
 
 
 def configure(c, node, folder):
@@ -35,6 +38,15 @@ def configure(c, node, folder):
     c.AssignLatePenalties.plugin_class = LatePoints
     # nbgrader would write grades.csv in the system's code page, which on Windows lacks the letters of many names.
     export.open = functools.partial(open, encoding="utf-8")
+    c.ExportApp.plugin_class = ExportFinalGrades
+    ExportFinalGrades.course = Path(folder)
+    GenerateAssignment.init_notebooks = release_notebooks
+    base.find_all_files = utils.find_all_files = functools.partial(find_files_outside, Path(folder, "source"))
+
+
+def find_files_outside(source, path, exclude=None):
+    """nbgrader would copy the other files of `source`, such as slides with solutions, to the release and the feedback."""
+    return [] if Path(path).resolve().is_relative_to(source.resolve()) else find_all_files(path, exclude)
 
 
 class Grader:
@@ -64,13 +76,26 @@ class Grader:
 grader = Grader()
 
 
+def release_notebooks(converter):
+    """Verifies every notebook before nbgrader removes the earlier release or changes its gradebook."""
+    base.BaseConverter.init_notebooks(converter)
+    for paths in converter.assignments.values():
+        for path in map(Path, paths):
+            try:
+                Release.notebooks[path.resolve()] = grader.grade(name=path.stem, source=str(path.absolute()))["notebook"]
+            except NbGraderException as error:
+                converter.log.error("%s", error)
+                raise
+
+
 class Release(NbGraderPreprocessor):
     """Hands out the same copy as `quorumlab course release`: without solutions and hidden checks."""
 
+    notebooks = {}
+
     def preprocess(self, nb, resources):
         name = resources["nbgrader"]["notebook"]
-        source = Path(resources["metadata"]["path"], f"{name}.ipynb").absolute()
-        released = grader.grade(name=name, source=str(source))["notebook"]
+        released = self.notebooks[Path(resources["metadata"]["path"], f"{name}.ipynb").resolve()]
         return nbformat.reads(json.dumps(released), as_version=4), resources
 
 
@@ -139,3 +164,84 @@ class LatePoints(LateSubmissionPlugin):
         late = grader.found["late"]
         days = math.ceil(total_seconds_late / 86_400) - late.get("freeDays", 0)
         return score * min(1, late.get("lostPerDay", 0) * max(0, days))
+
+
+class ExportFinalGrades(export.CsvExportPlugin):
+    """Refuses to export while nbgrader would write a 0 that nobody has decided, or would ignore a decision."""
+
+    course = Path()
+
+    def export(self, gradebook):
+        problems = [*self.check_overrides()]
+        for assignment in gradebook.assignments:
+            if not self.assignment or assignment.name in map(str, self.assignment):
+                problems += [*self.check_marks(assignment), *self.check_files(gradebook, assignment)]
+        if problems:
+            sys.exit("\n".join([*problems, "Nothing was exported."]))
+        super().export(gradebook)
+
+    def is_exported(self, student):
+        return not self.student or student in map(str, self.student)
+
+    def check_overrides(self):
+        try:
+            if grader.grade(overrides=True)["hasOverrides"]:
+                yield (
+                    "overrides.csv has marks or extensions, which nbgrader does not read. Take the grades from "
+                    "`quorumlab grade`, or enter those rows in Formgrader and delete them from the file."
+                )
+        except NbGraderException as error:
+            yield str(error)
+
+    def check_marks(self, assignment):
+        unmarked = sorted(
+            submission.student.id
+            for submission in assignment.submissions
+            if self.is_exported(submission.student.id)
+            and any(
+                grade.manual_score is None and grade.needs_manual_grade
+                for notebook in submission.notebooks
+                for grade in notebook.grades
+            )
+        )
+        if unmarked:
+            yield (
+                f"{assignment.name} has unmarked answers of {', '.join(unmarked)}. "
+                "Start nbgrader with `lab` in place of `export`, and mark them under Nbgrader > Formgrader."
+            )
+
+    def check_files(self, gradebook, assignment):
+        for folder in sorted((self.course / "submitted").glob("*/")):
+            if not folder.is_dir() or not self.is_exported(folder.name):
+                continue
+            for notebook in assignment.notebooks:
+                expected = Path(folder.name, assignment.name, f"{notebook.name}.ipynb")
+                if (self.course / "autograded" / expected).exists() or is_marked(gradebook, notebook, folder.name):
+                    continue
+                for path in self.list_ungraded(folder, assignment)[:1]:
+                    yield (
+                        f"{path.relative_to(self.course)} has not been graded, so {folder.name} would get 0 for "
+                        f"{notebook.name}. If it is that notebook, save it as {'submitted' / expected}, and run "
+                        f"`autograde {assignment.name} --force`. Otherwise move it out of `submitted`."
+                    )
+
+    def list_ungraded(self, folder, assignment):
+        """Lists a student's files that may be for an assignment: those in its folder, and notebooks in no assignment's."""
+        ungraded = []
+        for path in sorted(folder.rglob("*")):
+            parts = path.relative_to(folder).parts
+            is_stray = path.suffix == ".ipynb" and not (self.course / "source" / parts[0]).is_dir()
+            is_work = path.is_file() and path.name != "timestamp.txt" and not any(part.startswith(".") for part in parts)
+            is_graded = path.suffix == ".ipynb" and self.course.joinpath("autograded", folder.name, *parts).exists()
+            if is_work and not is_graded and (parts[0] == assignment.name or is_stray):
+                ungraded.append(path)
+        return ungraded
+
+
+def is_marked(gradebook, notebook, student):
+    """Whether the teacher has given the points of a notebook by hand."""
+    try:
+        grades = gradebook.find_submission_notebook(notebook.name, notebook.assignment.name, student).grades
+    except MissingEntry:
+        return False
+    return all(grade.manual_score is not None for grade in grades)

@@ -59,6 +59,19 @@ export function keepSolutions<Given extends Notebook>(notebook: Given): Given {
   return { ...notebook, cells };
 }
 
+/**
+ * Lists a notebook's blocks, each with the index of its cell.
+ *
+ * @param name names the notebook in errors
+ */
+export const listBlocks = (
+  { cells }: Notebook,
+  name: string,
+): { readonly cell: number; readonly kind: Block['kind'] }[] =>
+  cells.flatMap((one, cell) =>
+    findBlocks(markSolutionCell(one), `${name}, cell ${cell + 1}`).map(({ kind }) => ({ cell, kind })),
+  );
+
 /** Lists the kinds of the blocks in a notebook's code. */
 export const listCodeBlocks = ({ cells }: Notebook): Block['kind'][] =>
   cells

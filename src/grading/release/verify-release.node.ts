@@ -1,40 +1,72 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { isBuiltIn } from '../../assignments/catalog.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
-import { splitStatements } from '../../syntax/typescript-statements.js';
+import { parseNotebookCells } from '../../jupyter/parse-ipynb.js';
 import { ArgumentError } from '../../util/errors.js';
-import { type CourseChecks, findAssignments, listAssignments } from '../find-assignments.js';
+import { isSameFile } from '../../util/same-file.node.js';
+import { type CourseChecks, listAssignments } from '../find-assignments.js';
 import { BY_HAND_NOTICE } from '../grade.js';
 import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
 import type { Grader } from '../grader-pool.node.js';
+import { listNotebookAssignments } from '../submissions/handouts.node.js';
 import { findChecked, findWritten } from './apply-points.js';
+import { refuseQuestions } from './check-questions.js';
 import type { Release } from './create-release.node.js';
-import { listCodeBlocks } from './remove-secrets.js';
+import { findAnswers, nameCell } from './find-answers.node.js';
+import { listBlocks, listCodeBlocks, NOT_RELEASED } from './remove-secrets.js';
+
+/** @throws ArgumentError if a release would give an answer away, or would not be graded as its notebook says */
+export async function verifyRelease(file: string, release: Release, grader: Grader): Promise<void> {
+  refuseCopy(file, release);
+  refuseQuestions(file, release.faultyQuestions);
+  refuseHiddenTests(file, release.source);
+  const answers = await findAnswers(release.notebook, release.course, grader);
+  if (answers.length > 0)
+    throw new ArgumentError(
+      [
+        `${file} would give answers away:`,
+        ...answers.map((answer) => `  ${answer}`),
+        `${NOT_RELEASED} Restore what the cell had, such as todo(), or put your answer between BEGIN SOLUTION and END SOLUTION. If the file is your solved copy, move it to another folder.`,
+      ].join('\n'),
+    );
+  if (release.visible.program !== '' || listCodeBlocks(release.source).includes('SOLUTION'))
+    await verifySolutions(file, release, grader);
+}
+
+/** Refuses a notebook in source/NAME that repeats an assignment of NAME.ipynb. The class would be graded on both. */
+function refuseCopy(file: string, { notebook, course }: Release): void {
+  const folder = dirname(resolve(file));
+  const original = join(dirname(file), `${basename(folder)}.ipynb`);
+  if (basename(dirname(folder)) !== 'source' || !existsSync(original) || isSameFile(file, original)) return;
+  const taken = listNotebookAssignments(parseNotebookCells(readFileSync(original)), course);
+  const repeated = [...findChecked(notebook, course), ...findWritten(notebook, course)].find(({ id }) =>
+    taken.some((one) => one.id === id),
+  );
+  if (repeated !== undefined)
+    throw new ArgumentError(
+      `${file} repeats assignment ${repeated.assignment} of ${basename(original)}, and students would get both. ${NOT_RELEASED} Move your copy out of the folder source.`,
+    );
+}
+
+function refuseHiddenTests(file: string, source: Notebook): void {
+  const block = listBlocks(source, file).find(({ kind }) => kind === 'HIDDEN TESTS');
+  if (block !== undefined)
+    throw new ArgumentError(
+      `${file}, ${nameCell(source, block.cell)}: the grader does not run a HIDDEN TESTS block, so an answer that fails it would earn its points. ${NOT_RELEASED} Delete the block, and write its tests as \`hidden\` checks of an assignment in the course's folder assignments.`,
+    );
+}
 
 /**
- * Grades a release's solutions and stubs as submissions, both with all checks and with those that students get. A
- * notebook with only built-in assignments and no solutions is not graded.
+ * Grades a release's solutions and stubs as submissions, both with all checks and with those that students get.
  *
- * @returns warnings for the teacher
  * @throws ArgumentError unless every solution earns full points and every stub none
  */
-export async function verifyRelease(file: string, release: Release, grader: Grader): Promise<string[]> {
-  const { notebook, source, solved, course, visible } = release;
+async function verifySolutions(file: string, release: Release, grader: Grader): Promise<void> {
+  const { notebook, solved, course, visible } = release;
   const fail = (number: string, problem: string): never => {
-    throw new ArgumentError(`${file}, assignment ${number}: ${problem} Nothing was released.`);
+    throw new ArgumentError(`${file}, assignment ${number}: ${problem} ${NOT_RELEASED}`);
   };
-  for (const { assignment, text } of findWritten(notebook, course))
-    if (text !== '')
-      fail(assignment, `its answer cell is not empty. ${MARK_IT} Put the question in the cell above.`);
-
-  const blocks = listCodeBlocks(source);
-  const warnings = blocks.includes('HIDDEN TESTS')
-    ? [
-        `${file}: HIDDEN TESTS blocks were removed, and are not graded. To grade them, write them as \`hidden\` checks.`,
-      ]
-    : [];
-  if (visible.program === '' && !blocks.includes('SOLUTION'))
-    return [...warnings, ...warnOfAnswers(file, notebook, course)];
-
   const own = listAssignments(course).filter(({ name }) => name !== undefined && !isBuiltIn(name));
   const grade = async ({ cells }: Notebook, checks: CourseChecks) => {
     const given = cells.map((cell) => ({
@@ -67,41 +99,11 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
       if (points > 0)
         fail(
           assignment,
-          `the stub earns ${points} of ${of} points${under}. ${MARK_IT} Or add a check that the stub fails.`,
+          `the stub earns ${points} of ${of} points${under}. Put the solution between BEGIN SOLUTION and END SOLUTION, or add a check that the stub fails.`,
         );
     }
   }
-  return warnings;
 }
 
 const MAKE_IT_GRADABLE =
   'Every answer like it would await your mark. Change the solution or, if a limit was exceeded, check a smaller case, such as fewer nodes or traitors.';
-
-const MARK_IT = 'Put the solution between BEGIN SOLUTION and END SOLUTION.';
-
-/** Matches a check whose first argument is a variable, and captures that. */
-const CHECKED_VARIABLE = /\bcheck\s*\.\s*\w+\s*\(\s*([\w$]+)\s*[,)]/g;
-
-/** Whether a cell has a todo(), or checks only variables from cells that have one. The stages of a lab share a stub. */
-function hasStub(code: string, earlier: readonly string[]): boolean {
-  const hasTodo = (source = ''): boolean => /\btodo\(/.test(source);
-  if (hasTodo(code)) return true;
-  const declaring = Array.from(code.matchAll(CHECKED_VARIABLE), ([, name = '']) =>
-    [...earlier, code].findLast((source) =>
-      splitStatements(source).some(({ declares }) => declares.includes(name)),
-    ),
-  );
-  return declaring.length > 0 && declaring.every(hasTodo);
-}
-
-/** Warns of built-in assignments whose stub has been filled in. */
-function warnOfAnswers(file: string, notebook: Notebook, course: CourseChecks): string[] {
-  const numbered = findChecked(notebook, course);
-  const sources = notebook.cells.flatMap((cell) => (cell.cell_type === 'code' ? [getSource(cell)] : []));
-  const filled = sources
-    .flatMap((code, i) => (hasStub(code, sources.slice(0, i)) ? [] : findAssignments(code, course)))
-    .map((one) => (numbered.find(({ id }) => id === one.id) ?? one).assignment);
-  return filled.length === 0
-    ? []
-    : [`${file}: there is no todo() in ${filled.join(', ')}, so students may see an answer. ${MARK_IT}`];
-}

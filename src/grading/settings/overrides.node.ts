@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { hasMoved, listHomes, type Numbered } from '../../assignments/editions/editions.js';
 import { formatValue } from '../../util/argument-checks.js';
@@ -84,6 +85,17 @@ export function readOverrides(path: string, context: OverridesContext): Override
   }
   throwProblems(path, problems);
   return overrides;
+}
+
+/** Whether the file sets any points, extension or days late. The rows that the grader leaves to be completed set none. */
+export function hasOverrides(path: string): boolean {
+  const rows = existsSync(path) ? readTable(path, 'student').map(({ cells }) => cells) : [];
+  const at = rows.findIndex((cells) => cells.map(normalizeTitle).includes('student'));
+  const titles = rows[at]?.map(normalizeTitle) ?? [];
+  return rows.slice(at + 1).some((cells) => {
+    const row = nameCells(cells, titles);
+    return row.points !== '' || row.extension !== '' || row['days late'] !== '';
+  });
 }
 
 function isHeader(titles: readonly string[]): boolean {

@@ -7,7 +7,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
 import { createHomeworkNotebook } from '../individual/homework-notebook.js';
 import type { IssuedCopy } from '../individual/issue-store.node.js';
-import { readReleasedNotebook } from '../release/create-release.node.js';
+import { readRelease } from '../release/create-release.node.js';
 import { findWrittenAnswers } from '../written-answers.js';
 
 /** A notebook as it was handed out. */
@@ -34,8 +34,8 @@ export async function readCourseHandouts(folder: string, course: CourseChecks): 
   for (const { path, ...handout } of readHandouts(join(folder, 'source'), course)) {
     const hasSolutions = handout.cells.some(({ source }) => source.includes('BEGIN SOLUTION'));
     // A notebook that cannot be released any more must not stop grading: its cells only help to show a student's own.
-    const copy = hasSolutions ? await readReleasedNotebook(path).catch(() => null) : null;
-    handouts.push(copy ? { ...handout, released: toFileCells(copy) } : handout);
+    const release = hasSolutions ? await readRelease(path).catch(() => null) : null;
+    handouts.push(release ? { ...handout, released: toFileCells(release.notebook) } : handout);
   }
   return [
     ...handouts,

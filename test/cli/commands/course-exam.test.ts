@@ -24,7 +24,10 @@ test('course exam writes repeatable sheets, a file for printing, and a key outsi
 
   const first = await runExam(folder, '--variants 2 --paper letter');
   expect(first).toMatchObject({ code: 0, stderr: '' });
-  expect(readdirSync(join(folder, 'print')).sort()).toEqual(['exam', 'exam-all-sheets.pdf']);
+  expect(readdirSync(join(folder, 'print')).sort()).toEqual(['.gitignore', 'exam', 'exam-all-sheets.pdf']);
+  expect(read('print/.gitignore').split('\n')).toEqual(
+    expect.arrayContaining(['/exam/', '/exam-all-sheets.pdf']),
+  );
   expect(readdirSync(join(folder, 'print/exam')).sort()).toEqual(['Variant 1.pdf', 'Variant 2.pdf']);
   const sheet = read('print/exam/Variant 1.pdf');
   expect(sheet).toMatch(/\/MediaBox\s*\[0 0 612 792\]/);

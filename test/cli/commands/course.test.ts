@@ -1,7 +1,7 @@
 // @module-tag long
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { executeNotebook } from '../../../src/cli/notebook-runner.js';
@@ -43,12 +43,6 @@ test('course release writes student copies to another folder or to a ZIP file', 
   const unzipped = unzipSync(readFileSync(join(folder, 'theirs.zip')));
   const path = join(folder, 'theirs', 'a.ipynb');
   expect(new TextDecoder().decode(unzipped['a.ipynb'])).toBe(readFileSync(path, 'utf8'));
-
-  // A correction keeps an answer that was typed into the earlier release.
-  writeFileSync(path, readFileSync(path, 'utf8').replace('=> todo()', '=> 0.123'));
-  writeFileSync(join(folder, 'mine', 'a.ipynb'), notebook('**Corrected.**', attack));
-  expect((await release('theirs')).stderr).toContain('with 1 cell of yours');
-  expect(readFileSync(path, 'utf8')).toMatch(/Corrected.*0\.123/s);
 });
 
 test('course release --git commits the student copies to a repository', { tags: ['git'] }, async () => {
@@ -88,6 +82,24 @@ test('git ignores a whole course created inside this repository, and the roster 
   expect(outside).not.toContain('class.csv');
 });
 
+test("git ignores the class's pages and the grades that the help's examples write into the clone", {
+  tags: ['git'],
+}, async () => {
+  const files = ['class.html', 'grades.csv', 'grades.json', 'grades.csv.unfinished', 'feedback.zip'];
+  expect(String(execFileSync('git', ['check-ignore', ...files], { cwd: root }))).toBe(
+    `${files.join('\n')}\n`,
+  );
+
+  const folder = folderWith({ 'class/ada/a.ipynb': notebook(attack), 'pages/.gitignore': 'mine.txt' });
+  await called(['grade', 'class', '--feedback', 'pages'], folder);
+  execFileSync('git', ['init', '--quiet'], { cwd: folder });
+  const ignored = ['pages/ada.html', 'pages/mine.txt'];
+  expect(existsSync(join(folder, 'pages/ada.html'))).toBe(true);
+  expect(String(execFileSync('git', ['check-ignore', ...ignored], { cwd: folder }))).toBe(
+    `${ignored.join('\n')}\n`,
+  );
+});
+
 test('a course is created from several notebooks, unless two have the same name', async () => {
   const folder = folderWith(
     Object.fromEntries(['a', 'b', 'c', 'old/a'].map((name) => [`${name}.ipynb`, notebook(attack)])),
@@ -104,6 +116,21 @@ test('a course is created from several notebooks, unless two have the same name'
 const page = readFileSync(join(root, 'docs', 'course.md'), 'utf8').replaceAll('\r\n', '\n');
 const quote = (pattern: RegExp): string => pattern.exec(page)?.[1] as string;
 const solution = quote(/^```typescript\n(.*?)^```/ms);
+
+test('the commands of docs/course.md work when typed in order', async () => {
+  const folder = folderWith({});
+  cpSync(join(root, 'notebooks'), join(folder, 'notebooks'), { recursive: true });
+  // The indented command needs a worksheet from Moodle.
+  const commands = page.match(/^(npx --no-install quorumlab|mkdir|cp -r) .*/gm) ?? [];
+  expect(commands.length).toBeGreaterThan(7);
+  for (const command of commands) {
+    const [program, ...words] = command.replace('npx --no-install ', '').split(' ');
+    const [from = '', to = ''] = words.slice(-2).map((path) => join(folder, path));
+    if (program === 'mkdir') mkdirSync(from);
+    else if (program === 'cp') cpSync(from, join(to, basename(from)), { recursive: true });
+    else expect(await called(words, folder), command).toMatchObject({ code: 0 });
+  }
+});
 
 const createCourse = (answer: string): string =>
   folderWith({

@@ -55,7 +55,7 @@ test('homework and exams that an earlier release (303dc9c1) issued stay the same
   const { homework = {}, exam: pages = {} } = readPackedFile<object>('303dc9c1', 'problems.json.gz');
   expect([homework, pages].map((some) => Object.keys(some).length)).toEqual([3, 3]);
   for (const [path, sources] of Object.entries(homework)) {
-    const { cells } = JSON.parse(readFileSync(join(out, 'copies', path), 'utf8'));
+    const { cells } = JSON.parse(readFileSync(join(course, 'individual', path), 'utf8'));
     expect(cells.map(({ source }: { source: string[] }) => source.join(''))).toEqual(sources);
   }
   for (const [name, { sheet, key }] of Object.entries(pages)) {
@@ -104,7 +104,7 @@ test('homework that an earlier release (64177268) issued stays the same, and sti
   const issued = readFileSync(join(course, 'issued/hw/Ada.json'), 'utf8');
   expect(issued).toBe(files['issued/hw/Ada.json']);
   const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
-  expect(listSources(readFileSync(join(out, 'Ada/hw.ipynb'), 'utf8'))).toEqual(
+  expect(listSources(readFileSync(join(course, 'individual/Ada/hw.ipynb'), 'utf8'))).toEqual(
     listSources(copies['Ada/hw.ipynb']),
   );
 

@@ -1,0 +1,92 @@
+/** A release replaces the notebooks in a folder that students get, so nothing private may be there before or after it. */
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { OWNER_CELL } from '../../grading/individual/individual-cells.js';
+import { NOT_RELEASED } from '../../grading/release/remove-secrets.js';
+import { fingerprintCell } from '../../jupyter/cell-fingerprint.js';
+import { getSource, type Notebook } from '../../jupyter/notebook.js';
+import { tryParseNotebook } from '../../jupyter/parse-ipynb.js';
+import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
+import { decodeLeniently } from '../../updates/update-copy.node.js';
+import { ArgumentError } from '../../util/errors.js';
+import { isSameFile, isWithin } from '../../util/same-file.node.js';
+import { quoteForShell } from '../../util/shell-quote.node.js';
+
+/** The folders of a course that no student may see. */
+const PRIVATE_FOLDERS = ['source', 'assignments', 'issued', 'individual'];
+
+/** @throws ArgumentError if the folder for the class overlaps with a private part of the course */
+export function checkApartFromCourse(to: string, course: string): void {
+  const overlapping = PRIVATE_FOLDERS.map((name) => join(course, name)).find(
+    (folder) => isWithin(folder, to) || isWithin(to, folder),
+  );
+  if (overlapping !== undefined)
+    throw new ArgumentError(
+      `'${to}' would share its files with ${overlapping}, which is private. Name a separate folder with --to, such as ${join(course, 'students')}.`,
+    );
+}
+
+/**
+ * @param replaced the paths in the folder that the release writes
+ * @throws ArgumentError if the folder has an edited copy or somebody's individual one
+ */
+export function checkClassFolder(folder: string, replaced: readonly string[]): void {
+  const copies = readCopies(folder);
+  const individual = copies.filter(({ notebook }) => notebook?.cells.some(({ id }) => id === OWNER_CELL));
+  if (individual.length > 0)
+    refuse(
+      `'${folder}' is for the whole class, but has individual copies:`,
+      individual,
+      "Delete them with their folders, or name a new folder with --to. The release writes them to the course's folder individual.",
+    );
+  refuseEdited(folder, copies, replaced);
+}
+
+/** @throws ArgumentError if the folder of the individual copies has an edited one */
+export function checkIndividualFolder(folder: string): void {
+  refuseEdited(folder, readCopies(folder), []);
+}
+
+interface Copy {
+  readonly path: string;
+  /** Undefined if the file is damaged. */
+  readonly notebook: Notebook | undefined;
+}
+
+/** Includes JupyterLab's checkpoints and the backups of `update`, which keep an answer after its notebook is deleted. */
+function readCopies(folder: string): Copy[] {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory())
+      return /^(\.(?!ipynb_checkpoints$)|node_modules$)/.test(entry.name) ? [] : readCopies(path);
+    if (!entry.isFile() || !/\.ipynb(\.bak)?$/i.test(entry.name)) return [];
+    return { path, notebook: tryParseNotebook(decodeLeniently(readFileSync(path))) };
+  });
+}
+
+function refuseEdited(folder: string, copies: readonly Copy[], replaced: readonly string[]): void {
+  const edited = copies.filter(({ path, notebook }) => {
+    const stamp = notebook && readStamp(notebook);
+    // A notebook that no release has written is the teacher's to share, but not ours to overwrite.
+    if (!notebook || !stamp) return replaced.some((name) => isSameFile(join(folder, name), path));
+    const released = new Set(getReleasedCells(stamp).values());
+    return notebook.cells.some(
+      (cell) => getSource(cell).trim() !== '' && !released.has(fingerprintCell(cell)),
+    );
+  });
+  if (edited.length > 0)
+    refuse(
+      `'${folder}' has edited notebooks, which may hold answers:`,
+      edited,
+      `Delete them or move them out, and release again. A correction belongs in the course's source. To try a handout, work in a copy of it, which this command creates and updates:\n  npx --no-install quorumlab update ${quoteForShell(folder)} --to work/course`,
+    );
+}
+
+const MAX_LISTED = 10;
+
+function refuse(problem: string, copies: readonly Copy[], remedy: string): never {
+  const lines = copies.slice(0, MAX_LISTED).map(({ path }) => `  ${path}`);
+  if (copies.length > MAX_LISTED) lines.push(`  and ${copies.length - MAX_LISTED} more`);
+  throw new ArgumentError([problem, ...lines, `${NOT_RELEASED} ${remedy}`].join('\n'));
+}
