@@ -78,6 +78,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   await writeFileAtomically(out, /\.json$/i.test(out) ? formatGradesJson(grades) : formatGradesCsv(grades));
   if (totals !== undefined) await writeFileAtomically(totals, formatTotalsCsv(gradebook));
   if (files !== undefined) await writeFileAtomically(files, formatFilesCsv(gradebook));
+  warnings.push(...warnOfImports(gradebook, paths));
   const pages = new Map<string, string>();
   if (feedback !== undefined) {
     await ignoreInGit(feedback, ['/*.html']);
@@ -122,6 +123,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
     );
   }
   reportPending(gradebook, paths, overrides);
+  for (const remedy of gradebook.remedies) print(remedy);
 }
 
 /** Describes the overrides file for the class page, which saves it. `reportPending` creates it if it is missing. */
@@ -150,16 +152,33 @@ async function writePlatformFiles(
   if (moodle !== undefined) files.set(moodle, fillWorksheet(gradebook, warn));
   if (moodleFeedback !== undefined) files.set(moodleFeedback, packMoodleFeedback(gradebook, warn));
   for (const [path, content] of files) await writeFileAtomically(path, content);
-  if (canvas !== undefined) {
-    await writeFileAtomically(canvas, formatCanvasCsv(gradebook));
-    const { grades, handouts } = gradebook;
-    if (grades.some((grade) => !isFinal(grade) && handouts.some(({ name }) => name === grade.notebook)))
-      warn(
-        `${canvas} has empty cells for totals that are not final. Canvas's import erases a grade that you entered there by hand, so read its list of changes.`,
-      );
-  }
+  if (canvas !== undefined) await writeFileAtomically(canvas, formatCanvasCsv(gradebook));
   if (canvasFeedback !== undefined)
     await writeFileAtomically(canvasFeedback, packCanvasFeedback(gradebook, warn));
+}
+
+/** Neither platform's gradebook import can leave a cell unchanged. Moodle's needs email addresses. */
+function warnOfImports(
+  { grades, handouts, students }: Gradebook,
+  { totals, canvas, moodle }: ResultPaths,
+): string[] {
+  if (grades.every((grade) => isFinal(grade) || !handouts.some(({ name }) => name === grade.notebook)))
+    return [];
+  const warnings: string[] = [];
+  if (
+    totals !== undefined &&
+    canvas === undefined &&
+    moodle === undefined &&
+    students.some(({ entry }) => entry?.email)
+  )
+    warnings.push(
+      `${totals} has - for totals that are not final, and Moodle's import erases the grade of such a cell. Import it only into grade items without grades of your own. The worksheet of --moodle is always safe to upload.`,
+    );
+  if (canvas !== undefined)
+    warnings.push(
+      `${canvas} has empty cells for totals that are not final, and Canvas's import erases the grade of such a cell. Import it only into assignments without grades of your own.`,
+    );
+  return warnings;
 }
 
 /** A student's name changes when the roster settles who it is. The old page stays, since the folder may be shared. */

@@ -21,7 +21,7 @@ export interface CourseOptions extends Pick<GradingOptions, 'ownCases' | 'pictur
   readonly deadlines?: Deadlines | null;
   /** The path of a roster, which adds to `students` in `course.json`. */
   readonly students?: string;
-  /** The names of the notebooks to grade. Default: all that anybody handed in. */
+  /** The names of the notebooks to grade. Default: all that anybody handed in. A named one is due unless its deadline is ahead. */
   readonly notebooks?: readonly string[];
   /** The path of the teacher's overrides. Default: `overrides.csv` next to `course.json`, if it exists. */
   readonly overrides?: string;
@@ -46,7 +46,7 @@ const expandIfText = <Value>(value: Value): Value | string =>
  *
  * @param folder a folder with one subfolder per student, or a Moodle or Canvas download, zipped or unpacked
  * @throws ArgumentError if the folder cannot be read or has no notebooks, for an invalid roster, overrides file or
- * `course.json`, or for an unknown option
+ * `course.json`, for a course's notebook outside its course, or for an unknown option
  * @example
  * const grades = await gradeCourse('agreement/submitted', { workers: 2 });
  * grades.filter(({ verdict }) => verdict === 'by hand').length   // to be graded manually
@@ -62,16 +62,19 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
   const { deadlines = null, ownCases = false, onWarning = console.warn } = options;
   // Loaded on demand: `quorumlab/parallel` is mostly used for sampling.
   const { gradeClass } = await import('./gradebook/grade-class.node.js');
-  const { grades, files, changes, warnings, recordAnswers } = await gradeClass(expandIfText(folder), {
-    ...options,
-    ...Object.fromEntries(PATH_OPTIONS.map((name) => [name, expandIfText(options[name])])),
-    deadlines,
-    ownCases,
-    onShortage: onWarning,
-  });
+  const { grades, files, changes, warnings, remedies, recordAnswers } = await gradeClass(
+    expandIfText(folder),
+    {
+      ...options,
+      ...Object.fromEntries(PATH_OPTIONS.map((name) => [name, expandIfText(options[name])])),
+      deadlines,
+      ownCases,
+      onShortage: onWarning,
+    },
+  );
   for (const { path, status, reason } of files)
     if (status === 'not graded') onWarning(`${path} was not graded. ${reason}`);
-  for (const warning of warnings) onWarning(warning);
+  for (const warning of [...warnings, ...remedies]) onWarning(warning);
   for (const change of changes) onWarning(`A grade has changed. ${formatChange(change)}`);
   await recordAnswers(onWarning);
   return grades.map(toCourseGrade);

@@ -1,4 +1,4 @@
-import type { Verdict } from '../assignments/shared/feedback.js';
+import type { PassedChecks, Verdict } from '../assignments/shared/feedback.js';
 import { groupBy } from '../util/collections.js';
 import type { CourseChecks } from './find-assignments.js';
 
@@ -22,10 +22,17 @@ export interface Grade {
   readonly html?: string;
   /** Set if the check that failed is hidden from students. */
   readonly hidden?: true;
+  /** If the assignment has hidden checks: the result of this attempt, and of the others among which it was picked. */
+  readonly trials?: readonly Trial[];
   /** Set if the grader itself has failed, so that grading again may help. */
   readonly retry?: true;
   /** With the verdict `by hand`, what the checks found without the statements that the grader cannot run. */
   readonly suggestion?: Suggestion;
+}
+
+/** How one call of a check has fared. */
+export interface Trial extends PassedChecks {
+  readonly points: number;
 }
 
 /**
@@ -95,7 +102,7 @@ export const flagAnswer = (
 export const toSuggestion = ({ verdict, points, message }: Grade): Pick<Grade, 'suggestion'> =>
   verdict === 'by hand' ? {} : { suggestion: { points, verdict, feedback: message } };
 
-type Scored = Pick<Grade, 'points' | 'suggestion'> & { readonly verdict: string };
+type Scored = Pick<Grade, 'points' | 'suggestion' | 'trials'> & { readonly verdict: string };
 
 /**
  * Picks the grade that counts among several attempts at one assignment. An attempt that awaits the teacher may be worth
@@ -103,9 +110,45 @@ type Scored = Pick<Grade, 'points' | 'suggestion'> & { readonly verdict: string 
  */
 export function pickBestGrade<One extends Scored>(grades: readonly One[]): One {
   const best = grades.reduce((a, b) => (compareGrades(b, a) > 0 ? b : a));
-  return best.verdict === 'by hand'
-    ? { ...best, points: Math.max(...grades.map(({ points }) => points)) }
-    : best;
+  const trials = listTrials(grades);
+  return {
+    ...best,
+    ...(best.verdict === 'by hand' && { points: Math.max(...grades.map(({ points }) => points)) }),
+    ...(trials.length > 0 && { trials }),
+  };
+}
+
+const listTrials = (grades: readonly Scored[]): Trial[] => grades.flatMap(({ trials = [] }) => trials);
+
+/**
+ * Leaves each grade to the teacher that owes points to a hidden check which another attempt fails, because the student may have
+ * handed in several guesses. An attempt that does worse on the visible checks is only a draft.
+ *
+ * @param grades a student's grades for one assignment, from any number of files
+ */
+export function flagGuesses<One extends Scored & Pick<Grade, 'message' | 'html' | 'mistake' | 'hidden'>>(
+  grades: readonly One[],
+): One[] {
+  const all = listTrials(grades);
+  const hasRival = ({ points, visible, hidden }: Trial): boolean =>
+    all.some(
+      (other) =>
+        other.points < points &&
+        other.visible >= visible &&
+        hidden.some((check) => !other.hidden.includes(check)),
+    );
+  return grades.map((grade) => {
+    const { html: _, mistake: __, hidden: ___, ...rest } = grade;
+    const { verdict, points, message, trials = [] } = grade;
+    if (verdict === 'by hand' || !trials.some((one) => one.points === points && hasRival(one))) return grade;
+    return {
+      ...rest,
+      verdict: 'by hand',
+      points: 0,
+      message: `You handed in several attempts, which fare differently on a hidden check. ${BY_HAND_NOTICE}`,
+      suggestion: { points, verdict, feedback: message },
+    } as One;
+  });
 }
 
 /** Picks the best grade of each assignment. */

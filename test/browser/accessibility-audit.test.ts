@@ -120,7 +120,8 @@ test("the marking page and a student's feedback have no violation", async () => 
     notebook([text('**W.2 (4 points).** Why?'), text(`**Answer W.2.**\n\n${answer}`)]);
   const course = createCourse({
     'source/hw/hw.ipynb': essay(''),
-    'course.json': '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.1 } }',
+    'course.json':
+      '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.1 }, "onTime": ["hw"] }',
     'submitted/ada/hw.ipynb': essay('Because.'),
     'submitted/ada/later/hw.ipynb': essay('Corrected.'),
     'submitted/ada/later/timestamp.txt': '2020-02-04 11:00 UTC',

@@ -23,7 +23,8 @@ afterAll(() => browser?.close());
 const essay = (answer: string): string =>
   notebook([text('**W.2 (4 points).** Why?'), text(`**Answer W.2.**\n\n${answer}`)]);
 
-const LATE_COURSE = '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.1 } }';
+const LATE_COURSE =
+  '{ "due": { "hw": "2020-02-01 12:00 UTC" }, "late": { "lostPerDay": 0.1 }, "onTime": ["hw"] }';
 const THREE_DAYS_LATE = '2020-02-04 11:00 UTC';
 
 async function setUp(files: Files) {

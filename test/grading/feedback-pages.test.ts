@@ -142,6 +142,6 @@ test('the stub inRounds(todo()) is "not started" in the kernel and in the grader
   expect(executed.cells.at(-1)?.outputs?.map(({ data }) => String(data?.['text/plain']))).toEqual([
     expect.stringMatching(/^○ not started\..*inRounds\(todo\(\)\)/s),
   ]);
-  await called(['grade', '.', '--workers', '1'], folder);
+  await called(['grade', '.', '--workers', '1', '--notebook', 'week'], folder);
   expect(readFileSync(join(folder, 'results/grades.csv'), 'utf8')).toContain('ada,week,A.5,0,1,not started');
 });

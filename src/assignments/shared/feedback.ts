@@ -83,10 +83,18 @@ export interface Feedback extends Finding {
   readonly of: number;
   /** Whether the check that failed is a hidden one, which the student's notebook does not run. */
   readonly hidden?: boolean;
+  /** Present only where hidden checks run. */
+  readonly passedChecks?: PassedChecks;
   /** What each check tested, if several have passed. A cell shows this folded. */
   readonly details?: readonly string[];
   /** The hints of the assignment, if the answer is not right. */
   readonly hints?: readonly string[];
+}
+
+/** The number of visible checks that an answer has passed, and the names of the hidden ones. */
+export interface PassedChecks {
+  readonly visible: number;
+  readonly hidden: readonly string[];
 }
 
 /** A per-student case: the text that follows "Your case:", and its data as table rows. */

@@ -101,12 +101,14 @@ Verdicts are those shown in the notebook (right, wrong, known mistake, wrong sha
   by hand         the answer awaits your points, and its totals are left open
   set by teacher  the points come from the overrides file
 
-Work that is not due yet gets no 0, and no total that would include one.
+Work that is not due yet gets no 0, and no total that would include one. Without a deadline, a student who has not
+started a notebook gets 0 only if --notebook names it.
 
 For a course made with 'course new', submissions are read from submitted/ and all files are written to results/.
 Deadlines are read from course.json and your decisions from overrides.csv, both next to the folder of submissions.
 Unchanged notebooks are read from results/.grades.csv.cache, until a check, the points, a handout or Quorumlab changes.
 Any other folder is graded with the built-in assignments and points, and gets grades.csv and the files that you ask for.
+It is refused if it has a notebook from a course with its own assignments or points.
 
 Assignments that no handout has are reported, and earn nothing. Without handouts, the workbook's notebooks give the
 possible points; for any other notebook, they are those of the assignments that students handed in. Without an overrides
@@ -137,11 +139,10 @@ skips. --moodle-feedback has a page for each student or for each group, never bo
 --canvas-feedback puts each page inside a notebook or zip file, under the name of the submitted file.
 
 A time, such as 2027-02-01 23:59, may end in an offset (+01:00), a zone (Europe/Berlin) or an abbreviation (CET, AoE).
-Otherwise it is in "timeZone" of course.json, or else in UTC. Ambiguous times are refused: 01/02/2027, CST without a
-"timeZone", or an hour that the change of clocks skips or repeats. Moodle's dates are read in most European languages,
-Turkish, Indonesian, Chinese, Japanese and Korean. The keys of "due" are the handouts' names without .ipynb. A deadline or
-extension without a time means the end of that day. It has passed once this computer's clock, or the time of any
-submission, is after it.
+Otherwise it is in "timeZone" of course.json. Ambiguous times are refused: 01/02/2027, CST without a "timeZone", or an
+hour that the change of clocks skips or repeats. Moodle's dates are read in most European languages, Turkish, Indonesian,
+Chinese, Japanese and Korean. "due" and "onTime" take the handouts' names without .ipynb. A deadline or extension without
+a time means the end of that day. It has passed once this computer's clock is after it.
 
 Examples:
   quorumlab grade agreement

@@ -6,6 +6,7 @@ import { createAssignmentSheet } from '../../grading/assignment-sheet.js';
 import { createCourseFiles } from '../../grading/course-template.node.js';
 import { applyPoints } from '../../grading/release/apply-points.js';
 import { getNotebookName, type ReleaseOptions } from '../../grading/release/create-release.node.js';
+import { findLocalZone } from '../../grading/settings/course-settings.node.js';
 import { createStudentCopy } from '../../grading/student-copy.js';
 import type { Notebook } from '../../jupyter/notebook.js';
 import { stampRelease } from '../../updates/release-stamp.js';
@@ -36,9 +37,16 @@ export async function createCourse(
       : [[name, stampRelease(applyPoints(sheets ? sheet : notebook, name), { course: true })]];
   });
   if (graded.length === 0) throw noAssignments(from.join(', '));
-  for (const [path, text] of createCourseFiles(folder, new Map(graded), { ownCases }))
+  const timeZone = findLocalZone();
+  for (const [path, text] of createCourseFiles(folder, new Map(graded), { ownCases, timeZone }))
     await writeFileAtomically(join(folder, path), text);
   stdout.write(
     `${folder}: ${formatQuantity(graded.length, 'notebook')}. See ${join(folder, 'README.md')} for the next steps.\n`,
+  );
+  const settings = join(folder, 'course.json');
+  stdout.write(
+    timeZone === undefined
+      ? `This computer's time zone is unknown. Add yours to ${settings}, as in "timeZone": "Europe/Berlin".\n`
+      : `Deadlines are in this computer's time zone, ${timeZone}. If your class is elsewhere, change "timeZone" in ${settings}.\n`,
   );
 }

@@ -13,7 +13,9 @@ import {
   type GradebookRow,
   type GradeChange,
   isFinal,
+  type RecordedTotal,
   roundPoints,
+  sumPossible,
 } from './gradebook.js';
 
 /** A grade as it was when it was last final. */
@@ -35,6 +37,8 @@ interface Basis {
   readonly late: number;
   /** The percentage of the points that the late penalty leaves. */
   readonly share: number;
+  /** The fingerprint of the deadline, the penalty and the submission's time. Releases up to 1.12.0 recorded none. */
+  readonly timing?: string;
 }
 
 export interface ComparisonOptions {
@@ -43,31 +47,69 @@ export interface ComparisonOptions {
   readonly warn: Warn;
   /** Returns the fingerprints of a grade's answer. */
   readonly getAnswer: (grade: GradebookRow) => readonly string[];
+  readonly getTiming: (grade: GradebookRow) => string;
+}
+
+export function findBasis(
+  grade: GradebookRow,
+  { deadlines, getAnswer, getTiming }: ComparisonOptions,
+): Basis {
+  const { file, of, late = 0 } = grade;
+  return {
+    ...{ file, of, late },
+    answer: getAnswer(grade).toSorted().join(' '),
+    mark: grade.review?.mark?.points,
+    share: deadlines === null ? 100 : applyLatePenalty(deadlines, late, 100),
+    timing: getTiming(grade),
+  };
+}
+
+/** Files the grades of earlier runs under the keys that their answers have now. */
+export function indexGrades(
+  earlier: readonly RecordedGrade[],
+  grades: readonly GradebookRow[],
+): Map<string, RecordedGrade> {
+  // Earlier releases recorded a moved answer under both its notebooks. The entry that is not gone counts.
+  const followed = followRenames(earlier, grades).sort((a, b) => Number(!a.isGone) - Number(!b.isGone));
+  return new Map(followed.map((one) => [formatAnswerKey(one), one]));
+}
+
+/** Adds each student's last final total of each notebook to those of the runs before. */
+export function listEarlierTotals(
+  older: readonly RecordedTotal[],
+  earlier: readonly RecordedGrade[],
+  grades: readonly GradebookRow[],
+): RecordedTotal[] {
+  const present = [...indexGrades(earlier, grades).values()].filter(({ isGone }) => !isGone);
+  const possible = new Map(grades.map((grade) => [formatAnswerKey(grade), grade.of]));
+  const last = [...groupBy(present, formatSheetKey).values()].flatMap((own) => {
+    const [{ student, notebook }] = own as [RecordedGrade];
+    if (own.some(({ points }) => points === null)) return [];
+    const points = roundPoints(own.reduce((sum, one) => sum + (one.points ?? 0), 0));
+    const of = sumPossible(
+      own.map((one) => ({ of: one.basis?.of ?? possible.get(formatAnswerKey(one)) ?? 0 })),
+    );
+    return { student, notebook, points, of };
+  });
+  return [...new Map([...older, ...last].map((total) => [JSON.stringify(total), total])).values()];
 }
 
 /** Lists the changes since earlier runs, and the grades to record. Those of other notebooks are kept. */
 export function compareGrades(
   earlier: readonly RecordedGrade[],
   all: readonly GradebookRow[],
-  { deadlines, getAnswer, warn }: ComparisonOptions,
+  options: ComparisonOptions,
 ): { readonly changes: GradeChange[]; readonly recorded: RecordedGrade[] } {
   const grades = all.filter(({ id }) => id !== '');
-  // Earlier releases recorded a moved answer under both its notebooks. The entry that is not gone counts.
-  const followed = followRenames(earlier, grades).sort((a, b) => Number(!a.isGone) - Number(!b.isGone));
-  const recorded = new Map(followed.map((one) => [formatAnswerKey(one), one]));
-  warnOfPossiblePoints([...recorded.values()], grades, warn);
+  const recorded = indexGrades(earlier, grades);
+  warnOfPossiblePoints([...recorded.values()], grades, options.warn);
   const sheets = groupBy([...recorded.values()], formatSheetKey);
   const changes: GradeChange[] = [];
   const notebooks = new Set(grades.map(({ notebook }) => notebook));
   for (const grade of grades) {
-    const { student, notebook, id, assignment, file, of, late = 0 } = grade;
+    const { student, notebook, id, assignment } = grade;
     const target = { student, notebook, id, assignment };
-    const basis: Basis = {
-      ...{ file, of, late },
-      answer: getAnswer(grade).toSorted().join(' '),
-      mark: grade.review?.mark?.points,
-      share: deadlines === null ? 100 : applyLatePenalty(deadlines, late, 100),
-    };
+    const basis = findBasis(grade, options);
     const old = recorded.get(formatAnswerKey(grade));
     const after = isFinal(grade) ? grade.points : 'open';
     if (old === undefined) {

@@ -7,7 +7,14 @@ import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
 import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
 import { readMaximum, type Worksheet, type WorksheetRow } from '../submissions/moodle-worksheet.node.js';
-import { findPossible, type Gradebook, roundPoints, sumFinal, sumPossible } from './gradebook.js';
+import {
+  findPossible,
+  type Gradebook,
+  type RecordedTotal,
+  roundPoints,
+  sumFinal,
+  sumPossible,
+} from './gradebook.js';
 import { formatRows } from './gradebook-csv.js';
 
 /**
@@ -38,7 +45,7 @@ export function checkWorksheets(worksheets: readonly Worksheet[]): void {
 
 /**
  * Formats Moodle's grading worksheet with the grades filled in. Moodle skips an empty grade, so that stands for one that is
- * not final. The other cells stay, because Moodle stores the comments and compares the times.
+ * not final, or that the teacher entered in Moodle. The other cells stay, because Moodle stores the comments and compares the times.
  *
  * @throws ArgumentError if it is not clear which worksheet or notebooks are meant
  */
@@ -48,36 +55,66 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
   const maximum = readMaximum(assignment.worksheet) as number;
   const notebooks = chooseNotebooks(gradebook, assignment, maximum);
   const changes: Change[] = [];
+  const entered: string[] = [];
+  const scale = ({ points, of }: Sum): number => roundPoints((points * maximum) / of);
   const filled = rows.map((row) => {
     const student = assignment.participants.find((one) => one.row === row)?.student.name;
     const own = gradebook.grades.filter((one) => one.student === student && notebooks.includes(one.notebook));
     const [points, possible] = [sumFinal(own), sumPossible(own)];
-    const grade = points === null || possible === 0 ? null : roundPoints((points * maximum) / possible);
+    const grade = points === null || possible === 0 ? null : scale({ points, of: possible });
     if (grade !== null && possible !== maximum)
       warn(
         `The ${possible} points of ${formatList(notebooks)} are scaled to the maximum of ${maximum} in ${path}.`,
       );
     const before = row.cells[columns.grade] ?? '';
     const graded = formatGradedTime(row.cells[columns.graded] ?? '', assignment.timeZone);
-    if (
-      student !== undefined &&
-      grade !== null &&
-      (before === '' || Number(before.replace(',', '.')) !== grade)
-    )
-      changes.push({ student, row, before, graded });
+    const shown = before === '' ? undefined : Number(before.replace(',', '.'));
+    const isChanged = student !== undefined && grade !== null && shown !== grade;
+    const isEntered =
+      isChanged &&
+      shown !== undefined &&
+      !listEarlierSums(gradebook, student, notebooks).some((sum) => scale(sum) === shown);
+    if (isEntered) entered.push(`${student} (${before}, computed ${grade})`);
+    else if (isChanged) changes.push({ student, row, before, graded });
     const decimalMark = row.cells[columns.maximum]?.includes(',') ? ',' : '.';
     // Moodle refuses a row with fewer cells than the header.
     return header.map((_, column) => {
-      if (column === columns.grade) return grade === null ? '' : String(grade).replace('.', decimalMark);
+      if (column === columns.grade)
+        return grade === null || isEntered ? '' : String(grade).replace('.', decimalMark);
       const cell = row.cells[column] ?? '';
       if (column === columns.graded) return graded ?? cell;
       // Students write the cells before the comments, and Moodle does not read those back.
       return column < columns.graded && cell !== '-' ? escapeFormula(cell) : cell;
     });
   });
+  if (entered.length > 0)
+    warn(
+      `The filled worksheet leaves the grades that were entered in Moodle: ${entered.join('; ')}. Upload it, and do not import the totals, which would replace them. To use a computed grade, clear Moodle's and download the worksheet again.`,
+    );
   reportChanges(changes, assignment, warn);
   return formatRows([header, ...filled]);
 }
+
+type Sum = Pick<RecordedTotal, 'points' | 'of'>;
+
+/** Lists the sums over these notebooks that an earlier run may have exported for a student. */
+const listEarlierSums = (
+  { earlierTotals }: Gradebook,
+  student: string,
+  notebooks: readonly string[],
+): Sum[] =>
+  notebooks.reduce<Sum[]>(
+    (sums, notebook) =>
+      earlierTotals
+        .filter((total) => total.student === student && total.notebook === notebook)
+        .flatMap((total) =>
+          sums.map(({ points, of }) => ({
+            points: roundPoints(points + total.points),
+            of: roundPoints(of + total.of),
+          })),
+        ),
+    [{ points: 0, of: 0 }],
+  );
 
 /** A row whose grade differs from Moodle's. */
 interface Change {

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { formatAssignment } from '../../assignments/editions/editions.js';
 import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
+import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
 import { readCourseChecks } from '../course-checks.node.js';
@@ -14,7 +15,7 @@ import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
 import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
 import { adoptHandoutPoints } from '../release/adopt-points.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
-import { readCourseSettings } from '../settings/course-settings.node.js';
+import { findLocalZone, readCourseSettings } from '../settings/course-settings.node.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import { readOverrides } from '../settings/overrides.node.js';
@@ -26,15 +27,29 @@ import { linkWorksheet } from '../submissions/moodle-assignments.node.js';
 import { readRoster } from '../submissions/roster.node.js';
 import { type ClassSurvey, surveyClass } from '../submissions/survey-class.node.js';
 import { findRetired } from '../submissions/workbook-editions.js';
-import { compareGrades, parseEarlierGrades, type RecordedGrade } from './changed-grades.js';
+import {
+  type ComparisonOptions,
+  compareGrades,
+  listEarlierTotals,
+  parseEarlierGrades,
+  type RecordedGrade,
+} from './changed-grades.js';
+import { listClassRemedies } from './class-remedies.js';
 import { checkWorksheets } from './fill-worksheet.node.js';
 import { type FileResult, gradeFiles } from './grade-files.node.js';
-import { compareNames, type FileReport, type Gradebook, type GradebookRow } from './gradebook.js';
+import {
+  compareNames,
+  type FileReport,
+  type Gradebook,
+  type GradebookRow,
+  selectOverrides,
+} from './gradebook.js';
 import { Journal } from './journal.node.js';
-import { countDownloads, LatenessJudge } from './lateness.node.js';
+import { keepFinalGrades } from './keep-final-grades.js';
+import { countDownloads, LatenessJudge, type LatenessRules } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
-import { withholdZeros } from './withhold-zeros.node.js';
+import { warnOfWorkNotDue, withholdZeros } from './withhold-zeros.node.js';
 import { WorksheetTimes } from './worksheet-times.node.js';
 
 export interface ClassOptions {
@@ -81,7 +96,7 @@ export function findCourse(submissions: string): string | undefined {
 /**
  * Grades a folder or zip file of submissions. The teacher's files are validated before any answer runs.
  *
- * @throws ArgumentError if there are no notebooks, or one of the teacher's files is invalid
+ * @throws ArgumentError if there are no notebooks, one of the teacher's files is invalid, or a course's notebook is outside its course
  */
 export async function gradeClass(folder: string, options: ClassOptions): Promise<ClassResults> {
   const warnings = new Set<string>();
@@ -89,7 +104,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const home = findCourse(folder);
   const settings = readCourseSettings(dirname(resolve(folder)), warn);
   const { deadlines = settings.deadlines, ownCases = settings.ownCases, students = [] } = options;
-  const { timeZone } = settings;
+  const { timeZone, onTime } = settings;
   const rosterPaths = [settings.students, students].flat();
   const roster =
     rosterPaths.length === 0
@@ -125,9 +140,10 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   });
   const released = home === undefined ? found.files.find(({ needsCourse }) => needsCourse) : undefined;
   if (released !== undefined)
-    warn(
+    throw new ArgumentError(
       `${released.path} is from a course with its own assignments or points, which do not apply outside it. Put the submissions into that course's \`submitted\` folder, and grade the course.`,
     );
+  checkOnTime(onTime, found);
   const numbered = handouts.length > 0 ? handouts : found.files;
   checkPointsNames(
     defined,
@@ -190,8 +206,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
   const downloads = countDownloads(survey.files);
   const times = new WorksheetTimes(record.history.worksheetTimes, moodle, timeZone);
-  const rules = { deadlines, timeZone, moodle, times, recordPath, downloads, isSelected, overrides, warn };
-  const judge = new LatenessJudge(rules);
+  const rules = { deadlines, timeZone, onTime, moodle, times, recordPath, downloads, isSelected, overrides };
   const written = new Set(
     listAssignments(course).flatMap(({ id, rubric }) => (rubric === undefined ? [] : id)),
   );
@@ -204,21 +219,38 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     earlier: handouts.length > 0 ? earlier : [],
   };
   const listKept = (student: Student<Submission>) => listKeptAssignments(student, records);
-  const merged = mergeGrades(survey, results, { ...rules, course, listKept, judge, record, written });
-  const grades = withholdZeros(nameGroups(merged, survey), { ...rules, judge, students: survey.students });
+  const computeGrades = (mode: Pick<LatenessRules, 'isGuessing' | 'warn'>) => {
+    const judge = new LatenessJudge({ ...rules, ...mode });
+    const context = { ...rules, ...mode, judge };
+    const merged = mergeGrades(survey, results, { ...context, course, listKept, record, written });
+    const { students } = survey;
+    return { judge, grades: withholdZeros(nameGroups(merged, survey), { ...context, selection, students }) };
+  };
+  const guessed = earlier.length === 0 ? [] : computeGrades({ isGuessing: true, warn: () => {} }).grades;
+  const { judge, grades: computed } = computeGrades({ isGuessing: false, warn });
+  const byName = new Map(survey.students.map((student) => [student.name, student]));
+  const comparison: ComparisonOptions = {
+    deadlines,
+    warn,
+    getAnswer: (grade) => record.getShown(grade),
+    getTiming: (grade) => {
+      const student = byName.get(grade.student) as Student<Submission>;
+      const own = student.uploads.flatMap(({ files }) => files);
+      return judge.fingerprintTiming(grade, own, selectOverrides(overrides, student));
+    },
+  };
+  const grades = keepFinalGrades(computed, guessed, earlier, comparison);
+  warnOfWorkNotDue(grades, deadlines, warn);
   warnOfKeptAssignments(grades, survey.handouts, warn);
   const files = reportFiles(found, results, { course, listKept, isWanted, warn });
   const due = survey.handouts
     .filter(({ name }) => grades.some((one) => one.notebook === name && one.assignment !== '' && !one.notDue))
     .sort((a, b) => compareNames(a.name, b.name));
-  warnOfGaps({ ...survey, handouts: due }, overrides, deadlines, warn);
+  warnOfGaps(survey.students, overrides, deadlines, warn);
   for (const name of selection?.filter((name) => !grades.some(({ notebook }) => notebook === name)) ?? [])
     warn(`Nobody handed in ${name}, so it has no grades.`);
-  const { changes, recorded } = compareGrades(earlier, grades, {
-    deadlines,
-    warn,
-    getAnswer: (grade) => record.getShown(grade),
-  });
+  const { changes, recorded } = compareGrades(earlier, grades, comparison);
+  const totals = listEarlierTotals(record.history.totals, earlier, grades);
   const handoutCells = [
     ...new Set([...earlierCells, ...handouts.flatMap(listHandoutCells).map(fingerprintFileCell)]),
   ];
@@ -232,10 +264,21 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     roster: roster?.path,
     students: survey.students,
     handouts: due,
+    earlierTotals: totals,
+    remedies: listClassRemedies(grades, { onTime, localZone: findLocalZone() }),
     warnings: [...warnings],
     recordAnswers: (onWarning) =>
-      record.save({ grades: recorded, handoutCells, worksheetTimes: times.list() }, onWarning),
+      record.save({ grades: recorded, totals, handoutCells, worksheetTimes: times.list() }, onWarning),
   };
+}
+
+function checkOnTime(onTime: readonly string[], { handouts }: ClassSurvey): void {
+  const names = handouts.map(({ name }) => name);
+  const unknown = onTime.filter((name) => !names.includes(name));
+  if (unknown.length === 0) return;
+  throw new ArgumentError(
+    `"onTime" in course.json has ${formatList(unknown)}, but no notebook has that name. The notebooks are ${formatList(names)}.`,
+  );
 }
 
 /** Earlier releases recorded no grades, so their results stand in for the record. */
@@ -270,7 +313,13 @@ function reportFiles(
     ),
   );
   const judge = (file: Submission): [FileReport['status'], string] => {
-    if (file.kind === 'timestamp') return ['ignored', 'It is a submission time.'];
+    if (file.kind === 'timestamp')
+      return [
+        'ignored',
+        file.origin?.platform
+          ? "It is part of the student's upload, so it is no evidence of the time."
+          : 'It is a submission time.',
+      ];
     if (file.kind === 'clutter') return ['ignored', file.problem ?? ''];
     if (!isWanted(file)) return ['ignored', 'Its notebook was not chosen for grading.'];
     const result = file.problem ?? results.get(file);
@@ -315,9 +364,9 @@ function reportFiles(
   });
 }
 
-/** Warns of students and notebooks whose zeros may be a mistake, and of overrides without effect. */
+/** Warns of students whose zeros may be a mistake, and of overrides without effect. */
 function warnOfGaps(
-  { students, handouts }: ClassSurvey,
+  students: ClassSurvey['students'],
   overrides: readonly Override[],
   deadlines: Deadlines | null,
   warn: Warn,
@@ -348,13 +397,6 @@ function warnOfGaps(
         ),
     ),
   );
-  for (const { name } of handouts) {
-    const some = present.filter(({ uploads }) =>
-      uploads.some(({ files }) => files.some((file) => file.handouts.some((one) => one.name === name))),
-    );
-    if (4 * some.length < present.length)
-      list(`Everybody is graded on ${name}, although only these students handed it in`, some);
-  }
   for (const { student, notebook, extension, daysLate } of overrides) {
     const hasDeadline = notebook === undefined ? deadlines !== null : deadlines?.due.has(notebook);
     if (!hasDeadline && (extension ?? daysLate) !== undefined)

@@ -9,7 +9,7 @@ import type { Student } from '../submissions/identify-students.node.js';
 import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
 
 /** One student's grade for one assignment. */
-export interface CourseGrade extends Omit<Grade, 'verdict'> {
+export interface CourseGrade extends Omit<Grade, 'verdict' | 'trials'> {
   readonly student: string;
   /** The group that handed in the file. */
   readonly group?: string;
@@ -22,7 +22,7 @@ export interface CourseGrade extends Omit<Grade, 'verdict'> {
   readonly verdict: Grade['verdict'] | 'set by teacher' | 'missing' | 'unreadable';
   /** The source of the cell with the answer. */
   readonly answer?: string;
-  /** Set if the answer has no points, but is not due yet. `points` is then not final. */
+  /** Set if the answer has no points, but is not due yet, or its notebook is not started and has no deadline. `points` is then not final. */
   readonly notDue?: true;
   /** The number of days late, if the course has deadlines and it is known. `points` already includes the penalty. */
   readonly late?: number;
@@ -38,7 +38,7 @@ export interface CourseGrade extends Omit<Grade, 'verdict'> {
   readonly file?: string;
 }
 
-export interface GradebookRow extends CourseGrade {
+export interface GradebookRow extends CourseGrade, Pick<Grade, 'trials'> {
   readonly review?: Review;
   /** The mark or the automatic points, if the late penalty has changed them. */
   readonly pointsBeforePenalty?: number;
@@ -52,6 +52,9 @@ export interface GradeChange extends Pick<GradebookRow, 'student' | 'notebook' |
   readonly after: number | 'open' | 'no grade';
   readonly cause: string;
 }
+
+/** A student's final points for a notebook. */
+export type RecordedTotal = Pick<CourseGrade, 'student' | 'notebook' | 'points' | 'of'>;
 
 /** What became of a file. */
 export interface FileReport {
@@ -79,6 +82,10 @@ export interface Gradebook {
   readonly overrides: readonly Override[];
   /** The grades that were final in an earlier run, and are different now. */
   readonly changes: readonly GradeChange[];
+  /** The totals that were final in earlier runs, which a platform may therefore show. */
+  readonly earlierTotals: readonly RecordedTotal[];
+  /** The settings that would make open grades final for the whole class. */
+  readonly remedies: readonly string[];
   readonly warnings: readonly string[];
   /** The style sheet of the answers that `renderAnswers` has typeset. */
   readonly answerStyle?: string;
@@ -142,11 +149,15 @@ export function groupByAssignment<Row extends CourseGrade>(grades: readonly Row[
     .sort(([a], [b]) => compareNames(a, b));
 }
 
+/** The values of `lateUnknown` that one setting removes for the whole class. */
+export const NO_TIME = 'The work has no submission time, and its deadline has passed.';
+export const NO_ZONE = 'The days late depend on the time zone, which course.json does not name.';
+
 /** Picks one grade of each submission whose lateness the teacher must enter. */
 export const listUnknownLateness = (grades: readonly CourseGrade[]): CourseGrade[] => [
   ...new Map(
     grades
-      .filter(({ lateUnknown }) => lateUnknown)
+      .filter(({ lateUnknown }) => lateUnknown && lateUnknown !== NO_TIME && lateUnknown !== NO_ZONE)
       .map((one) => [JSON.stringify([one.student, one.notebook]), one]),
   ).values(),
 ];
@@ -182,6 +193,8 @@ export const roundPoints = (points: number): number => Math.round(100 * points) 
 
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
-/** Removes what only the pages show. */
-export const toCourseGrade = ({ review: _, pointsBeforePenalty: __, ...grade }: GradebookRow): CourseGrade =>
-  grade;
+/** Removes what only the grader and its pages need. */
+export function toCourseGrade(row: GradebookRow): CourseGrade {
+  const { review: _, pointsBeforePenalty: __, trials: ___, ...grade } = row;
+  return grade;
+}

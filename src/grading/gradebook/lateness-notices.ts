@@ -9,10 +9,6 @@ const formatKey = ({ student, notebook, file }: Version): string => JSON.stringi
 
 /** Collects what the judge of lateness had to assume, and reports each kind of assumption in one warning. */
 export class LatenessNotices {
-  /** Notebooks without any time. */
-  readonly untimed = new Set<string>();
-  /** Timestamps without a usable time zone. */
-  readonly unzoned = new Set<string>();
   /** Files that a platform marks as late, although they have no deadline. */
   readonly unpenalized = new Map([
     ['Canvas', new Set<string>()],
@@ -46,16 +42,6 @@ export class LatenessNotices {
       const more = items.size > most ? `, and ${items.size - most} more` : '';
       if (items.size > 0) warn(`${text}: ${[...items].slice(0, most).join(', ')}${more}.`);
     };
-    list(
-      this.untimed,
-      'These notebooks have a deadline but no timestamp.txt and no time in a Moodle worksheet, and count as on time',
-      3,
-    );
-    list(
-      this.unzoned,
-      'These timestamps have no time zone and are read as UTC, or name one that is not in use on that day',
-      3,
-    );
     for (const [platform, paths] of this.unpenalized)
       list(
         paths,

@@ -1,13 +1,21 @@
 import { distinct, groupBy } from '../../util/collections.js';
-import { countDaysLate, DAY_MS, type Deadlines } from '../settings/deadlines.js';
+import { fingerprint } from '../marking/fingerprint.node.js';
+import {
+  addDays,
+  countDaysLate,
+  type DayRange,
+  formatLocalTime,
+  isCertainlyBefore,
+} from '../settings/calendar.node.js';
+import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import { parseTime } from '../settings/parse-time.node.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
-import { findTimestamp, type Submission } from '../submissions/find-submissions.node.js';
+import { findTimestamp, type Submission, type SubmittedFile } from '../submissions/find-submissions.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 import type { WorksheetRow } from '../submissions/moodle-worksheet.node.js';
-import type { CourseGrade, GradebookRow } from './gradebook.js';
+import { type CourseGrade, type GradebookRow, NO_TIME, NO_ZONE } from './gradebook.js';
 import { LatenessNotices } from './lateness-notices.js';
 import { type Deadline, readMoodleDeadlines } from './moodle-deadlines.node.js';
 import type { WorksheetTimes } from './worksheet-times.node.js';
@@ -17,6 +25,10 @@ export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
 export interface LatenessRules {
   readonly deadlines: Deadlines | null;
   readonly timeZone: string | undefined;
+  /** The notebooks whose submissions count as on time if they have no time. */
+  readonly onTime: readonly string[];
+  /** Whether to guess what is uncertain, as releases up to 1.12.0 did. See `keepFinalGrades`. */
+  readonly isGuessing: boolean;
   readonly moodle: readonly MoodleAssignment[];
   readonly times: WorksheetTimes;
   /** The file that keeps those times for later runs. */
@@ -53,9 +65,6 @@ interface Judgement {
 const MISSING_WORKSHEET =
   'An earlier run had Moodle\'s worksheet for this submission, and this one lacks it. List it under "students" in course.json.';
 
-/** The offsets of the world's time zones from UTC lie between these. */
-const EXTREME_OFFSETS_MS = [-12, 14].map((hours) => (hours * DAY_MS) / 24);
-
 /** Counts the notebooks in each download. Files that are directly among the submissions may be from any assignment. */
 export function countDownloads(files: readonly Submission[]): LatenessRules['downloads'] {
   const copies = files.flatMap(({ origin, handouts }) =>
@@ -76,12 +85,14 @@ export class LatenessJudge {
   /** For each notebook, the deadlines in its worksheets. */
   private readonly moodleDeadlines: Map<string, ReadonlyMap<WorksheetRow, Deadline>>;
   private readonly notices = new LatenessNotices();
-  /** The clock's time, or that of the latest submission if the clock is behind. */
-  private now = Date.now();
+  /** The zone by whose calendar days are counted. */
+  private readonly zone: string | undefined;
+  private now = new Date();
 
   constructor(rules: LatenessRules, moodleDeadlines: LatenessJudge['moodleDeadlines'] = new Map()) {
     this.moodleDeadlines = moodleDeadlines;
     this.rules = rules;
+    this.zone = rules.isGuessing ? 'utc' : rules.timeZone;
     this.listings = rules.moodle.flatMap((assignment) =>
       assignment.participants.map((participant) => ({ ...participant, assignment })),
     );
@@ -126,14 +137,70 @@ export class LatenessJudge {
   /** Whether a student's deadline is still ahead. Call it once the submissions have been judged. */
   isAhead(student: string, notebook: string, overrides: readonly Override[]): boolean {
     const deadline = this.findDeadline(student, notebook, overrides);
-    return deadline !== undefined && deadline.until.getTime() > this.now;
+    return deadline !== undefined && isCertainlyBefore(this.now, deadline.until, this.zone);
   }
 
   /** Explains why a deadline that is not certainly ahead may be. Returns undefined if it has passed. */
   explainOpenDeadline(student: string, notebook: string, overrides: readonly Override[]): string | undefined {
-    if (findDecision(overrides, notebook, 'daysLate') !== undefined) return undefined;
-    const doubt = this.findDeadline(student, notebook, overrides)?.doubt;
-    return (doubt?.latest?.getTime() ?? Infinity) > this.now ? doubt?.reason : undefined;
+    const deadline = this.findDeadline(student, notebook, overrides);
+    if (deadline === undefined || findDecision(overrides, notebook, 'daysLate') !== undefined)
+      return undefined;
+    const { until, doubt } = deadline;
+    const hasPassed = (time: Date | undefined): boolean =>
+      time !== undefined && isCertainlyBefore(time, this.now, this.zone);
+    if (doubt !== undefined && !hasPassed(doubt.latest)) return doubt.reason;
+    return hasPassed(until) ? undefined : NO_ZONE;
+  }
+
+  /**
+   * Hashes the settings and times that a grade's lateness rests on.
+   *
+   * @param own the student's files
+   */
+  fingerprintTiming(grade: CourseGrade, own: readonly Submission[], overrides: readonly Override[]): string {
+    const { deadlines, onTime, timeZone } = this.rules;
+    const { student, notebook, late } = grade;
+    const deadline = this.findDeadline(student, notebook, overrides);
+    if (deadline === undefined || !deadlines?.due.has(notebook)) return '';
+    const file = own.find(({ path }) => path === grade.file);
+    const times = file && [
+      findTimestamp(file, own)?.text,
+      ...this.findListings(student, file).flatMap((listing) => this.findTime(listing, file) ?? []),
+    ];
+    const settings = [deadlines.freeDays, deadlines.lostPerDay, onTime.includes(notebook)];
+    return fingerprint([formatLocalTime(deadline.until, timeZone), settings, times, late]);
+  }
+
+  private countDays(due: Date, time: Date): DayRange {
+    return countDaysLate(due, time, this.zone);
+  }
+
+  private affectsPenalty({ least, most }: DayRange): boolean {
+    const { deadlines } = this.rules;
+    return (
+      deadlines !== null && applyLatePenalty(deadlines, least, 100) !== applyLatePenalty(deadlines, most, 100)
+    );
+  }
+
+  /** Counts the days late under the latest possible deadline, and adds to `problems` if they may be more. */
+  private countLeastDaysLate({ until, doubt }: Deadline, time: Date, problems: string[]): number {
+    const days = this.countDays(until, time);
+    const extended = doubt === undefined ? Infinity : this.countDays(doubt.latest ?? time, time).least;
+    if (doubt !== undefined && extended < days.least) problems.push(doubt.reason);
+    else if (this.affectsPenalty(days)) problems.push(NO_ZONE);
+    return Math.min(days.least, extended);
+  }
+
+  /** A student can put any file into an upload. */
+  private findStamp(file: Submission, own: readonly Submission[]): SubmittedFile | undefined {
+    return file.origin?.platform && !this.rules.isGuessing ? undefined : findTimestamp(file, own);
+  }
+
+  /** Whether a submission's time is in the future. The guess is that the clock is behind, unless a student may have written the time. */
+  private isInFuture(time: Date, isTrusted: boolean): boolean {
+    if (!isCertainlyBefore(this.now, time, this.zone)) return false;
+    if (this.rules.isGuessing && isTrusted) this.now = time;
+    return !this.rules.isGuessing;
   }
 
   private findListings(student: string, file: Submission): Listing[] {
@@ -213,7 +280,7 @@ export class LatenessJudge {
     const due = deadlines?.due.get(notebook);
     const extension = findDecision(overrides, notebook, 'extension');
     if (extension instanceof Date) return { until: extension };
-    if (extension !== undefined) return due && { until: new Date(due.getTime() + extension * DAY_MS) };
+    if (extension !== undefined) return due && { until: addDays(due, extension, this.zone) };
     const byRow =
       this.moodleDeadlines.get(notebook) ??
       new Map(
@@ -227,7 +294,10 @@ export class LatenessJudge {
       .flatMap(({ row }) => byRow.get(row) ?? []);
     if (own.length === 0) return due && { until: due };
     return {
-      until: new Date(Math.max(due?.getTime() ?? 0, ...own.map(({ until }) => until.getTime()))),
+      until: own.reduce(
+        (latest, { until }) => (until.getTime() > latest.getTime() ? until : latest),
+        due ?? new Date(0),
+      ),
       doubt: own.find(({ doubt }) => doubt)?.doubt,
     };
   }
@@ -244,13 +314,12 @@ export class LatenessJudge {
     if (listings.length === 0 && this.rules.times.wasListed(file)) {
       const remembered = this.rules.times.findUnlisted(file);
       // Only the worksheet has the extensions, so a late file cannot be judged without it.
-      const problems = remembered !== undefined && remembered <= deadline.until ? [] : [MISSING_WORKSHEET];
-      return { late: 0, evidence: 'worksheet', problems };
+      const isOnTime = remembered !== undefined && this.countDays(deadline.until, remembered).most === 0;
+      return { late: 0, evidence: 'worksheet', problems: isOnTime ? [] : [MISSING_WORKSHEET] };
     }
-    // A platform's record outranks a timestamp, which the student may have uploaded.
     const isByWorksheet =
       listings.some((one) => this.findTime(one, file) !== undefined) ||
-      (listings.length > 0 && findTimestamp(file, own) === undefined);
+      (listings.length > 0 && this.findStamp(file, own) === undefined);
     if (!isByWorksheet) return this.judgeByTimestamp(file, notebook, own, deadline);
     const problems: string[] = [];
     const late = this.countDaysByWorksheet(file, notebook, listings, deadline, problems);
@@ -265,17 +334,18 @@ export class LatenessJudge {
   ): Judgement {
     const { due, until } = deadline;
     const problems: string[] = [];
-    const stamp = findTimestamp(file, own);
-    const context = { ...this.rules, warn: (): void => void this.notices.unzoned.add(stamp?.path ?? '') };
+    const stamp = this.findStamp(file, own);
     const time =
       stamp &&
       collectProblem(file.isLate ? [] : problems, () =>
-        parseTime(stamp.text, `The time in ${stamp.path}`, context),
+        parseTime(stamp.text, `The time in ${stamp.path}`, this.rules),
       );
     if (time !== undefined && (!file.isLate || time > due)) {
-      // One student's upload must not bring the deadline forward for the class.
-      if (file.origin?.platform === undefined) this.now = Math.max(this.now, time.getTime());
-      const late = countLeastDaysLate(deadline, time, problems);
+      if (this.isInFuture(time, file.origin?.platform === undefined)) {
+        problems.push(`The time in ${stamp?.path} is in the future. Correct it, or this computer's clock.`);
+        return { late: 0, evidence: 'timestamp', problems };
+      }
+      const late = this.countLeastDaysLate(deadline, time, problems);
       return { late, evidence: 'timestamp', problems };
     }
     if (file.isLate) {
@@ -289,7 +359,10 @@ export class LatenessJudge {
     }
     // In the download of a Canvas assignment, the absence of the marker means on time.
     const isMarked = file.origin?.platform === 'Canvas' && !file.origin.isQuiz;
-    if (stamp === undefined && !isMarked) this.notices.untimed.add(file.path);
+    const isSettled = isMarked || this.rules.onTime.includes(notebook) || this.rules.isGuessing;
+    // The work was handed in by now at the latest.
+    const days = { least: 0, most: this.countDays(until, this.now).most };
+    if (stamp === undefined && !isSettled && this.affectsPenalty(days)) problems.push(NO_TIME);
     return { late: 0, evidence: isMarked ? 'marker' : 'none', problems };
   }
 
@@ -321,15 +394,20 @@ export class LatenessJudge {
       : `The time of ${file.path} in ${recordPath}`;
     const time = collectProblem(problems, () => parseLocalizedTime(submitted, source, timeZone));
     if (time === undefined) return 0;
-    this.now = Math.max(this.now, time.getTime());
+    if (this.isInFuture(time, true)) {
+      problems.push(
+        `${source} is in the future. Check this computer's clock, and that "timeZone" in course.json is that of your Moodle profile.`,
+      );
+      return 0;
+    }
     const doubt = this.explainDoubtfulTime(file, listings, { listing, submitted, time }, until);
     if (doubt !== undefined) {
       problems.push(doubt);
       return 0;
     }
 
-    const late = countDaysLate(until, time);
-    const least = countLeastDaysLate(deadline, time, problems);
+    const late = this.countDays(until, time).most;
+    const least = this.countLeastDaysLate(deadline, time, problems);
     const student = listing.student.name;
     const version = { student, notebook, file: file.path };
     if (current === undefined) this.notices.addRemembered(version, submitted);
@@ -347,7 +425,7 @@ export class LatenessJudge {
     { listing, submitted, time }: ListedTime,
     until: Date,
   ): string | undefined {
-    const { deadlines, timeZone, times, recordPath, isSelected } = this.rules;
+    const { deadlines, times, recordPath, isSelected } = this.rules;
     const { path } = listing.assignment.worksheet;
     const copies = listing.uploads
       .flatMap(({ files }) => files)
@@ -367,8 +445,10 @@ export class LatenessJudge {
       return `${file.path} is new or has changed, but line ${listing.row.line} of ${path} still has the time of an earlier upload. Download the worksheet again. If it is current, the earlier file has the wrong time: correct that under "worksheetTimes" in ${recordPath}. Enter the days late only if you changed the file yourself, or a group handed it in with another week's work.`;
     }
 
-    const late = countDaysLate(until, time);
-    const earlier = listings.find((one) => countDaysLate(until, times.findEarlierTime(one) ?? time) < late);
+    const late = this.countDays(until, time).most;
+    const earlier = listings.find(
+      (one) => this.countDays(until, times.findEarlierTime(one) ?? time).most < late,
+    );
     if (earlier !== undefined) {
       const { row, assignment } = earlier;
       return `${file.path} was first graded with the time "${submitted}", but line ${row.line} of ${assignment.worksheet.path} has "${row.submitted}", and no resubmission makes a time earlier. If that worksheet is outdated or from another time zone, download it again. If it is right, replace "${submitted}" with "${row.submitted}" for each of this student's files under "worksheetTimes" in ${recordPath}.`;
@@ -381,28 +461,13 @@ export class LatenessJudge {
         : '';
       return `Several downloads were first graded together, and the worksheet had only one time for them.${remedy}`;
     }
-
-    const dependsOnZone =
-      timeZone === undefined &&
-      EXTREME_OFFSETS_MS.some((offset) => countDaysLate(until, new Date(time.getTime() - offset)) !== late);
-    return dependsOnZone
-      ? `The times in ${path} have no zone. Set "timeZone" in course.json to that of your Moodle profile.`
-      : undefined;
+    return undefined;
   }
 
   /** @param attempts the attempts of the whole class, in all versions */
   reportAssumptions(attempts: readonly GradebookRow[]): void {
     this.notices.report(attempts, this.rules.recordPath, this.rules.warn);
   }
-}
-
-/** Counts the days late under the latest possible deadline, and adds to `problems` if the earliest gives another number. */
-function countLeastDaysLate({ until, doubt }: Deadline, time: Date, problems: string[]): number {
-  const most = countDaysLate(until, time);
-  if (doubt === undefined) return most;
-  const least = Math.min(most, countDaysLate(doubt.latest ?? time, time));
-  if (least < most) problems.push(doubt.reason);
-  return least;
 }
 
 /** A row about the notebook outranks one about all notebooks. */

@@ -3,6 +3,7 @@ import { formatQuantity } from '../../figures/core/format-text.js';
 import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
+import { flagGuesses } from '../grade.js';
 import { applyMark, checkDaysLate, recognizeAnswer } from '../marking/apply-mark.node.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
 import { listAnswerDependencies } from '../marking/marked-figures.js';
@@ -36,7 +37,8 @@ import {
 import type { LatenessJudge, LatenessRules } from './lateness.node.js';
 import type { KeptAssignment } from './retired-assignments.js';
 
-export interface MergeOptions extends Pick<LatenessRules, 'deadlines' | 'isSelected' | 'warn'> {
+export interface MergeOptions
+  extends Pick<LatenessRules, 'deadlines' | 'isSelected' | 'isGuessing' | 'warn'> {
   readonly course: CourseChecks;
   /** Lists the retired assignments that count for a student. */
   readonly listKept: (student: Student<Submission>) => readonly KeptAssignment[];
@@ -70,7 +72,18 @@ const listFiles = ({ uploads }: Student<Submission>): Submission[] => uploads.fl
 export function mergeGrades(
   survey: ClassSurvey,
   results: ReadonlyMap<Submission, FileResult>,
-  { course, listKept, deadlines, judge, isSelected, overrides, record, written, warn }: MergeOptions,
+  {
+    course,
+    listKept,
+    deadlines,
+    judge,
+    isSelected,
+    isGuessing,
+    overrides,
+    record,
+    written,
+    warn,
+  }: MergeOptions,
 ): GradebookRow[] {
   const { students, handouts } = survey;
   const penalize = (late: number | undefined, points: number): number =>
@@ -203,7 +216,8 @@ export function mergeGrades(
     );
     const rows = answers.flatMap(({ found, decided }): GradebookRow[] => {
       if (!isSelected(pickBest(found).notebook)) return [];
-      const { lateUnknown, ...grade } = applyMark(found, decided, { record, deadlines, pickBest, warn });
+      const trusted = isGuessing ? found : flagGuesses(found);
+      const { lateUnknown, ...grade } = applyMark(trusted, decided, { record, deadlines, pickBest, warn });
       // Lateness does not matter to an answer without points.
       const matters = lateUnknown !== undefined && (grade.points > 0 || awaitsMark(grade));
       const points = penalize(grade.late, grade.points);

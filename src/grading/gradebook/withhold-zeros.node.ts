@@ -1,24 +1,29 @@
 import { groupBy } from '../../util/collections.js';
-import { formatList } from '../../util/format-text.js';
+import { quoteForShell } from '../../util/shell-quote.node.js';
+import type { Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Student } from '../submissions/identify-students.node.js';
-import { awaitsMark, type GradebookRow, selectOverrides } from './gradebook.js';
+import { formatStudents } from './class-remedies.js';
+import { awaitsMark, type GradebookRow, NO_ZONE, selectOverrides } from './gradebook.js';
 import type { LatenessJudge, LatenessRules } from './lateness.node.js';
 
-export interface WithholdOptions extends Pick<LatenessRules, 'deadlines' | 'moodle' | 'warn'> {
+export interface WithholdOptions extends Pick<LatenessRules, 'deadlines' | 'moodle' | 'isGuessing' | 'warn'> {
+  /** The notebooks that the teacher has named, and which are therefore due unless a deadline says otherwise. */
+  readonly selection: readonly string[] | undefined;
   readonly students: readonly Student[];
   readonly overrides: readonly Override[];
   readonly judge: LatenessJudge;
 }
 
-/** Marks the zeros that are not final: for work that is not due yet, or that Moodle has and the download lacks. */
+/** Marks the zeros that are not final: for work that is not due, or that Moodle has and the download lacks. */
 export function withholdZeros(grades: readonly GradebookRow[], options: WithholdOptions): GradebookRow[] {
-  const { deadlines, moodle, students, overrides, judge, warn } = options;
+  const { deadlines, moodle, isGuessing, selection, students, overrides, judge, warn } = options;
   const started = new Set(grades.filter(isStarted).map(({ notebook }) => notebook));
   // Students hand in whole folders, with the notebooks of later weeks.
   const isUntouched = (notebook: string): boolean => started.size > 0 && !started.has(notebook);
-  const isUnassigned = (notebook: string): boolean => isUntouched(notebook) && !deadlines?.due.has(notebook);
+  const mayBeUnassigned = (notebook: string): boolean =>
+    !deadlines?.due.has(notebook) && !selection?.includes(notebook);
   const isInMoodleOnly = (student: string, notebook: string): boolean =>
     moodle.some(
       ({ mainNotebooks, participants }) =>
@@ -39,7 +44,7 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
     if (zeros.length + unlikely.length === 0) continue;
     const decisions = selectOverrides(overrides, students.find(({ name }) => name === student) as Student);
     const doubt = judge.explainOpenDeadline(student, notebook, decisions);
-    if (isUnassigned(notebook) || judge.isAhead(student, notebook, decisions)) {
+    if ((isUntouched(notebook) && mayBeUnassigned(notebook)) || judge.isAhead(student, notebook, decisions)) {
       for (const zero of zeros) replaced.set(zero, { ...zero, notDue: true });
       for (const grade of unlikely) {
         const { ungraded: _, review: __, lateUnknown: ___, ...rest } = grade;
@@ -47,7 +52,8 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
         replaced.set(grade, { ...rest, verdict, notDue: true });
       }
     } else if (doubt !== undefined) {
-      warn(`The deadline of ${student} is unknown, so ${notebook} has no total. ${doubt}`);
+      if (doubt !== NO_ZONE)
+        warn(`The deadline of ${student} is unknown, so ${notebook} has no total. ${doubt}`);
       for (const zero of zeros) replaced.set(zero, { ...zero, lateUnknown: doubt });
     } else if (
       isInMoodleOnly(student, notebook) &&
@@ -58,38 +64,31 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
       );
       const message = 'The submission was not among the files that were graded.';
       for (const zero of zeros) replaced.set(zero, { ...zero, unmatched: true, message });
+    } else if (mayBeUnassigned(notebook) && !own.some(isStarted) && !isGuessing) {
+      for (const zero of zeros) if (!zero.unmatched) replaced.set(zero, { ...zero, notDue: true });
     }
   }
-
-  const marked = grades.map((grade) => replaced.get(grade) ?? grade);
-  for (const [notebook, all] of groupBy(marked, ({ notebook }) => notebook)) {
-    const names = [...new Set(all.filter(({ notDue }) => notDue).map(({ student }) => student))];
-    if (!deadlines?.due.has(notebook)) warnOfEarlyStart(notebook, all, warn);
-    if (names.length === 0) continue;
-    const whose = names.length <= MAX_NAMED ? formatList(names) : `${names.length} students`;
-    const reason = isUnassigned(notebook)
-      ? `Nobody has started ${notebook}, and it has no deadline in course.json`
-      : `${notebook} is not due yet for ${whose}`;
-    warn(
-      all.every(({ notDue }) => notDue)
-        ? `${reason}, so it is left out of the totals.`
-        : `${reason}, so their zeros and totals are left open. To export other notebooks without it, name them with --notebook.`,
-    );
-  }
-  return marked;
+  return grades.map((grade) => replaced.get(grade) ?? grade);
 }
 
-const MAX_NAMED = 10;
-
-/** Without a deadline, one student who works ahead makes the zeros of all untouched copies final. */
-function warnOfEarlyStart(notebook: string, grades: readonly GradebookRow[], warn: Warn): void {
-  const listStudents = (some: readonly GradebookRow[]) => [...new Set(some.map(({ student }) => student))];
-  const early = listStudents(grades.filter(isStarted));
-  const submitters = listStudents(grades.filter(({ file }) => file !== undefined));
-  if (early.length === 0 || 2 * early.length >= submitters.length) return;
-  warn(
-    `Most copies of ${notebook} are untouched, and get 0 points. If it is not due yet, give it a deadline in course.json, or name the other notebooks with --notebook.`,
-  );
+/** Says for whom each notebook is not due, and how to make the zeros of one without a deadline final. */
+export function warnOfWorkNotDue(
+  grades: readonly GradebookRow[],
+  deadlines: Deadlines | null,
+  warn: Warn,
+): void {
+  for (const [notebook, all] of groupBy(grades, (one) => one.notebook)) {
+    const open = all.filter(({ notDue }) => notDue);
+    if (open.length === 0) continue;
+    const whose = formatStudents(open);
+    const isOmitted = open.length === all.length;
+    const effect = isOmitted ? 'it is left out of the totals' : 'their zeros and totals are left open';
+    warn(
+      deadlines?.due.has(notebook) || open.some(isStarted)
+        ? `${notebook} is not due yet for ${whose}, so ${effect}.${isOmitted ? '' : ' To export other notebooks without it, name them with --notebook.'}`
+        : `${notebook} has no deadline in course.json, and has not been started by ${isOmitted ? 'anybody' : whose}, so ${effect}. If it is due, grade it with --notebook ${quoteForShell(notebook)} to give them 0.`,
+    );
+  }
 }
 
 /** A file that could not be graded is no evidence: it may hold any notebook. */

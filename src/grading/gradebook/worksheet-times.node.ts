@@ -27,7 +27,7 @@ export class WorksheetTimes {
   /** The entries of earlier runs, under each part of their paths. */
   private readonly byFolder: ReadonlyMap<string, readonly WorksheetTime[]>;
   private readonly checksums = new Map<Submission, string>();
-  private readonly instants = new Map<string, number | undefined>();
+  private readonly instants = new Map<string, Date | undefined>();
   private readonly timeZone: string | undefined;
 
   constructor(
@@ -65,8 +65,8 @@ export class WorksheetTimes {
     // A group's folder has the same name every week, so its file may have the times of several. Only the latest is safe.
     const times = this.listFolderEntries(file)
       .filter(({ checksum }) => checksum === this.getChecksum(file))
-      .flatMap(({ time }) => this.readTime(time) ?? []);
-    return times.length === 0 ? undefined : new Date(Math.max(...times));
+      .flatMap(({ time }) => this.parse(time) ?? []);
+    return times.sort((a, b) => a.getTime() - b.getTime()).at(-1);
   }
 
   /** Compares two times, which may be in different languages. */
@@ -82,9 +82,9 @@ export class WorksheetTimes {
 
   /** Returns the row's time if it is earlier than that of every file, which no resubmission explains. */
   findEarlierTime(participant: Participant): Date | undefined {
-    const time = this.readTime(participant.row.submitted);
+    const time = this.parse(participant.row.submitted);
     const times = this.listEntries(participant).map((entry) => this.readTime(entry.time) ?? 0);
-    return time !== undefined && time < Math.min(...times) ? new Date(time) : undefined;
+    return time !== undefined && time.getTime() < Math.min(...times) ? time : undefined;
   }
 
   /** Whether a notebook of an upload before `time` was graded, and is no longer among the files. */
@@ -144,12 +144,16 @@ export class WorksheetTimes {
     }
   }
 
-  /** Returns undefined if the time cannot be read, which the judge of lateness reports. */
   private readTime(text: string | undefined): number | undefined {
+    return this.parse(text)?.getTime();
+  }
+
+  /** Returns undefined if the time cannot be read, which the judge of lateness reports. */
+  private parse(text: string | undefined): Date | undefined {
     if (text === undefined) return undefined;
     if (!this.instants.has(text)) {
       const time = collectProblem([], () => parseLocalizedTime(text, 'The time', this.timeZone));
-      this.instants.set(text, time?.getTime());
+      this.instants.set(text, time);
     }
     return this.instants.get(text);
   }

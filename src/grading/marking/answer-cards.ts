@@ -42,13 +42,18 @@ const MAX_QUICK_POINTS = 10;
 export class AnswerCards {
   readonly items: MarkingItem[] = [];
   private readonly grades: readonly GradebookRow[];
+  private readonly remedies: readonly string[];
   private readonly rows: ReadonlyMap<string, Override[]>;
   private readonly linkStudent: (student: string) => string | undefined;
   private readonly ownCells = new Map<string, { readonly id: number; readonly html: string }>();
   private readonly maxLength: number;
 
-  constructor({ grades, overrides }: Gradebook, linkStudent: (student: string) => string | undefined) {
+  constructor(
+    { grades, overrides, remedies }: Gradebook,
+    linkStudent: (student: string) => string | undefined,
+  ) {
     this.grades = grades;
+    this.remedies = remedies;
     this.rows = groupBy(overrides, formatAnswerKey);
     this.linkStudent = linkStudent;
     const lengths = grades
@@ -69,6 +74,7 @@ export class AnswerCards {
     const untimed = listUnknownLateness(this.grades);
     const count = awaited.length + untimed.length;
     const sections = [
+      ...this.remedies.map((text) => `<p class="pending">${escapeMarkup(text)}</p>`),
       count === 0 ? '<p>No answer awaits you.</p>' : `<h2>Awaiting you (${count})</h2>\n${INSTRUCTIONS}`,
       this.renderAssignments(awaited, true),
       untimed.length > 0 &&

@@ -4,7 +4,7 @@ import { isRecord } from '../../util/argument-checks.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
-import { formatAnswerKey } from '../gradebook/gradebook.js';
+import { formatAnswerKey, type RecordedTotal } from '../gradebook/gradebook.js';
 import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
@@ -50,6 +50,8 @@ type Work = Pick<AnswerVersion, 'file' | 'fingerprints' | 'figures' | 'unlabelle
 /** What one run leaves for the next, besides the answers. */
 export interface GradingHistory {
   readonly grades: readonly RecordedGrade[];
+  /** The totals that were final before `grades`. */
+  readonly totals: readonly RecordedTotal[];
   /** The fingerprints of the cells that the course's handouts have had. */
   readonly handoutCells: readonly string[];
   readonly worksheetTimes: readonly WorksheetTime[];
@@ -78,7 +80,7 @@ export class MarkRecord {
     const { entries, ...history } =
       path !== undefined && existsSync(path)
         ? readRecord(path)
-        : { entries: new Map(), grades: [], handoutCells: [], worksheetTimes: [] };
+        : { entries: new Map(), grades: [], totals: [], handoutCells: [], worksheetTimes: [] };
     this.earlier = entries;
     this.history = history;
     const present = history.grades.filter(({ isGone }) => !isGone);
@@ -231,12 +233,21 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
     [one.file, one.time, one.participant, one.checksum].every((value) => typeof value === 'string');
   const { json, problems } = parseEditedJson(readText(path));
   try {
-    const { format, answers, grades = [], handoutCells = [], worksheetTimes = [] } = json as StoredRecord;
+    const {
+      format,
+      answers,
+      grades = [],
+      totals = [],
+      handoutCells = [],
+      worksheetTimes = [],
+    } = json as StoredRecord;
     const entries = new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
     const isValid =
-      [...entries.values()].every(isEntry) && grades.every(isGrade) && worksheetTimes.every(isTime);
+      [...entries.values()].every(isEntry) &&
+      [...grades, ...totals].every(isGrade) &&
+      worksheetTimes.every(isTime);
     if (problems.length === 0 && [1, FORMAT].includes(format) && isValid)
-      return { entries, grades, handoutCells: [...handoutCells], worksheetTimes };
+      return { entries, grades, totals, handoutCells: [...handoutCells], worksheetTimes };
   } catch {
     // Reported below, like a file with other contents.
   }

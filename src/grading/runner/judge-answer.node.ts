@@ -82,7 +82,7 @@ export function judgeAnswer(
     }
   }
   const { feedback, points, limit, unavailable, calls, hasRunRounds } = result;
-  const { id, assignment, verdict, of, message, hidden, mistake } = feedback;
+  const { id, assignment, verdict, of, message, hidden, mistake, passedChecks } = feedback;
   if (unavailable !== null) return flag(`Your answer needs ${unavailable}, which the grader does not have.`);
   // The exact search takes any error for "no proof". The sandbox remembers its limit, whatever the check has returned.
   if (limit !== null && hasRunRounds)
@@ -105,6 +105,7 @@ export function judgeAnswer(
     message,
     ...(hidden && { hidden }),
     ...(mistake && { mistake }),
+    ...(passedChecks && verdict !== 'not started' && { trials: [{ points, ...passedChecks }] }),
   };
   // A diagram calls the answer's handlers. Those that the answer has built during the check are gone after `restore`.
   const html = pictures ? sandbox.runAndUndo(maxSteps, () => renderFeedback(feedback)) : undefined;

@@ -15,11 +15,13 @@ export interface CourseSettings {
   readonly ownCases: boolean;
   /** The IANA zone of times that name none. */
   readonly timeZone: string | undefined;
+  /** The notebooks whose submissions count as on time if they have no time. */
+  readonly onTime: readonly string[];
   /** The paths of the roster's files. */
   readonly students: readonly string[];
 }
 
-const KEYS = ['due', 'late', 'timeZone', 'students', 'points', 'ownCases', 'problems'];
+const KEYS = ['due', 'late', 'onTime', 'timeZone', 'students', 'points', 'ownCases', 'problems'];
 const LATE_KEYS = ['freeDays', 'lostPerDay'];
 
 /**
@@ -61,13 +63,12 @@ export function readCourseSettings(folder: string, warn: Warn = () => {}): Cours
     read<number>('late.lostPerDay', lost, 'a fraction from 0 to 1, such as 0.1', isBetween(lost, 0, 1)) ?? 0;
   const ownCases = read<boolean>('ownCases', own, 'true or false', typeof own === 'boolean') ?? false;
   const timeZone = read<string>('timeZone', zone, 'a name such as Europe/Berlin', isZoneName(zone));
-  const isPaths = [roster].flat().every((path) => typeof path === 'string');
-  const students = read<string | string[]>(
-    'students',
-    roster,
-    'the path of a roster, or a list of paths',
-    isPaths,
-  );
+  const readList = (name: string, value: unknown, expected: string): string[] => {
+    const isValid = [value].flat().every((one) => typeof one === 'string');
+    return [read<string | string[]>(name, value, expected, isValid) ?? []].flat();
+  };
+  const students = readList('students', roster, 'the path of a roster, or a list of paths');
+  const onTime = readList('onTime', json.onTime, 'a list of notebooks, such as ["04-two-generals"]');
 
   const due = new Map<string, Date>();
   for (const [notebook, text] of Object.entries(readSection('due', json.due))) {
@@ -84,12 +85,19 @@ export function readCourseSettings(folder: string, warn: Warn = () => {}): Cours
     deadlines: due.size === 0 ? null : { due, freeDays, lostPerDay },
     ownCases,
     timeZone,
-    students: [students ?? []].flat().map((path) => resolve(folder, expandPath(path))),
+    onTime,
+    students: students.map((path) => resolve(folder, expandPath(path))),
   };
 }
 
 const isBetween = (value: unknown, min: number, max: number): boolean =>
   typeof value === 'number' && value >= min && value <= max;
+
+/** Returns this computer's zone, unless it has no name that `course.json` accepts. */
+export function findLocalZone(): string | undefined {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  return isZoneName(timeZone) ? timeZone : undefined;
+}
 
 /** Refuses abbreviations, which `Intl` resolves to surprising places: BST is Bangladesh. */
 const isZoneName = (value: unknown): boolean =>

@@ -10,12 +10,6 @@ export interface Deadlines {
 
 export type LatePenalty = Pick<Deadlines, 'freeDays' | 'lostPerDay'>;
 
-export const DAY_MS = 24 * 60 * 60 * 1000;
-
-/** Counts the days late, rounding up. */
-export const countDaysLate = (due: Date, submitted: Date): number =>
-  Math.max(0, Math.ceil((submitted.getTime() - due.getTime()) / DAY_MS));
-
 /** Returns the points left after the penalty, rounded to two decimals. */
 export function applyLatePenalty(
   { freeDays, lostPerDay }: LatePenalty,

@@ -1,6 +1,7 @@
 import { DateTime, FixedOffsetZone, IANAZone, type Zone } from 'luxon';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { WrittenTime } from './calendar.node.js';
 import type { Warn } from './read-text.node.js';
 
 export interface TimeContext {
@@ -66,7 +67,8 @@ const TIME =
 const EXAMPLE = '2027-02-01 23:59 Europe/Berlin';
 
 /**
- * Parses a date, a time of day and a zone: an offset, an IANA name or an abbreviation.
+ * Parses a date, a time of day and a zone: an offset, an IANA name or an abbreviation. If neither the text nor the
+ * course has a zone, the result remembers that.
  *
  * @param what the start of a sentence that names the value
  * @throws ArgumentError if the time is impossible or ambiguous
@@ -105,12 +107,13 @@ function parseCompleted(text: unknown, completed: string, what: string, context:
     Number(second),
   );
   if (!wall.isValid) throw new ArgumentError(`${subject} has an impossible time of day.`);
-  const time = wall.setZone(resolveZone(zone, wall, subject, context), { keepLocalTime: true });
+  const resolved = resolveZone(zone, wall, subject, context);
+  const time = wall.setZone(resolved ?? 'utc', { keepLocalTime: true });
   if (time.hour !== wall.hour || time.minute !== wall.minute || time.getPossibleOffsets().length > 1)
     throw new ArgumentError(
       `${subject} is skipped or repeated when the clocks change. Give an offset, such as +01:00.`,
     );
-  return time.toJSDate();
+  return new WrittenTime(time.toMillis(), resolved);
 }
 
 function parseDate(text: string, subject: string): DateTime {
@@ -129,13 +132,14 @@ function parseDate(text: string, subject: string): DateTime {
   throw new ArgumentError(`${subject} could have the day or the month first. Write it as in ${EXAMPLE}.`);
 }
 
-function resolveZone(text: string, wall: DateTime, subject: string, { timeZone, warn }: TimeContext): Zone {
+function resolveZone(
+  text: string,
+  wall: DateTime,
+  subject: string,
+  { timeZone, warn }: TimeContext,
+): Zone | undefined {
   const name = text.replace(/^[[(](.*)[\])]$|\[.*\]$/, '$1');
-  if (name === '') {
-    if (timeZone !== undefined) return IANAZone.create(timeZone);
-    warn(`${subject} has no time zone and is read as UTC. Add a zone, or set "timeZone" in course.json.`);
-    return FixedOffsetZone.utcInstance;
-  }
+  if (name === '') return timeZone === undefined ? undefined : IANAZone.create(timeZone);
   const [offset, sign, hours = 0, minutes = 0] =
     /^(?:Z|UTC|GMT)?(?:([+\-−])(0?\d|1[0-4])(?::?([0-5]\d))?)?$/i.exec(name) ?? [];
   if (offset !== undefined)

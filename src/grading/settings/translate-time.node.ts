@@ -17,8 +17,7 @@ const NUMBERED_DATE =
   /^(\d{4})\s*[年년]\s*(\d\d?)\s*[月월]\s*(\d\d?)\s*[日일][\s,(（]*(.曜日?|.요일|(星期|週|周).|[月火水木金土日])?[\s,)）]*$/u;
 
 /**
- * Parses a time as Moodle writes it, in the teacher's language. Without `timeZone` it is read as UTC, and the caller must
- * check whether that matters.
+ * Parses a time as Moodle writes it, in the teacher's language.
  *
  * @param what the start of a sentence that names the value
  * @throws ArgumentError if the time is not understood or is ambiguous

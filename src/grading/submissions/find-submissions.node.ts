@@ -4,7 +4,7 @@ import { upgradeId } from '../../assignments/editions/editions.js';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
 import { ArgumentError } from '../../util/errors.js';
-import { type CourseChecks, readNumbers } from '../find-assignments.js';
+import { type CourseChecks, listAssignments, readNumbers } from '../find-assignments.js';
 import { LOADS_CHECKS } from '../grade-notebook.node.js';
 import { compareWithHandouts } from '../handout-cells.node.js';
 import { decodeText } from '../settings/decode-text.js';
@@ -25,7 +25,7 @@ export interface SubmittedFile extends PlacedFile, NotebookClues {
   readonly sha256?: string;
   /** The text of a `timestamp.txt`. */
   readonly text?: string;
-  /** Whether the notebook loads a course's own assignments or points. */
+  /** Whether the notebook loads a course's own assignments or points, or was released with any that the grader lacks. */
   readonly needsCourse?: boolean;
   /** The fingerprints of the cells that the notebook was handed out with, by id, if it records them. */
   readonly releasedCells?: ReadonlyMap<string, string>;
@@ -90,6 +90,14 @@ async function inspectFile(
     const filled = cells.filter(({ source }) => source.trim() !== '');
     const { isHandout } = compareWithHandouts(filled, []);
     const given = filled.filter(({ id = '' }, i) => isHandout[i] || releasedCells.has(id));
+    const releasedPoints = Array.isArray(released)
+      ? released
+          .map(toRecord)
+          .map(({ id, assignment, of }) => ({ id: upgradeId(String(id ?? assignment)), of }))
+      : undefined;
+    const known = listAssignments(course);
+    const isKnown = ({ id, of }: { id: string; of: unknown }): boolean =>
+      known.some((one) => one.id === id && one.of === of);
     return {
       kind: 'notebook',
       sha256: createHash('sha256').update(bytes).digest('hex'),
@@ -97,11 +105,10 @@ async function inspectFile(
       assignments: listNotebookAssignments(cells, course),
       editions: readNumbers(cells, course).editions,
       releasedCells,
-      releasedIds: Array.isArray(released)
-        ? released.map(toRecord).map(({ id, assignment }) => upgradeId(String(id ?? assignment)))
-        : undefined,
+      releasedIds: releasedPoints?.map(({ id }) => id),
       standsAlone: filled.length === 0 || 3 * given.length > 2 * Math.max(filled.length, releasedCells.size),
-      needsCourse: cells.some(({ source }) => LOADS_CHECKS.test(source)),
+      needsCourse:
+        cells.some(({ source }) => LOADS_CHECKS.test(source)) || releasedPoints?.every(isKnown) === false,
     };
   } catch (error) {
     if (!(error instanceof ArgumentError)) return { kind: 'unreadable', problem: describeFailure(error) };

@@ -1,7 +1,7 @@
 // @module-tag main
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, root } from '../run-cli.js';
 
@@ -14,6 +14,9 @@ async function resume(editJournal: (text: string) => string): Promise<string> {
   cpSync(join(stored, 'course'), course, { recursive: true });
   const journal = join(course, 'results', 'grades.csv.unfinished');
   writeFileSync(journal, editJournal(readFileSync(journal, 'utf8')));
+  // The stored timestamps must not be in the future.
+  vi.useFakeTimers({ now: new Date('2027-03-01'), toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
   expect(await called(['grade', course, '--workers', '1'])).toMatchObject({ code: 0, stderr: '' });
   expect(existsSync(journal)).toBe(false);
   return readFileSync(join(course, 'results', 'grades.csv'), 'utf8');

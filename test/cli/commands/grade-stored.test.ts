@@ -1,7 +1,7 @@
 // @module-tag long
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { csvParse } from 'd3-dsv';
+import { csvFormat, csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
 import { findDeviation } from '../../../dist/assignments/problems/check-answers.js';
 import { compileSource } from '../../../dist/assignments/problems/generate.js';
@@ -25,7 +25,10 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
       totals: read('totals.csv'),
     });
     const before = readResults();
-    for (const name of ['grades.csv', 'totals.csv']) writeFileSync(join(course, 'results', name), '');
+    // The first releases recorded their final grades only here.
+    const points = csvFormat(csvParse(read('grades.csv')), ['student', 'notebook', 'assignment', 'points']);
+    writeFileSync(join(course, 'results', 'grades.csv'), points);
+    writeFileSync(join(course, 'results', 'totals.csv'), '');
     expect((await called(['grade', course, '--workers', '1'])).code).toBe(0);
     expect(readResults()).toEqual(before);
   },

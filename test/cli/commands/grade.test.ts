@@ -30,13 +30,14 @@ test('grade applies late penalties, and its report shows answers that differ onl
   const submission = (student: string) => `course/submitted/${student}/paxos/paxos.ipynb`;
   const folder = folderWith({
     'course/course.json': JSON.stringify({
-      due: { paxos: '2027-02-01 12:00 +01:00' },
+      due: { paxos: '2021-02-01 12:00 +01:00' },
       late: { freeDays: 1, lostPerDay: 0.25 },
+      onTime: ['paxos'],
     }),
     [submission('ada')]: notebook(acceptor),
-    'course/submitted/ada/paxos/timestamp.txt': '2027-02-01 11:00:00.000000 UTC',
+    'course/submitted/ada/paxos/timestamp.txt': '2021-02-01 11:00:00.000000 UTC',
     [submission('bob')]: notebook(`// My own work.\n${acceptor.replaceAll('myAcceptor', 'mine')}`),
-    'course/submitted/bob/paxos/timestamp.txt': '2027-02-04 10:59:59 UTC',
+    'course/submitted/bob/paxos/timestamp.txt': '2021-02-04 10:59:59 UTC',
     // A wrong answer that the notebook shows as right needs manual grading.
     [submission('zoe')]: notebook('check.acceptor(null as any);').replace(
       '"outputs":[]',
@@ -45,7 +46,7 @@ test('grade applies late penalties, and its report shows answers that differ onl
     [submission('eve')]: notebook(acceptor.replace('<= me.promised', '< me.promised + 1')),
   });
   expect(await called(['grade', 'course', '--canvas', 'canvas.csv', '--workers', '1'], folder)).toMatchObject(
-    { code: 0 },
+    { code: 0, stderr: expect.stringMatching(/canvas.csv has empty cells.* Import it only into/) },
   );
   const read = (path: string) => readFileSync(join(folder, path), 'utf8');
   expect(
@@ -209,7 +210,7 @@ test("written answers are left for manual grading, and regrading never overwrite
     JSON.stringify({ cells: [text('Explain the curve.'), ...cells] });
   const blank = text('**Answer A.1.** *Write your answer here.*');
   const folder = folderWith({
-    'course/course.json': '{}',
+    'course/course.json': '{ "due": { "lab": "2021-02-01 UTC" } }',
     'course/assignments/curve.ts': `import { writtenAnswer } from 'quorumlab';
 export const curve = writtenAnswer({ id: 'A.1', points: 3, rubric: 'Names the majority.' });`,
     'course/source/lab/lab.ipynb': lab(blank),
@@ -234,6 +235,25 @@ export const curve = writtenAnswer({ id: 'A.1', points: 3, rubric: 'Names the ma
   expect(read('overrides.csv')).toBe(edited);
   expect(read('results/totals.csv')).toContain('ada,2.5,2.5,\nbob,-,-,#A.1\n');
   expect(read('results/students/ada.html')).toContain('Nearly.');
+});
+
+test('the totals for Moodle come with the condition for importing them, while any is open', async () => {
+  const folder = folderWith({
+    'course.json': '{ "students": "class.csv" }',
+    'class.csv': 'Name,Email\nada,ada@example.org\nbob,bob@example.org\n',
+    'source/a/a.ipynb': notebook(attack),
+    'submitted/ada/a.ipynb': notebook(attack),
+  });
+  expect((await called(['grade', '.'], folder)).stderr).toMatch(/totals.csv has - .* Import it only into/);
+  expect((await called(['grade', '.', '--notebook', 'a'], folder)).stderr).not.toContain('Import');
+});
+
+test("course new writes the computer's time zone, and says so", async () => {
+  const folder = folderWith({ 'a.ipynb': notebook(`${stub}bothAttack(f);`) });
+  const env = { TZ: 'America/New_York' };
+  const { stdout } = await quorumlab(['course', 'new', 'course', '--from', 'a.ipynb'], { cwd: folder, env });
+  expect(stdout).toContain('America/New_York');
+  expect(JSON.parse(readFileSync(join(folder, 'course/course.json'), 'utf8')).timeZone).toBe(env.TZ);
 });
 
 test('grading a group submission produces a filled-in Moodle worksheet and a feedback page for each member', async () => {

@@ -12,9 +12,10 @@ import {
   formatGradesJson,
 } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { nameStudentPages, renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
+import { applyPoints } from '../../../src/grading/release/apply-points.js';
 import { groupBy } from '../../../src/util/collections.js';
 import { requireCases } from '../../support/require-cases.js';
-import { createCourse, flagged, generals, grade, HEADER, moodle, paxos, wrong } from './grade-class.js';
+import { createCourse, DUE, flagged, generals, grade, HEADER, moodle, paxos, wrong } from './grade-class.js';
 import { grader } from './stand-in.js';
 import { createFolder, notebook, zip } from './support.js';
 
@@ -57,13 +58,28 @@ describe('submitted files', () => {
     expect(skipped).toEqual({ 'ole/a.ipynb.bak': expect.stringContaining('It is a backup') });
   });
 
-  test('from a course cause a warning when graded outside that course', async () => {
-    const released = notebook(['quorumlab.loadChecks(quorumlab, {});', 'check.bothAttack(right);']);
-    const { warnings } = await gradeClass(join(createFolder({ 'all/ida/a.ipynb': released }), 'all'), {
+  test.each([
+    ['checks', notebook(['quorumlab.loadChecks(quorumlab, {});', 'check.bothAttack(right);'])],
+    [
+      'points',
+      notebook(['check.bothAttack(right);'], { quorumlab: { assignments: [{ id: 'bothAttack', of: 10 }] } }),
+    ],
+    [
+      'questions',
+      notebook(['check.bothAttack(right);'], { quorumlab: { assignments: [{ id: 'A.1', of: 4 }] } }),
+    ],
+  ])('from a course with its own %s are refused outside that course', async (_, released) => {
+    const folder = join(createFolder({ 'all/ida/a.ipynb': released }), 'all');
+    await expect(gradeClass(folder, { grader })).rejects.toThrow('ida/a.ipynb is from a course');
+    expect((await grade({ 'ida/a.ipynb': released })).totals).toEqual(['ida,2,2']);
+  });
+
+  test("with the workbook's points are graded outside their course", async () => {
+    const released = JSON.stringify(applyPoints(JSON.parse(generals), 'generals'));
+    const { grades } = await gradeClass(join(createFolder({ 'all/ida/a.ipynb': released }), 'all'), {
       grader,
     });
-    expect(warnings.join()).toContain('ida/a.ipynb is from a course');
-    expect((await grade({ 'ida/a.ipynb': released })).warningText).toBe('');
+    expect(grades).toMatchObject([{ verdict: 'right', points: 2 }]);
   });
 
   test('may be one zip file of the whole class', async () => {
@@ -190,11 +206,14 @@ describe('students', () => {
   };
 
   test("with the same name are kept apart, and one student's several Moodle ids are merged", async () => {
-    const { totals, warningText } = await grade({
-      ...chens,
-      [`${moodle('Ole Vik', 16)}_/hw.ipynb`]: generals,
-      [`${moodle('Ole Vik', 26)}_hw.ipynb`]: paxos,
-    });
+    const { totals, warningText } = await grade(
+      {
+        ...chens,
+        [`${moodle('Ole Vik', 16)}_/hw.ipynb`]: generals,
+        [`${moodle('Ole Vik', 26)}_hw.ipynb`]: paxos,
+      },
+      DUE,
+    );
     expect(totals).toEqual([
       'Ole Vik,2,2,4',
       `${moodle('Wei Chen', 12)},0,0,0`,
@@ -223,15 +242,19 @@ describe('students', () => {
   });
 
   test('are identified from Canvas file names, including late, anonymous and resubmitted ones', async () => {
-    const gradebook = await grade({
-      'submissions.zip': zip({
-        'LATE_anon_Ab3xZ_90001_hw.ipynb': generals,
-        'anon_ab3xz_90002_hw.ipynb': wrong,
-        'smithbob_5177_90003_hw-1.ipynb': generals,
-        'smithbob_5178_text.html': '',
-      }),
-      'smithbob_LATE_5177_90004_hw.ipynb': paxos,
-    });
+    const gradebook = await grade(
+      {
+        'submissions.zip': zip({
+          'LATE_anon_Ab3xZ_90001_hw.ipynb': generals,
+          'anon_ab3xz_90002_hw.ipynb': wrong,
+          'smithbob_5177_90003_hw-1.ipynb': generals,
+          'smithbob_5178_text.html': '',
+        }),
+        'smithbob_LATE_5177_90004_hw.ipynb': paxos,
+      },
+      {},
+      { notebooks: ['generals', 'paxos'] },
+    );
     expect(csvParseRows(formatCanvasCsv(gradebook)).map(String)).toEqual([
       'Student,ID,SIS User ID,SIS Login ID,Section,generals,paxos',
       'Points Possible,,,,,5,2',
@@ -270,7 +293,7 @@ describe('students', () => {
   ])('are found in a roster with %s', async (_, roster) => {
     const { totals, warningText } = await grade(
       { [`${moodle('Sean ONeil', 14)}/a.ipynb`]: generals },
-      { 'roster.csv': roster },
+      { ...DUE, 'roster.csv': roster },
     );
     expect(totals).toEqual(['Sean ONeil,sean@x.org,2,2', 'Zoë Müller,zoe@x.org,0,0']);
     expect(warningText).toBe('These students on the roster handed in nothing: Zoë Müller.');

@@ -91,6 +91,9 @@ test.each([
   ['grades.json', '[{"student":"ada","notebook":"later","assignment":"W.2","points":3}]'],
 ])('without a record, the command prints the changes from the %s that it replaces', async (out, content) => {
   const { folder } = createEssayCourse({ 'submitted/ada/later.ipynb': LATER, [out]: content });
-  const { stderr } = await called(['grade', 'submitted', '--out', out, '--workers', '1'], folder);
+  const { stderr } = await called(
+    ['grade', 'submitted', '--notebook', 'later', '--out', out, '--workers', '1'],
+    folder,
+  );
   expect(stderr).toMatch(/platform shows the old points.*\n +ada, later, W\.2: was 3, now 0\./);
 });

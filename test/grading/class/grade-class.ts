@@ -1,9 +1,14 @@
 /* Grades small classes with a stand-in for the sandbox. */
 import { join } from 'node:path';
-import { type ClassOptions, gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
+import { expect } from 'vitest';
+import {
+  type ClassOptions,
+  type ClassResults,
+  gradeClass,
+} from '../../../src/grading/gradebook/grade-class.node.js';
 import { formatTotalsCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { grader } from './stand-in.js';
-import { createFolder, type Files, notebook } from './support.js';
+import { createFolder, type Files, notebook, writeFiles } from './support.js';
 
 /** The course has `generals`, with 4.1 (2 points) and 4.2 (3 points), and `paxos`, with 6.1 (2 points). */
 const COURSE = {
@@ -16,6 +21,8 @@ export const solved = notebook(['check.bothAttack(right);', 'check.acknowledge(r
 export const wrong = notebook(['check.bothAttack(f);']);
 export const flagged = notebook(['check.bothAttack(f); // by hand']);
 export const paxos = notebook(['check.isQuorum(right);']);
+/** Both notebooks are due, and being late costs nothing. */
+export const DUE = { 'course.json': '{"due":{"generals":"2021-02-01 UTC","paxos":"2021-02-08 UTC"}}' };
 export const HEADER = 'student,notebook,assignment,points,extension,days late,comment\n';
 export const moodle = (name: string, id: number): string => `${name}_${id}_assignsubmission_file`;
 
@@ -38,7 +45,18 @@ export async function grade(submitted: Files, others: Files = {}, { prepare, ...
   const students = Object.keys(others).flatMap((name) =>
     name.startsWith('roster') ? join(course, name) : [],
   );
-  const gradebook = await gradeClass(join(course, 'submitted'), { students, grader, ...options });
+  return summarize(await gradeClass(join(course, 'submitted'), { students, grader, ...options }));
+}
+
+/** Writes these files into a course, grades it, and records the grades for the next run. */
+export async function regrade(course: string, files: Files = {}, options: ClassOptions = {}) {
+  writeFiles(course, files);
+  const gradebook = await gradeClass(join(course, 'submitted'), { grader, ...options });
+  await gradebook.recordAnswers(expect.fail);
+  return summarize(gradebook);
+}
+
+function summarize(gradebook: ClassResults) {
   const skipped = gradebook.files.filter(({ status }) => status === 'not graded');
   return {
     ...gradebook,

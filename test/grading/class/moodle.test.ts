@@ -8,7 +8,7 @@ import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.nod
 import { type Gradebook, sumFinal } from '../../../src/grading/gradebook/gradebook.js';
 import { chooseByTier } from '../../support/release-tier.js';
 import { requireCases } from '../../support/require-cases.js';
-import { generals, grade, HEADER, moodle, paxos } from './grade-class.js';
+import { createCourse, generals, grade, HEADER, moodle, paxos, regrade } from './grade-class.js';
 import {
   type Assignment,
   downloadWorksheet,
@@ -84,6 +84,23 @@ function upload(assignment: Assignment, gradebook: Gradebook) {
 
 const roundTrip = async (assignment: Assignment, others?: Files) =>
   upload(assignment, await gradeAssignment(assignment, others));
+
+/** Gives Ann and Bo 1 point in a first run, so that this grade in Moodle is the grader's own. */
+async function correct(assignment: Assignment, others: Files = {}) {
+  const course = createCourse(download(assignment), {
+    'roster.csv': downloadWorksheet(assignment),
+    ...others,
+  });
+  const overrides = `${HEADER}${assignment.participants
+    .slice(0, 2)
+    .map(({ name }) => `${name},,bothAttack,1\n`)
+    .join('')}`;
+  const options = { students: join(course, 'roster.csv') };
+  await regrade(course, { ...createSettings({ late: {} }), 'overrides.csv': overrides }, options);
+  // The correction is exported only by the run after it.
+  await regrade(course, { ...createSettings(), 'overrides.csv': HEADER, ...others }, options);
+  return upload(assignment, await regrade(course, {}, options));
+}
 
 const listTotals = ({ students, grades }: Gradebook): Record<string, number | null> =>
   Object.fromEntries(
@@ -181,13 +198,20 @@ describe.each(EVERY_LANGUAGE)('a worksheet in the language %s', (language) => {
 
   test('corrects an earlier grade, and names the students whose grade is locked', async () => {
     const earlier = { grade: 1, graded: morning(20) };
-    const { grades, told } = await roundTrip(
+    const { grades, told } = await correct(
       createAssignment([earlier, { ...earlier, isLocked: true }, { isLocked: true }], { language }),
     );
     expect(grades).toEqual([10, 1, undefined]);
     expect(told).toMatch(/changes the grades .*: Ann Able \(1.00\)\.$/m);
     expect(told).toMatch(/will skip .* Unlock .*: Bo Baker \(1.00\); Cy Cole\.$/m);
   });
+});
+
+test('a grade that the teacher entered in Moodle is not replaced', async () => {
+  const entered = { grade: 9, graded: morning(20) };
+  const { grades, told } = await correct(createAssignment([entered, { ...entered, ...ABSENT }, {}]));
+  expect(grades).toEqual([9, 9, 10]);
+  expect(told).toContain('entered in Moodle: Ann Able (9.00, computed 10); Bo Baker (9.00, computed 0).');
 });
 
 describe('a doubt about a worksheet', () => {
@@ -251,7 +275,7 @@ describe('a doubt about a worksheet', () => {
     ['the word for yes', 'Да', [10, 6], 'will skip each row where it says no'],
   ])('over %s is reported, and does not affect other students', async (_, cell, expected, message) => {
     const assignment = createAssignment([{ grade: 1, graded: morning(20) }, LATE], { language: 'ru' });
-    const { grades, told } = await roundTrip(assignment, damage(assignment, cell, 'ydy'));
+    const { grades, told } = await correct(assignment, damage(assignment, cell, 'ydy'));
     expect(grades).toEqual(expected);
     expect(told).toContain(message);
   });
@@ -277,7 +301,7 @@ describe('a doubt about a worksheet', () => {
 
   test('over its time zone is reported if Moodle may then skip a correction', async () => {
     const assignment = createAssignment([{ grade: 1, graded: morning(20) }]);
-    const { grades, told } = await roundTrip(assignment, createSettings({ timeZone: undefined, due: {} }));
+    const { grades, told } = await correct(assignment, createSettings({ timeZone: undefined, due: {} }));
     expect(grades).toEqual([1]);
     expect(told).toMatch(/may skip .* Set "timeZone"/);
   });
@@ -488,7 +512,7 @@ test('in a generated assignment, Moodle ends up with the right grade and page fo
         expected.some((points) => points > 0 && points < 10),
       );
       meet('a group without a submission', groups !== null && expected.includes(0));
-      expect(grades).toEqual(expected);
+      expect(grades).toEqual(expected.map((points, i) => (days[i]?.graded ? 0.5 : points)));
       const totals = listTotals(gradebook);
       for (const [i, points] of expected.entries()) {
         expect(pages[i]?.match(/<\/h1>\s*<p>(\d+) of 10/)?.[1]).toBe(

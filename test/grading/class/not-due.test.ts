@@ -1,17 +1,16 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   formatCanvasCsv,
   formatGradesCsv,
   formatGradesJson,
 } from '../../../src/grading/gradebook/gradebook-csv.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
-import { generals, grade, HEADER, paxos, solved, wrong } from './grade-class.js';
+import { createCourse, DUE, generals, grade, HEADER, paxos, regrade, solved, wrong } from './grade-class.js';
 import { notebook } from './support.js';
 
 const untouched = notebook(['check.isQuorum(f); // not started']);
 const DEADLINES = {
-  'course.json':
-    '{"timeZone":"UTC","due":{"generals":"2020-02-01","paxos":"2999-01-01"},"late":{"lostPerDay":0.1}}',
+  'course.json': '{"timeZone":"UTC","due":{"generals":"2020-02-01","paxos":"2999-01-01"}}',
 };
 const CLASS = { 'ida/a.ipynb': solved, 'ole/a.ipynb': generals };
 
@@ -86,10 +85,25 @@ test.each([
   },
 );
 
-test('grading warns if most students have not started a notebook that has no deadline', async () => {
-  const ahead = { ...CLASS, 'ida/b.ipynb': paxos, 'ole/b.ipynb': untouched, 'zoe/b.ipynb': untouched };
-  expect((await grade(ahead)).warningText).toContain('Most copies of paxos are untouched');
-  expect((await grade({ ...ahead, 'zoe/b.ipynb': paxos })).warningText).toBe('');
+describe('if one student works ahead on a notebook without a deadline', () => {
+  const AHEAD = { ...CLASS, 'ida/b.ipynb': paxos, 'ole/b.ipynb': untouched, 'zoe/a.ipynb': wrong };
+
+  test('those who have not started it get no 0', async () => {
+    const { totals, warnings } = await grade(AHEAD);
+    expect(totals).toEqual(['ida,5,2,7', 'ole,2,-,-', 'zoe,0,-,-']);
+    expect(warnings).toEqual([expect.stringMatching(/started by ole and zoe.* --notebook paxos /)]);
+  });
+
+  test('naming it gives them 0, also in later runs', async () => {
+    const course = createCourse(AHEAD);
+    expect((await regrade(course, {}, { notebooks: ['paxos'] })).totals).toEqual([
+      'ida,2,2',
+      'ole,0,0',
+      'zoe,0,0',
+    ]);
+    const { totals, warnings } = await regrade(course);
+    expect({ totals, warnings }).toEqual({ totals: ['ida,5,2,7', 'ole,2,0,2', 'zoe,0,0,0'], warnings: [] });
+  });
 });
 
 test.each([
@@ -99,6 +113,6 @@ test.each([
   "a notebook that a student has not started gets zero only if the student's file %s cannot contain the answers",
   async (name, total) => {
     const files = { ...CLASS, 'ida/b.ipynb': paxos, 'ole/b.ipynb': untouched, [`ole/${name}`]: '%PDF' };
-    expect((await grade(files)).totals[1]).toBe(total);
+    expect((await grade(files, DUE)).totals[1]).toBe(total);
   },
 );

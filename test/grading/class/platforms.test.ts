@@ -10,7 +10,7 @@ import {
 import { fillWorksheet } from '../../../src/grading/gradebook/fill-worksheet.node.js';
 import { collapseGroups, type Gradebook } from '../../../src/grading/gradebook/gradebook.js';
 import { formatCanvasCsv } from '../../../src/grading/gradebook/gradebook-csv.js';
-import { flagged, generals, grade, HEADER, moodle, paxos, solved, wrong } from './grade-class.js';
+import { DUE, flagged, generals, grade, HEADER, moodle, paxos, solved, wrong } from './grade-class.js';
 import { inferAssignment, type Participant, uploadFeedback, uploadWorksheet } from './moodle-double.js';
 import { type Files, notebook, zip } from './support.js';
 
@@ -87,7 +87,7 @@ describe('group submissions', () => {
     ['Default group_assignsubmission_file', team('Group', 'Default group')],
     ['7', team('Team', '7')],
   ])('give their points to every member of the group, for a folder named %s', async (folder, roster) => {
-    expect((await grade({ [`${folder}/a.ipynb`]: solved }, roster)).totals).toEqual([
+    expect((await grade({ [`${folder}/a.ipynb`]: solved }, { ...DUE, ...roster })).totals).toEqual([
       'Ann Able,ann@x.org,5,5',
       'Bo Baker,bo@x.org,5,5',
       'Cy Cole,cy@x.org,0,0',
@@ -98,7 +98,7 @@ describe('group submissions', () => {
     'on Canvas take their members from a roster column named %s',
     async (title) => {
       const roster = canvasRoster(['The Byzantines!', 'The Byzantines!'], title);
-      const gradebook = await grade({ 'thebyzantines_5177_90210_a.ipynb': solved }, roster);
+      const gradebook = await grade({ 'thebyzantines_5177_90210_a.ipynb': solved }, { ...DUE, ...roster });
       expect(listCanvas(gradebook)).toEqual(['5176,5', '5177,5', '5178,0']);
     },
   );
@@ -108,7 +108,7 @@ describe('group submissions', () => {
       'name,canvas_user_id,login_id,group_name\n"Able, Ann",5176,ann,Red\n"Cole, Cy",5178,cy,Red\n';
     const gradebook = await grade(
       { 'red_5176_90210_a.ipynb': solved },
-      { ...canvasRoster(), 'roster2.csv': groups },
+      { ...DUE, ...canvasRoster(), 'roster2.csv': groups },
     );
     expect(listCanvas(gradebook)).toEqual(['5176,5', '5178,5', '5177,0']);
   });
@@ -116,14 +116,20 @@ describe('group submissions', () => {
   test.each(['teamred', 'byzantines', 'ablebaker'])(
     "whose members are unknown leave other students' grades pending instead of zero: %s",
     async (name) => {
-      const gradebook = await grade({ [`${name}_5176_90210_a.ipynb`]: solved }, canvasRoster());
+      const gradebook = await grade(
+        { [`${name}_5176_90210_a.ipynb`]: solved },
+        { ...DUE, ...canvasRoster() },
+      );
       expect(listCanvas(gradebook)).toEqual(['5176,5', '5177,', '5178,']);
       expect(gradebook.warningText).toContain(`members are unknown: ${name}_5176.`);
     },
   );
 
   test("count as individual if only one student's row names the group", async () => {
-    const gradebook = await grade({ 'annie_5176_90210_a.ipynb': solved }, canvasRoster(['annie_5176']));
+    const gradebook = await grade(
+      { 'annie_5176_90210_a.ipynb': solved },
+      { ...DUE, ...canvasRoster(['annie_5176']) },
+    );
     expect(listCanvas(gradebook)).toEqual(['5176,5', '5177,0', '5178,0']);
   });
 
@@ -191,7 +197,7 @@ describe("another week's upload that matches nobody on the roster", () => {
     'is ignored if its notebook is not graded: %s',
     async (name) => {
       const overrides = `${HEADER}${moodle(name, 7)},,,,2\nformer@x.org,paxos,6.1,1\n`;
-      const others = { ...DEADLINE, ...roster, 'overrides.csv': overrides };
+      const others = { ...DUE, ...roster, 'overrides.csv': overrides };
       const { totals, students, warningText } = await grade(createWeeks(name), others, firstWeek);
       expect(totals.map((row) => row.split(',').slice(1).join())).toEqual([
         'ann@x.org,5,5',
@@ -204,7 +210,7 @@ describe("another week's upload that matches nobody on the roster", () => {
   );
 
   test('leaves only its own notebook pending if all are graded', async () => {
-    const { totals } = await grade(createWeeks('Team Red'), roster);
+    const { totals } = await grade(createWeeks('Team Red'), { ...DUE, ...roster });
     expect(totals.at(-1)).toBe('Jan Roe (jan2@x.org),jan2@x.org,0,-,-');
   });
 
@@ -261,11 +267,11 @@ describe('a Canvas quiz download', () => {
   };
 
   test.each([{}, canvasRoster()])(
-    'is matched to students by id, counts as on time, and produces no feedback files',
+    'is matched to students by id, has no times, and produces no feedback files',
     async (roster) => {
-      const gradebook = await grade(quiz, { ...DEADLINE, ...roster });
+      const gradebook = await grade(quiz, { ...DUE, ...roster });
       expect(listCanvas(gradebook).sort()).toEqual(['5176,5', '5177,0', '5178,2']);
-      expect(gradebook.warningText).toContain('count as on time');
+      expect((await grade(quiz, { ...DEADLINE, ...roster })).remedies.join()).toContain('no submission time');
       expect(unpack(packCanvasFeedback, gradebook)).toEqual({
         pages: {},
         warnings: [expect.stringContaining('quiz')],
@@ -319,7 +325,7 @@ describe("Moodle's grading worksheet", () => {
     const settings = {
       'course.json': '{"due":{"generals":"2021-02-01 23:59 +01:00"},"late":{"lostPerDay":0.1}}',
     };
-    expect((await gradeAnn({ time: ON_TIME }, settings)).grades[0]?.lateUnknown).toContain('"timeZone"');
+    expect((await gradeAnn({ time: ON_TIME }, settings)).remedies.join()).toContain('"timeZone"');
     expect((await gradeAnn({ time: '25 January 2021, 9:00 AM' }, settings)).grades[0]?.late).toBe(0);
   });
 
@@ -346,9 +352,8 @@ describe("Moodle's grading worksheet", () => {
         name: 'Ann Able',
         time: LATE,
         status: `Submitted - Extension granted until: Thursday, 4 February 2021, 11:59 PM`,
-        grade: '1.00',
       },
-      { id: 502, name: 'Bo Baker', time: ON_TIME },
+      { id: 502, name: 'Bo Baker', time: ON_TIME, grade: '1.00' },
       { id: 503, name: 'Cy Cole', status: 'No submission - Assignment is overdue by: 3 days' },
       {
         id: 504,
@@ -361,10 +366,9 @@ describe("Moodle's grading worksheet", () => {
       { ...ANN, [`${moodle('Bo Baker', 502)}/a.ipynb`]: flagged },
       { ...DEADLINE, 'roster.csv': createWorksheet(lines) },
     );
-    const { text, warningText } = fill(gradebook);
+    const { text } = fill(gradebook);
     const expected = lines.map((line, i) => ({ ...line, grade: ['4.5', '', '0', '', ''][i] as string }));
     expect(csvParseRows(text)).toEqual(csvParseRows(createWorksheet(expected).slice(1)));
-    expect(warningText).toContain('Ann Able (1.00)');
     expect(gradebook.warningText).toContain('Moodle has a submission of Ed Eng');
   });
 
@@ -581,7 +585,7 @@ test("a PDF submitted with the wrong week's notebook leaves only the grade for i
       [`week 2/${moodle('Cy Cole', 13)}/b.ipynb`]: paxos,
       [`week 2/${moodle('Cy Cole', 13)}/report.pdf`]: '%PDF',
     },
-    { 'roster.csv': 'Name\nAnn Able\nBo Baker\nCy Cole\n' },
+    { ...DUE, 'roster.csv': 'Name\nAnn Able\nBo Baker\nCy Cole\n' },
   );
   expect(totals).toEqual(['Ann Able,5,0,5,', 'Bo Baker,-,2,-,#4.1 #4.2', 'Cy Cole,0,2,2,']);
 });

@@ -29,12 +29,9 @@ test.each([
   expect(parse(text)).toBe('2027-02-01T22:59:00.000Z'),
 );
 
-test("a missing or ambiguous time zone is resolved by the course's zone, or causes a warning", () => {
+test("a missing or ambiguous time zone is resolved by the course's zone, and one out of season causes a warning", () => {
   expect(parse('2027-07-01 12:00', 'Europe/Oslo')).toBe('2027-07-01T10:00:00.000Z');
   expect(parse('2027-02-01 12:00 CST', 'Asia/Taipei')).toBe('2027-02-01T04:00:00.000Z');
-  expect(parse('2027-07-01 12:00')).toMatch(
-    /^2027-07-01T12:00:00.000Z .* has no time zone and is read as UTC/,
-  );
   expect(parse('2027-07-01 12:00 CET')).toMatch(/^2027-07-01T11:00:00.000Z .* does not use CET on that day/);
 });
 
@@ -99,6 +96,7 @@ test.each([
   ['{"due":["2027-02-01 23:59Z"]}', 'due must be an object'],
   ['{"due":{},\n"due":{}}', 'line 2 sets "due" again'],
   ['{\n“due”: {}}', 'line 2 is not JSON'],
+  ['{"onTime":true}', 'onTime must be a list of notebooks'],
   ['{"timeZone":"BST"}', 'timeZone must be a name such as Europe/Berlin'],
 ])('readCourseSettings rejects a course.json that contains %s', (text, problem) =>
   expect(() => read(text)).toThrow(problem),
