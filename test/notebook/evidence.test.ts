@@ -22,7 +22,7 @@ const readCells = (text: string) => text.split('\n').map((line) => line.split(/ 
 
 test('the table has a line for each protocol, and marks what makes the comparison unfair', async () => {
   captureWarnings();
-  const rows = compare({ Paxos: paxos, Raft: raft }, { nodes: [3, 5], crashed: 1 }, { trials: 5 });
+  const rows = compare({ Paxos: paxos, Raft: raft }, { nodes: [3, 5], down: 1 }, { trials: 5 });
   const [headings, first, second, ...notes] = readCells((await below(rows))!['text/plain']!);
   expect(headings).toEqual([
     'what was run',

@@ -28,7 +28,7 @@ test('Tab inside a grid offers its standard keys', async () => {
   const before = 'compare(paxosRound, { ';
   const { reply } = await kernel.ask('complete_request', { code: `${before} })`, cursor_pos: before.length });
   expect(reply.matches).toEqual(
-    expect.arrayContaining(['nodes', 'loss', 'delay', 'crashed', 'traitors', 'strategy', 'depth']),
+    expect.arrayContaining(['nodes', 'loss', 'delay', 'crashed', 'down', 'traitors', 'strategy', 'depth']),
   );
   expect(reply.matches).not.toContain('__dirname');
 });

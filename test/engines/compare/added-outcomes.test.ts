@@ -22,7 +22,7 @@ const addOutcome = (old: System): System => system({ ...old, outcomes: { ...old.
 test.each<[string, System, Record<string, number | string>]>([
   ['traitors', paxosRound(), { nodes: 3, traitors: 1 }],
   ['silent traitors', paxosRound(), { nodes: 3, traitors: 1, strategy: 'silent' }],
-  ['another size', gossip(), { nodes: 5, loss: 0.5, crashed: 1 }],
+  ['another size', gossip(), { nodes: 5, loss: 0.5, down: 1 }],
   [
     'given inputs',
     system({ ...bracha(), inputs: [1, null, null, null] }),

@@ -34,9 +34,7 @@ test.each(experiments.map((one) => [one.experiment, one] as const))(
 
 test('Ben-Or tolerates a minority of crashes, and each one leaves less room for loss', () => {
   const measure = (loss: number) =>
-    compare(benOr, { nodes: 5, crashed: [0, 2, 3], loss }, { trials: 100 }).map(
-      ({ success }) => success.rate,
-    );
+    compare(benOr, { nodes: 5, down: [0, 2, 3], loss }, { trials: 100 }).map(({ success }) => success.rate);
   expect(measure(0)).toEqual([1, 1, 0]);
   const [none, two] = measure(0.05);
   expect(none).toBeGreaterThan(two! + 0.3);
@@ -65,12 +63,12 @@ test('Paxos with crashed nodes keeps a closed form, which agrees with the sample
   }
 });
 
-test("FloodSet warns that the grid's crashes are milder than its own, unless it gets its own", () => {
-  const readWarnings = captureWarnings();
-  const grid = { nodes: 4, rounds: 1, crashed: 1 };
-  const [own] = compare(({ crashed }: { crashed: number }) => floodSet({ crashed }), grid, { trials: 50 });
-  expect(own!.unsafe.count).toBeGreaterThan(0);
-  expect(readWarnings()).toBe('');
-  expect(compare(floodSet, grid, { trials: 50 })[0]!.success.rate).toBe(1);
-  expect(readWarnings()).toContain('in the middle of a broadcast');
+test('FloodSet in one round survives a node that is down, but neither its own crash nor the worst one', () => {
+  captureWarnings();
+  const measure = (protocol: Parameters<typeof compare>[0], fault: object) =>
+    compare(protocol, { nodes: 4, rounds: 1, ...fault }, { trials: 50 })[0]!.success.rate;
+  const own = measure(({ crashed }: { crashed: number }) => floodSet({ crashed }), { crashed: 1 });
+  expect(own).toBeGreaterThan(0);
+  expect(own).toBeLessThan(1);
+  expect([measure(floodSet, { down: 1 }), measure(floodSet, { crashed: 1 })]).toEqual([1, 0]);
 });

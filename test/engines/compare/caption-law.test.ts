@@ -208,11 +208,11 @@ test('a system’s own crash is named beside those of the grid, and a fault of t
       network: { duplication },
       faults: { crash: duplication > 0 ? [{ node: 1, at: 5 }] : [] },
     });
-  const { caption } = curve(compare(build, { crashed: 1, duplication: [0, 0.1] }, quick), {
+  const { caption } = curve(compare(build, { down: 1, duplication: [0, 0.1] }, quick), {
     x: 'duplication',
     y: 'success',
   });
-  expect(caption).toContain('with 4 nodes, 1 crashed node and node 1 down at 5 ms in some cases.');
+  expect(caption).toContain('with 4 nodes, 1 node down and node 1 down at 5 ms in some cases.');
 });
 
 test.each([

@@ -108,12 +108,12 @@ describe('faults', () => {
   });
 
   test('loss and crashes reach a function that reads neither', () => {
-    for (const { success, loss, crashed } of compare(announce(), {
+    for (const { success, loss, down } of compare(announce(), {
       nodes: 4,
-      crashed: [0, 2],
+      down: [0, 2],
       loss: [0, 0.3],
     }))
-      expectRate(success, (1 - loss) ** (3 - crashed));
+      expectRate(success, (1 - loss) ** (3 - down));
   });
 
   test('a fault that the protocol applies itself is not applied again', () => {
@@ -185,7 +185,7 @@ describe('faults', () => {
     [paxos, { retries: [1, 2] }, /`retries`, but no protocol takes it.*rounds/],
     [announce(), { nodes: 3, trials: 5 }, /It is an option/],
     [announce(), { n: 3 }, /reads `nodes`, which the grid lacks/],
-    [announce(), { nodes: 3, crashes: 1 }, /`crashes`, but.*down from the start.*strategy: 'crash'/],
+    [announce(), { nodes: 3, crashes: 1 }, /`crashes`, but.*worst moment.*down from the start/],
     [announce(), { nodes: 3, depth: 1 }, /`depth`, but no protocol takes it/],
     [oralMessages, { strategy: 'silent' }, /add `traitors`/],
     [oralMessages, { traitors: 1, commander: 'loyal' }, /no protocol takes it/],
@@ -340,12 +340,12 @@ test('inputs that the grid chooses are kept', () => {
 
 test('the last nodes are down even if the system restarts them later', () => {
   const crash = [1, 2].map((node) => ({ node, at: 20, recoverAfter: 1 }));
-  for (const { success, crashed } of compare(
+  for (const { success, down } of compare(
     announce({ faults: { crash } }),
-    { nodes: 3, crashed: [0, 1, 2], loss: 0.5 },
+    { nodes: 3, down: [0, 1, 2], loss: 0.5 },
     { trials: 300 },
   ))
-    expectRate(success, 0.5 ** (2 - crashed));
+    expectRate(success, 0.5 ** (2 - down));
 });
 
 test("a protocol that keeps another size than the grid's is pointed out", () => {

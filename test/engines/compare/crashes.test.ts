@@ -453,11 +453,9 @@ describe('the row shows its crashes', () => {
 });
 
 describe('other crashes', () => {
-  test('the axis of `crashed` says that the nodes never start', () => {
-    const rows = compare(announce(), { nodes: 3, crashed: [0, 1] }, QUICK);
-    expect(JSON.stringify(curve(rows, { x: 'crashed', y: 'success' }).layout)).toContain(
-      'down from the start',
-    );
+  test('the axis of `down` says that the nodes never start', () => {
+    const rows = compare(announce(), { nodes: 3, down: [0, 1] }, QUICK);
+    expect(JSON.stringify(curve(rows, { x: 'down', y: 'success' }).layout)).toContain('down from the start');
   });
 
   test('a silent or stopped node need not decide, but one that has yet to stop must', () => {

@@ -102,7 +102,7 @@ describe('a protocol that never falls silent', () => {
     const read = captureWarnings();
     const patient = system({ nodes: 3, role: repeat() });
     // Two values, and an answer from each node that is up.
-    expect(compare(patient, { crashed: [0, 1] }).map(({ messages }) => messages.mean)).toEqual([4, 3]);
+    expect(compare(patient, { down: [0, 1] }).map(({ messages }) => messages.mean)).toEqual([4, 3]);
     expect(compare(patient, { traitors: 1, strategy: 'silent' })[0]!.messages.mean).not.toBeNaN();
     // Two attempts on average, and one answer.
     const [lossy] = compare(system({ nodes: 2, role: repeat({ answersOnce: true }) }), { loss: 0.5 });

@@ -70,7 +70,7 @@ test.each([
     { ...five, traitors: 1 },
     'the inputs differ (mine: all 1;',
   ],
-  [{ mine: vote(), majorityVote }, { ...five, crashed: 3 }, 'the inputs differ (mine: all 1;'],
+  [{ mine: vote(), majorityVote }, { ...five, down: 3 }, 'the inputs differ (mine: all 1;'],
   [
     { ones: vote(), zeros: vote({ inputs: [0, 0, 0, 0, 0] }) },
     five,
@@ -109,7 +109,7 @@ test.each([
   [{ fixed: () => vote()({ nodes: 3 }), sized: vote() }, five, '“fixed” has 3 nodes where its label says 5'],
   [
     { mine: vote({ faults: { crash: [{ node: 0, at: 0 }] } }) },
-    { ...five, crashed: 1 },
+    { ...five, down: 1 },
     '“mine” has 2 crashing nodes where its label says 1',
   ],
   [
@@ -139,7 +139,7 @@ test.each([
   ],
   [
     { paxos, paxosRound, oralMessages, commit },
-    { ...five, crashed: [0, 1] },
+    { ...five, down: [0, 1] },
   ],
   [
     { paxos, raft },
@@ -154,7 +154,7 @@ test.each([
   // A node that only starts has not crashed.
   [
     { hasty: vote({ role: machine({ state: () => ({}), start: (_, node) => node.decide(1) }) }) },
-    { ...five, crashed: [0, 1] },
+    { ...five, down: [0, 1] },
   ],
   [{ own: vote({ outcomes: { success: agreed } }), plain: vote() }, five],
   [

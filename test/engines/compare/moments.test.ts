@@ -73,12 +73,8 @@ describe.each([
     const beating = ({ period }: { period: number }) => announce({ period }, own);
     for (const { period, messages } of compare(beating, { period: [2, 10, 50] }, options))
       expect(messages.mean).toBe(4 * (200 / period + 1));
-    for (const { crashed, messages } of compare(
-      announce({ resends: true }, own),
-      { crashed: [0, 1, 2] },
-      options,
-    ))
-      expect(messages.mean).toBe(2 * (4 - crashed) + 21 * crashed);
+    for (const { down, messages } of compare(announce({ resends: true }, own), { down: [0, 1, 2] }, options))
+      expect(messages.mean).toBe(2 * (4 - down) + 21 * down);
     expect(read()).toBe('');
   });
 
@@ -145,7 +141,7 @@ describe('without `until`, a protocol that never falls silent', () => {
 describe('messages that were counted in different ways', () => {
   const five = announce({ times: 5 });
   const describeCost = (protocols: Parameters<typeof compare>[0], options = {}) =>
-    curve(compare(protocols, { crashed: [0, 1] }, options), { x: 'crashed', y: 'messages' }).caption;
+    curve(compare(protocols, { down: [0, 1] }, options), { x: 'down', y: 'messages' }).caption;
 
   test.each([
     ['two protocols', { forever: announce({}), five }],

@@ -95,7 +95,7 @@ describe("a system's own outcomes and measures", () => {
   test('one that fails on a crashed node costs only its column, with a warning', () => {
     const read = captureWarnings();
     const fields = ({ nodes }: End) => Object.keys(nodes.at(-1)!.state as object).length;
-    const rows = compare(announce({ measures: { fields } }), { nodes: 3, crashed: [0, 1] });
+    const rows = compare(announce({ measures: { fields } }), { nodes: 3, down: [0, 1] });
     expect(rows.map((row) => [row.success.rate, 'fields' in row])).toEqual([
       [1, true],
       [1, false],
@@ -105,7 +105,7 @@ describe("a system's own outcomes and measures", () => {
 
   test('without an outcome `success`, the warning and the caption say that it is judged as consensus', () => {
     const read = captureWarnings();
-    const rows = compare(twoPhaseCommit({ committed: allCommit }), { crashed: [0, 1] });
+    const rows = compare(twoPhaseCommit({ committed: allCommit }), { down: [0, 1] });
     expect(rows.map((row) => [row.success.rate, row.committed!.rate])).toEqual([
       [1, 1],
       [1, 0],

@@ -44,7 +44,7 @@ describe('the replayed trials of a row add up to its results', () => {
         loss: [0, 0.2],
       },
     ],
-    ['the phase king', phaseKing, { nodes: 5, traitors: 1, crashed: [0, 1], loss: 0.1 }],
+    ['the phase king', phaseKing, { nodes: 5, traitors: 1, down: [0, 1], loss: 0.1 }],
     ['two-phase commit', commit, { nodes: 4, loss: 0.2, crash: 0.3 }],
   ])('%s', (_, protocol, grid) => {
     captureWarnings();

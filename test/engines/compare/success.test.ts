@@ -274,8 +274,8 @@ describe('undecided', () => {
 
   test.each([1, 2])('a client of replicas that hold %i is undecided only without a reply', (stored) => {
     captureWarnings();
-    for (const row of compare(read(readsOne), { stored, loss: [0, 0.4], crashed: [0, 1] }, once)) {
-      const unanswered = (1 - (1 - row.loss) ** 2) ** (2 - row.crashed);
+    for (const row of compare(read(readsOne), { stored, loss: [0, 0.4], down: [0, 1] }, once)) {
+      const unanswered = (1 - (1 - row.loss) ** 2) ** (2 - row.down);
       expectRate(row.undecided, unanswered);
       expectRate(row.success, stored === 1 ? 1 - unanswered : 0);
     }
@@ -300,7 +300,7 @@ describe('undecided', () => {
       start: (_, node) => void (node.id === node.nodes - 1 && node.decide('leader')),
     });
     const outcomes = { success: (end: End) => decisionsIn(end).length === 1 };
-    const rows = compare(announce({ role: highest, outcomes }), { nodes: 3, crashed: [0, 1] }, once);
+    const rows = compare(announce({ role: highest, outcomes }), { nodes: 3, down: [0, 1] }, once);
     expect(rows.map(readRates)).toEqual([
       [1, 0, 0],
       [0, 0, 1],
@@ -351,8 +351,8 @@ describe('a crashed sender', () => {
     ['faults', { faults: { crash: [{ node: 0, at: 0, chance: 0.5 }] } }, { loss: 0 }],
     ['stopping', { role: (id: number) => (id === 0 ? stopping(role, { within: 3 }) : role) }, { loss: 0 }],
     ['silent', { role: (id: number) => (id === 0 ? silent : role) }, { loss: 0 }],
-    ['crashed', { inputs: [null, null, null, 1] }, { crashed: 1 }],
-    ['crashed, under attack', { inputs: [null, null, null, 1] }, { crashed: 1, traitors: 0 }],
+    ['down', { inputs: [null, null, null, 1] }, { down: 1 }],
+    ['down, under attack', { inputs: [null, null, null, 1] }, { down: 1, traitors: 0 }],
   ])('is excused if it crashes by %s', (_, parts, grid) => {
     const warnings = listWarnings();
     expect(readRates(measure(parts, grid))).toEqual([1, 0, 0]);
@@ -383,7 +383,7 @@ describe('an outcome that needs a majority', () => {
   test('is accepted although the system’s own crash leaves no node to spare', () => {
     captureWarnings();
     const faults = { crash: [{ node: 0, at: 0 }] };
-    const rows = compare(majority({ faults }), { nodes: 4, crashed: [0, 1] }, once);
+    const rows = compare(majority({ faults }), { nodes: 4, down: [0, 1] }, once);
     expect(rows.map((row) => row.success.rate)).toEqual([1, 0]);
   });
 

@@ -69,12 +69,12 @@ test.each([1, ...addForRelease(2)])('signed messages of depth %i fall to one mor
 
 test('a crashed node counts against the threshold like a traitor', () => {
   const read = captureWarnings();
-  for (const { traitors, crashed, success } of compare(
+  for (const { traitors, down, success } of compare(
     [oralMessages, bracha],
-    { nodes: 7, traitors: [...addForRelease(1), 2], crashed: [0, 1] },
+    { nodes: 7, traitors: [...addForRelease(1), 2], down: [0, 1] },
     { limits, ...chooseByTier<object>({ ci: EFFORT, release: {} }) },
   ))
-    expect(success.rate).toBe(Number(traitors + crashed <= 2));
+    expect(success.rate).toBe(Number(traitors + down <= 2));
   expect(read()).toBe('');
 });
 

@@ -276,37 +276,6 @@ test.each([
   expect(rows[0]?.success.rate).toBe(1);
 });
 
-describe('a builder that draws random numbers at one point only', () => {
-  const build = ({ isRandom }: { isRandom: unknown }) =>
-    system({ nodes: 3, role: flooding(1), inputs: [isRandom ? Number(Math.random() < 0.5) : 0, 1, 1] });
-  const countWarnings = (text: string) => text.match(/calls Math.random\(\) while it builds/g)?.length;
-
-  test.each([
-    [
-      'compare',
-      () =>
-        compare(({ order }: { order: number }) => build({ isRandom: order }), { order: [0, 1, 2] }, QUICK),
-    ],
-    [
-      'compare, for a fault',
-      () =>
-        compare(
-          ({ crashed }: { crashed: number }) => build({ isRandom: crashed }),
-          { crashed: [0, 1] },
-          QUICK,
-        ),
-    ],
-    [
-      'sweep',
-      () => sweep(({ order }: { order: number }) => build({ isRandom: order }), { order: [0, 1, 2] }, QUICK),
-    ],
-  ])('is warned of once by %s', (_, call) => {
-    const warnings = captureWarnings();
-    call();
-    expect(countWarnings(warnings())).toBe(1);
-  });
-});
-
 test("a user's own agreement among survivors is proved, although a crashed node may differ", () => {
   const role = inRounds({
     rounds: 2,

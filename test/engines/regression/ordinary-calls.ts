@@ -163,19 +163,19 @@ export function listProtocolCalls({
     },
     {
       name: 'resending to crashed nodes until a deadline',
-      call: measure('messages', announce({ acks: true }, { until: 200 }), { crashed: [0, 1, 2] }),
+      call: measure('messages', announce({ acks: true }, { until: 200 }), { down: [0, 1, 2] }),
       expected: [[0, 1, 2].map((down) => 2 * (4 - down) + 21 * down)],
     },
     // At 1 ms, three acknowledgements have been sent, and none has arrived.
     {
       name: 'outcomes and measures at the first success',
-      call: measure('messages heard acks', announce({ acks: true }, ownResults), { crashed: 1 }),
+      call: measure('messages heard acks', announce({ acks: true }, ownResults), { down: 1 }),
       expected: [[4 + 3], [0], [0]],
     },
     {
       name: 'outcomes and measures at a deadline',
       call: measure('messages heard acks', announce({ acks: true }, { ...ownResults, until: 15 }), {
-        crashed: 1,
+        down: 1,
       }),
       expected: [[4 + 3 + 1], [1], [3]],
     },

@@ -244,7 +244,7 @@ function formatRow({ protocol, success, unsafe, undecided, messages, time }: Com
 }
 
 test('comparisons without traitors match the recorded results', async () => {
-  const grid = { nodes: [3, 5], loss: [0, 0.3], crashed: [0, 1] };
+  const grid = { nodes: [3, 5], loss: [0, 0.3], down: [0, 1] };
   const options = { seed: 5, trials: 300 };
   const own = [constant(1), constant(2), uniform(1, 4)].map((delay, i) => {
     const build = ({ nodes }: { nodes: number }) =>

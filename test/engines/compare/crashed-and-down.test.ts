@@ -1,0 +1,250 @@
+// @module-tag long
+/** `crashed` means the worst crashes, and `down` that the last nodes never start. */
+import { describe, expect, test } from 'vitest';
+import {
+  atEnd,
+  benOr,
+  bracha,
+  commit,
+  compare,
+  curve,
+  type End,
+  explain,
+  floodSet,
+  gossip,
+  inRounds,
+  lossCurve,
+  machine,
+  oralMessages,
+  paxos,
+  paxosCrash,
+  paxosRound,
+  phaseKing,
+  raft,
+  referencePaxos,
+  run,
+  signedMessages,
+  system,
+  uniform,
+} from '../../../src/index.js';
+import { announce, captureWarnings, expectRate } from './protocols.js';
+
+type Protocol = Parameters<typeof compare>[0];
+type Rows = ReturnType<typeof compare>;
+
+const QUICK = { trials: 20, workers: 1 };
+const listRates = (rows: Rows) => rows.map(({ success }) => success.rate);
+const readCaption = (rows: Rows, x = 'crashed') => curve(rows, { x, y: 'success' }).caption;
+
+/** Each node repeats the least bit that it has heard. It needs one round more than there are crashes. */
+const flooding = ({ nodes, rounds }: { nodes: number; rounds: number }) =>
+  system({
+    nodes,
+    inputs: Array(nodes).fill(1),
+    role: inRounds({
+      rounds,
+      values: [0, 1],
+      state: ({ input }) => ({ least: input as number }),
+      send: (me) => me.least,
+      receive(me, heard, round, node) {
+        if (heard.includes(0)) me.least = 0;
+        if (round === rounds) node.decide(me.least);
+      },
+    }),
+  });
+
+describe('the worst crashes give the verdicts of the textbooks', () => {
+  test.each<[string, Protocol]>([
+    ["a student's flooding", flooding],
+    ['FloodSet', floodSet],
+  ])('%s needs one round more than there are crashes', (_, protocol) => {
+    captureWarnings();
+    const rows = compare(protocol, { nodes: 4, rounds: [1, 2, 3], crashed: [0, 1, 2] }, QUICK);
+    for (const { rounds, crashed, success } of rows) expect(success.rate).toBe(Number(rounds > crashed));
+  });
+
+  test.each<[string, Protocol, object, number[]]>([
+    ['FloodSet, built for its crashes, survives any number', floodSet, { nodes: 3 }, [1, 1, 1]],
+    ['Paxos needs a majority', paxos, { nodes: 5 }, [1, 1, 1, 0]],
+    ['the reference Paxos needs a majority of its acceptors', referencePaxos, { acceptors: 3 }, [1, 1, 0]],
+    ['Raft needs a majority', raft, { nodes: 3 }, [1, 1, 0]],
+    ['Ben-Or needs a majority', benOr, { nodes: 3 }, [1, 1, 0]],
+    ['two-phase commit blocks', commit, {}, [1, 0]],
+    ['Paxos Commit does not block', commit, { protocol: 'paxos' }, [1, 1]],
+    ['Bracha needs n − f nodes', bracha, { nodes: 4, depth: 1 }, [1, 1, 0]],
+    ['oral messages survive as many crashes as traitors', oralMessages, { nodes: 4 }, [1, 1]],
+    ['so does the phase king', phaseKing, { nodes: 5 }, [1, 1]],
+    ['signed messages survive all but two', signedMessages, { nodes: 4 }, [1, 1, 1]],
+  ])('%s', (_, protocol, grid, expected) => {
+    captureWarnings();
+    const rows = compare(protocol, { ...grid, crashed: [...expected.keys()] }, { ...QUICK, plans: 24 });
+    expect(listRates(rows)).toEqual(expected);
+  });
+
+  test('under loss, the only holder of 0 tells one node, which may then reach only some', () => {
+    const [row] = compare(floodSet, { nodes: 4, crashed: 1, loss: 0.2 }, { workers: 1 });
+    expectRate(row!.success, 1 - 0.8 * (1 - 0.8 ** 2));
+  });
+
+  test("`crashed` measures what the strategy 'crash' does", () => {
+    captureWarnings();
+    const grid = { nodes: 3, rounds: [1, 2], loss: [0, 0.3] };
+    const measure = (fault: object) =>
+      compare(flooding, { ...grid, ...fault }, QUICK).map((row) => [row.success, row.unsafe, row.messages]);
+    expect(measure({ crashed: [0, 1] })).toEqual(measure({ traitors: [0, 1], strategy: 'crash' }));
+  });
+});
+
+describe('`down`', () => {
+  test('takes the last nodes down from the start, which misleads nobody', () => {
+    const rows = compare(flooding, { nodes: 4, rounds: 1, down: [0, 2] }, QUICK);
+    expect(listRates(rows)).toEqual([1, 1]);
+    expect(run(rows[1]!).end.nodes.map(({ state }) => state === null)).toEqual([false, false, true, true]);
+    expect(readCaption(rows, 'down')).toMatch(/number of nodes down.*the last ones, and never start/);
+  });
+
+  test('adds to `crashed` and to `traitors`, and counts towards the size', () => {
+    const [row] = compare(flooding, { nodes: 4, rounds: 1, down: 1, crashed: 0 }, QUICK);
+    expect(row!.success.rate).toBe(1);
+    captureWarnings();
+    expect(listRates(compare(flooding, { nodes: 4, rounds: [1, 2], down: 1, crashed: 1 }, QUICK))).toEqual([
+      0, 1,
+    ]);
+    expect(listRates(compare(paxosRound, { nodes: 5, down: 1, crashed: [1, 2] }, QUICK))).toEqual([1, 0]);
+    const rows = compare(oralMessages, { nodes: 7, traitors: 1, strategy: 'silent', down: [0, 1] }, QUICK);
+    expect(rows.map(({ depth }) => depth)).toEqual([1, 2]);
+  });
+});
+
+describe('`crashed` is refused, and `down` works in its place', () => {
+  const drawn = ({ nodes }: { nodes: number }) =>
+    announce({ inputs: Array(nodes).fill(Number(Math.random() < 0.5)) })({ nodes });
+
+  test.each<[string, Protocol, object]>([
+    ['beside `traitors`', oralMessages, { nodes: 7, traitors: 1, strategy: 'silent' }],
+    ['beside the traitors of Paxos', paxos, { nodes: 5, traitors: 1, strategy: 'silent' }],
+    ['with a function that draws random numbers', drawn, { nodes: 3 }],
+    [
+      "beside a system's own later crashes",
+      announce({ faults: { crash: [{ node: 1, at: 5 }] } }),
+      { nodes: 3 },
+    ],
+  ])('%s', (_, protocol, grid) => {
+    captureWarnings();
+    expect(() => compare(protocol, { ...grid, crashed: [0, 1] }, QUICK)).toThrow('Write `down` in its place');
+    expect(listRates(compare(protocol, { ...grid, down: [0, 1] }, QUICK))).toEqual([1, 1]);
+  });
+});
+
+test.each([{ crashed: 0.1 }, { down: 0.1 }, { crash: 0.1 }])('%j is told how to crash by chance', (fault) => {
+  expect(() => compare(announce(), { nodes: 3, ...fault })).toThrow(
+    'faults: { crash: [{ node: 0, at: 0, chance: 0.1 }] }',
+  );
+  const advised = announce({ faults: { crash: [{ node: 0, at: 0, chance: 0.1 }] } });
+  expectRate(compare(advised, { nodes: 3 })[0]!.success, 0.9);
+});
+
+describe('a node that nobody could replace', () => {
+  test.each([paxosRound, paxos, paxosCrash])(
+    'stays up in the built-in Paxos, as the caption says: %#',
+    (protocol) => {
+      const read = captureWarnings();
+      const rows = compare(protocol, { nodes: 5, crashed: [0, 1, 2] }, QUICK);
+      expect(listRates(rows)).toEqual([1, 1, 1]);
+      expect(readCaption(rows)).toContain('Only nodes other than the leader crash.');
+      expect(read()).toBe('');
+    },
+  );
+
+  test('stays up in gossip, whose other nodes crash at the worst moment', () => {
+    const rows = compare(gossip, { nodes: 4, fanout: 3, crashed: [0, 1, 2] }, { ...QUICK, plans: 8 });
+    // Without its source, no rumour would spread at all.
+    expect(listRates(rows)).not.toContain(0);
+    expect(readCaption(rows)).toContain('Only nodes other than the source of the rumour crash.');
+  });
+
+  test('stays up where the worst crash of a follower must be searched for', () => {
+    captureWarnings();
+    // The leader hears only from node 1, so that is the one to crash.
+    const cutOff = system({
+      ...paxosRound({ nodes: 3 }),
+      network: {
+        loss: [
+          [0, 0, 1],
+          [0, 0, 0],
+          [0, 0, 0],
+        ],
+      },
+    });
+    expect(readCaption(compare(cutOff, { crashed: [0, 1] }, QUICK))).toContain('crash of node 1 alone');
+    const properties = [atEnd('node 1 is up', ({ nodes }) => nodes[1]?.crashed === false)];
+    expect(listRates(compare(paxosRound, { nodes: 3, crashed: 1 }, { ...QUICK, properties }))).toEqual([0]);
+  });
+
+  test('does not make Paxos unlike another protocol', () => {
+    const read = captureWarnings();
+    const rows = compare({ Paxos: paxos, Reference: referencePaxos }, { crashed: [0, 1] }, QUICK);
+    expect(read() + readCaption(rows)).not.toContain('faulty nodes differ');
+  });
+
+  test('may be a traitor in Paxos, whose caption says that this counts as a success', () => {
+    const rows = compare(paxosRound, { nodes: 5, traitors: [0, 1], strategy: 'silent' }, QUICK);
+    expect(readCaption(rows, 'traitors')).toMatch(
+      /the leader, if loyal, decides.*worst traitors are followers/,
+    );
+  });
+});
+
+describe('one crash that ruins a protocol', () => {
+  const success = ({ nodes }: End) => nodes.every(({ crashed, decided }) => crashed || decided === 1);
+
+  test.each([
+    ['constant', {}],
+    ['random', { network: { delay: uniform(1, 3) } }],
+  ])('is named in the caption, and the cell mentions `down`, with %s delays', (_, options) => {
+    const read = captureWarnings();
+    const build = announce({ outcomes: { success }, ...options });
+    const rows = compare(build, { nodes: 4, crashed: [0, 1, 2], loss: [0, 0.2] }, { ...QUICK, plans: 8 });
+    expect(lossCurve(rows).caption).toContain('The crash of node 0 alone makes every run fail.');
+    expect(read().match(/node 0 alone.*`down: 1`/g)).toHaveLength(1);
+    expect(explain(rows.at(-1)!).attack).toContain('node 0 crashes');
+  });
+
+  test('is named with the points at which it does', () => {
+    captureWarnings();
+    const rows = compare(flooding, { nodes: 4, rounds: [1, 2], crashed: [1, 2] }, QUICK);
+    expect(readCaption(rows)).toMatch(/The crash of node \d alone makes every run fail \(1 round\)\./);
+  });
+
+  test.each<[string, Protocol, object]>([
+    ['it takes two crashes', flooding, { nodes: 4, rounds: 2, crashed: [0, 2] }],
+    ['loss is to blame', referencePaxos, { crashed: [0, 1], loss: 1 }],
+    ['no run succeeds anyway', () => referencePaxos({ loss: 1 }), { crashed: [0, 1] }],
+  ])('is not claimed if %s', (_, protocol, grid) => {
+    const read = captureWarnings();
+    const rows = compare(protocol, grid as never, QUICK);
+    expect(listRates(rows).at(-1)).toBe(0);
+    expect(read() + readCaption(rows)).not.toContain('alone');
+  });
+});
+
+test('a message that changes nothing is not tried both ways, but one that is only remembered is', () => {
+  captureWarnings();
+  // Node 0 sends the same note twice. A run fails if node 2 counts both, and node 1 only one.
+  const role = machine<{ notes: number }, { type: 'Note' }>({
+    state: () => ({ notes: 0 }),
+    start(_, node) {
+      if (node.id === 0) for (const _ of [1, 2]) node.broadcast({ type: 'Note' });
+    },
+    on: {
+      Note(me, _note, _from, node) {
+        if (node.id < 3) me.notes++;
+      },
+    },
+  });
+  const success = ({ nodes }: End<{ notes: number }>) =>
+    !(nodes[1]?.state?.notes === 1 && nodes[2]?.state?.notes === 2);
+  const [row] = compare(system({ nodes: 20, role, outcomes: { success } }), { crashed: 1 }, QUICK);
+  expect(row!.success.rate).toBe(0);
+  expect(explain(row!).attack).toContain('The search was exhaustive');
+});
