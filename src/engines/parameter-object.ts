@@ -34,9 +34,10 @@ function usesAsOneValue({ build, parameters }: BuilderCall): boolean {
   } catch {
     // The caller already has this error.
   }
-  // Arithmetic reads symbols to convert the object, and a check that rejects it reads its `constructor` to describe it.
+  // Arithmetic reads symbols to convert the object, and a check that rejects it reads its `constructor` to describe it. That of a
+  // delay asks for its `law`.
   const belongsToValue = (name: string | symbol): boolean =>
     !Object.hasOwn(parameters, name) &&
-    (typeof name === 'symbol' || name in Number.prototype || name in String.prototype);
+    (typeof name === 'symbol' || name === 'law' || name in Number.prototype || name in String.prototype);
   return read.length > 0 && read.every(belongsToValue);
 }

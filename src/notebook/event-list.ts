@@ -1,5 +1,5 @@
 import type { Run, RunEvent, RunMessage } from '../engines/simulate/run.js';
-import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
+import { checkRun, chooseNames, resolveNodeNames } from '../figures/core/check-arguments.js';
 import { escapeMarkup, formatNumeral, formatQuantity } from '../figures/core/format-text.js';
 import { describeChanges, describeMessage, describeValue } from '../figures/narration/describe-value.js';
 import { mergeLateStarts } from '../figures/narration/late-starts.js';
@@ -11,7 +11,7 @@ import { groupBy } from '../util/collections.js';
 
 /** Options of {@link eventList}. */
 export interface EventListOptions {
-  /** One name per node. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: those of `scriptedRun`, or 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** The maximum number of events to list. The rest are only counted. Default: 200. */
   readonly most?: number;
@@ -111,7 +111,7 @@ export class EventList implements Displayable {
 export function eventList(run: Run, options: EventListOptions = {}): EventList {
   checkRun('eventList', run);
   checkOptionNames('eventList', options, ['names', 'most']);
-  const names = resolveNodeNames(run.nodes, options.names);
+  const names = resolveNodeNames(run.nodes, chooseNames(run, options.names));
   return new EventList(run, { names, most: checkInteger('most', options.most ?? 200, 1) });
 }
 

@@ -1,5 +1,5 @@
 import type { Run } from '../engines/simulate/run.js';
-import { checkRun, resolveNodeNames } from '../figures/core/check-arguments.js';
+import { checkRun, chooseNames, resolveNodeNames } from '../figures/core/check-arguments.js';
 import { describeValue } from '../figures/narration/describe-value.js';
 
 /**
@@ -13,7 +13,7 @@ import { describeValue } from '../figures/narration/describe-value.js';
  */
 export function decisions(run: Run, names?: readonly string[]): { readonly [node: string]: string } {
   checkRun('decisions()', run);
-  const labels = resolveNodeNames(run.nodes, names);
+  const labels = resolveNodeNames(run.nodes, chooseNames(run, names));
   return Object.fromEntries(
     run.end.nodes.map(({ decided }, id) => [
       labels[id],

@@ -107,7 +107,7 @@ export interface Game {
  * @throws ArgumentError if an option is unknown or out of range
  */
 export function gameOf(system: System, options: GameOptions): Game {
-  admitSystem('explore', system, 'play()');
+  admitSystem('explore', system, 'play()', options?.faults?.inputs);
   checkOptionNames('play()', options, GAME_OPTIONS);
   const { faults = { lose: 'any' }, shows = null, goal = '', hints = true } = options;
   checkBoolean('hints of play()', hints);

@@ -1,4 +1,5 @@
 import { admitSystem } from '../engines/admit-system.js';
+import { scriptNames } from '../engines/simulate/result-provenance.js';
 import type { Run } from '../engines/simulate/run.js';
 import {
   applyFaults,
@@ -20,7 +21,7 @@ import { runMuted } from '../util/mute-console.js';
 
 /** Options of {@link scriptedRun}. */
 export interface ScriptedRunOptions {
-  /** The names by which the script refers to the nodes. Default: 'node 0', 'node 1', … */
+  /** The names by which the script refers to the nodes. Diagrams and stories of the run use them too. Default: 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** The faults that the script may use, as in `explore`. Default: any loss, crash or restart, and no Byzantine node. */
   readonly faults?: ExploreFaults;
@@ -52,7 +53,7 @@ export function scriptedRun<Outcome extends string>(
   script: readonly string[],
   options: ScriptedRunOptions = {},
 ): Run<Outcome> {
-  admitSystem('explore', system, 'scriptedRun()');
+  admitSystem('explore', system, 'scriptedRun()', options?.faults?.inputs);
   checkOptionNames('scriptedRun()', options, ['names', 'faults']);
   const lines = checkArray('The script of scriptedRun()', script).map((line, i) =>
     checkString(`Line ${i + 1} of the script`, line).trim(),
@@ -72,7 +73,9 @@ export function scriptedRun<Outcome extends string>(
     }
     return reader.moves;
   });
-  return replay(system, moves, { faults: faults ?? {} });
+  const run = replay(system, moves, { faults: faults ?? {} });
+  if (options.names !== undefined) scriptNames.set(run.events, [...names]);
+  return run;
 }
 
 /** Turns lines into moves. It follows the run, because a line names a message without giving its content. */

@@ -25,7 +25,6 @@ interface Scope {
 }
 
 let current: Scope | undefined;
-let silencedCalls = 0;
 
 const getConsole = (): unknown => (globalThis as { readonly console?: unknown }).console;
 
@@ -47,10 +46,7 @@ function print(method: string | symbol, args: readonly unknown[]): void {
   if (method === 'assert' && args[0]) return;
   scope?.recording?.add(method === 'assert' ? ['Assertion failed', ...args.slice(1)] : args);
   const isHandler = scope !== undefined && (scope.recording !== null || scope.isInFastPath);
-  if (isHandler && (scope.isSearching || !scope.isEchoing)) {
-    silencedCalls++;
-    return;
-  }
+  if (isHandler && (scope.isSearching || !scope.isEchoing)) return;
   // Code that has kept the proxy may call it after its scope has ended.
   const console = scope === undefined ? getConsole() : scope.console;
   if (!scope?.isMuted && console !== consoleProxy) Reflect.get(Object(console), method)?.apply(console, args);
@@ -132,17 +128,12 @@ export const isMuted = (): boolean => getScope()?.isMuted === true;
 /** Identifies the outermost call of an engine that is running, if any. */
 export const getEngineCall = (): object | undefined => getScope()?.engineCall;
 
-export const areHandlersSilenced = (): boolean => getScope()?.isSearching === true;
-
 /** Marks the start or the end of a step on the fast path, whose output is not recorded. It needs {@link silenceHandlers}. */
 export function setInFastPath(isInside: boolean): void {
   if (current !== undefined) current.isInFastPath = isInside;
 }
 
 export const isInFastPath = (): boolean => current?.isInFastPath === true;
-
-/** The number of console calls of handlers that this thread has silenced. */
-export const countSilencedCalls = (): number => silencedCalls;
 
 /** The limits on the recorded output of one handler call. */
 const MAX_LINES = 40;

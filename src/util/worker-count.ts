@@ -1,11 +1,5 @@
 /** Chooses the number of worker threads or processes, from the cores and the memory. It never affects a result. */
-import {
-  describeAddressLimit,
-  formatMegabytes,
-  MB,
-  measureFreeAddressSpace,
-  readSystemFile,
-} from './address-space.js';
+import { formatMegabytes, MB, measureFreeAddressSpace, readSystemFile } from './address-space.js';
 
 export const MAX_WORKERS = 256;
 
@@ -39,7 +33,7 @@ const CALLER_RESERVE = 128 * MB;
 export interface WorkerCount {
   /** At least 1. */
   readonly count: number;
-  /** Present if the requested number does not fit. */
+  /** Present if the requested number may not fit into memory. */
   readonly warning?: string;
 }
 
@@ -62,13 +56,9 @@ export function chooseWorkerCount(kind: WorkerKind, requested: number | undefine
   if (requested === undefined)
     return { count: Math.min(countCores(os.availableParallelism()), inMemory, inAddressSpace, MAX_WORKERS) };
   const count = Math.min(requested, inAddressSpace);
-  const warnings = [
-    count < requested &&
-      `\`workers\` was lowered from ${requested} to ${count}, because more threads do not fit into ${describeAddressLimit()}. The result is the same.`,
-    count > inMemory &&
-      `${count} workers may need ${formatMegabytes(count * cost.memory)} of memory, but only ${formatMegabytes(available)} is available, so the system may kill this process. Set \`workers\` to ${inMemory}.`,
-  ].filter((text) => text !== false);
-  return warnings.length === 0 ? { count } : { count, warning: warnings.join(' ') };
+  if (count <= inMemory) return { count };
+  const warning = `${count} workers may need ${formatMegabytes(count * cost.memory)} of memory, but only ${formatMegabytes(available)} is available, so the system may kill this process. Set \`workers\` to ${inMemory}.`;
+  return { count, warning };
 }
 
 /** JupyterHub states a user's share of the cores in `CPU_LIMIT`, but often does not enforce it. It may be a fraction. */

@@ -42,3 +42,13 @@ describe.each([
     expect(calls).toBe(1);
   });
 });
+
+test.each<[string, (build: Build, grid: { delay: number[] }) => unknown]>([
+  ['compare', compare],
+  ['sweep', sweep],
+])('%s explains its one object to a builder that expects a delay', (name, call) => {
+  const attempt = () =>
+    call((delay) => system({ nodes: 2, role: ownBit, network: { delay } }), { delay: [1, 2] });
+  expect(attempt).toThrow(`${name}() ${ONE_OBJECT}. Write ({ delay }) =>`);
+  expect(attempt).not.toThrow('`law`');
+});

@@ -33,10 +33,10 @@ import {
   sweep,
   system,
   tolerance,
-  twoGenerals,
   type Value,
   validity,
 } from '../../src/index.js';
+import { runMuted } from '../../src/util/mute-console.js';
 import { captureWarnings } from '../engines/compare/protocols.js';
 import { addForRelease } from '../support/release-tier.js';
 
@@ -100,8 +100,8 @@ describe.each(experiments.map((one) => [one.experiment, one] as const))(
       const warnings = captureWarnings();
       const changed = copy(calm, { inputs: fill(calm, input) });
       if (declared.inputs === 'unused') {
-        expect(run(changed).messages).toEqual(run(calm).messages);
-        return expect(warnings()).toContain('do not read `inputs`');
+        expect(runMuted(() => run(changed)).messages).toEqual(run(calm).messages);
+        return expect(() => run(changed)).toThrow('do not read `inputs`');
       }
       // Raft's nodes commit their inputs to a log, and never decide.
       if (name === 'raft')
@@ -128,10 +128,11 @@ describe.each(experiments.map((one) => [one.experiment, one] as const))(
         expect(caption).not.toContain(WORDING[name]?.variant?.name ?? WORDING[name]?.name ?? name);
     });
 
-    test('warns exactly if a new role inherits placeholder inputs, or outcomes that read states', () => {
+    test('warns exactly if a new role inherits outcomes that read states, which may well suit it', () => {
       const warnings = captureWarnings();
       let readsStates = false;
-      const { end, events } = run(renewRoles(calm));
+      const { end, outcomes } = run(renewRoles(calm));
+      expect(outcomes).toEqual(run(calm).outcomes);
       const nodes = end.nodes.map((node) => ({
         ...node,
         get state() {
@@ -141,8 +142,6 @@ describe.each(experiments.map((one) => [one.experiment, one] as const))(
       }));
       for (const read of Object.values({ ...calm.outcomes, ...calm.measures })) read({ nodes });
       expect(warnings().includes('written for the states')).toBe(readsStates);
-      const tossesInputs = events.some((event) => JSON.stringify(event).includes('"name":"input"'));
-      expect(warnings().includes('placeholder')).toBe(tossesInputs);
     });
 
     test('has no crash or loss once those are removed, or says that its roles keep them', () => {
@@ -227,11 +226,6 @@ test.each<[string, () => unknown, string]>([
     'placeholder 0',
   ],
   [
-    'traitors of the old protocol',
-    () => run(copy(oralMessages(), { role: oralGeneral(0, 2) })),
-    'traitors still send',
-  ],
-  [
     'words for bits',
     () => run(copy(majorityVote({ traitors: 0 }), { inputs: ['a', 'a', 'a'] })),
     'only on the inputs 0 and 1',
@@ -272,21 +266,6 @@ test.each<[string, () => unknown, string]>([
     'still runs with rounds: 2',
   ],
   [
-    '`values` that a protocol ignores',
-    () => compare(benOr, { nodes: 3 }, { ...QUICK, values: [1] }),
-    '`values` has no effect',
-  ],
-  [
-    'a default loss under another name',
-    () =>
-      compare(
-        ({ drop }: { drop: number }) => changeNetwork(twoGenerals(), { loss: drop }),
-        { drop: [0.1, 0.2] },
-        QUICK,
-      ),
-    'loss of 0.2',
-  ],
-  [
     'the order of a traitor',
     () => run(copy(oralMessages({ commander: 'traitor' }), { inputs: [1, null, null, null] })),
     'only a traitor has an input',
@@ -307,15 +286,60 @@ test.each<[string, () => unknown, string]>([
     'only placeholders',
   ],
   ['inputs of lieutenants', () => run(copy(oralMessages(), { inputs: [0, 1, 0, 1] })), 'only node 0 reads'],
-  [
-    'a parameter of a sweep that never reaches the experiment',
-    () => sweep(() => referencePaxos(), { mutant: ['half-quorum'] }, QUICK),
-    'The grid has `mutant`',
-  ],
-])('a warning points out %s', (_, call, text) => {
+])('%s is refused', (_, call, text) => {
+  captureWarnings();
+  expect(call).toThrow(text);
+});
+
+test('the calls that the refusals name work', () => {
+  captureWarnings();
+  const ones = (old: System) => ({ inputs: Array(old.nodes).fill(1) });
+  const [three, king] = [oralMessages({ nodes: 3 }), phaseKing()];
+  const readsInputs = { one: (_: End, { inputs }: System) => inputs[0] === 1 };
+  for (const changed of [
+    copy(three, { role: ownInput, ...ones(three) }),
+    copy(king, { outcomes: readsInputs, ...ones(king) }),
+    copy(oralMessages(), { inputs: [1, null, null, null] }),
+  ])
+    expect(decisionsIn(run(changed).end)).toEqual([1]);
+  const renewed = copy(three, { role: ownInput });
+  expect(compare(renewed, {}, { ...QUICK, values: [0, 1] })[0]?.success.rate).toBe(0);
+  const split = copy(majorityVote(), { inputs: [0, 1, 1] });
+  expect(compare(split, { traitors: 1 }, QUICK)[0]?.success.rate).toBe(0);
+});
+
+test('the traitors of a protocol attack a new role with the same messages, with a warning', () => {
   const warnings = captureWarnings();
-  call();
-  expect(warnings()).toContain(text);
+  const old = oralMessages({ nodes: 4, traitors: 1 });
+  const changed = copy(old, { role: oralGeneral(1, 2), inputs: [1, null, null, null] });
+  expect(decisionsIn(run(changed).end)).toEqual([1]);
+  expect(warnings()).toContain('traitors still send');
+});
+
+test('an outcome of tossing nodes may read other parts of the system than the inputs, with a warning', () => {
+  const warnings = captureWarnings();
+  const whole = (end: End, { nodes }: System) => end.nodes.length === nodes;
+  expect(run(copy(phaseKing(), { outcomes: { whole } })).outcomes).toEqual({ whole: true });
+  expect(warnings()).toContain('only placeholders');
+});
+
+test('a warning points out `values` that a protocol ignores', () => {
+  const warnings = captureWarnings();
+  compare(benOr, { nodes: 3 }, { ...QUICK, values: [1] });
+  expect(warnings()).toContain('`values` has no effect');
+});
+
+test('a warning points out a parameter of a sweep that never reaches the experiment', () => {
+  const warnings = captureWarnings();
+  sweep(() => referencePaxos(), { mutant: ['half-quorum'] }, QUICK);
+  expect(warnings()).toContain('The grid has `mutant`');
+});
+
+test('explore may give a new role its inputs in `faults`', () => {
+  const changed = copy(majorityVote(), { role: ownInput });
+  const search = (inputs: number[]) =>
+    explore(changed, { properties: [consistency], faults: { inputs } }).properties[0]?.verdict;
+  expect([search([1, 1, 1]), search([0, 1, 1])]).toEqual(['holds', 'violated']);
 });
 
 test.each([0, 1])(

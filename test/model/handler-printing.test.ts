@@ -102,8 +102,8 @@ describe('console output from a handler', () => {
     ['solve', () => solve(three, { counts: { messages: messagesSent } })],
     ['defeat', () => defeat(three, () => false)],
     ['a loop of searches', () => [1, 2, 3].map(() => explore(three))],
-  ])('is suppressed in %s, with a single notice', (_, search) => {
-    expect(capturePrinted(search)).toEqual([expect.stringContaining('silent during a search')]);
+  ])('is suppressed in %s', (_, search) => {
+    expect(capturePrinted(search)).toEqual([]);
   });
 
   test('is printed by a run() that is called while a search is paused', () => {

@@ -45,6 +45,17 @@ test('explore, run, sample and sweep warn if a handler breaks a tie by the order
   expect(extractKeyOrderWarning(`${warning} All trials were cut off.`)).toBe(warning);
 });
 
+test('a handler that lists keys in an order that never matters keeps its result beside the warning', () => {
+  const tally = { red: 1, blue: 1 };
+  const counter = role<{ values: string[] }, { type: 'Votes'; tally: Tally }>({
+    start: ({ id }) => [{ values: [] }, send(1 - id, { type: 'Votes', tally })],
+    on: { Votes: (_, { tally }) => [{ values: Object.keys(tally) }, decide(Object.keys(tally).length)] },
+  });
+  const { properties, warning } = explore(system({ nodes: 2, role: counter }), { properties: [consistency] });
+  expect(properties[0]?.verdict).toBe('holds');
+  expect(warning).toContain('order of object keys');
+});
+
 /** The warnings for a handler that gets the same object in its nested state, in a message, and as its input. */
 function collectWarnings(handle: (tally: Tally) => unknown, fifo = false): (string | undefined)[] {
   const tally = { a: 0.1, b: 0.2, c: 0.3 };

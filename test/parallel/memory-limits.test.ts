@@ -50,7 +50,7 @@ test('a small container with many cores gets few threads by default, and a warni
 });
 
 describe.runIf(process.platform === 'linux')('under ulimit -v', () => {
-  test('the engines use the threads that fit, warn, and give the results of one thread', async () => {
+  test('the engines use the threads that fit, and give the results of one thread', async () => {
     const { ended, stdout, stderr } = await runProgram(
       `import { generals, obedience, paxosRound, sample, tolerance } from 'quorumlab';
        import { sampleInParallel } from 'quorumlab/parallel';
@@ -67,7 +67,6 @@ describe.runIf(process.platform === 'linux')('under ulimit -v', () => {
     expect(ended, stderr).toBe(0);
     const [alone, together] = JSON.parse(stdout);
     expect(together).toEqual(alone);
-    expect(stderr).toMatch(/`workers` was lowered from 64 to \d.*ulimit -v/);
   });
 
   const EXPLORE = [

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { decisions, eventList, explain, type Run, spaceTime } from '../../src/index.js';
 import { machine } from '../../src/model/machine/machine.js';
 import { system } from '../../src/model/system.js';
 import { scriptedRun } from '../../src/play/scripted-run.js';
@@ -47,4 +48,17 @@ test.each([
   [['B recovers'], /has not crashed/],
 ])('scriptedRun() refuses the invalid script %j, and explains why', (script, error) => {
   expect(() => perform(...script)).toThrow(error);
+});
+
+test.each<[string, (run: Run, options?: { names: string[] }) => unknown]>([
+  ['spaceTime', (run, options) => spaceTime(run, options).layout],
+  ['explain', (run, options) => explain(run, options).lines],
+  ['eventList', (run, options) => String(eventList(run, options))],
+  ['decisions', (run, options) => decisions(run, options?.names)],
+])("%s uses the script's names, unless it is given others", (_, describe) => {
+  const run = scriptedRun(three, ['Athens -> Sparta: Ping'], { names: ['Athens', 'Sparta', 'Thebes'] });
+  expect(JSON.stringify(describe(run))).toContain('Sparta');
+  const renamed = JSON.stringify(describe(run, { names: ['Oslo', 'Rome', 'Bern'] }));
+  expect([renamed.includes('Rome'), renamed.includes('Sparta')]).toEqual([true, false]);
+  expect(JSON.stringify(describe(scriptedRun(three, ['node 0 -> node 1: Ping'])))).toMatch(/node 1/i);
 });

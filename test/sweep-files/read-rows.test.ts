@@ -176,6 +176,16 @@ describe('readRows', () => {
     warn.mockRestore();
   });
 
+  test('reads the table below a title of two lines, which it cannot tell from a table of words', () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    expect(read('Paxos\nMeasured on Monday\nnodes,time,sent\n3,1,2\n5,2,3')).toEqual([
+      { nodes: 3, time: 1, sent: 2 },
+      { nodes: 5, time: 2, sent: 3 },
+    ]);
+    expect(warn.mock.calls.join()).toContain('above line 3');
+    warn.mockRestore();
+  });
+
   test('keeps the last empty cell of a saved column, and warns of empty lines in its place', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     expect(readRows(await table([{ time: 1 }, { time: null }]).save(path))).toEqual([

@@ -7,7 +7,6 @@ import {
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
-import { printWarning } from '../../util/warn-in-cell.js';
 import { formatLatex } from './algebra/latex.js';
 import {
   add,
@@ -150,13 +149,12 @@ export function exactCurve(ratio: RationalFunction, context: CurveContext): Exac
     toLatex: (letter = 'p') =>
       formatLatex(ratio, unknowns, checkChoice('The argument of toLatex()', letter, ['p', 'q']) as 'p' | 'q'),
     crossings(other) {
-      const found = findCrossings(curve, other);
       if (context.isProbability && typeof other === 'number' && other > 1) {
-        printWarning(
-          `crossings(${other}) finds nothing, because a probability is at most 1. ${suggestFraction(`${other}%`)}`.trimEnd(),
+        throw new ArgumentError(
+          `crossings(${other}) can find nothing, because a probability is at most 1. ${suggestFraction(`${other}%`)}`.trimEnd(),
         );
       }
-      return found;
+      return findCrossings(curve, other);
     },
   };
   return exposeForms(

@@ -41,7 +41,7 @@ export function replay<Outcome extends string>(
   moves: readonly Move[],
   options: { readonly faults?: ExploreFaults } = {},
 ): Run<Outcome> {
-  admitSystem('explore', system, 'replay()');
+  admitSystem('explore', system, 'replay()', options?.faults?.inputs);
   const checked = checkMoves(moves, system, 'replay()');
   checkOptionNames('replay()', options, ['faults']);
   const silenced = applyFaults(system, resolveFaults(options.faults ?? {}, system));

@@ -1,27 +1,43 @@
 /*
  * Data and options take rates as fractions, but an axis shows them in per cent, and its range follows the axis. These
- * checks warn where the two are evidently mixed. They do not refuse, because such a figure can be intended.
+ * checks refuse a probability that is given in per cent, and warn of any other mix, which can be intended.
  */
 
 import { suggestFraction } from '../../util/argument-checks.js';
+import { ArgumentError } from '../../util/errors.js';
 import { printWarning } from '../../util/warn-in-cell.js';
 import { formatNumeral, isShare, roundValue, toPercent } from '../core/format-text.js';
+import type { Plotted } from './line-chart/series.js';
 
-/** Warns if values that will be shown in per cent already are percentages. */
-export function warnOfPercentages(what: string, values: readonly number[], alternative = ''): void {
+function describePercentages(what: string, values: readonly number[], alternative: string): string | null {
   const most = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const advice = suggestFraction(Number(most.toPrecision(4)));
-  if (advice === '') return;
-  printWarning(
-    `${what} is read as a fraction, so ${formatNumeral(most)} means ${formatNumeral(100 * most)}%. ${advice} ${alternative}`.trimEnd(),
-  );
+  if (advice === '') return null;
+  return `${what} is read as a fraction, so ${formatNumeral(most)} means ${formatNumeral(100 * most)}%. ${advice} ${alternative}`.trimEnd();
 }
 
-/** Warns if a parameter that an axis shows in per cent, such as `loss`, holds percentages. */
+/** Warns if values that will be shown in per cent seem to be percentages already. They may be ratios. */
+export function warnOfPercentages(what: string, values: readonly number[], alternative = ''): void {
+  const warning = describePercentages(what, values, alternative);
+  if (warning !== null) printWarning(warning);
+}
+
+/** @throws ArgumentError if probabilities are given in per cent */
+export function refusePercentages(what: string, values: readonly number[], alternative = ''): void {
+  const problem = describePercentages(what, values, alternative);
+  if (problem !== null) throw new ArgumentError(problem);
+}
+
+/** @throws ArgumentError if heights that are drawn among rates are given in per cent. Ratios may have any size. */
+export function checkHeights(what: string, heights: readonly number[], { lines }: Plotted): void {
+  if (lines.every(({ values }) => values.every(({ y }) => y <= 1))) refusePercentages(what, heights);
+}
+
+/** @throws ArgumentError if a parameter that an axis shows in per cent, such as `loss`, holds percentages */
 export function checkParameterUnit(parameter: string, values: readonly unknown[]): void {
   if (!isShare(parameter)) return;
   const numbers = values.filter((value) => typeof value === 'number');
-  warnOfPercentages(`\`${parameter}\``, numbers, 'If it is not a probability, give it another name.');
+  refusePercentages(`\`${parameter}\``, numbers, 'If it is not a probability, give it another name.');
 }
 
 /** Warns if `value` is a fraction, although the column that it is compared with seems to hold percentages. */

@@ -8,7 +8,6 @@ import {
 } from '../../stats/level-crossings.js';
 import { invalidArgument, suggestFraction } from '../../util/argument-checks.js';
 import { formatList, formatPercent } from '../../util/format-text.js';
-import { printWarning } from '../../util/warn-in-cell.js';
 import type { LevelCrossing } from '../core/figure-types.js';
 import {
   capitalizeName,
@@ -174,13 +173,6 @@ function checkLevel(level: number, { lines, shares, failure }: Plotted): void {
           `such as ${level === 0 ? 0.001 : 0.999}, or \`explore\` to check that something never happens.`
         : suggestFraction(level);
     throw invalidArgument('level', 'a rate above 0 and below 1', level, advice);
-  }
-  if (failure && level < 0.5) {
-    const other = roundValue(1 - level);
-    printWarning(
-      `\`level\` is the rate of the outcome even with \`failure\`, so ${level} is drawn at a failure probability of ${other}. ` +
-        `For a failure probability of ${level}, write ${other}.`,
-    );
   }
 }
 

@@ -8,7 +8,7 @@ import {
 import { ArgumentError } from '../../util/errors.js';
 import { printWarning } from '../../util/warn-in-cell.js';
 import { toAxisUnits, toPercent } from '../core/format-text.js';
-import { warnOfFraction, warnOfPercentages } from './check-units.js';
+import { checkHeights, warnOfFraction } from './check-units.js';
 import { findExtent } from './line-chart/axes.js';
 import {
   complementExact,
@@ -65,7 +65,7 @@ export function buildReference(reference: ReferenceLine, plotted: Plotted): Seri
     );
   // A bound such as 8 × loss may exceed 1, but it is below 1 wherever it says anything.
   const isBound = heights.some((y) => y > 0 && y <= 1) && Math.max(...heights) <= 50;
-  if ((shares || failure) && !isBound) warnOfPercentages('`reference.y`', heights);
+  if ((shares || failure) && !isBound) checkHeights('`reference.y`', heights, plotted);
   if (!shares && !failure && new Set(heights).size === 1 && reference.label.includes('%')) {
     warnOfFraction(
       '`reference.y`',

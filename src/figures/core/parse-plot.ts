@@ -46,9 +46,9 @@ function parseTrace(path: string, given: unknown): PlotlyPart {
     );
   }
   for (const key of COLUMNS) checkColumn(`${path}.${key}`, trace[key]);
-  if (/^(scatter(gl)?|bar)$/.test(String(type))) warnOfUnpaired(path, trace, 'x', 'y');
-  if (type === 'pie') warnOfUnpaired(path, trace, 'labels', 'values');
-  if (/^(heatmap|contour|surface)$/.test(String(type))) warnOfTransposed(path, trace);
+  if (/^(scatter(gl)?|bar)$/.test(String(type))) checkPairs(path, trace, 'x', 'y');
+  if (type === 'pie') checkPairs(path, trace, 'labels', 'values');
+  if (/^(heatmap|contour|surface)$/.test(String(type))) refuseTransposed(path, trace);
   return trace;
 }
 
@@ -64,23 +64,23 @@ function checkColumn(path: string, column: unknown): void {
   }
 }
 
-function warnOfUnpaired(path: string, trace: PlotlyPart, one: string, other: string): void {
+function checkPairs(path: string, trace: PlotlyPart, one: string, other: string): void {
   const [first, second] = [trace[one], trace[other]];
   if (!Array.isArray(first) || !Array.isArray(second) || first.length === second.length) return;
   // An axis with two levels of categories has an array for each.
   if (Array.isArray(first[0]) || Array.isArray(second[0])) return;
-  console.warn(
-    `Warning: \`${path}\` of a figure has ${first.length} values in ${one} but ${second.length} in ${other}, so plotly leaves out the surplus. Give both the same length.`,
+  throw new ArgumentError(
+    `\`${path}\` of a figure has ${first.length} values in ${one} but ${second.length} in ${other}. Give both the same length.`,
   );
 }
 
 /** Plotly would take a surplus value of x or y for the edge of a cell, and label the cells wrongly. */
-function warnOfTransposed(path: string, { x, y, z, transpose }: PlotlyPart): void {
+function refuseTransposed(path: string, { x, y, z, transpose }: PlotlyPart): void {
   if (!Array.isArray(x) || !Array.isArray(y) || !Array.isArray(z) || !Array.isArray(z[0]) || transpose)
     return;
   if (x.length === y.length || z.length !== x.length || z[0].length !== y.length) return;
-  console.warn(
-    `Warning: \`${path}.z\` of a figure has a row for each value of x, but plotly expects one for each value of y. Swap x and y.`,
+  throw new ArgumentError(
+    `\`${path}.z\` of a figure has a row for each value of x, but plotly expects one for each value of y. Swap x and y.`,
   );
 }
 

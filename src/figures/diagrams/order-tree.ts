@@ -10,7 +10,7 @@ import type { Value } from '../../model/values/value.js';
 import { checkInteger } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { checkRun, resolveNodeNames } from '../core/check-arguments.js';
+import { checkRun, chooseNames, resolveNodeNames } from '../core/check-arguments.js';
 import type { Figure } from '../core/figure.js';
 import type { PlotlyPart } from '../core/figure-types.js';
 import {
@@ -44,7 +44,7 @@ import { countLeaves, layOutOrderTree, measureDepth, type PlacedNode } from './o
 export interface OrderTreeOptions extends FigureOptions {
   /** The node number of the lieutenant whose tree is drawn. */
   readonly lieutenant: number;
-  /** One name per node. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: those of `scriptedRun`, or 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** Names the figure's files. Default: the system's name and '-orders'. */
   readonly name?: string;
@@ -101,7 +101,7 @@ export function orderTree(run: Run, options: OrderTreeOptions): Figure {
     ...FIGURE_OPTIONS,
   });
   const lieutenant = checkInteger('lieutenant of orderTree', options.lieutenant, 1, run.nodes - 1);
-  const names = resolveNodeNames(run.nodes, options.names);
+  const names = resolveNodeNames(run.nodes, chooseNames(run, options.names));
   const whole = buildOrderTree(run, lieutenant);
   // Up to version 1.11.0, the tree of a silent commander lacked a level, so such a run must fit with one level fewer.
   const isCropped = !isDrawable(whole) && isCommanderSilent(run);

@@ -384,3 +384,20 @@ test.each([
   const { code, stderr } = await called(['grade', ...args], folder);
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining(message) });
 });
+
+test('a saved answer keeps its points beside an experiment that is refused, or goes to the teacher if that is above its check', async () => {
+  const refused = 'sweep(() => paxosRound(), { trials: 5 }, { workers: 1, until: 0 });';
+  const saved = '"outputs":[{"data":{"text/plain":["✓ right (assignment 6.2, 5 of 5 points). So it was."]}}]';
+  const folder = folderWith({
+    'course/course.json': '{}',
+    'course/submitted/ada/paxos/paxos.ipynb': notebook(refused, `${right.acceptor}\n${refused}`),
+    'course/submitted/bob/paxos/paxos.ipynb': notebook(`${refused}\n${right.acceptor}`).replace(
+      '"outputs":[]',
+      saved,
+    ),
+  });
+  await called(['grade', 'course', '--workers', '1'], folder);
+  const grades = readFileSync(join(folder, 'course/results/grades.csv'), 'utf8');
+  expect(grades).toContain('ada,paxos,6.2,5,5,right');
+  expect(grades).toMatch(/bob,paxos,6\.2,,5,by hand,.*third argument/);
+});

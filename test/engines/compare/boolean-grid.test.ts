@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   compare,
   curve,
@@ -75,4 +75,67 @@ test('a table and a replay name the value', async () => {
 
 test('a fault cannot be a boolean', () => {
   expect(() => compare(build, { fifo: true, crashed: true })).toThrow(/`crashed`/);
+});
+
+describe('a formula', () => {
+  // biome-ignore lint/suspicious/noExplicitAny: the tests take a boolean for a word
+  type Test = (row: any) => boolean;
+  const swept = sweep(build, grid, { trials: 1000 });
+  const worded = sweep(({ fifo, loss }) => build({ fifo: fifo === 'true', loss }), {
+    ...grid,
+    fifo: ['true', 'false'],
+  });
+  const own = rows.map(({ fifo, loss, success }) => ({ fifo, loss, success: success.rate }));
+  const theory = (loss: number, fifo: boolean) => (1 - loss) * (fifo ? 1 : loss + (1 - loss) / 2);
+  const axes = { x: 'loss', y: 'fifo' } as const;
+  const sources = {
+    'compare()': rows,
+    'sweep()': swept,
+    'a sweep with words, as in a file': worded,
+    'own rows': own,
+  };
+  const charts = Object.entries(sources).flatMap(([source, data]) =>
+    Object.entries({
+      exact: (isFifo: Test) => lossCurve(data as never, { exact: (row) => theory(row.loss, isFifo(row)) }),
+      value: (isFifo: Test) =>
+        heatMap(data as never, { ...axes, value: (row: object) => Number(isFifo(row)) }),
+      boundary: (boundary: Test) => heatMap(data as never, { ...axes, value: 'success', boundary }),
+      flag: (flag: Test) => heatMap(data as never, { ...axes, value: 'success', flag, flagLabel: 'FIFO' }),
+    }).map(([option, draw]) => [option, source, draw] as const),
+  );
+  const isOn = (word: unknown) => word === 'true';
+
+  test.each(charts)('for `%s` gets the booleans of %s', (_option, _source, draw) => {
+    const received = new Set<unknown>();
+    const { caption } = draw(({ fifo }) => received.add(fifo) && fifo);
+    // To recognize a rate, a chart also tries the formula on the estimates alone.
+    received.delete(undefined);
+    expect(received).toEqual(new Set([true, false]));
+    expect(caption).not.toContain('misses');
+  });
+
+  test.each(charts)(
+    'for `%s` is refused if it takes a boolean of %s for a word',
+    (_option, _source, draw) => {
+      const tests: Test[] = [
+        (row) => row.fifo === 'true',
+        ({ fifo }) => 'false' !== fifo,
+        (row) => isOn(row.fifo),
+      ];
+      for (const isFifo of tests) expect(() => draw(isFifo)).toThrow('Write row.fifo === true');
+      const expected = draw((row) => row.fifo === true);
+      expect(draw((row) => String(row.fifo) === 'true').data).toEqual(expected.data);
+    },
+  );
+
+  test('for the y of a curve is refused too', () => {
+    expect(() => curve(rows, { x: 'loss', y: (row) => Number(isOn(row.fifo)) })).toThrow('is a boolean');
+  });
+
+  test("gets a word of the user's own rows as it is", () => {
+    const words = own.map((row) => ({ ...row, fifo: String(row.fifo) }));
+    const draw = (data: object[], isFifo: Test) =>
+      lossCurve(data, { exact: (row) => theory(row.loss, isFifo(row)) }).data.map(({ y }) => y);
+    expect(draw(words, (row) => isOn(row.fifo))).toEqual(draw(own, (row) => row.fifo));
+  });
 });

@@ -90,6 +90,15 @@ describe('a handler that changes an outer variable', () => {
     );
   });
 
+  test('keeps its rate if the variable only caches a result', { tags: ['build'] }, () => {
+    captureWarnings();
+    const cache = new Map<number, boolean>();
+    const isOdd = (n: number) => cache.get(n) ?? (cache.set(n, n % 2 === 1).get(n) as boolean);
+    const { success, warning } = sample(deliver(() => isOdd(7), { loss: 0.3 }));
+    expect(success.rate).toBeCloseTo(0.7, 1);
+    expect(warning).toContain('`cache`');
+  });
+
   test('is named once by a loop of run, also after the same handlers have had a pure helper', {
     tags: ['build'],
   }, () => {

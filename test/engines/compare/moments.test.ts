@@ -128,13 +128,20 @@ describe('without `until`, a protocol that never falls silent', () => {
     expect([row!.success.rate, row!.unsafe.rate, row!.time.mean]).toEqual([1, 1, 10]);
   });
 
-  test('warns if a fault comes only after the measurement', () => {
+  test('keeps its final decisions, with a warning, if a fault comes only after the measurement', () => {
     const read = captureWarnings();
     const crashing = (at: number) => announce({}, { faults: { crash: [{ node: 4, at }] } });
     compare(crashing(0.5), {});
     expect(read()).toBe('');
-    compare(crashing(100), {});
+    expect(compare(crashing(100), {})[0]?.success.rate).toBe(1);
     expect(read()).toContain('comes before a crash');
+  });
+
+  test('is refused if a later fault undoes its success, and the `until` of the error measures that', () => {
+    const success = ({ nodes }: End) => !nodes[4]!.crashed && nodes.every(({ decided }) => decided === 1);
+    const doomed = announce({}, { faults: { crash: [{ node: 4, at: 100 }] }, outcomes: { success } });
+    expect(() => compare(doomed, {})).toThrow('{ until: 200 }');
+    expect(compare(doomed, {}, { until: 200 })[0]?.success.rate).toBe(0);
   });
 });
 

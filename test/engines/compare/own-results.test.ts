@@ -187,7 +187,7 @@ describe('harm', () => {
       nodes.every(({ decided }) => decided);
     const [row] = compare(system({ nodes: 5, role, outcomes: { success } }), { loss: 0.1 });
     expectRate(row!.success, 0.9 ** 9);
-    expectRate(row!.unsafe, 0);
+    expect(row!.unsafe.rate).toBeNaN();
     expect(read()).toBe('');
   });
 
@@ -215,22 +215,28 @@ describe('harm', () => {
       });
     const rows = compare(build, { deadline: [2, 0.5] });
     expect(rows.map(({ success, unsafe }) => [success.rate, unsafe.rate])).toEqual([
-      [1, 0],
-      [0, 0],
+      [1, Number.NaN],
+      [0, Number.NaN],
     ]);
+    expect(read()).toBe('');
+    const { caption } = curve(rows, { x: 'deadline', y: ['success', 'unsafe'] });
+    expect(caption).toContain('Unsafe runs are not measured');
     expect(read()).toContain('such as two leaders');
+    const unsafe = ({ nodes }: End) => nodes.filter(({ decided }) => decided === 'leader').length > 1;
+    const judged = (point: { deadline: number }) =>
+      system({ ...build(point), outcomes: { ...build(point).outcomes, unsafe } });
+    expect(compare(judged, { deadline: [2, 0.5] }).map((row) => row.unsafe.rate)).toEqual([0, 1]);
     expect(read()).not.toContain('violates');
     compare(build, { deadline: [0.25, 0.5] });
     expect(read()).toMatch(/With deadline: 0.25, a run violates.*3 nodes decide "leader"/);
   });
 
-  test('a timeout that is too short for some points is harm, and one that always is gets a warning', () => {
+  test('a timeout that is too short for some points is harm, and one that always is does not pass for safe', () => {
     const read = captureWarnings();
     const build = ({ timeout }: { timeout: number }) => twoPhaseCommit({ success: someCommit }, timeout);
     expect(compare(build, { timeout: [2.5, 5] }).map(({ unsafe }) => unsafe.rate)).toEqual([1, 0]);
     expect(read()).toBe('');
-    compare(build, { timeout: 2.5 });
-    expect(read()).toMatch(/decide different values even without faults/);
+    expect(compare(build, { timeout: 2.5 })[0]?.unsafe.rate).toBeNaN();
   });
 });
 

@@ -171,3 +171,18 @@ test.each([
   compare({ [`${name} ${keeps}`]: buildLease(keeps, unsafe) }, { loss: [0, 0.2] });
   expect(readWarnings().includes(WARNING)).toBe(warns);
 });
+
+test('a self-stabilizing protocol, which is only meant to be safe in the end, keeps its rate beside the warning', () => {
+  const readWarnings = captureWarnings();
+  const role = machine<{ holds: boolean }, { type: 'Claim' }>({
+    state: () => ({ holds: true }),
+    start: (_, node) => node.broadcast({ type: 'Claim' }),
+    on: { Claim: (me, _, from, node) => void Object.assign(me, { holds: me.holds && from < node.id }) },
+  });
+  const unsafe = (end: Lease) => countHolders(end) > 1;
+  const outcomes = { success: (end: Lease) => countHolders(end) === 1, unsafe };
+  const [row] = compare(system({ nodes: 2, role, outcomes }), { loss: 0.3 });
+  // Both tokens stay exactly if the claim of node 1 is lost.
+  expect(row!.unsafe.rate).toBeCloseTo(0.3, 1);
+  expect(readWarnings()).toContain(WARNING);
+});

@@ -11,10 +11,12 @@ import {
   curve,
   type End,
   explore,
+  floodSet,
   inRounds,
   lossCurve,
   machine,
   oralMessages,
+  ownBit,
   paxosRound,
   type System,
   system,
@@ -260,4 +262,24 @@ describe('the warning about runs without faults', () => {
     );
     expect(read()).toContain("With nodes: 4, a run violates 'odd'");
   });
+});
+
+test.each([
+  ['a built-in protocol', floodSet],
+  [
+    'a system of your own',
+    ({ nodes }: { nodes: number }) => system({ nodes, role: ownBit, inputs: Array(nodes).fill(0) }),
+  ],
+])('the caption of a property states the fixed inputs of %s', (_, protocol) => {
+  const zero = atEnd('decides 0', ({ nodes }) => nodes.every((node) => node.decided === 0));
+  const rows = compare(protocol, { nodes: [2, 3] }, { ...OPTIONS, properties: [zero] });
+  expect(curve(rows, { x: 'nodes', y: 'success' }).caption).toMatch(/Inputs are fixed \(.*0/);
+});
+
+test('the caption of an outcome `success` states the fixed inputs', () => {
+  const success = ({ nodes }: End) => nodes.every((node) => node.decided === 0);
+  const build = ({ nodes }: { nodes: number }) =>
+    system({ nodes, role: ownBit, inputs: Array(nodes).fill(0), outcomes: { success } });
+  const { caption } = curve(compare(build, { nodes: [2, 3] }, OPTIONS), { x: 'nodes', y: 'success' });
+  expect(caption).toContain('Inputs are fixed (all 0)');
 });

@@ -1,4 +1,3 @@
-import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import {
   compare,
@@ -28,7 +27,7 @@ const listener = machine<Listener, { type: 'Beat' }>({
 });
 
 const late = (end: End<Listener>): boolean => !end.nodes[0]!.state.heard;
-const WARNING = /^Warning: Monitor: It is judged as consensus, and a run violates 'termination'[^\n]*$/;
+const WARNING = /^Warning: Monitor: No node decides, so runs are not judged as consensus[^\n]*$/;
 
 const compareMonitors = (parts: Partial<SystemOptions<string, Listener>>, grid = {}) =>
   compare(
@@ -57,14 +56,34 @@ test.each<[string, (rows: ReturnType<typeof compareMonitors>) => unknown]>([
   ['a curve of the unsafe runs', (rows) => curve(rows, { x: 'loss', y: 'unsafe' })],
   ['a formula', (rows) => curve(rows, { x: 'loss', y: (row) => 1 - Number(row.success) })],
   ['a heat map', (rows) => heatMap(rows)],
-  ['a table of all columns', (rows) => table(rows)],
-  ['a renamed column', (rows) => table(rows.map(({ loss, success }) => ({ loss, worked: success })))],
-  ['printing a row', (rows) => expect(inspect(rows[0])).toMatch(/success: {\s+count: 0,/)],
-  ['the display of the rows', (rows) => Reflect.get(rows, Symbol.for('Jupyter.display'))()],
-])('%s warns that the system is judged as consensus', async (_, showRows) => {
+  ['a table that asks for `success`', (rows) => table(rows, { columns: ['loss', 'success'] })],
+])('%s says why the verdict has no value', (_, showRows) => {
   const read = captureWarnings();
-  await showRows(compareMonitors({ outcomes: { late } }));
+  showRows(compareMonitors({ outcomes: { late } }));
   expect(read()).toMatch(WARNING);
+});
+
+test('the verdicts of a system in which nobody decides are missing, not 0', async () => {
+  const read = captureWarnings();
+  const rows = compareMonitors({ outcomes: { late } });
+  for (const { success, unsafe, undecided } of rows)
+    expect([success.rate, unsafe.rate, undecided.rate]).toEqual([Number.NaN, Number.NaN, Number.NaN]);
+  expect(curve(rows, { x: 'loss', y: 'late' }).caption).toContain('10 trials');
+  await Reflect.get(rows, Symbol.for('Jupyter.display'))();
+  expect(Reflect.get(table(rows), Symbol.for('Jupyter.display'))()['text/plain']).toContain('late');
+  expect(read()).toBe('');
+  expect(lossCurve(rows)).toMatchObject({ rows: [], caption: expect.stringContaining('no node decides') });
+});
+
+test('a protocol that decides at some points has failed at the others', () => {
+  const build = ({ decides }: { decides: boolean }) =>
+    system({
+      nodes: 2,
+      role: machine({ state: () => ({}), start: (_, node) => void (decides && node.decide(1)) }),
+      measures: { size: ({ nodes }) => nodes.length },
+    });
+  captureWarnings();
+  expect(compare(build, { decides: [true, false] }).map(({ success }) => success.rate)).toEqual([1, 0]);
 });
 
 test.each<[string, Parameters<typeof compareMonitors>]>([

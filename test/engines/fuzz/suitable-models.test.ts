@@ -331,3 +331,25 @@ describe('finding no attack comes with a caveat', () => {
     expect(map.rows[0]?.note).toContain(caveat);
   });
 });
+
+test.each([
+  ['one decider', 'only a client decides', (id: number, input: number) => (id === 0 ? input : undefined)],
+  ['inputs ignored', 'a control always decides 0', () => 0],
+])("a search stays open with the caveat '%s' if %s, as its author intends", (caveat, _, choose) => {
+  const role = machine<object, never, number>({
+    state: () => ({}),
+    start(_me, node) {
+      const decision = choose(node.id, node.input);
+      if (decision !== undefined) node.decide(decision);
+    },
+  });
+  const options = {
+    properties: [consistency],
+    faults: { byzantine: 1 },
+    values: [0, 1],
+    limits: { steps: 3000 },
+  };
+  const { properties, caveats } = fuzz(system({ nodes: 4, role }), options);
+  expect(properties[0]?.verdict).toBe('open');
+  expect(caveats).toContain(caveat);
+});

@@ -1,8 +1,9 @@
-/** Warnings about mistakes in a user's system that give plausible rates. */
+/** Mistakes in a user's system that would give plausible rates are refused, or get a warning if they may be intended. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { sweep } from '../../../src/engines/simulate/sweep.js';
 import { paxosRound } from '../../../src/experiments/index.js';
+import { compare } from '../../../src/index.js';
 import { type End, machine, system } from '../../../src/model/index.js';
 
 type Rumor = { type: 'Rumor'; value: unknown };
@@ -36,18 +37,20 @@ afterEach(() => void vi.restoreAllMocks());
 describe('an option in the grid', () => {
   const build = () => system({ nodes: 3, role: relay, outcomes: informed });
 
-  test('is reported, and stays a parameter', () => {
-    const swept = sweep(build, { trials: 500, seed: 2 });
-    expect(swept.warning).toMatch(/`trials` and `seed`.*third argument.*\{ trials: …, seed: … \}/);
-    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('third argument'));
-    expect(swept).toMatchObject({ trials: 10_000, seed: 1, points: [{ parameters: { trials: 500 } }] });
+  test('is refused, and the calls that the error names work', () => {
+    expect(() => sweep(build, { trials: 500, seed: 2 })).toThrow(
+      /`trials` and `seed`.*third argument.*\{ trials: …, seed: … \}.*repeat: \[1, 2, 3\]/,
+    );
+    const swept = sweep(build, { repeat: [1, 2, 3] }, { trials: 500, seed: 2 });
+    expect([swept.trials, swept.seed, swept.points.length]).toEqual([500, 2, 3]);
   });
 
-  test('is not reported if the options have it too, or the system uses it', () => {
+  test('is accepted if the options have it too, or the system uses it', () => {
     expect(sweep(build, { trials: 5 }, trials).warning).toBeUndefined();
     const pool = ({ workers }: { workers: number }) =>
       system({ nodes: workers, role: relay, outcomes: informed });
     expect(sweep(pool, { workers: [2, 3] }, trials).warning).toBeUndefined();
+    expect(sweep((given) => pool(given), { workers: [2, 3] }, trials).warning).toBeUndefined();
     const spread = (given: object) => system({ nodes: 3, role: relay, outcomes: informed, ...given });
     expect(sweep(spread, { until: [5, 9] }, trials).warning).toBeUndefined();
   });
@@ -122,9 +125,84 @@ describe('a system without inputs', () => {
     }
   });
 
+  const copier = machine<{ value: unknown }, Rumor>({
+    state: () => ({ value: null }),
+    start(_, node) {
+      if (node.id === 0) node.toEveryone({ type: 'Rumor', value: node.input });
+      node.setTimer('giveUp', 5);
+    },
+    on: {
+      Rumor(_me, { value }, _from, node) {
+        node.decide(value as null);
+        node.cancelTimer('giveUp');
+      },
+    },
+    timer: { giveUp: (_, node) => node.decide(node.input as null) },
+  });
+
+  test('is refused if an outcome depends on the inputs, and works with those that the error shows', () => {
+    const outcomes: Outcomes = { success: ({ nodes }) => nodes[0]?.decided === nodes[1]?.decided };
+    const build = ({ loss }: Given) => system({ nodes: 2, role: copier, network: { loss }, outcomes });
+    const old = build({ nodes: 2, loss: 0.3 });
+    for (const call of [() => sample(old, trials), () => sweep(build, { loss }, trials)])
+      expect(call).toThrow('inputs: Array.from({ length: nodes }, (_, id) => id % 2)');
+    const inputs = Array.from({ length: 2 }, (_, id) => id % 2);
+    expect(sample(system({ ...old, inputs })).success?.rate).toBeCloseTo(0.7, 1);
+  });
+
+  test('keeps its rate if that only asks whether messages arrive', () => {
+    const role = { ...copier, timer: { giveUp: (me: unknown) => me } } as typeof copier;
+    const outcomes: Outcomes = { success: ({ nodes }) => nodes[1]?.decided !== undefined };
+    const { success, warning } = sample(system({ nodes: 2, role, network: { loss: 0.3 }, outcomes }));
+    expect(success?.rate).toBeCloseTo(0.7, 1);
+    expect(warning).toMatch(/^The system has no `inputs`/);
+  });
+
   test('is not reported for a null of its own, or an input with a default', () => {
     for (const role of [sending(() => null), sending((input) => [input ?? 0, null])])
       expect(sample(system({ nodes: 3, role }), trials).warning).toBeUndefined();
+  });
+});
+
+describe('an outcome that compares `decided` with null', () => {
+  const hasDecided = ({ decided }: { decided: unknown }) => decided !== null;
+  const build = (success: Outcomes[string], role = relay) =>
+    system({ nodes: 2, role, inputs: [1, null], network: { loss: 0.3 }, outcomes: { success } });
+
+  test.each<[string, Outcomes[string]]>([
+    ['itself', ({ nodes }) => nodes.every((node) => node.decided !== null)],
+    ['in a helper', ({ nodes }) => nodes.every(hasDecided)],
+    ['to find the undecided', ({ nodes }) => !nodes.some(({ decided }) => null === decided)],
+  ])('is refused if it does so %s', (_, success) => {
+    const one = build(success);
+    for (const call of [
+      () => sample(one, trials),
+      () => sweep(() => one, {}, trials),
+      () => compare(one, {}),
+    ])
+      expect(call).toThrow(/'success' compares `decided` with null.*node\.decided !== undefined/);
+  });
+
+  test('works as the error advises, and with a test that covers both values', () => {
+    const tests: Outcomes[string][] = [
+      ({ nodes }) => nodes.every((node) => node.decided !== undefined),
+      ({ nodes }) => nodes.every((node) => (node.decided ?? null) !== null),
+    ];
+    for (const success of tests) expect(sample(build(success)).success.rate).toBeCloseTo(0.7, 1);
+    const decidesNull: Outcomes[string] = ({ nodes }) => nodes.some((node) => node.decisions.includes(null));
+    expect(sample(build(decidesNull), trials).success.rate).toBe(0);
+  });
+
+  test('is accepted if nodes decide null', () => {
+    const aborting = machine<{ value: unknown }, Rumor>({
+      state: () => ({ value: null }),
+      start(_, node) {
+        if (node.id === 0) node.send(1, { type: 'Rumor', value: 1 });
+      },
+      on: { Rumor: (_me, _rumor, _from, node) => node.decide(null) },
+    });
+    const nobodyAborts = build(({ nodes }) => nodes.every(hasDecided), aborting);
+    expect(sample(nobodyAborts).success.rate).toBeCloseTo(0.3, 1);
   });
 });
 
@@ -136,19 +214,25 @@ describe('an outcome that never varies', () => {
       trials,
     ).warning;
 
-  test('is reported with its likely cause', () => {
+  test('is reported if it reads a field that no state has', () => {
     const misspelt: Outcomes[string] = ({ nodes }) => nodes.every(({ state }) => state.vaule !== null);
     expect(warn({ success: misspelt })).toMatch(/'success' was true in every trial.*state\.vaule/);
     expect(warn({ ...informed, agreement: misspelt }, [0, 0.1])).toMatch(/^The outcome 'agreement'.*vaule/);
-    expect(warn({ done: ({ nodes }) => nodes.every((node) => node.decided !== null) })).toContain('not null');
-    expect(warn({ done: ({ nodes }) => nodes.every((node) => node.decided === '1') })).toMatch(
-      /was false in every trial.*Otherwise, check/,
-    );
+  });
+
+  test('keeps its rate if the field is only set when something goes wrong', () => {
+    const outcomes: Outcomes = {
+      sound: ({ nodes }) => nodes.every(({ state }) => !Reflect.get(state, 'error')),
+    };
+    const build = ({ loss }: Given) => system({ nodes: 3, role: relay, network: { loss }, outcomes });
+    const { points, warning } = sweep(build, { loss }, trials);
+    expect(points.map(({ sample }) => sample.sound?.rate)).toEqual([1, 1, 1]);
+    expect(warning).toContain('state.error');
   });
 
   test('is not reported for a safety property, or a narrow range of losses', () => {
     const agreement: Outcomes[string] = ({ nodes }) => nodes.every(({ state }) => (state.value ?? 1) === 1);
-    expect(warn({ agreement, conflict: (end) => !agreement(end) })).toBeUndefined();
+    expect(warn({ agreement, fine: agreement, conflict: (end) => !agreement(end) })).toBeUndefined();
     expect(warn(informed, [0, 1e-9])).toBeUndefined();
     expect(warn(informed, [0.999, 1])).toBeUndefined();
   });
@@ -158,15 +242,26 @@ describe('a name in the grid that the function does not read', () => {
   const build = ({ nodes, loss = 0.5 }: Given) =>
     system({ nodes, role: relay, network: { loss }, outcomes: informed });
 
-  test.each(['los', 'lossRate', 'p'])('is reported if it stands in place of another: %s', (name) => {
-    expect(sweep(build, { nodes: 3, [name]: loss }, trials).warning).toMatch(
-      new RegExp(`has .${name}.,.*lacks .loss.`),
-    );
+  test.each(['los', 'lossRate', 'p'])('is refused if it stands in place of another: %s', (name) => {
+    for (const builder of [build, (given: Given) => build(given)])
+      expect(() => sweep(builder, { nodes: 3, [name]: loss }, trials)).toThrow(
+        new RegExp(`has .${name}.,.*lacks .loss.`),
+      );
   });
 
-  test('is not reported for a default, a repetition, or a rest parameter', () => {
+  test('is a label if the grid has all that the function reads', () => {
+    expect(sweep(build, { nodes: 3, loss: 0, batch: ['a', 'b'] }, trials).points).toHaveLength(2);
+  });
+
+  test('is accepted if only some points read it', () => {
+    const choosing = (given: Given & { size: number }) =>
+      build({ nodes: given.nodes || given.size, loss: given.loss });
+    expect(sweep(choosing, { nodes: [0, 3], size: 2 }, trials).points).toHaveLength(2);
+  });
+
+  test('is accepted for a default, a repetition, or a rest parameter', () => {
     expect(sweep(build, { nodes: [3, 4] }, trials).warning).toBeUndefined();
-    expect(sweep(build, { nodes: 3, loss, repeat: [1, 2] }, trials).warning).toBeUndefined();
+    expect(sweep(build, { nodes: 3, repeat: [1, 2] }, trials).warning).toBeUndefined();
     const passing = ({ nodes = 3, ...rest }: Given) => build({ nodes, ...rest });
     expect(sweep(passing, { loss }, trials).warning).toBeUndefined();
   });

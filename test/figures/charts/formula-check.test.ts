@@ -87,45 +87,6 @@ const MEANS = {
 };
 const bothAttack = ({ loss, tries }: { loss: number; tries: number }) => 1 - (1 - (1 - loss) ** 2) ** tries;
 
-describe('a boolean', () => {
-  const rows = compare({ Tell: tell }, { twice: [false, true], loss: range(0, 1, 0.25) }, { trials: 300 });
-
-  test('of a grid arrives as a word, and the warning says how to test it', () => {
-    const read = captureWarnings();
-    expect(isMissed(lossCurve(rows, { exact: (row) => arrives(row.loss, row.twice === 'true') }))).toBe(
-      false,
-    );
-    expect(read()).toBe('');
-    const { caption } = lossCurve(rows, { exact: (row) => arrives(row.loss, row.twice) });
-    expect(caption).toContain('The formula misses the points for twice: no by more than chance.');
-    expect(read()).toContain(
-      "received `twice` as a word ('false' or 'true'). If it tests that, write `row.twice === 'true'`",
-    );
-  });
-
-  test('stays a boolean beside a measured row, and the warning says that instead', () => {
-    const read = captureWarnings();
-    const joined = [...rows, { protocol: 'Measured', twice: true, loss: 0.5, success: 0.7 }];
-    expect(isMissed(lossCurve(joined, { exact: (row) => arrives(row.loss, row.twice === true) }))).toBe(
-      false,
-    );
-    expect(isMissed(lossCurve(joined, { exact: (row) => arrives(row.loss, row.twice === 'true') }))).toBe(
-      true,
-    );
-    expect(read()).toContain(
-      'received `twice` as a boolean (false or true). If it tests that, write `row.twice === true`',
-    );
-    expect(read()).not.toContain("'true'");
-  });
-
-  test('gets a test for both forms if the rows have both', () => {
-    const read = captureWarnings();
-    const joined = [...rows, { protocol: 'Measured', twice: 'false', loss: 0.5, success: 0.5 }];
-    lossCurve(joined, { exact: (row) => arrives(row.loss, row.twice === 'true') });
-    expect(read()).toContain("`String(row.twice) === 'true'`");
-  });
-});
-
 describe('a formula that misses its points', () => {
   const grid = { tries: 2, loss: range(0, 0.8, 0.2) };
   const rows = compare(twoGeneralsResend, grid, { trials: 300 });
@@ -344,11 +305,6 @@ describe('a formula that is not drawn', () => {
 
   test.each<[string, () => Figure, RegExp]>([
     [
-      'tests a boolean that is a word',
-      () => lossCurve(rows, { exact: (row) => (row.twice ? {} : 1 - row.loss) }),
-      /covers no line.*row\.twice === 'true'/,
-    ],
-    [
       'misspells the protocol',
       () => lossCurve(rows, { exact: (row) => (row.protocol === 'tell' ? 1 - row.loss : {}) }),
       /covers no line/,
@@ -377,7 +333,7 @@ describe('a formula that is not drawn', () => {
 
   test('causes none if it covers another line', () => {
     const read = captureWarnings();
-    lossCurve(rows, { exact: (row) => (row.twice === 'true' ? {} : 1 - row.loss) });
+    lossCurve(rows, { exact: (row) => (row.twice ? {} : 1 - row.loss) });
     expect(read()).toBe('');
   });
 

@@ -127,7 +127,7 @@ test.each<[string, (i: number) => object, number, string?]>([
     2,
     "by: ['k', 'retries']",
   ],
-  ['a count without them', (i) => ({ retries: Number(i > 4) }), 2, 'by: []'],
+  ['a count without them', (i) => ({ retries: Number(i > 4) }), 2],
   ['a limit of iterations', (i) => ({ max_iter: 1 + 7 * (i % 2), run: i >> 1 }), 2],
   ['a number of iterations', (i) => ({ nIter: 1 + 7 * (i % 2) }), 2],
   [
@@ -147,6 +147,27 @@ test.each<[string, (i: number) => object, number, string?]>([
     expect(warn.mock.calls).toEqual(warning ? [[expect.stringContaining(warning)]] : []);
   },
 );
+
+describe('simulated rows that no column tells apart', () => {
+  const measure = (nodes: number, seed: number) =>
+    compare(paxos, { nodes, loss: LOSSES }, { trials: 10, seed }).map(({ loss, success }) => ({
+      loss,
+      success,
+    }));
+  const options = { x: 'loss', y: 'success' } as const;
+
+  test('are refused if they measure different systems, unless `by` asks for their mean', () => {
+    const rows = [...measure(3, 1), ...measure(5, 1)];
+    expect(() => curve(rows, options)).toThrow(/different systems.*`by: \[\]`/);
+    expect(listLines(curve(rows, { ...options, by: [] }))).toHaveLength(1);
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  test('are averaged with a warning if they repeat one system with other seeds', () => {
+    expect(listLines(curve([...measure(3, 1), ...measure(3, 2)], options))).toHaveLength(1);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('their mean is drawn'));
+  });
+});
 
 test.each(['n', 'acceptors', 'cost'])('x keeps its line when it is renamed to %s', (x) => {
   const rows = compare(paxos, { nodes: [3, 5, 7, 9], loss: 0.3 }, { trials: 10 });

@@ -236,11 +236,9 @@ test.each([
   expect(() => lossCurve(rates, { level: level as number })).toThrow(advice);
 });
 
-test('a level that looks like a failure probability gets a warning', () => {
-  lossCurve(rates, { level: 0.01, failure: true });
-  expect(warn).toHaveBeenCalledWith(
-    expect.stringContaining('For a failure probability of 0.01, write 0.99.'),
-  );
+test('a level is the rate of the outcome, also with `failure`', () => {
+  expect(lossCurve(rates, { level: 0.4, failure: true }).alt).toContain('rises above 0.6');
+  expect(warn).not.toHaveBeenCalled();
 });
 
 describe('other attempts to mark 90%', () => {

@@ -32,12 +32,6 @@ const { success } = solve(paxosRound()).outcomes;
 const inPercent = ({ loss }: { loss: number }) => paxosRound({ loss: loss / 100 });
 
 test.each<[string, () => unknown, string]>([
-  ['reference', () => plot({ reference: { label: '90%', y: () => 90 } }), 'For 90%, write 0.9.'],
-  [
-    'reference with failure',
-    () => lossCurve(swept, { failure: true, reference: { label: 'a', y: () => 99 } }),
-    'write 0.99.',
-  ],
   [
     'reference to percentages',
     () => plot({ y: 'shown', percent: false, reference: { label: '90%', y: () => 0.9 } }),
@@ -64,18 +58,7 @@ test.each<[string, () => unknown, string]>([
     () => heatMap(grid, { x: 'loss', y: 'nodes', xRange: [0, 0.3] }),
     'write [0, 30].',
   ],
-  ['x of a mark', () => plot({ marks: [{ x: 20, y: 0.8, label: 'a' }] }), 'For 20%, write 0.2.'],
-  ['y of a mark', () => plot({ marks: [{ x: 0.2, y: 80, label: 'a' }] }), 'For 80%, write 0.8.'],
-  ['exact of curve', () => plot({ exact: () => 80 }), 'For 80%, write 0.8.'],
-  ['exact of lossCurve', () => lossCurve(swept, { exact: () => ({ success: 80 }) }), 'For 80%, write 0.8.'],
   ['a column with percent', () => plot({ y: 'shown', percent: true }), 'For 100%, write 1.'],
-  ['a column of losses', () => curve([{ loss: 20, y: 1 }], { x: 'loss', y: 'y' }), 'For 20%, write 0.2.'],
-  [
-    'a swept loss',
-    () => lossCurve(sweep(inPercent, { loss: [0, 50] }, { trials: 10 })),
-    'For 50%, write 0.5.',
-  ],
-  ['crossings', () => success.crossings(90), 'For 90%, write 0.9.'],
   ['percent', () => percent(74.6), 'For 74.6%, write 0.746.'],
   ['a guess', () => guessed(80, 0.41, { unit: '%' }), 'For 80%, write 0.8.'],
   ['close', () => guessed(0.8, 0.41, { unit: '%', close: 5 }), 'For 5%, write 0.05.'],
@@ -112,6 +95,23 @@ test.each<[string, () => unknown, string]>([
     () => plot({ failure: true, percent: false, yRange: [10, 30] }),
     'write [0.1, 0.3].',
   ],
+  ['reference', () => plot({ reference: { label: '90%', y: () => 90 } }), 'For 90%, write 0.9.'],
+  [
+    'reference with failure',
+    () => lossCurve(swept, { failure: true, reference: { label: 'a', y: () => 99 } }),
+    'write 0.99.',
+  ],
+  ['x of a mark', () => plot({ marks: [{ x: 20, y: 0.8, label: 'a' }] }), 'For 20%, write 0.2.'],
+  ['y of a mark', () => plot({ marks: [{ x: 0.2, y: 80, label: 'a' }] }), 'For 80%, write 0.8.'],
+  ['exact of curve', () => plot({ exact: () => 80 }), 'For 80%, write 0.8.'],
+  ['exact of lossCurve', () => lossCurve(swept, { exact: () => ({ success: 80 }) }), 'For 80%, write 0.8.'],
+  ['a column of losses', () => curve([{ loss: 20, y: 1 }], { x: 'loss', y: 'y' }), 'For 20%, write 0.2.'],
+  [
+    'a swept loss',
+    () => lossCurve(sweep(inPercent, { loss: [0, 50] }, { trials: 10 })),
+    'For 50%, write 0.5.',
+  ],
+  ['crossings', () => success.crossings(90), 'For 90%, write 0.9.'],
 ])('the error for %s says what to write', (_, call, advice) => {
   expect(call).toThrow(advice);
 });
@@ -135,4 +135,20 @@ test('a reference outside the plot is reported, and not announced as if it were 
 test('a loop prints the same warning once', () => {
   for (let i = 0; i < 3; i++) percent(90);
   expect(warn).toHaveBeenCalledOnce();
+});
+
+test('ratios above 200% are drawn as they are, with a warning', () => {
+  const ratios = rows.map(({ loss }) => ({ loss, overhead: 2 + 5 * loss }));
+  const exact = (loss: number) => 2 + 5 * loss;
+  const marks = [{ x: 0.1, y: 2.5, label: 'a' }];
+  const { data } = curve(ratios, { x: 'loss', y: 'overhead', percent: true, exact, marks });
+  expect(data.map(({ y }) => y)).toContainEqual([200, 250, 350]);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('3.5 means 350%'));
+  expect(percent(2.5, 0)).toBe('250%');
+});
+
+test('a level below 1 is drawn among larger numbers that are no percentages, with a warning', () => {
+  const times = [0.5, 1, 80].map((time, nodes) => ({ nodes, time }));
+  expect(curve(times, { x: 'nodes', y: 'time', level: 0.75 }).crossings[0]?.value).toBe(0.5);
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('If they are in per cent'));
 });

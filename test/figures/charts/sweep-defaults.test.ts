@@ -1,7 +1,7 @@
 /** What figures and tables make of a sweep that comes without options. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { consistency, sweep, tolerance } from '../../../src/engines/index.js';
-import { oralMessages, twoGenerals } from '../../../src/experiments/index.js';
+import { oralMessages } from '../../../src/experiments/index.js';
 import { heatMap, lossCurve, toleranceMap } from '../../../src/figures/index.js';
 import { displaySymbol } from '../../../src/jupyter/display.js';
 import { machine, system } from '../../../src/model/index.js';
@@ -26,27 +26,8 @@ afterEach(() => {
 test('a chart names the outcomes that its default leaves out', () => {
   for (const { alt } of [lossCurve(oral, { exact: false }), heatMap(oral)])
     expect(alt).toContain("shows only 'ic1', not 'ic2' and 'both'.");
-  expect(vi.mocked(console.warn).mock.calls).toEqual([
-    [expect.stringContaining("{ outcomes: 'both' }")],
-    [expect.stringContaining("{ value: 'both' }")],
-  ]);
-});
-
-test('omitted outcomes with the same rates get a warning only with a level, and chosen ones never', () => {
-  const same = sweep(oralMessages, { nodes: [4, 5], traitors: 1, loss: [0, 1e-9] }, trials);
-  // The sweep has a notice of its own.
-  vi.mocked(console.warn).mockClear();
-  lossCurve(same, { exact: false });
-  expect(lossCurve(oral, { exact: false, outcomes: 'ic1', level: 0.9 }).alt).not.toContain('only');
-  expect(console.warn).not.toHaveBeenCalled();
-  lossCurve(same, { exact: false, level: 0.9 });
-  expect(console.warn).toHaveBeenCalledOnce();
-});
-
-test('omitted outcomes that exclude the drawn one get no warning', () => {
-  const generals = sweep(twoGenerals, { messages: [1, 2], loss: [0.1, 0.5] }, trials);
-  heatMap(generals);
-  lossCurve(generals, { level: 0.8 });
+  expect(lossCurve(oral, { exact: false }).caption).toContain('IC1');
+  expect(lossCurve(oral, { exact: false, outcomes: 'ic1' }).alt).not.toContain('only');
   expect(console.warn).not.toHaveBeenCalled();
 });
 

@@ -1,6 +1,6 @@
 /** `new Figure({ data, layout })`, with traces and a layout that were written for plotly. */
 import type { Data, Layout } from 'plotly.js-dist-min';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Figure, type FigureParts } from '../../../src/figures/core/figure.js';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { plotlySpecification } from '../../../src/figures/core/to-plotly.js';
@@ -111,33 +111,25 @@ test('a title that the user has placed is not moved', () => {
 });
 
 test.each([
-  [{ type: 'pie', labels: ['a', 'b', 'c'], values: [1, 2] }, ['3 values in labels but 2 in values']],
-  [{ type: 'heatmap', x: [1, 2], y: [1], z: [[1], [2]] }, ['Swap x and y']],
-  [{ type: 'heatmap', x: [1, 2], y: [1], z: [[1, 2]] }, []],
-  [{ type: 'heatmap', x: [0, 1, 2], y: [0, 1], z: [[1, 2]] }, []],
-])('the lengths in %j cause the warnings %j', (trace, warnings) => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  new Figure({ data: [trace] });
-  const printed = warn.mock.calls.flat();
-  warn.mockRestore();
-  expect(printed).toEqual(warnings.map((text) => expect.stringContaining(text)));
+  [{ x: [0, 1], y }, '`data[0]` of a figure has 2 values in x but 3 in y'],
+  [{ type: 'pie', labels: ['a', 'b', 'c'], values: [1, 2] }, '3 values in labels but 2 in values'],
+  [{ type: 'heatmap', x: [1, 2], y: [1], z: [[1], [2]] }, 'Swap x and y'],
+])('the lengths in %j are refused', (trace, text) => {
+  expect(() => new Figure({ data: [trace] })).toThrow(text);
 });
 
-test('x and y of different lengths cause a warning', () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const categories = [
-    ['a', 'a', 'b'],
-    ['1', '2', '1'],
-  ];
-  new Figure({
-    data: [
-      { x: y, y },
-      { x: categories, y },
-      { x: [0, 1], y },
+test.each([
+  {
+    x: [
+      ['a', 'a', 'b'],
+      ['1', '2', '1'],
     ],
-  });
-  expect(warn.mock.calls).toEqual([[expect.stringMatching(/`data\[2\]`.* 2 values in x but 3 in y/)]]);
+    y,
+  },
+  { type: 'heatmap', x: [1], y: [1, 2], z: [[1], [2]] },
+  { type: 'heatmap', x: [0, 1, 2], y: [0, 1], z: [[1, 2]] },
+])('the lengths in %j are accepted', (trace) => {
+  expect(new Figure({ data: [trace] }).data[0]).toMatchObject(trace);
 });
 
 test('a trace that is added to a chart keeps its numbers, whereas `reference` converts fractions to per cent', () => {

@@ -6,6 +6,7 @@ import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Parameters } from '../../../model/system.js';
 import { formatValue } from '../../../util/argument-checks.js';
 import { distinct, sum } from '../../../util/collections.js';
+import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { printWarning } from '../../../util/warn-in-cell.js';
 import { isSimulated } from '../../core/provenance.js';
@@ -85,7 +86,6 @@ function chooseColumns(rows: readonly PointRow[], { axes, drawn, areSummaries }:
     isSetting(rows, column) ? countValues(rows, [column]) : rows.length,
   );
   const chosen = dropRedundant(rows, axes, ranked);
-  warnOfUnevenLines(rows, axes, chosen);
   return plain.filter((column) => chosen.includes(column));
 }
 
@@ -131,7 +131,7 @@ function restartsRuns(
 }
 
 /** Simulated rows are no runs, so any column may tell them apart. That with the fewest values is preferred. */
-function separateSimulated(rows: readonly PointRow[], { axes, drawn }: Question): string[] {
+function separateSimulated(rows: readonly PointRow[], { axes, drawn, by }: Question): string[] {
   const plain = listPlainColumns(rows, [...axes, ...drawn]);
   const sampled = rows
     .flatMap(Object.values)
@@ -144,12 +144,23 @@ function separateSimulated(rows: readonly PointRow[], { axes, drawn }: Question)
     axes,
     sortBy(likeliest, (column) => countValues(rows, [column])),
   );
-  if (axes.length > 0 && countValues(rows, [...axes, ...chosen]) < rows.length) {
-    printWarning(
-      `Several rows have the same ${axes.join(' and ')}, and no parameter tells them apart, so their mean is drawn. For a line each, give them a column with their names.`,
-    );
-  }
+  if (axes.length > 0 && by === undefined) checkPooling(splitRows(rows, [...axes, ...chosen]), axes);
   return plain.filter((column) => chosen.includes(column));
+}
+
+/** Samples that differ only in their seed may repeat one experiment. */
+function checkPooling(points: readonly (readonly PointRow[])[], axes: readonly string[]): void {
+  const describeSystems = (row: PointRow): string =>
+    JSON.stringify(
+      Object.values(row)
+        .flatMap((value) => sampleOrigins.get(value) ?? [])
+        .map(({ system, parameters }) => [system, parameters]),
+    );
+  const subject = `Several rows have the same ${axes.join(' and ')}, and no column tells them apart`;
+  const advice = `For a line each, give them a column with their names. For their mean, add ${formatBy([])} to the options.`;
+  if (points.some((rows) => distinct(rows.map(describeSystems)).length > 1))
+    throw new ArgumentError(`${subject}, although they measure different systems. ${advice}`);
+  if (points.some(({ length }) => length > 1)) printWarning(`${subject}, so their mean is drawn. ${advice}`);
 }
 
 const hasDigits = (rows: readonly PointRow[], column: string): boolean =>
@@ -221,19 +232,5 @@ function warnOfPooling(
   if (first === undefined) return;
   printWarning(
     `Rows that differ in ${formatList(mixed.map(formatValue))} are taken for runs of one experiment. To keep them apart, add ${formatBy([...chosen, first])} to the options. If they are runs, add ${formatBy(chosen)}.`,
-  );
-}
-
-/** A measured count with an unknown name gives lines too. Its values are seldom equally frequent. */
-function warnOfUnevenLines(
-  rows: readonly PointRow[],
-  axes: readonly string[],
-  chosen: readonly string[],
-): void {
-  const doubtful = chosen.filter((column) => !isSetting(rows, column));
-  const [least, most] = findExtent(splitRows(rows, [...axes, ...chosen]).map(({ length }) => length));
-  if (doubtful.length === 0 || most <= 2 * least) return;
-  printWarning(
-    `The rows are split by ${formatList(doubtful.map(formatValue))}. If that was measured and not set, add ${formatBy(chosen.filter((column) => !doubtful.includes(column)))} to the options, and otherwise ${formatBy(chosen)}.`,
   );
 }

@@ -181,7 +181,7 @@ export function tabulateOutcomes(datasets: readonly Dataset[], x: string, select
         ? ` A failure is a run without the outcome “${outcomes.join('” or “')}”.`
         : ''),
     ...(selection.outcomes === undefined && {
-      omitted: noteOmittedOutcomes(sweeps, outcomes, 'outcomes', selection.level !== undefined),
+      omitted: noteOmittedOutcomes(sweeps, outcomes),
     }),
     rows: [...rows, ...points.flatMap(tabulate)],
     sources: [

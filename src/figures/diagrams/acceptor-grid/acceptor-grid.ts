@@ -8,7 +8,7 @@ import {
 } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
-import { checkRun, resolveNodeNames } from '../../core/check-arguments.js';
+import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';
 import { formatQuantity } from '../../core/format-text.js';
@@ -27,7 +27,7 @@ import {
 } from './read-grid.js';
 
 export interface AcceptorGridOptions extends FigureOptions {
-  /** For a run: one name per node. Default: 'node 0', 'node 1', … */
+  /** For a run: one name per node. Default: those of `scriptedRun`, or 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** The names of all acceptors, in order. Default: those in the rows, or the nodes that the run's leaders address. */
   readonly acceptors?: readonly string[];
@@ -84,7 +84,7 @@ export function acceptorGrid(
   if (!Array.isArray(source)) checkRun('acceptorGrid', source);
   const style = parseOptions<FigureOptions>('acceptorGrid', options, run ? OPTIONS : OPTIONS_FOR_ROWS);
   const grid = run
-    ? readRun(run, resolveNames(run, options.names), options.types)
+    ? readRun(run, resolveNames(run, chooseNames(run, options.names)), options.types)
     : readRows(source as unknown[]);
   const acceptors = resolveAcceptors(grid, options.acceptors);
   const rounds = listRounds(grid);

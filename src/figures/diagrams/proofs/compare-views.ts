@@ -5,7 +5,7 @@ import { formatValue } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
 import { formatPanelLabel } from '../../charts/panel-grid.js';
-import { checkRun, resolveNodeNames } from '../../core/check-arguments.js';
+import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Point } from '../../core/geometry.js';
 import { FIGURE_OPTIONS, type FigureOptions, parseOptions } from '../../core/options.js';
@@ -19,7 +19,7 @@ import { DrawingBuilder } from './drawing-builder.js';
 import { drawSmallRun, SHARED_VIEW } from './mini-space-time.js';
 
 export interface CompareViewsOptions extends FigureOptions {
-  /** One name per node. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: those of `scriptedRun`, or 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /** A function from a message to its label, or the field that holds the label. Default: the type and values. */
   readonly label?: Labelling;
@@ -65,7 +65,7 @@ export function compareViews(
   });
   const all = checkRuns(runs);
   const titles = Object.keys(runs);
-  const names = resolveNodeNames((all[0] as Run).nodes, options.names);
+  const names = resolveNodeNames((all[0] as Run).nodes, chooseNames(all[0] as Run, options.names));
   const label = createLabeller(options.label ?? formatArrowLabel);
   const sharing = all.slice(1).map((run, i) => findSharedViews(all[i] as Run, run));
   const findings = sharing.map((nodes, i) => {

@@ -6,7 +6,7 @@ import { findRoundProtocol } from '../../../model/in-rounds.js';
 import { checkArray, formatValue, isRecord } from '../../../util/argument-checks.js';
 import { ArgumentError } from '../../../util/errors.js';
 import { formatList } from '../../../util/format-text.js';
-import { checkRun, resolveNodeNames } from '../../core/check-arguments.js';
+import { checkRun, chooseNames, resolveNodeNames } from '../../core/check-arguments.js';
 import type { Figure } from '../../core/figure.js';
 import type { Row } from '../../core/figure-types.js';
 import { formatQuantity } from '../../core/format-text.js';
@@ -76,7 +76,7 @@ export function roundTable(
     throw new ArgumentError(
       `${TABLE_LIMIT}, but this run has ${run.nodes} nodes and ${formatQuantity(history.rounds, 'round')}. Draw a part of it with spaceTime(run, { from, to }).`,
     );
-  const { names = givenNames.get(source), highlight = [], ...others } = { ...options };
+  const { names = chooseNames(run, givenNames.get(source)), highlight = [], ...others } = { ...options };
   parseOptions('roundTable()', options, { names: {}, highlight: {}, ...OPTIONS });
   const protocol = runSystems.get(run.events)?.roles.map(findRoundProtocol).find(Boolean);
   const grid = buildGrid(history, {

@@ -14,7 +14,7 @@ export interface SpaceTimeOptions extends FigureOptions {
   readonly xTitle?: string;
   /** The width in pixels, such as 420 for two diagrams side by side in `panels`. Default: 640 to 840, as the run needs. */
   readonly width?: number;
-  /** One name per node. Default: 'node 0', 'node 1', … */
+  /** One name per node. Default: those of `scriptedRun`, or 'node 0', 'node 1', … */
   readonly names?: readonly string[];
   /**
    * A function from a message to its arrow's label, or the field that holds the label; '' for none. Default:
