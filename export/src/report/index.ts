@@ -32,7 +32,7 @@ export function createReport(
     const handout = options.handout ? parseNotebook(options.handout, () => {}) : undefined;
     const ownCells = findOwnCells(notebook, handout);
     const selection = options.answers
-      ? selectAnswers(notebook, ownCells, handout !== undefined, warn)
+      ? selectAnswers(notebook, ownCells, handout !== undefined, options.outdated ?? [], warn)
       : { cells: notebook.cells, summary: [], ownCells };
     const document = await buildDocument(notebook, options, warn, selection);
     await checkPlotLegends(document.blocks, warn);

@@ -15,6 +15,8 @@ export interface Cell {
   readonly attachments: JsonObject;
   readonly outputs: readonly JsonObject[];
   readonly wasRun: boolean;
+  /** Whether the notebook was saved while the cell ran, as far as the file shows. */
+  readonly isUnfinished: boolean;
 }
 
 export interface Notebook {
@@ -81,10 +83,16 @@ export const findVerdicts = ({ outputs }: Cell): RegExpExecArray[] =>
 const isEmptyDisplay = ({ output_type, data }: JsonObject): boolean =>
   output_type === 'display_data' && data !== undefined && Object.keys(asObject(data)).length === 0;
 
+/** Whether an output is what the library shows until a diagram is drawn. */
+export const isPlaceholder = ({ output_type, data }: JsonObject): boolean =>
+  output_type === 'display_data' && asText(asObject(data)['text/plain']) === 'Rendering…';
+
 export function parseNotebook(json: unknown, warn: Warn): Notebook {
   const { cells, metadata } = asObject(json);
   if (!Array.isArray(cells))
     throw new TypeError('This is not an nbformat 4 notebook: it has no list of cells.');
+  // A cell gets its count when it ends, but some tools remove all counts.
+  const hasCounts = cells.some((cell) => asObject(cell).execution_count);
   return {
     metadata: asObject(metadata),
     cells: cells.map(asObject).map((cell, index) => {
@@ -111,6 +119,8 @@ export function parseNotebook(json: unknown, warn: Warn): Notebook {
         attachments: asObject(cell.attachments),
         outputs,
         wasRun: outputs.length > 0 || Boolean(cell.execution_count),
+        isUnfinished:
+          outputs.some(isPlaceholder) || (hasCounts && outputs.length > 0 && !cell.execution_count),
       };
     }),
   };

@@ -26,6 +26,7 @@ const EMPTY_ANSWER = /^[\s*_.]*(Write your answer here[\s*_.]*)?$/;
 /** The read-only cell that loads a course's checks. */
 const CHECKS_CELL = 'quorumlab-checks';
 const AWAITING = 'awaits the teacher';
+const OUTDATED = 'out of date';
 const SPOILER = '<details><summary>Run the cell above, then open this</summary>';
 
 export const fingerprint = (source: string): string =>
@@ -87,11 +88,13 @@ const isFromUpdate = (cell: Cell): boolean =>
 /**
  * @param ownCells the result of `findOwnCells`
  * @param readsTags whether the tag "assignment" selects a cell, as in a teacher's handout. The workbook's practice cells have it too.
+ * @param outdated the numbers of the cells whose verdicts do not count
  */
 export function selectAnswers(
   notebook: Notebook,
   ownCells: ReadonlySet<Cell> | undefined,
   readsTags: boolean,
+  outdated: readonly number[],
   warn: Warn,
 ): Selection {
   if (!ownCells)
@@ -114,7 +117,7 @@ export function selectAnswers(
   if (cells.length === 0)
     warn('the notebook has no assignments and no cells of your own. Leave out --answers to print all of it.');
   warnOfLateHeadings(cells, warn);
-  return { cells, ownCells, summary: summarizePoints(cells, ownCells), isAnswersOnly: true };
+  return { cells, ownCells, summary: summarizePoints(cells, outdated, ownCells), isAnswersOnly: true };
 }
 
 /** `npm run handouts` writes the file: a line for each notebook, with its name and its fingerprints. */
@@ -158,7 +161,7 @@ const isRemoved = ({ metadata }: Cell): boolean => 'quorumlab_removed' in metada
  * Lists the verdicts under the numbers of the notebook's text. A check prints the number of the edition that ran it, so the only
  * check below a statement, with the same points, takes that statement's number.
  */
-function listVerdicts(cells: readonly Cell[]) {
+function listVerdicts(cells: readonly Cell[], outdated: readonly number[]) {
   let statement: RegExpExecArray | undefined;
   const all = cells.flatMap((cell) => {
     statement = findStatements(cell).at(-1) ?? statement;
@@ -166,7 +169,9 @@ function listVerdicts(cells: readonly Cell[]) {
     if (!isRemoved(cell) && parseWrittenAnswer(cell).name !== '') statement = undefined;
     return findVerdicts(cell).map(([, verdict = '', name = '', earned, possible]) => ({
       name: isRemoved(cell) ? `${name} (retired)` : name,
-      result: { verdict, earned: Number(earned), possible: Number(possible) },
+      result: outdated.includes(cell.number)
+        ? { verdict: OUTDATED, earned: 0, possible: Number(possible) }
+        : { verdict, earned: Number(earned), possible: Number(possible) },
       above: !isRemoved(cell) && Number(statement?.[2] ?? 0) === Number(possible) ? statement : undefined,
     }));
   });
@@ -176,7 +181,11 @@ function listVerdicts(cells: readonly Cell[]) {
   });
 }
 
-function summarizePoints(cells: readonly Cell[], ownCells: ReadonlySet<Cell> = new Set()): Block[] {
+function summarizePoints(
+  cells: readonly Cell[],
+  outdated: readonly number[],
+  ownCells: ReadonlySet<Cell> = new Set(),
+): Block[] {
   const results = new Map<string, { verdict: string; earned: number; possible: number }>();
   for (const [, name = '', possible] of cells.flatMap(findStatements)) {
     if (possible)
@@ -196,7 +205,11 @@ function summarizePoints(cells: readonly Cell[], ownCells: ReadonlySet<Cell> = n
       [...ownCells].some((own) => Math.abs(own.number - cell.number) === 1 && isProse(own));
     if (result.verdict !== AWAITING) result.verdict = isStarted ? AWAITING : 'not started';
   }
-  for (const { name, ...result } of listVerdicts(cells)) results.set(name, result);
+  const verdicts = listVerdicts(cells, outdated);
+  const isCurrent = (name: string): boolean =>
+    verdicts.some((one) => one.name === name && one.verdict !== OUTDATED);
+  for (const { name, ...result } of verdicts)
+    if (result.verdict !== OUTDATED || !isCurrent(name)) results.set(name, result);
   if (results.size === 0) return [];
   const total = (key: 'earned' | 'possible'): number =>
     sumPoints([...results.values()].map((result) => result[key]));

@@ -290,3 +290,15 @@ it('warns of an answer that does not count because a caption is above its headin
     expect.stringMatching(/^cell 3: answer 4\.4 is not counted, .*Move what is above that heading/),
   ]);
 });
+
+it.each([
+  [[], '4.1right2 of 2', 'Total2 of 2'],
+  [[2], '4.1right2 of 2', 'Total2 of 2'],
+  [[3], '4.1right2 of 2', 'Total2 of 2'],
+  [[2, 3], '4.1out of date0 of 2', 'Total0 of 2'],
+])('the table counts only current ticks, if the cells %j are out of date', async (outdated, ...rows) => {
+  const handout = { cells: [markdown('**4.1 (2 points).** Add.')] };
+  const tick = code('check.sum(3);', display({ 'text/plain': '✓ right (assignment 4.1, 2 of 2 points)' }));
+  const { texts } = await openReport([...handout.cells, tick, tick], { answers: true, handout, outdated });
+  expect(texts('tr').slice(1)).toEqual(rows);
+});

@@ -65,3 +65,18 @@ it("a teacher's card shows a warning without advice for the student", async () =
   const { content, warnings } = await renderExcerpt([code('run()', warning)]);
   expect([content.includes('doubtful'), warnings]).toEqual([true, []]);
 });
+
+it('a report warns of a cell that was saved while it ran, and does not print its placeholder', async () => {
+  const finished = { ...code('before()', stream('done\n')), execution_count: 1 };
+  const printing = code('slow()', stream('first half\n'));
+  const drawing = code('show(slow())', display({ 'text/plain': 'Rendering…' }));
+  const unfinished = (cell: number) =>
+    expect.stringMatching(`^cell ${cell}: .*still running when the notebook was saved`);
+  expect((await openReport([finished, printing])).warnings).toEqual([unfinished(2)]);
+  // A tool has removed all counts.
+  expect((await openReport([printing, printing])).warnings).toEqual([]);
+  const { text, warnings } = await openReport([drawing]);
+  expect(warnings).toEqual([unfinished(1)]);
+  expect(text).not.toContain('Rendering…');
+  expect(text).toContain('Diagram left out');
+});
