@@ -1,6 +1,6 @@
 /**
  * Opens the tab of File > Save and Export Notebook As, which downloads the file and shows the export's warnings or error.
- * WebKit blocks a tab that is opened after waiting for a save, and JupyterLab does not notice.
+ * WebKit blocks a tab that is opened after waiting for a save, and JupyterLab does not notice. While a cell runs, no report is exported.
  */
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
@@ -16,8 +16,12 @@ export async function createExportPlugin(name, getSharedModule) {
   const { PageConfig } = await getSharedModule('@jupyterlab/coreutils');
   const { NbConvertManager } = await getSharedModule('@jupyterlab/services');
 
+  /** @type {Lab} */
+  let shell;
+
   /** @param {ExportOptions} options */
   async function exportAs({ format, path, exporterOptions: { download, sanitizeHtml } = {} }) {
+    if (await refuseWhileRunning(shell, path, getSharedModule)) return;
     const url = new URL(PageConfig.getNBConvertURL({ format, path, download }), location.href);
     if (sanitizeHtml) url.searchParams.set('sanitize_html', 'true');
     while (!openTab(url)) {
@@ -34,13 +38,35 @@ export async function createExportPlugin(name, getSharedModule) {
 
   return {
     id: `${name}:export`,
-    description: "Offers a button when the browser blocks an export's tab.",
+    description:
+      "Refuses an export while a cell runs, and offers a button when the browser blocks an export's tab.",
     autoStart: true,
-    activate() {
+    activate(/** @type {Lab} */ app) {
+      shell = app.shell;
       // The site's subclass, which needs no tab, keeps its own method.
       NbConvertManager.prototype.exportAs = exportAs;
     },
   };
+}
+
+/**
+ * Says so and returns true if a cell of the notebook at `path` is running or queued, because a report would lack its output.
+ * @param {Lab} shell
+ * @param {string} path
+ * @param {(name: string) => Promise<Lab>} getSharedModule
+ */
+export async function refuseWhileRunning(shell, path, getSharedModule) {
+  const isRunning = (/** @type {Lab} */ { context }) =>
+    context?.path === path &&
+    [...(context.model.cells ?? [])].some((cell) => cell.executionState === 'running');
+  if (![...shell.widgets('main')].some(isRunning)) return false;
+  const { Dialog, showDialog } = await getSharedModule('@jupyterlab/apputils');
+  await showDialog({
+    title: `${path.split('/').at(-1)} was not exported`,
+    body: 'A cell is still running, so its output would be incomplete. Wait until no cell shows [*], or choose Kernel > Interrupt Kernel. Then export again.',
+    buttons: [Dialog.okButton()],
+  });
+  return true;
 }
 
 /**

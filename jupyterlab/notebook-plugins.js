@@ -6,22 +6,25 @@ import { createGuessPlugin, judgeGuesses } from './guess-plugin.js';
 import { createLinkPlugin } from './link-plugin.js';
 import { createOutdatedPlugin } from './outdated-plugin.js';
 import { createSavePlugin } from './save-plugin.js';
+import { createSaveRequestPlugin } from './save-request-plugin.js';
+import { createStoredWidgetPlugin } from './stored-widget-plugin.js';
 import { createTextBoxPlugin } from './text-box-plugin.js';
 import { announceVerdicts } from './verdict-announcer.js';
+import { warnOfVersion } from './warn-of-version.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
-
-const WIDGET_VIEW = 'application/vnd.jupyter.widget-view+json';
 
 /**
  * @param {string} name the extension's name
  * @param {(name: string) => Promise<Lab>} getSharedModule loads one of JupyterLab's modules
- * @param {{ css: string, locateFace: import('./figure-font.js').LocateFace }} assets `css` is the text of notebook.css
+ * @param {object} assets
+ * @param {string} assets.css the text of notebook.css
+ * @param {import('./figure-font.js').LocateFace} assets.locateFace
+ * @param {import('./stored-widget-plugin.js').LoadGameScripts} assets.loadGameScripts
  * @returns {Promise<object[]>}
  */
-export async function createNotebookPlugins(name, getSharedModule, { css, locateFace }) {
+export async function createNotebookPlugins(name, getSharedModule, { css, locateFace, loadGameScripts }) {
   const { INotebookCellExecutor, runCell } = await getSharedModule('@jupyterlab/notebook');
-  const { RenderMimeRegistry } = await getSharedModule('@jupyterlab/rendermime');
   const { PageConfig } = await getSharedModule('@jupyterlab/coreutils');
   return [
     {
@@ -43,22 +46,6 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
             omitTransientOutputs(context.model);
           },
         });
-      },
-    },
-    {
-      id: `${name}:saved-widgets`,
-      description: 'Shows the saved version of a game or of sliders whose kernel is gone.',
-      autoStart: true,
-      activate() {
-        // The widget manager replaces its renderer factory in every notebook, so a factory of ours would not last.
-        const { createRenderer } = RenderMimeRegistry.prototype;
-        RenderMimeRegistry.prototype.createRenderer = function (/** @type {string} */ type) {
-          const renderer = createRenderer.call(this, type);
-          if (type !== WIDGET_VIEW) return renderer;
-          if (renderer._manager) addSavedView(renderer, this);
-          else warnOfVersion('Saved games and sliders cannot be shown without their kernel');
-          return renderer;
-        };
       },
     },
     {
@@ -85,17 +72,11 @@ export async function createNotebookPlugins(name, getSharedModule, { css, locate
     await createGuessPlugin(name, getSharedModule),
     await createOutdatedPlugin(name, getSharedModule),
     await createSavePlugin(name, getSharedModule),
+    await createSaveRequestPlugin(name, getSharedModule),
+    await createStoredWidgetPlugin(name, getSharedModule, loadGameScripts),
     await createTextBoxPlugin(name, getSharedModule),
     await createFigurePlugin(name, getSharedModule, locateFace),
   ];
-}
-
-/**
- * Reports that a private member, on which a plugin relies, is missing.
- * @param {string} consequence
- */
-function warnOfVersion(consequence) {
-  console.warn(`Quorumlab: ${consequence}. Use the version of JupyterLab that requirements.txt names.`);
 }
 
 /**
@@ -187,68 +168,6 @@ function omitTransientOutputs(model) {
       );
     return notebook;
   };
-}
-
-/**
- * Makes a widget's renderer show the standalone HTML in its output while no kernel has the widget. JupyterLab renders
- * widgets only in trusted outputs, so this runs no script that it would not run itself.
- * @param {Lab} renderer
- * @param {Lab} registry
- */
-function addSavedView(renderer, registry) {
-  const renderLive = renderer.renderModel.bind(renderer);
-  renderer.renderModel = async (/** @type {Lab} */ output) => {
-    if (!String(output.data['text/html']).startsWith('<div data-ql-')) return renderLive(output);
-    const id = output.data[WIDGET_VIEW].model_id;
-    /** @type {Lab} */
-    let saved;
-    let isConnected = false;
-
-    const showSaved = (/** @type {object} */ data) => {
-      // Disposing of a live view would also erase the widget's id from the output.
-      for (const view of renderer.widgets) view.hide();
-      saved = registry.createRenderer('text/html');
-      renderer.addWidget(saved);
-      return saved.renderModel(registry.createModel({ data, trusted: output.trusted }));
-    };
-
-    const connect = async (/** @type {Lab} */ manager) => {
-      const model = manager?.has_model(id) && (await manager.get_model(id));
-      if (!model?.comm_live || isConnected || renderer.isDisposed) return;
-      isConnected = true;
-      saved?.dispose();
-      await renderLive(output);
-      onKernelEnd(manager.kernel, renderer, () => showSaved({ ...output.data, ...model.get('snapshot') }));
-    };
-
-    // The manager arrives only with a kernel, which may never start.
-    const pending = renderer._manager.promise;
-    await connect(await Promise.race([pending, undefined]));
-    if (isConnected || renderer.isDisposed) return;
-    await showSaved(output.data);
-    // After a reload, the kernel may still have the widget.
-    void pending.then((/** @type {Lab} */ manager) => {
-      manager.restored.connect(() => connect(manager), renderer);
-      return connect(manager);
-    });
-  };
-}
-
-/**
- * Calls `listener` once, when the kernel restarts or shuts down, unless `owner` has been disposed of.
- * @param {Lab} kernel
- * @param {Lab} owner
- * @param {() => void} listener
- */
-function onKernelEnd(kernel, owner, listener) {
-  const check = () => {
-    if (!kernel.isDisposed && !/restarting|dead/.test(kernel.status)) return;
-    kernel.statusChanged.disconnect(check, owner);
-    kernel.disposed.disconnect(check, owner);
-    if (!owner.isDisposed) listener();
-  };
-  kernel?.statusChanged.connect(check, owner);
-  kernel?.disposed.connect(check, owner);
 }
 
 /**

@@ -8,7 +8,7 @@ import {
   unfoldSpoiler,
 } from '../assignments/authoring/notebook-text.js';
 import { listGuesses } from '../jupyter/guess-line.js';
-import { type Cell, getNbgrader, getSource, type Notebook } from '../jupyter/notebook.js';
+import { type Cell, getNbgrader, getSource, isPlayed, type Notebook } from '../jupyter/notebook.js';
 
 const GUESS = '**Guess.**';
 /** Tags a code cell that shows the solution of the game above it. */
@@ -75,11 +75,11 @@ function readRole({ metadata }: Cell): string {
 
 const readText = (cell: Cell): string => unfoldSpoiler(getSource(cell));
 
-/** Clears the outputs that answer an empty guess in a student's copy. Cells that differ from the release keep theirs. */
+/** Clears the outputs that answer an empty guess in a student's copy. Cells that differ from the release, or hold the student's moves, keep theirs. */
 export function clearUnguessedResults(cells: readonly Cell[], release: readonly Cell[]): Cell[] {
   const released = new Set(release.map(getSource));
   return findResults(cells).map(({ cell, isUnguessed }) =>
-    isUnguessed && released.has(getSource(cell)) ? clearOutputs(cell) : cell,
+    isUnguessed && released.has(getSource(cell)) && !cell.outputs?.some(isPlayed) ? clearOutputs(cell) : cell,
   );
 }
 

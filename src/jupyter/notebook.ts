@@ -24,6 +24,10 @@ export type IdentifiedCell = Cell & { readonly id: string };
 export const getNbgrader = ({ metadata }: Cell): Fields | undefined =>
   (metadata as { readonly nbgrader?: Fields } | undefined)?.nbgrader;
 
+/** Whether an output is a game or sliders that the reader has changed. The page sets this mark when it stores the new state. */
+export const isPlayed = (output: unknown): boolean =>
+  (output as { readonly metadata?: Fields } | null | undefined)?.metadata?.quorumlab_played === true;
+
 /** Returns a cell's text with LF line ends. Editors on Windows may store CRLF. */
 export const getSource = ({ source }: Cell): string => [source].flat().join('').replaceAll('\r\n', '\n');
 

@@ -1,7 +1,15 @@
 import { upgradeId } from '../assignments/editions/editions.js';
 import { readAssignments } from '../assignments/editions/read-assignments.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
-import { type FileNotebook, parseNotebook, toRecord } from '../jupyter/parse-ipynb.js';
+import { getKernel } from '../jupyter/kernel-bridge.js';
+import type { Notebook } from '../jupyter/notebook.js';
+import {
+  decodeTextFile,
+  type FileNotebook,
+  parseNotebook,
+  toRecord,
+  tryParseNotebook,
+} from '../jupyter/parse-ipynb.js';
 import { type Fields, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { readSavedNotebooks, type SavedNotebook } from './saved-notebooks.node.js';
@@ -9,15 +17,26 @@ import { readSavedScores } from './saved-scores.js';
 import { type TableRow, table } from './table.js';
 
 /**
- * Shows your points in all notebooks of the current folder, and the assignments that remain. It reads the notebooks as
- * they were last saved. An assignment that occurs in several copies counts once, with its best result.
+ * Shows your points in all notebooks of the current folder, and the assignments that remain. JupyterLab and the site first
+ * save the open notebooks; in another editor, save them yourself. A result whose cell is out of date does not count. An assignment that
+ * occurs in several copies counts once, with its best result.
  *
  * @example
  * show(myPoints());
  */
 export function myPoints(): Displayable {
-  return { [displaySymbol]: async () => table(tallyPoints(await readSavedNotebooks()))[displaySymbol]() };
+  return {
+    async [displaySymbol]() {
+      await getKernel()?.saveNotebooks?.();
+      // Loaded late, because its parsers would slow down every import of the library.
+      const { listOutdatedCells } = await import('../prerequisites/stored-outputs.js');
+      return table(tallyPoints(await readSavedNotebooks(), listOutdatedCells))[displaySymbol]();
+    },
+  };
 }
+
+/** Lists the one-based numbers of the cells whose outputs are out of date. */
+type ListOutdated = (notebook: Notebook) => readonly number[];
 
 interface Progress {
   readonly id: string;
@@ -26,14 +45,23 @@ interface Progress {
   /** The fraction of the points earned. For a written answer, 1 if it has been started. */
   share: number;
   readonly isWritten: boolean;
+  /** Whether it has a result that does not count, because its cell is out of date. */
+  readonly isOutdated: boolean;
 }
 
 /** Returns one row per notebook that has assignments, and a row with the total. */
-export function tallyPoints(saved: readonly SavedNotebook[]): TableRow[] {
+export function tallyPoints(
+  saved: readonly SavedNotebook[],
+  listOutdated: ListOutdated = () => [],
+): TableRow[] {
   const notebooks = saved.map(({ file, bytes }) => {
     const notebook = readNotebook(bytes);
     const name = file.replace(/\.ipynb$/, '');
-    return { name, found: findProgress(notebook), isOriginal: getStamp(notebook).notebook === name };
+    // Planning a notebook takes time, and most have no results yet. The stamps are only in the whole file.
+    const hasResults = notebook.cells.some((cell) => readSavedScores(cell).length > 0);
+    const whole = hasResults ? tryParseNotebook(decodeTextFile(bytes)) : undefined;
+    const found = findProgress(notebook, whole ? listOutdated(whole) : []);
+    return { name, found, isOriginal: getStamp(notebook).notebook === name };
   });
   // An assignment belongs to the original notebook. A copy has a longer name, such as 04-two-generals-Copy1.
   const originalsFirst = notebooks.toSorted(
@@ -55,7 +83,9 @@ export function tallyPoints(saved: readonly SavedNotebook[]): TableRow[] {
 }
 
 const listOpen = (all: readonly Progress[]): string[] =>
-  all.flatMap(({ number, share }) => (share < 1 ? [number] : []));
+  all.flatMap(({ number, share, isOutdated }) =>
+    share < 1 ? [isOutdated ? `${number} (out of date)` : number] : [],
+  );
 
 function formatPoints(all: readonly Progress[]): string {
   const sum = (isWritten: boolean, count: (one: Progress) => number): number =>
@@ -67,8 +97,10 @@ function formatPoints(all: readonly Progress[]): string {
 }
 
 /** Lists a notebook's assignments. Their points are those of its release, or else of its text, or else of its checks. */
-function findProgress(notebook: FileNotebook): Progress[] {
-  const scores = notebook.cells.flatMap(readSavedScores);
+function findProgress(notebook: FileNotebook, outdated: readonly number[]): Progress[] {
+  const scores = notebook.cells.flatMap((cell, index) =>
+    readSavedScores(cell).map((score) => ({ ...score, isOutdated: outdated.includes(index + 1) })),
+  );
   const stamped = [getStamp(notebook).assignments]
     .flat()
     .filter(isRecord)
@@ -83,9 +115,12 @@ function findProgress(notebook: FileNotebook): Progress[] {
   return [...possible].flatMap(([id, of]): Progress[] => {
     const answers = written.filter((one) => one.id === id);
     const isStarted = answers.some(({ text }) => text !== '');
-    const shares = scores.flatMap((one) => (one.id === id ? [one.points / one.of || 0] : []));
+    const results = scores.filter((one) => one.id === id);
+    const shares = results.map((one) => (one.isOutdated ? 0 : one.points / one.of || 0));
     const share = Math.max(Number(isStarted), ...shares);
-    return of > 0 ? [{ id, number: getNumber(id), possible: of, share, isWritten: answers.length > 0 }] : [];
+    const isOutdated = results.some((one) => one.isOutdated && one.points > 0);
+    const isWritten = answers.length > 0;
+    return of > 0 ? [{ id, number: getNumber(id), possible: of, share, isWritten, isOutdated }] : [];
   });
 }
 

@@ -2,8 +2,9 @@
 
 import { isFigureId, parseWrittenAnswer } from '../assignments/authoring/notebook-text.js';
 import { assignIds, fingerprintCell, isUneditedDefinitionsCell } from '../jupyter/cell-fingerprint.js';
-import { type Cell, getSource, type IdentifiedCell } from '../jupyter/notebook.js';
+import { type Cell, getSource, type IdentifiedCell, isPlayed } from '../jupyter/notebook.js';
 import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
+import type { Fields } from '../util/argument-checks.js';
 import { fitAnswer } from './fit-answer.js';
 import {
   findReplacedQuestion,
@@ -175,7 +176,7 @@ function resolve(match: Match, matches: readonly Match[], base: Base): MergedCel
   }
   const isSame = fingerprint === fingerprintCell(released);
   if (!isSame && !isEdited(match) && !(base.isExact && wouldEraseAnswer(cell, released)))
-    return { cell: released, isOwn: false, isReleased: true };
+    return { cell: keepMoves(released, cell), isOwn: false, isReleased: true };
   if (isSame) return { cell: renewGames(keepCell(cell, released), released), isOwn: false, isReleased: true };
   const own = { cell: keepCell(cell, released), isOwn: true, isReleased: true };
   if (isUnchanged(released, originals ?? base.cells.get(released.id))) return own;
@@ -230,17 +231,24 @@ function keepCell(own: Cell, released: IdentifiedCell): Cell {
   };
 }
 
+/** Gives a changed cell of the release the outputs in which the student has played. Their stamps say whether they are out of date. */
+function keepMoves(released: Cell, { outputs, execution_count = null }: Cell): Cell {
+  if (released.cell_type !== 'code' || !outputs?.some(isPlayed)) return released;
+  return { ...released, outputs, execution_count };
+}
+
 /**
- * A stored game carries its release's script and styles, which could clash with those of a newer game in the same page. Only a
- * game that ran as a widget can hold the student's moves, so any other gives way to the release's.
+ * A stored game carries its release's script and styles, which could clash with those of a newer game in the same page. So a game
+ * that cannot hold the student's moves gives way to the release's.
  */
 function renewGames(cell: Cell, released: Cell): Cell {
   if (!cell.outputs?.some(isUnplayedGame)) return cell;
-  const games = released.outputs?.filter(isUnplayedGame) ?? [];
-  return {
-    ...cell,
-    outputs: cell.outputs.map((output) => (isUnplayedGame(output) && games.shift()) || output),
-  };
+  const games = released.outputs?.filter(isGame) ?? [];
+  const outputs = cell.outputs.map((output) => {
+    const renewed = isGame(output) && games.shift();
+    return isUnplayedGame(output) && isUnplayedGame(renewed) ? renewed : output;
+  });
+  return { ...cell, outputs };
 }
 
 /** Whether `cells` have an unplayed game that `others` lack. */
@@ -248,18 +256,19 @@ export function hasOtherGames(cells: readonly Cell[], others: readonly Cell[]): 
   const listGames = (all: readonly Cell[]): string[] =>
     all
       .flatMap(({ outputs }) => outputs?.filter(isUnplayedGame) ?? [])
-      .map((output) => joinLines(toRecord(toRecord(output).data)['text/html']));
+      .map((output) => joinLines(getData(output)['text/html']));
   const known = new Set(listGames(others));
   return listGames(cells).some((game) => !known.has(game));
 }
 
-function isUnplayedGame(output: unknown): boolean {
-  const data = toRecord(toRecord(output).data);
-  return (
-    joinLines(data['text/html']).startsWith('<div data-ql-') &&
-    !('application/vnd.jupyter.widget-view+json' in data)
-  );
-}
+const getData = (output: unknown): Fields => toRecord(toRecord(output).data);
+
+const isGame = (output: unknown): boolean =>
+  joinLines(getData(output)['text/html']).startsWith('<div data-ql-');
+
+/** Releases before 2.0.0 stored moves only in a game that ran as a widget, and did not mark it as played. */
+const isUnplayedGame = (output: unknown): boolean =>
+  isGame(output) && !isPlayed(output) && !('application/vnd.jupyter.widget-view+json' in getData(output));
 
 /** Finds the cells that the student moved: those outside a longest subsequence that is still in the base's order. */
 function findMoved(matches: readonly Match[], base: Base): Set<Match> {

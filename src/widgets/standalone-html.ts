@@ -1,6 +1,4 @@
 import { NO_MATH_CLASSES } from '../jupyter/html-bundle.js';
-import type { WidgetOptions } from './widget.js';
-import { type SnapshotWidget, type StaticView, snapshotWidget } from './widget-state-snapshot.js';
 
 /** Escapes text for an element's content or a single-quoted attribute. */
 const escapeHtml = (text: string): string =>
@@ -18,18 +16,31 @@ const releaseWidgets = (kind: string): string =>
   `for (const el of document.querySelectorAll('[data-ql-reserved="${kind} v4"]')) { el.removeAttribute('data-ql-reserved'); el.setAttribute('data-ql-${kind}', el.qlState); }`;
 
 /**
- * Returns self-contained HTML that stores `state` in the attribute `data-ql-KIND`, for `script` to read. `about` is the
- * fallback text where scripts do not run, as on GitHub and in an untrusted notebook.
+ * Returns the element that stores `state` in the attribute `data-ql-KIND`. With the scripts of its kind after it, it works without
+ * a kernel. `about` is the fallback text where scripts do not run, as on GitHub and in an untrusted notebook.
+ */
+export const embedState = (kind: string, state: object, about: string): string =>
+  `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}' class="${NO_MATH_CLASSES}">${escapeHtml(about)}</div>`;
+
+/** Reads what {@link embedState} has stored at the start of `html`. */
+export function readState(html: string): { readonly kind: string; readonly state: unknown } | undefined {
+  const [, kind, text] = /^<div data-ql-(\w+)='([^']*)'/.exec(html) ?? [];
+  if (kind === undefined || text === undefined) return undefined;
+  const json = text.replaceAll('&lt;', '<').replaceAll('&#39;', "'").replaceAll('&amp;', '&');
+  return { kind, state: JSON.parse(json) };
+}
+
+/**
+ * Returns the HTML that follows the element of {@link embedState}, and starts it with `script`.
  *
  * @param prelude code that runs first. Unlike `script`, it may await something
  */
-export function embedState(
+export function embedScript(
   kind: string,
-  state: object,
-  { about, css, script }: { readonly about: string; readonly css: string; readonly script: string },
+  { css, script }: { readonly css: string; readonly script: string },
   prelude = '',
 ): string {
-  return `<div data-ql-${kind}='${escapeHtml(JSON.stringify(state))}' class="${NO_MATH_CLASSES}">${escapeHtml(about)}</div>
+  return `
 <script>${reserveWidget(kind)}</script>
 <style>${css}</style>
 <script type="module">${prelude}${releaseWidgets(kind)}
@@ -37,41 +48,25 @@ ${script}</script>`;
 }
 
 /**
- * Returns self-contained HTML that renders a widget's module with `state`. The module must export `createLocalModel`, and
- * must then never wait for the kernel. A game's module also exports `warnOfUnsavedMoves`.
- *
- * @param kind distinguishes this module's widgets from others in the page
- * @param input the part of the state that the reader changes
+ * Like {@link embedScript}, for a widget's module. The module must export `createLocalModel`, and must then never wait for the
+ * kernel. A game's module also exports `reportMoves`.
  */
-export function embedWidget<State extends object>(
+export function embedModule(
   kind: string,
-  options: Required<WidgetOptions<State>>,
-  input: keyof State & string,
+  { css, esm }: { readonly css: string; readonly esm: string },
 ): string {
   const prelude = `
-const text = ${JSON.stringify(options.esm).replaceAll('</', '<\\/')};
+const text = ${JSON.stringify(esm).replaceAll('</', '<\\/')};
 const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-const { default: { render }, createLocalModel, warnOfUnsavedMoves } = await import(url);
+const { default: { render }, createLocalModel, reportMoves } = await import(url);
 `;
   const script = `for (const el of document.querySelectorAll('[data-ql-${kind}]')) {
   const state = JSON.parse(el.getAttribute('data-ql-${kind}'));
   el.removeAttribute('data-ql-${kind}');
   const model = createLocalModel(state);
   render({ model, el });
-  if (!state.isChallenge) warnOfUnsavedMoves?.(el, model, '${input}');
+  reportMoves?.(el, model, state);
 }
 `;
-  return embedState(kind, options.state, { ...options, script }, prelude);
-}
-
-/** Creates a widget that also works without a kernel, such as in nbconvert's output. See {@link embedWidget}. */
-export function standaloneWidget<State extends object>(
-  kind: string,
-  options: Required<WidgetOptions<State>>,
-  view: Omit<StaticView<State>, 'html'>,
-): SnapshotWidget<State> {
-  return snapshotWidget(options, {
-    ...view,
-    html: (state) => embedWidget(kind, { ...options, state }, view.input),
-  });
+  return embedScript(kind, { css, script }, prelude);
 }

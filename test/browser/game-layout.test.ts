@@ -114,11 +114,10 @@ test("a win has the same banner in every game, and a practice game names its goa
   expect(await page.textContent('.ended')).toContain('agreement');
 });
 
-test('a page that has no cell to run does not warn of unsaved moves', async () => {
+test('the generals can be beaten in a page that is no notebook', async () => {
   await showGame(await renderGenerals({ nodes: 3, depth: 1, traitors: [2] }));
   await page.locator('.told').click();
-  await page.locator('.won').waitFor();
-  expect(await page.locator('.ql-unsaved').count()).toBe(0);
+  expect(await page.locator('.won').textContent()).toMatch(/^You won/);
 });
 
 test.each([

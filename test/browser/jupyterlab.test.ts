@@ -302,7 +302,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await page.unrouteAll({ behavior: 'wait' });
   expect(await prompt(page, 2).textContent()).toBe('[3]:');
 
-  const game = page.locator(':is(.ql-game, .ql-play):visible').first();
+  const game = page.locator('.ql-game:visible').first();
   const click = (label: string, button = '.go') =>
     game.locator('.choice', { hasText: label }).first().locator(button).click();
   await click('start');
@@ -330,19 +330,14 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await page.locator('.jp-RenderedHTML .ql-game').waitFor();
   await win();
 
+  await save(page);
   await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
-  const warning = (index: number) => cellAt(page, index).locator('.ql-unsaved');
-  await withScreenshot(page, 'next-day', async () => {
-    await win();
-    expect(await warning(0).count()).toBe(0);
-  });
-  expect(await warning(1).textContent()).toBe('');
+  await withScreenshot(page, 'next-day', () => game.locator('.won').waitFor());
   await page.locator('.ql-generals .told').click();
   await page.locator('.ql-generals .won').waitFor();
-  expect(await warning(1).textContent()).toContain('These moves are not saved');
   await page.locator('.ql-sliders input').first().fill('50');
   await page.locator('.ql-sliders', { hasText: /25\s?%/ }).waitFor();
-  expect(await warning(2).count()).toBe(0);
+  await save(page);
 
   // A game that release d3982ea saved, in a notebook with a new kernel.
   const old = JSON.parse(
@@ -353,7 +348,7 @@ test('cells are queued while the kernel starts, and widgets work after a slow st
   await page.evaluate(
     `jupyterapp.shell.currentWidget.model.cells.get(0).outputs.fromJSON([${JSON.stringify(old)}])`,
   );
-  await page.locator('.ql-play').waitFor();
+  await page.locator('.ql-game.unplayed').waitFor();
   await click('start');
   await click('Propose', '.lose');
   await game.locator('.said', { hasText: 'is lost' }).waitFor();
@@ -596,7 +591,7 @@ describe('in a notebook that is stopped', () => {
     page = await lab.open(writeNotebook(folder, 'stopped.ipynb', ['']), { kernel: 'shared' });
   });
 
-  describeRunningCells(() => page);
+  describeRunningCells(() => page, 'PDF');
 });
 
 test('an output is labelled when a line behind it changes, also in a new kernel, until it is made again', async () => {

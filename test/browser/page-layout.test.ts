@@ -395,14 +395,6 @@ describe('on a page of 1366 by 657 pixels', () => {
     }
     const banner = await measure(page.locator('.won'));
     expect(banner.bottom - (await measure(board)).top).toBeLessThan((await measurePane()).height);
-    expect(await page.locator('.ql-unsaved').textContent()).toContain('These moves are not saved');
-  });
-
-  test("a win in the lecture's table does not warn of unsaved moves", async () => {
-    await openOutputs(listCells('0').find(({ id }) => id === 'traitor-game')!);
-    await page.locator('[data-key="2 2 1"]').click();
-    await page.locator('.won').waitFor();
-    expect(await page.locator('.ql-unsaved').count()).toBe(0);
   });
 
   test.each(['click', 'dblclick'] as const)(

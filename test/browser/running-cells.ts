@@ -1,13 +1,16 @@
 /** Tests of running and skipped cells, which JupyterLab and the site share. */
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import { choose, ended, outputs, start } from './notebook-helpers.js';
+import { choose, ended, openExportMenu, outputs, start } from './notebook-helpers.js';
 
 const MODEL = 'jupyterapp.shell.currentWidget.model';
 const ENDLESS = "console.log('computing');\nfor (;;);";
 
-/** @param getPage returns a page with an idle notebook, whose cells the tests replace */
-export function describeRunningCells(getPage: () => Page): void {
+/**
+ * @param getPage returns a page with an idle notebook, whose cells the tests replace
+ * @param reportEntry an entry of the export menu that makes a report
+ */
+export function describeRunningCells(getPage: () => Page, reportEntry: string): void {
   const replaceCells = (...sources: string[]) =>
     getPage().evaluate(`{
       const { sharedModel } = ${MODEL};
@@ -28,6 +31,29 @@ export function describeRunningCells(getPage: () => Page): void {
     await expect.poll(readCells).toEqual(indexes.map(() => ['idle', null, 0]));
   }
 
+  test('myPoints() counts a tick that has just appeared, and none whose cell is out of date', async () => {
+    const page = getPage();
+    // Under another name, and queued before the tick exists.
+    const tally = "import { myPoints as tally } from 'quorumlab';\ntally()";
+    const answer = "import { check } from 'quorumlab';\ncheck.folded(() => [0, 1, 0, 1])";
+    const readTotal = async (index: number): Promise<number> => {
+      const total = outputs(page, index).locator('tr').last();
+      return Number.parseFloat((await total.locator('td').nth(1).textContent()) ?? '');
+    };
+    await replaceCells(tally, answer, tally);
+    await choose(page, 'Run', 'runmenu:run-all');
+    await ended(page, 2);
+    const before = await readTotal(0);
+    expect(await readTotal(2)).toBe(before + 1);
+
+    await page.evaluate(
+      `${MODEL}.cells.get(1).sharedModel.setSource(${JSON.stringify(answer.replace('0, 1]', '1, 1]'))})`,
+    );
+    await start(page, 2);
+    await outputs(page, 2).filter({ hasText: '(out of date)' }).waitFor();
+    expect(await readTotal(2)).toBe(before);
+  });
+
   describe('a running cell', () => {
     test('shows three plots, and the text after them, while it computes', async () => {
       const page = getPage();
@@ -40,6 +66,23 @@ ${ENDLESS}`);
       await interrupt();
       await ended(page, 0);
       await expect.poll(() => page.locator('.js-plotly-plot').count()).toBe(3);
+    });
+
+    test('keeps a report from being exported, and a dialog says why', async () => {
+      const page = getPage();
+      await replaceCells(ENDLESS);
+      await start(page, 0);
+      await waitUntilComputing(0);
+      const files: unknown[] = [];
+      const record = (file: unknown) => void files.push(file);
+      page.on('popup', record).on('download', record);
+      await (await openExportMenu(page)).getByText(reportEntry, { exact: true }).click();
+      const dialog = page.locator('.jp-Dialog', { hasText: 'A cell is still running' });
+      await dialog.getByRole('button', { name: 'Ok' }).click();
+      await interrupt();
+      await ended(page, 0);
+      page.off('popup', record).off('download', record);
+      expect(files).toEqual([]);
     });
 
     test('that is interrupted during Run All leaves the later cells without a number or an error', async () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { displaySymbol } from '../../src/jupyter/display.js';
 import { check } from '../../src/notebook/check-assignments.js';
 import { tallyPoints } from '../../src/notebook/my-points.js';
+import { listOutdatedCells, stampOutputs } from '../../src/prerequisites/stored-outputs.js';
 
 const task = (name: string, points: number) => ({
   cell_type: 'markdown',
@@ -71,4 +72,18 @@ test('tallyPoints() counts hand-graded written answers separately, and lists bla
     points: '0 of 0, and 3 graded by hand',
     'still to do': 'A.2',
   });
+});
+
+test('a tick does not count once a line behind it has changed, unless a copy has a current one', () => {
+  const define = (value: string) => ({ cell_type: 'code', source: `const answer = ${value};` });
+  const tick = answered('✓ right (assignment 3.1, 2 of 2 points).');
+  const [, , stamped] = stampOutputs({ cells: [task('3.1', 2), define('1'), tick] }).cells;
+  const withAnswer = (file: string, value: string) => saved(file, task('3.1', 2), define(value), stamped!);
+  const changed = withAnswer('03.ipynb', '2');
+  expect(tallyPoints([changed], listOutdatedCells)).toEqual([
+    { notebook: '03', points: '0 of 2', 'still to do': '3.1 (out of date)' },
+    { notebook: 'all', points: '0 of 2', 'still to do': '1' },
+  ]);
+  const commented = withAnswer('03-Copy1.ipynb', '1 /* sure */');
+  expect(tallyPoints([changed, commented], listOutdatedCells)[0]).toMatchObject({ points: '2 of 2' });
 });

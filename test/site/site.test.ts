@@ -17,9 +17,11 @@ import {
   recordAnnouncements,
 } from '../browser/notebook-helpers.js';
 import { describeRunningCells } from '../browser/running-cells.js';
+import { findCell, saveCells, waitUntilStored, winBoard } from '../browser/stored-games.js';
 import { type Cell, notebooks, root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.ts';
 import { chooseByTier } from '../support/release-tier.js';
+import { readPackedFile } from '../support/releases.js';
 import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
 import { describeLicencesPage, expectLicencesInHelpMenu } from './licences-page.js';
@@ -644,7 +646,28 @@ describe('in a notebook that opens at a section', () => {
     await expect.poll(async () => (await heading.boundingBox())?.y).toSatisfy((y) => y > 0 && y < 200);
   });
 
-  describeRunningCells(() => opened);
+  describeRunningCells(() => opened, 'Printable Page (HTML)');
+});
+
+test('wins in stored games, also in one of release 1.9.0, survive a reload, and a report draws them', async () => {
+  const opened = await site.open('00-start-here.ipynb');
+  onTestFinished(() => opened.close());
+  const data = { 'text/html': readPackedFile<string>('766dd7e3', 'games.json.gz').table };
+  const old = {
+    ...findCell('0', 'traitor-game'),
+    outputs: [{ output_type: 'display_data', data, metadata: {} }],
+  };
+  await saveCells(opened, 'games.ipynb', [findCell('0', 'generals-game'), old]);
+  await opened.goto(`${site.url}/notebooks/index.html?path=games.ipynb`);
+  await winBoard(opened.locator('.ql-game'));
+  await opened.locator('[data-key="2 2 1"]').click();
+  await waitUntilStored(opened, 'This violates');
+
+  await opened.reload();
+  await expect.poll(() => opened.locator('.ql-page .won').count()).toBe(2);
+  const report = (await exportAs(opened, 'Printable Page (HTML)')).bytes.toString();
+  expect(report.match(/<figure>/g)).toHaveLength(2);
+  expect(report).toContain('You won in 4 moves');
 });
 
 describe('before the kernel has started', () => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { isUneditedNote } from '../../src/jupyter/cell-fingerprint.js';
 import { type Cell, getSource, type Notebook } from '../../src/jupyter/notebook.js';
 import { parseNotebook } from '../../src/jupyter/parse-ipynb.js';
-import { stampOutputs } from '../../src/prerequisites/stored-outputs.js';
+import { listOutdatedCells, stampOutputs } from '../../src/prerequisites/stored-outputs.js';
 import { describeUpdate, planUpdate, type Update } from '../../src/updates/plan-update.js';
 import { stampRelease } from '../../src/updates/release-stamp.js';
 import { isNote } from '../../src/updates/update-notes.js';
@@ -130,6 +130,46 @@ test("a stored game gives way to the release's, unless it has run as a widget an
   const release = createNotebook(fixed, withGame('first', 'new'), withGame('second', 'new'));
   const renewed = stampOutputs(release).cells[1];
   expect((await update(copy, release)).cells).toEqual([fixed, renewed, played]);
+});
+
+describe('a game that was played from its stored output', () => {
+  const createGame = (state: string, metadata = {}) => ({
+    output_type: 'display_data',
+    data: { 'text/html': `<div data-ql-saved='${state}'>` },
+    metadata,
+  });
+  const createRelease = (source: string, version: string): Notebook =>
+    createNotebook(intro, {
+      ...code('games', source),
+      outputs: [1, 2].map((i) => createGame(`${version} ${i}`)),
+    });
+  const first = stampOutputs(stampRelease(createRelease('challenge(1)', 'old')));
+  const [unplayed, other] = first.cells[1]!.outputs as ReturnType<typeof createGame>[];
+  const won = createGame('won', { ...unplayed!.metadata, quorumlab_played: true });
+  const copy = { ...first, cells: [intro, { ...first.cells[1]!, outputs: [won, other] }] };
+
+  test('stays, while the game beside it is renewed', async () => {
+    const updated = await update(copy, createRelease('challenge(1)', 'new'));
+    expect(updated.cells[1]?.outputs).toMatchObject([won, createGame('new 2')]);
+  });
+
+  test('is no reason for an update', async () => {
+    const request = { release: createRelease('challenge(1)', 'old'), loadHistory: async () => [] };
+    expect((await planUpdate({ ...request, copy: JSON.stringify(copy) })).status).toBe('current');
+  });
+
+  test.each([
+    ['challenge(1) // Try it.', []],
+    ['challenge(2)', [2]],
+  ])(
+    'stays when its cell becomes %s, and is out of date only if the code differs',
+    async (source, outdated) => {
+      const updated = await update(copy, createRelease(source, 'new'));
+      expect(summarize(updated)).toEqual(['Intro', source]);
+      expect(updated.cells[1]?.outputs?.[0]).toEqual(won);
+      expect(listOutdatedCells(updated)).toEqual(outdated);
+    },
+  );
 });
 
 test('an unplayed game is renewed once if the text has not changed, and a game in an edited cell is left alone', async () => {

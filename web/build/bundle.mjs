@@ -161,8 +161,15 @@ export async function bundle(folder) {
       entryPoints: { compiler: 'src/compiler/main.ts' },
       plugins: [createBrowserPlugin(COMPILER_STAND_INS, unusedInCompiler)],
     }),
-    // Built separately, so that it does not split the kernel's bundle into more requests.
-    build({ ...options, format: 'esm', entryPoints: { report: 'src/site/html-report.ts' } }),
+    // Built separately, so that they do not split the kernel's bundle into more requests.
+    build({
+      ...options,
+      format: 'esm',
+      entryPoints: {
+        report: 'src/site/html-report.ts',
+        'game-scripts': join(modules, 'widgets', 'game-scripts.js'),
+      },
+    }),
     build({
       ...options,
       format: 'esm',

@@ -64,5 +64,7 @@ export interface KernelWorker {
   useCompiler(port: MessagePort): void;
   /** Resolves when the page has received every reply. */
   serve(request: Request): Promise<void>;
+  /** Passes on the content of a `save_reply`, for which the running cell waits. */
+  confirmSave(content: Record<string, unknown>): void;
   interrupt(): void;
 }

@@ -3,11 +3,11 @@ import { readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import type { Command } from 'commander';
-import { figureFromPlotly } from '../../figures/core/from-plotly.js';
 import { listOutdatedCells } from '../../prerequisites/stored-outputs.js';
 import { ensureWritable, writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { VERSION } from '../../util/version.js';
+import { drawMissingPicture } from '../../widgets/missing-pictures.js';
 import { CommandError } from '../command-error.js';
 import { loadTypesetter } from '../load-typesetter.js';
 import { executeNotebook, type Notebook, readNotebook } from '../notebook-runner.js';
@@ -112,16 +112,13 @@ async function reportCommand(path: string, flags: ReportFlags): Promise<void> {
   stdout.write(`${out}\n`);
 }
 
-/** A notebook downloaded from the site stores its plots as plotly JSON only. */
 async function drawMissingPictures({ cells }: Notebook): Promise<void> {
   for (const output of cells.flatMap((cell) => cell?.outputs ?? [])) {
-    const data = output?.data ?? {};
-    const plot = data['application/vnd.plotly.v1+json'];
-    if (!plot || data['image/svg+xml'] || data['image/png']) continue;
     try {
-      Object.assign(data, { 'image/svg+xml': await figureFromPlotly(plot).svg() });
+      const svg = await drawMissingPicture(output)?.svg();
+      if (svg) Object.assign(output.data ?? {}, { 'image/svg+xml': svg });
     } catch {
-      // The report warns about each plot that still has no picture, and names its cell.
+      // The report says which outputs still have no picture.
     }
   }
 }

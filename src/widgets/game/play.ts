@@ -2,7 +2,6 @@ import { isInRounds, NoProof } from '../../engines/attacks/rounds/round-model.js
 import type { Run } from '../../engines/simulate/run.js';
 import { checkMoves, type Move } from '../../engines/state-space/moves.js';
 import { replay } from '../../engines/state-space/replay.js';
-import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
 import { displaySymbol } from '../../jupyter/display.js';
 import { isSystem, type System } from '../../model/system.js';
 import { GAME_OPTIONS, type Game, type GameOptions, gameOf } from '../../play/game.js';
@@ -14,6 +13,7 @@ import { writeScript } from '../../play/write-script.js';
 import { checkChoice, checkOptionNames, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { silenceHandlers } from '../../util/mute-console.js';
+import { gameScripts } from '../game-scripts.js';
 import { isTableChallenge, tableChallenges } from '../rounds/generals-challenges.js';
 import { asksForTableWithLoss, playTable } from '../rounds/open-table.js';
 import { isTableLink } from '../rounds/play-rounds.js';
@@ -22,9 +22,9 @@ import { snapshotWidget } from '../widget-state-snapshot.js';
 import { challenges, createChallengeGame, createRepairGame, describeChallenge } from './challenges.js';
 import { css, esm } from './game-bundle.js';
 import type { Play, PlayOptions } from './play-types.js';
-import { script } from './saved-game-bundle.js';
-import { describeEnding } from './status-text.js';
-import { createGameState, type GameState, switchProtocol } from './widget-state.js';
+import { drawGame } from './static-figure.js';
+import { describeGame, formatInvitation } from './status-text.js';
+import { createGameState, type GameState, storeMoves, switchProtocol } from './widget-state.js';
 
 export type { Play, PlayOptions };
 
@@ -168,32 +168,23 @@ function createPlay<Outcome extends string>(
   const state = createGameState(game, from, note, challenge);
   const replayMoves = (moves: readonly Move[]): Run<Outcome> =>
     silenceHandlers(() => replay(game.given as System<Outcome>, moves, { faults: game.faults }));
-  const values = game.wording?.values;
-  const drawing = { names: game.names, undelivered: 'show', ...(values && { values }) } as const;
   // Recording the protocol is expensive, and does not depend on the moves.
   let saved: SavedGame | undefined;
-  let savedRepair: SavedGame | undefined;
-  const renderHtml = ({ moves, attack }: Pick<GameState, 'moves' | 'attack'>): string => {
-    saved ??= saveGame(first, []);
-    savedRepair ??= repair && saveGame(repair, []);
-    const isShown = game === repair;
-    return embedState(
-      'saved',
-      {
-        ...saved,
-        moves: isShown ? attack : moves,
-        challenge,
-        repair: savedRepair && { ...savedRepair, moves: isShown ? moves : [], isShown },
-      },
-      { about: formatInvitation(first.goal), css, script },
-    );
+  const renderHtml = (current: Pick<GameState, 'moves' | 'attack'>): string => {
+    saved ??= {
+      ...saveGame(first, []),
+      ...(challenge && { challenge }),
+      ...(repair && { repair: { ...saveGame(repair, []), isShown: false } }),
+    };
+    const stored = storeMoves(saved, current, game === repair);
+    return embedState('saved', stored, formatInvitation(first.goal)) + gameScripts.saved();
   };
   const page = snapshotWidget<GameState>(
     { esm, css, state },
     {
       input: 'stage',
-      describe: describeGame,
-      draw: ({ moves }) => (moves.length === 0 ? null : spaceTime(replayMoves(moves), drawing)),
+      describe: ({ goal, stage, challenge }) => describeGame(goal, stage, challenge),
+      draw: ({ moves }) => (moves.length === 0 ? null : drawGame(replayMoves(moves), first)),
       html: renderHtml,
     },
   );
@@ -225,16 +216,7 @@ function createPlay<Outcome extends string>(
     get html() {
       return renderHtml(readMoves());
     },
-    save: async (path, options) => spaceTime(replayMoves(page.get('moves')), drawing).save(path, options),
+    save: async (path, options) => drawGame(replayMoves(page.get('moves')), first).save(path, options),
     [displaySymbol]: page[displaySymbol],
   };
-}
-
-const formatInvitation = (goal: string): string => `Run this cell to play. ${goal}`.trimEnd();
-
-function describeGame({ goal, stage, challenge }: GameState): string {
-  if (stage.moves.length === 0) return formatInvitation(goal);
-  const result = stage.ended ? `${describeEnding(stage, challenge)}.` : (stage.safeguards?.[0]?.text ?? '');
-  const total = stage.total === undefined ? '' : `${stage.total}. `;
-  return `${goal} Moves played: ${stage.moves.length}. ${total}${result}`.trim();
 }

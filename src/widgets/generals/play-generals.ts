@@ -2,10 +2,13 @@ import { type Displayable, displaySymbol } from '../../jupyter/display.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
 import { checkArray, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { standaloneWidget } from '../standalone-html.js';
+import { gameScripts } from '../game-scripts.js';
+import { embedState } from '../standalone-html.js';
+import { snapshotWidget } from '../widget-state-snapshot.js';
 import { css, esm } from './generals-bundle.js';
 import { buildOrderTree, type GeneralsState, listLoyal, type OrdersPlan } from './order-tree.js';
-import { describeGenerals, drawGenerals } from './static-figure.js';
+import { drawGenerals } from './static-figure.js';
+import { describeGenerals } from './tree-layout.js';
 
 /** Options of {@link playGenerals}. */
 export interface PlayGeneralsOptions {
@@ -50,10 +53,14 @@ export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
     );
   }
   const about = `Generals with oral messages. Run this cell to play, and choose what the traitors (${plan.traitors.join(', ')}) say.`;
-  const page = standaloneWidget<GeneralsState>(
-    'generals',
+  const page = snapshotWidget<GeneralsState>(
     { esm, css, state: { plan, lies: [] }, about },
-    { input: 'lies', describe: describeGenerals, draw: drawGenerals },
+    {
+      input: 'lies',
+      describe: describeGenerals,
+      draw: drawGenerals,
+      html: (state) => embedState('generals', state, about) + gameScripts.generals(),
+    },
   );
   return {
     get decided() {

@@ -1,23 +1,13 @@
 import { Figure } from '../../figures/core/figure.js';
 import { applyTheme, FAINT, FONT_SIZE, INK, PAPER, WIDTH } from '../../figures/core/theme.js';
 import { buildOrderTree, type GeneralsState, listLoyal } from './order-tree.js';
-import { HALF, judgeDecisions, layOutTree, type TreeNode } from './tree-layout.js';
+import { describeGenerals, HALF, layOutTree, type TreeNode } from './tree-layout.js';
 
 /** In pixels. */
 const TITLE_HEIGHT = 34;
 /** The narrowest column that holds a tree's title. */
 const MIN_COLUMN_WIDTH = 200;
 const LIE_FILL = '#fbd9c3';
-
-export function describeGenerals({ plan, lies }: GeneralsState): string {
-  const bits = listLoyal(plan).map((lieutenant) => buildOrderTree(lieutenant, plan, lies).bit);
-  return [
-    `OM(${plan.depth}) with ${plan.nodes} generals.`,
-    `Traitors: ${plan.traitors.join(', ') || 'none'}. Lies told: ${lies.length}.`,
-    judgeDecisions(plan, bits).text,
-    'A circle is an order, above the number of its sender; a square is a majority.',
-  ].join(' ');
-}
 
 /** The tree of orders of each loyal lieutenant, in a grid. */
 export function drawGenerals(state: GeneralsState): Figure {

@@ -1,11 +1,17 @@
-/** The layout and the verdict that the generals' widget and its static figure share. */
+/** The layout, the verdict and the caption that the generals' widget and its static figure share. */
 import {
   countLeaves,
   layOutOrderTree,
   measureDepth,
   type PlacedNode,
 } from '../../figures/diagrams/order-tree-layout.js';
-import type { HeardOrder, OrdersPlan } from './order-tree.js';
+import {
+  buildOrderTree,
+  type GeneralsState,
+  type HeardOrder,
+  listLoyal,
+  type OrdersPlan,
+} from './order-tree.js';
 
 /** Lengths are in pixels. */
 const LEAF_SPACING = 40;
@@ -47,4 +53,14 @@ export function judgeDecisions(
     text: `${order} ${ends}${agree && !obey ? ', but do not obey' : ''}.`,
     isBroken: !(agree && obey),
   };
+}
+
+export function describeGenerals({ plan, lies }: GeneralsState): string {
+  const bits = listLoyal(plan).map((lieutenant) => buildOrderTree(lieutenant, plan, lies).bit);
+  return [
+    `OM(${plan.depth}) with ${plan.nodes} generals.`,
+    `Traitors: ${plan.traitors.join(', ') || 'none'}. Lies told: ${lies.length}.`,
+    judgeDecisions(plan, bits).text,
+    'A circle is an order, above the number of its sender; a square is a majority.',
+  ].join(' ');
 }

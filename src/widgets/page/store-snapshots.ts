@@ -1,4 +1,3 @@
-import { html, setText } from './dom.js';
 import type { Model } from './model.js';
 
 /*
@@ -16,6 +15,7 @@ interface Snapshot {
 
 interface Output {
   readonly data?: Snapshot;
+  readonly metadata?: object;
 }
 
 /** The parts of JupyterLab's `INotebookModel` that are used here. Only code cells have the two methods. */
@@ -53,38 +53,25 @@ function replaceOutputs(notebook: NotebookModel, snapshot: Snapshot): void {
   if (id === undefined) return;
   for (const cell of notebook.sharedModel.cells) {
     for (const [index, output] of (cell.getOutputs?.() ?? []).entries()) {
-      const { data } = output;
+      const { data, metadata } = output;
       if (data?.[WIDGET_VIEW]?.model_id !== id) continue;
       // Until the kernel has drawn the new state, the previous one keeps the output playable.
       const next: Snapshot = { 'text/html': data['text/html'], ...snapshot };
       if (['text/plain', 'text/html', 'image/svg+xml'].every((type) => data[type] === next[type])) continue;
+      const played = { ...output, data: next, metadata: { ...metadata, quorumlab_played: true } };
       // With this origin JupyterLab changes the document without rendering the output again.
-      cell.updateOutputs?.(index, index + 1, [{ ...output, data: next }], 'silent-change');
+      cell.updateOutputs?.(index, index + 1, [played], 'silent-change');
       notebook.dirty = true;
     }
   }
 }
 
-const UNSAVED_MOVES = 'These moves are not saved. To keep a game, run this cell first, and then play.';
-
 /**
- * Makes a game that is played from its stored output say, once it has ended, that the notebook does not keep it. A page
- * that is not an open notebook has no cell to run, and shows nothing.
+ * Announces a move in a game without a kernel. jupyterlab/stored-widget-plugin.js writes it into the output, and other pages ignore it.
  *
  * @param el the element into which the game is rendered
- * @param input the part of the state that a move changes
+ * @param state the new value of its attribute `data-ql-KIND`
  */
-export function warnOfUnsavedMoves<State>(
-  el: HTMLElement,
-  model: Model<State>,
-  input: keyof State & string,
-): void {
-  if (!el.closest('.jp-NotebookPanel')) return;
-  const warning = html('div', 'ql-unsaved');
-  warning.setAttribute('role', 'status');
-  warning.style.cssText = 'padding: 0 8px; font: italic 14px / 21px var(--jp-content-font-family)';
-  el.after(warning);
-  model.on(`change:${input}`, () => {
-    if (el.querySelector('.won, .over')) setText(warning, UNSAVED_MOVES);
-  });
+export function dispatchMove(el: HTMLElement, state: object, caption: string): void {
+  el.dispatchEvent(new CustomEvent('quorumlab:move', { bubbles: true, detail: { state, caption } }));
 }

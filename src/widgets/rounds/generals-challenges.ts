@@ -32,16 +32,12 @@ function playGeneralsTable(nodes: number): Play {
     (_, id) => `${id === COMMANDER ? 'commander' : 'lieutenant'} ${'ABCD'[id]}`,
   );
   const inputs = names.map((_, id) => (id === COMMANDER ? 'attack' : null));
-  return playTable(
-    system({ nodes, role: general, inputs }),
-    {
-      traitors: [nodes - 1],
-      properties: [obedience, consistency],
-      names,
-      goal: 'Make a loyal lieutenant disobey a loyal commander, or make two of them disagree.',
-    },
-    { isChallenge: true },
-  );
+  return playTable(system({ nodes, role: general, inputs }), {
+    traitors: [nodes - 1],
+    properties: [obedience, consistency],
+    names,
+    goal: 'Make a loyal lieutenant disobey a loyal commander, or make two of them disagree.',
+  });
 }
 
 export const tableChallenges = {

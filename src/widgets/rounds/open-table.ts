@@ -51,7 +51,7 @@ const needsMoves = (options: PlayOptions, others: readonly string[] = []): boole
   (options.from !== undefined && !isTableLink(options.from));
 
 /** Implements `play` with the option `traitors`. */
-export function playTable(system: System, options: PlayOptions, { isChallenge = false } = {}): Play {
+export function playTable(system: System, options: PlayOptions): Play {
   checkSystem('play()', system);
   checkOptionNames('play() with `traitors`', options, [
     'traitors',
@@ -84,7 +84,7 @@ export function playTable(system: System, options: PlayOptions, { isChallenge = 
     throw invalidArgument('from of play() with `traitors`', 'the `link` of such a game', from);
   const position =
     from === undefined ? game.findStart(game.rules.traitors > 0 ? faulty : []) : parseTableLink(game, from);
-  return playRounds({ game, position, isChallenge, ...checkTexts(options) });
+  return playRounds({ game, position, ...checkTexts(options) });
 }
 
 /** A number stands for the first nodes, which are the leaders of most protocols. */

@@ -7,7 +7,8 @@ import type { Condition } from '../../engines/question/record.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Move } from '../../engines/state-space/moves.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
-import { drawGrid, formatCaption, givenNames } from '../../figures/diagrams/round-table/round-table.js';
+import { formatCaption } from '../../figures/diagrams/round-table/captions.js';
+import { drawGrid, givenNames } from '../../figures/diagrams/round-table/round-table.js';
 import { describeNested } from '../../figures/narration/describe-value.js';
 import { displaySymbol } from '../../jupyter/display.js';
 import { deepEqual } from '../../model/values/value.js';
@@ -18,7 +19,8 @@ import { writeScript } from '../../play/write-script.js';
 import { ArgumentError, ProtocolError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import type { Play } from '../game/play-types.js';
-import { embedWidget } from '../standalone-html.js';
+import { gameScripts } from '../game-scripts.js';
+import { embedState } from '../standalone-html.js';
 import { snapshotWidget } from '../widget-state-snapshot.js';
 import { describeHint } from './describe-hint.js';
 import { css, esm } from './rounds-bundle.js';
@@ -30,7 +32,6 @@ export interface TableSetup {
   /** Default: to violate one of the properties. */
   readonly goal?: string | undefined;
   readonly hints?: boolean | undefined;
-  readonly isChallenge?: boolean;
   readonly attack?: KnownAttack;
 }
 
@@ -83,14 +84,7 @@ function describeRestriction({ problem, question }: RoundProblem): string {
 /** Nobody has asked for the hint that a notebook stores, so its search gets a hundredth of the usual work. */
 const STORED_HINT_WORK = toWork(0) / 100;
 
-export function playRounds({
-  game,
-  position: first,
-  goal,
-  hints = true,
-  isChallenge,
-  attack,
-}: TableSetup): Play {
+export function playRounds({ game, position: first, goal, hints = true, attack }: TableSetup): Play {
   const { rules, names } = game;
   const quoted = game.properties.map(({ name }) => `'${nameProperty(name)}'`);
   const violable = [quoted.slice(0, -1).join(', '), quoted.at(-1)].filter(Boolean).join(' or ');
@@ -100,7 +94,6 @@ export function playRounds({
     goal: goal ?? `Find a run that violates ${violable}.`,
     restriction: describeRestriction(game.posed),
     hasHints: hints,
-    ...(isChallenge && { isChallenge }),
     start: game.findStart(first.traitors, first.inputs),
     request: null,
     reply: null,
@@ -118,11 +111,8 @@ export function playRounds({
     const known = hint ?? quickHint;
     const stored = { steps, hint: hints && known?.status !== 'unknown' ? known : null };
     const about = `Run this cell to play. ${state.goal}`;
-    return embedWidget(
-      'rounds',
-      { esm, css, about, state: { ...current, request: null, reply: null, stored } },
-      'view',
-    );
+    const saved = { ...current, request: null, reply: null, stored };
+    return embedState('rounds', saved, about) + gameScripts.rounds();
   }
 
   const page = snapshotWidget<RoundsState>(

@@ -12,8 +12,6 @@ export interface RoundsState {
   readonly restriction: string;
   /** Whether the player may ask for a win. */
   readonly hasHints: boolean;
-  /** Whether the game is a predefined challenge, whose moves are not worth a warning that they are unsaved. */
-  readonly isChallenge?: boolean;
   /** The position to which "Start again" leads. */
   readonly start: Position;
   /** The front end sets it, and the engine replies with `reply`. A counter tells equal requests apart. */

@@ -99,6 +99,10 @@ export class Kernel {
    * and after an interrupt, it would give them an error and the number 0.
    */
   handleMessage(message: Message): void {
+    if (message.header.msg_type === 'save_reply') {
+      void this.#remote.confirmSave(message.content);
+      return;
+    }
     if (message.header.msg_type === 'execute_request') this.#queuedCells.add(message);
     this.#served = this.#served.then(() => this.#serve(message)).catch(console.error);
   }

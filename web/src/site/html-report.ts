@@ -1,7 +1,7 @@
 /** The HTML of `quorumlab report`, made in the browser. This bundle is loaded on demand. */
-import { figureFromPlotly } from '../../../dist/figures/core/from-plotly.js';
 import { sizeOf } from '../../../dist/figures/saving/plan-save.js';
 import { listOutdatedCells } from '../../../dist/prerequisites/stored-outputs.js';
+import { drawMissingPicture } from '../../../dist/widgets/missing-pictures.js';
 import { htmlReport, type Report } from '../../../export/src/report/html.js';
 import manifest from '../../../package.json' with { type: 'json' };
 import type { Picture, Rendered } from '../worker-messages.js';
@@ -18,16 +18,14 @@ interface Options {
 
 export async function createReport(stored: Notebook, { draw, ...options }: Options): Promise<Report<string>> {
   const notebook = structuredClone(stored);
-  // On the site, a figure's output holds only the interactive plot.
-  for (const { data: bundle } of notebook.cells.flatMap((cell) => cell.outputs ?? [])) {
-    const specification = bundle?.['application/vnd.plotly.v1+json'];
-    if (!specification || bundle['image/svg+xml']) continue;
+  for (const output of notebook.cells.flatMap((cell) => cell.outputs ?? [])) {
     try {
-      const figure = figureFromPlotly(specification);
+      const figure = drawMissingPicture(output);
+      if (!figure || !output.data) continue;
       const plot = structuredClone({ data: figure.data, layout: figure.layout });
-      bundle['image/svg+xml'] = (await draw({ format: 'svg', plot, ...sizeOf(figure) })).content;
+      output.data['image/svg+xml'] = (await draw({ format: 'svg', plot, ...sizeOf(figure) })).content;
     } catch (error) {
-      // The report warns about a plot without a picture, and names its cell.
+      // The report says which outputs still have no picture.
       console.error(error);
     }
   }

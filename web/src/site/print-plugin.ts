@@ -1,4 +1,5 @@
 /** File > Print and the export menu. The notebook's own view scrolls, so a browser would print only one screen of it. */
+import { refuseWhileRunning } from '../../../jupyterlab/export-plugin.js';
 import { base } from '../page/base-urls.js';
 import type {
   Application,
@@ -28,20 +29,19 @@ export async function createPrintPlugin(id: string): Promise<object> {
     autoStart: true,
     requires: [INbConvertExporters, IMainMenu],
     activate(application: Application, exporters: Exporters, menu: MainMenu): void {
-      const { commands, shell, serviceManager } = application;
-      const { contents } = serviceManager;
+      const { commands, shell } = application;
       for (const [label, deliver] of Object.entries({
         'PDF (Print)': printPage,
         'Printable Page (HTML)': downloadPage,
       })) {
         exporters.register(label, {
           mimeType: 'text/html',
-          export: ({ content }, path) => exportReport(content, path, contents, deliver),
+          export: ({ content }, path) => exportReport(content, path, application, deliver),
         });
       }
 
       const print = ({ context }: NotebookPanel): Promise<void> =>
-        exportReport(context.model.toJSON(), context.path, contents, printPage);
+        exportReport(context.model.toJSON(), context.path, application, printPage);
       // JupyterLab's own implementation asks a server for nbconvert's HTML.
       Panel.prototype[Printing.symbol] = function (this: NotebookPanel) {
         return () => print(this);
@@ -69,9 +69,10 @@ export async function createPrintPlugin(id: string): Promise<object> {
 async function exportReport(
   notebook: unknown,
   path: string,
-  contents: Contents,
+  { shell, serviceManager: { contents } }: Application,
   deliver: Deliver,
 ): Promise<void> {
+  if (await refuseWhileRunning(shell, path, getSharedModule)) return;
   const { Notification } = await getSharedModule<Notifications>('@jupyterlab/apputils');
   const name = path.replace(/^.*\/|\.ipynb$/g, '');
   const progress = Notification.emit('Preparing the report…', 'in-progress', { autoClose: false });

@@ -59,6 +59,7 @@ const worker: KernelWorker = {
   },
   useCompiler,
   serve,
+  confirmSave: (content) => handler.saveRequests.confirm(content),
   interrupt() {
     recordInterrupt();
     cancelTimers();

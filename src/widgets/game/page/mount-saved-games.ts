@@ -1,6 +1,7 @@
 import { restoreGame, type SavedGame } from '../../../play/saved-game.js';
-import { warnOfUnsavedMoves } from '../../page/store-snapshots.js';
-import { describeMissingProperties } from '../status-text.js';
+import { dispatchMove } from '../../page/store-snapshots.js';
+import { describeGame, describeMissingProperties } from '../status-text.js';
+import { storeMoves } from '../widget-state.js';
 import { mountGame } from './run-without-kernel.js';
 
 /*
@@ -17,5 +18,13 @@ for (const el of document.querySelectorAll<HTMLElement>('[data-ql-saved]')) {
     model.set('wantsRepair', true);
     model.set('moves', saved.repair.moves);
   }
-  if (!saved.challenge) warnOfUnsavedMoves(el, model, 'moves');
+  model.on('change:stage', () => {
+    const stage = model.get('stage');
+    const state = storeMoves(
+      saved,
+      { moves: stage.moves, attack: model.get('attack') },
+      stage.isRepair === true,
+    );
+    dispatchMove(el, state, describeGame(model.get('goal'), stage, model.get('challenge')));
+  });
 }

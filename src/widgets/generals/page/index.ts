@@ -1,9 +1,9 @@
 import { createAnnouncer } from '../../page/announcer.js';
 import { captureKeys, html, setAttributes, setText, svg } from '../../page/dom.js';
-import type { RenderContext } from '../../page/model.js';
-import { storeSnapshots } from '../../page/store-snapshots.js';
+import type { Model, RenderContext } from '../../page/model.js';
+import { dispatchMove, storeSnapshots } from '../../page/store-snapshots.js';
 import { buildOrderTree, type GeneralsState, type HeardOrder, listLoyal } from '../order-tree.js';
-import { HALF, judgeDecisions, layOutTree, type TreeNode } from '../tree-layout.js';
+import { describeGenerals, HALF, judgeDecisions, layOutTree, type TreeNode } from '../tree-layout.js';
 
 /*
  * The front end of `playGenerals`: one tree of orders per loyal lieutenant. Clicking a traitor's message flips it.
@@ -125,6 +125,10 @@ function drawNode({ x, y, order, bit }: TreeNode, traitors: readonly number[]): 
   return mark;
 }
 
+/** @param state the object that `model` updates */
+export function reportMoves(el: HTMLElement, model: Model<GeneralsState>, state: GeneralsState): void {
+  model.on('change:lies', () => dispatchMove(el, state, describeGenerals(state)));
+}
+
 export { createLocalModel } from '../../page/model.js';
-export { warnOfUnsavedMoves } from '../../page/store-snapshots.js';
 export default { initialize: storeSnapshots, render };

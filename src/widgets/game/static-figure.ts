@@ -1,0 +1,25 @@
+import type { Run } from '../../engines/simulate/run.js';
+import { replay } from '../../engines/state-space/replay.js';
+import type { Figure } from '../../figures/core/figure.js';
+import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
+import type { Game } from '../../play/game.js';
+import { restoreSystem } from '../../play/record-handler-results.js';
+import type { SavedGame } from '../../play/saved-game.js';
+import { silenceHandlers } from '../../util/mute-console.js';
+
+/** Draws the run of a game, in the game's own words. */
+export function drawGame(run: Run, { names, wording }: Pick<Game, 'names' | 'wording'>): Figure {
+  const values = wording?.values;
+  return spaceTime(run, { names, undelivered: 'show', ...(values && { values }) });
+}
+
+/**
+ * Draws the moves of a saved game, or returns null if it has none. The notebook may be somebody else's, so the game's properties,
+ * which are source code, are not restored.
+ */
+export function drawSavedGame(saved: SavedGame): Figure | null {
+  const { system, moves, faults } = saved.repair?.isShown ? saved.repair : saved;
+  if (moves.length === 0) return null;
+  const run = silenceHandlers(() => replay(restoreSystem(system), moves, { faults }));
+  return drawGame(run, saved);
+}

@@ -1,0 +1,36 @@
+/** Draws the outputs that a notebook stores without a picture, for a report. */
+import type { Figure } from '../figures/core/figure.js';
+import { figureFromPlotly } from '../figures/core/from-plotly.js';
+import { drawGrid } from '../figures/diagrams/round-table/round-table.js';
+import { isPlayed } from '../jupyter/notebook.js';
+import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
+import type { SavedGame } from '../play/saved-game.js';
+import { drawSavedGame } from './game/static-figure.js';
+import type { GeneralsState } from './generals/order-tree.js';
+import { drawGenerals } from './generals/static-figure.js';
+import type { RoundsState } from './rounds/widget-state.js';
+import { readState } from './standalone-html.js';
+
+/**
+ * Returns the figure of an output that has no picture: a plot from the site, or a game that was played without a kernel. Returns null
+ * for any other output.
+ *
+ * @throws Error if the stored plot or game is malformed
+ */
+export function drawMissingPicture(output: unknown): Figure | null {
+  const data = toRecord(toRecord(output).data);
+  if (data['image/svg+xml'] || data['image/png']) return null;
+  const plot = data['application/vnd.plotly.v1+json'];
+  if (plot) return figureFromPlotly(plot);
+  const game = isPlayed(output) ? readState(joinLines(data['text/html'])) : undefined;
+  switch (game?.kind) {
+    case 'saved':
+      return drawSavedGame(game.state as SavedGame);
+    case 'rounds':
+      return drawGrid((game.state as RoundsState).view.grid);
+    case 'generals':
+      return drawGenerals(game.state as GeneralsState);
+    default:
+      return null;
+  }
+}

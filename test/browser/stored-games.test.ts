@@ -1,0 +1,191 @@
+/** Games that are played from their stored outputs in JupyterLab. Nobody presses Ctrl+S. */
+// @module-tag browser
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { challenge, playGenerals } from '../../src/index.js';
+import { displaySymbol } from '../../src/jupyter/display.js';
+import { root } from '../notebooks/load-notebooks.js';
+import { readPackedFile } from '../support/releases.js';
+import { type Lab, openDocument, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
+import { cellAt, exportAs, run, writeNotebook } from './notebook-helpers.js';
+import { findCell, MODEL, saveCells, waitUntilStored, winBoard } from './stored-games.js';
+
+let folder: string;
+let lab: Lab;
+let page: Page;
+
+beforeAll(async () => {
+  mkdirSync(join(root, 'artifacts'), { recursive: true });
+  folder = mkdtempSync(join(root, 'artifacts', 'games-'));
+  lab = await startLab(folder);
+  page = await lab.start();
+});
+
+afterAll(async () => {
+  await lab?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+async function openWithoutKernel(file: string): Promise<void> {
+  await openDocument(page, file, { kernelPreference: { shouldStart: false, canStart: false } });
+  await page.evaluate('jupyterapp.shell.currentWidget.context.ready');
+}
+
+async function openCells(file: string, ...cells: object[]): Promise<void> {
+  await saveCells(page, file, cells);
+  await openWithoutKernel(file);
+}
+
+const createCell = (data: object): object => ({
+  cell_type: 'code',
+  source: '',
+  execution_count: 1,
+  outputs: [{ output_type: 'display_data', data, metadata: {} }],
+});
+const storeGame = async (game: { [displaySymbol](): object }) => createCell(await game[displaySymbol]());
+const findGame = (index: number) => cellAt(page, index).locator('.ql-page:visible');
+const readOutput = (file: string) => JSON.parse(readFileSync(join(folder, file), 'utf8')).cells[0].outputs[0];
+
+test("wins in the workbook's stored games survive a reload, and a report draws them", async () => {
+  const file = 'wins.ipynb';
+  await openCells(
+    file,
+    findCell('0', 'generals-game'),
+    findCell('0', 'traitor-game'),
+    findCell('00', 'own-run'),
+    await storeGame(playGenerals({ nodes: 3, depth: 1, traitors: [2] })),
+    findCell('0', 'timeout-game'),
+  );
+  const before = await page.evaluate(`${MODEL}.toString()`);
+  for (const index of [4, 3, 2, 1, 0]) {
+    await page.evaluate(`jupyterapp.shell.currentWidget.content.scrollToItem(${index})`);
+    await findGame(index).hover();
+  }
+  // Asking for a hint is no move either.
+  await findGame(0).getByRole('button', { name: 'Can I win?' }).click();
+  await findGame(0).locator('.said', { hasText: 'Yes' }).waitFor();
+  expect(await page.evaluate(`[${MODEL}.dirty, ${MODEL}.toString()]`)).toEqual([false, before]);
+
+  await winBoard(findGame(0));
+  await findGame(1).locator('[data-key="2 2 1"]').click();
+  await findGame(2).getByRole('button', { name: 'Can I win?' }).click();
+  await findGame(3).locator('.told').click();
+  await waitUntilStored(page, 'Lies told: 1.');
+  expect(await page.getByText('These moves are not saved').count()).toBe(0);
+
+  await page.reload();
+  await waitUntilRestored(page);
+  for (const index of [3, 2, 1, 0]) {
+    await page.evaluate(`jupyterapp.shell.currentWidget.content.scrollToItem(${index})`);
+    await findGame(index).locator('.won').waitFor();
+  }
+  await page.screenshot({ path: join(root, 'artifacts', 'stored-games.png') });
+
+  const word = strFromU8(unzipSync((await exportAs(page, 'Word')).bytes)['word/document.xml']!);
+  expect(word.match(/<w:drawing>/g)).toHaveLength(4);
+  expect(word).toContain('Moves played: 4. You won in 4 moves, the fewest possible');
+  expect(word).toContain('A starts with attack, but B decides retreat');
+  // Only the game that nobody has played.
+  expect(word.match(/Run this cell to play/g)).toHaveLength(1);
+});
+
+test('a game that was run is continued after its kernel has gone, and loses its earlier picture', async () => {
+  const source = "import { challenge } from 'quorumlab';\nchallenge('lone attack')";
+  const file = writeNotebook(folder, 'continued.ipynb', [source]);
+  await lab.open(file);
+  await run(page, 0);
+  await findGame(0).locator('.choice .go').first().click();
+  await expect.poll(() => page.evaluate(`${MODEL}.toString().includes('image/svg+xml')`)).toBe(true);
+  await waitUntilStored(page, 'Moves played: 1.');
+  const { metadata } = readOutput(file);
+
+  // First in the page that has seen the kernel end, and then in one that never had it.
+  await page.evaluate('jupyterapp.shell.currentWidget.sessionContext.shutdown()');
+  await page.locator('.jp-RenderedHTML .ql-game .choice .go', { hasText: 'Propose' }).click();
+  await waitUntilStored(page, 'Moves played: 2.');
+  await openWithoutKernel(file);
+  await winBoard(findGame(0));
+  await waitUntilStored(page, 'You won in 4 moves');
+  await openWithoutKernel(file);
+  await findGame(0).locator('.won').waitFor();
+
+  expect(metadata).toEqual({ quorumlab_played: true, quorumlab_stamp: expect.any(String) });
+  expect(readOutput(file).metadata).toEqual(metadata);
+  expect(readOutput(file).data).not.toHaveProperty('image/svg+xml');
+});
+
+test("a challenge's repair is stored with the attack that led to it, and a second view follows each move", async () => {
+  const file = 'repair.ipynb';
+  await openCells(file, await storeGame(challenge('money from nowhere')));
+  await winBoard(findGame(0));
+  await findGame(0).locator('.repair').click();
+  await waitUntilStored(page, '\\"isShown\\":true');
+
+  await openWithoutKernel(file);
+  await findGame(0).locator('.ended', { hasText: 'Your attack fails' }).waitFor();
+  await page.evaluate("jupyterapp.commands.execute('docmanager:clone').then(() => {})");
+  const [first, second] = [0, 1].map((i) => page.locator('.jp-NotebookPanel').nth(i).locator('.ql-game'));
+  await second!.getByRole('button', { name: 'Undo the repair' }).click();
+  await first!.locator('.ended', { hasText: 'You won in 5 moves' }).waitFor();
+  await waitUntilStored(page, 'You won in 5 moves');
+});
+
+const readStored = (release: string, file: string) => readPackedFile<string>(release, `${file}.json.gz`);
+
+test.each([
+  ['0.1.0', 'board', readStored('d3982ea', 'game-output').data],
+  ['1.5.0', 'table', { 'text/html': readStored('2e1f1040', 'table-of-rounds').html }],
+  ['1.7.0', 'table', { 'text/html': readStored('1492f71f', 'tables-of-rounds').flood }],
+  ['1.8.0', 'table', { 'text/html': readStored('83156bf6', 'challenge-table').html }],
+  ['1.9.0', 'board', { 'text/html': readStored('766dd7e3', 'games').board }],
+  ['1.9.0', 'table', { 'text/html': readStored('766dd7e3', 'games').table }],
+])('release %s stored a %s that opens unchanged, and now keeps a win', async (release, kind, data) => {
+  const file = `${kind}-${release}.ipynb`;
+  await openCells(file, createCell(data as object));
+  await findGame(0).waitFor();
+  expect(await page.evaluate(`${MODEL}.dirty`)).toBe(false);
+  if (kind === 'board') await winBoard(findGame(0));
+  else await findGame(0).getByRole('button', { name: 'Can I win?' }).click();
+  await waitUntilStored(page, kind === 'board' ? 'You won' : 'This violates');
+  await openWithoutKernel(file);
+  await findGame(0).locator('.won').waitFor();
+});
+
+test('an update merges a notebook in which a stored game was won, and the win is still there', async () => {
+  const release = join(folder, 'release');
+  mkdirSync(release);
+  const publish = (intro: string): void => {
+    const cells = [
+      { cell_type: 'markdown', id: 'intro', metadata: {}, source: intro },
+      findCell('0', 'generals-game'),
+    ];
+    writeFileSync(
+      join(release, 'updated.ipynb'),
+      JSON.stringify({ cells, metadata: {}, nbformat: 4, nbformat_minor: 5 }),
+    );
+    execFileSync(process.execPath, [join(root, 'dist/cli/main.js'), 'update', release, '--to', folder]);
+  };
+  /** `npm start` trusts a copy and its updates, but this server does not. */
+  const trustAndOpen = async (): Promise<void> => {
+    await page.evaluate(`{
+      const { contents } = jupyterapp.serviceManager;
+      contents.get('updated.ipynb', { content: true }).then(({ content }) => {
+        content.cells[1].metadata.trusted = true;
+        return contents.save('updated.ipynb', { type: 'notebook', format: 'json', content });
+      });
+    }`);
+    await openWithoutKernel('updated.ipynb');
+  };
+  publish('A misprint');
+  await trustAndOpen();
+  await winBoard(findGame(0));
+  await waitUntilStored(page, 'You won in 4 moves');
+  publish('A correction');
+  await trustAndOpen();
+  await page.locator('p', { hasText: 'A correction' }).waitFor();
+  await findGame(0).locator('.won').waitFor();
+});

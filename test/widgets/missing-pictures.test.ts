@@ -1,0 +1,58 @@
+/** The picture that a report draws from a stored game is the one that the kernel draws of the live game. */
+import { expect, test } from 'vitest';
+import { replay } from '../../src/engines/state-space/replay.js';
+import { challenge } from '../../src/index.js';
+import { wayOn } from '../../src/play/hint-search.js';
+import type { SavedGame } from '../../src/play/saved-game.js';
+import { createChallengeGame, createRepairGame } from '../../src/widgets/game/challenges.js';
+import { drawGame } from '../../src/widgets/game/static-figure.js';
+import { storeMoves, switchProtocol } from '../../src/widgets/game/widget-state.js';
+import { drawMissingPicture } from '../../src/widgets/missing-pictures.js';
+import { embedState, readState } from '../../src/widgets/standalone-html.js';
+
+const toOutput = (state: object, metadata: object = { quorumlab_played: true }) => ({
+  data: { 'text/html': embedState('saved', state, '') },
+  metadata,
+});
+
+const readChallenge = (name: Parameters<typeof createChallengeGame>[0]) => ({
+  saved: readState(challenge(name).html)?.state as SavedGame,
+  game: createChallengeGame(name),
+});
+
+test.each([
+  'slow or dead',
+  'lone attack',
+  'money from nowhere',
+  'a traitor counts twice',
+  'half is enough',
+] as const)("the win of '%s' and its repair are drawn as in the kernel", (name) => {
+  const { saved, game } = readChallenge(name);
+  const attack = wayOn(game, []).moves!;
+  const repair = createRepairGame(name);
+  for (const shown of repair ? [game, repair] : [game]) {
+    const { moves } = switchProtocol(shown, { moves: attack, attack });
+    const live = drawGame(replay(shown.given, moves, { faults: shown.faults }), game);
+    const stored = drawMissingPicture(toOutput(storeMoves(saved, { moves, attack }, shown === repair)))!;
+    expect(stored.data).toEqual(live.data);
+    expect({ ...stored.layout, meta: null }).toEqual({ ...live.layout, meta: null });
+  }
+});
+
+test('a game is not drawn if nobody has played it, if it was started again, or if it has its picture', () => {
+  const { saved, game } = readChallenge('lone attack');
+  const won = { ...saved, moves: wayOn(game, []).moves };
+  const pictured = { ...toOutput(won), data: { ...toOutput(won).data, 'image/svg+xml': '<svg/>' } };
+  expect([toOutput(won, {}), toOutput(saved), pictured].map(drawMissingPicture)).toEqual([null, null, null]);
+});
+
+test("drawing a game runs none of its properties' code", () => {
+  const { saved, game } = readChallenge('lone attack');
+  const properties = [{ name: 'broken', kind: 'always', holds: '(() => { throw new Error("ran"); })()' }];
+  expect(drawMissingPicture(toOutput({ ...saved, properties, moves: wayOn(game, []).moves }))).not.toBeNull();
+});
+
+test("a game's state keeps quotes, markup and entities", () => {
+  const state = { goal: `Don't write <b>, &lt; or &amp;#39;` };
+  expect(readState(embedState('saved', state, ''))).toEqual({ kind: 'saved', state });
+});
