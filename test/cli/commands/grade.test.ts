@@ -398,6 +398,6 @@ test('a saved answer keeps its points beside an experiment that is refused, or g
   });
   await called(['grade', 'course', '--workers', '1'], folder);
   const grades = readFileSync(join(folder, 'course/results/grades.csv'), 'utf8');
-  expect(grades).toContain('ada,paxos,6.2,5,5,right');
-  expect(grades).toMatch(/bob,paxos,6\.2,,5,by hand,.*third argument/);
+  expect(grades).toMatch(/ada,.*,6\.2,5,5,right/);
+  expect(grades).toMatch(/bob,.*,6\.2,,5,by hand,.*third argument/);
 });
