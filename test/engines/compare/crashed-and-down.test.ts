@@ -1,6 +1,9 @@
 // @module-tag long
 /** `crashed` means the worst crashes, and `down` that the last nodes never start. */
-import { describe, expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import {
   atEnd,
   benOr,
@@ -10,6 +13,7 @@ import {
   curve,
   type End,
   explain,
+  figureFromPlotly,
   floodSet,
   gossip,
   inRounds,
@@ -21,12 +25,14 @@ import {
   paxosRound,
   phaseKing,
   raft,
+  readRows,
   referencePaxos,
   run,
   signedMessages,
   system,
   uniform,
 } from '../../../src/index.js';
+import { readPackedFile } from '../../support/releases.js';
 import { announce, captureWarnings, expectRate } from './protocols.js';
 
 type Protocol = Parameters<typeof compare>[0];
@@ -84,6 +90,15 @@ describe('the worst crashes give the verdicts of the textbooks', () => {
   test('under loss, the only holder of 0 tells one node, which may then reach only some', () => {
     const [row] = compare(floodSet, { nodes: 4, crashed: 1, loss: 0.2 }, { workers: 1 });
     expectRate(row!.success, 1 - 0.8 * (1 - 0.8 ** 2));
+  });
+
+  test('Raft is measured at its first success, as it is without crashes', () => {
+    const read = captureWarnings();
+    const rows = compare(raft, { nodes: 3, crashed: [0, 1] }, { ...QUICK, plans: 8 });
+    const { caption } = curve(rows, { x: 'crashed', y: 'messages' });
+    expect(caption).toContain('Runs are measured at the first success.');
+    expect(rows[1]!.time.mean).toBeGreaterThan(rows[0]!.time.mean);
+    expect(read()).toBe('');
   });
 
   test("`crashed` measures what the strategy 'crash' does", () => {
@@ -247,4 +262,26 @@ test('a message that changes nothing is not tried both ways, but one that is onl
   const [row] = compare(system({ nodes: 20, role, outcomes: { success } }), { crashed: 1 }, QUICK);
   expect(row!.success.rate).toBe(0);
   expect(explain(row!).attack).toContain('The search was exhaustive');
+});
+
+describe('what 1.12.0 saved with a column `crashed`', () => {
+  const { csv, figure } = readPackedFile<never>('2f057dd8', 'crashed-rows.json.gz');
+
+  test('a figure still says that the nodes were down from the start', () => {
+    const { caption, layout } = figureFromPlotly(figure as never);
+    expect(caption).toContain('Crashed nodes are down from the start.');
+    expect(JSON.stringify(layout)).toContain('Nodes down from the start');
+  });
+
+  test('a table keeps its rates, which are not called the worst', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'crashed-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'rows.csv'), String(csv));
+    const rows = readRows(join(folder, 'rows.csv'));
+    const again = compare(floodSet, { nodes: 4, rounds: 1, down: [0, 1, 2] }, QUICK);
+    expect(rows.map(({ crashed, success, messages }) => [crashed, success, messages])).toEqual(
+      again.map(({ down, success, messages }) => [down, success.rate, messages.mean]),
+    );
+    expect(curve(rows, { x: 'crashed', y: 'success' }).caption).not.toContain('worst');
+  });
 });

@@ -18,7 +18,6 @@ import {
   play,
   roundTable,
   spaceTime,
-  sweep,
   system,
   termination,
   tolerance,

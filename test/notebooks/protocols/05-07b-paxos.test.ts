@@ -1,4 +1,5 @@
-import { describe, expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   type AnyRole,
   compare,
@@ -10,6 +11,7 @@ import {
   exponential,
   type Figure,
   fuzz,
+  lossCurve,
   type Move,
   machine,
   paxosCrash,
@@ -502,8 +504,38 @@ describe('notebook 06', async () => {
       expect(getSuccess(nodes + 2, 0.25)).toBeGreaterThan(getSuccess(nodes, 0.25));
       expect(getSuccess(nodes + 2, 0.33)).toBeLessThan(getSuccess(nodes, 0.33));
     }
-    const grid = { nodes: [3, 5, 7], crashed: 1, loss: evenChance };
-    for (const { success } of compare(paxosRound, grid)) expect(success.rate).toBeCloseTo(0.25, 1);
+  });
+
+  describe('an answer to 6.3', () => {
+    const grid = { nodes: [3, 5, 7], loss: 1 - Math.SQRT1_2 };
+    const ownCluster = ({ nodes }: { nodes: number }) => cluster({ nodes });
+
+    test.each([
+      ['paxosRound', 'down', paxosRound],
+      ['paxosRound', 'crashed', paxosRound],
+      ['cluster', 'down', ownCluster],
+    ])('with %s and `%s: 1` has curves that cross at 25%% success', (_, fault, protocol) => {
+      for (const { success } of compare(protocol, { ...grid, [fault]: 1 }))
+        expect(success.rate).toBeCloseTo(0.25, 1);
+    });
+
+    test('with cluster and `crashed: 1` loses its leader, and is told of `down`, as in the stub', () => {
+      const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+      onTestFinished(() => warn.mockRestore());
+      const rows = compare(
+        ownCluster,
+        { nodes: [3, 5], loss: [0, 0.2], crashed: 1 },
+        { trials: 50, plans: 8 },
+      );
+      expect(rows.map(({ success }) => success.rate)).toEqual([0, 0, 0, 0]);
+      expect(lossCurve(rows).caption).toContain('The crash of node 0 alone makes every run fail.');
+      expect(warn.mock.calls.join()).toContain('`down: 1`');
+      const notebook = readFileSync(
+        new URL('../../../notebooks/06-paxos-algorithm.ipynb', import.meta.url),
+        'utf8',
+      );
+      expect(notebook).toContain('With `down: 1` in the grid');
+    });
   });
 
   test.each([3, 4])(
