@@ -11,7 +11,7 @@ const isSelected = ({ name }: { readonly name: string }) => new RegExp(process.e
 
 export function benchFuzz(): void {
   console.log(
-    `fuzz: default settings, ${SEEDS.length} seeds, stopping at the first violation; Node ${process.version}\n`,
+    `fuzz: every fault that the roles tolerate, ${SEEDS.length} seeds, stopping at the first violation; Node ${process.version}\n`,
   );
   printRow('planted bug', 'seeds', 'median steps', 'most steps', 'moves');
   for (const { name, system, options } of BUGGY.filter(isSelected)) {

@@ -60,7 +60,9 @@ export const findLoyalSystem = ({ events }: Run): System | undefined =>
 function rebuildWithoutCrashes(system: System): System {
   const call = experimentCalls.get(system.roles);
   if (!call || !specifications.has(system.outcomes) || !system.parameters.crashed) return system;
-  return { ...system, roles: call.experiment({ ...call.given, crashed: 0 }).roles };
+  const { parameters, outcomes } = system;
+  const sizes = specifications.get(outcomes)?.chooseSizes?.(Number(parameters.crashed), parameters);
+  return { ...system, roles: call.experiment({ ...sizes, ...call.given, crashed: 0 }).roles };
 }
 
 const isAtRest = ({ finished, stoppedAt, messages }: Run): boolean =>

@@ -17,17 +17,33 @@ export interface Model {
   readonly options: { readonly properties: readonly Property[]; readonly faults?: ExploreFaults };
 }
 
+/** No run is long enough to use it up. */
+const UNLIMITED = 1_000_000;
+
+/** The budget with every fault that the roles are written to tolerate. */
+export function allowEveryFault({ roles }: System): ExploreFaults {
+  const nodes = [...roles.keys()].filter((node) => roles[node]?.recover !== undefined);
+  return {
+    lose: 'any',
+    ...(roles.every(({ needs }) => needs?.noDuplicates === undefined) && { duplicate: UNLIMITED }),
+    ...(nodes.length > 0 && { crash: { nodes, atMost: UNLIMITED }, recover: UNLIMITED }),
+  };
+}
+
 function listVariants<Bug extends string>(
   name: string,
   build: (parameters: { bug: Bug | 'none' }) => System,
   bugs: readonly Bug[],
   options: Model['options'],
 ): Model[] {
-  return (['none', ...bugs] as const).map((bug) => ({
-    name: bug === 'none' ? name : `${name}: ${bug}`,
-    system: build({ bug }),
-    options,
-  }));
+  return (['none', ...bugs] as const).map((bug) => {
+    const system = build({ bug });
+    return {
+      name: bug === 'none' ? name : `${name}: ${bug}`,
+      system,
+      options: { faults: allowEveryFault(system), ...options },
+    };
+  });
 }
 
 const keys = <Key extends string>(table: Record<Key, string>) => Object.keys(table) as Key[];
