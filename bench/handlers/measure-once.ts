@@ -40,7 +40,8 @@ const measured: System<'succeeds'> = system({
 function runEngine(): number {
   const { properties } = model;
   if (engine === 'sample') return sample(measured, { trials: isRaft ? 2000 : 30_000 }).succeeds.count;
-  if (engine === 'explore') return explore(measured, { properties, faults: {}, limits: { depth: 11 } }).states;
+  if (engine === 'explore')
+    return explore(measured, { properties, faults: {}, limits: { depth: 11 } }).states;
   const faults = { lose: 'any', duplicate: 1000, crash: 1000, recover: 1000 } as const;
   return fuzz(measured, { properties, faults, limits: { steps: 300_000 } }).runs;
 }

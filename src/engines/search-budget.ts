@@ -48,10 +48,9 @@ function refuseOwnFaults(engine: string, { network, faults }: System): void {
 
 function countFaulty(system: System, { byzantine, crash = 0 }: FaultyNodes): number {
   // The traitors that a search chooses replace those of the experiment.
+  const listed = isRecord(byzantine) ? byzantine : {};
   const traitors =
-    typeof byzantine === 'number'
-      ? byzantine
-      : Object.keys({ ...system.faults.byzantine, ...byzantine }).length;
+    typeof byzantine === 'number' ? byzantine : Object.keys({ ...system.faults.byzantine, ...listed }).length;
   const crashes =
     typeof crash === 'number' ? crash : Math.min(crash?.atMost, crash?.nodes?.length ?? Infinity);
   return Math.min(traitors + crashes + listStoppingNodes(system).length, system.nodes);

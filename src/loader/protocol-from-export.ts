@@ -1,3 +1,4 @@
+import { refuseIgnoredFaults } from '../engines/simulate/ignored-faults.js';
 import {
   checkParameterValues,
   checkSpec,
@@ -133,6 +134,9 @@ function createProtocol(
       );
     }
     const system = build(given as Values);
+    // `tolerance` passes `traitors` as a size, so only the network's faults must show in the system.
+    const { loss = 0, duplication = 0 } = given as Values;
+    refuseIgnoredFaults(system, { loss: Number(loss), duplication: Number(duplication) });
     const values = Object.entries(parameters).flatMap(([parameter, spec]) => {
       const value = (given as Values)[parameter] ?? system.parameters[parameter] ?? spec.default;
       return value === undefined || typeof value === 'object' ? [] : [[parameter, toJsonValue(value)]];

@@ -25,6 +25,7 @@ import {
   table,
   tolerance,
 } from '../../src/index.js';
+import { displaySymbol } from '../../src/jupyter/display.js';
 
 const FEW = { trials: 100, workers: 1 };
 
@@ -42,7 +43,9 @@ describe('a protocol is built for its faults, for at least one and at most nodes
   });
 
   test('FloodSet has one round more', () => {
-    expect([0, 1, 2, 3].map((crashed) => floodSet({ nodes: 4, crashed }).parameters.rounds)).toEqual([2, 2, 3, 3]);
+    expect([0, 1, 2, 3].map((crashed) => floodSet({ nodes: 4, crashed }).parameters.rounds)).toEqual([
+      2, 2, 3, 3,
+    ]);
     const [row] = compare(floodSet, { nodes: 4, traitors: 2, strategy: 'crash' }, FEW);
     expect(row?.success.rate).toBe(1);
   });
@@ -103,16 +106,21 @@ describe('more faults than a default size covers are refused', () => {
     expect(sample(system({ ...floodSet({ rounds: 3 }), faults }), FEW).agreed.rate).toBe(1);
   });
 
-  test.each([null, { crash: 2.5e-1 }, { crash: null }, { byzantine: 'two' }])('but %o is invalid, not large', (faults) => {
-    const call = () => explore(floodSet(), { faults: faults ?? ('all' as never) } as never);
-    expect(call).toThrow(/faults/);
-  });
+  test.each(['all', { crash: 0.5 }, { crash: null }, { byzantine: 'two' }])(
+    'but %o is invalid, not large',
+    (faults) => {
+      const call = () => explore(floodSet(), { faults } as never);
+      expect(call).toThrow(/faults/);
+    },
+  );
 });
 
 describe('Ben-Or’s protocol', () => {
   test('tolerates the largest minority in sample and in compare alike', () => {
     expect([2, 3, 4, 5].map((nodes) => benOr({ nodes }).parameters.depth)).toEqual([0, 1, 1, 2]);
-    expect([0, 1, 2, 3].map((crashed) => sample(benOr({ crashed }), FEW).terminated.rate)).toEqual([1, 1, 1, 0]);
+    expect([0, 1, 2, 3].map((crashed) => sample(benOr({ crashed }), FEW).terminated.rate)).toEqual([
+      1, 1, 1, 0,
+    ]);
     const options = { trials: 1000, workers: 1 };
     const sampled = sample(benOr({ nodes: 3, loss: 0.1 }), options).terminated;
     const [row] = compare(benOr, { nodes: 3, loss: 0.1 }, options);
@@ -128,12 +136,15 @@ describe('Ben-Or’s protocol', () => {
 });
 
 describe('the known attacks', () => {
-  test.each([1, 2, 3])('break the phase king with %i traitors unless it has more than four times as many nodes', (traitors) => {
-    const rates = [3 * traitors, 4 * traitors, 4 * traitors + 1].map((nodes) =>
-      findLowestRate(phaseKing({ nodes, traitors })),
-    );
-    expect(rates).toEqual([0, 0, 1]);
-  });
+  test.each([1, 2, 3])(
+    'break the phase king with %i traitors unless it has more than four times as many nodes',
+    (traitors) => {
+      const rates = [3 * traitors, 4 * traitors, 4 * traitors + 1].map((nodes) =>
+        findLowestRate(phaseKing({ nodes, traitors })),
+      );
+      expect(rates).toEqual([0, 0, 1]);
+    },
+  );
 
   test.each([
     [4, 1, 0],
@@ -170,13 +181,17 @@ describe('figures and tables state sizes that differ', () => {
     expect(figure.caption).toContain('3 rounds');
   });
 
-  test('in the caption, if the size changes along an axis, and in a column of a table', () => {
+  test('in the caption, if the size changes along an axis, and in a column of a table', async () => {
+    const showTable = async (rows: object) => (await table(rows as never)[displaySymbol]())['text/plain'];
     const swept = sweep(oralMessages, { nodes: 5, traitors: [0, 1, 2], loss: [0, 0.1] }, FEW);
-    for (const { caption } of [lossCurve(swept, { x: 'traitors' }), heatMap(swept, { x: 'loss', y: 'traitors' })])
+    for (const { caption } of [
+      lossCurve(swept, { x: 'traitors' }),
+      heatMap(swept, { x: 'loss', y: 'traitors' }),
+    ])
       expect(caption).toContain('(a depth of 1 or 2 to match the faults at each point)');
     expect(swept.points.map(({ parameters }) => parameters.depth)).toEqual([1, 1, 1, 1, 2, 2]);
-    expect(table(swept).text).toMatch(/\bdepth\b/);
-    expect(table(compare(floodSet, grid, FEW)).text).toMatch(/\brounds\b/);
+    expect(await showTable(swept)).toMatch(/\bdepth\b/);
+    expect(await showTable(compare(floodSet, grid, FEW))).toMatch(/\brounds\b/);
   });
 
   test('and name no strategy without a traitor', () => {

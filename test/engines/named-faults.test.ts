@@ -12,6 +12,7 @@ import {
   fuzz,
   inRounds,
   oralMessages,
+  ownBit,
   paxosRound,
   role,
   run,
@@ -78,10 +79,13 @@ describe('a fault that is not named does not happen', () => {
 });
 
 describe('a strategy or a position asks for one traitor', () => {
-  test.each([{ strategy: 'liar' }, { commander: 'traitor' }, { commander: 'loyal' }] as const)('%o', (given) => {
-    expect(Object.keys(oralMessages(given).faults.byzantine)).toHaveLength(1);
-    expect(oralMessages({ ...given, traitors: 2 }).parameters.traitors).toBe(2);
-  });
+  test.each([{ strategy: 'liar' }, { commander: 'traitor' }, { commander: 'loyal' }] as const)(
+    '%o',
+    (given) => {
+      expect(Object.keys(oralMessages(given).faults.byzantine)).toHaveLength(1);
+      expect(oralMessages({ ...given, traitors: 2 }).parameters.traitors).toBe(2);
+    },
+  );
 
   test('also in compare', () => {
     const [row] = compare(oralMessages({ nodes: 3, strategy: 'liar' }), {}, FEW);
@@ -108,7 +112,7 @@ describe.each([
       { crash: { nodes: [1], atMost: 1 }, recover: 1 },
     ],
   ])('refuses a system with %s, and shows a budget that works', (_fault, parts, faults) => {
-    const faulty = system({ ...paxosRound({ nodes: 2 }), ...parts });
+    const faulty = system({ nodes: 2, role: ownBit, inputs: [0, 0], ...parts });
     const options = { properties: [decides], limits } as never as object;
     const budget = pasteBudget(readError(() => search(faulty, options)));
     expect(budget).toEqual({ faults });
@@ -144,7 +148,8 @@ describe('sweep', () => {
   });
 
   test('refuses a number of nodes that the function ignores', () => {
-    for (const nodes of [5, [3, 5]]) expect(() => sweep(() => announce(3), { nodes }, FEW)).toThrow(/`nodes`/);
+    for (const nodes of [5, [3, 5]])
+      expect(() => sweep(() => announce(3), { nodes }, FEW)).toThrow(/`nodes`/);
   });
 
   test('names two calls that apply the loss', () => {
@@ -153,7 +158,8 @@ describe('sweep', () => {
     const swept = sweep(({ nodes, loss }) => announce(nodes, { network: { loss } }), grid, options);
     const [row] = compare(({ nodes }) => announce(nodes), grid, options);
     // Both listeners must hear node 0.
-    for (const rate of [swept.points[0]?.sample.agreed.rate, row?.agreed?.rate]) expect(rate).toBeCloseTo(0.25, 1);
+    for (const rate of [swept.points[0]?.sample.agreed.rate, row?.agreed?.rate])
+      expect(rate).toBeCloseTo(0.25, 1);
   });
 
   test('leaves alone a fault of 0, and handlers that lose messages themselves', () => {
@@ -202,7 +208,9 @@ test('a solution without unknowns refuses a loss that its system lacks', () => {
 test('a copy cannot replace a fault that is built into the roles', () => {
   const faults = { crash: [{ node: 3, at: 0 }] };
   for (const experiment of [floodSet, benOr]) {
-    expect(() => system({ ...(experiment({ crashed: 1 }) as System), faults })).toThrow('built into the roles');
+    expect(() => system({ ...(experiment({ crashed: 1 }) as System), faults })).toThrow(
+      'built into the roles',
+    );
     expect(sample(system({ ...(experiment() as System), faults }), FEW).outcomes.agreed?.rate).toBe(1);
   }
   const network = { loss: 0.1, fifo: true };

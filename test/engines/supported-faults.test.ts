@@ -139,7 +139,7 @@ describe.each([
   {
     name: 'explore',
     engine: 'explore',
-    search: (settings: Settings) => explore(createPair(settings), { properties }),
+    search: (settings: Settings) => explore(createPair(settings), { properties, faults: {} }),
     usual: ['', 'a', 'ab', 'b', 'ba'],
     applied: { fifo: ['', 'a', 'ab'], byzantine: ['', 'x'] },
   },
@@ -154,7 +154,7 @@ describe.each([
   {
     name: 'synchronous fuzz',
     engine: 'fuzz',
-    search: (settings: Settings) => fuzz(createPair(settings), { properties, timing: 'synchronous', limits }),
+    search: (settings: Settings) => fuzz(createPair(settings), { properties, faults: {}, timing: 'synchronous', limits }),
     usual: ['ab', 'ba'],
     applied: { delay: ['', 'a', 'ab', 'b', 'ba'], fifo: ['ab'], byzantine: ['x'] },
   },

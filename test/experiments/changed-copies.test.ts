@@ -186,7 +186,7 @@ describe.each(experiments.map((one) => [one.experiment, one] as const))(
 
 describe('a Byzantine protocol on chosen inputs', () => {
   // A lie defeats only the order 1 among three generals, because a tie counts as 0.
-  const order = (bit: number) => copy(oralMessages({ nodes: 3, depth: 1 }), { inputs: [bit, null, null] });
+  const order = (bit: number) => copy(oralMessages({ nodes: 3, traitors: 1 }), { inputs: [bit, null, null] });
 
   test('is attacked on those alone', () => {
     expect(sample(order(0), { trials: 200 }).both!.rate).toBe(1);
@@ -269,11 +269,6 @@ test.each<[string, () => unknown, string]>([
     'the order of a traitor',
     () => run(copy(oralMessages({ commander: 'traitor' }), { inputs: [1, null, null, null] })),
     'only a traitor has an input',
-  ],
-  [
-    'a crash in the roles that compare keeps',
-    () => compareAlone(copy(floodSet({ crashed: 1 }), { faults: {} })),
-    'built into the roles',
   ],
   [
     'a property that reads tossed inputs',

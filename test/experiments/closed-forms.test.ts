@@ -345,7 +345,9 @@ describe('built-in experiments', () => {
           expect(() => experiment({ [parameter]: value })).toThrow(String(value));
           expect(() => experiment({ [parameter]: value })).toThrow(allowed);
         }
-        expect(experiment({ [parameter]: spec.default })).toMatchObject({
+        // Naming a strategy or a position asks for a traitor.
+        const none = 'traitors' in experiment.parameters && { traitors: 0 };
+        expect(experiment({ ...none, [parameter]: spec.default })).toMatchObject({
           parameters: experiment().parameters,
         });
       }

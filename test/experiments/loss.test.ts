@@ -8,7 +8,8 @@ const { benOr, bracha, commit, duel, experiments, floodSet, majorityVote, phaseK
 const loss = 0.05;
 
 test.each([
-  ...experiments.filter(({ parameters }) => parameters.loss?.default === 0).map((build) => build({ loss })),
+  // The snapshot loses only markers.
+  ...experiments.filter(({ experiment }) => experiment !== 'snapshot').map((build) => build({ loss })),
   benOr({ nodes: 3, crashed: 1, loss, delay: 'exponential:1' }),
   benOr({ nodes: 2, crashed: 0, loss }),
   bracha({ sender: 'traitor', strategy: 'split', loss }),
@@ -43,7 +44,7 @@ test('the search for the worst strategy refuses loss, which it cannot enumerate'
 });
 
 test("Ben-Or's closed form and mean take values without loss, and the mean is absent with it", () => {
-  const values = { nodes: 3, crashed: 0 };
+  const values = { nodes: 3, crashed: 0, depth: 0 };
   const counted = sample(benOr(values), { trials: 10 });
   expect(benOr.exact(values).terminated).toBe(1);
   expect(benOr.means(values, counted)).toEqual({ rounds: 1 });
@@ -51,8 +52,8 @@ test("Ben-Or's closed form and mean take values without loss, and the mean is ab
 });
 
 test('results and files name an optional loss only if it is given', async () => {
-  expect(benOr().parameters).toEqual({ nodes: 5, crashed: 1 });
+  expect(benOr().parameters).toEqual({ nodes: 5, crashed: 0, depth: 2 });
   const command = ['sweep', 'ben-or', '--trials', '5'];
-  expect((await quorumlab(command)).stdout).toMatch(/^nodes,crashed,outcome,/);
-  expect((await quorumlab([...command, '--loss', '0'])).stdout).toMatch(/^nodes,crashed,loss,outcome,/);
+  expect((await quorumlab(command)).stdout).toMatch(/^nodes,crashed,depth,outcome,/);
+  expect((await quorumlab([...command, '--loss', '0'])).stdout).toMatch(/^nodes,crashed,depth,loss,outcome,/);
 });

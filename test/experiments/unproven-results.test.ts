@@ -24,6 +24,8 @@ beforeEach(() => {
 afterEach(() => vi.restoreAllMocks());
 
 const FEW = { trials: 50 };
+/** Random lies under loyal kings do not defeat the phase king, even where it can be broken. */
+const RANDOM = { strategy: 'random' } as const;
 const NOTICE = 'outside its proven range';
 
 const findLowestRate = ({ outcomes }: library.Sample): number =>
@@ -32,12 +34,12 @@ const findLowestRate = ({ outcomes }: library.Sample): number =>
 const readAnnotations = ({ layout }: library.Figure): string =>
   (layout.annotations as { text: string }[]).map(({ text }) => text.replaceAll('<br>', ' ')).join('\n');
 
-describe('a sweep with the defaults', () => {
+describe('a sweep with random lies', () => {
   test('of the phase king keeps its counts, and names the breakable sizes once', () => {
-    const swept = sweep(phaseKing, { nodes: [3, 4, 5] }, FEW);
+    const swept = sweep(phaseKing, { nodes: [3, 4, 5], ...RANDOM }, FEW);
     expect(swept.points.map(({ sample }) => sample.both.count)).toEqual([50, 50, 50]);
     expect(swept.warning).toBe(
-      'No failure was found in phase-king at nodes 3 and 4, but that is outside its proven range (nodes > 4 × traitors, depth = traitors); compare() tests it against the faults that you name.',
+      'No failure was found in phase-king at traitors 1, strategy random, nodes 3 and 4, but that is outside its proven range (nodes > 4 × traitors, depth = traitors); compare() tests it against the faults that you name.',
     );
     expect(swept.points.map(({ sample }) => sample.warning)).toEqual([undefined, undefined, undefined]);
     expect(printed).toEqual([`Warning: ${swept.warning}`]);
@@ -47,17 +49,17 @@ describe('a sweep with the defaults', () => {
     expect(sweep(phaseKing, { nodes: [5, 6], traitors: [0, 1] }, FEW).warning).toBeUndefined();
     expect(sweep(phaseKing, { nodes: [3, 4], king: 'traitor' }, FEW).warning).toBeUndefined();
     expect(sample(oralMessages({ nodes: 7, traitors: 2, depth: 2 }), FEW).warning).toBeUndefined();
-    for (const one of library.experiments.filter(
-      (one) => !/^(majority-vote|traitor-prob)/.test(one.experiment),
-    ))
+    for (const one of library.experiments)
       expect(sample(one(), { trials: 100 }).warning, one.experiment).toBeUndefined();
     await Promise.resolve();
     expect(printed).toEqual([]);
   });
 
-  test('with a depth that follows the traitors names that depth', () => {
-    const following = sweep(phaseKing, { nodes: [8, 9], traitors: [1, 2], depth: 'traitors' }, FEW);
-    expect(following.warning).toContain('nodes 8, traitors 2, depth 2');
+  test('names a depth only if it is not the default for its traitors', () => {
+    const following = sweep(phaseKing, { nodes: [8, 9], traitors: [1, 2], ...RANDOM }, FEW);
+    expect(following.warning).toContain('at nodes 8, traitors 2, strategy random, but');
+    const fixed = sweep(phaseKing, { nodes: 9, traitors: 2, depth: 1, ...RANDOM }, FEW);
+    expect(fixed.warning).toContain('traitors 2, depth 1,');
   });
 });
 
@@ -81,8 +83,8 @@ describe('the notice denies no failure', () => {
     );
     expect(printed).toHaveLength(2);
     for (const text of [shown, swept.warning, ...printed])
-      expect(text).toContain('at traitors 2, commander loyal, nodes 6 and 7, but');
-    expect(await showTable(sampleRows(['loyal']))).toContain('at traitors 2, nodes 6 and 7, but');
+      expect(text).toContain('at traitors 2, depth 1, commander loyal, nodes 6 and 7, but');
+    expect(await showTable(sampleRows(['loyal']))).toContain('at traitors 2, depth 1, nodes 6 and 7, but');
   });
 
   test('that a figure or its rows show', async () => {
@@ -96,7 +98,7 @@ describe('the notice denies no failure', () => {
   test('of another sample with the same parameters', async () => {
     const rows = [1, 2, 3, 4, 5, 6].map((seed) => ({
       seed,
-      both: sample(oralMessages({ nodes: 3 }), { trials: 3, seed }).both,
+      both: sample(oralMessages({ nodes: 3, traitors: 1 }), { trials: 3, seed }).both,
     }));
     expect(new Set(rows.map(({ both }) => both.rate === 1)).size).toBe(2);
     expect(await showTable(rows)).not.toContain('†');
@@ -104,7 +106,7 @@ describe('the notice denies no failure', () => {
   });
 
   test('that solve has not reached before its limit', async () => {
-    const solved = solve(majorityVote({ nodes: 5 }), { limits: { states: 1000 } });
+    const solved = solve(majorityVote({ nodes: 5, traitors: 1 }), { limits: { states: 1000 } });
     expect([solved.complete, solved.warning]).toEqual([false, undefined]);
     await Promise.resolve();
     expect(printed).toEqual([]);
@@ -112,7 +114,7 @@ describe('the notice denies no failure', () => {
 });
 
 test("a displayed table has the notice without the advice, which stays in the cell's warning", async () => {
-  const shown = await table(sweep(phaseKing, { nodes: [3, 4] }, FEW))[displaySymbol]();
+  const shown = await table(sweep(phaseKing, { nodes: [3, 4], ...RANDOM }, FEW))[displaySymbol]();
   for (const type of ['text/html', 'text/plain']) {
     expect(shown[type]).toContain(NOTICE);
     expect(shown[type]).not.toContain('compare');
@@ -170,9 +172,9 @@ describe('the worst case', () => {
 describe('every engine', () => {
   test('gives the notice, and a loop prints one for all its results', async () => {
     const results = [
-      sample(phaseKing({ nodes: 3 }), FEW),
-      solve(phaseKing({ nodes: 3 })),
-      rare(phaseKing({ nodes: 4 }), { outcome: 'both', population: 10 }),
+      sample(phaseKing({ nodes: 3, ...RANDOM }), FEW),
+      solve(phaseKing({ nodes: 3, ...RANDOM })),
+      rare(phaseKing({ nodes: 4, ...RANDOM }), { outcome: 'both', population: 10 }),
     ];
     for (const { warning } of results) expect(warning).toContain(NOTICE);
     await Promise.resolve();
@@ -182,11 +184,11 @@ describe('every engine', () => {
 
   test('in parallel gives the same notice', async () => {
     const options = { ...FEW, workers: 1 };
-    const grid = { nodes: [3, 4, 5] };
+    const grid = { nodes: [3, 4, 5], ...RANDOM };
     expect((await sweepInParallel('phase-king', grid, options)).warning).toBe(
       sweep(phaseKing, grid, FEW).warning,
     );
-    expect((await sampleInParallel(phaseKing, { nodes: 3 }, options)).warning).toContain(NOTICE);
+    expect((await sampleInParallel(phaseKing, { nodes: 3, ...RANDOM }, options)).warning).toContain(NOTICE);
   });
 
   test('of underAttack gives one notice, which its table shows and saves', async () => {
@@ -268,8 +270,9 @@ describe("a user's experiment", () => {
 });
 
 describe('a figure', () => {
-  const grid = { nodes: [4, 5], traitors: [0, 1] };
-  const listRows = () => [4, 5].map((nodes) => ({ nodes, both: sample(phaseKing({ nodes }), FEW).both }));
+  const grid = { nodes: [4, 5], traitors: [0, 1], ...RANDOM };
+  const listRows = () =>
+    [4, 5].map((nodes) => ({ nodes, both: sample(phaseKing({ nodes, ...RANDOM }), FEW).both }));
   test.each<[string, () => library.Figure]>([
     ['lossCurve', () => lossCurve(sweep(phaseKing, grid, FEW), { x: 'nodes' })],
     ['heatMap', () => heatMap(sweep(phaseKing, grid, FEW))],
@@ -305,7 +308,7 @@ describe('a figure', () => {
   });
 
   test('has the notice if only an outcome that it does not draw fails', () => {
-    const swept = sweep(oralMessages, { nodes: [3, 4] }, FEW);
+    const swept = sweep(oralMessages, { nodes: [3, 4], traitors: 1 }, FEW);
     expect(swept.warning).toBeUndefined();
     const { alt } = lossCurve(swept, { x: 'nodes', outcomes: 'ic1' });
     expect(alt).toMatch(/No failure of 'ic1' was found .* at nodes 3,/);
@@ -315,10 +318,10 @@ describe('a figure', () => {
   test('keeps the points where nothing failed apart from those where another outcome did', () => {
     const rows = [
       { nodes: 3, traitors: 1 },
-      { nodes: 7, traitors: 2 },
+      { nodes: 7, traitors: 2, depth: 1 },
     ].map((size) => ({ ...size, ic1: sample(oralMessages(size), FEW).ic1 }));
     const { alt } = curve(rows, { x: 'nodes', y: 'ic1' });
-    expect(alt).toContain("No failure of 'ic1' was found in oral-messages at nodes 3, but");
+    expect(alt).toContain("No failure of 'ic1' was found in oral-messages at nodes 3, traitors 1, but");
     expect(alt).toContain('No failure was found in oral-messages at nodes 7, traitors 2');
   });
 

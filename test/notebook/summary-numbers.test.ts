@@ -48,7 +48,7 @@ test('the summary of a protocol has its defaults', () => {
     `The protocol two-generals: ${about}`,
     'Its parameters, with their defaults:',
     `  messages = 3: ${parameters.messages.about}`,
-    `  loss = 0.2: ${parameters.loss.about}`,
+    `  loss = 0: ${parameters.loss.about}`,
   ]);
 });
 
@@ -199,7 +199,7 @@ test("the summary of solve has each formula, and its value at the system's loss 
 });
 
 test('the summary of one formula has its value at an example rate', () => {
-  expect(readLines(solve(twoGenerals({ messages: 3 })).outcomes.both)).toEqual([
+  expect(readLines(solve(twoGenerals({ messages: 3, loss: 0.2 })).outcomes.both)).toEqual([
     `A result of solve: $(1 - p)^{3}$, which is ${(0.9 ** 3).toFixed(6)} at loss 0.1, for example`,
     'The unknown p is loss.',
   ]);

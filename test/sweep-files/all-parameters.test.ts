@@ -40,7 +40,8 @@ describe.each(['csv', 'json', 'parquet'])('a %s file', (format) => {
 });
 
 describe('a file of 1.12.0', () => {
-  const open = (name: string) => recorded(fileURLToPath(new URL(`../stored/1c8770e7/${name}`, import.meta.url)));
+  const open = (name: string) =>
+    recorded(fileURLToPath(new URL(`../stored/1c8770e7/${name}`, import.meta.url)));
 
   test.each([
     ['paxos.csv', { loss: 0.2, rounds: 3 }, '20% message loss'],
@@ -69,7 +70,10 @@ describe('a file of 1.12.0', () => {
   });
 
   test('gets no defaults that its exact values contradict', () => {
-    expect(open('own-loss.json').points.map(({ parameters }) => parameters)).toEqual([{ nodes: 3 }, { nodes: 5 }]);
+    expect(open('own-loss.json').points.map(({ parameters }) => parameters)).toEqual([
+      { nodes: 3 },
+      { nodes: 5 },
+    ]);
   });
 
   test('keeps its defaults when it is saved again', async () => {

@@ -19,9 +19,9 @@ const REMEDIES: { readonly [fault: string]: string } = {
 export const listNamedFaults = (parameters: Parameters): string[] =>
   Object.keys(REMEDIES).filter((name) => Number(parameters[name]) > 0);
 
-export const createIgnoredFaultError = (name: string): ArgumentError =>
+export const createIgnoredError = (name: string): ArgumentError =>
   new ArgumentError(
-    `\`${name}\` has no effect, because your function does not apply it. ${REMEDIES[name]} If it means something else, give it another name.`,
+    `\`${name}\` has no effect, because your function does not apply it. ${REMEDIES[name] ?? 'Pass it on to the system.'} If it means something else, give it another name.`,
   );
 
 /** Whether the handlers could lose or duplicate messages themselves, which takes a coin. */
@@ -30,6 +30,9 @@ export const mayTossForFaults = (system: System): boolean =>
     ? system.roles.some(({ toss = {} }) => Object.keys(toss).length > 0)
     : losesOnlyMarkers(system) && Number(system.parameters.loss) > 0;
 
+export const mayLose = (system: System): boolean =>
+  [system.network.loss].flat(2).some((rate) => rate > 0) || mayTossForFaults(system);
+
 export const hasFaultyNodes = (system: System): boolean =>
   system.faults.crash.some(({ chance }) => chance !== 0) ||
   hasOwnTraitors(system) ||
@@ -37,13 +40,12 @@ export const hasFaultyNodes = (system: System): boolean =>
 
 /** @throws ArgumentError if the parameters name a fault that the system certainly lacks */
 export function refuseIgnoredFaults(system: System, parameters: Parameters): void {
-  const { loss, duplication } = system.network;
   const isApplied = (name: string): boolean => {
-    if (name === 'loss') return [loss].flat(2).some((rate) => rate > 0) || mayTossForFaults(system);
-    if (name === 'duplication') return duplication > 0 || mayTossForFaults(system);
+    if (name === 'loss') return mayLose(system);
+    if (name === 'duplication') return system.network.duplication > 0 || mayTossForFaults(system);
     // The handlers of a user's own role may imitate a crash or tell a lie.
     return findBuilder(system) === undefined || hasFaultyNodes(system);
   };
   const ignored = listNamedFaults(parameters).find((name) => !isApplied(name));
-  if (ignored !== undefined) throw createIgnoredFaultError(ignored);
+  if (ignored !== undefined) throw createIgnoredError(ignored);
 }

@@ -18,7 +18,16 @@ it('fuzz prints a livelock counterexample, marks where its faults end, and lists
 });
 
 it('fuzz --json prints a counterexample whose moves can be replayed', async () => {
-  const { stdout } = await called([...FUZZ, '--bug', 'bit-not-kept', '--property', 'in order', '--json']);
+  const faults = '--lose any --duplicate any --crash any --recover any'.split(' ');
+  const { stdout } = await called([
+    ...FUZZ,
+    '--bug',
+    'bit-not-kept',
+    ...faults,
+    '--property',
+    'in order',
+    '--json',
+  ]);
   const { end } = replay(alternatingBit({ bug: 'bit-not-kept' }), JSON.parse(stdout).properties[0].moves);
   expect(end.nodes[1]?.state).toMatchObject({ received: [0, 0] });
 });

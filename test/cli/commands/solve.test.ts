@@ -143,7 +143,7 @@ describe('quorumlab solve', () => {
       blocked: { coefficients: ['0', '1'], value: 0.25 },
       committed: { coefficients: ['1', '-1'], value: 0.75 },
     });
-    const { stdout } = await called(['solve', 'commit']);
+    const { stdout } = await called(['solve', 'commit', '--crash', '0.1']);
     expect(stdout).toMatch(/degree in the chance of a crash$/m);
     expect(stdout).toMatch(/^blocked +0\.100000 +1$/m);
   });

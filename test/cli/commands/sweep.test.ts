@@ -182,9 +182,10 @@ describe('a sweep over a string parameter', () => {
     const metadata = readFileSync(`${out}-metadata.json`, 'utf8');
     const { varied, points } = parseRecorded(out, readFileSync(out, 'utf8'), metadata);
     expect(varied).toEqual(['mutant']);
-    expect(points.map(({ parameters }) => parameters)).toEqual(
-      ['none', 'half-quorum'].map((mutant) => ({ leaders: 2, acceptors: 3, mutant, loss: 0 })),
-    );
+    expect(points.map(({ parameters }) => parameters)).toEqual([
+      { leaders: 2, acceptors: 3, mutant: 'none', loss: 0 },
+      { leaders: 2, acceptors: 4, mutant: 'half-quorum', loss: 0 },
+    ]);
     const { columns } = (
       JSON.parse(metadata) as { tableSchema: { columns: { name: string; datatype: string }[] } }
     ).tableSchema;

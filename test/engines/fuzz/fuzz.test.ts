@@ -16,7 +16,6 @@ import {
   setTimer,
   system,
   termination,
-  together,
   toss,
 } from '../../../src/index.js';
 
@@ -35,8 +34,9 @@ const getFirstVerdict = (...args: Parameters<typeof fuzz>) =>
   fuzz(args[0], { limits, ...args[1] }).properties[0];
 
 describe('faults', () => {
-  test('by default, messages are duplicated unless a role declares that it cannot tolerate duplicates', () => {
-    const moves = getFirstVerdict(pair(listener), { properties: [once] })?.moves?.map(({ move }) => move);
+  test('messages are duplicated within the budget, unless a role declares that it cannot tolerate duplicates', () => {
+    const options = { properties: [once], faults: { duplicate: 1 } };
+    const moves = getFirstVerdict(pair(listener), options)?.moves?.map(({ move }) => move);
     expect(moves?.toSorted()).toEqual(['deliver', 'deliver', 'duplicate', 'start', 'start']);
     const careful = { ...listener, needs: { noDuplicates: 'it counts' } };
     expect(getFirstVerdict(pair(careful), { properties: [once] })?.verdict).toBe('open');
@@ -47,18 +47,6 @@ describe('faults', () => {
     expect(getFirstVerdict(pair(listener), { properties: [once], faults: { lose: 'any' } })?.verdict).toBe(
       'open',
     );
-  });
-
-  test('by default, only nodes whose role has a recover handler crash and restart', () => {
-    const restarting = { ...listener, recover: () => ({ heard: 0 }) };
-    const roles = [
-      listener,
-      restarting,
-      together({ a: listener, b: restarting }),
-      together({ a: restarting }),
-    ];
-    const mixed = system({ nodes: 4, role: (id) => roles[id] as AnyRole });
-    expect(fuzz(mixed, { limits: { steps: 1 } }).faults.crash).toMatchObject({ nodes: [1, 3] });
   });
 
   test('fuzz handles a toss with a billion sides, which explore cannot enumerate', () => {
@@ -108,18 +96,19 @@ describe('liveness', () => {
     return system({ nodes, role: (id) => (id === 0 ? asker : answerer) });
   };
   const properties = [eventually('answered', ({ nodes }) => nodes[0]?.decided !== undefined)];
+  const faults = { lose: 'any', duplicate: 1_000_000 } as const;
 
   test('a retransmitting protocol passes, even with exponential backoff or a very slow timer', () => {
     expect(
       getFirstVerdict(
         asking((wait) => 2 * wait, 3),
-        { properties },
+        { properties, faults },
       )?.verdict,
     ).toBe('open');
     expect(
       getFirstVerdict(
         asking(() => 8_000),
-        { properties, limits: { steps: 40_000 } },
+        { properties, faults, limits: { steps: 40_000 } },
       )?.verdict,
     ).toBe('open');
   });
@@ -128,20 +117,21 @@ describe('liveness', () => {
     expect(
       getFirstVerdict(
         asking(() => 100, 3),
-        { properties, bound: { ms: 102 } },
+        { properties, faults, bound: { ms: 102 } },
       )?.verdict,
     ).toBe('open');
     expect(
       getFirstVerdict(
         asking(() => 100, 3),
-        { properties, bound: { ms: 50 } },
+        { properties, faults, bound: { ms: 50 } },
       )?.verdict,
     ).toBe('violated');
   });
 
   test('without retransmission, the counterexample is one lost message followed by an endless cycle of timer events', () => {
     const stuck = asking(() => null);
-    const { moves, cycle, healedAfter } = getFirstVerdict(stuck, { properties, bound: { steps: 100 } }) ?? {};
+    const { moves, cycle, healedAfter } =
+      getFirstVerdict(stuck, { properties, faults, bound: { steps: 100 } }) ?? {};
     expect(moves?.slice(0, healedAfter as number).map(({ move }) => move)).toEqual(['start', 'lose']);
     expect(new Set(moves?.slice(-(cycle as number)).map(({ move }) => move))).toEqual(new Set(['timer']));
   });
@@ -192,7 +182,7 @@ describe('broken handlers and properties', () => {
     [() => ({ heard: ++outsideCounter }), /on Hi: returned a different result/],
     [() => ({ heard: Number.NaN }), /on Hi: .*state\.heard is NaN/],
   ])('an error names the faulty handler (case %#)', (handler, message) => {
-    expect(() => fuzz(third(handler))).toThrow(message);
+    expect(() => fuzz(third(handler), { faults: { duplicate: 1000 } })).toThrow(message);
   });
 
   test('the error for a property that throws lists the moves that led to the failure', () => {
@@ -207,12 +197,16 @@ describe('broken handlers and properties', () => {
 
   test('the error for a recover handler that throws lists the crash and the recovery', () => {
     const broken = pair({ ...listener, recover: () => JSON.parse('{') });
-    expect(() => fuzz(broken)).toThrow(/node \d crashes\n.* node \d recovers$/);
+    expect(() => fuzz(broken, { faults: { crash: 1, recover: 1 } })).toThrow(
+      /node \d crashes\n.* node \d recovers$/,
+    );
   });
 
   test('warns if one node decides two different values', () => {
     const decidingTwice = third((me) => [me, decide(1), decide(2)]);
-    expect(fuzz(decidingTwice, { limits }).warning).toMatch(/decided two different values/);
+    expect(fuzz(decidingTwice, { faults: { duplicate: 1000 }, limits }).warning).toMatch(
+      /decided two different values/,
+    );
   });
 });
 

@@ -129,8 +129,8 @@ describe('a built-in experiment is broken exactly where its theorem does not app
     expect(attack(oralMessages, [7], { properties: BROADCAST }, [2])[0]?.verdict).toBe('open');
   });
 
-  test('one that keeps its default depth against two traitors is told so', () => {
-    const [row] = attack((size) => oralMessages(size), [7], { properties: BROADCAST }, [2]);
+  test('one that is given a depth of 1 against two traitors is told so', () => {
+    const [row] = attack((size) => oralMessages({ ...size, depth: 1 }), [7], { properties: BROADCAST }, [2]);
     expect(row?.warning).toMatch(/built to tolerate with depth: 1.*set `depth` to the number of traitors/);
   });
 

@@ -180,7 +180,7 @@ test('a search in which hardly any run decides says so', () => {
   expect(found.decidedRuns).toBeLessThan(found.runs / 20);
 });
 
-describe('a timing turns off the default faults', () => {
+describe('restarts happen with any timing', () => {
   // The voter forgets its vote in a restart.
   const voter = machine<{ hasVoted: boolean }, { type: 'Ask' } | { type: 'Vote' }>({
     state: () => ({ hasVoted: false }),
@@ -200,16 +200,10 @@ describe('a timing turns off the default faults', () => {
   const election = system({ nodes: 3, role: (id) => (id === 0 ? voter : candidate) });
   const search = (options: object) => fuzz(election, { properties: [consistency], limits, ...options });
 
-  test.each(['partial', 'synchronous'])('with a warning, whose advice finds the bug: %s', (timing) => {
-    const { properties, warning = '' } = search({ timing });
-    expect(properties[0]?.verdict).toBe('open');
-    expect(warning).toMatch(/No faults were injected.*losses, duplicates and restarts/);
-    const faults = new Function(`return ${/faults: (\{.+?\})/.exec(warning)?.[1]}`)();
-    expect(search({ timing, faults }).properties[0]?.verdict).toBe('violated');
-  });
-
-  test('without a warning if the faults are given', () => {
-    expect(search({ timing: 'partial', faults: {} }).warning).toBeUndefined();
+  test.each(['asynchronous', 'partial', 'synchronous'])('but only if they are named: %s', (timing) => {
+    const { properties, warning } = search({ timing });
+    expect([properties[0]?.verdict, warning]).toEqual(['open', undefined]);
+    expect(search({ timing, faults: { crash: 1, recover: 1 } }).properties[0]?.verdict).toBe('violated');
   });
 });
 

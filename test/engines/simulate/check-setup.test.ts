@@ -61,34 +61,46 @@ describe('a swept parameter', () => {
     sweep((given) => system({ nodes: 3, role: relay, outcomes: informed, ...options(given) }), grid, trials)
       .warning;
 
-  test('is reported if it does not reach the system', () => {
-    expect(warn(() => ({}), { loss })).toMatch(/^The sweep varies `loss`.* at 0\..*network: \{ loss \}/);
-    expect(console.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('varies `loss`'));
-    expect(warn(() => ({ network: { loss: 0.2 } }), { loss })).toContain('stays at 0.2');
-    expect(warn(() => ({ role: createRelay() }), { loss })).toContain('varies `loss`');
-    expect(warn(({ loss }) => ({ network: { loss } }), { nodes: [3, 5], loss })).toContain(
-      'nodes stays at 3',
+  test('is refused if it does not reach the system', () => {
+    const lossy = ({ loss }: Given) => ({ network: { loss } });
+    const ignoring = ({ loss: _, nodes: __, delay: ___ }: Given) => ({});
+    expect(() => warn(ignoring, { nodes: 3, delay: 1, loss })).toThrow(
+      /^The sweep varies `loss`.* at 0\..*network: \{ loss \}/,
     );
-    expect(warn(() => ({}), { delay: [1, 2] })).toContain('network: { delay }');
-    expect(sweep(() => paxosRound({ nodes: 3 }), { loss }, trials).warning).toContain('for the experiment');
+    expect(() => warn(ignoring, { nodes: 3, delay: [1, 2], loss: 0 })).toThrow('network: { delay }');
+    expect(() => warn(({ loss }) => ({ name: `loss ${loss}` }), { loss })).toThrow('varies `loss`');
+    expect(() => warn(() => ({ network: { loss: 0.2 } }), { loss })).toThrow('`loss`');
+    expect(() => warn(lossy, { nodes: [3, 5], loss })).toThrow('`nodes`');
+    expect(() => sweep(({ loss: _ }) => paxosRound({ nodes: 3 }), { loss }, trials)).toThrow('for the experiment');
   });
 
-  test.each([
-    { loss: 0.5 },
-    { loss: [0.2] },
-    { delay: 5 },
-    { crashed: [0, 1] },
-    { traitors: [0, 1] },
-    { rounds: 2 },
-    { fifo: 'true' },
-  ])('is reported if a caption would state it, but the function never reads it: %j', (setting) => {
-    expect(warn(({ nodes }) => ({ nodes }), { nodes: [3, 4], ...(setting as object) })).toContain(
-      `The grid has \`${Object.keys(setting)}\``,
-    );
-  });
+  test.each([{ loss: 0.5 }, { loss: [0.2] }, { delay: 5 }, { crashed: [0, 1] }, { traitors: [0, 1] }])(
+    'is refused if it is a fault or a delay that the function never reads: %j',
+    (setting) => {
+      expect(() => warn(({ nodes }) => ({ nodes }), { nodes: [3, 4], ...(setting as object) })).toThrow(
+        `\`${Object.keys(setting)}\` has no effect`,
+      );
+    },
+  );
 
-  test('is reported if it is a fixed loss that is read but not passed on', () => {
-    expect(warn(({ loss }) => ({ name: `loss ${loss}` }), { loss: 0.5 })).toContain('does not apply');
+  test.each([{ rounds: 2 }, { fifo: 'true' }])(
+    'is reported if it may be a label, but a caption would state it: %j',
+    (setting) => {
+      expect(warn(({ nodes }) => ({ nodes }), { nodes: [3, 4], ...(setting as object) })).toContain(
+        `The grid has \`${Object.keys(setting)}\``,
+      );
+    },
+  );
+
+  test('is only reported if a timer might apply it, although no rate shows that', () => {
+    const wait = (delay: number) =>
+      machine<object, Rumor>({
+        state: () => ({}),
+        start: (_, node) => node.setTimer('wait', delay),
+        timer: { wait: (_, node) => node.decide(1) },
+      });
+    const waiting = (given: Given) => ({ role: wait(Reflect.get(given, 'delay')) });
+    expect(warn(waiting, { delay: [1, 2] })).toContain('Unless your own code applies it');
   });
 
   test('is not reported if the system or a closure uses it', () => {

@@ -55,11 +55,11 @@ describe('when a Byzantine protocol has more traitors than it tolerates,', () =>
     ['the oral messages algorithm OM(1) with three nodes', oralMessages({ nodes: 3, ...worst })],
     [
       'the oral messages algorithm OM(1) with two traitors among seven nodes',
-      oralMessages({ nodes: 7, traitors: 2, commander: 'traitor', ...worst }),
+      oralMessages({ nodes: 7, traitors: 2, depth: 1, commander: 'traitor', ...worst }),
     ],
     [
       'the signed messages algorithm SM(1) with two traitors',
-      signedMessages({ nodes: 4, traitors: 2, commander: 'traitor', ...worst }),
+      signedMessages({ nodes: 4, traitors: 2, depth: 1, commander: 'traitor', ...worst }),
     ],
     ['the phase king algorithm with four nodes', phaseKing({ nodes: 4, king: 'traitor', ...worst })],
     ['reliable broadcast with three nodes', bracha({ nodes: 3, ...worst })],

@@ -83,7 +83,5 @@ test('the rows display as a figure, or as a table if nothing varies', async () =
 
 test('the caption says for how many traitors the sizes were built', () => {
   const costs = compare(oralMessages, { nodes: [4, 5, 7] });
-  expect(curve(costs, { x: 'nodes', y: 'messages' }).caption).toContain(
-    '1 or 2 traitors, the most for its number of nodes',
-  );
+  expect(curve(costs, { x: 'nodes', y: 'messages' }).caption).toContain('built to tolerate 1 traitor');
 });

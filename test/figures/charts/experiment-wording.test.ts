@@ -136,7 +136,7 @@ test('a caption says how many traitors a protocol was built for, and that only t
   const attacked = plot({ nodes: 4, traitors: 1 });
   expect(attacked).toContain('oral messages (built to tolerate 1 traitor), with 4 nodes and 1 traitor.');
   expect(attacked).toContain('their own messages are never lost');
-  expect(plot({ nodes: [4, 7] })).toContain(
-    '(built to tolerate 1 or 2 traitors, the most for its number of nodes)',
+  expect(plot({ nodes: 5, traitors: [1, 2] })).toContain(
+    '(a depth of 1 or 2 to match the faults at each point)',
   );
 });

@@ -115,7 +115,9 @@ describe('Ben-Or’s protocol', () => {
       [3, 0],
       [3, 1],
     ] as const) {
-      const { expected, complete } = solve(benOr({ nodes, crashed }), { counts: { messages: messagesSent } });
+      const { expected, complete } = solve(benOr({ nodes, crashed, depth: crashed }), {
+        counts: { messages: messagesSent },
+      });
       const messages = expected.messages.at(0).value;
       expect(complete).toBe(true);
       // Two broadcasts of each node that is up, in each round and once more.

@@ -1,0 +1,75 @@
+// @module-tag long
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { called } from './run-cli.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorumlab-faults-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const FEW = '--trials 50 --workers 1 --format json';
+const call = (line: string, file = '') =>
+  called(line.split(' ').map((word) => (word === 'FILE' ? file : word)));
+const readJson = async (line: string, file?: string) => JSON.parse((await call(line, file)).stdout);
+
+function writeProtocol(name: string, build: string): string {
+  const file = join(folder, name);
+  writeFileSync(file, `import { paxosRound } from 'quorumlab';\nexport default ${build};\n`);
+  return file;
+}
+
+test('a sweep without --loss loses nothing', async () => {
+  const { rows } = await readJson(`sweep paxos-round --nodes 3,5 ${FEW}`);
+  expect(rows.map(({ rate }: { rate: number }) => rate)).toEqual([1, 1]);
+});
+
+test('the recorded command names every parameter, and writes the same file again', async () => {
+  const file = writeProtocol('round.mjs', '({ nodes = 3, loss = 0.1 }) => paxosRound({ nodes, loss })');
+  const cases = [
+    ['paxos --nodes 3,5 --loss 0.1', '--rounds 3'],
+    ['oral-messages --nodes 5 --strategy liar', '--traitors 1 --depth 1 --commander loyal'],
+    ['FILE --nodes 3,5', '--loss 0.1'],
+  ];
+  for (const [given, added] of cases) {
+    const first = await readJson(`sweep ${given} ${FEW}`, file);
+    expect(first.command).toContain(added);
+    const flags = first.command.slice(first.command.indexOf(' --nodes'));
+    expect(await readJson(`sweep ${given?.split(' ')[0]}${flags} --workers 1`, file)).toEqual(first);
+  }
+});
+
+test('a size that follows the faults has a column, but is no axis of the grid', async () => {
+  const { parameters, derived, rows } = await readJson(`sweep floodset --crashed 1,2 ${FEW}`);
+  expect([parameters.rounds, derived]).toEqual([[2, 3], ['rounds']]);
+  expect(rows).toMatchObject([
+    { crashed: 1, rounds: 2, rate: 1 },
+    { crashed: 2, rounds: 3, rate: 1 },
+  ]);
+});
+
+test.each(['sample', 'sweep', 'solve'])('%s refuses a --loss that a file does not apply', async (command) => {
+  const file = writeProtocol('forgetful.mjs', '({ loss = 0 }) => paxosRound({ nodes: 3 })');
+  const { code, stderr } = await call(`${command} FILE --loss 0.5`, file);
+  expect([code, stderr]).toEqual([2, expect.stringContaining('`loss` has no effect')]);
+});
+
+test.each([
+  ['explore', ''],
+  ['fuzz', ' --max-steps 500'],
+])(
+  '%s refuses a lossy system without a fault flag, and names the flags that work',
+  async (command, limit) => {
+    const file = writeProtocol('lossy.mjs', '() => paxosRound({ nodes: 2, loss: 0.1 })');
+    const { code, stderr } = await call(`${command} FILE${limit}`, file);
+    expect([code, stderr]).toEqual([2, expect.stringMatching(/--lose any.*--lose none/)]);
+    for (const budget of ['any', 'none'])
+      expect((await call(`${command} FILE${limit} --lose ${budget}`, file)).code).toBe(0);
+  },
+);
+
+test('a search refuses more faults than the default size covers, and names the flag', async () => {
+  const search = 'fuzz oral-messages --nodes 7 --byzantine 2 --timing synchronous --max-steps 500';
+  expect((await call(search)).stderr).toContain('--depth 2');
+  expect((await call(`${search} --depth 2`)).code).toBe(0);
+});
