@@ -35,7 +35,7 @@ describe('the help text', () => {
     expect(code).toBe(0);
     expect(stdout).toMatch(/^ {2}--nodes <numbers> +nodes, the leader included \(1 to 1000, default 5\)$/m);
     expect(stdout).toMatch(
-      /^ {2}--loss <numbers> +probability that a message is lost \(0 to 1, default\s+0.2\)$/m,
+      /^ {2}--loss <numbers> +probability that a message is lost \(0 to 1, default\s+0\)$/m,
     );
     expect(stdout).toMatch(/^ {2}--trials <number> /m);
     expect(stdout).not.toMatch(/--(messages|mutant)/);

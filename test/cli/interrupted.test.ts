@@ -63,7 +63,7 @@ it.each([
   const slow = `import { paxosRound } from 'quorumlab';
     let evaluated = 0;
     export default () => {
-      const round = paxosRound();
+      const round = paxosRound({ loss: 0.2 });
       const success = (end) => {
         // By now the first batches have been counted.
         if (++evaluated === 200) console.log('counting');
@@ -83,6 +83,6 @@ it.each([
   expect(stderr).toContain(
     `Interrupted. The result covers the first ${trials.toLocaleString('en-US')} of 1,000,000,000 trials.`,
   );
-  const again = sample(paxosRound(), { trials });
+  const again = sample(paxosRound({ loss: 0.2 }), { trials });
   expect(outcomes.success.count).toBe(again.success.count);
 });

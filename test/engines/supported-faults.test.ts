@@ -154,7 +154,8 @@ describe.each([
   {
     name: 'synchronous fuzz',
     engine: 'fuzz',
-    search: (settings: Settings) => fuzz(createPair(settings), { properties, faults: {}, timing: 'synchronous', limits }),
+    search: (settings: Settings) =>
+      fuzz(createPair(settings), { properties, faults: {}, timing: 'synchronous', limits }),
     usual: ['ab', 'ba'],
     applied: { delay: ['', 'a', 'ab', 'b', 'ba'], fifo: ['ab'], byzantine: ['x'] },
   },

@@ -196,7 +196,7 @@ test.for(cases)(
 
 describe('an answer that needs manual grading because of other code', () => {
   const ASSERT = "import assert from 'node:assert';";
-  const SEARCH = 'explore(twoGenerals({ messages: 3, loss: 0.5 }))';
+  const SEARCH = 'explore(twoGenerals({ messages: 3 }))';
   const SIMULATION = 'sample(twoGenerals({ messages: 3, loss: 0.5 }), { trials: 1e7 });';
   const right = { verdict: 'right', points: 2 };
   const wrong = { verdict: 'wrong', points: 0 };

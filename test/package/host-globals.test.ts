@@ -59,7 +59,7 @@ test('with frozen intrinsics, every entry loads, and the engines give the same r
         return /must not (draw|read)/.exec(error.message)[1];
       }
     });
-    const results = [success.count, solve(round).success, explore(round).states, fuzz(round, { limits: { steps: 100 } }).steps];
+    const results = [success.count, solve(round).success, explore(round, { faults: {} }).states, fuzz(round, { faults: { lose: 'any' }, limits: { steps: 100 } }).steps];
     console.log(JSON.stringify({ results, warning, verdicts }));`;
   const [usual, frozen] = await Promise.all([evaluate(program), evaluate(program, '--frozen-intrinsics')]);
   expect(frozen).toEqual(usual);

@@ -163,7 +163,7 @@ test.each(chooseByTier({ ci: nodes.slice(-1), release: nodes }))(
   async (node) => {
     const sampled = await project.command(
       'quorumlab',
-      ['sample', 'paxos-round', '--trials', '100000', '--seed', '7', '--json'],
+      ['sample', 'paxos-round', '--loss', '0.2', '--trials', '100000', '--seed', '7', '--json'],
       node,
     );
     expect(sampled.stderr).toBe('');

@@ -57,9 +57,9 @@ describe.runIf(process.platform === 'linux')('under ulimit -v', () => {
        const protocol = ({ nodes, traitors }) => generals({ nodes, depth: traitors, order: 1 });
        const options = { properties: [obedience], timing: 'synchronous', values: [0, 1], limits: { steps: 3000 } };
        const runAll = async (workers) => [
-         (await sampleInParallel('paxos-round', {}, { trials: 5000, workers })).success.count,
+         (await sampleInParallel('paxos-round', { loss: 0.2 }, { trials: 5000, workers })).success.count,
          tolerance(protocol, { nodes: [4], traitors: [1] }, { ...options, workers })[0].verdict,
-         sample(paxosRound({}), { trials: 50_000, workers }).success.count,
+         sample(paxosRound({ loss: 0.2 }), { trials: 50_000, workers }).success.count,
        ];
        console.log(JSON.stringify([await runAll(1), await runAll(64)]));`,
       2.25,

@@ -32,8 +32,8 @@ describe('sampleInParallel', () => {
   });
 
   it('accepts more threads than trials', async () => {
-    const found = await sampleInParallel('paxos', {}, { trials: 2, workers: 5 });
-    expect(found).toEqual(sample(paxos(), { trials: 2 }));
+    const found = await sampleInParallel('paxos', { loss: 0.2 }, { trials: 2, workers: 5 });
+    expect(found).toEqual(sample(paxos({ loss: 0.2 }), { trials: 2 }));
   });
 
   it('reports non-decreasing progress up to the total number of trials', async () => {
@@ -53,10 +53,10 @@ describe('sampleInParallel', () => {
       const stop = new AbortController();
       const onProgress = (done: number) => void (done > 1000 && stop.abort());
       const options = { trials: 2 ** 40, seed: 5, workers, onProgress, signal: stop.signal };
-      const found = await sampleInParallel('paxos', {}, options);
-      expect(found).toEqual(sample(paxos(), { trials: found.trials, seed: 5 }));
+      const found = await sampleInParallel('paxos', { loss: 0.2 }, options);
+      expect(found).toEqual(sample(paxos({ loss: 0.2 }), { trials: found.trials, seed: 5 }));
       // If it is aborted before it starts, there is no partial result.
-      await expect(sampleInParallel('paxos', {}, options)).rejects.toThrow('aborted');
+      await expect(sampleInParallel('paxos', { loss: 0.2 }, options)).rejects.toThrow('aborted');
     },
   );
 
@@ -64,11 +64,11 @@ describe('sampleInParallel', () => {
     const options = { trials: 100, seed: Number.NaN };
     let expected: unknown;
     try {
-      sample(paxos(), options);
+      sample(paxos({ loss: 0.2 }), options);
     } catch (error) {
       expected = error;
     }
-    const thrown = await sampleInParallel('paxos', {}, { ...options, workers }).catch(
+    const thrown = await sampleInParallel('paxos', { loss: 0.2 }, { ...options, workers }).catch(
       (error: unknown) => error,
     );
     expect(expected).toBeInstanceOf(ArgumentError);
@@ -77,13 +77,13 @@ describe('sampleInParallel', () => {
 
   it('rejects invalid options and unknown experiments before it starts', async () => {
     const wrong = { threads: 2 } as object;
-    await expect(sampleInParallel('paxos', {}, wrong)).rejects.toThrow(/no option 'threads'/);
-    await expect(sampleInParallel('paxos', {}, { workers: 1.5 })).rejects.toThrow(
+    await expect(sampleInParallel('paxos', { loss: 0.2 }, wrong)).rejects.toThrow(/no option 'threads'/);
+    await expect(sampleInParallel('paxos', { loss: 0.2 }, { workers: 1.5 })).rejects.toThrow(
       /`workers` .* whole number/,
     );
     // The check must come first, because this many trials would take years.
     const unsure = { trials: 1e12, workers: 1, confidence: 2 };
-    await expect(sampleInParallel('paxos', {}, unsure)).rejects.toThrow(/`confidence` .* is 2/);
+    await expect(sampleInParallel('paxos', { loss: 0.2 }, unsure)).rejects.toThrow(/`confidence` .* is 2/);
     await expect(sweepInParallel('paxos', {}, unsure)).rejects.toThrow(/`confidence` .* is 2/);
     await expect(sampleInParallel('zab')).rejects.toThrow(/no experiment 'zab'/);
   });

@@ -34,15 +34,15 @@ describe('the precision option with worker threads', () => {
 
 describe('--precision', () => {
   it('makes sample run enough trials, or warn that the trial limit is too low', async () => {
-    const { trials, success } = sample(paxosRound(), { precision: 0.01 });
-    const enough = JSON.parse((await call('sample paxos-round --precision 0.01 --json')).stdout);
+    const { trials, success } = sample(paxosRound({ loss: 0.2 }), { precision: 0.01 });
+    const enough = JSON.parse((await call('sample paxos-round --loss 0.2 --precision 0.01 --json')).stdout);
     expect(enough).toMatchObject({
       precision: 0.01,
       trials,
       outcomes: { success: { count: success.count } },
     });
     expect(enough).not.toHaveProperty('warning');
-    const few = await call('sample paxos-round --precision 0.01 --trials 500');
+    const few = await call('sample paxos-round --loss 0.2 --precision 0.01 --trials 500');
     expect(few.code).toBe(0);
     expect(few.stdout).toMatch(/\n500 trials were too few for ± 0\.01: .*\n/);
   });

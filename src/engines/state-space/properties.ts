@@ -78,7 +78,7 @@ export const sometimes = <State = AnyState>(
  * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
  * const decided = eventually('the leader decides', ({ nodes: [leader] }) => leader?.decided !== undefined);
- * const round = paxosRound({ nodes: 3, loss: 0 });
+ * const round = paxosRound({ nodes: 3 });
  * explore(round, { properties: [decided] }).properties[0]?.verdict                        // 'holds'
  * explore(round, { properties: [decided], faults: { lose: 2 } }).properties[0]?.verdict   // 'violated'
  */
@@ -97,7 +97,7 @@ export const eventually = <State = AnyState>(
  * @throws ArgumentError if `name` is empty or `holds` is not a function
  * @example
  * const allOrNone = atEnd('all or none', ({ nodes }) => new Set(nodes.map((node) => node.decided === undefined)).size === 1);
- * const pair = twoGenerals({ messages: 1, loss: 0 });
+ * const pair = twoGenerals({ messages: 1 });
  * explore(pair, { properties: [allOrNone] }).properties[0]?.verdict                        // 'holds'
  * explore(pair, { properties: [allOrNone], faults: { lose: 1 } }).properties[0]?.verdict   // 'violated'
  */
@@ -165,7 +165,7 @@ export function decisionsIn({ nodes }: End): Value[] {
  * value. A node that crashes after its decision counts too, so this is *uniform* agreement. See also {@link survivorAgreement}.
  *
  * @example
- * explore(paxosRound({ nodes: 3, loss: 0 }), { properties: [consistency] }).properties[0].verdict   // 'holds'
+ * explore(paxosRound({ nodes: 3 }), { properties: [consistency] }).properties[0].verdict   // 'holds'
  */
 export const consistency: Property = markDecisionsOnly(
   always('consistency', (at) => decisionsIn(at).length <= 1),
@@ -193,7 +193,7 @@ export const isAgreement = ({ holds }: Property): boolean =>
  * for consensus, or {@link obedience} for a broadcast.
  *
  * @example
- * explore(paxosRound({ nodes: 3, loss: 0 }), { properties: [validity] }).properties[0].verdict   // 'holds'
+ * explore(paxosRound({ nodes: 3 }), { properties: [validity] }).properties[0].verdict   // 'holds'
  */
 export const validity: Property = markDecisionsOnly(
   always('validity', (at, { inputs }) =>
@@ -225,7 +225,7 @@ export const decides = (value: Value): Property => {
  * Termination: in every run, every non-Byzantine node eventually decides or crashes.
  *
  * @example
- * explore(twoGenerals({ messages: 1, loss: 0 }), { properties: [termination] }).properties[0]?.verdict   // 'holds'
+ * explore(twoGenerals({ messages: 1 }), { properties: [termination] }).properties[0]?.verdict   // 'holds'
  */
 export const termination: Property = eventually('termination', ({ nodes }) =>
   nodes.every(({ decided, crashed, byzantine }) => decided !== undefined || crashed || byzantine),

@@ -60,9 +60,11 @@ describe('quorumlab sample --json', () => {
   });
 
   it('accepts a string for a parameter with named choices', async () => {
-    const args = 'sample reference-paxos --mutant half-quorum --acceptors 4 --trials 2000'.split(' ');
+    const args = 'sample reference-paxos --mutant half-quorum --acceptors 4 --loss 0.2 --trials 2000'.split(
+      ' ',
+    );
     const { parameters, outcomes } = await printed(...args);
-    const system = referencePaxos({ acceptors: 4, mutant: 'half-quorum' });
+    const system = referencePaxos({ acceptors: 4, mutant: 'half-quorum', loss: 0.2 });
     expect(parameters).toEqual({ leaders: 2, acceptors: 4, mutant: 'half-quorum', loss: 0.2 });
     const { success, consistency } = sample(system, { trials: 2000 });
     expect(outcomes).toMatchObject({
@@ -96,15 +98,19 @@ describe('quorumlab sample --json', () => {
   });
 
   it('accepts a string seed, and flags before the experiment name', async () => {
-    const { seed, outcomes } = await printed('sample', '--trials', '500', '--seed', 'slide', 'paxos-round');
+    const { seed, outcomes } = await printed(
+      ...'sample --trials 500 --seed slide paxos-round --loss 0.2'.split(' '),
+    );
     expect(seed).toBe('slide');
-    expect(outcomes.success?.count).toBe(sample(paxosRound(), { trials: 500, seed: 'slide' }).success.count);
+    expect(outcomes.success?.count).toBe(
+      sample(paxosRound({ loss: 0.2 }), { trials: 500, seed: 'slide' }).success.count,
+    );
   });
 });
 
 describe('quorumlab sample', () => {
   it('prints a table whose columns line up', async () => {
-    const { code, stdout } = await called(['sample', 'two-generals', '--trials', '2000', '--seed', '3']);
+    const { code, stdout } = await called('sample two-generals --loss 0.2 --trials 2000 --seed 3'.split(' '));
     expect(code).toBe(0);
     const lines = stdout.split('\n');
     expect(lines[0]).toBe('two-generals: messages 3, loss 0.2; 2,000 trials, seed 3');

@@ -100,8 +100,8 @@ test('measure returns the same result with one and two workers', () => {
   const batches = waitForWorkers();
   const costs = { messages: ({ messages }: { messages: readonly unknown[] }) => messages.length };
   const options = { trials: 1_000, seed: 'a' };
-  const one = measure(paxosRound(), costs, options);
-  expect(measure(paxosRound(), costs, { ...options, workers: 2 })).toEqual(one);
+  const one = measure(paxosRound({ loss: 0.2 }), costs, options);
+  expect(measure(paxosRound({ loss: 0.2 }), costs, { ...options, workers: 2 })).toEqual(one);
   expect(batches.answered).toBeGreaterThan(0);
 });
 

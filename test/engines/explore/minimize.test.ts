@@ -40,7 +40,11 @@ test.each(['literal-accept', 'half-quorum'] as const)(
     expect(decided.size).toBe(2);
     expect(replay(paxos, moves)).toEqual(short);
     // It cannot be shorter than the shortest counterexample, which needs no losses.
-    const [best] = explore(paxos, { properties: [consistency], reduce: { dropDead: true } }).properties;
+    const [best] = explore(paxos, {
+      properties: [consistency],
+      faults: {},
+      reduce: { dropDead: true },
+    }).properties;
     expect(moves.length).toBeGreaterThanOrEqual(best?.steps as number);
     // Removing any one move makes the failure disappear.
     for (const [i] of moves.entries()) {

@@ -137,11 +137,11 @@ describe('liveness', () => {
   });
 
   test('the number of nodes that stay down is at most the crash budget minus the recovery budget', () => {
-    const faults = (atMost: number, recover: number) => ({ crash: { nodes: [1, 2], atMost }, recover });
+    const allow = (atMost: number, recover: number) => ({ crash: { nodes: [1, 2], atMost }, recover });
     const three = asking(() => 10, 3);
     const bound = { rounds: 20 };
-    expect(getFirstVerdict(three, { properties, bound, faults: faults(4, 3) })?.verdict).toBe('open');
-    const found = getFirstVerdict(three, { properties, bound, faults: faults(4, 2) });
+    expect(getFirstVerdict(three, { properties, bound, faults: allow(4, 3) })?.verdict).toBe('open');
+    const found = getFirstVerdict(three, { properties, bound, faults: allow(4, 2) });
     expect(found?.run?.end.nodes.map(({ crashed }) => crashed)).toEqual([false, true, true]);
   });
 

@@ -4,11 +4,17 @@ import { consistency, fuzz, phaseKing, unanimity } from 'quorumlab';
 import { expect, test } from 'vitest';
 import { chooseByTier } from '../../support/release-tier.js';
 import { waitForWorkers } from '../batches/wait-for-workers.js';
+import { allowEveryFault } from '../models/planted-bugs.js';
 import twoPhaseCommit, { properties } from '../models/two-phase-commit.js';
 
 test('the result does not depend on the number of workers', () => {
   const batches = waitForWorkers();
-  const options = { properties, seed: 5, limits: { steps: 30_000 } };
+  const options = {
+    properties,
+    faults: allowEveryFault(twoPhaseCommit({})),
+    seed: 5,
+    limits: { steps: 30_000 },
+  };
   const [alone, shared] = [1, 2].map((workers) =>
     fuzz(twoPhaseCommit({ bug: 'counts-twice' }), { ...options, workers }),
   );

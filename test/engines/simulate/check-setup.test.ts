@@ -71,7 +71,9 @@ describe('a swept parameter', () => {
     expect(() => warn(({ loss }) => ({ name: `loss ${loss}` }), { loss })).toThrow('varies `loss`');
     expect(() => warn(() => ({ network: { loss: 0.2 } }), { loss })).toThrow('`loss`');
     expect(() => warn(lossy, { nodes: [3, 5], loss })).toThrow('`nodes`');
-    expect(() => sweep(({ loss: _ }) => paxosRound({ nodes: 3 }), { loss }, trials)).toThrow('for the experiment');
+    expect(() => sweep(({ loss: _ }) => paxosRound({ nodes: 3 }), { loss }, trials)).toThrow(
+      'for the experiment',
+    );
   });
 
   test.each([{ loss: 0.5 }, { loss: [0.2] }, { delay: 5 }, { crashed: [0, 1] }, { traitors: [0, 1] }])(

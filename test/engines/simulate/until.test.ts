@@ -160,9 +160,9 @@ describe('a sweep with `until`', () => {
     const options = { trials: 60, seed: 2, until: 4 };
     const { points, until } = await sweepInParallel('paxos-round', grid, { ...options, workers: 1 });
     expect({ points, until }).toEqual({ points: sweep(paxosRound, grid, options).points, until: 4 });
-    expect(await sampleInParallel('paxos-round', { nodes: 3 }, { ...options, workers: 1 })).toEqual(
-      sample(paxosRound({ nodes: 3 }), options),
-    );
+    expect(
+      await sampleInParallel('paxos-round', { nodes: 3, loss: 0.2 }, { ...options, workers: 1 }),
+    ).toEqual(sample(paxosRound({ nodes: 3, loss: 0.2 }), options));
   });
 });
 

@@ -301,10 +301,13 @@ test('a heat map keeps the row in which no run has a value, and marks a mean of 
   expect(figure.caption).toMatch(/100 trials per cell.*struck out has no value/);
 });
 
-test('a caption gives the loss that an experiment has unasked', () => {
-  expect(lossCurve(sweep(paxosRound, { nodes: [3, 5] }, { trials: 10 }), { x: 'nodes' }).caption).toContain(
-    '20% message loss',
-  );
+test('a caption gives the loss that a function has set', () => {
+  expect(
+    lossCurve(
+      sweep(({ nodes }) => paxosRound({ nodes, loss: 0.2 }), { nodes: [3, 5] }, { trials: 10 }),
+      { x: 'nodes' },
+    ).caption,
+  ).toContain('20% message loss');
 });
 
 test('lines that are too close to label directly get a legend, and no leader lines', () => {

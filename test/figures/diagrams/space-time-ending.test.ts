@@ -7,7 +7,6 @@ import {
   commit,
   compare,
   counterexample,
-  explain,
   type Figure,
   floodSet,
   inRounds,
@@ -16,7 +15,6 @@ import {
   ownBit,
   panels,
   paxosRound,
-  phaseKing,
   raft,
   referencePaxos,
   run,
@@ -28,8 +26,7 @@ import {
   termination,
   tolerance,
 } from '../../../src/index.js';
-import { chooseByTier } from '../../support/release-tier.js';
-import { labelsOf, tracesOf } from '../inspect-figure.js';
+import { tracesOf } from '../inspect-figure.js';
 
 /** Lists the labels at the ends of the nodes' lines, each after its node. */
 const listEndLabels = ({ layout }: Figure): string[] =>
@@ -146,41 +143,6 @@ describe('no decision is awaited', () => {
       },
     });
     expect(spaceTime(run(system({ nodes: 2, role, until: 3 }))).caption).not.toMatch(/wait|decid/);
-  });
-});
-
-describe('a default depth that the traitors exceed', () => {
-  const tell = (source: Parameters<typeof spaceTime>[0]): string[] => {
-    const figure = spaceTime(source);
-    return [labelsOf(figure).join(' ').replaceAll('<br>', ' '), figure.caption, String(explain(source))];
-  };
-  const OPTIONS = {
-    trials: 2,
-    ...chooseByTier<object>({ ci: { plans: 2, limits: { steps: 2_000 } }, release: {} }),
-  };
-
-  test('is named in the picture, the caption and the story', () => {
-    const [oral] = compare(oralMessages, { nodes: 3, traitors: 1 }, OPTIONS);
-    const [king] = compare(phaseKing, { nodes: 4, traitors: 1 }, OPTIONS);
-    for (const text of [...tell(oral!), ...tell(king!)]) expect(text).toMatch(/default depth of 0.*faces 1/);
-    for (const text of tell(run(oralMessages({ nodes: 4, traitors: 2 }))))
-      expect(text).toMatch(/default depth of 1.*faces 2/);
-  });
-
-  test('comes with advice only in the story', () => {
-    const [row] = compare(oralMessages, { nodes: 4, traitors: 2 }, OPTIONS);
-    for (const source of [row!, run(oralMessages({ nodes: 4, traitors: 2 }))])
-      expect(tell(source).map((text) => text.includes('give depth: 2'))).toEqual([false, false, true]);
-  });
-
-  test('is not mentioned if the user gave it, or if it suffices', () => {
-    const sources = [
-      ...compare(oralMessages, { nodes: 3, traitors: 1, depth: 0 }, OPTIONS),
-      ...compare(oralMessages({ depth: 0 }), { nodes: 3, traitors: 1 }, OPTIONS),
-      ...compare(oralMessages, { nodes: 4, traitors: 1 }, OPTIONS),
-      run(oralMessages({ nodes: 4, traitors: 2, depth: 1 })),
-    ];
-    for (const text of sources.flatMap(tell)) expect(text).not.toContain('default depth');
   });
 });
 

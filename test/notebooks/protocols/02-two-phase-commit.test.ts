@@ -48,7 +48,8 @@ test.each([
 ])(
   'fuzzing with loss, duplication and restarts finds no violation of agreement or validity for the votes $votes',
   ({ votes, properties, last }) => {
-    const found = fuzz(transaction(votes), { properties, limits: { steps: 50_000 } });
+    const faults = { lose: 'any', duplicate: 1000, crash: 1000, recover: 1000 } as const;
+    const found = fuzz(transaction(votes), { properties, faults, limits: { steps: 50_000 } });
     expect(listVerdicts(found)).toEqual(['open', last]);
   },
 );
