@@ -1,6 +1,6 @@
 /* `explore` and `fuzz` inject the faults of their option `faults`, and not those of the system. This checks that the two fit. */
 import type { Crash } from '../model/faults.js';
-import type { System } from '../model/system.js';
+import { checkSystem, type System } from '../model/system.js';
 import { isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { checkDefaultSize } from './fit-size.js';
@@ -18,6 +18,7 @@ export function checkBudget(
   system: System,
   budget: FaultyNodes | undefined,
 ): void {
+  checkSystem(engine, system);
   if (budget === undefined) refuseOwnFaults(engine, system);
   else if (isRecord(budget)) checkDefaultSize(system, countFaulty(system, budget));
 }

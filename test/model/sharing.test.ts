@@ -64,7 +64,7 @@ test.each<[string, (target: ReturnType<typeof createSharingSystem>['target']) =>
     (target) =>
       sample({ ...target, network: { ...target.network, duplication: 0 } }, { trials: 1, until: 400 }),
   ],
-  ['fuzz', (target) => fuzz(target, { limits: { steps: 12_000 } })],
+  ['fuzz', (target) => fuzz(target, { faults: { duplicate: 1000 }, limits: { steps: 12_000 } })],
 ])("under %s, a handler's arguments never contain two references to the same object", (_, engine) => {
   const { calls, target } = createSharingSystem();
   engine(target);

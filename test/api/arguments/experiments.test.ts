@@ -76,7 +76,7 @@ const withTraitors = (name: Name, first?: readonly [parameter: string, called: s
     /^`traitors` of .* must be at most the number of nodes \(5\), but is 6\.$/,
   ],
   [
-    () => call[name]({ nodes: 12, traitors: 5, strategy: 'worst' }),
+    () => call[name]({ nodes: 12, traitors: 5, strategy: 'worst', ...(name !== 'majorityVote' && { depth: 1 }) }),
     /^Cannot search for the worst strategy of .* there are 2\^\d+( = [\d,]+)? strategies/,
   ],
   ...(first === undefined
@@ -292,7 +292,7 @@ testRefusals('experiments', {
     ],
     [
       () => call.benOr({ nodes: 21, crashed: 10 }),
-      /^ben-or with 21 nodes, 10 of them crashed, takes 1,024 rounds on average, which is too many to simulate/,
+      /^ben-or with 21 nodes and a depth of 10 takes about 1,024 rounds on average, which is too many to simulate/,
     ],
   ],
   benOrRounds: [
