@@ -197,10 +197,12 @@ describe('an outcome that compares `decided` with null', () => {
       expect(call).toThrow(/'success' compares `decided` with null.*node\.decided !== undefined/);
   });
 
-  test('works as the error advises, and with a test that covers both values', () => {
+  test('works as the error advises, and with tests that do not single out null', () => {
     const tests: Outcomes[string][] = [
       ({ nodes }) => nodes.every((node) => node.decided !== undefined),
       ({ nodes }) => nodes.every((node) => (node.decided ?? null) !== null),
+      ({ nodes }) => nodes.every((node) => (node.decided as number) >= 0),
+      ({ nodes }) => nodes.every(({ decided }) => ['object', 'number'].includes(typeof decided)),
     ];
     for (const success of tests) expect(sample(build(success)).success.rate).toBeCloseTo(0.7, 1);
     const decidesNull: Outcomes[string] = ({ nodes }) => nodes.some((node) => node.decisions.includes(null));
