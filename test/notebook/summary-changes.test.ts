@@ -69,10 +69,9 @@ test.each<[string, () => library.System]>([
   ['a crash', () => system({ ...old, faults: { crash: [{ node: 1, at: 0 }] } })],
   ['a traitor', () => system({ ...old, faults: { byzantine: { 1: idle } } })],
   ['another role', () => system({ ...old, role: idle })],
-  ['other inputs', () => system({ ...old, inputs: [7, 7] })],
   ['a redefined outcome', () => system({ ...old, outcomes: { ...old.outcomes, both: () => true } })],
   ['a measure', () => system({ ...old, measures: { one: () => 1 } })],
-  ['other parameters', () => system({ ...old, parameters: { messages: 9 } })],
+  ['other parameters', () => system({ ...old, parameters: { ...old.parameters, batch: 9 } })],
   ['a time limit', () => system({ ...old, until: 1 })],
   ['a time limit, made without system()', () => ({ ...old, until: 1 })],
   ['only a new name, of a changed copy', () => system({ ...system({ ...old, until: 1 }), name: 'mine' })],
@@ -81,6 +80,11 @@ test.each<[string, () => library.System]>([
   for (const value of [copy, run(copy), sample(copy, trials), rowsOf(copy)[0]!])
     expect(await listChanged(value)).toEqual(['two-generals']);
   expect(await listChanged(run(old))).toEqual([]);
+});
+
+test('a copy with other inputs is changed', async () => {
+  const copy = system({ ...library.floodSet({ nodes: 2 }), inputs: [7, 7] });
+  expect(await listChanged(run(copy))).toEqual(['floodset']);
 });
 
 test('the solution of a partitioned copy does not pass for that of the original', async () => {

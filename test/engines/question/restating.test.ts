@@ -67,19 +67,12 @@ function compareCrashes(build: () => ReturnType<typeof system>, options: object 
 describe('a system without inputs', () => {
   const outcomes = { success, unsafe };
 
-  test('keeps its rates, but is not called exhaustively searched if other inputs are unsafe', () => {
-    const warnings = captureWarnings();
-    const { rows, caption } = compareCrashes(floodSet(1, { outcomes }));
-    expect(rows.map((row) => row.success.rate)).toEqual([1, 1]);
-    expect(caption).not.toContain('exhaustive');
-    expect(caption).toContain('read inputs but were given none');
-    expect(explain(rows[1]!).attack).not.toMatch(/exhaustive|exact/);
-    expect(warnings()).toMatch(ONE_ASSIGNMENT);
+  test('is refused if its outcomes depend on the inputs', () => {
+    expect(() => compareCrashes(floodSet(1, { outcomes }))).toThrow('Give each node an input');
   });
 
-  test('gets its claim only once `values` lists the inputs', () => {
+  test('gets its claim once `values` lists the inputs', () => {
     captureWarnings();
-    expect(compareCrashes(floodSet(2, { outcomes })).caption).not.toContain('exhaustive');
     expect(compareCrashes(floodSet(2, { outcomes }), { values: [0, 1] }).caption).toContain(
       'by exhaustive search, for all inputs among 0 and 1',
     );
@@ -92,9 +85,13 @@ describe('a system without inputs', () => {
     ['tell null from a number', (input: unknown) => (input === null || input === 'yes' ? 'commit' : 'abort')],
     ['look for one word', (input: unknown) => (input === 'no' ? 'abort' : 'commit')],
   ])('has no claim if its nodes read inputs whose values cannot be told: they %s', (_, readVote) => {
-    captureWarnings();
+    const warnings = captureWarnings();
     const role = voter(readVote);
-    expect(compareCrashes(() => system({ nodes: 3, role, outcomes })).caption).not.toContain('exhaustive');
+    const { rows, caption } = compareCrashes(() => system({ nodes: 3, role, outcomes }));
+    expect(caption).not.toContain('exhaustive');
+    expect(caption).toContain('read inputs but were given none');
+    expect(explain(rows[1]!).attack).not.toMatch(/exhaustive|exact/);
+    expect(warnings()).toMatch(ONE_ASSIGNMENT);
   });
 
   test('needs no other inputs if its nodes ignore them', () => {
