@@ -283,13 +283,12 @@ describe('a name in the grid that the function does not read', () => {
   });
 });
 
-test('inputs that are drawn while the system is built are reported, and drawn no more often', () => {
+test('inputs that are drawn while the system is built are refused', () => {
   const { random } = Math;
-  const drawInputs = vi.fn(() => [Math.random(), 0]);
+  const drawInputs = () => [Math.random(), 0];
   const build = ({ loss }: Given) =>
     system({ nodes: 2, role: relay, inputs: drawInputs(), network: { loss }, outcomes: informed });
-  expect(sweep(build, { loss }, trials).warning).toMatch(/Math\.random\(\).*not for each trial/);
-  expect(drawInputs).toHaveBeenCalledTimes(loss.length);
+  expect(() => sweep(build, { loss }, trials)).toThrow('Math.random()');
   expect(Math.random).toBe(random);
 });
 
