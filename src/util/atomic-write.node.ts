@@ -1,5 +1,6 @@
 // A named import would be an alias, for which engines refuse every handler that can reach it.
 import crypto from 'node:crypto';
+import { existsSync } from 'node:fs';
 import {
   access,
   constants,
@@ -21,7 +22,7 @@ import { ArgumentError } from './errors.js';
  * Writes a file atomically: readers see the old or the complete new content, even if the disk fills up or the
  * process is killed. The content goes to a temporary file, which is synced and renamed. Missing folders are
  * created, stale temporary files are removed, and permissions and symbolic links (even dangling ones) are
- * preserved.
+ * preserved. A write-protected file is not replaced.
  *
  * `write-file-atomic` is not used because it calls write once and treats a partial write as success.
  *
@@ -112,7 +113,20 @@ async function prepareTarget(path: string): Promise<string> {
   await makeFolder(dirname(target));
   // Windows would report a folder as a locked file.
   if (await isFolder(target)) throw Object.assign(new Error(), { code: 'EISDIR' });
+  // Renaming ignores the permissions of the file that it replaces.
+  if (await isProtected(target))
+    throw new Error('it is write-protected. Choose another name, or make the file writable.');
   return target;
+}
+
+/** A file that nobody may write is protected from root too, whom `access` never refuses. */
+async function isProtected(path: string): Promise<boolean> {
+  try {
+    await access(path, constants.W_OK);
+    return ((await stat(path)).mode & 0o222) === 0;
+  } catch (error) {
+    return ['EACCES', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '') && existsSync(path);
+  }
 }
 
 /** In UTF-16 code units, for each name in a path. */

@@ -1,5 +1,5 @@
 /** Writes files while simulating the file systems of Windows and WSL. */
-import { mkdtempSync, promises, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, promises, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -35,6 +35,13 @@ function failFirst(name: 'rename' | 'rm', codes: readonly string[]): void {
   for (const code of codes) spy.mockRejectedValueOnce(createError(code));
   syncBuiltinESMExports();
 }
+
+test('a write-protected file is not replaced, and a long job learns that before it starts', async () => {
+  chmodSync(file, 0o444);
+  await expect(ensureWritable(file)).rejects.toThrow('write-protected');
+  await expect(writeFileAtomically(file, 'new')).rejects.toThrow('write-protected');
+  expect([readFileSync(file, 'utf8'), readdirSync(folder)]).toEqual(['old', ['grades.csv']]);
+});
 
 test('writeFileAtomically retries until it can replace a briefly locked file', async () => {
   failFirst('rename', ['EPERM', 'EACCES', 'EBUSY']);
