@@ -22,6 +22,8 @@ export async function save(
   const resolved = resolvePath(folder, path);
   await createFolders(contents, resolved);
   await contents.save(resolved, { type: 'file', format, content });
+  // It describes the sweep that was replaced. Most files have none.
+  if (/\.csv$/i.test(resolved)) await contents.delete(`${resolved}-metadata.json`).catch(() => undefined);
 }
 
 /** Reads a file whose path is relative to `folder`. Never rejects, because the kernel is blocked until it has the reply. */
