@@ -175,7 +175,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const notebooks = survey.files.filter(
     (file) => file.kind === 'notebook' && file.origin !== null && isWanted(file),
   );
-  const journal = new Journal(options.journal, options.cache);
+  const journal = new Journal(options.journal, options.cache, warn);
   if (selection !== undefined) journal.keepCached();
   const earlierCells = new Set(record.history.handoutCells);
   const answered = new Set(notebooks.flatMap(({ assignments }) => assignments.map(({ id }) => id)));

@@ -1,5 +1,6 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import type { CellGrade } from '../grade-notebook.node.js';
+import type { Warn } from '../settings/read-text.node.js';
 
 /**
  * Records each graded notebook as a line of JSON, so that a later run can reuse it. A key covers everything that the grades
@@ -11,9 +12,12 @@ export class Journal {
   private readonly cached: ReadonlyMap<string, CellGrade[]>;
   /** An interrupted run may have left an incomplete line. */
   private separator: string;
+  private readonly warn: Warn | undefined;
+  private hasFailed = false;
 
   /** @param cache the journal of an earlier, complete run */
-  constructor(path: string | undefined, cache?: string) {
+  constructor(path: string | undefined, cache?: string, warn?: Warn) {
+    this.warn = warn;
     this.path = path;
     const text = readIfPresent(path);
     this.separator = text === '' || text.endsWith('\n') ? '' : '\n';
@@ -33,9 +37,19 @@ export class Journal {
   record(key: string, grades: CellGrade[]): void {
     if (this.own.has(key)) return;
     this.own.set(key, grades);
-    if (this.path !== undefined)
+    if (this.path === undefined) return;
+    try {
       appendFileSync(this.path, `${this.separator}${JSON.stringify({ key, grades })}\n`);
-    this.separator = '';
+      this.separator = '';
+    } catch (error) {
+      this.separator = '\n';
+      if (!this.hasFailed) {
+        this.warn?.(
+          `The progress cannot be saved in '${this.path}' (${(error as Error).message}). Grading continues, but the next run may have to grade these notebooks again.`,
+        );
+      }
+      this.hasFailed = true;
+    }
   }
 }
 
