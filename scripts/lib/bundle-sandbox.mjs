@@ -7,7 +7,7 @@ import { listBundledFiles } from './licence-notices.mjs';
 
 /** The checks stay outside the sandbox, because they contain the answers. */
 const OMITTED =
-  /\.node\.js$|-bundle\.js$|\/(check-assignments|built-in-assignments|generated-problems|my-points|wasm-loader)\.js$|^(node:|quorumlab-export|hyparquet|d3-dag)/;
+  /\.node\.js$|-bundle\.js$|\/(check-assignments|built-in-assignments|generated-problems|my-points|wasm-loader)\.js$|^(node:|quorumlab-export|hyparquet|d3-dag|csv-parse|@exodus)/;
 
 /**
  * Replaces `guest/` with a module that exports its bundle as a string.

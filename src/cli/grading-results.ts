@@ -24,7 +24,7 @@ import {
 } from '../grading/gradebook/gradebook-csv.js';
 import { nameStudentPages, renderStudentPage } from '../grading/gradebook/student-page.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
-import { OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
+import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import { readText, type Warn } from '../grading/settings/read-text.node.js';
 import { writeFileAtomically } from '../util/atomic-write.node.js';
 import { formatCount } from '../util/format-text.js';
@@ -221,10 +221,8 @@ function reportPending(
 }
 
 function createOverrides(path: string, rows: readonly string[]): void {
-  const text = `${rows.join('\n')}\n`;
   try {
-    // Excel needs the byte order mark to read accents.
-    writeFileSync(path, /\P{ASCII}/u.test(text) ? `\ufeff${text}` : text, { flag: 'wx' });
+    writeFileSync(path, addByteOrderMark(`${rows.join('\n')}\n`), { flag: 'wx' });
   } catch (error) {
     print(`${path} could not be created: ${(error as Error).message}.`);
   }

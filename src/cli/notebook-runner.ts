@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { decodeTextFile } from '../jupyter/parse-ipynb.js';
+import { decodeUnicode } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
 import { CommandError } from './command-error.js';
 import { findPython } from './find-python.js';
@@ -52,7 +52,7 @@ export function readNotebook(path: string): Notebook {
   let text: string;
   try {
     checkSize(path, `'${path}'`);
-    text = decodeTextFile(readFileSync(path));
+    text = decodeUnicode(readFileSync(path));
   } catch (error) {
     if (error instanceof ArgumentError) throw error;
     if (error instanceof TypeError)

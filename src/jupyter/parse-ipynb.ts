@@ -1,4 +1,5 @@
 import { type Fields, isRecord } from '../util/argument-checks.js';
+import { decodeUnicode } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
 import type { Cell, Notebook } from './notebook.js';
 
@@ -19,18 +20,6 @@ export interface FileCell {
 export interface FileNotebook {
   readonly cells: FileCell[];
   readonly metadata: Fields;
-}
-
-/**
- * Decodes UTF-8, with or without a byte-order mark, or UTF-16, which some editors write.
- *
- * @throws TypeError for any other encoding
- */
-export function decodeTextFile(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const encoding =
-    first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding, { fatal: true }).decode(bytes);
 }
 
 /**
@@ -78,7 +67,7 @@ function parseJson(bytes: Uint8Array): unknown {
   if (bytes.length === 0) throw new ArgumentError('The file is empty.');
   let text: string;
   try {
-    text = decodeTextFile(bytes);
+    text = decodeUnicode(bytes);
   } catch {
     throw new ArgumentError('The file is not a notebook: it is not UTF-8 or UTF-16 text.');
   }

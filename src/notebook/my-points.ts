@@ -3,14 +3,9 @@ import { readAssignments } from '../assignments/editions/read-assignments.js';
 import { type Displayable, displaySymbol } from '../jupyter/display.js';
 import { getKernel } from '../jupyter/kernel-bridge.js';
 import type { Notebook } from '../jupyter/notebook.js';
-import {
-  decodeTextFile,
-  type FileNotebook,
-  parseNotebook,
-  toRecord,
-  tryParseNotebook,
-} from '../jupyter/parse-ipynb.js';
+import { type FileNotebook, parseNotebook, toRecord, tryParseNotebook } from '../jupyter/parse-ipynb.js';
 import { type Fields, isRecord } from '../util/argument-checks.js';
+import { decodeUnicode } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
 import { readSavedNotebooks, type SavedNotebook } from './saved-notebooks.node.js';
 import { readSavedScores } from './saved-scores.js';
@@ -59,7 +54,7 @@ export function tallyPoints(
     const name = file.replace(/\.ipynb$/, '');
     // Planning a notebook takes time, and most have no results yet. The stamps are only in the whole file.
     const hasResults = notebook.cells.some((cell) => readSavedScores(cell).length > 0);
-    const whole = hasResults ? tryParseNotebook(decodeTextFile(bytes)) : undefined;
+    const whole = hasResults ? tryParseNotebook(decodeUnicode(bytes)) : undefined;
     const found = findProgress(notebook, whole ? listOutdated(whole) : []);
     return { name, found, isOriginal: getStamp(notebook).notebook === name };
   });

@@ -6,7 +6,7 @@ import { assembleSweep } from './reader/assemble-sweep.js';
 import { parseCsvTable } from './reader/parse-csv.js';
 import { parseJsonTable } from './reader/parse-json.js';
 import { parseParquetTable } from './reader/parse-parquet.node.js';
-import { decodeText, isParquet, loadFs, readBytes } from './reader/read-file.node.js';
+import { decodeFile, isParquet, loadFs, readBytes } from './reader/read-file.node.js';
 import type { RecordedSweep } from './recorded-types.js';
 
 /** A function, because `import.meta.url` is not a usable base in a browser script. */
@@ -60,12 +60,12 @@ export function parseRecorded(file: string, csv: string, metadata?: string): Rec
 export function loadSweepFile(path: string): RecordedSweep {
   const bytes = readBytes(path, 'sweep');
   if (isParquet(bytes)) return assembleSweep(parseParquetTable(path, bytes));
-  const text = decodeText(bytes);
+  const text = decodeFile(path, bytes);
   if (/\.json$/i.test(path) || /^\s*\{\s*"/.test(text)) return assembleSweep(parseJsonTable(path, text));
   const metadata = `${path}-metadata.json`;
   return parseRecorded(
     path,
     text,
-    loadFs().existsSync(metadata) ? decodeText(readBytes(metadata, 'sweep')) : undefined,
+    loadFs().existsSync(metadata) ? decodeFile(metadata, readBytes(metadata, 'sweep')) : undefined,
   );
 }

@@ -9,7 +9,7 @@ import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
 import { findTable } from './reader/find-table.js';
 import { parseColumns } from './reader/parse-columns.js';
-import { decodeText, isParquet, readBytes } from './reader/read-file.node.js';
+import { decodeFile, isParquet, readBytes } from './reader/read-file.node.js';
 
 /** A row of a CSV file. The compiler cannot know the file's columns, so it accepts any use of them. */
 // biome-ignore lint/suspicious/noExplicitAny: `row.nodes > 3` must compile without a cast.
@@ -62,8 +62,8 @@ export function readRows<Row extends object = FileRow>(path: string, options: Re
 
 function readText(file: string): string {
   const bytes = readBytes(file, 'file', MAX_MEGABYTES);
-  const text = decodeText(bytes);
-  if (!isParquet(bytes) && !/\0|^\s*(\[\s*)?\{\s*"/.test(text)) return text;
+  const text = isParquet(bytes) ? undefined : decodeFile(file, bytes);
+  if (text !== undefined && !/\0|^\s*(\[\s*)?\{\s*"/.test(text)) return text;
   throw new ArgumentError(
     `${file} is not a CSV file. Save the table as CSV in UTF-8. To load a sweep from JSON or Parquet, use recorded.`,
   );

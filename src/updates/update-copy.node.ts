@@ -2,9 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { type Notebook, serializeNotebook } from '../jupyter/notebook.js';
-import { decodeTextFile, tryParseNotebook } from '../jupyter/parse-ipynb.js';
+import { tryParseNotebook } from '../jupyter/parse-ipynb.js';
 import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
+import { decodeText } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
+import { loadDetector } from '../util/load-detector.node.js';
 import { planUpdate, type UpdatePlan, type UpdateRequest } from './plan-update.js';
 
 export type CopyRequest = Omit<UpdateRequest, 'copy' | 'beforeSave' | 'loadHistory'>;
@@ -87,11 +89,4 @@ export const parseLeniently = (bytes: Uint8Array | undefined): Notebook | undefi
   bytes && tryParseNotebook(decodeLeniently(bytes));
 
 /** Also decodes a file that is cut off within a character, or was saved in a Windows code page. */
-export function decodeLeniently(bytes: Uint8Array): string {
-  try {
-    return decodeTextFile(bytes);
-  } catch {
-    const text = new TextDecoder().decode(bytes);
-    return text.slice(0, -1).includes('\ufffd') ? new TextDecoder('windows-1252').decode(bytes) : text;
-  }
-}
+export const decodeLeniently = (bytes: Uint8Array): string => decodeText(bytes, loadDetector());

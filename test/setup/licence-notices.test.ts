@@ -191,8 +191,11 @@ describe('what we distribute', () => {
     expect(/David Bau\.\s+Permission is hereby granted.*Johannes Baagøe/s.test(html)).toBe(hasGenerator);
   });
 
-  test.each(['csv-parse', 'd3-dsv'])('has the licence of %s in the marking page', async (name) => {
-    const { script } = await import(join(root, 'dist/modules/grading/marking/marking-bundle.js'));
-    expect(script).toContain(read(`node_modules/${name}/LICENSE`));
-  });
+  test.each(['csv-parse', 'd3-dsv', 'jschardet', '@exodus/bytes'])(
+    'has the licence of %s in the marking page',
+    async (name) => {
+      const { script } = await import(join(root, 'dist/modules/grading/marking/marking-bundle.js'));
+      expect(script).toContain(read(`node_modules/${name}/LICENSE`));
+    },
+  );
 });

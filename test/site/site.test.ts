@@ -450,9 +450,18 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
 
     const code =
       "import { readRows } from 'quorumlab';\nreadRows('measured.csv').map((row) => row.name + 2 * row.time)";
-    expect(await runCode(page, code)).toEqual(["[ 'Räft3' ]"]);
+    expect((await runCode(page, code)).join()).toMatch(/read as Windows-1252.*\[ 'Räft3' \]/s);
     const importing = async () => (await runCode(page, "import rows from './measured.csv';\nrows")).join();
     expect(await importing()).toContain('Read it with readRows');
+  });
+
+  test('a table that is saved over a sweep does not inherit its seed', async () => {
+    const code = `import { paxosRound, recorded, saveSweep, sweep, table } from 'quorumlab';
+      await saveSweep(sweep(paxosRound, { loss: [0.1] }, { trials: 10, seed: 7 }), 'again.csv');
+      const seedBefore = recorded('again.csv').seed;
+      await table([{ loss: 0.1, outcome: 'success', count: 1, trials: 2 }]).save('again.csv');
+      [seedBefore, recorded('again.csv').seed]`;
+    expect(await runCode(page, code)).toEqual(["[ 7, 'unknown' ]"]);
   });
 
   test('errors and warnings explain common mistakes, as in the Node kernel', async () => {

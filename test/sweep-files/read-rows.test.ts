@@ -29,6 +29,7 @@ describe('readRows gives the same rows for a file with', () => {
     ['CR', TIDY.replaceAll('\n', '\r')],
     ['UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le')],
     ['big-endian UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le').swap16()],
+    ['UTF-16 without a byte order mark', Buffer.from(TIDY, 'utf16le')],
     ['Windows-1252', Buffer.from(TIDY, 'latin1')],
     ['semicolons and decimal commas', 'protocol;loss;messages\nPaxos, 3 rounds;0,1;1.250\nRäft;0,25;19'],
     ['quoted decimal commas', 'protocol,loss,messages\n"Paxos, 3 rounds","0,1",1250\nRäft,"0,25",19'],
@@ -93,6 +94,9 @@ describe('readRows', () => {
     [',time\n0,1.5', [{ time: 1.5 }]],
     [',time\nPaxos,1.5', [{ index: 'Paxos', time: 1.5 }]],
     ['time, ms;nodes\n1,5;3', [{ 'time, ms': 1.5, nodes: 3 }]],
+    ['a;b\n1,5;2,5', [{ a: 1.5, b: 2.5 }]],
+    ['name;tags\nPaxos;a, b, c', [{ name: 'Paxos', tags: 'a, b, c' }]],
+    ['note,size\n"Fast" Paxos,5" disk', [{ note: '"Fast" Paxos', size: '5" disk' }]],
     ['note,nodes\na;b,3', [{ note: 'a;b', nodes: 3 }]],
     ['nodes,0.1,0.2\n3,9,8', [{ nodes: 3, 0.1: 9, 0.2: 8 }]],
     [`states\n${2 ** 60}\n${2n ** 60n}`, [{ states: 2 ** 60 }, { states: 2 ** 60 }]],
@@ -117,6 +121,7 @@ describe('readRows', () => {
     ['nodes,time\n3,12\n\n5,timeout', /line 4, column 'time': 'timeout' is not a number.*text: \['time'\]/],
     ['nodes,time\n3,lost\n4,lost\n5,lost\n6,12', /line 2, column 'time': 'lost' is not a number/],
     ['note,time\n"two\nlines",12\nb,#DIV/0!', /line 4, column 'time'/],
+    ['note,time\r\n"two\r\nlines",12\r\nb,#DIV/0!', /line 4, column 'time'/],
     ['sep=;\nnodes;time\n3;12\n5;12 ms', /line 4, column 'time'/],
     ['nodes;time\n3;1,5\n4;2,5\n5;3.5', /line 4, column 'time': '3.5' is not a number with a decimal comma/],
     ['nodes;time\n3;1.250', /line 2, column 'time': '1.250' can be read in two ways.* 1\.25, .* 1250\./],
@@ -131,8 +136,8 @@ describe('readRows', () => {
     ['nodes,time\n3,12,5\n5,14,5', /line 2: expected 2 fields.* after the last column, 'time'/],
     ['name,time\nPaxos,12,5\nRaft,14,5', /line 2: expected 2 fields/],
     ['nodes,time,\n3,12,\n5,14,5', /line 3: column 3 holds '5', but has no name/],
-    ['nodes,note\n3,"slow\n5,fast', /line 2: a field starts with a quote/],
-    ['nodes,note\n3,"slow\n5,"fast"', /line 2: a field starts with a quote/],
+    ['nodes,note\n3,"slow\n5,fast', /line 2: a cell starts with a quote/],
+    ['nodes,note\n3,"slow\n5,"fast"', /line 2: a cell starts with a quote/],
     ['nodes time\n3 100', /line 2: '3 100' seems to have spaces between its fields/],
     ['nodes,time\n3,12\n3,13\nnodes,time,sent\n5,14,20\n5,15,22\n5,16,20', /line 4: a second table/],
     ['time\n12\n\nnodes,ms\n5,14\n5,15', /line 4: a second table/],
@@ -183,6 +188,16 @@ describe('readRows', () => {
       { nodes: 5, time: 2, sent: 3 },
     ]);
     expect(warn.mock.calls.join()).toContain('above line 3');
+    warn.mockRestore();
+  });
+
+  test('names the encoding that it assumes for a file that is not Unicode, and only then', () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    read(TIDY);
+    read('time\r\r\n12\r\r\n');
+    expect(warn).not.toHaveBeenCalled();
+    read(Buffer.from(TIDY, 'latin1'));
+    expect(warn.mock.calls.join()).toMatch(/measured\.csv .* read as Windows-1252/);
     warn.mockRestore();
   });
 

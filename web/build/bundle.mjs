@@ -161,6 +161,12 @@ export async function bundle(folder) {
       entryPoints: { compiler: 'src/compiler/main.ts' },
       plugins: [createBrowserPlugin(COMPILER_STAND_INS, unusedInCompiler)],
     }),
+    build({
+      ...options,
+      format: 'iife',
+      globalName: 'jschardet',
+      entryPoints: { jschardet: 'src/worker/detector-bundle.ts' },
+    }),
     // Built separately, so that they do not split the kernel's bundle into more requests.
     build({
       ...options,

@@ -39,7 +39,7 @@ export function createSources(tslab: Tslab, cwd: string): Sources {
     const before = cache.get(path);
     if (now.stamp === '') return undefined;
     if (before && isUnchanged(before.last, now)) return before;
-    const text = code ?? readFileSync(path, 'utf8').replace(/^\uFEFF/, '');
+    const text = code ?? new TextDecoder().decode(readFileSync(path));
     if (before?.code === text) {
       before.last = now;
       return before;

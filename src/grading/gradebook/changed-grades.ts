@@ -1,12 +1,12 @@
 /** A grade that was final may have been returned, so it never changes unannounced. */
 
-import { csvParse } from 'd3-dsv';
 import { formatAssignment, upgradeId } from '../../assignments/editions/editions.js';
 import { toRecord, tryParseJson } from '../../jupyter/parse-ipynb.js';
 import { groupBy } from '../../util/collections.js';
+import { splitCsv } from '../../util/split-csv.js';
 import { WRITTEN } from '../marking/review.js';
 import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
-import type { Warn } from '../settings/read-text.node.js';
+import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import {
   awaitsMark,
   formatAnswerKey,
@@ -258,13 +258,19 @@ export function parseEarlierGrades(text: string): RecordedGrade[] {
   const json = tryParseJson(text);
   // CSV has an apostrophe before a name that a spreadsheet would take for a formula.
   const readName = (value: unknown): string => String(value ?? '').replace(/^'(?=[=+\-@])/, '');
-  return (Array.isArray(json) ? json : csvParse(text)).map(toRecord).flatMap((row) => {
+  return (Array.isArray(json) ? json : parseRecords(text)).map(toRecord).flatMap((row) => {
     const [student, notebook, assignment] = [row.student, row.notebook, row.assignment].map(readName);
     if (!student || !notebook || !assignment) return [];
     const id = readName(row.id) || upgradeId(assignment);
     const points = Number.parseFloat(String(row.points));
     return { student, notebook, id, assignment, points: Number.isNaN(points) ? null : points };
   });
+}
+
+function parseRecords(text: string): unknown[] {
+  const rows = collectProblem([], () => splitCsv('the results', text, ',', { keepSpaces: true })) ?? [];
+  const titles = rows[0]?.cells ?? [];
+  return rows.slice(1).map(({ cells }) => Object.fromEntries(titles.map((title, i) => [title, cells[i]])));
 }
 
 export const formatChange = (change: GradeChange): string =>

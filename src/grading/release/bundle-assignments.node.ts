@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join, resolve } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
-import { decodeTextFile } from '../../jupyter/parse-ipynb.js';
+import { decodeUnicode } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
 
 /** Source files, apart from hidden files, declarations and tests. */
@@ -34,7 +34,7 @@ export async function bundleAssignments(
           : { errors: [{ text: `A check cannot import '${path}'. Import from 'quorumlab'` }] },
       );
       build.onLoad({ filter: /\.m?[jt]s$/ }, ({ path }) => ({
-        contents: edit(decodeTextFile(readFileSync(path)), path),
+        contents: edit(decodeUnicode(readFileSync(path)), path),
         loader: extname(path).endsWith('ts') ? 'ts' : 'js',
       }));
     },

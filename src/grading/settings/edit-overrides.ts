@@ -1,6 +1,7 @@
 /** Writes marks into the text of an overrides file. The class page runs this in the browser. */
 import { dsvFormat } from 'd3-dsv';
 import { ArgumentError } from '../../util/errors.js';
+import { SEPARATOR_HINT } from '../../util/split-csv.js';
 import { normalizeName } from '../submissions/student-names.js';
 import {
   ALL_COLUMNS,
@@ -31,7 +32,7 @@ export interface OverrideEdit extends RowTarget {
  * @throws ArgumentError if the text is not a table of overrides
  */
 export function editOverrides(text: string, name: string, edits: readonly OverrideEdit[]): string {
-  const table = parseTable(text.trim() === '' ? ALL_COLUMNS.join() : text, name, 'student');
+  const table = parseTable(text.trim() === '' ? ALL_COLUMNS.join() : text, name, ALL_COLUMNS);
   const lines = table.rows.map(({ cells }) => [...cells]);
   const at = lines.findIndex((cells) => cells.map(normalizeTitle).includes('student'));
   const header = lines[at];
@@ -50,7 +51,7 @@ export function editOverrides(text: string, name: string, edits: readonly Overri
       if (titles.includes(column)) row[titles.indexOf(column)] = value;
   };
   const rows = body.map((cells) => {
-    const named = nameCells(cells, oldTitles);
+    const named = nameCells(cells, oldTitles, table.separator);
     const row = titles.map((_, i) => (isPasted(cells) ? '' : (cells[i] ?? '')));
     write(row, named);
     return { row, spelling: formatRowKey(readTarget(named)), key: normalizeKey(readTarget(named)) };
@@ -79,9 +80,8 @@ export function editOverrides(text: string, name: string, edits: readonly Overri
   }
 
   const all = [...lines.slice(0, at), [...header, ...added], ...rows.map(({ row }) => row)];
-  const result = `${table.hint && `${table.hint}\n`}${dsvFormat(table.delimiter).formatRows(all)}\n`;
-  // Excel needs the byte order mark to read accents.
-  return /\P{ASCII}/u.test(result) ? `\ufeff${result}` : result;
+  const hint = SEPARATOR_HINT.exec(text)?.[0] ?? '';
+  return `${hint && `${hint}\n`}${dsvFormat(table.separator).formatRows(all)}\n`;
 }
 
 /** Recognizes the usual spellings in a row that was typed after the page was made. */

@@ -1,5 +1,6 @@
-import { csvFormatRows, csvParseRows } from 'd3-dsv';
+import { csvFormatRows } from 'd3-dsv';
 import { ArgumentError } from '../../util/errors.js';
+import { splitCsv } from '../../util/split-csv.js';
 import { normalizeName } from '../submissions/student-names.js';
 
 export const OVERRIDE_COLUMNS = [
@@ -59,6 +60,9 @@ export const formatOverrideRow = (
   cells: Partial<Record<(typeof OVERRIDE_COLUMNS)[number], string>>,
 ): string => csvFormatRows([OVERRIDE_COLUMNS.map((column) => escapeFormula(cells[column] ?? ''))]);
 
+/** Excel needs a byte order mark to read accents. */
+export const addByteOrderMark = (text: string): string => (/\P{ASCII}/u.test(text) ? `\ufeff${text}` : text);
+
 /** `none` is for a mark that was given although nothing was handed in. */
 export const formatAnswerId = (fingerprints: readonly string[]): string => fingerprints.join(' ') || 'none';
 
@@ -79,7 +83,7 @@ export const DAYS_UNIT = /\s*d(ays?)?$/i;
 
 export const normalizeTitle = (title: string): string => normalizeName(title.replace(/[_-]/g, ' '));
 
-const splitRow = (text: string): string[] => (csvParseRows(text)[0] ?? []).map((cell) => cell.trim());
+const splitRow = (text: string): readonly string[] => splitCsv('the pasted row', text, ',')[0]?.cells ?? [];
 
 /** A row from the grader's output ends up in one cell if it is pasted into a spreadsheet, or among semicolons. */
 export const isPasted = ([first = '', ...others]: readonly string[]): boolean =>
@@ -88,12 +92,47 @@ export const isPasted = ([first = '', ...others]: readonly string[]): boolean =>
 /**
  * Gives the cells of a row the names of their columns.
  *
- * @throws ArgumentError if there are more cells than columns
+ * @throws ArgumentError if there are more cells than columns, or a decimal comma may have split a number
  */
-export const nameCells = (cells: readonly string[], titles: readonly string[]): Record<Column, string> =>
-  isPasted(cells) ? matchTitles(splitRow(cells[0] as string), OVERRIDE_COLUMNS) : matchTitles(cells, titles);
+export function nameCells(
+  cells: readonly string[],
+  titles: readonly string[],
+  separator = ',',
+): Record<Column, string> {
+  if (isPasted(cells)) return nameSplitCells(splitRow(cells[0] as string), OVERRIDE_COLUMNS, ',');
+  return nameSplitCells(cells, titles, separator);
+}
 
-function matchTitles(cells: readonly string[], titles: readonly string[]): Record<Column, string> {
+const UNITS = new Map([
+  ['points', POINTS_UNIT],
+  ['extension', DAYS_UNIT],
+  ['days late', DAYS_UNIT],
+]);
+
+/** Refuses `1,5` without quotes, unless the row has one cell for each column and the 5 fits its own. */
+function checkDecimalCommas(cells: readonly string[], titles: readonly string[]): void {
+  for (const [i, title] of titles.entries()) {
+    const unit = UNITS.get(title);
+    const [whole = '', fraction = '', next = ''] = cells.slice(i);
+    if (unit === undefined || !/^\d+,\d+$/.test(`${whole},${fraction.replace(unit, '')}`)) continue;
+    const nextUnit = UNITS.get(titles[i + 1] ?? '');
+    // Points never share a row with an extension or days late.
+    const fitsNext = titles[i + 1] !== 'comment' && !(title === 'points' && nextUnit !== undefined);
+    if (cells.length === titles.length && fitsNext) continue;
+    // As one number, it would move the next cell under a title that it does not fit.
+    if (nextUnit !== undefined && Number.isNaN(parseAmount(next, nextUnit))) continue;
+    throw new ArgumentError(
+      `${whole},${fraction} under ${title} may be one number or two cells. Write ${whole}.${fraction} for one number. For two cells, write ${whole}.0,${fraction}.`,
+    );
+  }
+}
+
+function nameSplitCells(
+  cells: readonly string[],
+  titles: readonly string[],
+  separator: string,
+): Record<Column, string> {
+  if (separator === ',') checkDecimalCommas(cells, titles);
   const row = Object.fromEntries(ALL_COLUMNS.map((column) => [column, cells[titles.indexOf(column)] ?? '']));
   // In an editor, people do not quote a comment that contains commas. It then runs on into the following cells.
   const endsWithId = titles.at(-1) === 'answer id';

@@ -29,9 +29,9 @@ import {
   readTarget,
   unescapeFormula,
 } from './override-rows.js';
+import { parseTable } from './parse-table.js';
 import { parseDeadline, type TimeContext } from './parse-time.node.js';
-import { readTable } from './read-table.node.js';
-import { collectProblem, throwProblems } from './read-text.node.js';
+import { collectProblem, readText, throwProblems } from './read-text.node.js';
 
 export interface OverridesContext extends TimeContext {
   readonly course: CourseChecks;
@@ -49,7 +49,7 @@ export interface OverridesContext extends TimeContext {
  * @throws ArgumentError that lists every invalid row
  */
 export function readOverrides(path: string, context: OverridesContext): Override[] {
-  const table = readTable(path, 'student');
+  const { rows: table, separator } = parseTable(readText(path, context.warn), path, ALL_COLUMNS);
   if (table.length === 0) return [];
   const at = table.findIndex(({ cells }) => cells.map(normalizeTitle).includes('student'));
   if (at === -1) throwProblems(path, [`the first row must name the columns: ${OVERRIDE_COLUMNS.join(',')}.`]);
@@ -76,7 +76,8 @@ export function readOverrides(path: string, context: OverridesContext): Override
       break;
     }
     const parse = (): void => {
-      const row = nameCells(cells, titles);
+      checkSwallowedRows(cells, titles, separator, context);
+      const row = nameCells(cells, titles, separator);
       if (!row.points && !row.extension && !row['days late'] && !row.comment) return;
       const override = parseRow(row, context);
       if (override !== undefined) overrides.push(omitRepeated(override, line, decided, context));
@@ -89,11 +90,13 @@ export function readOverrides(path: string, context: OverridesContext): Override
 
 /** Whether the file sets any points, extension or days late. The rows that the grader leaves to be completed set none. */
 export function hasOverrides(path: string): boolean {
-  const rows = existsSync(path) ? readTable(path, 'student').map(({ cells }) => cells) : [];
+  if (!existsSync(path)) return false;
+  const table = parseTable(readText(path), path, ALL_COLUMNS);
+  const rows = table.rows.map(({ cells }) => cells);
   const at = rows.findIndex((cells) => cells.map(normalizeTitle).includes('student'));
   const titles = rows[at]?.map(normalizeTitle) ?? [];
   return rows.slice(at + 1).some((cells) => {
-    const row = nameCells(cells, titles);
+    const row = nameCells(cells, titles, table.separator);
     return row.points !== '' || row.extension !== '' || row['days late'] !== '';
   });
 }
@@ -101,6 +104,30 @@ export function hasOverrides(path: string): boolean {
 function isHeader(titles: readonly string[]): boolean {
   const columns = ALL_COLUMNS.filter((column) => titles.includes(column));
   return columns.includes('student') && columns.length > 1;
+}
+
+/** Two misplaced quotes make valid CSV, in which one comment holds the rows between them. Its student would see them. */
+function checkSwallowedRows(
+  cells: readonly string[],
+  titles: readonly string[],
+  separator: string,
+  context: OverridesContext,
+): void {
+  for (const line of cells.flatMap((cell) => cell.split('\n').slice(1))) {
+    const parts = line.split(separator).map((part) => part.trim());
+    const read = (column: Column): string => parts[titles.indexOf(column)] ?? '';
+    const [student, notebook, assignment] = [read('student'), read('notebook'), read('assignment')];
+    const isRow =
+      parts.length > 2 &&
+      collectProblem(
+        [],
+        () => findStudent(student, context.students) && findTarget({ notebook, assignment }, context),
+      );
+    if (isRow)
+      throw new ArgumentError(
+        `a cell in quotes (") runs on into the row ${formatValue(line)}. Close the quote at the end of the cell.`,
+      );
+  }
 }
 
 /** The first row that sets one column for a student and a notebook or assignment. */
@@ -275,7 +302,7 @@ function findStudent(text: string, students: readonly Student[]): string {
 }
 
 function findTarget(
-  row: Record<Column, string>,
+  row: Record<'notebook' | 'assignment', string>,
   { handouts, course }: OverridesContext,
 ): { readonly handout: Handout | undefined; readonly target: Assignment | undefined } {
   const notebook = normalizeName(row.notebook.replace(/\.ipynb$/i, ''));

@@ -56,6 +56,8 @@ const ABBREVIATIONS: Readonly<Record<string, readonly (readonly [hours: number, 
 const DATE_FORMATS = [
   ...['yyyy-M-d', 'yyyy/M/d', 'yyyy.M.d', 'd.M.yyyy', 'd/M/yyyy', 'M/d/yyyy'],
   ...['MMM', 'MMMM'].flatMap((month) => [`d ${month} yyyy`, `d-${month}-yyyy`, `${month} d yyyy`]),
+  // Excel's short forms.
+  ...['d-MMM-yy', 'd MMM yy'],
 ];
 
 const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]* /i;
@@ -81,7 +83,8 @@ export const parseDeadline = (text: unknown, what: string, context: TimeContext)
   parseCompleted(text, String(text).trim().replace(DATE_ONLY, '$1 23:59:59'), what, context);
 
 /** Matches a date that is followed by nothing but a zone. */
-const DATE_ONLY = /^(?=.*\d{4})([^:]*?\d)(?=$|\s+[+\-−][\d:]+$|\s+[a-z]+([/+\-−]\S+)?$)/i;
+const DATE_ONLY =
+  /^(?=.*\d{4}|\d\d?[-./ ]\w+[-./ ]\d\d)([^:]*?\d)(?=$|\s+[+\-−][\d:]+$|\s+[a-z]+([/+\-−]\S+)?$)/i;
 
 /** @param text the value as the user wrote it, for messages */
 function parseCompleted(text: unknown, completed: string, what: string, context: TimeContext): Date {
@@ -122,6 +125,8 @@ function parseDate(text: string, subject: string): DateTime {
   );
   const [first, ...others] = readings.filter(({ isValid }) => isValid);
   if (first === undefined) {
+    if (/^\d\d?([-./]\d\d?){2}$/.test(text))
+      throw new ArgumentError(`${subject} has a year of two digits. Write all four, as in ${EXAMPLE}.`);
     throw new ArgumentError(
       readings.some(({ invalidReason }) => invalidReason === 'unit out of range')
         ? `${subject} has a date that does not exist.`

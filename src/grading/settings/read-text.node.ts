@@ -1,16 +1,18 @@
 import { readFileSync } from 'node:fs';
+import { decodeText } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
-import { decodeText } from './decode-text.js';
+import { loadDetector } from '../../util/load-detector.node.js';
 
 /** Reports something that the teacher should know, but that does not stop grading. */
 export type Warn = (message: string) => void;
 
 /**
- * Reads a text file that a teacher saved.
+ * Reads a text file that a teacher saved. Line endings become `\n`.
  *
+ * @param warn is told the encoding that was assumed, if the file is not Unicode
  * @throws ArgumentError if it cannot be read, or is a workbook
  */
-export function readText(path: string): string {
+export function readText(path: string, warn?: Warn): string {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
@@ -19,7 +21,8 @@ export function readText(path: string): string {
   }
   if (WORKBOOK_SIGNATURES.includes(bytes.toString('hex', 0, 4)))
     throw new ArgumentError(`'${path}' is a workbook, not a text file. Save it as CSV (UTF-8).`);
-  return decodeText(bytes);
+  const text = decodeText(bytes, loadDetector(), (problem) => warn?.(`${path} ${problem}`));
+  return text.replace(/\r+\n?/g, '\n');
 }
 
 /** The first bytes of .xlsx and .ods files, and of .xls files. */

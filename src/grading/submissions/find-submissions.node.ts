@@ -3,11 +3,12 @@ import { basename } from 'node:path';
 import { upgradeId } from '../../assignments/editions/editions.js';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
+import { decodeText } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
+import { loadDetector } from '../../util/load-detector.node.js';
 import { type CourseChecks, listAssignments, readNumbers } from '../find-assignments.js';
 import { LOADS_CHECKS } from '../grade-notebook.node.js';
 import { compareWithHandouts } from '../handout-cells.node.js';
-import { decodeText } from '../settings/decode-text.js';
 import { isNotebookName, isZipName, stripExtension } from './file-names.js';
 import { findOrigins, type PlacedFile } from './find-origins.js';
 import { type Handout, listNotebookAssignments } from './handouts.node.js';
@@ -82,8 +83,10 @@ async function inspectFile(
   if (read === undefined) return { kind: problem === NOT_A_NOTEBOOK ? 'other' : 'unreadable' };
   try {
     const bytes = await read();
-    if (upload.toLowerCase() === 'timestamp.txt')
-      return { kind: 'timestamp', text: decodeText(bytes.subarray(0, MAX_TIMESTAMP_BYTES)).trim() };
+    if (upload.toLowerCase() === 'timestamp.txt') {
+      const text = decodeText(bytes.subarray(0, MAX_TIMESTAMP_BYTES), loadDetector());
+      return { kind: 'timestamp', text: text.trim() };
+    }
     const { cells, metadata } = parseNotebook(bytes);
     const { notebook: stamp, assignments: released } = toRecord(metadata.quorumlab);
     const releasedCells = getReleasedCells(readStamp({ metadata }));

@@ -1,5 +1,5 @@
 /* The layout of the grading worksheet follows Moodle's mod/assign/gradingtable.php. */
-import type { Row } from '../settings/read-table.node.js';
+import type { CsvRow } from '../../util/split-csv.js';
 import { stripIntroduction } from '../settings/translate-time.node.js';
 import { splitWords } from './student-names.js';
 
@@ -17,7 +17,7 @@ export interface Worksheet {
   readonly rows: readonly WorksheetRow[];
 }
 
-export interface WorksheetRow extends Row {
+export interface WorksheetRow extends CsvRow {
   /** The student's id in this assignment. */
   readonly id: string;
   /** When the submission was last changed, in the site's language. Undefined if there is none. */
@@ -77,18 +77,22 @@ const NO = new Set(
 );
 
 /** Finds the worksheets in a table: none, one, or several that were pasted below each other. */
-export function findWorksheets(path: string, table: readonly Row[], isRequested: boolean): Worksheet[] {
+export function findWorksheets(path: string, table: readonly CsvRow[], isRequested: boolean): Worksheet[] {
   const titled = table.map(({ cells }) => cells.findIndex((cell) => TITLES.id.test(cell.toLowerCase())));
   const id = titled.find((column) => column !== -1) ?? 0;
-  const isStudent = (row: Row | undefined): boolean => IDENTIFIER.test(row?.cells[id] ?? '');
-  const first = table.find(
-    (row, i) => row.cells.filter(Boolean).length > 2 && !isStudent(row) && isStudent(table[i + 1]),
-  );
+  const isStudent = (row: CsvRow | undefined): boolean => IDENTIFIER.test(row?.cells[id] ?? '');
+  const countFilled = ({ cells }: CsvRow): number => cells.filter(Boolean).length;
+  // In an unknown language, the header is the fullest row that is about nobody. A title or a guest's row has fewer cells.
+  const [fullest] = table
+    .slice(0, Math.max(table.findLastIndex(isStudent), 0))
+    .filter((row) => countFilled(row) > 2 && !isStudent(row) && !row.cells.some((cell) => cell.includes('@')))
+    .sort((a, b) => countFilled(b) - countFilled(a));
+  const first = table[titled.indexOf(id)] ?? fullest;
   const starts = [...table.keys()].filter(
     (i) => first !== undefined && table[i]?.cells[id] === first.cells[id],
   );
   return starts.flatMap((start, i) => {
-    const header = (table[start] as Row).cells;
+    const header = (table[start] as CsvRow).cells;
     const rows = table.slice(start + 1, starts[i + 1]).filter(isStudent);
     const columns = rows.length === 0 ? undefined : findColumns(header, rows, id);
     if (columns === undefined) return [];
@@ -102,7 +106,7 @@ export function findWorksheets(path: string, table: readonly Row[], isRequested:
  */
 function findColumns(
   header: readonly string[],
-  rows: readonly Row[],
+  rows: readonly CsvRow[],
   id: number,
 ): Worksheet['columns'] | undefined {
   const titles = header.map((title) => splitWords(title).join(' '));
@@ -175,7 +179,7 @@ function findColumns(
   };
 }
 
-function parseRow(row: Row, columns: Worksheet['columns']): WorksheetRow {
+function parseRow(row: CsvRow, columns: Worksheet['columns']): WorksheetRow {
   const read = (column: Column): string => row.cells[columns[column]] ?? '';
   const submitted = /^-?$/.test(read('submitted')) ? undefined : read('submitted');
   const notes = listNotes(read('status'));

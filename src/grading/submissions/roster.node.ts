@@ -1,8 +1,9 @@
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
-import { type Row, readTable } from '../settings/read-table.node.js';
-import type { Warn } from '../settings/read-text.node.js';
+import type { CsvRow } from '../../util/split-csv.js';
+import { parseTable } from '../settings/parse-table.js';
+import { readText, type Warn } from '../settings/read-text.node.js';
 import type { Origin } from './find-origins.js';
 import { findWorksheets, type Worksheet, type WorksheetRow } from './moodle-worksheet.node.js';
 import { dropReplacedRows, joinEntries, type RosterEntry } from './roster-entries.js';
@@ -54,7 +55,7 @@ export function readRoster(
     (path, i, all) => !all.slice(i + 1).some((later) => isSameFile(path, later)),
   );
   const files = paths.map((path) => {
-    const table = readTable(path);
+    const table = parseTable(readText(path, warn), path).rows;
     return { path, table, found: findWorksheets(path, table, requested.includes(path)) };
   });
   const worksheets = dropReplacedRows(
@@ -133,7 +134,7 @@ function readWorksheetEntries(worksheet: Worksheet, current: ReadonlySet<Workshe
   });
 }
 
-function readEntries(path: string, records: readonly Row[]): RosterEntry[] {
+function readEntries(path: string, records: readonly CsvRow[]): RosterEntry[] {
   const table = records.map(({ cells }) => cells);
   const named = table.findIndex(isHeader);
   const firstAddress = table.findIndex((cells) => cells.some(findEmail));

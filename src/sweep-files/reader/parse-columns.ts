@@ -35,13 +35,13 @@ const isBoolean = (text: string): boolean => TRUE.test(text) || FALSE.test(text)
  */
 export function parseColumns(
   file: string,
-  { columns, delimiter }: TextTable,
+  { columns, separator }: TextTable,
   textColumns: readonly string[],
   givenMark: DecimalMark | undefined,
 ): Value[][] {
   const typed = columns.filter(({ heading }) => !textColumns.includes(heading));
   const numeric = typed.filter((column) => isColumnOf(isNumber, column));
-  const mark = givenMark ?? detectDecimalMark(file, numeric, delimiter);
+  const mark = givenMark ?? detectDecimalMark(file, numeric, separator);
   return columns.map((column) => {
     if (numeric.includes(column)) return parseNumbers(file, column, mark);
     if (typed.includes(column) && isColumnOf(isBoolean, column)) return parseBooleans(file, column);
@@ -60,14 +60,9 @@ function isColumnOf(hasType: (text: string) => boolean, { cells }: TextColumn): 
   return count >= words.size;
 }
 
-function rejectText(
-  file: string,
-  { heading }: TextColumn,
-  { location, text }: TextCell,
-  problem: string,
-): never {
+function rejectText(file: string, { heading }: TextColumn, { line, text }: TextCell, problem: string): never {
   throw new ArgumentError(
-    `${file}, ${location}, column ${formatValue(heading)}: ${formatValue(text)} ${problem}`,
+    `${file}, line ${line}, column ${formatValue(heading)}: ${formatValue(text)} ${problem}`,
   );
 }
 
@@ -112,7 +107,7 @@ function parseBooleans(file: string, column: TextColumn): (boolean | null)[] {
 }
 
 /** Takes the mark from the numbers that can be read in only one way, such as 0,25. They decide what 1,250 means. */
-function detectDecimalMark(file: string, columns: readonly TextColumn[], delimiter = ','): DecimalMark {
+function detectDecimalMark(file: string, columns: readonly TextColumn[], separator = ','): DecimalMark {
   const votes = { '.': 0, ',': 0 };
   const ambiguous: { column: TextColumn; cell: TextCell }[] = [];
   for (const column of columns) {
@@ -127,7 +122,7 @@ function detectDecimalMark(file: string, columns: readonly TextColumn[], delimit
   // If the file has both marks, the cells with the rarer one are reported later.
   const mark = votes[','] > votes['.'] ? ',' : '.';
   // Between commas, 1.250 has a decimal point, and a field such as "1,2" is too weak a sign of the contrary.
-  const withPoint = delimiter === ',' ? ambiguous.find(({ cell }) => cell.text.includes('.')) : undefined;
+  const withPoint = separator === ',' ? ambiguous.find(({ cell }) => cell.text.includes('.')) : undefined;
   const hasEvidence = votes[mark] > 0 || withPoint !== undefined;
   const first = mark === ',' ? withPoint : hasEvidence ? undefined : ambiguous[0];
   if (first === undefined) return mark;

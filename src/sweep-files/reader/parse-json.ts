@@ -3,7 +3,7 @@ import { type Fields, formatValue, isRecord } from '../../util/argument-checks.j
 import { ArgumentError } from '../../util/errors.js';
 import { listHeadings } from '../format-csv.js';
 import type { Provenance } from '../tabulate-sweep.js';
-import { type Cell, RESTORE, type Table } from './raw-table.js';
+import { type Cell, createLayout, RESTORE, type Table } from './raw-table.js';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isScalar = (value: unknown): value is Cell => isText(value) || Number.isFinite(value);
@@ -26,13 +26,15 @@ export function createTable(
   records: readonly Fields[],
   provenance: Provenance | undefined,
 ): Table {
+  const headings = listHeadings(records);
+  const layout = createLayout('row', headings);
+  const toCell = (value: unknown): Cell => (isScalar(value) ? value : String(value ?? ''));
   const rows = records.map((record, i) => ({
-    location: `row ${i + 1}`,
-    cells: new Map(
-      Object.entries(record).map(([name, value]) => [name, isScalar(value) ? value : String(value ?? '')]),
-    ),
+    layout,
+    position: i + 1,
+    cells: headings.map((heading) => (Object.hasOwn(record, heading) ? toCell(record[heading]) : '')),
   }));
-  return { file, headings: listHeadings(records), rows, decimalMark: '.', provenance };
+  return { file, headings, rows, decimalMark: '.', provenance };
 }
 
 /** The provenance in the metadata file of a CSV. */

@@ -6,11 +6,29 @@ import type { Provenance } from '../tabulate-sweep.js';
 /** A number where the format has types; otherwise text, which is '' for an empty cell. */
 export type Cell = number | string;
 
-export interface TableRow {
-  /** For errors: 'line 5' or 'row 4'. */
-  readonly location: string;
-  readonly cells: ReadonlyMap<string, Cell>;
+/** What the rows of a file share. */
+export interface RowLayout {
+  /** What errors call a row. */
+  readonly unit: 'line' | 'row';
+  /** The index of each heading's cell. */
+  readonly columns: ReadonlyMap<string, number>;
 }
+
+/** A file may have a million rows, so each holds no more than its cells. */
+export interface TableRow {
+  readonly layout: RowLayout;
+  /** Its line or its number, from 1. */
+  readonly position: number;
+  readonly cells: readonly Cell[];
+}
+
+export const createLayout = (unit: RowLayout['unit'], headings: readonly string[]): RowLayout => ({
+  unit,
+  columns: new Map(headings.map((heading, i) => [heading, i])),
+});
+
+/** For errors: 'line 5' or 'row 4'. */
+export const locateRow = ({ layout, position }: TableRow): string => `${layout.unit} ${position}`;
 
 /** The content of a sweep file of any format, before its values are checked. */
 export interface Table {
@@ -25,7 +43,8 @@ export interface Table {
 
 export const RESTORE = 'Restore the file, or run the sweep again.';
 
-export const getCell = ({ cells }: TableRow, heading: string): Cell => cells.get(heading) ?? '';
+export const getCell = ({ layout, cells }: TableRow, heading: string): Cell =>
+  cells[layout.columns.get(heading) ?? cells.length] ?? '';
 
 /** @throws ArgumentError that names the line, the value and the fix */
 export function rejectCell(
@@ -37,7 +56,7 @@ export function rejectCell(
 ): never {
   const cell = getCell(row, heading);
   throw new ArgumentError(
-    `${file}, ${row.location}: ${heading} must be ${expected}, but is ${cell === '' ? 'empty' : formatValue(cell)}. ${fix}`,
+    `${file}, ${locateRow(row)}: ${heading} must be ${expected}, but is ${cell === '' ? 'empty' : formatValue(cell)}. ${fix}`,
   );
 }
 

@@ -1,8 +1,12 @@
+import { decodeText } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
+import { loadDetector } from '../../util/load-detector.node.js';
+import { printWarning } from '../../util/warn-in-cell.js';
 
 /** Of .xlsx, .ods and .numbers, and of .xls. */
 const WORKBOOK_SIGNATURES = ['PK\x03\x04', '\xD0\xCF\x11\xE0'];
-const MAX_MEGABYTES = 200;
+/** Loading takes about 25 times as much memory, and must fit into 4 GB. */
+const MAX_MEGABYTES = 100;
 
 /** Loads `node:fs` on demand, because the library's entry point must also load in a browser. */
 export function loadFs(): typeof import('node:fs') {
@@ -39,13 +43,6 @@ export function readBytes(path: string, kind: 'sweep' | 'file', maxMegabytes = M
   );
 }
 
-/** Excel and PowerShell write UTF-16 with a byte order mark, or Windows-1252, as well as UTF-8. */
-export function decodeText(bytes: Uint8Array): string {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes);
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return new TextDecoder('utf-16be').decode(bytes);
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
-}
+/** Decodes a file's bytes, and warns if they are not Unicode. */
+export const decodeFile = (path: string, bytes: Uint8Array): string =>
+  decodeText(bytes, loadDetector(), (problem) => printWarning(`${path} ${problem}`));

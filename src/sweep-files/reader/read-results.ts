@@ -3,7 +3,14 @@ import type { Measured } from '../../stats/histogram.js';
 import { CONFIDENCE, DEFAULT_CONFIDENCE, STATISTIC_NAMES, VIOLATIONS } from '../columns.js';
 import { roundResult } from '../tabulate-sweep.js';
 import { isRoundedFrom, type ParsedNumber, parseNumber } from './parse-number.js';
-import { getCell, rejectCell, suggestMetadataFix, type Table, type TableRow } from './raw-table.js';
+import {
+  getCell,
+  locateRow,
+  rejectCell,
+  suggestMetadataFix,
+  type Table,
+  type TableRow,
+} from './raw-table.js';
 
 /** Reads and checks the results in one row. */
 export class ResultReader {
@@ -72,7 +79,8 @@ export class ResultReader {
     const [own, expected] = [this, other].map((reader) =>
       reader.has(heading) ? reader.readNumber(heading).value : 'empty',
     );
-    if (own !== expected) this.reject(heading, `${expected}, as in ${other.row.location} for the same point`);
+    if (own !== expected)
+      this.reject(heading, `${expected}, as in ${locateRow(other.row)} for the same point`);
   }
 
   private readMeasure(name: string): Measured {

@@ -281,22 +281,26 @@ describe('students', () => {
   });
 
   const sean = "First name,Last name,Email address\nSean,O'Neil,sean@x.org\nZoë,Müller,zoe@x.org\n";
-  test.each<[string, string | Uint8Array]>([
+  test.each<[string, string | Uint8Array, RegExp?]>([
     ['blank lines and a title row', `My class\n\n${sean}\n,,\n`],
     [
       'semicolons, in Windows-1252',
       Buffer.from(sean.replaceAll(',', ';').replaceAll('\n', '\r\n'), 'latin1'),
+      /^.*roster\.csv .* read as Windows-1252.*\n/,
     ],
     ['tabs, in UTF-16', Buffer.from(`\ufeff${sean.replaceAll(',', '\t')}`, 'utf16le')],
     ['no header', sean.slice(sean.indexOf('\n') + 1)],
     ['last names first', 'Name;E-Mail\n"O’Neil, Sean";sean@x.org\nZoë Müller;zoe@x.org'],
-  ])('are found in a roster with %s', async (_, roster) => {
+  ])('are found in a roster with %s', async (_, roster, encodingWarning = /^/) => {
     const { totals, warningText } = await grade(
       { [`${moodle('Sean ONeil', 14)}/a.ipynb`]: generals },
       { ...DUE, 'roster.csv': roster },
     );
     expect(totals).toEqual(['Sean ONeil,sean@x.org,2,2', 'Zoë Müller,zoe@x.org,0,0']);
-    expect(warningText).toBe('These students on the roster handed in nothing: Zoë Müller.');
+    expect(warningText).toMatch(encodingWarning);
+    expect(warningText.replace(encodingWarning, '')).toBe(
+      'These students on the roster handed in nothing: Zoë Müller.',
+    );
   });
 });
 
@@ -400,7 +404,7 @@ describe('manual grade overrides', () => {
       'ida,,04-Jan,1': "no notebook has an assignment '04-Jan'",
       'ida,,4.1,3': 'points must be a number from 0 to 2',
       'ida,,4.1,POINTS': "but are 'POINTS'",
-      'ida,,4.1,1,5': 'apply to a whole notebook',
+      'ida,,4.1,,5': 'apply to a whole notebook',
       'ida,generals,,4': 'points need an assignment',
       'ida,generals,,,2/5/2021 23:59': 'could have the day or the month first',
       'ida,generals,4.2,2': 'line 2 already sets the points of ida for assignment 4.2',

@@ -53,9 +53,9 @@ test('a comment with unquoted commas is read as one field, with or without an `a
   });
 });
 
-test('escapes spreadsheet formulas, and adds a byte order mark for non-ASCII text', () => {
+test('escapes spreadsheet formulas', () => {
   expect(edit([], mark('=Zoë()', ' @SUM(1)'))).toEqual([
-    '\ufeffstudent,notebook,assignment,points,extension,days late,comment,answer id',
+    'student,notebook,assignment,points,extension,days late,comment,answer id',
     `'=Zoë(),hw,#4.1,2,,,'@SUM(1),${ID}`,
   ]);
 });

@@ -4,11 +4,12 @@
  */
 
 import type { Notebook } from '../../../dist/jupyter/notebook.js';
-import { decodeTextFile, tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
+import { tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
 import { findRelease, readIdentity } from '../../../dist/updates/identify-copies.js';
 import type { UpdateRequest } from '../../../dist/updates/plan-update.js';
 import { readStamp, stampRelease } from '../../../dist/updates/release-stamp.js';
 import type { CopyStore, Moves } from '../../../dist/updates/update-together.js';
+import { decodeUnicode } from '../../../dist/util/decode-text.js';
 import { backUp } from '../../../jupyterlab/backups.js';
 import { base, site } from '../page/base-urls.js';
 import type { Contents } from '../page/jupyterlab.js';
@@ -123,7 +124,7 @@ export async function recoverUploads(contents: Contents): Promise<string[]> {
 
 function tryDecodeUpload(base64: string): Notebook | undefined {
   try {
-    return tryParseNotebook(decodeTextFile(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))));
+    return tryParseNotebook(decodeUnicode(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))));
   } catch {
     return undefined;
   }

@@ -1,5 +1,6 @@
 /** Updates the reader's notebooks when the page loads, and adds the commands to reset or correct one. */
-import { decodeTextFile, tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
+
+import { tryParseNotebook } from '../../../dist/jupyter/parse-ipynb.js';
 import { compareIdentities, normalizeName, readIdentity } from '../../../dist/updates/identify-copies.js';
 import type { UpdateRequest } from '../../../dist/updates/plan-update.js';
 import {
@@ -8,6 +9,7 @@ import {
   stampReceivedFile,
   stampRelease,
 } from '../../../dist/updates/release-stamp.js';
+import { decodeUnicode } from '../../../dist/util/decode-text.js';
 import type { Application, Contents, MainMenu, NotebookPanel, Notifications } from '../page/jupyterlab.js';
 import { getSharedModule } from '../page/shared-modules.js';
 import { readText } from './browser-storage.js';
@@ -41,7 +43,7 @@ export async function createUpdatePlugin(id: string): Promise<object> {
     const file = await chooseFile();
     if (file === undefined) return undefined;
     const { name } = file;
-    const notebook = tryParseNotebook(decodeTextFile(new Uint8Array(await file.arrayBuffer())));
+    const notebook = tryParseNotebook(decodeUnicode(new Uint8Array(await file.arrayBuffer())));
     if (notebook === undefined) throw new Error(`${name} is not a valid notebook. Download it again`);
     // Otherwise the site would merge its own version back in at the next load.
     const release = stampReceivedFile(notebook, { course: true });

@@ -1,5 +1,7 @@
-import { decodeText } from '../../settings/decode-text.js';
+import { chardet } from 'jschardet';
+import { decodeText } from '../../../util/decode-text.js';
 import { editOverrides, type OverrideEdit } from '../../settings/edit-overrides.js';
+import { addByteOrderMark } from '../../settings/override-rows.js';
 import type { PageData } from '../page-data.js';
 import type { CourseStorage } from './storage.js';
 
@@ -41,7 +43,7 @@ export class OverridesFile {
     if (handle === undefined) throw new Error('No file was chosen.');
     const text = editOverrides(await this.read(await handle.getFile()), this.name, edits);
     const stream = await handle.createWritable();
-    await stream.write(text);
+    await stream.write(addByteOrderMark(text));
     await stream.close();
     this.handle = handle;
     this.remember(text);
@@ -51,7 +53,8 @@ export class OverridesFile {
     const known = this.storage.read<KnownText>(STORAGE_KEY);
     const base = known?.run === this.data.run ? known.text : this.data.overrides.text;
     const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([editOverrides(base, this.name, edits)], { type: 'text/csv' }));
+    const text = addByteOrderMark(editOverrides(base, this.name, edits));
+    link.href = URL.createObjectURL(new Blob([text], { type: 'text/csv' }));
     link.download = this.name;
     link.click();
   }
@@ -64,13 +67,10 @@ export class OverridesFile {
   private async read(file: File): Promise<string> {
     // grades.csv has similar columns, and is nearby.
     if (file.name !== this.name) throw new Error(`You chose ${file.name}. Choose ${this.name}.`);
-    return decodeText(new Uint8Array(await file.arrayBuffer()));
+    return decodeText(new Uint8Array(await file.arrayBuffer()), chardet).replace(/\r+\n?/g, '\n');
   }
 
   private remember(text: string): void {
-    this.storage.write(STORAGE_KEY, {
-      run: this.data.run,
-      text: text.replace(/^\ufeff/, ''),
-    } satisfies KnownText);
+    this.storage.write(STORAGE_KEY, { run: this.data.run, text } satisfies KnownText);
   }
 }

@@ -1,0 +1,103 @@
+/* A row that a teacher typed is read as it was meant, or refused with its line and the cause. */
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { addByteOrderMark } from '../../../src/grading/settings/override-rows.js';
+import { grade, HEADER, moodle, solved } from './grade-class.js';
+import { downloadWorksheet, LANGUAGES, type Language, PROFILE_ZONE } from './moodle-double.js';
+import { createFolder } from './support.js';
+
+const SETTINGS = { timeZone: PROFILE_ZONE, due: { generals: '2021-02-10' }, late: { lostPerDay: 0.1 } };
+const SHORT_HEADER = 'student,assignment,points,comment\n';
+
+/** Ada and Bob solve 4.1 (2 points) and 4.2 (3 points), three days late. */
+function gradeWith(overrides: string | Uint8Array, options = {}) {
+  const files = ['ada', 'bob'].flatMap((name) => [
+    [`${name}/a.ipynb`, solved],
+    [`${name}/timestamp.txt`, '2021-02-13 09:30'],
+  ]);
+  const others = { 'course.json': JSON.stringify(SETTINGS), 'overrides.csv': overrides };
+  return grade(Object.fromEntries(files), others, options);
+}
+
+const findPoints = async (overrides: string, student: string) =>
+  (await gradeWith(overrides)).grades.find((one) => one.student === student)?.points;
+
+describe('overrides.csv', () => {
+  test.each([
+    ['a later comment in quotes', 'bob,generals,,,3,,Ill\nbob,generals,4.1,0,,,"Copied, see me."'],
+    ['a later comment that lacks its first quote', 'bob,generals,,,3,,Ill"'],
+    ['no other quote', 'bob,generals,,,3,,Ill'],
+  ])('is refused if a quote is left open, with %s', async (_, rows) => {
+    const text = `${HEADER}ada,generals,4.1,1,,,"Right idea.\n${rows}\n`;
+    await expect(gradeWith(text)).rejects.toThrow(/line 2: a cell .*Close the quote/);
+  });
+
+  test.each([
+    [`${SHORT_HEADER}ada,4.1,1,5,Good`, '1,5 under points'],
+    [`${SHORT_HEADER}ada,4.1,1,5`, '1,5 under points'],
+    [`${SHORT_HEADER}ada,4.1,1,5 points,Good`, '1,5 points under points'],
+    [`${HEADER}ada,generals,4.1,1,5,,Good`, '1,5 under points'],
+    [`${HEADER}bob,generals,,,2,5,,`, '2,5 under extension'],
+    [`${HEADER}bob,generals,,,2,5`, '2,5 under extension'],
+    [`${HEADER.replaceAll(',', ';')}bob,generals,,,2,5,,`, '2,5 under extension'],
+  ])('is refused if a decimal comma may have split a number in %j', async (text, cause) => {
+    await expect(gradeWith(text)).rejects.toThrow(`line 2: ${cause} may be one number or two cells`);
+  });
+
+  test.each([
+    [`${SHORT_HEADER}ada,4.1,1.5,Good`, 1.05],
+    [`${SHORT_HEADER}ada,4.1,"1,5",Good`, 1.05],
+    [`${SHORT_HEADER}ada,4.1,1.0,5,Good`, 0.7],
+    [`${SHORT_HEADER}ada,4.1,1,Good, but short`, 0.7],
+    [`${SHORT_HEADER}ada,4.1,1,2 errors, both small`, 0.7],
+    [`${SHORT_HEADER}ada,4.1,1,"Good.\nBob, your partner, has the same error."`, 0.7],
+    [`${SHORT_HEADER.replaceAll(',', ';')}ada;4.1;1;5`, 0.7],
+    [`${HEADER}ada,generals,,,2,1,`, 1.8],
+    [`${HEADER}ada,generals,,,2,1,Ill, see mail`, 1.8],
+    [`${HEADER}ada,generals,,,13-Feb-21,,`, 2],
+    [`${HEADER}ada,generals,,,12-Feb-21 10:00,,`, 1.8],
+  ])('%j gives %d points', async (text, points) => expect(await findPoints(text, 'ada')).toBe(points));
+
+  test.each(['13.02.21', '2/13/21 10:00'])('names the year as the fault of %s', async (date) => {
+    await expect(gradeWith(`${HEADER}ada,generals,,,${date},,`)).rejects.toThrow(
+      /line 2: .* year of two digits/,
+    );
+  });
+
+  test('in Windows-1250 gets a warning that names the assumed encoding, and one in UTF-8 gets none', async () => {
+    const row = `${HEADER}ada,generals,4.1,1,,,`;
+    const legacy = await gradeWith(Buffer.from(`${row}Chyb\xed d\xf9kaz`, 'latin1'));
+    expect(legacy.warningText).toMatch(/overrides\.csv .* read as Windows-1252/);
+    const marked = addByteOrderMark(`${row}Chybí důkaz`);
+    expect(marked).toMatch(/^\ufeff/);
+    expect((await gradeWith(marked)).warningText).not.toContain('Unicode');
+  });
+});
+
+describe.each(Object.keys(LANGUAGES) as Language[])(
+  "a guest at the top of Moodle's worksheet in %s",
+  (language) => {
+    test.each([',Eve Guest,eve@example.org', 'guest,Eve Guest,eve@example.org,not enrolled'])(
+      'changes no late penalty: %s',
+      async (guest) => {
+        const participants = [{ id: 11, name: 'Ann Able', submitted: '2021-02-13T09:30:20-03:00' }];
+        const worksheet = downloadWorksheet({ maximum: 5, language, participants });
+        const gradeRoster = (roster: string) =>
+          grade(
+            { [`${moodle('Ann Able', 11)}/a.ipynb`]: solved },
+            { 'course.json': JSON.stringify(SETTINGS), 'roster.csv': roster },
+          );
+        const atTop = await gradeRoster(worksheet.replace('\n', `\n${guest}\n`));
+        expect(atTop.totals).toEqual((await gradeRoster(`${worksheet}${guest}\n`)).totals);
+        expect(atTop.grades.find(({ student }) => student === 'Ann Able')?.points).toBe(1.4);
+      },
+    );
+  },
+);
+
+test('grading finishes with one warning if its progress cannot be saved', async () => {
+  const journal = join(createFolder({}), 'deleted', 'grades.csv.unfinished');
+  const { warnings, totals } = await gradeWith(HEADER, { journal });
+  expect(warnings.filter((one) => one.includes('progress cannot be saved'))).toHaveLength(1);
+  expect(totals).toEqual((await gradeWith(HEADER)).totals);
+});
