@@ -180,6 +180,7 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
           '--overrides',
           `${submitted}.csv`,
         ],
+        ...files.flatMap((file) => ['--notebook', file]),
         ...['--feedback', `${submitted}-pages`, '--report', `${submitted}.html`],
       ]);
       expect(code, stderr).toBe(0);

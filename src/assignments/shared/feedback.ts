@@ -91,10 +91,10 @@ export interface Feedback extends Finding {
   readonly hints?: readonly string[];
 }
 
-/** The number of visible checks that an answer has passed, and the names of the hidden ones. */
+/** The number of visible checks that an answer has passed, and the positions of the hidden ones, whose names are secret. */
 export interface PassedChecks {
   readonly visible: number;
-  readonly hidden: readonly string[];
+  readonly hidden: readonly number[];
 }
 
 /** A per-student case: the text that follows "Your case:", and its data as table rows. */
