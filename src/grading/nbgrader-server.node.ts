@@ -7,12 +7,14 @@ import { createInterface } from 'node:readline';
 import { isReused, listNames } from '../assignments/editions/editions.js';
 import { toFileCells } from '../jupyter/parse-ipynb.js';
 import { renderMessage } from '../notebook/display-feedback.js';
+import { groupBy } from '../util/collections.js';
 import { ArgumentError } from '../util/errors.js';
 import { findFailedSolutions, withholdGrade } from './check-solutions.node.js';
 import { readCourseChecks } from './course-checks.node.js';
 import { findAssignments } from './find-assignments.js';
-import type { Grade } from './grade.js';
+import { flagGuesses, type Grade } from './grade.js';
 import { gradeNotebook, pickBestGrades } from './grade-notebook.node.js';
+import { NO_TIME, NO_ZONE } from './gradebook/gradebook.js';
 import { renderGrade } from './gradebook/html-page.js';
 import { Journal } from './gradebook/journal.node.js';
 import { GraderPool } from './grader-pool.node.js';
@@ -23,7 +25,9 @@ import { applyPoints } from './release/apply-points.js';
 import { readRelease } from './release/create-release.node.js';
 import { verifyRelease } from './release/verify-release.node.js';
 import { checkPointsNames } from './settings/assignment-names.js';
-import { readCourseSettings } from './settings/course-settings.node.js';
+import { addDays, countDaysLate } from './settings/calendar.node.js';
+import { type CourseSettings, findLocalZone, readCourseSettings } from './settings/course-settings.node.js';
+import { differInPenalty } from './settings/deadlines.js';
 import { hasOverrides } from './settings/overrides.node.js';
 import { readCourseHandouts } from './submissions/handouts.node.js';
 
@@ -35,6 +39,9 @@ interface Request {
   /** A submitted notebook to grade, and its student. */
   readonly notebook?: object;
   readonly student: string;
+  /** The submission's time in nbgrader's gradebook, in ISO 8601, and the student's extension there, in days. */
+  readonly timestamp?: string | null;
+  readonly extension?: number;
   /** Asks only whether overrides.csv changes any grade. */
   readonly overrides?: true;
 }
@@ -44,7 +51,8 @@ const graders = new GraderPool();
 /** Keeps the grades of the course's solutions from one student to the next. */
 const journal = new Journal(undefined);
 
-async function respond({ name, source, notebook, student, overrides }: Request): Promise<object> {
+async function respond(request: Request): Promise<object> {
+  const { name, source, notebook, student, overrides } = request;
   if (overrides) return { hasOverrides: hasOverrides(join(folder, 'overrides.csv')) };
   // Read each time, because nbgrader's web pages keep this process for as long as they run.
   const defined = await readCourseChecks(folder);
@@ -62,12 +70,17 @@ async function respond({ name, source, notebook, student, overrides }: Request):
     const released = applyPoints(release.notebook, name, course);
     return { notebook: addNbgraderMetadata(released, name, course) };
   }
-  const { ownCases, deadlines } = readCourseSettings(folder);
+  const settings = readCourseSettings(folder);
+  const { ownCases, deadlines } = settings;
+  const daysLate = findDaysLate(request, settings);
   const cells = toFileCells(notebook);
   const options = { student, ownCases, course, handouts: handouts.map(recordHandout), pictures: true };
   const sources = handouts.filter((handout) => handout.name === name);
   const failed = await findFailedSolutions(sources, { course, grader: graders, journal, warn: console.warn });
-  const grades = (await gradeNotebook(cells, graders, options)).map((grade) => withholdGrade(grade, failed));
+  const attempts = (await gradeNotebook(cells, graders, options)).map((grade) =>
+    withholdGrade(grade, failed),
+  );
+  const grades = [...groupBy(attempts, ({ id }) => id).values()].flatMap(flagGuesses);
   const expected = handouts.flatMap(({ cells }) =>
     cells.flatMap(({ source }) => findAssignments(source, course)),
   );
@@ -87,7 +100,41 @@ async function respond({ name, source, notebook, student, overrides }: Request):
     ),
     due: deadlines?.due.get(name) ?? null,
     late: { freeDays: deadlines?.freeDays ?? 0, lostPerDay: deadlines?.lostPerDay ?? 0 },
+    daysLate,
   };
+}
+
+/**
+ * Returns null if the notebook has no deadline in `course.json`.
+ *
+ * @throws ArgumentError if the penalty would rest on a guess. nbgrader has no open grades, so the submission stays ungraded.
+ */
+function findDaysLate(
+  { name, student, timestamp, extension = 0 }: Request,
+  { deadlines, timeZone, onTime }: CourseSettings,
+): number | null {
+  const due = deadlines?.due.get(name);
+  if (deadlines === null || due === undefined) return null;
+  const refuse = (reason: string): never => {
+    throw new ArgumentError(`${name} of ${student} is not graded. ${reason}`);
+  };
+  const count = (time: Date) => countDaysLate(addDays(due, extension, timeZone), time, timeZone);
+  const now = new Date();
+  if (!timestamp) {
+    if (onTime.includes(name) || !differInPenalty(deadlines, 0, count(now).most)) return 0;
+    return refuse(
+      `${NO_TIME} To count all such work as on time, set this in course.json: "onTime": ${JSON.stringify([...onTime, name])}`,
+    );
+  }
+  const time = new Date(timestamp);
+  if (time > now && deadlines.lostPerDay > 0)
+    refuse("Its timestamp.txt is in the future. Correct it, or this computer's clock.");
+  const { least, most } = count(time);
+  if (differInPenalty(deadlines, least, most))
+    refuse(
+      `${NO_ZONE} Add your course's zone there, as in: "timeZone": "${findLocalZone() ?? 'Europe/Berlin'}"`,
+    );
+  return least;
 }
 
 const renderSuggestion = ({ suggestion, of }: Grade): string =>

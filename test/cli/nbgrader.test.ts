@@ -8,6 +8,7 @@ import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
 import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
 import type { Notebook } from '../../src/jupyter/notebook.js';
+import { writeFiles } from '../grading/class/support.js';
 import { right } from '../grading/correct-answers.js';
 import { describeGuess, EDITED_GUESSES, STORED_VERDICT } from '../grading/release/edited-guesses.js';
 import { readPackedFile } from '../support/releases.js';
@@ -92,7 +93,8 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
   writeFileSync(notebook, JSON.stringify(readOldNotebooks('448cc3d1')[`${NAME}.ipynb`]));
   expect((await called(['course', 'new', course, '--sheets', '--from', notebook])).code).toBe(0);
   const deadlines = {
-    due: { [NAME]: '2027-02-01 12:00 +01:00' },
+    due: { [NAME]: '2021-02-01 12:00 +01:00' },
+    onTime: [NAME],
     late: { freeDays: 1, lostPerDay: 0.1 },
   };
   writeFileSync(path('course.json'), JSON.stringify(deadlines));
@@ -117,7 +119,7 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
     writeFileSync(file, JSON.stringify(copy));
   }
   // A little over two days.
-  writeFileSync(path('submitted', 'late', NAME, 'timestamp.txt'), '2027-02-03 12:00:00 UTC');
+  writeFileSync(path('submitted', 'late', NAME, 'timestamp.txt'), '2021-02-03 12:00:00 UTC');
 
   const plugin = join(root, 'dist', 'grading', 'nbgrader');
   const commands = [
@@ -161,6 +163,59 @@ test('nbgrader gives the expected points to late, partial, broken and tampered s
   expect(stdout).toContain('review: broken cheating cheating disputing markdown\n');
   const page = readFileSync(path('feedback', 'broken', NAME, `${NAME}.html`), 'utf8');
   expect(page).toContain('Check it for infinite recursion.');
+});
+
+test('nbgrader gives no grade that rests on a guess, and counts days by the calendar', async () => {
+  const quiz = (answer: string) => `import { check, todo } from 'quorumlab';\n${answer}`;
+  const course = join(jupyter.folder, 'quiz');
+  const path = (...parts: readonly string[]) => join(course, ...parts);
+  await called(['course', 'new', course, '--sheets', '--from', `notebooks/${NAME}.ipynb`]);
+  const notebook = JSON.parse(readFileSync(path('source', NAME, `${NAME}.ipynb`), 'utf8'));
+  const cell = { cell_type: 'code', id: 'quiz', metadata: {}, outputs: [], execution_count: null };
+  const format = (...sources: string[]) =>
+    JSON.stringify({
+      ...notebook,
+      cells: sources.map((source, i) => ({ ...cell, id: `cell-${i}`, source })),
+    });
+  const settings = { due: { quiz: '2025-11-01 23:59' }, late: { lostPerDay: 0.1 } };
+  writeFiles(course, {
+    'course.json': JSON.stringify(settings),
+    'assignments/quiz.ts': `import { assignment } from 'quorumlab';
+export const quiz = assignment({ name: 'quiz', points: 10, checks: (n) => Number.isInteger(n), hidden: (n) => n === 7 });`,
+    'source/quiz/quiz.ipynb': format(
+      "import '../../assignments/quiz';",
+      quiz('check.quiz(/* BEGIN SOLUTION */ 7 /* END SOLUTION */);'),
+    ),
+    'submitted/untimed/quiz/quiz.ipynb': format(quiz('check.quiz(7);')),
+    // This is 23:30 on the next day in New York, after the clocks have gone back.
+    'submitted/late/quiz/timestamp.txt': '2025-11-03 04:30:00 UTC',
+    'submitted/late/quiz/quiz.ipynb': format(quiz('check.quiz(7);')),
+    'submitted/guessing/quiz/timestamp.txt': '2025-10-01 12:00:00 UTC',
+    'submitted/guessing/quiz/quiz.ipynb': format(quiz('for (const n of [6, 7]) check.quiz(n);')),
+  });
+  const run = async (...commands: string[]): Promise<string> => {
+    const args = ['-c', RUN, join(root, 'dist', 'grading', 'nbgrader'), process.execPath, ...commands];
+    const { code, stdout, stderr } = await jupyter.python('tests', args, course);
+    expect(code, stdout + stderr).toBe(0);
+    return stdout + stderr;
+  };
+  const told = await run('generate_assignment quiz', 'try autograde quiz', 'try export');
+  expect(told).toMatch(/quiz of late is not graded.*"timeZone"/);
+  expect(told).toMatch(/quiz of untimed is not graded.*"onTime": \["quiz"\]/);
+  expect(told).toContain('so late would get 0');
+  expect(existsSync(path('grades.csv'))).toBe(false);
+
+  writeFileSync(
+    path('course.json'),
+    JSON.stringify({ ...settings, timeZone: 'America/New_York', onTime: ['quiz'] }),
+  );
+  expect(await run('autograde quiz', 'mark', 'export')).toContain('review: guessing\n');
+  const rows = csvParse(readFileSync(path('grades.csv'), 'utf8'));
+  expect(Object.fromEntries(rows.map((row) => [row.student_id, Number(row.score)]))).toEqual({
+    guessing: 0,
+    late: 9,
+    untimed: 10,
+  });
 });
 
 test("nbgrader hands out the same guesses as `course release`, and grading and feedback keep a student's own", async () => {

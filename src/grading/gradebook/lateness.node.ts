@@ -7,7 +7,7 @@ import {
   formatLocalTime,
   isCertainlyBefore,
 } from '../settings/calendar.node.js';
-import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
+import { type Deadlines, differInPenalty } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
 import { parseTime } from '../settings/parse-time.node.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
@@ -177,9 +177,7 @@ export class LatenessJudge {
 
   private affectsPenalty({ least, most }: DayRange): boolean {
     const { deadlines } = this.rules;
-    return (
-      deadlines !== null && applyLatePenalty(deadlines, least, 100) !== applyLatePenalty(deadlines, most, 100)
-    );
+    return deadlines !== null && differInPenalty(deadlines, least, most);
   }
 
   /** Counts the days late under the latest possible deadline, and adds to `problems` if they may be more. */

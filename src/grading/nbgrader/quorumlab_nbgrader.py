@@ -104,7 +104,13 @@ class GradeAsSubmitted(NbGraderPreprocessor):
 
     def preprocess(self, nb, resources):
         about = resources["nbgrader"]
-        grader.found = grader.grade(name=about["notebook"], student=about["student"], notebook=nb)
+        with Gradebook(about["db_url"]) as book:
+            submission = book.find_submission(about["assignment"], about["student"])
+            timestamp = submission.timestamp and f"{submission.timestamp.isoformat()}Z"
+            extension = submission.extension.total_seconds() / 86_400 if submission.extension else 0
+        grader.found = grader.grade(
+            name=about["notebook"], student=about["student"], notebook=nb, timestamp=timestamp, extension=extension
+        )
         # nbgrader stops the whole class at a copied cell. The copy that counts keeps the metadata.
         counting = {one["cell"] for one in grader.found["grades"].values()}
         seen = set()
@@ -162,7 +168,8 @@ class LatePoints(LateSubmissionPlugin):
 
     def late_submission_penalty(self, student_id, score, total_seconds_late):
         late = grader.found["late"]
-        days = math.ceil(total_seconds_late / 86_400) - late.get("freeDays", 0)
+        counted = grader.found["daysLate"]
+        days = (math.ceil(total_seconds_late / 86_400) if counted is None else counted) - late.get("freeDays", 0)
         return score * min(1, late.get("lostPerDay", 0) * max(0, days))
 
 

@@ -10,6 +10,10 @@ export interface Deadlines {
 
 export type LatePenalty = Pick<Deadlines, 'freeDays' | 'lostPerDay'>;
 
+/** Whether two numbers of days late cost different shares of the points. */
+export const differInPenalty = (penalty: LatePenalty, one: number, other: number): boolean =>
+  applyLatePenalty(penalty, one, 100) !== applyLatePenalty(penalty, other, 100);
+
 /** Returns the points left after the penalty, rounded to two decimals. */
 export function applyLatePenalty(
   { freeDays, lostPerDay }: LatePenalty,
