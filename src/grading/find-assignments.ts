@@ -1,5 +1,11 @@
 import { findCheckCalls } from '../assignments/authoring/notebook-text.js';
-import { Catalog, type CatalogEntry, type CourseChecks, runProgram } from '../assignments/catalog.js';
+import {
+  Catalog,
+  type CatalogEntry,
+  type CourseChecks,
+  containsCode,
+  runProgram,
+} from '../assignments/catalog.js';
 import { isInWorkbook, listHomes } from '../assignments/editions/editions.js';
 import {
   type NotebookAssignments,
@@ -12,7 +18,7 @@ import * as library from '../index.js';
 import { type DisplayableFeedback, toDisplayable } from '../notebook/display-feedback.js';
 
 export type { CatalogEntry, CourseChecks };
-export { findCheckCalls };
+export { containsCode, findCheckCalls };
 
 export type Check = (...given: readonly unknown[]) => DisplayableFeedback;
 

@@ -86,7 +86,7 @@ async function workerCommand({ queue, workers, untrusted, trustCode }: Flags): P
   );
   // Loaded on demand: no other command needs their dependencies.
   const { GraderPool } = await import('../../grading/grader-pool.node.js');
-  const { containsCode } = await import('../../assignments/catalog.js');
+  const { containsCode } = await import('../../grading/find-assignments.js');
   const graders = new GraderPool();
   const grade = async (job: GradingJob) => {
     // Checks run outside the sandbox, so those that come with a job are as powerful as any other program.
