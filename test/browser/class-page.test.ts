@@ -1,5 +1,5 @@
 // @module-tag browser
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -80,7 +80,8 @@ test('the grading page keeps entered marks across a reload and a regrade, and do
   expect(await findPoints(page, 'bob').inputValue()).toBe('');
   expect(await findCard(page, 'bob').getByRole('alert').textContent()).toMatch(/has changed.*: 1$/);
 
-  appendFileSync(locate('overrides.csv'), 'ada;;;1;Kim\n');
+  // Excel saves plain "CSV" in Windows-1252.
+  writeFileSync(locate('overrides.csv'), `${read('overrides.csv')}ada;;;1;Kim\r\n`, 'latin1');
   await page.locator('input[type=file]').setInputFiles(locate('overrides.csv'));
   await page.getByText('The next download').waitFor();
   await downloadOverrides(page, locate('overrides.csv'));

@@ -165,6 +165,8 @@ export async function bundle(folder) {
       ...options,
       format: 'iife',
       globalName: 'jschardet',
+      // It would take our stand-in for Node's whole Buffer.
+      inject: [],
       entryPoints: { jschardet: 'src/worker/detector-bundle.ts' },
     }),
     // Built separately, so that they do not split the kernel's bundle into more requests.
