@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import {
   atEnd,
   benOr,
@@ -13,7 +14,6 @@ import {
   curve,
   type End,
   explain,
-  figureFromPlotly,
   floodSet,
   gossip,
   inRounds,

@@ -246,14 +246,14 @@ describe('a protocol of one’s own', () => {
     for (const row of [tossing, repeating]) expect(explain(row!).attack).not.toContain('exhaustive');
   });
 
-  test('is built for the most crashes of the grid if it reads `traitors`', () => {
+  test('is built for the crashes of each point, and at least one, if it reads `traitors`', () => {
     const rows = compare(
       ({ traitors }: { traitors: number }) => build(flooding(traitors + 1), 4),
       { traitors: [0, 2], strategy },
       QUICK,
     );
     expect(rows.map(({ success, time }) => [success.rate, time.mean])).toEqual([
-      [1, 6],
+      [1, 4],
       [1, 6],
     ]);
   });
@@ -297,7 +297,7 @@ describe('a protocol of one’s own', () => {
     },
   );
 
-  test('keeps the version that withstands lies if the grid goes beyond its limit', () => {
+  test('withstands one fault, even if the grid goes beyond its limit', () => {
     captureWarnings();
     const rows = compare(
       ({ nodes, traitors }: { nodes: number; traitors: number }) =>
@@ -305,7 +305,6 @@ describe('a protocol of one’s own', () => {
       { nodes: 5, traitors: [1, 2], strategy: ['crash', 'silent'] },
       { ...QUICK, plans: 4, limits: { steps: 30_000 } },
     );
-    expect(curve(rows, { x: 'traitors', y: 'success' }).caption).toContain('built to tolerate 1 ');
     expect(rows.filter(({ traitors }) => traitors === 1).map(({ success }) => success.rate)).toEqual([1, 1]);
   });
 

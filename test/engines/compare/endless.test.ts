@@ -232,7 +232,12 @@ test.each([
   ['sample', (endless: ReturnType<typeof system>, options: object) => sample(endless, options)],
   [
     'sweep',
-    (endless: ReturnType<typeof system>, options: object) => sweep(() => endless, { loss: [0, 1] }, options),
+    (endless: ReturnType<typeof system>, options: object) =>
+      sweep(
+        ({ loss }: { loss: number }) => system({ ...endless, network: { loss } }),
+        { loss: [0, 1] },
+        options,
+      ),
   ],
 ])('no probe of %s goes beyond its limits', (_, call) => {
   captureWarnings();

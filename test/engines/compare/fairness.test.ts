@@ -45,6 +45,7 @@ const STATED_IN_OPENING = {
   'numbers of nodes differ': '(5 nodes',
   'faulty nodes differ': 'down (node 0 down at 1 ms)',
   'networks differ': 'twice (10% duplication)',
+  'inputs differ (judged': 'fixed (all 1)',
 };
 
 test.each([
@@ -66,9 +67,9 @@ test.each([
   [{ paxos, raft }, five, 'the delays differ (paxos: 1 ms; raft: 5 to 15 ms)'],
   [{ oralMessages, phaseKing }, {}, 'the numbers of nodes differ (oralMessages: 4; phaseKing: 5)'],
   [
-    { mine: vote({ outcomes: { success: agreed } }), majorityVote },
+    { judged: vote({ outcomes: { success: agreed } }), majorityVote },
     { ...five, traitors: 1 },
-    'the inputs differ (mine: all 1;',
+    'the inputs differ (judged: all 1;',
   ],
   [{ mine: vote(), majorityVote }, { ...five, down: 3 }, 'the inputs differ (mine: all 1;'],
   [

@@ -72,7 +72,7 @@ describe("a system's own outcomes and measures", () => {
     );
     for (const crashed of [1, 2, 3]) {
       const size = { nodes: 2 * crashed + 1, crashed };
-      const { mean, low } = compare(benOr, size, { trials: 300 })[0]!.rounds!;
+      const { mean, low } = compare(benOr, { nodes: size.nodes, down: crashed }, { trials: 300 })[0]!.rounds!;
       expect(Math.abs(mean - benOrRounds(size))).toBeLessThan(2 * (mean - low));
     }
   });

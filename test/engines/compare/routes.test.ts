@@ -2,7 +2,6 @@
 /* A built-in system has the same rate and the same notice by every route, unless a rule says otherwise and the caption shows it. */
 import { describe, expect, test } from 'vitest';
 import {
-  benOrNode,
   compare,
   curve,
   type End,
@@ -79,13 +78,6 @@ function listCalls(build: Builder): Call[] {
   ];
 }
 
-/** The textbooks' bounds. */
-const MOST_TRAITORS: Record<string, (nodes: number) => number> = {
-  'oral-messages': (nodes) => Math.floor((nodes - 1) / 3),
-  'phase-king': (nodes) => Math.floor((nodes - 1) / 4),
-  'signed-messages': (nodes) => nodes - 2,
-};
-
 /** The outcome of `sample` that `compare` calls success. */
 const SUCCESS: Record<string, string> = {
   'two-generals': 'both',
@@ -95,8 +87,6 @@ const SUCCESS: Record<string, string> = {
   'ben-or': 'terminated',
   floodset: 'agreed',
 };
-
-const FAULTS = ['loss', 'crashed', 'traitors', 'crash', 'probability'];
 
 const isByzantine = (build: Builder): boolean => 'strategy' in build.parameters;
 
@@ -110,28 +100,12 @@ const readRates = (result: object = {}): Rates =>
 const addOutcome = (old: System, added: (end: End) => boolean = () => true): System =>
   system({ ...old, outcomes: { ...old.outcomes, added } });
 
-/** Applies the manual's rules to a call. Returns the system that `compare` should run, and what its caption must say. */
-function applyRules(build: Builder, call: Call): { ruled: System; phrases: string[] } {
-  const dropped = FAULTS.filter((name) => Number(build.parameters[name]?.default) > 0 && !(name in call));
-  const depth = MOST_TRAITORS[build.experiment]?.(build(call).nodes);
-  const built = build({
-    ...Object.fromEntries(dropped.map((name) => [name, 0])),
-    ...(depth !== undefined && { depth }),
-    ...call,
-  });
-  const isBenOr = build.experiment === 'ben-or';
-  const phrases = [
-    dropped.length > 0 && FAULTS.every((name) => !call[name]) && 'no faults',
-    depth !== undefined && `built to tolerate ${call.depth ?? depth} traitor`,
-    isBenOr && 'built to tolerate a crashed minority',
-    isByzantine(build) && 'Inputs are the worst',
-  ];
-  return {
-    ruled: isBenOr
-      ? system({ ...built, role: benOrNode({ tolerates: Math.ceil(built.nodes / 2) - 1 }) })
-      : built,
-    phrases: phrases.filter((phrase) => phrase !== false),
-  };
+/** Lists what the caption of `compare` must say of a call. */
+function listPhrases(build: Builder, { parameters }: System): string[] {
+  if (build.experiment === 'ben-or') return ['built to tolerate'];
+  if (!isByzantine(build)) return [];
+  const size = 'depth' in parameters ? [`built to tolerate ${parameters.depth} traitor`] : [];
+  return [...size, 'Inputs are the worst'];
 }
 
 /** Computes the rates of `compare` with `sample` alone. */
@@ -193,9 +167,9 @@ describe.each(cases)('%s %j', (_, call, build) => {
   test('compare follows its rules, however it is given the system', () => {
     captureWarnings();
     const { answer, caption } = measure(build(call));
-    const { ruled, phrases } = applyRules(build, call);
+    const ruled = build(call);
     const choosesInputs = isByzantine(build) || call.candidate === 'always-zero';
-    for (const phrase of phrases) expect(caption).toContain(phrase);
+    for (const phrase of listPhrases(build, ruled)) expect(caption).toContain(phrase);
     // This candidate's outcomes have no columns, and it violates validity if all inputs are 1.
     expectClose(answer.rates, call.candidate === 'always-zero' ? { success: 0 } : predictRates(build, ruled));
     if (isByzantine(build) && !call.loss)
@@ -212,7 +186,8 @@ describe.each(cases)('%s %j', (_, call, build) => {
     const ofGrid = measure(build, call);
     if (call.traitors)
       expect(ofGrid.caption).toMatch(/Traitors make the strongest attack|every position and lie/);
-    else if (call.crashed) expect(ofGrid.caption).toContain('down from the start');
+    else if (call.crashed)
+      expect(ofGrid.caption).toMatch(/Crashes come at the worst moment|other than the leader crash/);
     else expect(ofGrid.answer).toEqual(answer);
     if (!('traitors' in call) && !call.crashed)
       expect(measure((point: Call) => build({ ...point }), call).answer).toEqual(answer);

@@ -67,7 +67,7 @@ test.each([1, ...addForRelease(2)])('signed messages of depth %i fall to one mor
   expect(rows.map(({ unsafe }) => unsafe.rate)).toEqual([0, 1]);
 });
 
-test('a crashed node counts against the threshold like a traitor', () => {
+test('a node that is down counts against the threshold like a traitor', () => {
   const read = captureWarnings();
   for (const { traitors, down, success } of compare(
     [oralMessages, bracha],
@@ -134,7 +134,7 @@ test.each(Object.entries({ floodSet, paxos, commit, candidates }))(
   },
 );
 
-test("a user's protocol is built for the most traitors that it tolerates, all along the axis", () => {
+test("a user's protocol is built for the traitors of each point, and at least one", () => {
   captureWarnings();
   const protocols = {
     king: ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) }),
@@ -144,9 +144,9 @@ test("a user's protocol is built for the most traitors that it tolerates, all al
   };
   const rows = compare(protocols, { nodes: 7, traitors: [0, 1, 2, 3] }, { limits, ...EFFORT });
   expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 0, 0, 1, 1, 1, 0, 1, 1, 1, 0]);
-  // Rounds take 2 ms. Two phases have four of them, and OM(2) has three.
+  // Rounds take 2 ms. Two phases have four of them, and OM(m) has m + 1.
   expect(rows.filter(({ success }) => success.rate === 1).map(({ time }) => time.mean)).toEqual([
-    8, 8, 6, 6, 6, 6, 6, 6,
+    8, 8, 4, 4, 6, 4, 4, 6,
   ]);
 });
 
@@ -174,8 +174,8 @@ test('a little loss does not rescue a phase king whose kings are all traitors', 
   expect(row!.success.rate).toBeLessThan(0.02);
 });
 
-test('spread parameters carry the depth, and a lowered depth is announced', () => {
-  const read = captureWarnings();
+test('spread parameters carry the depth', () => {
+  captureWarnings();
   const king = ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) });
   const rows = compare(
     (size: ProtocolSize) => king({ ...size }),
@@ -183,7 +183,6 @@ test('spread parameters carry the depth, and a lowered depth is announced', () =
     { limits, plans: 4 },
   );
   expect(rows.map(({ success }) => success.rate)).toEqual([0, 1, 1]);
-  expect(read()).toMatch(/With 4 nodes.*no smaller number.*\n.*With 7 nodes.*built for depth 1/);
 });
 
 test('a broadcast whose receivers have inputs is told why a traitorous sender breaks it', () => {
@@ -196,15 +195,14 @@ test('a broadcast whose receivers have inputs is told why a traitorous sender br
   expect(read()).toContain('If this is a broadcast');
 });
 
-test('a protocol is not built for so many traitors that it never decides', () => {
+test('a protocol that is built for so many traitors that it never decides is pointed out', () => {
   const build = ({ depth }: { depth: number }) =>
     system({ nodes: 4, role: brachaNode(depth), inputs: [1, null, null, null] });
   const options = { properties: [consistency], limits, plans: 4 };
-  expect(compare(build, { traitors: 2 }, options)[0]!.unsafe.rate).toBe(1);
+  expect(compare(build, { traitors: 2, depth: 1 }, options)[0]!.unsafe.rate).toBe(1);
   const read = captureWarnings();
-  compare(build, { depth: 2 }, options);
+  compare(build, { traitors: 2 }, options);
   expect(read()).toContain('only because no node decided');
-  expect(() => compare(build, { crashed: 1 })).toThrow(/Give `depth`/);
 });
 
 test('PBFT is told which property of consensus it lacks, and its silent leader costs a view change', () => {

@@ -28,9 +28,9 @@ function runAdvice(message: string): ReturnType<typeof compare> {
 }
 
 test.each<[string, Parameters<typeof compare>[0], Parameters<typeof compare>[1]]>([
-  ['three generals', oralMessages({ nodes: 3, traitors: 1 }), {}],
-  ['six generals', () => oralMessages({ nodes: 6, traitors: 2, strategy: 'liar' }), { loss: 0 }],
-  ['silent traitors', oralMessages, { nodes: 3, traitors: 1, strategy: 'silent' }],
+  ['three generals', oralMessages({ nodes: 3, traitors: 1, depth: 0 }), {}],
+  ['six generals', () => oralMessages({ nodes: 6, traitors: 2, depth: 1, strategy: 'liar' }), { loss: 0 }],
+  ['silent traitors', oralMessages, { nodes: 3, traitors: 1, depth: 0, strategy: 'silent' }],
   ['the king', phaseKing({ nodes: 4, traitors: 1, strategy: 'silent' }), {}],
   ['too few signatures', signedMessages, { nodes: [3, 4], traitors: 2, depth: 1, strategy: 'silent' }],
   ['a majority', majorityVote({ nodes: 5, traitors: 1, strategy: 'liar' }), {}],
@@ -46,7 +46,7 @@ test('bars, curves, maps and tables have the notice, and only for the rows outsi
   captureWarnings();
   const rows = compare(
     oralMessages,
-    { nodes: [3, 4], traitors: [0, 1], strategy: 'silent', loss: 0 },
+    { nodes: [6, 7], traitors: [1, 2], depth: 1, strategy: 'silent', loss: 0 },
     OPTIONS,
   );
   const map = heatMap(rows, { x: 'nodes', y: 'traitors' });
@@ -55,7 +55,8 @@ test('bars, curves, maps and tables have the notice, and only for the rows outsi
     ...['protocol', 'nodes'].flatMap((x) => ['success', 'unsafe'].map((y) => curve(rows, { x, y }))),
   ];
   for (const { caption } of [map, ...charts]) {
-    expect(caption).toContain(`at nodes 3, traitors 1, depth 0, strategy silent, but that is ${NOTICE}`);
+    expect(caption).toContain('at nodes 6, traitors 2, depth 1, strategy silent');
+    expect(caption).toContain(NOTICE);
     expect(caption).not.toContain('compare(');
   }
   expect(JSON.stringify([map.data, map.layout])).toContain('†</sup>');
@@ -63,23 +64,31 @@ test('bars, curves, maps and tables have the notice, and only for the rows outsi
   expect((await Reflect.get(table(rows), Symbol.for('Jupyter.display'))())['text/plain']).toContain(NOTICE);
 
   expect(curve(rows, { x: 'nodes', y: 'messages' }).caption).not.toContain(NOTICE);
-  expect(lossCurve(rows.filter(({ nodes }) => nodes === 4)).caption).not.toContain(NOTICE);
+  expect(lossCurve(rows.filter(({ traitors }) => traitors === 1)).caption).not.toContain(NOTICE);
 });
 
 test('a table marks the rows outside the range, from compare and from sweep', () => {
   captureWarnings();
   const listMarked = (shown: object): string[] =>
     Reflect.get(shown, Symbol.for('Jupyter.display'))()['text/plain'].match(/\d(?=.*† *$)/gm) ?? [];
-  const compared = compare(oralMessages, { nodes: [4, 3], traitors: 1, strategy: 'silent' }, OPTIONS);
-  const swept = sweep(oralMessages, { nodes: 6, traitors: [1, 2] }, OPTIONS);
-  expect(listMarked(table(compared, { columns: ['nodes'] }))).toEqual(['3']);
+  const compared = compare(
+    oralMessages,
+    { nodes: 6, traitors: [1, 2], depth: 1, strategy: 'silent' },
+    OPTIONS,
+  );
+  const swept = sweep(oralMessages, { nodes: 6, traitors: [1, 2], depth: 1 }, OPTIONS);
+  expect(listMarked(table(compared, { columns: ['traitors'] }))).toEqual(['2']);
   // A sweep has a row for each of the three outcomes.
   expect(listMarked(table(swept, { columns: ['traitors'] }))).toEqual(['2', '2', '2']);
 });
 
 test('stating the properties keeps the notice', () => {
   const read = captureWarnings();
-  compare(oralMessages({ nodes: 3, traitors: 1 }), {}, { ...OPTIONS, properties: [consistency, obedience] });
+  compare(
+    oralMessages({ nodes: 3, traitors: 1, depth: 0 }),
+    {},
+    { ...OPTIONS, properties: [consistency, obedience] },
+  );
   expect(read()).toContain(NOTICE);
 });
 
