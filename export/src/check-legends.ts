@@ -51,7 +51,7 @@ function findCore(mark: Element): Box | undefined {
 }
 
 /** The box of a text without the empty space above and below its letters. */
-function findInk(text: Element, measure = pictureBox): Box | undefined {
+export function findInk(text: Element, measure = pictureBox): Box | undefined {
   const whole = pictureBox(text);
   if (!whole) return undefined;
   const margin = Math.min(whole.right - whole.left, whole.bottom - whole.top) / 4;

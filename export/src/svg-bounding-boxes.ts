@@ -34,10 +34,16 @@ export function picturePoints(path: Element): Point[] {
 export function visibleBox(element: Element): Box | undefined {
   let box = pictureBox(element);
   for (let at: Element | null = element; at && box; at = at.parentElement) {
-    const shape = clipOf(at);
-    if (shape) box = intersection(box, transformBox(pictureMatrix(at), shape));
+    const clip = findClipBox(at);
+    if (clip) box = intersection(box, clip);
   }
   return box;
+}
+
+/** The box to which an element's own clip path limits it, in the root's coordinates. */
+export function findClipBox(element: Element): Box | undefined {
+  const shape = clipOf(element);
+  return shape && transformBox(pictureMatrix(element), shape);
 }
 
 /** The shapes and texts that lie entirely outside `view`. */

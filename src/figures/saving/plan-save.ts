@@ -141,8 +141,9 @@ function stretch(figure: FigureParts, size: Size): FigureParts {
   return setSize({ ...figure, layout: { ...figure.layout, annotations: turned } }, size);
 }
 
-function hasPlacedLabels({ data, layout: { annotations } }: FigureParts): boolean {
+function hasPlacedLabels({ data, layout: { annotations, grid } }: FigureParts): boolean {
   return (
+    grid !== undefined ||
     (Array.isArray(annotations) && annotations.length > 0) ||
     data.some(({ mode }) => String(mode).includes('text'))
   );
