@@ -2,15 +2,10 @@
  * A JupyterLab plugin that makes a link arrive at its heading, in a notebook and in the Markdown preview. JupyterLab knows only its
  * own spelling of an anchor, looks for it in all open documents, and scrolls by the estimated heights of unseen cells.
  */
+import { findTarget } from '../export/src/link-targets.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
-
-/**
- * A place that a link can name.
- * @typedef {object} Target
- * @property {string} id an explicit id, or a heading's text with hyphens for spaces, which is JupyterLab's anchor
- * @property {boolean} isHeading
- */
+/** @typedef {import('../export/src/link-targets.js').Target & { element: Element }} Target */
 
 /** @param {string} name the extension's name */
 export function createLinkPlugin(name) {
@@ -31,41 +26,45 @@ export function createLinkPlugin(name) {
 
 /** @param {Lab} notebook */
 function followNotebookLinks(notebook) {
-  /** @type {(fragment: string) => (Target & { cell: Lab }) | undefined} */
-  const find = (fragment) => findTarget(notebook.widgets.flatMap(listCellTargets), fragment);
   // A link from another file arrives here.
   const setFragment = notebook.setFragment.bind(notebook);
   notebook.setFragment = async (/** @type {string} */ fragment) => {
-    const target = find(fragment);
+    const targets = await Promise.all(
+      notebook.widgets.map((/** @type {Lab} */ cell) => listCellTargets(notebook, cell)),
+    );
+    const target = findTarget(targets.flat(), fragment);
     if (!target) return setFragment(fragment);
-    const { cell, id } = target;
+    const { cell, root, element: parsed } = target;
     await setFragment(`#cell-id=${cell.model.id}`);
     // The reader may have chosen another cell meanwhile.
     if (notebook.activeCell !== cell) return;
-    const { element } = findTarget(listRenderedTargets(cell.node), `#${encodeURIComponent(id)}`) ?? {};
-    if (element?.matches(':not(.jp-MarkdownOutput > :first-child)')) element.scrollIntoView();
+    // The sanitizer has removed any `name` from the page, so the element is found by its position.
+    const index = listLike(parsed, root).indexOf(parsed);
+    const element = cell.model.type === 'markdown' ? listLike(parsed, cell.renderer.node)[index] : parsed;
+    if (element?.matches(':not(.jp-MarkdownOutput > :first-child)')) reveal(element);
     // The keyboard and a screen reader go on from the heading.
     cell.node.focus({ preventScroll: true });
   };
-  interceptClicks(notebook, find);
+  interceptClicks(notebook);
 }
 
 /** @param {Lab} renderer */
 function followPreviewLinks(renderer) {
-  const find = (/** @type {string} */ fragment) => findTarget(listRenderedTargets(renderer.node), fragment);
-  renderer.setFragment = (/** @type {string} */ fragment) => find(fragment)?.element.scrollIntoView();
-  interceptClicks(renderer, find);
+  renderer.setFragment = (/** @type {string} */ fragment) => {
+    const target = findTarget(listTargets(renderer.node), fragment);
+    if (target) reveal(target.element);
+  };
+  interceptClicks(renderer);
 }
 
 /**
- * Sends a click on a link within a document to its `setFragment`, if the document has the target.
+ * Sends a click on a link within a document to its `setFragment`.
  * @param {Lab} widget
- * @param {(fragment: string) => Target | undefined} find
  */
-function interceptClicks(widget, find) {
+function interceptClicks(widget) {
   const follow = (/** @type {Lab} */ event) => {
     const fragment = event.target.closest('.jp-RenderedMarkdown a[href^="#"]')?.getAttribute('href');
-    if (!fragment || !find(fragment)) return;
+    if (!fragment) return;
     event.preventDefault();
     event.stopPropagation();
     void widget.setFragment(fragment);
@@ -74,74 +73,55 @@ function interceptClicks(widget, find) {
 }
 
 /**
- * Finds the target with exactly this anchor, or else the heading to which GitHub gives it, or else the first heading with the
- * same letters and digits.
- * @template {Target} T
- * @param {readonly T[]} targets
- * @param {string} fragment as in a link, with its `#`
- * @returns {T | undefined}
+ * Opens the folds around an element, and scrolls to it.
+ * @param {Element} element
  */
-export function findTarget(targets, fragment) {
-  const anchor = decodeFragment(fragment);
-  const letters = keepLettersAndDigits(anchor);
-  const headings = letters === '' ? [] : targets.filter(({ isHeading }) => isHeading);
-  return (
-    targets.find(({ id }) => id === anchor) ??
-    headings.find(({ id }) => spellAsGitHub(id) === anchor) ??
-    headings.find(({ id }) => keepLettersAndDigits(id) === letters)
-  );
+function reveal(element) {
+  for (let fold = element.closest('details'); fold; fold = fold.parentElement?.closest('details') ?? null)
+    fold.open = true;
+  element.scrollIntoView();
 }
-
-/** @param {string} fragment */
-function decodeFragment(fragment) {
-  try {
-    return decodeURIComponent(fragment.slice(1));
-  } catch {
-    // The percent sign is part of the heading.
-    return fragment.slice(1);
-  }
-}
-
-const spellAsGitHub = (/** @type {string} */ id) => id.toLowerCase().replace(/[^\p{L}\p{N}_-]/gu, '');
-
-const keepLettersAndDigits = (/** @type {string} */ text) => spellAsGitHub(text).replace(/[_-]/g, '');
 
 /**
- * A text cell is read from its source, because it may not be rendered yet.
+ * A text cell that is far from the window is not on the page yet, so JupyterLab's parser renders it apart. Nothing runs or loads
+ * in the document of a `DOMParser`.
+ * @param {Lab} notebook
  * @param {Lab} cell
+ * @returns {Promise<(Target & { cell: Lab, root: Element })[]>}
  */
-function listCellTargets(cell) {
+async function listCellTargets({ rendermime }, cell) {
   const { type, sharedModel } = cell.model;
-  const targets =
-    type === 'markdown' ? listSourceTargets(sharedModel.getSource()) : listRenderedTargets(cell.node);
-  return targets.map((target) => ({ ...target, cell }));
+  const html = type === 'markdown' && (await rendermime.markdownParser.render(sharedModel.getSource()));
+  const roots = html
+    ? [new DOMParser().parseFromString(html, 'text/html').body]
+    : [...cell.node.querySelectorAll('.jp-RenderedMarkdown')];
+  return roots.flatMap((root) => listTargets(root).map((target) => ({ ...target, cell, root })));
 }
 
+/** @type {(element: Element, root: Element) => Element[]} */
+const listLike = ({ localName }, root) =>
+  [...root.getElementsByTagName(localName)].filter((one) => !one.matches('.jp-InternalAnchorLink'));
+
+/** On the page, JupyterLab renames `id`, unless its sanitizer is set to allow it. */
+const NAMES = ['data-jupyter-id', 'id', 'name'];
+
 /**
- * @param {string} markdown
+ * Lists the headings of rendered Markdown, and the elements that have an id or a name.
+ * @param {Element} root
  * @returns {Target[]}
  */
-export function listSourceTargets(markdown) {
-  const prose = markdown.replace(/^(```|~~~).*?^\1/gms, '');
-  const headings = Array.from(prose.matchAll(/^ {0,3}#{1,6} +(.*\S)/gm), ([, heading = '']) => {
-    const text = heading.replace(/ +#+$|\]\([^)]*\)|<\/?[a-z][^>]*>|[[`*]/g, '');
-    return { id: text.replaceAll(' ', '-'), isHeading: true };
+function listTargets(root) {
+  const selector = `h1, h2, h3, h4, h5, h6, ${NAMES.map((name) => `[${name}]`).join(', ')}`;
+  return [...root.querySelectorAll(selector)].flatMap((element) => {
+    const isHeading = /^H\d$/.test(element.tagName);
+    const names = NAMES.flatMap((name) => element.getAttribute(name) ?? []);
+    return [
+      ...(isHeading ? [{ id: spellHeading(element), isHeading, element }] : []),
+      ...names.map((id) => ({ id, isHeading: false, element })),
+    ];
   });
-  const ids = prose.matchAll(/<[a-z][^>]*\sid=["']([^"']+)/g);
-  return [...Array.from(ids, ([, id = '']) => ({ id, isHeading: false })), ...headings];
 }
 
-/**
- * JupyterLab renames the attribute `id`, unless its sanitizer is set to allow it.
- * @param {Element} node
- */
-function listRenderedTargets(node) {
-  return Array.from(
-    node.querySelectorAll('.jp-RenderedMarkdown :is([data-jupyter-id], [id])'),
-    (element) => ({
-      id: element.getAttribute('data-jupyter-id') ?? element.id,
-      isHeading: /^H\d$/.test(element.tagName),
-      element,
-    }),
-  );
-}
+/** On the page, a heading ends with a link to itself. */
+const spellHeading = (/** @type {Element} */ { textContent }) =>
+  (textContent ?? '').replace(/¶$/, '').replaceAll(' ', '-');

@@ -490,6 +490,29 @@ describe('on a page of 1366 by 657 pixels', () => {
     });
   });
 
+  test.each([
+    ['aname', '<a name="aname"></a>Here'],
+    ['hn', '## Here <a name="hn"></a>'],
+    ['here-1', `## Here\n\n${'More.\n\n'.repeat(60)}## Here`],
+    ['here', 'Here\n---'],
+    ['here', '<h2>Here</h2>'],
+    ['here', '> ## Here'],
+    ['here--there', '## Here &amp; there'],
+    ['infold', '<details><summary>Fold</summary>\n\n<a id="infold"></a>Here\n\n</details>'],
+  ])(
+    'the link #%s arrives at its target (%#), in a cell that is far from the window',
+    async (anchor, target) => {
+      const space = 'More.\n\n'.repeat(60);
+      await openTexts(`[go](#${anchor})`, space, space, `${space}${target}\n\n${space}`);
+      await page.getByRole('link', { name: 'go', exact: true }).click();
+      const place = page.locator('.jp-RenderedMarkdown').getByText(/^Here/).last();
+      await place.waitFor();
+      await expect
+        .poll(async () => Math.abs((await measure(place)).top - (await measurePane()).top))
+        .toBeLessThan(130);
+    },
+  );
+
   test('a link to a footnote arrives too', async () => {
     await openTexts('A claim.[1](#note)', 'More.\n\n'.repeat(60), '<span id="note">The footnote.</span>');
     const footnote = page.locator('.jp-RenderedMarkdown').getByText('The footnote.');

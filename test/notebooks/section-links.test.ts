@@ -1,10 +1,18 @@
-/** Checks which heading the JupyterLab plugin chooses for a link. test/browser/page-layout.test.ts clicks the links. */
+/** Checks which heading JupyterLab and the reports choose for a link. test/browser/page-layout.test.ts clicks the links. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findTarget, listSourceTargets } from '../../jupyterlab/link-plugin.js';
+import { findTarget } from '../../export/src/link-targets.js';
+import { parseHtml } from '../../export/src/report/html-tree.js';
+import { listTargets } from '../../export/src/report/list-targets.js';
+import { renderMarkdown } from '../../export/src/report/markdown.js';
 import { readLinks } from '../../scripts/lib/markdown-links.mjs';
 import { folder, notebooks } from './load-notebooks.js';
+
+function listRenderedTargets(markdown: string) {
+  const { html, equations } = renderMarkdown(markdown);
+  return parseHtml(html).children.flatMap((node) => listTargets(node, equations));
+}
 
 function readTexts(file: string): string[] {
   const cells = notebooks.find((notebook) => notebook.file === file)?.cells;
@@ -21,7 +29,7 @@ const links = notebooks.flatMap(({ file }) =>
 
 test.each(links)('in %s, the link %s has a target', (file, link) => {
   const [path, anchor] = link.split('#');
-  expect(findTarget(readTexts(path || file).flatMap(listSourceTargets), `#${anchor}`)).toBeDefined();
+  expect(findTarget(readTexts(path || file).flatMap(listRenderedTargets), `#${anchor}`)).toBeDefined();
 });
 
 test.each([
@@ -36,5 +44,5 @@ test.each([
   ['#comment', '```\n# Comment\n```', undefined],
   ['#', '# ?', undefined],
 ])('%s in %j leads to %s', (fragment, markdown, id) => {
-  expect(findTarget(listSourceTargets(markdown), fragment)?.id).toBe(id);
+  expect(findTarget(listRenderedTargets(markdown), fragment)?.id).toBe(id);
 });

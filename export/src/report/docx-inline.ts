@@ -1,5 +1,5 @@
 /** Text, native equations and images in a Word paragraph. */
-import { ExternalHyperlink, ImageRun, type ParagraphChild, TextRun } from 'docx';
+import { ExternalHyperlink, ImageRun, InternalHyperlink, type ParagraphChild, TextRun } from 'docx';
 import { describeMissingGlyphs, findFallbackFonts } from '../font-fallback.js';
 import { faces, fontFamily } from '../fonts.js';
 import { rasterize } from '../rasterize.js';
@@ -31,7 +31,7 @@ export function writeRuns(content: readonly Inline[], maxWidth: number, warn: Wa
 }
 
 function writeText(node: Text): ParagraphChild {
-  const { text, bold, italic, underline, strike, code, script, color, link } = node;
+  const { text, bold, italic, underline, strike, code, script, color, highlight, link } = node;
   // An explicit `false` would override the paragraph's style.
   const run = new TextRun({
     text,
@@ -43,8 +43,10 @@ function writeText(node: Text): ParagraphChild {
     ...(script === 'sub' && { subScript: true }),
     ...(script === 'super' && { superScript: true }),
     ...(color && { color }),
+    ...(highlight && { shading: { type: 'clear', fill: highlight } }),
     ...(isRightToLeft([node]) && { rightToLeft: true }),
   });
+  if (link?.startsWith('#')) return new InternalHyperlink({ anchor: link.slice(1), children: [run] });
   return link ? new ExternalHyperlink({ link, children: [run] }) : run;
 }
 

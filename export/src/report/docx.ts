@@ -1,5 +1,6 @@
 /** A report as a Word file. Formatting is in named styles, so that a student can restyle it. */
 import {
+  Bookmark,
   Document,
   Footer,
   type INumberingOptions,
@@ -174,6 +175,16 @@ function writeBlock(block: Block, context: Context): (Paragraph | WordTable)[] {
         indent: context.indent + INDENT / 2,
         format: { ...context.format, border },
       });
+    }
+    case 'anchor': {
+      const spacing = { before: 0, after: 0, line: 1, lineRule: 'exact' } as const;
+      return [
+        new Paragraph({
+          spacing,
+          keepNext: true,
+          children: [new Bookmark({ id: block.name, children: [] })],
+        }),
+      ];
     }
     case 'rule':
       return [new Paragraph({ thematicBreak: true })];

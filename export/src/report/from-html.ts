@@ -25,6 +25,7 @@ import {
   parseHtml,
 } from './html-tree.js';
 import { loadImage, serializeSvg } from './images.js';
+import { listTargets } from './list-targets.js';
 import { renderMarkdown } from './markdown.js';
 import { extractEquations, PLACEHOLDER, restoreEquations } from './math/find-equations.js';
 import { declareLabels, parseEquation } from './math/parse-equation.js';
@@ -45,11 +46,6 @@ interface Context extends CellContext {
   readonly listLevel?: number;
 }
 
-/** A link target, such as `<a id="run"></a>`. Only on a web page. */
-export type Anchor = Block & { readonly id: string };
-
-export const isAnchor = (block: Block | undefined): block is Anchor => block !== undefined && 'id' in block;
-
 /** Word has nine list levels, and deeper indentation leaves no room for text. */
 const MAX_DEPTH = 8;
 /** A table counts as several levels, because it uses more of Typst's limited layout depth. */
@@ -69,7 +65,7 @@ const NUMBERING_BY_STYLE: readonly [RegExp, Numbering][] = [
 ];
 
 const TAG_STYLES: readonly [RegExp, TextStyle][] = [
-  [/^(b|strong|th|dt|summary|mark)$/, { bold: true }],
+  [/^(b|strong|th|dt|summary)$/, { bold: true }],
   [/^(i|em|cite|var|caption)$/, { italic: true }],
   [/^(u|ins)$/, { underline: true }],
   [/^(s|del|strike)$/, { strike: true }],
@@ -86,14 +82,29 @@ const LEFT_FOLDED =
 const CLAIM_ANSWER = /^\s*Answer\s*(True|False)\./;
 const UNPRINTABLE = /^(script|iframe|object|embed|video|audio|canvas|input|select|progress|meter|math)$/;
 
-export function convertHtml(
+export async function convertHtml(
   html: string,
   context: CellContext,
   equations?: readonly string[],
 ): Promise<Block[]> {
   const root = parseHtml(html);
   markHidden(root);
-  return convertBlocks(root.children, { ...context, equations, style: {}, depth: 0 });
+  const { cell, targets } = context;
+  const convert = (nodes: readonly RootContent[]): Promise<Block[]> =>
+    convertBlocks(nodes, { ...context, equations, style: {}, depth: 0 });
+  if (targets === undefined || cell.type !== 'markdown') return convert(root.children);
+
+  // Converting the text in parts tells which blocks stand above each target.
+  let blocks: Block[] = [];
+  let start = 0;
+  for (const [i, node] of root.children.entries()) {
+    const found = listTargets(node, equations ?? []);
+    if (found.length === 0) continue;
+    blocks = [...blocks, ...(await convert(root.children.slice(start, i)))];
+    start = i;
+    for (const target of found) targets.push({ ...target, cell: cell.number, above: blocks });
+  }
+  return [...blocks, ...(await convert(root.children.slice(start)))];
 }
 
 export function convertMarkdown(source: string, context: CellContext): Promise<Block[]> {
@@ -193,18 +204,37 @@ function convertText(value: string, context: Context): Inline[] {
     );
 }
 
+/** The background of a phrase or a table cell in Markdown. That of a box around paragraphs is layout, and is not printed. */
+function findHighlight(element: Element): string | undefined {
+  if (!/^(mark|span|font|a|b|strong|i|em|u|code|p|li|td|tr)$/.test(element.tagName)) return undefined;
+  const given =
+    getStyle(element, 'background-color') ||
+    getStyle(element, 'background') ||
+    getAttribute(element, 'bgColor');
+  if (/^(none|transparent|white|#fff(fff)?|inherit|)$/i.test(given))
+    return element.tagName === 'mark' ? COLORS.highlight : undefined;
+  // Light text is printed black, so it needs a light background.
+  const color = findColor(given);
+  return color !== undefined && isLight(color) ? color : COLORS.highlight;
+}
+
+const isLight = (color: string): boolean => /^#..[c-f]/i.test(color);
+
 function applyStyle(element: Element, context: Context): Context {
   const color = findColor(getStyle(element, 'color') || getAttribute(element, 'color'));
-  // Backgrounds are not printed, so a light colour would be invisible.
-  const isLegible = color !== undefined && !/^#..[c-f]/i.test(color);
+  // Dark backgrounds are not printed, so a light colour would be invisible.
+  const isLegible = color !== undefined && !isLight(color);
+  const highlight = context.equations || element.tagName === 'mark' ? findHighlight(element) : undefined;
   const link = getAttribute(element, 'href');
   const resolved = link && !URL.canParse(link) ? context.web?.resolveLink(link) : undefined;
   const style = {
     ...context.style,
     ...TAG_STYLES.find(([tags]) => tags.test(element.tagName))?.[1],
     ...(getStyle(element, 'text-decoration').includes('line-through') && { strike: true }),
+    ...(highlight && { highlight }),
     ...(isLegible && { color }),
-    // A relative link leads nowhere once the report is handed in.
+    ...(context.targets && link.startsWith('#') && { fragment: link }),
+    // A link to another file leads nowhere once the report is handed in.
     ...(/^(https?|mailto):/i.test(link) &&
       link.length < 2000 &&
       URL.canParse(link) && { link: new URL(link).href, color: COLORS.link }),
@@ -226,23 +256,25 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
     case 'style':
       return [];
     case 'a':
-      if (context.web && element.properties.id && children.length === 0) {
-        const anchor: Anchor = { ...createParagraph(), id: getAttribute(element, 'id') };
-        return [anchor];
-      }
+      if (context.web && element.properties.id && children.length === 0)
+        return [{ type: 'anchor', name: getAttribute(element, 'id') }];
       break;
     case 'br':
       return [{ type: 'break' }];
+    case 'input':
+      if (!/^(checkbox|radio)$/i.test(getAttribute(element, 'type'))) break;
+      return [createText(element.properties.checked ? '☑' : '☐', context.style)];
     case 'hr':
       return [{ type: 'rule' }];
     case 'img': {
-      const width = getStyle(element, 'width') || getAttribute(element, 'width');
+      const readLength = (name: string): string => getStyle(element, name) || getAttribute(element, name);
       return [
         await loadImage(
           {
             source: restore(getAttribute(element, 'src')),
             alt: restore(getAttribute(element, 'alt')),
-            width,
+            width: readLength('width'),
+            height: readLength('height'),
           },
           context,
         ),

@@ -108,6 +108,8 @@ function writeBlock(block: Block): string {
     }
     case 'quote':
       return `<blockquote style="border-color:${block.color}">${writeBlocks(block.blocks)}</blockquote>`;
+    case 'anchor':
+      return `<a id="${block.name}"></a>`;
     case 'rule':
       return '<hr>';
     case 'table': {
@@ -164,6 +166,7 @@ export function writeText({
   strike,
   script,
   color,
+  highlight,
   link,
 }: Text): string {
   const tags = {
@@ -178,6 +181,7 @@ export function writeText({
   let html = escapeHtml(text);
   for (const [tag, applies] of Object.entries(tags)) if (applies) html = `<${tag}>${html}</${tag}>`;
   if (color) html = `<span style="color:${color}">${html}</span>`;
+  if (highlight) html = `<mark style="background:${highlight}">${html}</mark>`;
   return link ? `<a href="${escapeHtml(link)}">${html}</a>` : html;
 }
 

@@ -27,6 +27,8 @@ export interface ImageRequest {
   readonly alt: string;
   /** In pixels or as a percentage. */
   readonly width?: string;
+  /** In pixels. It applies only without a width, because an image keeps its proportions. */
+  readonly height?: string;
 }
 
 export const findImageType = (bundle: JsonObject): string | undefined =>
@@ -34,15 +36,16 @@ export const findImageType = (bundle: JsonObject): string | undefined =>
 
 /** Loads and measures an image. One that cannot be used becomes a note and a warning. */
 export async function loadImage(request: ImageRequest, context: CellContext): Promise<Image | Text> {
-  const { source, alt, width = '' } = request;
+  const { source, alt, width = '', height = '' } = request;
   try {
     const image = identifyImage(
       typeof source === 'string' ? await readAddress(source, context) : readBundle(source),
       context,
     );
     const requested = Number.parseFloat(width) * (width.endsWith('%') ? TEXT_WIDTH / 100 : POINTS_PER_PIXEL);
+    const requestedHeight = Number(height.replace(/px$/, '')) * POINTS_PER_PIXEL;
     const scale = Math.min(
-      requested > 0 ? requested / image.width : 1,
+      [requested / image.width, requestedHeight / image.height].find((ratio) => ratio > 0) ?? 1,
       TEXT_WIDTH / image.width,
       MAX_HEIGHT / image.height,
     );

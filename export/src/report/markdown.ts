@@ -6,7 +6,7 @@ import { extractEquations, restoreEquations } from './math/find-equations.js';
 
 const HTML_TAGS = new Set(
   `a abbr article aside audio b big blockquote br caption center cite code col colgroup dd del details div dl dt em
-  figcaption figure font footer h1 h2 h3 h4 h5 h6 header hr i iframe img ins kbd li mark ol p pre s samp section small
+  figcaption figure font footer h1 h2 h3 h4 h5 h6 header hr i iframe img input ins kbd label li mark ol p pre s samp section small
   span strike strong style sub summary sup table tbody td tfoot th thead tr tt u ul var video`.split(/\s+/),
 );
 
@@ -24,7 +24,8 @@ export function renderMarkdown(source: string): { html: string; equations: strin
       // A single capital is a type parameter. An unclosed raw-text element would swallow the rest of the cell.
       const needsEndTag = /^[A-Z]$/.test(name) || /^(style|iframe|audio|video)$/i.test(name);
       // As in "a<b and c>d".
-      const isComparison = /^(\s+(?!open|hidden|reversed|controls|markdown|border)\w+)+\s*$/.test(rest);
+      const isComparison =
+        /^(\s+(?!open|hidden|checked|disabled|reversed|controls|markdown|border)\w+)+\s*$/.test(rest);
       const isHtml =
         !isComparison &&
         HTML_TAGS.has(name.toLowerCase()) &&

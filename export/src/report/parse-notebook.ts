@@ -1,5 +1,6 @@
 /** Reads a parsed .ipynb file without trusting its shape. */
-import type { ReportOptions, Warn } from './document-model.js';
+import type { Target } from '../link-targets.js';
+import type { Block, ReportOptions, Warn } from './document-model.js';
 import type { ParseTex } from './math/tex-parser.js';
 
 export type JsonObject = { readonly [key: string]: unknown };
@@ -24,6 +25,14 @@ export interface Notebook {
   readonly cells: readonly Cell[];
 }
 
+/** A place that a link can name. */
+export interface PlacedTarget extends Target {
+  /** The number of its cell. */
+  readonly cell: number;
+  /** The blocks of its cell that stand above it. */
+  readonly above: readonly Block[];
+}
+
 /** What the conversion of one cell needs. */
 export interface CellContext {
   readonly cell: Cell;
@@ -33,6 +42,8 @@ export interface CellContext {
   readonly unfolds?: boolean;
   /** Holds the parser that remembers LaTeX macros, which all cells share as in JupyterLab. Starts as `{}`. */
   readonly macros: { parse?: ParseTex };
+  /** Collects the places that links can name. All cells of a report share it. */
+  readonly targets?: PlacedTarget[];
   /** Set for a web page, which keeps what paper cannot show: relative links, folded text and wide tables. */
   readonly web?: {
     readonly resolveLink: (link: string) => string | undefined;

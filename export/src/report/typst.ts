@@ -88,6 +88,8 @@ function writeBlock(block: Block, context: Context): string {
     }
     case 'quote':
       return `callout(rgb("${block.color}"),${writeBlocks(block.blocks, indented)})`;
+    case 'anchor':
+      return `[#metadata(none)<${block.name}>]`;
     case 'rule':
       return 'line(length:100%,stroke:colors.rule)';
     case 'table':
@@ -137,7 +139,7 @@ const LONG_WORD = new RegExp(
 );
 
 function writeText(
-  { text, code, bold, italic, underline, strike, script, color, link }: Text,
+  { text, code, bold, italic, underline, strike, script, color, highlight, link }: Text,
   context: Context,
 ): string {
   context.onText(text);
@@ -159,5 +161,7 @@ function writeText(
   };
   for (const [name, applies] of Object.entries(functions)) if (applies) result = `${name}(${result})`;
   if (color) result = `text(fill:rgb("${color}"),${result})`;
-  return link ? `link(${quote(link)},${result})` : result;
+  if (highlight) result = `highlight(fill:rgb("${highlight}"),${result})`;
+  if (link === undefined) return result;
+  return `link(${link.startsWith('#') ? `label(${quote(link.slice(1))})` : quote(link)},${result})`;
 }

@@ -12,7 +12,6 @@ import {
   type Table,
   toPlainText,
 } from '../document-model.js';
-import { isAnchor } from '../from-html.js';
 import { writeText } from '../html.js';
 import { escapeHtml } from '../html-tree.js';
 import { writeMathml } from '../math/mathml.js';
@@ -45,8 +44,8 @@ function writeBlocks(blocks: readonly Block[], context: Context): string {
   const parts = blocks.map((block, index) => {
     const [previous, next] = [blocks[index - 1], blocks[index + 1]];
     // An anchor names the heading that follows it.
-    if (isAnchor(block)) return next?.type === 'heading' ? '' : `<a id="${takeId(block.id, context)}"></a>`;
-    return writeBlock(block, context, isAnchor(previous) ? previous.id : undefined);
+    if (block.type === 'anchor' && next?.type === 'heading') return '';
+    return writeBlock(block, context, previous?.type === 'anchor' ? previous.name : undefined);
   });
   return parts.join('\n');
 }
@@ -91,6 +90,8 @@ function writeBlock(block: Block, context: Context, anchorId?: string): string {
       const color = block.color === COLORS.rule ? '' : ` style="border-color:${block.color}"`;
       return `<blockquote${kind ? ` class="${kind.toLowerCase()}"` : color}>${content}</blockquote>`;
     }
+    case 'anchor':
+      return `<a id="${takeId(block.name, context)}"></a>`;
     case 'rule':
       return '<hr>';
     case 'table':

@@ -1,0 +1,87 @@
+/** What a student writes in a text cell appears in the report as it does in JupyterLab. */
+import { describe, expect, it } from 'vitest';
+import { createReport } from '../../src/report/index.js';
+import { code, markdown, openReport, PNG, stream } from './notebooks.js';
+
+const TARGETS = [
+  ['Results', '## Results'],
+  ['aname', '<a name="aname"></a>Results'],
+  ['own', '<a id="own"></a>\n\nResults'],
+  ['hn', '## Results <a name="hn"></a>'],
+  ['results-1', '## Results\n\nMore.\n\n## Results'],
+  ['results', 'Results\n---'],
+  ['results', '<h2>Results</h2>'],
+  ['results', '> ## Results'],
+  ['results--limits', '## Results &amp; limits'],
+  ['infold', '<details><summary>Results</summary>\n\n<a id="infold"></a>Text\n\n</details>'],
+];
+
+describe.each(TARGETS)('the link #%s to %j', (anchor, target) => {
+  const cells = [markdown(`- [go](#${anchor})`), code('1', stream('1')), markdown(`Above.\n\n${target}`)];
+
+  it.each([
+    ['html', /href="#(\w+)"/, 'id'],
+    ['docx', /w:anchor="(\w+)"/, 'w:name'],
+  ] as const)('arrives at its place in %s', async (format, link, attribute) => {
+    const { source } = await openReport(cells, { format });
+    const [before, after, another] = source.split(`${attribute}="${link.exec(source)?.[1]}"`);
+    expect(before).toContain('Above.');
+    expect(after?.match(/Results/g)).toHaveLength(1);
+    expect(another).toBeUndefined();
+  });
+});
+
+it('a PDF has a link for each place, also for the title and for an anchor in a cell of its own', async () => {
+  const links = '[a](#my-report) [b](#Results) [c](#end) [d](#nowhere)';
+  const cells = ['# My report', links, '## Results', '<a id="end"></a>'].map((text) => markdown(text));
+  const { content, warnings } = await createReport({ cells }, { format: 'pdf' });
+  expect(warnings).toEqual([]);
+  expect(
+    Buffer.from(content)
+      .toString('latin1')
+      .match(/\/Subtype\s*\/Link/g),
+  ).toHaveLength(3);
+});
+
+it('a link to a place that the report lacks keeps only its text', async () => {
+  const handout = { cells: [markdown('## Results')] };
+  const cells = [...handout.cells, markdown('[left out](#Results) [unknown](#nowhere)')];
+  const { text, texts } = await openReport(cells, { answers: true, handout });
+  expect(text).toContain('left out unknown');
+  expect(texts('a')).toEqual([]);
+});
+
+it.each([
+  ['<span style="background-color:yellow">chosen</span>', 'ffff00'],
+  ['<span style="background: #ccffcc">chosen</span>', 'ccffcc'],
+  ['<span style="background:navy;color:white">chosen</span>', 'ffff00'],
+  ['<mark>chosen</mark>', 'ffff00'],
+])('%s stays highlighted', async (html, color) => {
+  const cells = [markdown(`plain ${html}`)];
+  const page = await openReport(cells);
+  expect(page.texts('mark')).toEqual(['chosen']);
+  expect(page.source).toContain(`background:#${color}`);
+  expect((await openReport(cells, { format: 'docx' })).source).toContain(`w:fill="${color}"`);
+  expect((await createReport({ cells }, { format: 'pdf' })).warnings).toEqual([]);
+});
+
+it.each(['checkbox', 'radio'])('an input of the type %s is printed as a box', async (type) => {
+  const cells = [markdown(`<input type="${type}" checked> Yes <label><input type=${type}> No</label>`)];
+  for (const format of ['html', 'docx'] as const)
+    expect(await openReport(cells, { format })).toMatchObject({
+      text: expect.stringContaining('☑ Yes ☐ No'),
+      warnings: [],
+    });
+});
+
+it.each([
+  ['height="10"', 20],
+  ['style="height: 60px"', 120],
+  ['width="80" height="10"', 80],
+  ['height="50%"', 40],
+])('an image of 40 × 20 pixels with %s is %i pixels wide', async (size, pixels) => {
+  const { source } = await openReport([
+    markdown(`<img src="data:image/png;base64,${PNG.toString('base64')}" ${size}>`),
+  ]);
+  expect(source).toContain(`width:${(0.75 * pixels).toFixed(1)}pt`);
+});
