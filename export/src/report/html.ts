@@ -22,7 +22,7 @@ import {
 import { escapeHtml } from './html-tree.js';
 import { IMAGE_TYPES } from './images.js';
 import { writeMathml } from './math/mathml.js';
-import { parseNotebook } from './parse-notebook.js';
+import { nameCellsOf, parseNotebook } from './parse-notebook.js';
 
 export type { Report, ReportOptions } from './document-model.js';
 
@@ -31,8 +31,9 @@ export type { Report, ReportOptions } from './document-model.js';
  * @throws TypeError if it has no list of cells
  */
 export const htmlReport = (notebook: unknown, options: ReportOptions = {}): Promise<Report<string>> =>
-  collectWarnings(async (warn) =>
-    writeHtml(await buildDocument(parseNotebook(notebook, warn), options, warn)),
+  collectWarnings(
+    async (warn) => writeHtml(await buildDocument(parseNotebook(notebook, warn), options, warn)),
+    nameCellsOf(notebook),
   );
 
 export const STYLE = `

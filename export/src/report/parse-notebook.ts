@@ -1,6 +1,6 @@
 /** Reads a parsed .ipynb file without trusting its shape. */
 import type { Target } from '../link-targets.js';
-import type { Block, ReportOptions, Warn } from './document-model.js';
+import { abbreviate, type Block, type ReportOptions, type Warn } from './document-model.js';
 import type { ParseTex } from './math/tex-parser.js';
 
 export type JsonObject = { readonly [key: string]: unknown };
@@ -97,6 +97,21 @@ const isEmptyDisplay = ({ output_type, data }: JsonObject): boolean =>
 /** Whether an output is what the library shows until a diagram is drawn. */
 export const isPlaceholder = ({ output_type, data }: JsonObject): boolean =>
   output_type === 'display_data' && asText(asObject(data)['text/plain']) === 'Rendering…';
+
+/** Names a cell by its position and its first words. The number beside a code cell is another one, and text cells have none. */
+export function nameCell(number: number, source: string): string {
+  const words = source
+    .replace(/^[\s#]+|\*\*/g, '')
+    .replace(/\s+/g, ' ')
+    .trim();
+  return words === '' ? `cell ${number}` : `cell ${number} ("${abbreviate(words, 50)}")`;
+}
+
+/** Returns `nameCell` for the cells of a parsed .ipynb file. */
+export const nameCellsOf =
+  (json: unknown) =>
+  (number: number): string =>
+    nameCell(number, asText(asObject(asArray(asObject(json).cells)[number - 1]).source));
 
 export function parseNotebook(json: unknown, warn: Warn): Notebook {
   const { cells, metadata } = asObject(json);

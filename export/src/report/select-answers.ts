@@ -99,7 +99,7 @@ export function selectAnswers(
 ): Selection {
   if (!ownCells)
     warn(
-      'no cell matches the handout, so --answers keeps every cell. Name the original notebook with --handout.',
+      'no cell matches a handout, so every cell is printed. To print only your work, answer in your copy of a notebook that was handed out.',
     );
 
   let inAssignment = false;
@@ -115,7 +115,9 @@ export function selectAnswers(
     return isOwn || inAssignment || isTagged || findVerdicts(cell).length > 0;
   });
   if (cells.length === 0)
-    warn('the notebook has no assignments and no cells of your own. Leave out --answers to print all of it.');
+    warn(
+      'the notebook has no assignments and no cells of your own. To print all of it, export the whole notebook instead of its answers.',
+    );
   warnOfLateHeadings(cells, warn);
   return { cells, ownCells, summary: summarizePoints(cells, outdated, ownCells), isAnswersOnly: true };
 }

@@ -148,7 +148,7 @@ it("an answers-only report keeps every cell of an unrecognized notebook, with a 
   const cells = [...handout.cells, markdown('Mine')];
   const unknown = await openReport(cells, { answers: true });
   expect(unknown.text).toContain('Lecture');
-  expect(unknown.warnings).toEqual([expect.stringContaining('--handout')]);
+  expect(unknown.warnings).toEqual([expect.stringContaining('no cell matches a handout')]);
   const { text } = await openReport(cells, { answers: true, handout });
   expect(text.match(/Lecture|Task|Outlook|Mine/g)).toEqual(['Task', 'Mine']);
 });
@@ -287,7 +287,7 @@ it('warns of an answer that does not count because a caption is above its headin
     markdown('Figure 1. Mine.\n\n**Answer 4.4.**\n\nIt peaks.'),
   ];
   expect((await openReport(cells, { answers: true, handout })).warnings).toEqual([
-    expect.stringMatching(/^cell 3: answer 4\.4 is not counted, .*Move what is above that heading/),
+    expect.stringMatching(/^cell 3\b.*: answer 4\.4 is not counted, .*Move what is above that heading/),
   ]);
 });
 

@@ -85,3 +85,14 @@ it.each([
   ]);
   expect(source).toContain(`width:${(0.75 * pixels).toFixed(1)}pt`);
 });
+
+it('a warning names its cell by its first words, and advises no flag', async () => {
+  const cells = [markdown('## My **plot**\n\n![](missing.png)'), code('const rate = 1;'), code('rate + 1')];
+  const { warnings } = await openReport(cells, { answers: true });
+  expect(warnings).toEqual([
+    expect.stringContaining('no cell matches a handout'),
+    expect.stringMatching(/^cell 1 \("My plot .*"\): the image/),
+    expect.stringMatching(/^cell 2 \("const rate = 1;"\): not run.* one later cell/),
+  ]);
+  expect(warnings.join()).not.toContain('--');
+});

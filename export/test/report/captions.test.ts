@@ -25,7 +25,7 @@ it('a caption does not go to an earlier figure if the cell above it failed', asy
 it('warns if a caption goes to the figure above it only because the cell below it failed', async () => {
   const failed = code('draw()', { output_type: 'error', ename: 'Oops', evalue: 'bad' });
   const { warnings } = await openReport([drawn, markdown(`Now the latency:\n\n${two}`), failed]);
-  expect(warnings).toContainEqual(expect.stringMatching(/^cell 2: .*the next cell failed/));
+  expect(warnings).toContainEqual(expect.stringMatching(/^cell 2\b.*: .*the next cell failed/));
 });
 
 it('captions that announce figures pass over an uncaptioned plot before them', async () => {
@@ -70,15 +70,27 @@ it.each(['Fig 7: Rates', 'Fig.7. Rates', 'figure 7: Rates', 'FIGURE 7. Rates', '
 );
 
 it.each([
-  ['between two plots', [drawn, markdown(`Text.\n\n${one}`), drawn], /^cell 2: .*to the next figure/],
-  ['between a table and a plot', [markdown(`|n|\n|-|\n\n${one}`), drawn], /^cell 1: .*to the next figure/],
-  ['between a plot and an image', [drawn, markdown(`${one}\n\n${SVG}`)], /^cell 2: .*to the figure above/],
+  ['between two plots', [drawn, markdown(`Text.\n\n${one}`), drawn], /^cell 2\b.*: .*to the next figure/],
+  [
+    'between a table and a plot',
+    [markdown(`|n|\n|-|\n\n${one}`), drawn],
+    /^cell 1\b.*: .*to the next figure/,
+  ],
+  [
+    'between a plot and an image',
+    [drawn, markdown(`${one}\n\n${SVG}`)],
+    /^cell 2\b.*: .*to the figure above/,
+  ],
   [
     'within a text',
     [drawn, markdown(`Text.\n\n${one}\n\nText.`)],
-    /^cell 2: .*"Figure 1" is given to no figure/,
+    /^cell 2\b.*: .*"Figure 1" is given to no figure/,
   ],
-  ['with a repeated number', [drawn, markdown(one), drawn, markdown(one)], /^cell 3: .*second.*"Figure 1"/],
+  [
+    'with a repeated number',
+    [drawn, markdown(one), drawn, markdown(one)],
+    /^cell 3\b.*: .*second.*"Figure 1"/,
+  ],
 ])('warns about a caption %s', async (_, cells, warning) => {
   expect((await openReport(cells)).warnings).toEqual([expect.stringMatching(warning)]);
 });
@@ -99,7 +111,7 @@ it.each([
   ['is given only a label', [drawn, markdown('**Figure 1.**')]],
 ])('warns of a bare number if a plot %s', async (_, cells) => {
   expect((await openReport(cells)).warnings).toEqual([
-    expect.stringMatching(/^cell 1: its plot is numbered "Figure 1", but has no caption/),
+    expect.stringMatching(/^cell 1\b.*: its plot is numbered "Figure 1", but has no caption/),
   ]);
 });
 

@@ -25,7 +25,7 @@ it.each([
     const before = await openReport([markdown('Lab'), cell], options);
     expect(before.text).toContain('doubtful');
     expect(before.warnings).toEqual([
-      expect.stringMatching(/^cell 2: .*warning, which appears in the report/),
+      expect.stringMatching(/^cell 2\b.*: .*warning, which appears in the report/),
     ]);
     const tags = before.warnings[0]?.match(/remove-\w+/);
     const after = await openReport([markdown('Lab'), { ...cell, metadata: { tags } }], options);
@@ -71,7 +71,7 @@ it('a report warns of a cell that was saved while it ran, and does not print its
   const printing = code('slow()', stream('first half\n'));
   const drawing = code('show(slow())', display({ 'text/plain': 'Rendering…' }));
   const unfinished = (cell: number) =>
-    expect.stringMatching(`^cell ${cell}: .*still running when the notebook was saved`);
+    expect.stringMatching(`^cell ${cell} .*: .*still running when the notebook was saved`);
   expect((await openReport([finished, printing])).warnings).toEqual([unfinished(2)]);
   // A tool has removed all counts.
   expect((await openReport([printing, printing])).warnings).toEqual([]);

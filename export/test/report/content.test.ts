@@ -45,7 +45,7 @@ it('assigns captions listed in advance to the figures that follow, and numbers l
   ]);
   expect(warnings).toEqual([]);
   expect((await openReport([announcement, drawn])).warnings).toEqual([
-    expect.stringMatching(/^cell 1: .*"Figure L1.3" is given to no figure/),
+    expect.stringMatching(/^cell 1\b.*: .*"Figure L1.3" is given to no figure/),
   ]);
 });
 
@@ -86,7 +86,7 @@ it('keeps the lines after a "Name:" line in the body of the report', async () =>
 it('warns about a caption between a table and a figure', async () => {
   const cell = code('', display({ 'text/html': '<table><tr><td>1</table>' }));
   const { warnings } = await openReport([cell, markdown('Figure 1. Rates.'), code('', plot({}))]);
-  expect(warnings).toEqual([expect.stringMatching(/^cell 2: its caption is given to the next figure/)]);
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2\b.*: its caption is given to the next figure/)]);
 });
 
 it("lists each plot's parameters and seed in the appendix, and names the plots that lack this record", async () => {
@@ -248,7 +248,7 @@ it.each([
 ])('renders a fallback for %s, with a warning that names the cell', async (_, cell, expected) => {
   const { text, warnings } = await openReport([markdown('First'), cell]);
   expect(text).toContain(expected);
-  expect(warnings).toEqual([expect.stringMatching(/^cell 2: /)]);
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2\b.*: /)]);
 });
 
 it('splits a wide table and repeats its first column', async () => {

@@ -33,7 +33,9 @@ describe.each([
     ['follows a text with a caption above', [text(two), printed, text(one, 'Prose.'), shown, text(three)], 3],
   ])('a caption that is given to nothing is announced if it %s', async (_, cells, cell) => {
     expect((await open(cells)).warnings).toEqual([
-      expect.stringMatching(`^cell ${cell}: its caption "${label} 1" is given to no .*keep \\*\\*Answer N`),
+      expect.stringMatching(
+        `^cell ${cell} .*: its caption "${label} 1" is given to no .*keep \\*\\*Answer N`,
+      ),
     ]);
   });
 
@@ -85,7 +87,7 @@ describe.each([
     const listWarnings = async (...below: object[]) => (await open([shown, text(one), ...below])).warnings;
     const heading = `### ${label} 1: Another`;
     expect(await listWarnings(text(heading, written))).toEqual([
-      expect.stringMatching(`^cell 3: .* second one with the caption "${label} 1"`),
+      expect.stringMatching(`^cell 3 .*: .* second one with the caption "${label} 1"`),
     ]);
     expect(await listWarnings(text(heading, 'Prose.', written))).toEqual([]);
     expect(await listWarnings(text(heading), shown)).toEqual([]);
@@ -143,7 +145,7 @@ describe.each([
     const cells = [shown, shown, printed, code('// Your figure.'), text('**Answer 4.4.**', one, two), shown];
     expect(await open(cells)).toEqual({
       captions: [one, two, builtIn(3)],
-      warnings: [expect.stringMatching(/^cell 4: not run/)],
+      warnings: [expect.stringMatching(/^cell 4\b.*: not run/)],
     });
   });
 });
@@ -151,6 +153,6 @@ describe.each([
 it('a heading between two plots is announced if it has the number of the upper one', async () => {
   const drawn = code('draw()', plot({ caption: 'Built in.' }));
   expect((await openReport([drawn, text('### Figure 1: Rates'), drawn])).warnings).toEqual([
-    expect.stringMatching(/^cell 1: the caption "Figure 1" below it is given to the next figure/),
+    expect.stringMatching(/^cell 1\b.*: the caption "Figure 1" below it is given to the next figure/),
   ]);
 });

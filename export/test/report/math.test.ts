@@ -135,7 +135,7 @@ it('does not carry LaTeX macros or packages over from one notebook to the next',
   expect(await typeset('$\\def\\pi{3}\\require{physics}$ $\\pi\\tr x$')).toEqual(['3trx']);
   const { texts, warnings } = await openReport([markdown('$\\pi$ $\\tr x$')]);
   expect(texts('math')[0]).toBe('π');
-  expect(warnings).toEqual([expect.stringMatching(/^cell 1: .*\\tr is not defined/)]);
+  expect(warnings).toEqual([expect.stringMatching(/^cell 1\b.*: .*\\tr is not defined/)]);
 });
 
 it('applies macros that are defined in hidden HTML or in cells tagged remove-cell', async () => {
@@ -194,7 +194,9 @@ it.each([
   '\\begin{alignat}{999999999}\\end{alignat}',
   '\\color{nocolour}x',
 ])('warns about the invalid LaTeX %s', async (latex) => {
-  expect((await openReport([markdown(`$${latex}$`)])).warnings).toEqual([expect.stringMatching(/^cell 1: /)]);
+  expect((await openReport([markdown(`$${latex}$`)])).warnings).toEqual([
+    expect.stringMatching(/^cell 1\b.*: /),
+  ]);
 });
 
 it('in Word, strikes through only the negated one of two adjacent relation symbols', async () => {

@@ -56,9 +56,9 @@ describe('a summary', () => {
       const { texts, warnings } = await openReport(order.map((at) => cells[at]));
       return { captions: texts('figcaption'), warnings };
     };
-    const [withSummary, without] = [listCells([summary]), listCells([])];
-    // An empty list of outputs would mean that the cell was not run.
-    without[0] = { ...without[0], execution_count: 1 };
+    // Without a count, a cell would be unfinished, or not run.
+    const markAsRun = (cells: readonly object[]) => cells.map((cell) => ({ ...cell, execution_count: 1 }));
+    const [withSummary, without] = [markAsRun(listCells([summary])), markAsRun(listCells([]))];
     const indexes = [...without.keys()];
     const orders = indexes.flatMap((a) => indexes.flatMap((b) => indexes.map((c) => [a, b, c])));
     for (const order of orders.filter((one) => Math.min(...one) < 5 && Math.max(...one) >= 5))
@@ -84,7 +84,7 @@ describe.each([
     ['and so shifts the others', [asked, asked, unasked, text('**Answer 6.3.**', one, two)], 3, 1],
   ])('is announced if it takes a caption %s, while a neighbour has none', async (_, cells, taker, missed) => {
     expect((await openReport(cells)).warnings).toEqual([
-      expect.stringMatching(`^cell ${taker}: the caption "${label} .*of cell ${missed} has no caption`),
+      expect.stringMatching(`^cell ${taker} .*: the caption "${label} .*of cell ${missed} .*has no caption`),
     ]);
   });
 

@@ -125,39 +125,51 @@ describe('the caption of a table', () => {
   });
 
   it.each([
-    ['between two displayed tables', [run(a), text('Prose.', one), run(b)], /^cell 2: .*to the next table/],
-    ['between two Markdown tables', [text(pipes('a'), one, pipes('b'))], /^cell 1: .*between two tables/],
-    ['between a displayed and a Markdown table', [run(a), text(two, pipes('b'))], /^cell 2: .*between two/],
-    ['that skips a number between two tables', [run(a), text(two), run(b)], /^cell 3: .*"Table 2" above it/],
+    [
+      'between two displayed tables',
+      [run(a), text('Prose.', one), run(b)],
+      /^cell 2\b.*: .*to the next table/,
+    ],
+    ['between two Markdown tables', [text(pipes('a'), one, pipes('b'))], /^cell 1\b.*: .*between two tables/],
+    [
+      'between a displayed and a Markdown table',
+      [run(a), text(two, pipes('b'))],
+      /^cell 2\b.*: .*between two/,
+    ],
+    [
+      'that skips a number between two tables',
+      [run(a), text(two), run(b)],
+      /^cell 3\b.*: .*"Table 2" above it/,
+    ],
     [
       'after one that skips a number',
       [run(a), text(two), run(b), text(three), run(c)],
-      /^cell 5: .*"Table 3" above it/,
+      /^cell 5\b.*: .*"Table 3" above it/,
     ],
     [
       'after prose and a table',
       [text(pipes('x'), 'Prose.'), text(one), run(a)],
-      /^cell 2: .*to the next table/,
+      /^cell 2\b.*: .*to the next table/,
     ],
-    ['after a table in text', [run(stream('n\n1')), text(one), run(a)], /^cell 2: .*to the next table/],
+    ['after a table in text', [run(stream('n\n1')), text(one), run(a)], /^cell 2\b.*: .*to the next table/],
     [
       'that leaves its table to the next caption',
       [text(one, 'Prose.'), run(a), text(two), run(ownNumbers)],
-      /^cell 1: .*"Table 1" is given to no table/,
+      /^cell 1\b.*: .*"Table 1" is given to no table/,
     ],
     [
       'within the text above a table of own numbers',
       [text(one, 'Prose.'), run(ownNumbers)],
-      /^cell 1: .*"Table 1" is given to no table/,
+      /^cell 1\b.*: .*"Table 1" is given to no table/,
     ],
     [
       'within the text below',
       [run(a), text('Prose.', one, 'Prose.')],
-      /^cell 2: .*"Table 1" is given to no table/,
+      /^cell 2\b.*: .*"Table 1" is given to no table/,
     ],
-    ['within the text above', [text(one, 'Prose.'), run(a)], /^cell 1: .*"Table 1" is given to no table/],
-    ['for too many tables', [text(one), run(a, b)], /^cell 1: the tables after it \(2\)/],
-    ['with a repeated number', [run(a), text(one, pipes('b'), one)], /^cell 2: .*second.*"Table 1"/],
+    ['within the text above', [text(one, 'Prose.'), run(a)], /^cell 1\b.*: .*"Table 1" is given to no table/],
+    ['for too many tables', [text(one), run(a, b)], /^cell 1\b.*: the tables after it \(2\)/],
+    ['with a repeated number', [run(a), text(one, pipes('b'), one)], /^cell 2\b.*: .*second.*"Table 1"/],
   ])('gets a warning if it is one %s', async (_, cells, warning) => {
     expect((await openReport(cells)).warnings).toEqual([expect.stringMatching(warning)]);
   });

@@ -40,8 +40,8 @@ it('a report omits collapsed text and outputs with a warning, but an answers-onl
   const { text, warnings } = await openReport(cells);
   expect(text).not.toContain('folded');
   expect(warnings).toEqual([
-    expect.stringMatching(/^cell 1: .*collapsed/),
-    expect.stringMatching(/^cell 2: .*collapsed/),
+    expect.stringMatching(/^cell 1\b.*: .*collapsed/),
+    expect.stringMatching(/^cell 2\b.*: .*collapsed/),
   ]);
   expect((await openReport(cells, { answers: true })).text.match(/folded/g)).toHaveLength(2);
 });
@@ -90,7 +90,7 @@ it.each(['<progress value="0.3"></progress>', '<div style="width:30%;height:9px;
   'warns that %s is left out',
   async (html) => {
     const { warnings } = await openReport([code('', display({ 'text/html': html }))]);
-    expect(warnings).toEqual([expect.stringMatching(/^cell 1: .*left out/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^cell 1\b.*: .*left out/)]);
   },
 );
 

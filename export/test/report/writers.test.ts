@@ -74,7 +74,7 @@ it('leaves out an SVG that crashes the PNG renderer, names its cell and keeps th
     { format: 'docx' },
   );
   expect(warnings).toEqual([
-    expect.stringMatching(/^cell 1: the image is left out: the PNG renderer crashed/),
+    expect.stringMatching(/^cell 1\b.*: the image is left out: the PNG renderer crashed/),
   ]);
   expect(source.match(/<w:drawing>/g)).toHaveLength(1);
 });
@@ -91,7 +91,7 @@ it.each(['<ul><li>', '<blockquote>', '<table><tr><td>'])(
     const { warnings } = await createPdf(
       [2, 8, 9].map((depth) => markdown(`${tag.repeat(depth)}<pre>x</pre>`)),
     );
-    expect(warnings.at(-1)).toMatch(/^cell 3: .*nested too deeply/);
+    expect(warnings.at(-1)).toMatch(/^cell 3\b.*: .*nested too deeply/);
   },
 );
 
@@ -99,7 +99,7 @@ it('omits a damaged image from a PDF with a warning, and keeps the other images'
   const { content, warnings } = await createPdf(
     [PNG, PNG.subarray(0, 60)].map((bytes) => code('', display({ 'image/png': bytes.toString('base64') }))),
   );
-  expect(warnings).toEqual([expect.stringMatching(/^cell 2: the image is left out/)]);
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2\b.*: the image is left out/)]);
   expect(Buffer.from(content).toString('latin1')).toMatch(/\/Subtype\s*\/Image/);
 });
 

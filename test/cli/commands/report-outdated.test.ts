@@ -18,7 +18,7 @@ async function report(folder: string, out = 'lab.html', ...flags: string[]) {
   expect(code).toBe(0);
   const bytes = readFileSync(join(folder, out));
   const content = out.endsWith('.docx') ? strFromU8(unzipSync(bytes)['word/document.xml']!) : `${bytes}`;
-  const warned = (stderr.match(/\d+(?=: its output is out of date)/g) ?? []).map(Number);
+  const warned = (stderr.match(/(?<=cell )\d+(?= .*: its output is out of date)/g) ?? []).map(Number);
   return { content, labels: content.match(/Out of date/g)?.length ?? 0, warned };
 }
 
