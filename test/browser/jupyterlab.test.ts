@@ -1,5 +1,6 @@
 /** End-to-end tests in JupyterLab: running notebooks, using widgets, answering prompts and restarting. */
 // @module-tag browser
+import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, strFromU8, unzipSync } from 'fflate';
@@ -392,6 +393,45 @@ test("the export menu offers a PDF of the student's answers, without the chapter
   expect(bookmarks).toContain('My own findings');
   expect(JSON.stringify(notebook)).toContain('## Summary');
   expect(bookmarks).not.toContain('Summary');
+});
+
+/** The tests cannot read a PDF's text, so they ask for the same report of the saved file as HTML. */
+function reportAsHtml(file: string, ...flags: string[]): { html: string; warnings: string } {
+  const out = join(folder, 'report.html');
+  const command = [join(root, 'dist/cli/main.js'), 'report', join(folder, file), '--out', out, ...flags];
+  const { stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+  return { html: readFileSync(out, 'utf8'), warnings: stderr };
+}
+
+test('the table of my answers counts a tick only until its answer is changed', async () => {
+  const answer = "import { check } from 'quorumlab';\ncheck.folded(() => [0, 1, 0, 1])";
+  const file = writeNotebook(folder, 'changed.ipynb', [answer]);
+  const page = await lab.open(file, { kernel: 'shared' });
+  const exportTotal = async (): Promise<string | undefined> => {
+    await exportAs(page, 'PDF of my answers');
+    return /Total.*?(\d+ of \d+)/s.exec(reportAsHtml(file, '--answers').html)?.[1];
+  };
+  await run(page, 0);
+  expect(await exportTotal()).toBe('1 of 1');
+  await cellAt(page, 0).locator('.cm-content').fill(answer.replace('0, 1]', '1, 1]'));
+  expect(await exportTotal()).toBe('0 of 1');
+});
+
+test('a report of a file that was saved while its last cell ran warns, and has no placeholder', async () => {
+  const file = writeNotebook(folder, 'running.ipynb', [
+    `import { compare, lossCurve, paxosRound, show } from 'quorumlab';
+show(lossCurve(compare(paxosRound, { nodes: 3, loss: [0, 0.2, 0.4] }, { trials: 200, workers: 1 })));
+console.log('first ' + 'half');
+for (;;);`,
+  ]);
+  const page = await lab.open(file, { kernel: 'shared' });
+  await start(page, 0);
+  await expect.poll(() => readFileSync(join(folder, file), 'utf8')).toContain('first half');
+  const { html, warnings } = reportAsHtml(file);
+  await choose(page, 'Kernel', 'kernelmenu:interrupt');
+  await ended(page, 0);
+  expect(warnings).toMatch(/cell 1.*still running when the notebook was saved/);
+  expect(html).not.toContain('Rendering…');
 });
 
 test("a student's widget state is saved, and the export menu includes it in reports", async () => {
