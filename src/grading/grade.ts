@@ -26,7 +26,7 @@ export interface Grade {
   readonly trials?: readonly Trial[];
   /** Set if the grader itself has failed, so that grading again may help. */
   readonly retry?: true;
-  /** With the verdict `by hand`, what the checks found without the statements that the grader cannot run. */
+  /** With the verdict `by hand`, what the checks found without the statements that the grader cannot run, or for the best of several guesses. */
   readonly suggestion?: Suggestion;
 }
 
@@ -36,7 +36,7 @@ export interface Trial extends PassedChecks {
 }
 
 /**
- * A result of the checks that does not count until the teacher confirms it. Up to 50 statements of a notebook are skipped to
+ * A result of the checks that does not count until the teacher confirms it. Up to 50 statements of a notebook may be skipped to
  * find it, and there is none if the answer itself needs one of them.
  */
 export interface Suggestion {
@@ -139,14 +139,14 @@ export function flagGuesses<One extends Scored & Pick<Grade, 'message' | 'html' 
     );
   return grades.map((grade) => {
     const { html: _, mistake: __, hidden: ___, ...rest } = grade;
-    const { verdict, points, message, trials = [] } = grade;
+    const { verdict, points, trials = [] } = grade;
     if (verdict === 'by hand' || !trials.some((one) => one.points === points && hasRival(one))) return grade;
     return {
       ...rest,
       verdict: 'by hand',
       points: 0,
       message: `You handed in several attempts, which fare differently on a hidden check. ${BY_HAND_NOTICE}`,
-      suggestion: { points, verdict, feedback: message },
+      suggestion: { points, verdict, feedback: 'That is the best attempt, which may be a lucky guess.' },
     } as One;
   });
 }

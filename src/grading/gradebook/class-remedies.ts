@@ -32,7 +32,7 @@ export function listClassRemedies(
     ...describe(
       NO_TIME,
       (notebooks) =>
-        `If the work is from Moodle, add the assignment's grading worksheet with --students. Otherwise, count it as on time with this setting in course.json, and enter any exception's days late in the overrides: "onTime": ${JSON.stringify(distinct([...onTime, ...notebooks]))}`,
+        `If the work is from Moodle, add the assignment's grading worksheet with --students. Otherwise, enter the days late of any late student in the overrides, and count the rest as on time with this setting in course.json: "onTime": ${JSON.stringify(distinct([...onTime, ...notebooks]))}`,
     ),
   ];
 }
