@@ -3,7 +3,7 @@ import type { Crash } from '../model/faults.js';
 import { checkSystem, type System } from '../model/system.js';
 import { isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
-import { checkDefaultSize } from './fit-size.js';
+import { checkDefaultSize } from './default-size.js';
 import { listStoppingNodes } from './question/faulty-nodes.js';
 
 /** The part of a budget that makes nodes faulty. It is not validated yet, so that the search reports an invalid one itself. */

@@ -61,6 +61,12 @@ describe('a protocol is built for its faults, for at least one and at most nodes
     expect(rows.map(({ messages }) => messages.mean)).toEqual([9, 16, 25, 36]);
   });
 
+  test('compare counts the crashes of a copy too', () => {
+    const faults = { crash: [3, 4].map((node) => ({ node, at: 0 })) };
+    const rows = compare(system({ ...floodSet({ nodes: 6 }), faults }), { down: [0, 1] }, FEW);
+    expect(rows.map((row) => row.rounds)).toEqual([3, 4]);
+  });
+
   test('a mutant of Paxos has a size at which it does harm', () => {
     const { properties } = explore(referencePaxos({ mutant: 'half-quorum' }), {
       properties: [consistency],
@@ -190,8 +196,8 @@ describe('figures and tables state sizes that differ', () => {
     ])
       expect(caption).toContain('(a depth of 1 or 2 to match the faults at each point)');
     expect(swept.points.map(({ parameters }) => parameters.depth)).toEqual([1, 1, 1, 1, 2, 2]);
-    expect(await showTable(swept)).toMatch(/\bdepth\b/);
-    expect(await showTable(compare(floodSet, grid, FEW))).toMatch(/\brounds\b/);
+    expect(await showTable(swept)).toMatch(/\bDepth\b/);
+    expect(await showTable(compare(floodSet, grid, FEW))).toMatch(/\bRounds\b/);
   });
 
   test('and name no strategy without a traitor', () => {

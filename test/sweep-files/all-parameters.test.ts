@@ -9,7 +9,9 @@ import {
   lossCurve,
   paxos,
   paxosRound,
+  type RecordedSweep,
   recorded,
+  type Sweep,
   saveSweep,
   sweep,
 } from '../../src/index.js';
@@ -20,7 +22,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const FEW = { trials: 20, workers: 1 };
 
 describe.each(['csv', 'json', 'parquet'])('a %s file', (format) => {
-  const reload = async (swept: Parameters<typeof saveSweep>[0]) =>
+  const reload = async <Outcome extends string>(swept: Sweep<Outcome> | RecordedSweep) =>
     recorded(await saveSweep(swept, join(folder, `sweep.${format}`)));
 
   test('holds the defaults, and what a function has set', async () => {

@@ -41,7 +41,7 @@ testRefusals('engines', {
     ],
     [() => call.everyRun(paxosRound({ loss: 0.2 })), /^everyRun supports no randomness other than tosses/],
     [
-      () => call.everyRun(library.majorityVote({ nodes: 5 }), { most: 100 }),
+      () => call.everyRun(library.majorityVote({ nodes: 5, traitors: 1 }), { limits: { runs: 100 } }),
       /^The tosses of majority-vote have 256 combinations \(2\^8\), but everyRun is limited to 100 runs\. .* limits\.runs\.$/,
     ],
     [

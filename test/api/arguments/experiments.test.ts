@@ -27,7 +27,7 @@ const judgeRefusals = (name: 'judge' | 'judgeSteps'): Refusal[] => {
     [() => begun({ mine: 3 }), /^The candidate 'mine' must be a role, .*, but is 3\.$/],
     [() => begun({ own: library.ownBit }, { nodes: 6 }), /^`nodes` of judge\(\) .* from 2 to 5, but is 6\.$/],
     [
-      () => begun({ own: library.ownBit }, { states: 0 }),
+      () => begun({ own: library.ownBit }, { limits: { states: 0 } }),
       /^`limits\.states` of judge\(\) .* at least 1, but is 0\.$/,
     ],
     [
@@ -76,7 +76,8 @@ const withTraitors = (name: Name, first?: readonly [parameter: string, called: s
     /^`traitors` of .* must be at most the number of nodes \(5\), but is 6\.$/,
   ],
   [
-    () => call[name]({ nodes: 12, traitors: 5, strategy: 'worst', ...(name !== 'majorityVote' && { depth: 1 }) }),
+    () =>
+      call[name]({ nodes: 12, traitors: 5, strategy: 'worst', ...(name !== 'majorityVote' && { depth: 1 }) }),
     /^Cannot search for the worst strategy of .* there are 2\^\d+( = [\d,]+)? strategies/,
   ],
   ...(first === undefined

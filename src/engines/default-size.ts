@@ -1,11 +1,19 @@
 /* A protocol's size, such as its `depth` or its `rounds`, follows the faults unless the call gives it. */
 import type { Parameters, System } from '../model/system.js';
 import { ArgumentError } from '../util/errors.js';
+import { listStoppingNodes } from './question/faulty-nodes.js';
 import { experimentCalls, specifications } from './specification.js';
 
 /** The faulty nodes that a protocol is built for: those that it faces, at least one, and never so many that fewer than two are left. */
 export const countTolerated = (faulty: number, nodes: number): number =>
   Math.max(0, Math.min(Math.max(1, faulty), nodes - 2));
+
+/** Counts a system's own faulty nodes. A crash by chance is left out, since no size covers every such run. */
+export function countFaultyNodes(system: System): number {
+  const { crash, byzantine } = system.faults;
+  const crashing = crash.filter(({ node, chance = 1 }) => chance === 1 && !(node in byzantine));
+  return crashing.length + Object.keys(byzantine).length + listStoppingNodes(system).length;
+}
 
 /**
  * Refuses more faulty nodes than a built system's default size covers. Building it again would be no remedy, because a run of the
@@ -38,6 +46,8 @@ export function listVaryingSizes(systems: readonly System[], grid: object): Para
       !(name in grid) && systems.some(({ parameters }) => parameters[name] !== first.parameters[name]),
   );
   return systems.map(({ parameters }) =>
-    Object.fromEntries(names.flatMap((name) => (name in parameters ? [[name, Number(parameters[name])]] : []))),
+    Object.fromEntries(
+      names.flatMap((name) => (name in parameters ? [[name, Number(parameters[name])]] : [])),
+    ),
   );
 }
