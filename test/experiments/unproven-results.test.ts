@@ -388,9 +388,8 @@ test('a file without the field gets no notice where its closed form rules out th
   expect(recorded(path).warning).toBeUndefined();
 });
 
-test('sliders, which have their own loss, do not warn of its default', () => {
-  solveCurves(library.paxosCrash, { nodes: [3], crashed: [1] });
-  expect(printed).toEqual([]);
+test('sliders refuse a loss that they cannot vary', () => {
+  expect(() => solveCurves(library.snapshot, { nodes: [2] })).toThrow('cannot vary the loss of snapshot');
 });
 
 test('sliders refuse a system that has no exact curve, and name the values', () => {

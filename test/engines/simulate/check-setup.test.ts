@@ -63,7 +63,7 @@ describe('a swept parameter', () => {
 
   test('is refused if it does not reach the system', () => {
     const lossy = ({ loss }: Given) => ({ network: { loss } });
-    const ignoring = ({ loss: _, nodes: __, delay: ___ }: Given) => ({});
+    const ignoring = (given: Given) => ({ name: `reads ${Object.values(given).length} values` });
     expect(() => warn(ignoring, { nodes: 3, delay: 1, loss })).toThrow(
       /^The sweep varies `loss`.* at 0\..*network: \{ loss \}/,
     );
