@@ -315,6 +315,8 @@ export class LatenessJudge {
       const isOnTime = remembered !== undefined && this.countDays(deadline.until, remembered).most === 0;
       return { late: 0, evidence: 'worksheet', problems: isOnTime ? [] : [MISSING_WORKSHEET] };
     }
+    if (this.rules.isGuessing && listings.every(({ assignment }) => assignment.worksheet.startsWithGuest))
+      return this.judgeByTimestamp(file, notebook, own, deadline);
     const isByWorksheet =
       listings.some((one) => this.findTime(one, file) !== undefined) ||
       (listings.length > 0 && this.findStamp(file, own) === undefined);

@@ -1,10 +1,13 @@
 /* A row that a teacher typed is read as it was meant, or refused with its line and the cause. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { addByteOrderMark } from '../../../src/grading/settings/override-rows.js';
-import { grade, HEADER, moodle, solved } from './grade-class.js';
+import { createCourse, grade, HEADER, moodle, solved } from './grade-class.js';
 import { downloadWorksheet, LANGUAGES, type Language, PROFILE_ZONE } from './moodle-double.js';
-import { createFolder } from './support.js';
+import { grader } from './stand-in.js';
+import { createFolder, writeFiles } from './support.js';
 
 const SETTINGS = { timeZone: PROFILE_ZONE, due: { generals: '2021-02-10' }, late: { lostPerDay: 0.1 } };
 const SHORT_HEADER = 'student,assignment,points,comment\n';
@@ -94,6 +97,32 @@ describe.each(Object.keys(LANGUAGES) as Language[])(
     );
   },
 );
+
+test('a grade that 1.12.0 made final without the times below a guest stays, and the teacher is told', async () => {
+  const participants = [{ id: 11, name: 'Ann Able', submitted: '2021-02-13T09:30:20-03:00' }];
+  const course = createCourse(
+    { [`${moodle('Ann Able', 11)}/a.ipynb`]: solved },
+    { 'course.json': JSON.stringify({ ...SETTINGS, onTime: ['generals'] }) },
+  );
+  async function gradeAgain() {
+    const results = await gradeClass(join(course, 'submitted'), { grader });
+    await results.recordAnswers(expect.unreachable);
+    return results;
+  }
+  await gradeAgain();
+  // That release recorded no timing.
+  const record = JSON.parse(readFileSync(join(course, 'overrides.marked.json'), 'utf8'));
+  writeFiles(course, {
+    'overrides.marked.json': JSON.stringify(record, (key, value) => (key === 'timing' ? undefined : value)),
+    'course.json': JSON.stringify({ ...SETTINGS, students: 'roster.csv' }),
+    'roster.csv': downloadWorksheet({ maximum: 5, participants }).replace('\n', '\n,Eve,eve@example.org\n'),
+  });
+  for (const isFirstRun of [true, false]) {
+    const { grades, warnings } = await gradeAgain();
+    expect(grades.find(({ student }) => student === 'Ann Able')?.points).toBe(2);
+    expect(/keep their final grades.*Ann Able/.test(warnings.join())).toBe(isFirstRun);
+  }
+});
 
 test('grading finishes with one warning if its progress cannot be saved', async () => {
   const journal = join(createFolder({}), 'deleted', 'grades.csv.unfinished');
