@@ -54,7 +54,7 @@ describe('submitted files', () => {
       'ole/a.ipynb.bak': generals,
       'backups/zoe.ipynb': generals,
     });
-    expect(totals).toEqual(['ida,2,2', 'mia,0,2', expect.stringMatching(/^ole,0?,/)]);
+    expect(totals).toEqual(['ida,2,2,', 'mia,0,0,', 'ole,-,-,#4.1 #4.2']);
     expect(skipped).toEqual({ 'ole/a.ipynb.bak': expect.stringContaining('It is a backup') });
   });
 
