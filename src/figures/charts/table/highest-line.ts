@@ -136,6 +136,14 @@ function traceBands(
   });
 }
 
+/**
+ * Tells whether one value is above another by more than their uncertainty:
+ *
+ * - If both have confidence intervals, these must not overlap.
+ * - If only one has an interval, they must not overlap if both had one of that width.
+ * - Exact curves, and a user's numbers without intervals, must differ by `MIN_DIFFERENCE`.
+ * - A percentile or mean without an interval, or a simulated mean of few runs, is never clearly above or below.
+ */
 function isClearlyAbove(upper: Band | undefined, lower: Band | undefined): boolean {
   if (!upper || !lower || upper.low <= lower.high) return false;
   if (upper.hasInterval === lower.hasInterval) return true;
