@@ -1,4 +1,4 @@
-/** The rules of docs/grading.md. differential/ compares the ordinary cases with the kernel. */
+/** The rules of docs/grading-reference.md. differential/ compares the ordinary cases with the kernel. */
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -117,7 +117,7 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
         const request = requestAnimationFrame;
         requestAnimationFrame = (callback) => document.fonts.ready.then(() => request(callback));
       }`);
-      await slow.goto(`${getSite().url}/docs/grading.html#the-sandbox`);
+      await slow.goto(`${getSite().url}/docs/grading-reference.html#the-sandbox`);
       await slow.waitForFunction("document.querySelector('#app').__vue_app__");
       for (let frame = 0; frame < 3; frame++) await slow.evaluate('new Promise(requestAnimationFrame)');
       expect(await isInView(slow.locator('#the-sandbox'))).toBe(true);

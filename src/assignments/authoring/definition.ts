@@ -10,6 +10,20 @@ import type { Picker } from '../shared/per-student-questions.js';
  * 'wrong' if the other parts earn points. Any other exception gives 'wrong shape'. A check that cannot finish
  * returns the verdict 'not checked', and the later ones still run. Unless one of them fails and so settles the points,
  * the grader leaves the answer to the teacher, with the partial credit that is certain.
+ *
+ * In an answer with several parts:
+ *
+ * - A check fails if it uses an unanswered part, even in its message or inside `try`. A part that the student has deleted
+ *   is `undefined`. If the other parts earn points and no mistake is found in them, the feedback is headed "incomplete".
+ * - A check may unpack parts that it does not use, as in `const { crashes, traitors } = answer()`. It is then run with
+ *   various values in the unanswered parts. It must pass with all of them (or, if it tests their type, with all numbers,
+ *   booleans or strings), and depend on an answered part. If that cannot be determined, the verdict is 'not checked'.
+ * - Reading only the part that a check needs is more exact. A check that unpacks an unanswered part does not explain a
+ *   mistake in an answered one. And in `traitors === 4 && crashes !== 7`, an unanswered `crashes` may pass, as any
+ *   nonsense would.
+ * - An object cannot change its own fields while one of them is `todo()`, so make the parts of such an answer methods.
+ * - Instead of a check for each part, a single check can return a finding with a `share` of the points. If some parts are
+ *   unanswered, it is run again with several wrong values in their place, and the student gets the lowest share.
  */
 export type Check<Answer, More extends unknown[] = []> = (
   answer: Answer,

@@ -1,4 +1,4 @@
-/** Grades a notebook by running its cells in order in a sandbox. docs/grading.md describes the rules. */
+/** Grades a notebook by running its cells in order in a sandbox. docs/grading-reference.md describes the rules. */
 import { MAX_STEPS } from '../../sandbox/limits.js';
 import { findAssignments, isWarmUp } from '../find-assignments.js';
 import { type CellGrade, type GradingJob, pickBestGrade, toSuggestion } from '../grade.js';

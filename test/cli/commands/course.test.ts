@@ -1,7 +1,7 @@
 // @module-tag long
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { executeNotebook } from '../../../src/cli/notebook-runner.js';
@@ -113,24 +113,43 @@ test('a course is created from several notebooks, unless two have the same name'
   expect((await create('clash', 'old')).stderr).toContain('have the same name');
 });
 
-const page = readFileSync(join(root, 'docs', 'course.md'), 'utf8').replaceAll('\r\n', '\n');
-const quote = (pattern: RegExp): string => pattern.exec(page)?.[1] as string;
-const solution = quote(/^```typescript\n(.*?)^```/ms);
+const readPage = (name: string): string =>
+  readFileSync(join(root, 'docs', name), 'utf8').replaceAll('\r\n', '\n');
 
-test('the commands of docs/course.md work when typed in order', async () => {
+/** The indented commands are left out, because they need a worksheet from Moodle. */
+const listCommands = (text: string): string[] => text.match(/(?<=^npx --no-install quorumlab ).*/gm) ?? [];
+
+test('the commands of docs/course.md work when typed in order, and give the results that it states', async () => {
   const folder = folderWith({});
   cpSync(join(root, 'notebooks'), join(folder, 'notebooks'), { recursive: true });
-  // The indented command needs a worksheet from Moodle.
-  const commands = page.match(/^(npx --no-install quorumlab|mkdir|cp -r) .*/gm) ?? [];
-  expect(commands.length).toBeGreaterThan(7);
-  for (const command of commands) {
-    const [program, ...words] = command.replace('npx --no-install ', '').split(' ');
-    const [from = '', to = ''] = words.slice(-2).map((path) => join(folder, path));
-    if (program === 'mkdir') mkdirSync(from);
-    else if (program === 'cp') cpSync(from, join(to, basename(from)), { recursive: true });
-    else expect(await called(words, folder), command).toMatchObject({ code: 0 });
+  const page = readPage('course.md');
+  const [handOut = '', grade = '', rest = ''] = page.split(/^### [45]\. .*/m);
+  async function typeCommands(text: string): Promise<void> {
+    expect(listCommands(text)).not.toEqual([]);
+    for (const command of listCommands(text))
+      expect(await called(command.split(' '), folder), command).toMatchObject({ code: 0 });
   }
+  const readResult = (name: string) => readFileSync(join(folder, 'trial', 'results', name), 'utf8');
+
+  await typeCommands(handOut);
+  const copy = join(folder, /open `(trial\/submitted\/.*?)`/.exec(page)?.[1] ?? '');
+  const answered = readFileSync(copy, 'utf8')
+    .replace('return todo()', `return ${/the wrong answer `(.*?)`/.exec(page)?.[1]}`)
+    .replace('*Write your answer here.*', 'Each general sends its input four times.');
+  writeFileSync(copy, answered);
+
+  await typeCommands(grade);
+  expect(readResult('totals.csv')).toMatch(/^ada,-,/m);
+  expect(readResult('class.html')).toContain('Each general sends its input four times.');
+  writeFileSync(join(folder, 'trial', 'overrides.csv'), 'student,assignment,points\nada,#bounded-losses,2\n');
+
+  await typeCommands(rest);
+  expect(readResult('totals.csv')).toMatch(/^ada,2,/m);
+  expect(readResult('grades.csv')).toMatch(/^ada,04-two-generals,4\.2,0,3,wrong,/m);
 });
+
+const quote = (pattern: RegExp): string => pattern.exec(readPage('assignments.md'))?.[1] as string;
+const solution = quote(/^```typescript\n(.*?)^```/ms);
 
 const createCourse = (answer: string): string =>
   folderWith({
@@ -145,7 +164,7 @@ const createCourse = (answer: string): string =>
     ),
   });
 
-test('the two-phase commit example of docs/course.md is released, answered and graded', async () => {
+test('the two-phase commit example of docs/assignments.md is released, answered and graded', async () => {
   const folder = createCourse(solution);
   expect(await quorumlab(['course', 'release', 'course', '--to', 'students'], { cwd: folder })).toMatchObject(
     {
