@@ -26,7 +26,24 @@ export interface FigureOptions {
   readonly layout?: PlotlyPart;
 }
 
-/** The options of `lossCurve`, `curve` and `heatMap`. */
+/**
+ * The options of `lossCurve`, `curve` and `heatMap`.
+ *
+ * A line chart is split into up to 12 panels that share their scales:
+ *
+ * - if its lines differ in three parameters, or are too many to tell apart. A `guess`, `showlegend: false`, or a `layout` with more than
+ *   `colorway` and `font` keeps it whole.
+ * - if most rates are 0% or 100%, x is no probability, and one of 3 to 12 lines runs along others all the way. It stays whole with
+ *   `showlegend`, `marks`, a `guess`, such a `layout`, or a size that leaves no room, and inside `panels`. Saved at another size, it
+ *   keeps its panels in their places, and its text shrinks if they need the room.
+ *
+ * Nothing is drawn away from its value. Lines take turns to show their marker if others run along more than three quarters of a line's
+ * points, or would cover all its markers. If there are too few points for that, markers of different sizes stand inside each other.
+ * Lines without markers get a few if they coincide.
+ *
+ * If a range or a log axis cuts off a bar, or hides all points of a line, a note above the plot says so. A heat map's colour bar says
+ * if values lie beyond its `zRange`. Bars start at zero, so with a log axis or a `yRange` without zero, markers replace them.
+ */
 export interface ChartOptions extends FigureOptions {
   /** Default: the quantity and its unit, such as 'Message loss (%)'; '' for none. */
   readonly xTitle?: string;

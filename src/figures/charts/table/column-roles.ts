@@ -1,4 +1,4 @@
-/* What the name of a column says about it. docs/figures.md lists these names. */
+/* What the name of a column says about it. The doc comment of `by` in curve.ts lists these names. */
 
 /** An `ambiguous` column is usually measured, but some experiments set it, as that of the two generals does `messages`. */
 export type ColumnRole = 'run' | 'parameter' | 'measurement' | 'ambiguous' | 'unknown';

@@ -1,6 +1,6 @@
 /*
- * Finds the columns of a user's rows that say which line each row belongs to, by the rule of "Which rows make a line" in
- * docs/figures.md. Neither the plotted values nor the order of the rows have a say.
+ * Finds the columns of a user's rows that say which line each row belongs to, by the rule in the doc comment of `by`
+ * in curve.ts. Neither the plotted values nor the order of the rows have a say.
  */
 import { sampleOrigins } from '../../../engines/simulate/result-provenance.js';
 import type { Parameters } from '../../../model/system.js';

@@ -41,6 +41,7 @@ export const givenNames = new WeakMap<object, readonly string[]>();
  *
  * A cell without a change recalls the fields that have become true, as in `still isSure`. A column has the protocol's `roundName`.
  * The nodes get letters, so that they cannot be mistaken for values. Rounds that do not fit side by side continue below.
+ * A value of more than ten characters gets a symbol such as `v1`.
  * In `panels`, tables with the same number of nodes have the same columns.
  *
  * @param source a run, an attack, a game, a broken row of `tolerance`, or a row of `compare`
