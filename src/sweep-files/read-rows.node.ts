@@ -29,6 +29,21 @@ const MAX_MEGABYTES = 20;
  * Reads a CSV file, as spreadsheets, pandas and `table` save it, into rows for the charts and for `table`. The header names the
  * columns. A column holds numbers, booleans or text. `25%` is 0.25, and a missing number, such as an empty cell or NA, is NaN.
  *
+ * The separator is a tab, a semicolon, a comma or `|`: the one that splits the most consecutive lines, unless a first line such as
+ * `sep=;` names it. The encoding is UTF-8 or UTF-16. Any other file is read as Windows-1252, with a warning.
+ *
+ * | In the file | Result |
+ * | --- | --- |
+ * | a title above the header, empty rows and columns, spaces around a field | left out |
+ * | `# ` before the header, as NumPy writes it | dropped; quote the name to keep it |
+ * | an empty line in a file of one column | a missing value |
+ * | the unnamed index of pandas or R | left out if it counts the rows from 0 or 1; otherwise the column `index` |
+ * | `0,25`, `25%`, `2.5E-01`, `1,250.5`, `inf` | numbers |
+ * | `True`, `FALSE` | booleans |
+ * | an empty cell, `NaN`, `NA`, `#N/A`, `None`, `null` or a dash | `NaN` among numbers; `null` among booleans; unchanged among text |
+ * | `1,250`, or `1.250` between semicolons or tabs | read as the file's other numbers suggest, or as the option `decimal` says |
+ * | dates, and numbers that all have a unit such as `12 ms` | text |
+ *
  * @param path relative to the notebook, or to the working directory of a script
  * @throws ArgumentError if the file cannot be read, a row does not match the header, a word stands in a column of numbers, or a
  *   number can be read in two ways; it names the line and the column
