@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { chooseStartPath } from '../../scripts/lib/last-notebook.mjs';
-import { readLinks } from '../../scripts/lib/markdown-links.mjs';
 import { resolvePaths } from '../../scripts/lib/paths.mjs';
 import { ANSWER_PLACEHOLDER } from '../../src/assignments/authoring/notebook-text.js';
 import { FONT, FONT_SIZE } from '../../src/figures/core/theme.js';
@@ -13,6 +12,7 @@ import { livePlot } from '../../src/figures/core/to-plotly.js';
 import { Figure, roundTable, run } from '../../src/index.js';
 import { renderImage } from '../../src/notebook/display-run.js';
 import { folder as committed, notebooks, root } from '../notebooks/load-notebooks.js';
+import { readLinks } from '../support/markdown-links.mjs';
 import { floodMin } from '../support/round-protocols.js';
 import { type Lab, openDocument, startLab } from './jupyterlab-fixture.js';
 import {

@@ -1,7 +1,7 @@
 /** Lists the documentation's pages, and reads their links and anchors. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { readAnchors, readLinks } from '../../scripts/lib/markdown-links.mjs';
+import { readAnchors, readLinks } from '../support/markdown-links.mjs';
 
 export const repository = resolve(import.meta.dirname, '..', '..');
 

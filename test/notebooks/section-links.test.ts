@@ -6,7 +6,7 @@ import { findTarget } from '../../export/src/link-targets.js';
 import { parseHtml } from '../../export/src/report/html-tree.js';
 import { listTargets } from '../../export/src/report/list-targets.js';
 import { renderMarkdown } from '../../export/src/report/markdown.js';
-import { readLinks } from '../../scripts/lib/markdown-links.mjs';
+import { readLinks } from '../support/markdown-links.mjs';
 import { folder, notebooks } from './load-notebooks.js';
 
 function listRenderedTargets(markdown: string) {

@@ -32,7 +32,7 @@ export function readLinks(path) {
  * Returns the anchors that the site gives to the numbered captions in some Markdown.
  * @param {string} text
  */
-export const findFigureAnchors = (text) =>
+const findFigureAnchors = (text) =>
   Array.from(
     text.matchAll(/^\*\*Figure (\w+)\.(\w+)\./gm),
     ([, chapter, number]) => `figure-${chapter}-${number}`,
