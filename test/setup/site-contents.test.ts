@@ -20,6 +20,7 @@ test.each([
   [text('added', 'BEGIN MARK SCHEME\nOne point.\nEND MARK SCHEME'), 'a MARK SCHEME block'],
   [code('added', '// BEGIN HIDDEN TESTS\nvoid 0;\n// END HIDDEN TESTS'), 'a HIDDEN TESTS block'],
   [text('added', '**Answer 1.3.** Markers must not overtake.'), 'assignment 1.3 is not empty'],
+  [code('added', 'const mine = 3; // yours: 1 or 3\nguessed(mine, 3);'), 'the guess mine is answered'],
   [code('added', 'check.allRecorded((n: number, p: number) => (1 - p) ** (n * (n - 1)));'), 'is solved'],
 ])('the site refuses a notebook with an answer, and names it (case %#)', async (cell, problem) => {
   const folder = folderWith({ 'a.ipynb': JSON.stringify({ ...original, cells: [...original.cells, cell] }) });

@@ -8,6 +8,7 @@ import { checkInteger } from '../../util/argument-checks.js';
 import { ensureWritable, moveFile, removeFile } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatCount } from '../../util/format-text.js';
+import { ignoreInClone } from '../../util/ignore-in-git.node.js';
 import { isSameFile } from '../../util/same-file.node.js';
 import { CommandError } from '../command-error.js';
 import { type ResultPaths, writeResults } from '../grading-results.js';
@@ -212,6 +213,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
   }
   // Fail on an unwritable path before grading starts.
   for (const file of [...outputs, ...(feedback ? [join(feedback, 'a')] : [])]) await ensureWritable(file);
+  for (const file of [...outputs, ...(overrides ? [overrides] : [])]) await ignoreInClone(file);
 
   const journal = `${out}.unfinished`;
   // A course is graded again after each edit of its overrides, which should not run every answer again.

@@ -1,6 +1,6 @@
 /** A release replaces the notebooks in a folder that students get, so nothing private may be there before or after it. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { OWNER_CELL } from '../../grading/individual/individual-cells.js';
 import { NOT_RELEASED } from '../../grading/release/remove-secrets.js';
 import { fingerprintCell } from '../../jupyter/cell-fingerprint.js';
@@ -28,9 +28,14 @@ export function checkApartFromCourse(to: string, course: string): void {
 
 /**
  * @param replaced the paths in the folder that the release writes
- * @throws ArgumentError if the folder has an edited copy or somebody's individual one
+ * @param current the paths of all the course's common notebooks, if the whole course is released
+ * @throws ArgumentError if the folder has an edited copy, somebody's individual one, or a handout that is not `current`
  */
-export function checkClassFolder(folder: string, replaced: readonly string[]): void {
+export function checkClassFolder(
+  folder: string,
+  replaced: readonly string[],
+  current?: readonly string[],
+): void {
   const copies = readCopies(folder);
   const individual = copies.filter(({ notebook }) => notebook?.cells.some(({ id }) => id === OWNER_CELL));
   if (individual.length > 0)
@@ -40,6 +45,7 @@ export function checkClassFolder(folder: string, replaced: readonly string[]): v
       "Delete them with their folders, or name a new folder with --to. The release writes them to the course's folder individual.",
     );
   refuseEdited(folder, copies, replaced);
+  if (current !== undefined) refuseWithdrawn(folder, copies, current);
 }
 
 /** @throws ArgumentError if the folder of the individual copies has an edited one */
@@ -80,6 +86,23 @@ function refuseEdited(folder: string, copies: readonly Copy[], replaced: readonl
       `'${folder}' has edited notebooks, which may hold answers:`,
       edited,
       `Delete them or move them out, and release again. A correction belongs in the course's source. To try a handout, work in a copy of it, which this command creates and updates:\n  npx --no-install quorumlab update ${quoteForShell(folder)} --to work/course`,
+    );
+}
+
+/** They are not deleted for the teacher, because a handout may be the last copy of its notebook. */
+function refuseWithdrawn(folder: string, copies: readonly Copy[], current: readonly string[]): void {
+  const withdrawn = copies.filter(
+    ({ path, notebook }) =>
+      notebook &&
+      readStamp(notebook)?.course &&
+      isSameFile(dirname(path), folder) &&
+      !current.some((name) => isSameFile(join(folder, name), path)),
+  );
+  if (withdrawn.length > 0)
+    refuse(
+      `'${folder}' has handouts that are not among the course's common notebooks:`,
+      withdrawn,
+      "Delete them, or put their notebooks into the course's source. To keep them, release each notebook by naming its folder in place of the course.",
     );
 }
 

@@ -14,8 +14,8 @@ import { type Homework, readHomework } from '../../grading/settings/homework-set
 import type { Notebook } from '../../jupyter/notebook.js';
 import { stampRelease } from '../../updates/release-stamp.js';
 import { ArgumentError } from '../../util/errors.js';
-import { ignoreInGit } from '../../util/ignore-in-git.node.js';
-import { isSameFile } from '../../util/same-file.node.js';
+import { ignoreInClone, ignoreInGit } from '../../util/ignore-in-git.node.js';
+import { isSameFile, isWithin } from '../../util/same-file.node.js';
 import { readNotebook } from '../notebook-runner.js';
 import { checkApartFromCourse, checkClassFolder, checkIndividualFolder } from './check-target.js';
 import {
@@ -49,6 +49,10 @@ export async function releaseNotebooks(
     );
   if (moodleFeedback !== undefined && isSameFile(moodleFeedback, to))
     throw new ArgumentError(`--to and --moodle-feedback are both '${to}'. Give them different names.`);
+  if (moodleFeedback !== undefined && isWithin(moodleFeedback, to))
+    throw new ArgumentError(
+      `'${moodleFeedback}' would give the whole class everybody's copies. Name a file outside '${to}' with --moodle-feedback.`,
+    );
   const participants = moodleFeedback === undefined ? [] : readParticipants(students);
   const homework = readHomework(from);
   const files = listNotebooks(from, { mayBeEmpty: homework.length > 0 });
@@ -75,7 +79,9 @@ export async function releaseNotebooks(
   if (common.size === 0 && !hasIndividual) throw noAssignments(from);
   if (moodleFeedback !== undefined && !hasIndividual)
     throw new ArgumentError(`'${from}' has no individual copies for --moodle-feedback. Remove that option.`);
-  if (!isZip) checkClassFolder(to, [...common.keys()]);
+  const isWhole = course !== undefined && isWithin(join(course, 'source'), from);
+  const current = files.map(getNotebookName).flatMap((name) => (withCases.has(name) ? [] : `${name}.ipynb`));
+  if (!isZip) checkClassFolder(to, [...common.keys()], isWhole ? current : undefined);
   const created = hasIndividual ? await createIndividualCopies(course, withCases, homework) : [];
 
   if (common.size > 0) await (isZip ? writeZip : git ? commitCopies : writeFolder)(to, common);
@@ -85,7 +91,10 @@ export async function releaseNotebooks(
   const folder = join(course, 'individual');
   await ignoreInGit(folder);
   await writeFolder(folder, new Map(own.map(({ label, file, notebook }) => [`${label}/${file}`, notebook])));
-  if (moodleFeedback !== undefined) await writeZip(moodleFeedback, addressCopies(own, participants));
+  if (moodleFeedback !== undefined) {
+    await ignoreInClone(moodleFeedback);
+    await writeZip(moodleFeedback, addressCopies(own, participants));
+  }
   stdout.write(
     `${folder} has everybody's individual copies. Give each student only their own${moodleFeedback ? '' : ', for example with --moodle-feedback'}.\n`,
   );

@@ -33,7 +33,9 @@ export async function commitCopies(folder: string, copies: Copies): Promise<void
     throw new CommandError(`git ${args[0]} failed: ${error?.message ?? (stderr.trim() || stdout.trim())}`);
   };
   if (!existsSync(join(folder, '.git'))) git('init', '--quiet');
-  git('add', '--', ...copies.keys());
+  // A handout that the teacher has withdrawn must leave the repository too.
+  const deleted = git('ls-files', '--deleted', '-z', '--', '*.ipynb').split('\0').filter(Boolean);
+  git('add', '--', ...copies.keys(), ...deleted);
   if (git('diff', '--cached', '--name-only') === '')
     stdout.write('Nothing has changed since the last commit.\n');
   else git('commit', '--quiet', '--message', 'Release notebooks');

@@ -8,6 +8,7 @@ import { type CourseChecks, isWarmUp, listAssignments, readNumbers } from '../fi
 import { BY_HAND_NOTICE, pickBestGrade } from '../grade.js';
 import type { Grader } from '../grader-pool.node.js';
 import { toTextCells } from './apply-points.js';
+import { findAnsweredGuesses } from './reset-guesses.js';
 
 interface FoundAnswer {
   /** The index of its cell. */
@@ -16,15 +17,22 @@ interface FoundAnswer {
 }
 
 /**
- * Describes the written answers, the code for a student's figure, and the built-in assignments that the grader does not find
- * 'not started'. The stub of a course's own assignment may be a draft, so it is judged with its solution instead.
+ * Describes the written answers, the answered guesses, the code for a student's figure, and the built-in assignments that the grader
+ * does not find 'not started'. The stub of a course's own assignment may be a draft, so it is judged with its solution instead.
  */
 export async function findAnswers(
   notebook: Notebook,
   course: CourseChecks,
   grader: Grader,
 ): Promise<string[]> {
-  const found = [...findWrittenWork(notebook), ...(await findCheckedAnswers(notebook, course, grader))];
+  const found = [
+    ...findWrittenWork(notebook),
+    ...findAnsweredGuesses(notebook).map(({ cell, name }) => ({
+      cell,
+      problem: `the guess ${name} is answered. Set it to null.`,
+    })),
+    ...(await findCheckedAnswers(notebook, course, grader)),
+  ];
   return found
     .sort((a, b) => a.cell - b.cell)
     .map(({ cell, problem }) => `${nameCell(notebook, cell)}: ${problem}`);

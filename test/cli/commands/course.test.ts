@@ -1,6 +1,15 @@
 // @module-tag long
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -56,6 +65,12 @@ test('course release --git commits the student copies to a repository', { tags: 
   expect((await release()).stdout).toContain('Nothing has changed since the last commit.');
   const log = execFileSync('git', ['-C', join(folder, 'theirs'), 'log', '--format=%an: %s']);
   expect(String(log)).toBe('A teacher: Release notebooks\n');
+
+  renameSync(join(folder, 'mine/a.ipynb'), join(folder, 'mine/b.ipynb'));
+  rmSync(join(folder, 'theirs/a.ipynb'));
+  await release();
+  const committed = execFileSync('git', ['-C', join(folder, 'theirs'), 'ls-tree', '--name-only', 'HEAD']);
+  expect(String(committed)).toBe('b.ipynb\n');
   vi.unstubAllEnvs();
 });
 
@@ -85,7 +100,7 @@ test('git ignores a whole course created inside this repository, and the roster 
 test("git ignores the class's pages and the grades that the help's examples write into the clone", {
   tags: ['git'],
 }, async () => {
-  const files = ['class.html', 'grades.csv', 'grades.json', 'grades.csv.unfinished', 'feedback.zip'];
+  const files = ['class.html', 'grades.csv', 'marks.json', 'grades.csv.unfinished', 'feedback.zip'];
   expect(String(execFileSync('git', ['check-ignore', ...files], { cwd: root }))).toBe(
     `${files.join('\n')}\n`,
   );
@@ -98,6 +113,22 @@ test("git ignores the class's pages and the grades that the help's examples writ
   expect(String(execFileSync('git', ['check-ignore', ...ignored], { cwd: folder }))).toBe(
     `${ignored.join('\n')}\n`,
   );
+});
+
+test('git ignores the grades that are written to any folder of the clone', { tags: ['git'] }, async () => {
+  const marks = mkdtempSync(join(root, 'example-marks-'));
+  onTestFinished(() => rmSync(marks, { recursive: true }));
+  const folder = folderWith({
+    'course/course.json': '{}',
+    'course/source/a/a.ipynb': notebook(attack),
+    'course/submitted/ada/a.ipynb': notebook(attack),
+  });
+  const files = { out: 'week [1].csv', totals: 'all/totals.csv', report: 'a.html', overrides: 'mine.csv' };
+  writeFileSync(join(marks, files.overrides), 'student,assignment,points\n');
+  const flags = Object.entries(files).flatMap(([flag, file]) => [`--${flag}`, join(marks, file)]);
+  expect((await called(['grade', 'course', ...flags], folder)).code).toBe(0);
+  const added = execFileSync('git', ['ls-files', '--others', '--exclude-standard'], { cwd: marks });
+  expect(String(added)).toBe('.gitignore\nall/.gitignore\n');
 });
 
 test('a course is created from several notebooks, unless two have the same name', async () => {

@@ -99,6 +99,16 @@ test.each<[string, string, Edit, RegExp]>([
     edit('// Your figure', (source) => `${source}\nconst losses = [0.1, 0.2];`),
     /the cell for the student's figure has code/,
   ],
+  ...[
+    "const mine = 'yes'; /* by symmetry */ // yours: 'yes' or 'no'",
+    "let mine = 'yes'; // yours: 'yes' or 'no'",
+    "const mine = 'yes'; //Yours: 'yes' or 'no'",
+  ].map((line): [string, string, Edit, RegExp] => [
+    `the guess ${line}`,
+    SNAPSHOTS,
+    append(code('mine', line), code('judge', "guessed(mine, 'yes');")),
+    /the guess mine is answered/,
+  ]),
   [
     'hidden tests',
     SNAPSHOTS,
@@ -193,6 +203,27 @@ test("a release replaces a handout that was only run, adds a new notebook, and l
   expect((await course.release()).code).toBe(0);
   expect(course.read(course.handout)).not.toContain('added-by-shift-enter');
   expect([course.has('students/next.ipynb'), course.read('students/lecture.ipynb')]).toEqual([true, lecture]);
+});
+
+test('a handout whose notebook has left the source stops a release of the whole course', async () => {
+  const course = await createCourse();
+  const exam = 'course/source/exam/exam.ipynb';
+  course.save(course.source, () => [text('question', 'The exam.')], exam);
+  await course.release();
+  expect((await course.release('students', '--sheets')).code).toBe(0);
+  rmSync(join(course.cwd, exam));
+  expect((await course.release()).stderr).toContain(
+    `\n  ${join('students', 'exam.ipynb')}\nNothing was released.`,
+  );
+  expect((await called(['course', 'release', course.source, '--to', 'students'], course.cwd)).code).toBe(0);
+  rmSync(join(course.cwd, 'students/exam.ipynb'));
+  expect((await course.release()).code).toBe(0);
+});
+
+test("the archive of everybody's individual copies cannot go into the folder for the class", async () => {
+  const course = await createCourse();
+  const { stderr } = await course.release('students', '--moodle-feedback', 'students/feedback.zip');
+  expect(stderr).toContain("would give the whole class everybody's copies");
 });
 
 test.each(['.', 'course', 'course/individual', 'course/source/students'])(
