@@ -34,6 +34,17 @@ export const FITTING = {
   '3 × 1': createGrid(3, 1),
   '2 × 2': createGrid(2, 2),
   '2 × 3': createGrid(2, 3),
+  'a grid with an empty row': createGrid(1, 2, line, {
+    grid: { rows: 2, columns: 2, pattern: 'independent' },
+  }),
+  'named subplots with empty places': createGrid(1, 3, line, {
+    grid: {
+      subplots: [
+        ['xy', '', ''],
+        ['x2y2', 'x3y3', ''],
+      ],
+    },
+  }),
   'plots of small values': createGrid(1, 2, { ...line, y: [0.0002, 0.0005, 0.0012] }),
   'plots of large values': createGrid(1, 2, { ...line, y: [-1_000_010, -1_000_020, -1_000_045] }),
   'plots with a shared axis and long titles': {

@@ -93,7 +93,7 @@ function measureTracks(
     count: columns,
     outer: Math.max(margin.l, left) + Math.max(margin.r, right + measureLegend(layout, data, fontSize)),
     // The last label of an x axis reaches beyond its plot.
-    inner: countOwn(yAxes) > rows ? left + Math.max(right, fontSize / 2) : 0,
+    inner: hasInnerAxes(grid, 'y') ? left + Math.max(right, fontSize / 2) : 0,
     leastCell: SUBPLOT.width * fontSize,
     total: size.width,
     isFixed: isFixed.width,
@@ -111,7 +111,7 @@ function measureTracks(
   const y = fitTrack({
     count: rows,
     outer: Math.max(margin.t, top) + Math.max(margin.b, bottom),
-    inner: (countOwn(xAxes) > columns ? bottom + top : line) + heading,
+    inner: (hasInnerAxes(grid, 'x') ? bottom + top : line) + heading,
     leastCell: SUBPLOT.height * fontSize,
     total: size.height,
     isFixed: isFixed.height,
@@ -131,9 +131,17 @@ function countCells({ rows, columns, subplots, xaxes, yaxes }: PlotlyPart): {
   };
 }
 
-/** Counts the axes that have a place of their own. If a row has several y axes, some stand between its plots. */
-const countOwn = (axes: readonly Axis[]): number =>
-  axes.filter(({ settings }) => !settings.overlaying).length;
+/** Whether axes stand between the plots, because a row has several y axes, or a column several x axes. */
+function hasInnerAxes({ pattern, subplots }: PlotlyPart, letter: 'x' | 'y'): boolean {
+  if (!Array.isArray(subplots)) return pattern === 'independent';
+  const axes = subplots.flatMap((row, i) =>
+    [row].flat().flatMap((name, j) => {
+      const axis = String(name).match(`${letter}\\d*`)?.[0];
+      return axis === undefined ? [] : { axis, line: letter === 'y' ? i : j };
+    }),
+  );
+  return axes.some((one) => axes.some(({ axis, line }) => line === one.line && axis !== one.axis));
+}
 
 interface TrackNeeds {
   readonly count: number;
