@@ -12,7 +12,7 @@ export const FILES = {
   currentEdition: 'src/assignments/editions/current-edition.ts',
   releasedEditions: 'src/assignments/editions/released-editions.ts',
   checksums: 'src/grading/marking/handed-out.node.ts',
-  versions: 'docs/compatibility.md',
+  versions: 'test/stored/README.md',
 };
 
 /** The formatter puts this many on a line. */

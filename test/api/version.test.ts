@@ -44,7 +44,7 @@ test('the documented commands name the archives of this version', () => {
 });
 
 test('the table of versions and the editions list the releases in ascending order, up to this version', () => {
-  const rows = [...readPage('docs/compatibility.md').matchAll(/^\| (\d+\.\d+\.\d+) \| `([\da-f]+)` \|/gm)];
+  const rows = [...readPage('test/stored/README.md').matchAll(/^\| (\d+\.\d+\.\d+) \| `([\da-f]+)` \|/gm)];
   const versions = [...rows.map(([, released]) => released), version];
   expect(versions).toEqual(versions.toSorted(semver.compare));
   // An edition's key may be a longer form of the hash.

@@ -11,7 +11,7 @@ export const pages: readonly string[] = globSync(
     '*.md',
     'docs/*.md',
     'docs/api/core.md',
-    '{bench,data,examples,export,jupyterlab,kernel,notebooks,scripts,src,test,web}/README.md',
+    '{bench,data,examples,export,jupyterlab,kernel,notebooks,scripts,src,test,test/stored,web}/README.md',
   ],
   { cwd: repository },
 )

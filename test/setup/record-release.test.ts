@@ -122,7 +122,7 @@ test.each([
 test('recording a commit again completes a partial record without repeating an entry', () => {
   const { git, release } = createProject();
   release('99.0.0');
-  const commit = git('ls-tree', '--name-only', 'HEAD:test/stored');
+  const commit = git('ls-tree', '-d', '--name-only', 'HEAD:test/stored');
   git('checkout', 'HEAD~', '--', FILES.versions);
   expect(release(commit).status).toBe(0);
   expect(git('diff', 'HEAD')).toBe('');
