@@ -1,6 +1,6 @@
 /** A student's tasks in JupyterLab, in Firefox and in Safari's engine, with real clicks and keys. */
 // @module-tag release
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { By, Key, type WebDriver, type WebElement } from 'selenium-webdriver';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -92,19 +92,19 @@ class Student {
 }
 
 /** Opens the notebook in a new JupyterLab and a new browser. */
-async function openNotebook(browser: BrowserName) {
+async function openNotebook(browser: BrowserName, cells = CELLS) {
   const artifacts = join(root, 'artifacts');
   mkdirSync(artifacts, { recursive: true });
   // Inside the project, where cells find the library.
   const folder = mkdtempSync(join(artifacts, 'browsers-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const file = writeNotebook(folder, 'tasks.ipynb', CELLS);
+  const file = writeNotebook(folder, 'tasks.ipynb', cells);
   const { address, close } = await startServer(folder);
   onTestFinished(close);
   const downloads = folderWith({});
   const driver = await launchWebDriver(browser, downloads);
   await driver.get(`${address.origin}/lab/tree/${file}?${address.searchParams}`);
-  return { student: new Student(driver), folder, downloads };
+  return { student: new Student(driver), folder, downloads, origin: address.origin };
 }
 
 const readIfPresent = (...path: string[]): string =>
@@ -162,3 +162,35 @@ const TASKS = 'a student answers in a new kernel, wins two games, saves a figure
 
 test(`in Firefox, ${TASKS}`, { tags: ['firefox', 'geckodriver'] }, () => doTasks('Firefox'));
 test(`in WebKitGTK, ${TASKS}`, { tags: ['webkit', 'xvfb'] }, () => doTasks('WebKitGTK'));
+
+async function workInTwoTabs(browser: BrowserName): Promise<void> {
+  const { student, folder, origin } = await openNotebook(browser, ['// start']);
+  const { driver } = student;
+  await student.find(selectCell(0));
+  const first = await driver.getWindowHandle();
+  await driver.switchTo().newWindow('tab');
+  const second = await driver.getWindowHandle();
+  await driver.get(`${origin}/lab/workspaces/second/tree/tasks.ipynb`);
+  await student.find(selectCell(0));
+
+  for (const [tab, typed, saved] of [
+    [first, ' AAA', '// start AAA'],
+    [second, ' BBB and more words', '// start BBB and more words'],
+    [first, ' again', '// start AAA again'],
+  ] as const) {
+    await driver.switchTo().window(tab);
+    await student.edit(0);
+    await student.type(typed);
+    await expect.poll(() => readIfPresent(folder, 'tasks.ipynb')).toContain(saved);
+  }
+  await student.find('.Toastify__toast', 'tasks.ipynb was also changed elsewhere');
+  await expect
+    .poll(() => readdirSync(join(folder, 'backups')).map((name) => readIfPresent(folder, 'backups', name)))
+    .toEqual([expect.stringContaining('// start BBB and more words')]);
+  expect(await driver.findElements(By.css('.jp-Dialog'))).toEqual([]);
+}
+
+const TWO_TABS = 'two tabs that take turns keep both texts, without Ctrl+S';
+
+test(`in Firefox, ${TWO_TABS}`, { tags: ['firefox', 'geckodriver'] }, () => workInTwoTabs('Firefox'));
+test(`in WebKitGTK, ${TWO_TABS}`, { tags: ['webkit', 'xvfb'] }, () => workInTwoTabs('WebKitGTK'));

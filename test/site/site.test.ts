@@ -26,6 +26,7 @@ import { answerOldNotebook, OLD_ANSWER } from '../updates/sample-notebooks.js';
 import { differences } from './compare-outputs.js';
 import { describeLicencesPage, expectLicencesInHelpMenu } from './licences-page.js';
 import { describeReadingEdition } from './reading-edition.js';
+import { describeSavingOnSite } from './saving.js';
 import { openSite, runAll, runCode, type Site } from './site-driver.js';
 
 /** `npm run site -- --check` runs all notebooks, and also tests interrupts through shared memory. */
@@ -50,6 +51,7 @@ afterAll(() => site?.close());
 
 describeReadingEdition(() => site, isLong);
 describeLicencesPage(() => site);
+describeSavingOnSite();
 
 /** Two complete rounds, whose majorities share only C. */
 const TWO_ROUNDS = `[${['A, C, D', 'B, C, E'].flatMap((quorum, i) => [
