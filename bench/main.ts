@@ -26,6 +26,7 @@ import { benchSite } from './site.ts';
 import { benchSolve } from './solve.ts';
 import { benchStepCache } from './step-cache.ts';
 import { benchTwoCores } from './two-cores.ts';
+import { benchTyping } from './typing.ts';
 import { benchVerdicts } from './verdicts.ts';
 import { benchWorkers } from './workers.ts';
 import { benchWorstCase } from './worst-case.ts';
@@ -78,6 +79,7 @@ const onDemand: typeof topics = {
   },
   problems: async () => await benchProblems(),
   site: async () => benchSite(),
+  typing: async () => benchTyping(),
   verdicts: async () => benchVerdicts(),
 };
 

@@ -305,6 +305,7 @@ function explainFailure({ name, message, response }) {
     return 'The storage is full. Delete files that you do not need, such as old backups.';
   if (name === 'TypeError' || response?.status === 503 || response?.status === 424)
     return 'The server does not answer. Keep this tab open, and start the server again.';
+  if (message === 'Forbidden') return 'You are logged out. Keep this tab open, and log in again in another.';
   // A server's message starts with the file's path, which would push the cause out of view.
   return message.replace(/^Unexpected error while saving file: .*?(?=\[)/, '');
 }

@@ -184,8 +184,9 @@ async function workInTwoTabs(browser: BrowserName): Promise<void> {
     await expect.poll(() => readIfPresent(folder, 'tasks.ipynb')).toContain(saved);
   }
   await student.find('.Toastify__toast', 'tasks.ipynb was also changed elsewhere');
+  const listBackups = () => readdirSync(join(folder, 'backups')).filter((name) => name.endsWith('.ipynb'));
   await expect
-    .poll(() => readdirSync(join(folder, 'backups')).map((name) => readIfPresent(folder, 'backups', name)))
+    .poll(() => listBackups().map((name) => readIfPresent(folder, 'backups', name)))
     .toEqual([expect.stringContaining('// start BBB and more words')]);
   expect(await driver.findElements(By.css('.jp-Dialog'))).toEqual([]);
 }

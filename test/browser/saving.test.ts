@@ -9,7 +9,7 @@ import { root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
 import { folderWith } from '../support/temp-folder.js';
 import { type LabServer, openDocument, startServer, waitUntilRestored } from './jupyterlab-fixture.js';
-import { openBrowser } from './launch-browser.js';
+import { openBrowser, POLLING_MS } from './launch-browser.js';
 import { run } from './notebook-helpers.js';
 import {
   createNotebook,
@@ -77,7 +77,11 @@ test('opening and reading a chapter does not change its file', async () => {
   const page = await getTab(0);
   await openDocument(page, file);
   await page.waitForFunction(
-    "jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.status === 'idle'",
+    'jupyterapp.shell.currentWidget.sessionContext.session?.kernel?.info',
+    undefined,
+    {
+      polling: POLLING_MS,
+    },
   );
   await readWholeNotebook(page);
   await waitForPossibleSave();

@@ -149,7 +149,11 @@ export function describeSavingOnSite(): void {
 
     test('keeps a backup of a notebook onto which another is renamed, and refuses that for other files', async () => {
       const content = createNotebook('// in the way');
-      await callContents(page, 'save', 'notebooks/other.ipynb', { type: 'notebook', format: 'json', content });
+      await callContents(page, 'save', 'notebooks/other.ipynb', {
+        type: 'notebook',
+        format: 'json',
+        content,
+      });
       await rename('other.ipynb');
       const backup = (await listFiles(page, 'notebooks/backups')).find((path) => path.includes('/other.'));
       expect(await readFile(page, backup as string)).toContain('// in the way');
