@@ -26,10 +26,10 @@ export function runExclusively(task) {
 }
 
 /**
- * Returns a file's version without its content, or undefined if there is no such file.
+ * Returns a file's version without its content, or undefined if there is no such file. A server refuses this for a folder.
  * @param {Lab} contents
  * @param {string} path
- * @returns {Promise<(Version & { type: string }) | undefined>}
+ * @returns {Promise<Version | undefined>}
  */
 export async function findFile(contents, path) {
   try {

@@ -104,7 +104,7 @@ async function openNotebook(browser: BrowserName, cells = CELLS) {
   const downloads = folderWith({});
   const driver = await launchWebDriver(browser, downloads);
   await driver.get(`${address.origin}/lab/tree/${file}?${address.searchParams}`);
-  return { student: new Student(driver), folder, downloads, origin: address.origin };
+  return { student: new Student(driver), folder, downloads, address };
 }
 
 const readIfPresent = (...path: string[]): string =>
@@ -164,13 +164,14 @@ test(`in Firefox, ${TASKS}`, { tags: ['firefox', 'geckodriver'] }, () => doTasks
 test(`in WebKitGTK, ${TASKS}`, { tags: ['webkit', 'xvfb'] }, () => doTasks('WebKitGTK'));
 
 async function workInTwoTabs(browser: BrowserName): Promise<void> {
-  const { student, folder, origin } = await openNotebook(browser, ['// start']);
+  const { student, folder, address } = await openNotebook(browser, ['// start']);
   const { driver } = student;
   await student.find(selectCell(0));
   const first = await driver.getWindowHandle();
-  await driver.switchTo().newWindow('tab');
+  // WebKit's driver does not show a new tab.
+  await driver.switchTo().newWindow('window');
   const second = await driver.getWindowHandle();
-  await driver.get(`${origin}/lab/workspaces/second/tree/tasks.ipynb`);
+  await driver.get(`${address.origin}/lab/workspaces/second/tree/tasks.ipynb?${address.searchParams}`);
   await student.find(selectCell(0));
 
   for (const [tab, typed, saved] of [
@@ -179,7 +180,9 @@ async function workInTwoTabs(browser: BrowserName): Promise<void> {
     [first, ' again', '// start AAA again'],
   ] as const) {
     await driver.switchTo().window(tab);
-    await student.edit(0);
+    // Without a window manager, WebKit's first window never reports the focus for which `edit` waits.
+    await student.click(`${selectCell(0)} .cm-content`);
+    await student.pressWithControl(Key.END);
     await student.type(typed);
     await expect.poll(() => readIfPresent(folder, 'tasks.ipynb')).toContain(saved);
   }
