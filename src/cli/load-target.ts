@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { stderr } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Command } from 'commander';
+import { buildOnce } from '../engines/random-builder.js';
 import { experiments } from '../experiments/registry.js';
 import { formatFileLocation, locateLine } from '../loader/format-file-location.node.js';
 import {
@@ -64,7 +65,7 @@ export async function loadTarget(argument: string): Promise<Target> {
   const protocol = isFile ? loaded.protocol : offerDelay(loaded.protocol);
   let latest: System | undefined;
   const buildAndRemember = (given?: object): System => {
-    latest = protocol(given);
+    latest = isFile ? buildOnce(() => protocol(given)) : protocol(given);
     return latest;
   };
   return {

@@ -5,6 +5,7 @@ import { Writable } from 'node:stream';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { linkProgram } from '../engines/batches/serializer/library-modules.js';
+import { checkBuilder } from '../engines/random-builder.js';
 import { experimentNamed, experiments } from '../experiments/registry.js';
 import { formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
@@ -110,6 +111,7 @@ async function loadFile(url: string): Promise<LoadedProtocol> {
   // The export may be a promise. A module compiled to CommonJS nests its default export one level deeper.
   const exported = (await module.default) as { __esModule?: unknown; default?: unknown } | null;
   const value = exported?.__esModule === true ? exported.default : exported;
+  if (isMainThread) checkBuilder(value);
   const place = locateLine(url, /^\s*export\s+default\b|\bas\s+default\b|\bmodule\.exports\b/);
   const name = basename(fileURLToPath(url), extname(url));
   return {

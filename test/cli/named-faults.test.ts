@@ -73,3 +73,13 @@ test('a search refuses more faults than the default size covers, and names the f
   expect((await call(search)).stderr).toContain('--depth 2');
   expect((await call(`${search} --depth 2`)).code).toBe(0);
 });
+
+test.each(['sample FILE', 'sweep FILE --nodes 3,5', 'solve FILE'])(
+  '`%s` refuses a function that draws its system, and names compare',
+  async (line) => {
+    const build = '({ nodes = 3 }) => paxosRound({ nodes, loss: Math.random() })';
+    const { stdout, stderr } = await call(line, writeProtocol('drawn.mjs', build));
+    expect(stdout).toBe('');
+    expect(stderr).toContain('call compare(build, grid)');
+  },
+);

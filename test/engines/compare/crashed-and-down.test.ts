@@ -10,6 +10,7 @@ import {
   benOr,
   bracha,
   commit,
+  type ComparisonResult,
   compare,
   curve,
   type End,
@@ -36,7 +37,7 @@ import { readPackedFile } from '../../support/releases.js';
 import { announce, captureWarnings, expectRate } from './protocols.js';
 
 type Protocol = Parameters<typeof compare>[0];
-type Rows = ReturnType<typeof compare>;
+type Rows = readonly ComparisonResult[];
 
 const QUICK = { trials: 20, workers: 1 };
 const listRates = (rows: Rows) => rows.map(({ success }) => success.rate);

@@ -8,20 +8,23 @@ import {
   consistency,
   curve,
   type End,
+  experiment,
   lossCurve,
   machine,
   paxos,
   run,
+  signedMessages,
   sweep,
   system,
   tolerance,
 } from '../../../src/index.js';
+import { sampleInParallel, sweepInParallel } from '../../../src/parallel.node.js';
 import { announce, captureWarnings, expectRate } from './protocols.js';
 
 const OPTIONS = { trials: 400, workers: 1 };
 const QUICK = { trials: 20, workers: 1 };
 
-const stubborn = machine({ state: () => ({}), start: (_, node) => node.decide(node.input) });
+const stubborn = machine<object, never, number>({ state: () => ({}), start: (_, node) => node.decide(node.input) });
 const agree = ({ nodes }: End) => nodes.every(({ decided }) => decided === nodes[0]?.decided);
 const coins =
   (random: () => number) =>
@@ -76,6 +79,20 @@ describe('compare averages over the draws', () => {
   test('of inputs', () => {
     for (const { nodes, success } of compare(fairCoins, { nodes: [2, 3, 4] }, OPTIONS))
       expectRate(success, 2 ** (1 - nodes));
+  });
+
+  test("of the user's own experiment", () => {
+    const own = experiment({
+      name: 'coins',
+      about: 'do the coins agree?',
+      slide: 'none',
+      parameters: { nodes: { kind: 'whole', least: 2, most: 9, default: 2, about: 'coins' } },
+      system: ({ nodes }) => {
+        const inputs = Array.from({ length: nodes }, () => Number(Math.random() < 0.5));
+        return { nodes, role: stubborn, inputs, outcomes: { success: agree } };
+      },
+    });
+    expectRate(compare(own, { nodes: 3 }, OPTIONS)[0]!.success, 0.25);
   });
 
   test('of crashed nodes that the function places itself', () => {
@@ -149,6 +166,12 @@ describe('a call that needs one system is refused, and the call that it names wo
     expect(call).toThrow('call compare(build, grid)');
   });
 
+  test('sampleInParallel and sweepInParallel', async () => {
+    const build = ({ nodes = 2 }) => fairCoins({ nodes });
+    await expect(sampleInParallel(build, {}, QUICK)).rejects.toThrow('call compare(build, grid)');
+    await expect(sweepInParallel(build, { nodes: 2 }, QUICK)).rejects.toThrow('call compare(build, grid)');
+  });
+
   test('compare with `traitors` or `values`', () => {
     const build = () => announce({ network: { delay: 1 + Math.random() } })({ nodes: 3 });
     expect(compare(build, { down: 1 }, QUICK)[0]!.success.rate).toBe(1);
@@ -196,4 +219,10 @@ test('one draw that is made before the function, or from a fixed seed within it,
     expect([0, 1]).toContain(row!.success.rate);
     expect(sweep(build, { nodes: 2 }, QUICK).points[0]?.sample.success?.rate).toBe(row!.success.rate);
   }
+});
+
+test('real signatures are no random draw', () => {
+  const build = () => signedMessages({ nodes: 3, signatures: 'ed25519' });
+  for (const protocol of [build, build()])
+    expect(compare(protocol, {}, { trials: 2, workers: 1 })[0]!.success.rate).toBe(1);
 });

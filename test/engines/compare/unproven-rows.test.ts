@@ -55,8 +55,9 @@ test('bars, curves, maps and tables have the notice, and only for the rows outsi
     ...['protocol', 'nodes'].flatMap((x) => ['success', 'unsafe'].map((y) => curve(rows, { x, y }))),
   ];
   for (const { caption } of [map, ...charts]) {
-    expect(caption).toContain('at nodes 6, traitors 2, depth 1, strategy silent');
-    expect(caption).toContain(NOTICE);
+    expect(caption).toContain(
+      `at traitors 2, depth 1, strategy silent, nodes 6 and 7, but that is ${NOTICE}`,
+    );
     expect(caption).not.toContain('compare(');
   }
   expect(JSON.stringify([map.data, map.layout])).toContain('†</sup>');
