@@ -9,7 +9,15 @@ import { readPackedFile } from '../support/releases.js';
 import { collectDiagnostics, importedBy, runExample } from './expected-values.js';
 import { repository } from './markdown-pages.js';
 
-const examples = Object.entries(readPackedFile<string>('2f057dd8', 'examples.json.gz'));
+/** The examples that need one of the changelog's steps, with the text that it replaces. */
+const UPGRADES: Record<string, [string, string]> = {
+  // A search of a system with loss needs a budget.
+  'docs/api/engines.md:1020': ['[linearizable] }', '[linearizable], faults: {} }'],
+};
+
+const examples = Object.entries(readPackedFile<string>('2f057dd8', 'examples.json.gz')).map(
+  ([place, code]) => [place, UPGRADES[place] ? code.replace(...UPGRADES[place]) : code] as const,
+);
 const getFile = (place: string) => join(repository, 'test', 'examples', `${place.replace(/\W/g, '-')}.ts`);
 
 const { resolve } = createRequire(join(repository, 'package.json'));
