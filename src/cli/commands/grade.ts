@@ -109,7 +109,7 @@ For a course made with 'course new', submissions are read from submitted/ and al
 Deadlines are read from course.json and your decisions from overrides.csv, both next to the folder of submissions.
 Unchanged notebooks are read from results/.grades.csv.cache, until a check, the points, a handout or Quorumlab changes.
 Any other folder is graded with the built-in assignments and points, and gets grades.csv and the files that you ask for.
-It is refused if it has a notebook from a course with its own assignments or points.
+It is refused if it lies deeper in a course, or has a notebook from a course with its own assignments or points.
 
 Assignments that no handout has are reported, and earn nothing. Without handouts, the workbook's notebooks give the
 possible points; for any other notebook, they are those of the assignments that students handed in. Without an overrides

@@ -5,6 +5,7 @@ import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
+import { quoteForShell } from '../../util/shell-quote.node.js';
 import { readCourseChecks } from '../course-checks.node.js';
 import { listAssignments, NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
@@ -87,10 +88,26 @@ export interface ClassResults extends Gradebook {
   readonly recordAnswers: (warn: Warn) => Promise<void>;
 }
 
-/** Returns the folder above the submissions, if it is a course. */
+/**
+ * Returns the folder above the submissions, if it is a course.
+ *
+ * @throws ArgumentError if they are elsewhere in a course. A part of `submitted` would be graded without the other versions.
+ */
 export function findCourse(submissions: string): string | undefined {
-  const folder = dirname(resolve(submissions));
-  return existsSync(join(folder, 'course.json')) ? folder : undefined;
+  const parent = dirname(resolve(submissions));
+  if (isCourse(parent)) return parent;
+  const course = findEnclosingCourse(resolve(submissions));
+  if (course === undefined) return undefined;
+  throw new ArgumentError(
+    `'${submissions}' is not next to ${join(course, 'course.json')}, so the course's deadlines, points and overrides would not apply. With the students' folders or the downloads directly in ${join(course, 'submitted')}, grade the course, and choose notebooks with --notebook: quorumlab grade ${quoteForShell(course)}`,
+  );
+}
+
+const isCourse = (folder: string): boolean => existsSync(join(folder, 'course.json'));
+
+function findEnclosingCourse(path: string): string | undefined {
+  if (isCourse(path)) return path;
+  return dirname(path) === path ? undefined : findEnclosingCourse(dirname(path));
 }
 
 /**

@@ -299,6 +299,22 @@ test.each([
   expect(code).not.toBe(0);
 });
 
+test('a part of a course is refused, with the command that applies its overrides', async () => {
+  const folder = folderWith({
+    'course/course.json': '{}',
+    'course/overrides.csv': 'student,assignment,points\nAda,4.1,1\n',
+    'course/submitted/week1/Ada_12_assignsubmission_file/a.ipynb': whole,
+  });
+  const { code, stderr } = await called(['grade', 'course/submitted/week1'], folder);
+  expect(code).not.toBe(0);
+  expect(existsSync(join(folder, 'grades.csv'))).toBe(false);
+  const named = /quorumlab grade ["']?(.*course)/.exec(stderr)?.[1] ?? '';
+  await called(['grade', named, '--workers', '1'], folder);
+  expect(readFileSync(join(folder, 'course/results/grades.csv'), 'utf8')).toContain(
+    ',4.1,1,2,set by teacher',
+  );
+});
+
 test('students with the same name are graded on the same per-student inputs', async () => {
   const answer = notebook("import { check } from 'quorumlab'; check.chain(() => [8, 1], 'Wei Chen');");
   const folder = folderWith({
