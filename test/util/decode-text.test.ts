@@ -61,6 +61,18 @@ test.each(['utf8', 'latin1'] as const)(
   },
 );
 
+test.each(['BMI', 'MZ', 'ID3', 'OTTO'])(
+  'a table that starts with %s is not taken for a binary file',
+  (title) => {
+    const text = `${title},name\n22,Gödel\n`;
+    expect(decode(Buffer.from(text, 'latin1'))).toEqual({
+      text,
+      warning: expect.stringContaining('Windows-1252'),
+    });
+    expect(decode(Buffer.from(text))).toEqual({ text, warning: '' });
+  },
+);
+
 test('a row in Windows-1252 that was appended to UTF-8 causes a warning', () => {
   const bytes = Buffer.concat([Buffer.from('name\nGödel\n'), Buffer.from('José\n', 'latin1')]);
   expect(decode(bytes).warning).toContain('not Unicode');
