@@ -1,5 +1,6 @@
 /* Splits the text of a table into rows: rosters, overrides, sweeps and users' own data. */
 import { CsvError, parse } from 'csv-parse/sync';
+import { groupBy } from './collections.js';
 import { ArgumentError } from './errors.js';
 
 export interface CsvRow {
@@ -23,11 +24,12 @@ export const SEPARATOR_HINT = /^"?sep=([^"\r\n])"?[\t;,]*(?=[\r\n])/i;
 
 /**
  * Returns the separator that a `sep=` line names, or else the one between the known titles of the header, or else the one that
- * splits the most consecutive lines. Returns undefined if no line has one.
+ * splits the most consecutive lines. Without a header to tip that balance, it is the one that splits off the most cells.
+ * Returns undefined if no line has one.
  *
- * @param titles those that the header may have, in lower case
+ * @param titles those that the header may have, in lower case, or null if there is no header
  */
-export function findSeparator(text: string, titles: readonly string[] = []): string | undefined {
+export function findSeparator(text: string, titles: readonly string[] | null = []): string | undefined {
   const named = SEPARATOR_HINT.exec(text)?.[1];
   if (named !== undefined) return named;
   const lines = text
@@ -37,15 +39,24 @@ export function findSeparator(text: string, titles: readonly string[] = []): str
     .filter((line) => /[^\s;,|]/.test(line));
   for (const line of lines) {
     const countTitles = (separator: string): number =>
-      line.split(separator).filter((cell) => titles.includes(cell.trim().toLowerCase())).length;
+      line.split(separator).filter((cell) => titles?.includes(cell.trim().toLowerCase())).length;
     const between = SEPARATORS.find((separator) => countTitles(separator) > 1);
     if (between !== undefined) return between;
   }
   // A spreadsheet may pad every line with a separator that separates nothing.
   const candidates = SEPARATORS.filter((separator) =>
     lines.some((line) => line.split(separator).some((cell, i) => i > 0 && cell.trim() !== '')),
-  ).map((separator) => ({ separator, ...countSplitLines(lines, separator) }));
-  return candidates.sort((a, b) => b.longestRun - a.longestRun || b.total - a.total)[0]?.separator;
+  );
+  if (titles === null) return candidates.sort((a, b) => countCells(lines, b) - countCells(lines, a))[0];
+  return candidates
+    .map((separator) => ({ separator, ...countSplitLines(lines, separator) }))
+    .sort((a, b) => b.longestRun - a.longestRun || b.total - a.total)[0]?.separator;
+}
+
+/** Counts the cells that a separator splits off lines of equal width. */
+function countCells(lines: readonly string[], separator: string): number {
+  const byWidth = groupBy(lines, (line) => line.split(separator).length);
+  return Math.max(...[...byWidth].map(([width, same]) => (width - 1) * same.length));
 }
 
 /** Comments do not count. */

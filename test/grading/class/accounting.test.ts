@@ -290,6 +290,15 @@ describe('students', () => {
     ],
     ['tabs, in UTF-16', Buffer.from(`\ufeff${sean.replaceAll(',', '\t')}`, 'utf16le')],
     ['no header', sean.slice(sean.indexOf('\n') + 1)],
+    ['no header, and a semicolon in every row', "Sean,O'Neil,sean@x.org,A;B\nZoë,Müller,zoe@x.org,A;C"],
+    [
+      'no header, and a comma in the title and in every row',
+      "Agreement, spring\nSean;O'Neil;sean@x.org;1,5\nZoë;Müller;zoe@x.org;2,5",
+    ],
+    [
+      'a header, and more commas than semicolons',
+      "Name;Mail;Labs\nSean O'Neil;sean@x.org;1,2,3,4,5\nZoë Müller;zoe@x.org;1,2,3,4,6",
+    ],
     ['last names first', 'Name;E-Mail\n"O’Neil, Sean";sean@x.org\nZoë Müller;zoe@x.org'],
   ])('are found in a roster with %s', async (_, roster, encodingWarning = /^/) => {
     const { totals, warningText } = await grade(
