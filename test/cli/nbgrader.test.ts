@@ -285,6 +285,7 @@ test('nbgrader hands out neither answers nor other files of the source, and expo
   write(`source/${NAME}/${NAME}.slides.html`, 'With solutions.');
   write(`submitted/ada/${file}`, answered);
   write(`submitted/bob/${NAME}/renamed.ipynb`, answered);
+  write('submitted/cyd/backups/earlier.ipynb', answered);
   write('overrides.csv', `student,notebook,extension\nada,${NAME},3\n`);
 
   const refused = await run(

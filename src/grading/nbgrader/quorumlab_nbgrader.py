@@ -238,7 +238,8 @@ class ExportFinalGrades(export.CsvExportPlugin):
         for path in sorted(folder.rglob("*")):
             parts = path.relative_to(folder).parts
             is_stray = path.suffix == ".ipynb" and not (self.course / "source" / parts[0]).is_dir()
-            is_work = path.is_file() and path.name != "timestamp.txt" and not any(part.startswith(".") for part in parts)
+            is_clutter = any(part.startswith(".") or part == "backups" for part in parts)
+            is_work = path.is_file() and path.name != "timestamp.txt" and not is_clutter
             is_graded = path.suffix == ".ipynb" and self.course.joinpath("autograded", folder.name, *parts).exists()
             if is_work and not is_graded and (parts[0] == assignment.name or is_stray):
                 ungraded.append(path)
