@@ -218,6 +218,27 @@ describe('an answer that needs manual grading because of other code', () => {
       { verdict: 'known mistake', points: 0 },
     ],
     ['a type error in a right answer', [refused(RIGHT)], right],
+    [
+      'a refused comparison',
+      [`const rows = compare(paxosRound, { crashed: 1, traitors: 1 }); ${RIGHT}`],
+      right,
+    ],
+    ['a refused option before a wrong answer', [`run(paxosRound(), { maxEvents: 9 }); ${WRONG}`], wrong],
+    [
+      'a refused figure',
+      [`curve([10, 20].map((loss) => ({ loss, y: 1 })), { x: 'loss', y: 'y' }); ${RIGHT}`],
+      right,
+    ],
+    [
+      'a refused search above a helper in another cell',
+      [`fuzz(paxosRound({ loss: 0.2 })); ${EXTRA}`, USES_EXTRA],
+      right,
+    ],
+    [
+      'a name that the library lacks',
+      [`import { attackUnderLoss } from 'quorumlab'; attackUnderLoss(); ${RIGHT}`],
+      right,
+    ],
   ])(
     'gets the result of its check as a suggested grade if the notebook contains %s',
     async ([, cells, suggestion]) => {
@@ -243,6 +264,12 @@ describe('an answer that needs manual grading because of other code', () => {
   ] as const)('gets no suggested grade if the answer itself depends on %s', async ([, cell]) => {
     const [grade] = await gradeSources([cell]);
     expect([grade?.verdict, grade?.suggestion]).toEqual(['by hand', undefined]);
+  });
+
+  test('is not left to the teacher if the library refuses a role that the student has written', async () => {
+    expect(await gradeSources([`const mine = machine({}); ${RIGHT}`])).toMatchObject([
+      { verdict: 'wrong shape' },
+    ]);
   });
 });
 

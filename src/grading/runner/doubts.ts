@@ -2,6 +2,7 @@
 import * as adversaries from '../../adversaries/index.js';
 import * as engines from '../../engines/index.js';
 import * as experiments from '../../experiments/index.js';
+import * as figures from '../../figures/index.js';
 import type { DependencyGraph, Located } from './dependency-graph.js';
 
 export interface Doubt {
@@ -12,11 +13,14 @@ export interface Doubt {
   readonly cause?: 'cut short' | 'refused' | 'crashed';
 }
 
-const SIMULATING = new Set([adversaries, engines, experiments].flatMap(Object.keys));
+const SIMULATING = new Set(['compare', ...[adversaries, engines, experiments].flatMap(Object.keys)]);
 for (const name of ['always', 'eventually', 'sometimes']) SIMULATING.delete(name);
 
 /** The library's functions that build a role from a student's own parameters. */
 const ROLE_BUILDERS = new Set(['machine', 'lying', 'anything', 'stopping', 'together']);
+
+const simulatesOrDraws = (name: string): boolean =>
+  (SIMULATING.has(name) && !ROLE_BUILDERS.has(name)) || name in figures;
 
 export class Doubts {
   private readonly doubts = new Map<Located, Doubt>();
@@ -51,6 +55,7 @@ export class Doubts {
       lateVariable: this.graph.findLateVariable(dependencies, cell),
       /** An engine is far slower in the sandbox, so a limit says nothing about the student's code. */
       engine: names.find((name) => SIMULATING.has(name) && !this.graph.isDeclared(name)),
+      simulatesOrDraws: names.some((name) => simulatesOrDraws(name) && !this.graph.isDeclared(name)),
       buildsRole: names.some((name) => ROLE_BUILDERS.has(name)),
     };
   }

@@ -155,7 +155,7 @@ export class Session {
     const stop = plan.stops.get(cell);
     const limit = sandbox.limit ?? (stop && this.statement >= stop.at ? stop.limit : null);
     if (sandbox.unavailable !== null) return abandon(this.describeUnavailable());
-    const { doubt, lateVariable, engine } = this.examine();
+    const { doubt, lateVariable, engine, simulatesOrDraws } = this.examine();
     if (doubt && doubt.cause !== 'refused')
       return abandon(doubt, { ...doubt, cell, problem: `depends on cell ${doubt.cell + 1}` });
     if (limit !== null) {
@@ -165,6 +165,9 @@ export class Session {
     }
     if (isNotStarted(error)) return zero('not started', NOT_STARTED);
     if (lateVariable) return (one) => flagAnswer(one, describeLate(lateVariable));
+    // The student's version of the library may have accepted this call.
+    if (error instanceof ArgumentError && simulatesOrDraws)
+      return abandon({ cell, problem: `has a call that the library refuses (${error.message})` });
     return zero('wrong shape', `Your code threw ${formatThrown(error)}`);
   }
 

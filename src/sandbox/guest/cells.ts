@@ -25,7 +25,10 @@ export function bindImports(text: string): object {
   for (const { specifier, imported, local } of parse(text) as CellImport[]) {
     const module = findModule(specifier);
     if (module === undefined) defineUnavailable(imports, local, specifier);
-    else imports[local] = imported === '*' ? module : module[imported];
+    else if (imported === '*') imports[local] = module;
+    // The student's version of the library may have had this name.
+    else if (module[imported] === undefined) defineUnavailable(imports, local, imported);
+    else imports[local] = module[imported];
   }
   share(imports);
   return imports;
