@@ -65,3 +65,20 @@ test('an answer whose check cannot finish goes to the teacher, with the points t
     { verdict: 'wrong', points: 0 },
   ]);
 });
+
+test('a check that calls fuzz without a budget leaves the answer to the teacher, and the budget that it names works', async () => {
+  const grade = (option: string) => {
+    const checks = `(role) => verify(system({ nodes: 2, role }), { engine: fuzz, properties: [termination], limits: { steps: 200 }, ${option} })`;
+    const program = `const { assignment, fuzz, system, termination, verify } = require('quorumlab');
+      module.exports.default = [{ own: assignment({ name: 'own', points: 1, checks: ${checks} }) }];`;
+    const sendsOnce = `machine({ state: () => ({}), start: (_, node) => node.send(1 - node.id, { type: 'Hello' }),
+      on: { Hello: (_me, _hello, _from, node) => node.decide(1) } })`;
+    return gradeSources([`check.own(${sendsOnce});`], { course: { program, points: {} } });
+  };
+  const [open] = await grade('');
+  expect(open?.verdict).toBe('by hand');
+  const [, budget = ''] = /`(faults: .*?)`/.exec(open?.message ?? '') ?? [];
+  expect(await grade(budget)).toMatchObject([{ verdict: 'wrong' }]);
+  expect(await grade('faults: {}')).toMatchObject([{ verdict: 'right' }]);
+  expect(await grade("timing: 'synchronous'")).toMatchObject([{ verdict: 'right' }]);
+});

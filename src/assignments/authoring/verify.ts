@@ -9,7 +9,7 @@ import { checkSystem, type System } from '../../model/system.js';
 import { checkBoolean, checkFunction, checkRecord } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
-import type { Finding } from '../shared/feedback.js';
+import { FaultyCheckError, type Finding } from '../shared/feedback.js';
 
 /** What `verify` reads from the result of `explore` or `fuzz`. */
 interface Search {
@@ -50,13 +50,13 @@ const BUSY_STEPS = 1000;
  * verdict 'not checked'.
  *
  * `engine` is `explore`, the default, or `fuzz`. Further options, such as `faults` and `limits`, go to the engine.
- * Only the faults in `faults` happen, whatever the systems' own.
+ * Only the faults in `faults` happen, whatever the systems' own. With asynchronous timing, `fuzz` requires that option.
  * `explore` stops at 200,000 states by default. With an `eventually` property, `fuzz` finishes its last run even beyond
  * `limits.steps`, and a run that it abandons, as in a flood of messages, gives 'not checked'.
  *
  * Traitors send malformed messages only with `malformed: true`. If you set it, tell the students to check each field.
  *
- * @throws ArgumentError if there is no system or property, or if the engine rejects an option
+ * @throws ArgumentError if there is no system or property, if `fuzz` lacks `faults`, or if the engine rejects an option
  * @throws ProtocolError if a handler breaks a rule
  * @example
  * const three = system({ nodes: 3, role: ownBit, inputs: [0, 1, 1] });
@@ -81,20 +81,23 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
   checkFunction('`engine` of verify()', engine, 'such as explore or fuzz');
   checkBoolean('`allowIncomplete` of verify()', allowIncomplete);
   for (const { nodes } of all) resolveNodeNames(nodes, names);
+  const isFuzz = (engine as unknown) === fuzz;
+  if (isFuzz) requireFaults(all, rest as FuzzOptions);
+  const { faults = {} } = rest;
   const limits = engine === explore ? { limits: { states: DEFAULT_MAX_STATES, ...rest.limits } } : {};
 
   // A flood of messages would otherwise use up the steps in one run, which then has no verdict.
-  const needsProgress = (engine as unknown) === fuzz && properties.some(({ kind }) => kind === 'eventually');
+  const needsProgress = isFuzz && properties.some(({ kind }) => kind === 'eventually');
   const finish = needsProgress ? { finishLastRun: true } : {};
 
   // An answer need not check each field of a traitor's message unless its assignment asks for that.
-  const defaults = (engine as unknown) === fuzz ? { malformed: false } : {};
+  const defaults = isFuzz ? { malformed: false } : {};
 
-  const runEngine = (engine as unknown) === fuzz ? (fuzzWithoutAdvice as unknown as typeof engine) : engine;
+  const runEngine = isFuzz ? (fuzzWithoutAdvice as unknown as typeof engine) : engine;
 
   const searches: Search[] = [];
   for (const system of all) {
-    const search: Search = runEngine(system, { faults: {}, ...defaults, ...rest, ...limits, ...finish });
+    const search: Search = runEngine(system, { ...defaults, ...rest, faults, ...limits, ...finish });
     const reportViolation = ({ properties: verdicts }: Search): Finding | undefined => {
       const violated = verdicts.find(({ kind, run }) => kind !== 'sometimes' && run);
       if (violated === undefined) return undefined;
@@ -107,7 +110,7 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
         run: violated.run,
         ...(names && { names }),
         ...(property && {
-          witness: { system, faults: violated.faults ?? rest.faults ?? {}, property, moves },
+          witness: { system, faults: violated.faults ?? faults, property, moves },
         }),
       };
     };
@@ -135,6 +138,16 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
   }
   const checked = formatList(properties.map(({ name }) => (name.includes(' ') ? `'${name}'` : name)));
   return { verdict: 'right', message: `Checked ${checked} in ${describeSearches(searches)}.` };
+}
+
+/** A check that was written to rely on default faults would otherwise pass wrong answers, and nobody would see it. */
+function requireFaults(systems: readonly System[], { faults, timing = 'asynchronous' }: FuzzOptions): void {
+  if (faults !== undefined || timing !== 'asynchronous') return;
+  const allowsDuplicates = systems.every(({ roles }) => roles.every(({ needs }) => !needs?.noDuplicates));
+  const budget = `lose: 'any'${allowsDuplicates ? ', duplicate: 1000' : ''}`;
+  throw new FaultyCheckError(
+    `The check does not say which faults verify() should inject with fuzz. Its author must add \`faults: { ${budget} }\`, with \`crash: 1000, recover: 1000\` in it if nodes must survive restarts, or \`faults: {}\` for none.`,
+  );
 }
 
 function describeViolation({ name, kind, cycle }: Search['properties'][number]): string {

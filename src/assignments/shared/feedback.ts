@@ -140,6 +140,13 @@ export class AnswerError extends Error {
   override readonly name = 'AnswerError';
 }
 
+/** A mistake of a check's author. It is an error in a notebook, and the grader leaves the answer to the teacher. */
+export class FaultyCheckError extends ArgumentError {}
+
+/** A limit of this machine, or a faulty check, is no verdict on the answer. */
+const isBeyondAnswer = (error: unknown): boolean =>
+  error instanceof AddressSpaceError || error instanceof FaultyCheckError;
+
 /**
  * Marks the place where a student writes an answer. Until it is replaced, the assignment's check reports "not started"
  * and gives no points. If it is one part of an answer, that part counts as wrong, and the others keep their credit.
@@ -160,8 +167,7 @@ export function catchFinding<Result>(check: () => Result): Result | OpenFinding 
   try {
     return check();
   } catch (error) {
-    // A limit of this machine is no verdict on the answer.
-    if (error instanceof AddressSpaceError) throw error;
+    if (isBeyondAnswer(error)) throw error;
     if (isNotStarted(error)) return reportNotStarted(error);
     const isExplained =
       error instanceof ProtocolError || error instanceof ArgumentError || error instanceof AnswerError;
@@ -192,7 +198,7 @@ export function passes(check: () => boolean): boolean {
   try {
     return check();
   } catch (error) {
-    if (error instanceof AddressSpaceError) throw error;
+    if (isBeyondAnswer(error)) throw error;
     return false;
   }
 }

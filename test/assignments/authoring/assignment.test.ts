@@ -180,7 +180,7 @@ test('a todo() stub that is first called during verify() is reported as not star
   const properties = [validity];
   for (const checks of [
     () => verify(later, { properties }),
-    () => verify(later, { properties, engine: fuzz }),
+    () => verify(later, { properties, engine: fuzz, faults: {} }),
   ])
     expect(assignment({ name: 'stub', points: 1, checks })(null).verdict).toBe('not started');
 });
