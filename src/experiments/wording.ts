@@ -17,6 +17,8 @@ export interface Quantity {
    * Without an article, it says "timeout = 10 ms".
    */
   readonly article?: 'a' | 'an' | 'the';
+  /** Set for an outcome that is one of several guarantees. It completes "Failure probability of …". */
+  readonly guarantee?: string;
 }
 
 const count = (singular: string, noun = `${singular}s`): Quantity => ({ noun, singular });
@@ -110,7 +112,14 @@ const STRATEGY = {
     values === 'worst' ? 'the strategy that is worst without loss' : usual,
 };
 
+const guarantee = (name: string, noun: string): Quantity => ({ noun, unit: SHARE_OF_RUNS, guarantee: name });
+
 const GENERALS = {
+  quantities: {
+    ic1: guarantee('IC1', 'IC1: lieutenants agree'),
+    ic2: guarantee('IC2', 'IC2: commander obeyed'),
+    both: guarantee('IC1 or IC2', 'IC1 and IC2 hold'),
+  },
   outcomes: {
     ...AGREEMENT.outcomes,
     ic1: 'the loyal lieutenants agree (IC1)',

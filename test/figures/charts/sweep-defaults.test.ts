@@ -31,6 +31,15 @@ test('a chart names the outcomes that its default leaves out', () => {
   expect(console.warn).not.toHaveBeenCalled();
 });
 
+test('the axis of a chart, and the key of a heat map, say which guarantee of the generals is drawn', () => {
+  const readLayout = (options: object): string =>
+    JSON.stringify(lossCurve(oral, { exact: false, ...options }).layout);
+  expect(readLayout({})).toContain('IC1: lieutenants agree');
+  expect(readLayout({ outcomes: 'both' })).toContain('IC1 and IC2 hold');
+  expect(readLayout({ failure: true })).toContain('Failure probability of IC1');
+  expect(JSON.stringify(heatMap(oral).layout)).toContain('IC1: lieutenants agree');
+});
+
 test('a caption says what is plotted against what, and names the system only if it has a name', () => {
   const build = ({ nodes }: { nodes: number }) =>
     system({ nodes, role: stubborn, inputs: Array(nodes).fill(0), outcomes: { done: () => true } });

@@ -103,6 +103,8 @@ function describeNumbers<R>({ label, scale, cells, systems }: HeatMap<R>): Quant
     return cells.flat().some(({ isMean }) => isMean)
       ? describeMean(label, systems)
       : describeColumn(label, []);
+  const own = describeRate([label], systems);
+  if (own.guarantee !== undefined) return { noun: own.noun, unit: '%' };
   return label === 'success' || label === 'failure'
     ? describeRate([label], [])
     : { noun: decapitalize(label), unit: '%' };
