@@ -4,7 +4,7 @@ import { sample } from '../../../src/engines/simulate/sample.js';
 import { sweep } from '../../../src/engines/simulate/sweep.js';
 import { paxosRound } from '../../../src/experiments/index.js';
 import { compare } from '../../../src/index.js';
-import { type End, machine, system } from '../../../src/model/index.js';
+import { type End, machine, type System, system } from '../../../src/model/index.js';
 
 type Rumor = { type: 'Rumor'; value: unknown };
 type Given = { nodes: number; loss: number };
@@ -202,6 +202,7 @@ describe('an outcome that compares `decided` with null', () => {
       ({ nodes }) => nodes.every((node) => node.decided !== undefined),
       ({ nodes }) => nodes.every((node) => (node.decided ?? null) !== null),
       ({ nodes }) => nodes.every((node) => (node.decided as number) >= 0),
+      ({ nodes }, own?: System) => nodes.every(({ decided }) => own!.inputs.includes(decided as number)),
       ({ nodes }) => nodes.every(({ decided }) => ['object', 'number'].includes(typeof decided)),
     ];
     for (const success of tests) expect(sample(build(success)).success.rate).toBeCloseTo(0.7, 1);
