@@ -1,11 +1,14 @@
-/** Draws the outputs that a notebook stores without a picture, for a report. */
+/** Draws the outputs that a notebook stores without a picture, for a report or a marking page. The notebook may be a submission. */
 import type { Figure } from '../figures/core/figure.js';
 import { figureFromPlotly } from '../figures/core/from-plotly.js';
+import { fitsTable, TABLE_LIMIT } from '../figures/diagrams/round-table/round-grid.js';
 import { drawGrid } from '../figures/diagrams/round-table/round-table.js';
 import { isPlayed } from '../jupyter/notebook.js';
 import { joinLines, toRecord } from '../jupyter/parse-ipynb.js';
 import type { SavedGame } from '../play/saved-game.js';
+import { ArgumentError } from '../util/errors.js';
 import { drawSavedGame } from './game/static-figure.js';
+import { checkPlan } from './generals/check-plan.js';
 import type { GeneralsState } from './generals/order-tree.js';
 import { drawGenerals } from './generals/static-figure.js';
 import type { RoundsState } from './rounds/widget-state.js';
@@ -26,10 +29,16 @@ export function drawMissingPicture(output: unknown): Figure | null {
   switch (game?.kind) {
     case 'saved':
       return drawSavedGame(game.state as SavedGame);
-    case 'rounds':
-      return drawGrid((game.state as RoundsState).view.grid);
-    case 'generals':
-      return drawGenerals(game.state as GeneralsState);
+    case 'rounds': {
+      const { grid } = (game.state as RoundsState).view;
+      if (grid.rows.length === 0 || !fitsTable(grid.rows.length, grid.rounds))
+        throw new ArgumentError(`${TABLE_LIMIT}, so the stored game is malformed.`);
+      return drawGrid(grid);
+    }
+    case 'generals': {
+      const { plan, lies } = game.state as GeneralsState;
+      return drawGenerals({ plan: checkPlan(plan), lies });
+    }
     default:
       return null;
   }

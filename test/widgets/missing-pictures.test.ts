@@ -52,6 +52,17 @@ test("drawing a game runs none of its properties' code", () => {
   expect(drawMissingPicture(toOutput({ ...saved, properties, moves: wayOn(game, []).moves }))).not.toBeNull();
 });
 
+test('a stored game that claims to be huge is refused before it is drawn', () => {
+  const { saved, game } = readChallenge('lone attack');
+  const board = toOutput({ ...saved, system: { ...saved.system, nodes: 1e9 }, moves: wayOn(game, []).moves });
+  expect(() => drawMissingPicture(board)).toThrow('`nodes` of a saved game');
+  const draw = (kind: string, state: object) => () =>
+    drawMissingPicture({ ...board, data: { 'text/html': embedState(kind, state, '') } });
+  const plan = { nodes: 30, depth: 20, order: 1, traitors: [] };
+  expect(draw('generals', { plan, lies: [] })).toThrow('`nodes` of playGenerals');
+  expect(draw('rounds', { view: { grid: { rows: [{}], rounds: 1e9 } } })).toThrow('A table has room for');
+});
+
 test("a game's state keeps quotes, markup and entities", () => {
   const state = { goal: `Don't write <b>, &lt; or &amp;#39;` };
   expect(readState(embedState('saved', state, ''))).toEqual({ kind: 'saved', state });

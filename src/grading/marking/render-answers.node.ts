@@ -1,12 +1,11 @@
-import { figureFromPlotly } from '../../figures/core/from-plotly.js';
 import { toRecord } from '../../jupyter/parse-ipynb.js';
 import type { Fields } from '../../util/argument-checks.js';
 import { memoize } from '../../util/memoize.js';
 import { loadOptional } from '../../util/optional-dependency.node.js';
+import { drawMissingPicture } from '../../widgets/missing-pictures.js';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.js';
 import { renderList } from '../gradebook/html-page.js';
 import type { AnswerVersion, ShownCell } from './review.js';
-import { PLOTLY } from './student-work.js';
 
 /** `quorumlab-export/report/excerpt`. The library builds without that package. */
 interface Renderer {
@@ -28,11 +27,11 @@ export async function renderAnswers<Results extends Gradebook>(gradebook: Result
     return matters ? { ...gradebook, warnings: [...gradebook.warnings, warning] } : gradebook;
   }
 
-  const pictures = new Map<string, Fields>();
+  const pictures = new Map<string, string>();
   const render = async (cells: readonly ShownCell[], definitions: readonly ShownCell[] = []) => {
     try {
       const drawn = [];
-      for (const cell of cells) drawn.push(toNotebookCell(await drawPlots(cell, pictures)));
+      for (const cell of cells) drawn.push(toNotebookCell(await addMissingPictures(cell, pictures)));
       return await renderer.renderExcerpt(drawn, definitions.map(toNotebookCell));
     } catch {
       // One student's markup must not stop the class. The pages fall back to plain text.
@@ -91,27 +90,22 @@ const toNotebookCell = ({ isCode, source, outputs, attachments }: ShownCell): ob
   execution_count: 1,
 });
 
-/** A notebook from the site stores its plots as plotly JSON only. Many students have the same ones, so they are cached. */
-async function drawPlots(cell: ShownCell, cache: Map<string, Fields>): Promise<ShownCell> {
+/** Many students have the same plots, so the pictures are cached. */
+async function addMissingPictures(cell: ShownCell, cache: Map<string, string>): Promise<ShownCell> {
   const outputs: Fields[] = [];
-  for (const output of cell.outputs) {
-    const data = toRecord(output.data);
-    if (!(PLOTLY in data) || 'image/svg+xml' in data || 'image/png' in data) {
-      outputs.push(output);
-      continue;
-    }
-    const key = JSON.stringify(data[PLOTLY]);
-    if (!cache.has(key)) cache.set(key, await drawPlot(data[PLOTLY]));
-    outputs.push({ ...output, data: { ...data, ...cache.get(key) } });
-  }
+  for (const output of cell.outputs) outputs.push(await addMissingPicture(output, cache));
   return { ...cell, outputs };
 }
 
-async function drawPlot(specification: unknown): Promise<Fields> {
+async function addMissingPicture(output: Fields, cache: Map<string, string>): Promise<Fields> {
   try {
-    return { 'image/svg+xml': await figureFromPlotly(specification).svg() };
+    const figure = drawMissingPicture(output);
+    if (figure === null) return output;
+    const key = JSON.stringify([figure.data, figure.layout, figure.alt]);
+    if (!cache.has(key)) cache.set(key, await figure.svg());
+    return { ...output, data: { ...toRecord(output.data), 'image/svg+xml': cache.get(key) } };
   } catch {
-    // The excerpt says that the plot has no picture.
-    return {};
+    // The excerpt says that a plot has no picture, and shows a game's caption.
+    return output;
   }
 }

@@ -5,6 +5,7 @@ import {
   unfoldSpoiler,
 } from '../../assignments/authoring/notebook-text.js';
 import { isUneditedNote } from '../../jupyter/cell-fingerprint.js';
+import { isPlayed } from '../../jupyter/notebook.js';
 import { type FileCell, joinLines, toRecord } from '../../jupyter/parse-ipynb.js';
 import type { FoundWrittenAnswer } from '../written-answers.js';
 import type { ShownCell } from './review.js';
@@ -95,13 +96,17 @@ export const listImages = (attachments: FileCell['attachments'] = {}): string[] 
     .flatMap((bundle) => Object.values(toRecord(bundle)))
     .map((image) => joinLines(image).replace(/\s/g, ''));
 
-/** Lists the content of a cell's saved plots and images. A plot's data comes first, since not every kernel draws it. */
+/**
+ * Lists the content of a cell's saved plots, images and played games. A plot's data comes first, since not every kernel draws it.
+ * A game that was played without a kernel has only its state, which is the first line of its HTML.
+ */
 export const listPictures = ({ outputs = [] }: FileCell): unknown[] =>
-  outputs.flatMap(({ data }): unknown[] => {
-    const bundle = toRecord(data);
+  outputs.flatMap((output): unknown[] => {
+    const bundle = toRecord(output.data);
     if (PLOTLY in bundle) return measureJson(bundle) < Infinity ? [toRecord(bundle[PLOTLY]).data] : [];
     const type = Object.keys(bundle).find((one) => one.startsWith('image/'));
-    return type === undefined ? [] : [joinLines(bundle[type]).trim()];
+    if (type !== undefined) return [joinLines(bundle[type]).trim()];
+    return isPlayed(output) ? joinLines(bundle['text/html']).split('\n', 1) : [];
   });
 
 /**

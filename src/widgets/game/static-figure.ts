@@ -5,6 +5,7 @@ import { spaceTime } from '../../figures/diagrams/space-time/space-time.js';
 import type { Game } from '../../play/game.js';
 import { restoreSystem } from '../../play/record-handler-results.js';
 import type { SavedGame } from '../../play/saved-game.js';
+import { checkInteger } from '../../util/argument-checks.js';
 import { silenceHandlers } from '../../util/mute-console.js';
 
 /** Draws the run of a game, in the game's own words. */
@@ -20,6 +21,8 @@ export function drawGame(run: Run, { names, wording }: Pick<Game, 'names' | 'wor
 export function drawSavedGame(saved: SavedGame): Figure | null {
   const { system, moves, faults } = saved.repair?.isShown ? saved.repair : saved;
   if (moves.length === 0) return null;
+  // A larger number could exhaust the memory.
+  checkInteger('nodes of a saved game', system.nodes, 1, system.answers.length);
   const run = silenceHandlers(() => replay(restoreSystem(system), moves, { faults }));
   return drawGame(run, saved);
 }

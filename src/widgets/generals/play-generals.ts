@@ -1,12 +1,12 @@
 import { type Displayable, displaySymbol } from '../../jupyter/display.js';
 import type { Bit } from '../../protocols/consensus/naive-protocols.js';
-import { checkArray, checkInteger, checkOptionNames } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { checkOptionNames } from '../../util/argument-checks.js';
 import { gameScripts } from '../game-scripts.js';
 import { embedState } from '../standalone-html.js';
 import { snapshotWidget } from '../widget-state-snapshot.js';
+import { checkPlan } from './check-plan.js';
 import { css, esm } from './generals-bundle.js';
-import { buildOrderTree, type GeneralsState, listLoyal, type OrdersPlan } from './order-tree.js';
+import { buildOrderTree, type GeneralsState, listLoyal } from './order-tree.js';
 import { drawGenerals } from './static-figure.js';
 import { describeGenerals } from './tree-layout.js';
 
@@ -38,20 +38,7 @@ export interface PlayedGenerals extends Displayable {
  */
 export function playGenerals(options: PlayGeneralsOptions): PlayedGenerals {
   checkOptionNames('playGenerals', options, ['nodes', 'depth', 'order', 'traitors']);
-  const nodes = checkInteger('nodes of playGenerals', options.nodes, 3, 7);
-  const plan: OrdersPlan = {
-    nodes,
-    depth: checkInteger('depth of playGenerals', options.depth, 0, Math.min(2, nodes - 2)),
-    order: checkInteger('order of playGenerals', options.order ?? 1, 0, 1) as Bit,
-    traitors: checkArray('traitors of playGenerals', options.traitors).map((one) =>
-      checkInteger('A traitor of playGenerals', one, 0, nodes - 1),
-    ),
-  };
-  if (listLoyal(plan).length === 0) {
-    throw new ArgumentError(
-      'playGenerals needs at least one loyal lieutenant. Remove a lieutenant from traitors.',
-    );
-  }
+  const plan = checkPlan(options);
   const about = `Generals with oral messages. Run this cell to play, and choose what the traitors (${plan.traitors.join(', ')}) say.`;
   const page = snapshotWidget<GeneralsState>(
     { esm, css, state: { plan, lies: [] }, about },

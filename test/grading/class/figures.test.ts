@@ -12,6 +12,8 @@ import type { Grader } from '../../../src/grading/grader-pool.node.js';
 import { renderAnswers } from '../../../src/grading/marking/render-answers.node.js';
 import { listFingerprints } from '../../../src/grading/marking/review.js';
 import { runNotebook } from '../../../src/grading/runner/run-notebook.node.js';
+import { playGenerals } from '../../../src/index.js';
+import { displaySymbol } from '../../../src/jupyter/display.js';
 import { createFolder } from './support.js';
 
 type Cell = { id: string; cell_type: string; source: string | string[]; outputs?: object[] };
@@ -93,6 +95,18 @@ test("a heat map of Plotly's traces, which the site stores without a picture, is
   };
   const { card } = await grade(answer(), change(FIGURE, cell));
   expect(card).toMatch(/<img [^>]*alt="Plot \(heatmap\): Risk"/);
+});
+
+test.each([
+  ['the given cell', (cell: Pick<Cell, 'source' | 'outputs'>) => change(FIGURE, cell)],
+  ['a cell below the answer', (cell: Pick<Cell, 'source' | 'outputs'>) => addBelow(ANSWER, cell)],
+])('a game in %s, which was played without a kernel, is drawn for the card', async (_, place) => {
+  const data = await playGenerals({ nodes: 3, depth: 1, traitors: [2] })[displaySymbol]();
+  const outputs = [{ output_type: 'display_data', data, metadata: { quorumlab_played: true } }];
+  const { card } = await grade(answer(), place({ source: 'playGenerals(mine);', outputs }));
+  expect(card).toContain('<img');
+  expect(card).toContain('OM(1) with 3 generals');
+  expect(card).not.toMatch(/No (output|figure) was saved/);
 });
 
 test.each([
