@@ -66,9 +66,19 @@ export async function backUp(contents, path) {
   const sources = tryReadSources(file.content);
   if (sources === '') return undefined;
   const backup = getBackupPath(path, file) + (sources === undefined ? '.bak' : '');
-  await contents.save(backup.slice(0, backup.lastIndexOf('/')), { type: 'directory', format: 'json' });
-  await contents.save(backup, { type: 'file', format: file.format, content: file.content });
+  await saveBackup(contents, backup, { type: 'file', format: file.format, content: file.content });
   return backup;
+}
+
+/**
+ * Writes a backup, and creates its folder if necessary.
+ * @param {Lab} contents
+ * @param {string} backup
+ * @param {object} file
+ */
+export async function saveBackup(contents, backup, file) {
+  await contents.save(backup.slice(0, backup.lastIndexOf('/')), { type: 'directory', format: 'json' });
+  await contents.save(backup, file);
 }
 
 /**

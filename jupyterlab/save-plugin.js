@@ -5,6 +5,7 @@
  * a conflict or a failure in a dialog, which the next typed space accepts.
  */
 import { backUp, discardBackup, findFile, getBackupPath, guardFiles, runExclusively } from './backups.js';
+import { ErasedGames } from './erased-games.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 /** @typedef {import('./backups.js').Version & { content?: object }} SeenVersion */
@@ -70,6 +71,8 @@ class NotebookSaver {
     this.failure = new Notice(Notification, 'error');
     this.backupNotice = new Notice(Notification, 'warning');
     this.staleNotice = new Notice(Notification, 'warning');
+    this.gamesNotice = new Notice(Notification, 'info');
+    this.erasedGames = new ErasedGames(context);
     this.takeOverSaving();
     this.watchNotebook();
   }
@@ -199,11 +202,16 @@ class NotebookSaver {
     const { contents, seen: previous } = this;
     const { path } = this.context;
     const isConflict = await this.isStale();
+    const open = (/** @type {string} */ file) => this.commands.execute('docmanager:open', { path: file });
     const backup = isConflict ? await backUp(contents, path) : undefined;
     if (backup !== undefined) {
-      const open = () => this.commands.execute('docmanager:open', { path: backup });
       const text = `${this.name} was also changed elsewhere. That version is now in the folder backups.`;
-      this.backupNotice.show(text, 'Open that version', open);
+      this.backupNotice.show(text, 'Open that version', () => open(backup));
+    }
+    const games = await this.erasedGames.backUp(contents);
+    if (games !== undefined) {
+      const text = `A game in ${this.name} was reset. Your moves are in the folder backups.`;
+      this.gamesNotice.show(text, 'Open the played game', () => open(games));
     }
     const saved = await contents.save(path, file);
     this.seen = { last_modified: saved.last_modified, content: file.content };
@@ -271,7 +279,7 @@ class Notice {
 
   /**
    * @param {Lab} Notification
-   * @param {'error' | 'warning'} type
+   * @param {'error' | 'warning' | 'info'} type
    */
   constructor(Notification, type) {
     this.Notification = Notification;

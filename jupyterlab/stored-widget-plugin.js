@@ -17,6 +17,10 @@ const NO_WIDGET = 'none';
 /** Matches the element that holds a game's state. The game's scripts follow it. */
 const GAME = /^<div data-ql-(saved|rounds|generals)='[^']*'[^<]*<\/div>/;
 
+/** Whether a stored output is a game in which the reader has moved. */
+export const isPlayedGame = (/** @type {Lab} */ { data, metadata }) =>
+  metadata?.quorumlab_played === true && GAME.test(String(data?.[HTML]));
+
 /**
  * @param {string} name the extension's name
  * @param {(name: string) => Promise<Lab>} getSharedModule loads one of JupyterLab's modules

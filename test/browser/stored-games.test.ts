@@ -12,6 +12,7 @@ import { root } from '../notebooks/load-notebooks.js';
 import { readPackedFile } from '../support/releases.js';
 import { type Lab, openDocument, startLab, waitUntilRestored } from './jupyterlab-fixture.js';
 import { cellAt, exportAs, run, writeNotebook } from './notebook-helpers.js';
+import { findNotice, listFiles, readFile, waitUntilSaved } from './saving-cases.js';
 import { findCell, MODEL, saveCells, waitUntilStored, winBoard } from './stored-games.js';
 
 let folder: string;
@@ -116,6 +117,45 @@ test('a game that was run is continued after its kernel has gone, and loses its 
   expect(metadata).toEqual({ quorumlab_played: true, quorumlab_stamp: expect.any(String) });
   expect(readOutput(file).metadata).toEqual(metadata);
   expect(readOutput(file).data).not.toHaveProperty('image/svg+xml');
+});
+
+test('running or clearing a played game keeps its last move in a backup, and an unplayed one makes none', async () => {
+  mkdirSync(join(folder, 'again'));
+  const source = "import { challenge } from 'quorumlab';\nchallenge('lone attack')";
+  await saveCells(page, 'again/sheet.ipynb', [
+    { ...(await storeGame(challenge('lone attack'))), source },
+    { cell_type: 'code', source: '// My answer', execution_count: null, outputs: [] },
+  ]);
+  await lab.open('again/sheet.ipynb');
+  const readBackups = async () =>
+    Promise.all((await listFiles(page, 'again/backups')).map((file) => readFile(page, file)));
+
+  // Shift+Enter comes before the win is saved.
+  await winBoard(findGame(0));
+  await run(page, 0);
+  await waitUntilStored(page, 'Run this cell to play');
+  await run(page, 0);
+  await waitUntilSaved(page);
+  expect(await readBackups()).toEqual([expect.stringContaining('You won in 4 moves')]);
+
+  await findGame(0).locator('.choice .go').first().click();
+  await waitUntilStored(page, 'Moves played: 1.');
+  await page.evaluate("jupyterapp.commands.execute('notebook:clear-all-cell-outputs')");
+  await waitUntilSaved(page);
+  const backups = await readBackups();
+  expect(backups.map((text) => /Moves played: \d/.exec(text)?.[0])).toEqual([
+    'Moves played: 4',
+    'Moves played: 1',
+  ]);
+  expect(backups.join()).not.toContain('My answer');
+
+  await findNotice(page, 'A game in sheet.ipynb was reset').getByText('Open the played game').click();
+  await expect
+    .poll(() => page.evaluate('jupyterapp.shell.currentWidget.context.path'))
+    .toContain('backups/sheet.games.');
+  await openWithoutKernel((await listFiles(page, 'again/backups'))[0]!);
+  await findGame(0).locator('.won').waitFor();
+  await page.screenshot({ path: join(root, 'artifacts', 'erased-game.png') });
 });
 
 test("a challenge's repair is stored with the attack that led to it, and a second view follows each move", async () => {
