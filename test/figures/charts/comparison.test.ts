@@ -40,6 +40,15 @@ test('a system that is too large to solve keeps its closed form, and a line with
   expect(draw(oralMessages, { traitors: 1 })).not.toContain('exact');
 });
 
+test("the axis says that only loyal nodes' messages count if some nodes lie", () => {
+  const readTitle = (traitors: number[]) => {
+    const counted = compare(oralMessages, { nodes: [4, 5], traitors }, { trials: 5 });
+    return JSON.stringify(curve(counted, { x: 'nodes', y: 'messages' }).layout.yaxis).replaceAll('<br>', ' ');
+  };
+  expect(readTitle([0, 1])).toContain('Mean loyal messages per run');
+  expect(readTitle([0])).toContain('Mean messages per run');
+});
+
 test('a point without a time is left out, and the axis has its unit', () => {
   const figure = curve(rows, { x: 'loss', y: 'time' });
   expect(figure.caption).toContain('3 points without a value');

@@ -142,10 +142,14 @@ export function splitLines(entries: readonly Entry[], systems: readonly string[]
 
 /** Labels the lines with each size in which they differ, so that a protocol does not seem to gain from more faults. */
 function labelSizes(lines: readonly (readonly Entry[])[], systems: readonly string[]): string[][] {
-  const sizes = lines.map((entries) => entries.map(({ source }): Parameters => findSizedPoint(source)?.sizes ?? {}));
+  const sizes = lines.map((entries) =>
+    entries.map(({ source }): Parameters => findSizedPoint(source)?.sizes ?? {}),
+  );
   return distinct(sizes.flat().flatMap(Object.keys)).flatMap((name) => {
     const values = sizes.map((points) => {
-      const [value, ...others] = distinct(points.map((point) => point[name]).filter((one) => one !== undefined));
+      const [value, ...others] = distinct(
+        points.map((point) => point[name]).filter((one) => one !== undefined),
+      );
       return others.length === 0 ? value : undefined;
     });
     if (distinct(values.filter((value) => value !== undefined)).length < 2) return [];
