@@ -24,7 +24,10 @@ import { announce, captureWarnings, expectRate } from './protocols.js';
 const OPTIONS = { trials: 400, workers: 1 };
 const QUICK = { trials: 20, workers: 1 };
 
-const stubborn = machine<object, never, number>({ state: () => ({}), start: (_, node) => node.decide(node.input) });
+const stubborn = machine<object, never, number>({
+  state: () => ({}),
+  start: (_, node) => node.decide(node.input),
+});
 const agree = ({ nodes }: End) => nodes.every(({ decided }) => decided === nodes[0]?.decided);
 const coins =
   (random: () => number) =>
