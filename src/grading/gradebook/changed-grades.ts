@@ -37,7 +37,7 @@ interface Basis {
   readonly late: number;
   /** The percentage of the points that the late penalty leaves. */
   readonly share: number;
-  /** The fingerprint of the deadline, the penalty and the submission's time. Releases up to 1.12.0 recorded none. */
+  /** The fingerprint of the deadline, the penalty, the submission's time and any doubtful uploads. Releases up to 1.12.0 recorded none. */
   readonly timing?: string;
 }
 
@@ -236,10 +236,7 @@ function explainChange(old: Basis | undefined, now: Basis, { verdict }: Gradeboo
   if (old === undefined)
     return `The earlier results do not record the cause. The verdict is now '${verdict}'.`;
   const causes = [
-    old.answer !== now.answer &&
-      (old.file && now.file && old.file !== now.file
-        ? `The answer in ${now.file} counts instead of that in ${old.file}.`
-        : 'The submitted answer has changed.'),
+    old.answer !== now.answer && explainOtherAnswer(old.file, now.file),
     old.mark !== now.mark && `Your mark went from ${old.mark ?? 'none'} to ${now.mark ?? 'none'}.`,
     old.of !== now.of && `The possible points went from ${old.of} to ${now.of}.`,
     old.share !== now.share &&
@@ -251,6 +248,13 @@ function explainChange(old: Basis | undefined, now: Basis, { verdict }: Gradeboo
     causes.join(' ') ||
     `The answer is the same, but its check or the code around it has changed. The verdict is now '${verdict}'.`
   );
+}
+
+function explainOtherAnswer(oldFile: string | undefined, file: string | undefined): string {
+  if (oldFile === undefined || oldFile === file) return 'The submitted answer has changed.';
+  return file === undefined
+    ? `The answer that was in ${oldFile} is not in this student's files now.`
+    : `The answer in ${file} counts instead of that in ${oldFile}.`;
 }
 
 /** Reads the grades that an earlier run wrote as CSV or JSON. Any other text has none. */

@@ -11,6 +11,7 @@ import { listAssignments, NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
 import { recordHandout } from '../handout-cells.node.js';
 import { allowForTeammates, createCopyMatcher, readHandoutCopies } from '../individual/match-copies.node.js';
+import { fingerprint } from '../marking/fingerprint.node.js';
 import { createGivenFileTest, listHandoutCells } from '../marking/handed-out.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
 import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
@@ -50,6 +51,7 @@ import { keepFinalGrades } from './keep-final-grades.js';
 import { countDownloads, LatenessJudge, type LatenessRules } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
+import { withholdDoubtfulGrades } from './withhold-doubtful.js';
 import { warnOfWorkNotDue, withholdZeros } from './withhold-zeros.node.js';
 import { WorksheetTimes } from './worksheet-times.node.js';
 
@@ -236,16 +238,17 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     earlier: handouts.length > 0 ? earlier : [],
   };
   const listKept = (student: Student<Submission>) => listKeptAssignments(student, records);
+  const byName = new Map(survey.students.map((student) => [student.name, student]));
   const computeGrades = (mode: Pick<LatenessRules, 'isGuessing' | 'warn'>) => {
     const judge = new LatenessJudge({ ...rules, ...mode });
     const context = { ...rules, ...mode, judge };
     const merged = mergeGrades(survey, results, { ...context, course, listKept, record, written });
     const { students } = survey;
-    return { judge, grades: withholdZeros(nameGroups(merged, survey), { ...context, selection, students }) };
+    const grades = withholdZeros(nameGroups(merged, survey), { ...context, selection, students });
+    return { judge, grades: mode.isGuessing ? grades : withholdDoubtfulGrades(grades, byName) };
   };
   const guessed = earlier.length === 0 ? [] : computeGrades({ isGuessing: true, warn: () => {} }).grades;
   const { judge, grades: computed } = computeGrades({ isGuessing: false, warn });
-  const byName = new Map(survey.students.map((student) => [student.name, student]));
   const comparison: ComparisonOptions = {
     deadlines,
     warn,
@@ -253,7 +256,10 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     getTiming: (grade) => {
       const student = byName.get(grade.student) as Student<Submission>;
       const own = student.uploads.flatMap(({ files }) => files);
-      return judge.fingerprintTiming(grade, own, selectOverrides(overrides, student));
+      const timing = judge.fingerprintTiming(grade, own, selectOverrides(overrides, student));
+      // A new upload that may be the student's reopens a final grade, as a new time does.
+      const doubtful = student.listDoubtfulUploads?.(grade.notebook) ?? [];
+      return doubtful.length === 0 ? timing : fingerprint([timing, doubtful]);
     },
   };
   const grades = keepFinalGrades(computed, guessed, earlier, comparison);

@@ -28,7 +28,7 @@ export interface CourseGrade extends Omit<Grade, 'verdict' | 'trials'> {
   readonly late?: number;
   /** Why the number of days late is unknown. `points` is then not final: it has the smallest possible penalty. */
   readonly lateUnknown?: string;
-  /** Set if the student seems to lack this notebook, but a submission that matches nobody may be theirs. `points` is then not final. */
+  /** Set if a submission that does not count for the student may be theirs, and may change this grade. `points` is then not final. */
   readonly unmatched?: true;
   /** Set if the answer may be in a file or cell that could not be graded, such as a PDF. `points` is then not final. */
   readonly ungraded?: true;

@@ -32,6 +32,8 @@ export interface Student<File = unknown> {
    * a group whose members are unknown. Undefined if there is no such upload.
    */
   readonly mayHaveSubmitted?: ((notebook: string) => boolean) | undefined;
+  /** Lists the labels of the uploads that may have a notebook, and that do not count for the student, but match the name. */
+  readonly listDoubtfulUploads?: (notebook: string) => readonly string[];
   /** Whether the name is not known to be a student's, and occurs only with notebooks that are not graded in this run. */
   readonly isIrrelevant?: boolean;
 }
@@ -84,6 +86,17 @@ export function identifyStudents<File>(
     notebooks.length === 0 ? undefined : (notebook) => notebooks.includes(notebook);
   const mayHaveSubmitted = (entry: RosterEntry): Student['mayHaveSubmitted'] =>
     createTest([...unclaimed, ...collectNotebooks(candidates.get(entry) ?? [])]);
+  const describeDoubts = (some: readonly Upload<File>[]): Pick<Student, 'listDoubtfulUploads'> => ({
+    listDoubtfulUploads: (notebook) =>
+      some.filter((upload) => listCached(upload).includes(notebook)).map(({ origin }) => origin.label),
+  });
+  const describeListed = (student: Student<File>): Student<File> => {
+    const entry = student.entry as RosterEntry;
+    const doubtful = (candidates.get(entry) ?? []).filter(
+      (upload) => ambiguous.includes(upload) && mayBelongTo(upload, student),
+    );
+    return { ...student, mayHaveSubmitted: mayHaveSubmitted(entry), ...describeDoubts(doubtful) };
+  };
   const describeUnlisted = (student: Student<File>): Student<File> => {
     const isGroup = student.uploads.every(({ group }) => group !== undefined);
     return {
@@ -94,10 +107,15 @@ export function identifyStudents<File>(
     };
   };
   const students: Student<File>[] = [
-    ...listed.map((one) => ({ ...one, mayHaveSubmitted: mayHaveSubmitted(one.entry as RosterEntry) })),
+    ...listed.map(describeListed),
     ...ambiguous.map((upload) => ({ ...nameByLabel(upload), isIrrelevant: !isRelevant(upload) })),
     ...groupSimilar(unlisted)
-      .flatMap((similar) => joinOrSeparate(similar, warn))
+      .flatMap((similar) =>
+        joinOrSeparate(similar, warn).map((student) => ({
+          ...student,
+          ...describeDoubts(similar.filter((upload) => mayBelongTo(upload, student))),
+        })),
+      )
       .map(describeUnlisted),
   ];
   students.sort(
@@ -237,8 +255,11 @@ function joinOrSeparate<File>(similar: readonly Upload<File>[], warn: Warn): Stu
     similar.flatMap(({ origin }) => (origin.platform === 'Canvas' ? [origin.id] : [])),
   );
   if (canvasIds.size < similar.length) {
+    const fix = similar.some(({ origin }) => origin.platform === 'Moodle')
+      ? 'List the Moodle worksheet of each download, also of earlier weeks, under "students" in course.json, as in "students": ["week-1.csv"], or name it with --students.'
+      : "If they are one student, put their files in one folder, or add these names to the student's row in a roster. Otherwise, give their folders different names.";
     warn(
-      `${labels} may be different people, and are graded separately. If they are one student, put their files in one folder, or add these names to the student's row in a roster.`,
+      `${labels} may be different people, so they are listed separately, and the grades that depend on this are open. ${fix}`,
     );
   }
   return similar.map(nameByLabel);
@@ -260,6 +281,19 @@ function mayBeTwoPeople(one: Upload<unknown>, other: Upload<unknown>, isUnique =
     (shared > 0 && (!isUnique || 2 * shared === one.notebooks.length + other.notebooks.length))
   );
 }
+
+/** Whether an upload that does not count for a student may be theirs. A download has one upload of a notebook per person. */
+const mayBelongTo = (upload: Upload<unknown>, { uploads }: Student): boolean =>
+  !uploads.some((own) => {
+    if (own === upload) return true;
+    const [a, b] = [own.origin, upload.origin];
+    if (a.platform === undefined || a.platform !== b.platform) return false;
+    if (a.platform === 'Canvas') return a.id !== b.id;
+    return (
+      own.downloads.some((download) => download !== '' && upload.downloads.includes(download)) &&
+      own.notebooks.some((name) => upload.notebooks.includes(name))
+    );
+  });
 
 const nameByLabel = <File>(upload: Upload<File>): Student<File> => ({
   name: upload.origin.label,

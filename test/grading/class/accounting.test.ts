@@ -216,8 +216,8 @@ describe('students', () => {
     );
     expect(totals).toEqual([
       'Ole Vik,2,2,4',
-      `${moodle('Wei Chen', 12)},0,0,0`,
-      `${moodle('Wei Chen', 13)},2,0,2`,
+      `${moodle('Wei Chen', 12)},-,0,-`,
+      `${moodle('Wei Chen', 13)},-,0,-`,
     ]);
     expect(warningText).toContain('may be different people');
   });
@@ -268,7 +268,7 @@ describe('students', () => {
   });
 
   test('whose names look like spreadsheet formulas are escaped in every export, except for a numeric Canvas login', async () => {
-    const names = ['+1+1', '+49123', '-2+3', '=1+1'];
+    const names = ['+1+1', '+49123', '-2+3', '=4+4'];
     const gradebook = await grade(
       Object.fromEntries(names.map((name) => [`${name}/hw_4_1_final.ipynb`, generals])),
     );
