@@ -66,7 +66,8 @@ const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]* /i;
 const TIME =
   /^(.+?)(?: at | |T)(\d\d?):(\d\d)(?::(\d\d)(?:\.\d+)?)? ?(?:([ap])\.?m\b\.?)?( ?\d{4}\b)? ?(\S*?)( \d{4})?$/i;
 
-const EXAMPLE = '2027-02-01 23:59 Europe/Berlin';
+/** It has no zone, so a time that is modelled on it is in the course's. */
+const EXAMPLE = '2027-02-01 23:59';
 
 /**
  * Parses a date, a time of day and a zone: an offset, an IANA name or an abbreviation. If neither the text nor the
@@ -114,7 +115,7 @@ function parseCompleted(text: unknown, completed: string, what: string, context:
   const time = wall.setZone(resolved ?? 'utc', { keepLocalTime: true });
   if (time.hour !== wall.hour || time.minute !== wall.minute || time.getPossibleOffsets().length > 1)
     throw new ArgumentError(
-      `${subject} is skipped or repeated when the clocks change. Give an offset, such as +01:00.`,
+      `${subject} is skipped or repeated when the clocks change. Give an offset, such as ${time.toFormat('ZZ')}.`,
     );
   return new WrittenTime(time.toMillis(), resolved);
 }
@@ -159,7 +160,7 @@ function resolveZone(
       : meanings.find(([hours]) => timeZone && getOffset(timeZone) === hours);
   if (meaning === undefined) {
     throw new ArgumentError(
-      `${subject} has an ${meanings.length === 0 ? 'unknown' : 'ambiguous'} time zone. Use a name such as ${meanings[0]?.[1] ?? 'Europe/Berlin'}, or an offset such as +01:00.`,
+      `${subject} has an ${meanings.length === 0 ? 'unknown' : 'ambiguous'} time zone. Use a name such as ${meanings[0]?.[1] ?? timeZone ?? 'Europe/Berlin'}, or its offset from UTC.`,
     );
   }
   const [zoneHours, place] = meaning;

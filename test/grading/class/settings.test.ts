@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readCourseSettings } from '../../../src/grading/settings/course-settings.node.js';
 import { parseDeadline, parseTime } from '../../../src/grading/settings/parse-time.node.js';
+import { collectProblem } from '../../../src/grading/settings/read-text.node.js';
 import { createFolder } from './support.js';
 
 function parse(text: string, timeZone?: string): string {
@@ -61,6 +62,21 @@ test.each([
 ])('the deadline %s is at %s UTC', (text, clock) => {
   const deadline = parseDeadline(text, 'It', { timeZone: 'Europe/Berlin', warn: expect.fail });
   expect(deadline).toEqual(new Date(`2027-02-04T${clock}Z`));
+});
+
+test.each(['12/4/2026 11:59 PM', '12/4/26 11:59 PM', 'soon'])(
+  "the form that is advised for '%s' is a time in the course's zone",
+  (text) => {
+    const problems: string[] = [];
+    collectProblem(problems, () => parse(text, 'America/New_York'));
+    const advised = /2027-02-01 23:59[^,.]*/.exec(problems.join())?.[0] ?? '';
+    expect(parse(advised, 'America/New_York')).toBe('2027-02-02T04:59:00.000Z');
+  },
+);
+
+test("the zone or offset that a message advises is the course's", () => {
+  expect(() => parse('2027-02-01 12:00 ET', 'America/New_York')).toThrow('such as America/New_York');
+  expect(() => parse('2027-11-07 01:30', 'America/New_York')).toThrow(/such as -0[45]:00/);
 });
 
 test('the message about an ambiguous deadline quotes it as it was written', () => {
