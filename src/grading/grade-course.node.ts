@@ -10,14 +10,16 @@ import type { Deadlines } from './settings/deadlines.js';
 export type { CourseGrade };
 
 /** Options for {@link gradeCourse}. */
-export interface CourseOptions extends Pick<GradingOptions, 'ownCases' | 'pictures'> {
+export interface CourseOptions extends Pick<GradingOptions, 'pictures'> {
+  /** Whether assignments that ask for a value give each student an individual case. Default: as in `course.json`, or else false. */
+  readonly ownCases?: boolean;
   /** The number of grading processes. Default: one per core, as far as memory allows. */
   readonly workers?: number;
   /** Replaces the local processes. `workers` is then the number of notebooks graded concurrently. */
   readonly grader?: Grader;
   /** A file that records finished notebooks, so that an interrupted run can resume. */
   readonly journal?: string;
-  /** Default: none, whatever `course.json` says. */
+  /** Null for none. Default: those in `course.json`. */
   readonly deadlines?: Deadlines | null;
   /** The path of a roster, which adds to `students` in `course.json`. */
   readonly students?: string;
@@ -41,8 +43,8 @@ const expandIfText = <Value>(value: Value): Value | string =>
 
 /**
  * Grades all the notebooks that a class has submitted. A submission that is unreadable or crashes its process does not
- * affect the others, and its points do not depend on them. If the folder is next to a `course.json`, the course's handouts
- * and assignments apply.
+ * affect the others, and its points do not depend on them. If the folder is next to a `course.json`, the course's handouts,
+ * assignments and settings apply.
  *
  * @param folder a folder with one subfolder per student, or a Moodle or Canvas download, zipped or unpacked
  * @throws ArgumentError if the folder cannot be read or has no notebooks, for an invalid roster, overrides file or
@@ -59,7 +61,7 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     !(Array.isArray(options.notebooks) && options.notebooks.every((name) => typeof name === 'string'))
   )
     throw new ArgumentError(`notebooks must be a list of names, but is ${formatValue(options.notebooks)}.`);
-  const { deadlines = null, ownCases = false, onWarning = console.warn } = options;
+  const { onWarning = console.warn } = options;
   // Loaded on demand: `quorumlab/parallel` is mostly used for sampling.
   const { gradeClass } = await import('./gradebook/grade-class.node.js');
   const { grades, files, changes, warnings, remedies, recordAnswers } = await gradeClass(
@@ -67,8 +69,6 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     {
       ...options,
       ...Object.fromEntries(PATH_OPTIONS.map((name) => [name, expandIfText(options[name])])),
-      deadlines,
-      ownCases,
       onShortage: onWarning,
     },
   );
