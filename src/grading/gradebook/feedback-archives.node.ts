@@ -13,6 +13,7 @@ import type { Submission } from '../submissions/find-submissions.node.js';
 import { hasMemberId } from '../submissions/groups.node.js';
 import type { Student, Upload } from '../submissions/identify-students.node.js';
 import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
+import { listGradedInMoodle } from './fill-worksheet.node.js';
 import type { Gradebook } from './gradebook.js';
 import { renderStudentPage } from './student-page.js';
 
@@ -37,9 +38,19 @@ export function packMoodleFeedback(gradebook: Gradebook, warn: Warn): Uint8Array
   const entries: Entries = new Map();
   const served = new Set<Student>();
   const withheld: Student[] = [];
+  const entered = listGradedInMoodle(gradebook);
+  const contradicted = new Set<Student>();
   for (const [id, same] of groupBy(chooseRecipients(gradebook), ({ id }) => id)) {
     const [{ student, group }] = same as [Recipient];
     const members = [...new Set(same.map((one) => one.student))];
+    const hasEnteredGrade = entered.some(
+      ({ student, row, uploads }) =>
+        members.includes(student) && (row.id === id || uploads.some(({ origin }) => origin.id === id)),
+    );
+    if (hasEnteredGrade) {
+      for (const member of members) contradicted.add(member);
+      continue;
+    }
     const page = renderSharedPage(
       gradebook,
       members,
@@ -55,9 +66,18 @@ export function packMoodleFeedback(gradebook: Gradebook, warn: Warn): Uint8Array
   }
   // A page for another assignment does not make up for it.
   for (const member of withheld) served.delete(member);
+  if (contradicted.size > 0)
+    warn(
+      `Moodle's feedback has no page for these students, because its points would differ from a grade that was entered in Moodle: ${[...contradicted].map(({ name }) => name).join('; ')}. To return a page, put your points into the overrides, or send the page from --feedback yourself.`,
+    );
   const reason =
     "It needs an id, which the default group lacks, and the same page for all members of a group. Give the assignment's worksheet with --students if you have not, or send them their pages from --feedback";
-  warnOfOmitted(gradebook, served, `Moodle's feedback has no page for these students. ${reason}`, warn);
+  warnOfOmitted(
+    gradebook,
+    new Set([...served, ...contradicted]),
+    `Moodle's feedback has no page for these students. ${reason}`,
+    warn,
+  );
   return zip(entries);
 }
 

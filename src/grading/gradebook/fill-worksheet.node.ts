@@ -5,7 +5,7 @@ import { formatList } from '../../util/format-text.js';
 import { escapeFormula } from '../settings/override-rows.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
-import type { MoodleAssignment } from '../submissions/moodle-assignments.node.js';
+import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 import { readMaximum, type Worksheet, type WorksheetRow } from '../submissions/moodle-worksheet.node.js';
 import {
   findPossible,
@@ -56,26 +56,17 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
   const notebooks = chooseNotebooks(gradebook, assignment, maximum);
   const changes: Change[] = [];
   const entered: string[] = [];
-  const scale = ({ points, of }: Sum): number => roundPoints((points * maximum) / of);
   const filled = rows.map((row) => {
     const student = assignment.participants.find((one) => one.row === row)?.student.name;
-    const own = gradebook.grades.filter((one) => one.student === student && notebooks.includes(one.notebook));
-    const [points, possible] = [sumFinal(own), sumPossible(own)];
-    const grade = points === null || possible === 0 ? null : scale({ points, of: possible });
+    const { grade, possible, isChanged, isEntered } = compareRow(gradebook, assignment, notebooks, row);
     if (grade !== null && possible !== maximum)
       warn(
         `The ${possible} points of ${formatList(notebooks)} are scaled to the maximum of ${maximum} in ${path}.`,
       );
     const before = row.cells[columns.grade] ?? '';
     const graded = formatGradedTime(row.cells[columns.graded] ?? '', assignment.timeZone);
-    const shown = before === '' ? undefined : Number(before.replace(',', '.'));
-    const isChanged = student !== undefined && grade !== null && shown !== grade;
-    const isEntered =
-      isChanged &&
-      shown !== undefined &&
-      !listEarlierSums(gradebook, student, notebooks).some((sum) => scale(sum) === shown);
     if (isEntered) entered.push(`${student} (${before}, computed ${grade})`);
-    else if (isChanged) changes.push({ student, row, before, graded });
+    else if (isChanged && student !== undefined) changes.push({ student, row, before, graded });
     const decimalMark = row.cells[columns.maximum]?.includes(',') ? ',' : '.';
     // Moodle refuses a row with fewer cells than the header.
     return header.map((_, column) => {
@@ -93,6 +84,46 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
     );
   reportChanges(changes, assignment, warn);
   return formatRows([header, ...filled]);
+}
+
+/** Computes a row's grade, and compares it with Moodle's. The teacher entered that one, unless an earlier run computed it. */
+function compareRow(
+  gradebook: Gradebook,
+  { worksheet, participants }: MoodleAssignment,
+  notebooks: readonly string[],
+  row: WorksheetRow,
+) {
+  const scale = ({ points, of }: Sum): number =>
+    roundPoints((points * (readMaximum(worksheet) as number)) / of);
+  const student = participants.find((one) => one.row === row)?.student.name;
+  const own = gradebook.grades.filter((one) => one.student === student && notebooks.includes(one.notebook));
+  const [points, possible] = [sumFinal(own), sumPossible(own)];
+  const grade = points === null || possible === 0 ? null : scale({ points, of: possible });
+  const before = row.cells[worksheet.columns.grade] ?? '';
+  const shown = before === '' ? undefined : Number(before.replace(',', '.'));
+  const isChanged = student !== undefined && grade !== null && shown !== grade;
+  const isEntered =
+    isChanged &&
+    shown !== undefined &&
+    !listEarlierSums(gradebook, student, notebooks).some((sum) => scale(sum) === shown);
+  return { grade, possible, isChanged, isEntered };
+}
+
+/** Lists the participants of the graded assignments who have a grade that the teacher entered in Moodle. */
+export function listGradedInMoodle(gradebook: Gradebook): Participant[] {
+  const { moodle, grades } = gradebook;
+  return moodle.flatMap((assignment) => {
+    const { worksheet, mainNotebooks, participants } = assignment;
+    const maximum = readMaximum(worksheet);
+    const isGraded =
+      mainNotebooks.length === 0
+        ? worksheet.isRequested || moodle.length === 1
+        : grades.some(({ notebook }) => mainNotebooks.includes(notebook));
+    if (!isGraded || maximum === undefined) return [];
+    const notebooks =
+      collectProblem([], () => chooseNotebooks(gradebook, assignment, maximum)) ?? mainNotebooks;
+    return participants.filter(({ row }) => compareRow(gradebook, assignment, notebooks, row).isEntered);
+  });
 }
 
 type Sum = Pick<RecordedTotal, 'points' | 'of'>;

@@ -214,6 +214,14 @@ test('a grade that the teacher entered in Moodle is not replaced', async () => {
   expect(told).toContain('entered in Moodle: Ann Able (9.00, computed 10); Bo Baker (9.00, computed 0).');
 });
 
+test('a student whose grade was entered in Moodle gets no page with other points, and is named', async () => {
+  const graded = morning(20);
+  const assignment = createAssignment([{ grade: 9, graded }, { grade: 10, graded }, {}]);
+  const { titles, told } = await roundTrip(assignment);
+  expect(titles).toEqual(['', 'Bo Baker', 'Cy Cole']);
+  expect(told.match(/no page for .*/g)).toEqual([expect.stringContaining('entered in Moodle: Ann Able.')]);
+});
+
 describe('a doubt about a worksheet', () => {
   const damage = (assignment: Assignment, from: string | RegExp, to: string): Files => ({
     'roster.csv': downloadWorksheet(assignment).replace(from, to),
@@ -516,7 +524,7 @@ test('in a generated assignment, Moodle ends up with the right grade and page fo
       const totals = listTotals(gradebook);
       for (const [i, points] of expected.entries()) {
         expect(pages[i]?.match(/<\/h1>\s*<p>(\d+) of 10/)?.[1]).toBe(
-          groups && points === 0 ? undefined : `${points}`,
+          (groups && points === 0) || days[i]?.graded ? undefined : `${points}`,
         );
         for (const [name, total] of Object.entries(totals))
           if (name.startsWith(NAMES[i] as string)) expect([points, null]).toContain(total);
