@@ -104,7 +104,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   await results.recordAnswers((warning) => warnings.push(warning));
 
   stdout.write(
-    `${out}: ${formatQuantity(grades.length, 'grade')} for ${formatQuantity(students.length, 'student')}\n`,
+    `${out}: ${formatQuantity(grades.filter(({ of }) => of > 0).length, 'grade')} for ${formatQuantity(students.length, 'student')}\n`,
   );
   for (const warning of warnings) print(warning);
   if (gradebook.changes.length > 0) {
@@ -189,7 +189,9 @@ function warnOfOldPages(folder: string, written: readonly string[]): string[] {
   );
   return old.length === 0
     ? []
-    : [`These pages in ${folder} are not from this run, and may show outdated grades: ${old.join(', ')}.`];
+    : [
+        `These pages in ${folder} are not from this run, and may show outdated grades: ${old.join(', ')}. Delete them before you return the feedback.`,
+      ];
 }
 
 function reportPending(
@@ -216,7 +218,9 @@ function reportPending(
     print(`The late penalty of ${file ?? student} awaits you. ${lateUnknown}`);
   if (unmarked.length + untimed.length === 0) return;
   const action = report ? `Save your marks from ${report}, or complete` : 'Complete';
-  print(`Their totals are left open. ${action} these rows in ${overrides}, and grade again:`);
+  const example = unmarked.find(({ id, assignment }) => id !== assignment);
+  const key = example ? ` (#${example.id} is the id of assignment ${example.assignment})` : '';
+  print(`The students below have no total yet. ${action} these rows in ${overrides}, and grade again${key}:`);
   printList(listRows(), report);
 }
 

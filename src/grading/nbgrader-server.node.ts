@@ -63,6 +63,8 @@ async function respond(request: Request): Promise<object> {
     () => {},
   );
   const course = adoptHandoutPoints(defined, handouts, () => {});
+  // Also for a release, so that an invalid deadline is refused before it passes.
+  const settings = readCourseSettings(folder);
   if (source !== undefined) {
     const release = await readRelease(source);
     for (const warning of release.warnings) console.warn(warning);
@@ -70,7 +72,6 @@ async function respond(request: Request): Promise<object> {
     const released = applyPoints(release.notebook, name, course);
     return { notebook: addNbgraderMetadata(released, name, course) };
   }
-  const settings = readCourseSettings(folder);
   const { ownCases, deadlines } = settings;
   const daysLate = findDaysLate(request, settings);
   const cells = toFileCells(notebook);

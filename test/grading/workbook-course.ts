@@ -212,7 +212,9 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
       const header = 'student,notebook,assignment,points\n';
       writeFileSync(`${submitted}.csv`, header);
       const { grades, messages } = await runGrader();
-      expect(messages).toMatch(/^(Answers that need manual grading: .*\nTheir totals .*\n( {2}\S.*\n)+)?$/);
+      expect(messages).toMatch(
+        /^(Answers that need manual grading: .*\nThe students below .*\n( {2}\S.*\n)+)?$/,
+      );
       const questions = findHeadings(files, /^\*\*Answer (\w+\.\d+)/g).map(([, number]) => number);
       const isWritten = ({ assignment }: CourseGrade): boolean => questions.includes(assignment);
       for (const one of grades) {

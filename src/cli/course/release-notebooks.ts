@@ -17,6 +17,7 @@ import { ArgumentError } from '../../util/errors.js';
 import { ignoreInClone, ignoreInGit } from '../../util/ignore-in-git.node.js';
 import { isSameFile, isWithin } from '../../util/same-file.node.js';
 import { readNotebook } from '../notebook-runner.js';
+import { checkSettings } from './check-settings.js';
 import { checkApartFromCourse, checkClassFolder, checkIndividualFolder } from './check-target.js';
 import {
   addressCopies,
@@ -66,6 +67,7 @@ export async function releaseNotebooks(
     throw new ArgumentError(`${overwritten} would be overwritten. Choose a different folder with --to.`);
   const course = existsSync(join(from, 'course.json')) ? from : findCourseFolder(files[0] as string);
   if (!isZip && course !== undefined) checkApartFromCourse(to, course);
+  if (course !== undefined) await checkSettings(course, files.map(getNotebookName));
 
   const releases = await createVerifiedReleases(files, options);
   const stamp = (notebook: Notebook): Notebook => stampRelease(notebook, { course: true });

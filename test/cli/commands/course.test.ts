@@ -54,6 +54,30 @@ test('course release writes student copies to another folder or to a ZIP file', 
   expect(new TextDecoder().decode(unzipped['a.ipynb'])).toBe(readFileSync(path, 'utf8'));
 });
 
+test.each([
+  [{ due: { a: '12/4/2026 11:59 PM' } }, 'could have the day or the month first'],
+  [{ late: { lostPerDay: '10%' } }, 'late.lostPerDay must be a fraction'],
+  [{ due: { b: '2026-12-04', c: '2026-12-04' } }, 'has c, but no notebook has that name'],
+])('course release writes nothing if course.json has %j', async (settings, problem) => {
+  const folder = folderWith({
+    'course/course.json': JSON.stringify(settings),
+    'course/source/a/a.ipynb': notebook(attack),
+    'course/source/b/b.ipynb': notebook('check.isQuorum(todo());'),
+  });
+  for (const from of ['course', 'course/source/a']) {
+    const { code, stderr } = await called(['course', 'release', from, '--to', 'students'], folder);
+    expect(code).not.toBe(0);
+    expect(stderr).toContain(problem);
+    expect(existsSync(join(folder, 'students'))).toBe(false);
+  }
+});
+
+test('grade says to delete the feedback pages of earlier runs', async () => {
+  const folder = folderWith({ 'class/ada/a.ipynb': notebook(attack), 'pages/bob.html': '' });
+  const { stderr } = await called(['grade', 'class', '--feedback', 'pages'], folder);
+  expect(stderr).toContain('outdated grades: bob.html. Delete them');
+});
+
 test('course release --git commits the student copies to a repository', { tags: ['git'] }, async () => {
   const folder = folderWith({ 'mine/a.ipynb': notebook(attack) });
   const release = () => called(['course', 'release', 'mine', '--to', 'theirs', '--git'], folder);
@@ -155,10 +179,15 @@ test('the commands of docs/course.md work when typed in order, and give the resu
   cpSync(join(root, 'notebooks'), join(folder, 'notebooks'), { recursive: true });
   const page = readPage('course.md');
   const [handOut = '', grade = '', rest = ''] = page.split(/^### [45]\. .*/m);
-  async function typeCommands(text: string): Promise<void> {
+  async function typeCommands(text: string): Promise<string> {
     expect(listCommands(text)).not.toEqual([]);
-    for (const command of listCommands(text))
-      expect(await called(command.split(' '), folder), command).toMatchObject({ code: 0 });
+    let output = '';
+    for (const command of listCommands(text)) {
+      const result = await called(command.split(' '), folder);
+      expect(result, command).toMatchObject({ code: 0 });
+      output += result.stdout + result.stderr;
+    }
+    return output;
   }
   const readResult = (name: string) => readFileSync(join(folder, 'trial', 'results', name), 'utf8');
 
@@ -169,13 +198,16 @@ test('the commands of docs/course.md work when typed in order, and give the resu
     .replace('*Write your answer here.*', 'Each general sends its input four times.');
   writeFileSync(copy, answered);
 
-  await typeCommands(grade);
+  const output = await typeCommands(grade);
+  expect(output).toContain('4 grades for 1 student');
+  expect(output).toContain('#bounded-losses is the id of assignment 4.3');
   expect(readResult('totals.csv')).toMatch(/^ada,-,/m);
   expect(readResult('class.html')).toContain('Each general sends its input four times.');
   writeFileSync(join(folder, 'trial', 'overrides.csv'), 'student,assignment,points\nada,#bounded-losses,2\n');
 
   await typeCommands(rest);
-  expect(readResult('totals.csv')).toMatch(/^ada,2,/m);
+  expect(readResult('totals.csv').split(/\r?\n/)).toContain(/has the row `(.*?)`/.exec(page)?.[1]);
+  expect(readResult('students/ada.html')).toContain(/shows (\d+ of \d+ points)/.exec(page)?.[1]);
   expect(readResult('grades.csv')).toMatch(/^ada,04-two-generals,4\.2,0,3,wrong,/m);
 });
 
