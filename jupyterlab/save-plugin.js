@@ -95,6 +95,8 @@ class NotebookSaver {
       });
     };
     context.revert = () => context.ready.then(() => runExclusively(revert));
+    // JupyterLab would download the file, which may lack the last keys or hold another tab's version.
+    context.download = async () => downloadNotebook(model, this.name);
     context._maybeSave = (/** @type {Lab} */ file) => this.write(file);
 
     // `contentsModel` cannot serve as the version: after a rename, it describes a file that this tab may never have read.
@@ -336,6 +338,7 @@ function omitUnusedAttachments(notebook) {
  * @param {string} name
  */
 function downloadNotebook(model, name) {
-  const file = new Blob([JSON.stringify(model.toJSON())], { type: 'application/x-ipynb+json' });
+  const text = JSON.stringify(omitUnusedAttachments(model.toJSON()), null, 1);
+  const file = new Blob([text], { type: 'application/x-ipynb+json' });
   Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: name }).click();
 }

@@ -201,6 +201,17 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await second.locator('.cm-content', { hasText: 'AAA ä✓' }).waitFor();
     });
 
+    test("download what the tab shows at once, and not the other tab's file", async () => {
+      const second = await open(1);
+      await answer(first, ' AAA');
+      await typeText(second, ' BBB');
+      const { bytes } = await download(second, () =>
+        second.evaluate("jupyterapp.commands.execute('docmanager:download')"),
+      );
+      expect(JSON.parse(String(bytes)).cells[0].source).toBe('// start BBB');
+      await waitUntilSaved(second);
+    });
+
     test('that take turns leave one backup each, with all that was typed', async () => {
       const tabs = [first, await open(1), await open(2)];
       for (const turn of [1, 2, 3])
