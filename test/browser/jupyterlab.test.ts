@@ -740,7 +740,7 @@ curve([{ nodes: 3, rate: 50 }, { nodes: 5, rate: 60 }], { x: 'nodes', y: 'rate',
 console.warn('Warning: repeated.');
 ({ [Symbol.for('Jupyter.display')]: () => ({ 'text/plain': 'A result.\\nWarning: repeated.\\nWarning: only in the result.' }) });`,
     `import { paxos, sample } from 'quorumlab';
-[3, 5].map((nodes) => sample(paxos({ nodes }), { trials: 20, limits: { events: 8 } }));`,
+[3, 5].map((nodes) => sample(paxos({ nodes, loss: 0.2 }), { trials: 20, limits: { events: 8 } }));`,
     'for (let i = 1; i <= 7; i++) console.warn("Warning: number " + i + ".");',
   ];
   const page = await lab.open(writeNotebook(folder, 'warned.ipynb', cells), { kernel: 'shared' });

@@ -217,7 +217,7 @@ export function describeReadingEdition(getSite: () => Site, isLong: boolean): vo
     });
 
     test('search and its results can be operated by keyboard', async () => {
-      await visit('docs/site.html');
+      await visit('source/web/index.html');
       // Vue would evaluate this.
       expect(await page.textContent('main')).toContain('{{ 1 + 1 }}');
       await page.keyboard.press('Control+k');
