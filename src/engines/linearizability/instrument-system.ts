@@ -74,7 +74,7 @@ export interface ObservedOptions<State = unknown, Operation = unknown> {
  * const zero: SequentialObject = { name: 'zero', first: 0, apply: (value) => [value, value] };
  * const watched = observed(copies, { clients: [2, 3], calls: ({ calls }) => calls, object: zero });
  * solve(watched).outcomes.linearizable.at(0.5).value                       // 0.75: node 3 reads 1
- * explore(watched, { properties: [linearizable] }).properties[0].verdict   // 'violated'
+ * explore(watched, { properties: [linearizable], faults: {} }).properties[0].verdict   // 'violated'
  */
 export function observed(
   plain: System,
