@@ -46,13 +46,13 @@ test.each([
   ['oral messages', { nodes: 4 }, oralMessages, (p: number) => findWorstOralMessages(4, p)],
   ['oral messages', { nodes: 5 }, oralMessages, (p: number) => findWorstOralMessages(5, p)],
   ['signed messages', { nodes: 3 }, signedMessages, (p: number) => findWorstSignedMessages(3, 1, p)],
+  ['signed messages', { nodes: 4 }, signedMessages, (p: number) => findWorstSignedMessages(4, 1, p)],
   [
     'signed messages',
-    { nodes: 4, depth: 1 },
+    { nodes: 4, depth: 2 },
     signedMessages,
-    (p: number) => findWorstSignedMessages(4, 1, p),
+    (p: number) => findWorstSignedMessages(4, 2, p),
   ],
-  ['signed messages', { nodes: 4 }, signedMessages, (p: number) => findWorstSignedMessages(4, 2, p)],
   ['the phase king', { nodes: 5 }, phaseKing, (p: number) => findWorstKing(5, p, 'zero')],
   ['the majority vote', { nodes: 4 }, majorityVote, (p: number) => findWorstVote(4, p)],
 ] as const)(
