@@ -300,11 +300,23 @@ function choosePair(spec: ParameterSpec): Pair {
   ];
 }
 
+const ONE_TRAITOR: { readonly traitors: Pair } = { traitors: [1, 2] };
+const LOSSY: { readonly loss: Pair } = { loss: [0.2, 0.6] };
+
 /** Values for the parameters that matter only in a particular setting. */
 const OVERRIDES: { readonly [name: string]: { readonly [option: string]: Pair } } = {
+  benOr: { depth: [2, 1] },
+  bracha: ONE_TRAITOR,
   gossip: { rounds: [2, 3] },
+  majorityVote: ONE_TRAITOR,
+  oralMessages: ONE_TRAITOR,
+  paxos: LOSSY,
+  paxosCrash: LOSSY,
+  phaseKing: ONE_TRAITOR,
   raft: { spread: [10, 20] },
   referencePaxos: { acceptors: [4, 3], mutant: ['none', 'half-quorum'] },
+  signedMessages: ONE_TRAITOR,
+  twoGeneralsResend: LOSSY,
 };
 
 const experimentCases = Object.entries(library).flatMap(([name, value]) => {
