@@ -54,7 +54,8 @@ describe.each(lossy.map((one): [string, Experiment] => [one.experiment, one]))(
 
     test('gets probabilities from solve() that equal its closed-form formulas at every tested size and loss rate', () => {
       for (const size of gridPoints(grid)) {
-        const { outcomes, complete } = solve(build(size), {
+        // Without loss, the snapshot's nodes toss no coin.
+        const { outcomes, complete } = solve(build(name in lost ? { ...size, loss: 0.2 } : size), {
           unknowns: lost[name] ?? (rate === undefined ? [] : [rate]),
         });
         expect(complete).toBe(true);

@@ -65,7 +65,7 @@ describe('a caption says that a stronger attack may exist', () => {
     captureWarnings();
     const copy = ({ loss }: { loss: number }) =>
       system({
-        ...(experiment({ nodes: 5, traitors: 1, loss }) as System),
+        ...(experiment({ nodes: 5, loss }) as System),
         faults: { byzantine: { 4: silent } },
       });
     expect(lossCurve(sweep(copy, LOSSES, OPTIONS)).caption).toContain(CAVEAT);
