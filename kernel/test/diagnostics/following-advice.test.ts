@@ -149,9 +149,9 @@ describe('a loop over run', () => {
     expectRate(await succeed(cell), 0.7 ** 2 + 2 * 0.7 ** 2 * 0.3, 2000);
   });
 
-  test('is advised for a builder that draws its liars, and gives their rate', async () => {
+  test('is not needed for a builder that draws its liars, whose rate compare gives', async () => {
     let cell = `
-    import { compare, curve, inRounds, range, show, system } from 'quorumlab';
+    import { compare, inRounds, range, system } from 'quorumlab';
     const voter = (says: number) => inRounds({
       rounds: 1, values: [0, 1],
       send: () => says,
@@ -161,18 +161,10 @@ describe('a loop over run', () => {
       const lies = range(0, 4).map(() => Math.random() < q);
       return system({ nodes: 5, role: (id) => voter(lies[id] ? 0 : 1), outcomes: { success: (end) => end.nodes[0].decided === 1 } });
     }
-    show(curve(compare(build, { q: range(0, 0.5, 0.1) }), { x: 'q', y: 'success' }));`;
+    console.log(compare(build, { q: 0.4 }, { trials: 2000 })[0].success.rate);`;
     expect(await fail(cell)).toContain('takes three arguments, and includes the last number');
     cell = cell.replace('range(0, 4)', 'range(0, 4, 1)');
-    expect(await warn(cell)).toContain(
-      'build a new system for each trial, in a loop over run(system, { trial: i })',
-    );
-    const loop = `
-      import { run } from 'quorumlab';
-      let wins = 0;
-      for (let i = 0; i < 2000; i++) if (run(build({ q: 0.4 }), { trial: i }).outcomes.success) wins++;
-      console.log(wins / 2000);`;
-    expectRate(await succeed(loop), computeMajority(0.6), 2000);
+    expectRate(await succeed(cell), computeMajority(0.6), 2000);
   });
 });
 

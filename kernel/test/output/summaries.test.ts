@@ -163,7 +163,7 @@ test.each([
       (await openReport([cell, markdown(captions)])).warnings;
     const cell = await createCell(unaskedLast);
     expect(await listWarnings(cell, one)).toEqual([
-      expect.stringMatching(`^cell 1: the caption "${kind} 1" is given to`),
+      expect.stringMatching(`^cell 1 .*: the caption "${kind} 1" is given to`),
     ]);
     expect(await listWarnings(cell, `${one}\n\n${two}`)).toEqual([]);
     expect(await listWarnings(await createCell(askedLast), one)).toEqual([]);
@@ -200,5 +200,5 @@ test('a summary stored by 1.10.0 is shown without its next call, and the export 
     expect(shown).toContain('A run of two-generals');
     expect(shown).not.toContain('explain(x)');
   }
-  expect(warnings).toEqual([expect.stringMatching(/^cell 2: the caption "Figure 1" is given to/)]);
+  expect(warnings).toEqual([expect.stringMatching(/^cell 2 .*: the caption "Figure 1" is given to/)]);
 });

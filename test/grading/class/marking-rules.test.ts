@@ -166,7 +166,9 @@ describe.each(PLANS)('generated class %#', (plan) => {
         if (typeof after === 'number') returned.set(key, after);
         return before === undefined || before === after ? [] : `${key}: was ${before}, now ${after}`;
       });
-      expect(render().match(/[^>]+: was [^<]+?(?=\. \w)/g) ?? []).toEqual(expected);
+      // The pattern would take minutes on the page's script.
+      const markup = render().replace(/<script.*?<\/script>/gs, '');
+      expect(markup.match(/[^>]+: was [^<]+?(?=\. \w)/g) ?? []).toEqual(expected);
     }
   });
 
