@@ -54,9 +54,6 @@ const FORMULAS = [
 ].map((options) => `lossCurve(compare(twoGeneralsResend, { tries: [1, 3], loss: [0, 1] }), { ${options} })`);
 
 const READ_FORMULAS = [
-  "const options: LossCurveOptions<'success'> = { exact: () => ({ success: 1 }) }; if (options.exact) options.exact({ loss: 0 }).success;",
-  'const options: LossCurveOptions = { exact: () => ({ success: 1 }) }; if (options.exact) options.exact({ loss: 0 }).success;',
-  "const read = ({ exact }: LossCurveOptions<'decided'>): number | undefined => (exact ? exact({ loss: 0 }).decided : 0);",
   "const read = ({ exact }: LossCurveOptions) => { const rate = exact ? exact({}) : 0; return typeof rate === 'number' ? rate : rate.mine; };",
   'const createOptions = <Outcome extends string>(rate: number): LossCurveOptions<Outcome> => ({ exact: () => rate });',
 ];

@@ -10,7 +10,7 @@ let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'quorumlab clone é '));
   writeFileSync(join(root, 'package.json'), '{"type":"module","engines":{"node":">=18.0.0"}}');
-  for (const path of ['scripts', 'kernel/src/util']) {
+  for (const path of ['scripts', 'jupyterlab', 'kernel/src/util']) {
     cpSync(join(repository, path), join(root, path), { recursive: true });
   }
 });

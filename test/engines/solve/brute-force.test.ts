@@ -49,7 +49,7 @@ test('solve matches a brute-force sum over all runs on random protocols with tos
     for (let twentieths = 0; twentieths <= SCALE; twentieths++) {
       for (const [name, { at }] of Object.entries(outcomes)) {
         const holding = leaves.filter((leaf) => leaf.outcomes.includes(name));
-        const { numerator, denominator: below } = at(twentieths / 20);
+        const { numerator, denominator: below } = at(hasUnknown(system) ? twentieths / 20 : {});
         expect(numerator * denominator(SCALE), `seed ${seed}: ${name} at ${twentieths}/20`).toBe(
           probabilityOf(holding, lossAt(system, twentieths), SCALE) * below,
         );
