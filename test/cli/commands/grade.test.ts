@@ -324,7 +324,8 @@ test('students with the same name are graded on the same per-student inputs', as
     'submitted/chenwei_5176_90210_a.ipynb': answer,
   });
   await called(['grade', '.', '--workers', '1'], folder);
-  expect(readFileSync(join(folder, 'results/grades.csv'), 'utf8').match(/,8\.2,3,3,right/g)).toHaveLength(3);
+  // Without a roster, the points stay open, because the uploads may be one student's.
+  expect(readFileSync(join(folder, 'results/grades.csv'), 'utf8').match(/,8\.2,,3,right/g)).toHaveLength(3);
 });
 
 test("cached grades are reused until an assignment's points change", async () => {
