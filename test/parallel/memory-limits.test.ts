@@ -33,19 +33,19 @@ test('a small container with many cores gets few threads by default, and a warni
     import os from 'node:os';
     os.availableParallelism = () => 24;
     process.getBuiltinModule('node:module').syncBuiltinESMExports();
-    process.constrainedMemory = () => 512 * 2 ** 20;
+    process.constrainedMemory = () => 640 * 2 ** 20;
     let threads = 0;
     process.on('worker', () => threads++);
     const { sampleInParallel } = await import('quorumlab/parallel');
     const stop = new AbortController();
     const onProgress = () => threads > 0 && stop.abort();
-    await sampleInParallel('paxos-round', {}, { trials: 1e9, signal: stop.signal, onProgress });
+    await sampleInParallel('paxos-round', {}, { trials: 3e7, signal: stop.signal, onProgress });
     const byDefault = threads;
     const warnings = [];
     await sampleInParallel('paxos-round', {}, { trials: 1, workers: 8, onWarning: (text) => warnings.push(text) });
     console.log(JSON.stringify({ byDefault, warnings }));`);
   const { byDefault, warnings } = JSON.parse(stdout);
-  expect(byDefault).toBeLessThanOrEqual(4);
+  expect([2, 3, 4]).toContain(byDefault);
   expect(warnings).toEqual([expect.stringMatching(/^8 workers may need .* Set `workers` to \d/)]);
 });
 
