@@ -22,6 +22,6 @@ export async function checkSettings(course: string, released: readonly string[])
   // A course without handouts is graded with the workbook's.
   if (names.length === 0 || unknown.length === 0) return;
   throw new ArgumentError(
-    `"due" or "onTime" in ${join(course, 'course.json')} has ${formatList(unknown)}, but no notebook has that name. The notebooks are ${formatList(names)}.`,
+    `"due" or "onTime" in ${join(course, 'course.json')} has ${formatList(unknown)}, but no notebook has that name. The notebooks are ${formatList(names)}. Correct the name, or remove the entry.`,
   );
 }

@@ -259,7 +259,7 @@ function joinOrSeparate<File>(similar: readonly Upload<File>[], warn: Warn): Stu
       ? 'List the Moodle worksheet of each download, also of earlier weeks, under "students" in course.json, as in "students": ["week-1.csv"], or name it with --students.'
       : "If they are one student, put their files in one folder, or add these names to the student's row in a roster. Otherwise, give their folders different names.";
     warn(
-      `${labels} may be different people, so they are listed separately, and the grades that depend on this are open. ${fix}`,
+      `${labels} may be different people, so they are listed separately. Any grade that depends on this is open. ${fix}`,
     );
   }
   return similar.map(nameByLabel);
