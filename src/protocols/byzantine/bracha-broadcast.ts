@@ -13,7 +13,7 @@ import { type Bit, isBit } from '../consensus/naive-protocols.js';
  * 1. The sender sends Initial to everyone.
  * 2. On Initial, or Echo from more than (n + k)/2 nodes, or Ready from k + 1: send Echo to everyone, once.
  * 3. On Echo from more than (n + k)/2 nodes, or Ready from k + 1: send Ready to everyone, once.
- * 4. On Ready from 2k + 1 nodes: deliver.
+ * 4. On Ready from 2k + 1 nodes: deliver, once.
  */
 
 export type BrachaMessage =
@@ -63,7 +63,9 @@ export function brachaNode(
     if (!me.echoed && (isInitial || enough))
       actions.push(...toEveryone<BrachaMessage>(self, { type: 'Echo', bit }));
     if (!me.ready && enough) actions.push(...toEveryone<BrachaMessage>(self, { type: 'Ready', bit }));
-    if (readies > 2 * traitors) actions.push(decide(bit));
+    // More than k traitors can give both bits a quorum. Only the first is delivered.
+    const quorums = me.readies.filter((voters) => voters.length > 2 * traitors).length;
+    if (readies > 2 * traitors && quorums === 1) actions.push(decide(bit));
     return [
       { ...me, echoed: me.echoed || isInitial || enough, ready: me.ready || enough },
       ...actions,

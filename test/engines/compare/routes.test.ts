@@ -44,7 +44,10 @@ const CALLS: Record<string, Call[]> = {
   'oral-messages': [{ nodes: 3, traitors: 1 }, { nodes: 3 }, { nodes: 6, traitors: 2, strategy: 'liar' }],
   'phase-king': [{ nodes: 4, traitors: 1 }],
   'signed-messages': [{ nodes: 3, traitors: 1, signatures: 'symbolic' }],
-  bracha: [{ nodes: 3, traitors: 1 }],
+  bracha: [
+    { nodes: 3, traitors: 1 },
+    { nodes: 4, traitors: 1, depth: 0 },
+  ],
   'traitor-probability': [{ probability: 0.3 }],
   gossip: [{ nodes: 6, loss: 0.3 }],
   raft: [{ nodes: 3, loss: 0.3, within: 400 }],
@@ -108,6 +111,11 @@ function listPhrases(build: Builder, { parameters }: System): string[] {
   return [...size, 'Inputs are the worst'];
 }
 
+function sampleAllOutcomes(built: System): number {
+  const holdAll = (end: End) => Object.values(built.outcomes).every((holds) => holds(end, built));
+  return readRates(sample(addOutcome(built, holdAll), OPTIONS)).added as number;
+}
+
 /** Computes the rates of `compare` with `sample` alone. */
 function predictRates(build: Builder, ruled: System): Rates {
   if (!isByzantine(build)) {
@@ -115,14 +123,13 @@ function predictRates(build: Builder, ruled: System): Rates {
     const success = rates[SUCCESS[build.experiment] ?? 'success'];
     return { ...rates, ...(success !== undefined && { success }) };
   }
+  // Only the first node has an input, and a traitor ignores it.
+  if ([ruled.parameters.commander, ruled.parameters.sender].includes('traitor'))
+    return { success: sampleAllOutcomes(ruled) };
   const holders = ['majority-vote', 'phase-king'].includes(build.experiment) ? ruled.nodes : 1;
   const rates = Array.from({ length: 2 ** holders }, (_, bits) => {
-    const copy = system({
-      ...ruled,
-      inputs: ruled.inputs.map((_, id) => (id < holders ? (bits >> id) & 1 : null)),
-    });
-    const holdAll = (end: End) => Object.values(copy.outcomes).every((holds) => holds(end, copy));
-    return readRates(sample(addOutcome(copy, holdAll), OPTIONS)).added as number;
+    const inputs = ruled.inputs.map((_, id) => (id < holders ? (bits >> id) & 1 : null));
+    return sampleAllOutcomes(system({ ...ruled, inputs }));
   });
   return { success: Math.min(...rates) };
 }
@@ -171,7 +178,11 @@ describe.each(cases)('%s %j', (_, call, build) => {
     const choosesInputs = isByzantine(build) || call.candidate === 'always-zero';
     for (const phrase of listPhrases(build, ruled)) expect(caption).toContain(phrase);
     // This candidate's outcomes have no columns, and it violates validity if all inputs are 1.
-    expectClose(answer.rates, call.candidate === 'always-zero' ? { success: 0 } : predictRates(build, ruled));
+    if (call.candidate === 'always-zero') expectClose(answer.rates, { success: 0 });
+    else if (Object.values(call).includes('worst')) {
+      // `sample` refuses chosen inputs beside 'worst'. The worst ones do no better than random ones.
+      expectClose(answer.rates, { success: Math.min(answer.rates.success!, sampleAllOutcomes(ruled)) });
+    } else expectClose(answer.rates, predictRates(build, ruled));
     if (isByzantine(build) && !call.loss)
       expect(answer.hasNotice).toBe(answer.rates.success === 1 && 'unproven' in ruled);
 
@@ -189,7 +200,8 @@ describe.each(cases)('%s %j', (_, call, build) => {
     else if (call.crashed)
       expect(ofGrid.caption).toMatch(/Crashes come at the worst moment|other than the leader crash/);
     else expect(ofGrid.answer).toEqual(answer);
-    if (!('traitors' in call) && !call.crashed)
+    // A function gets `depth` as `traitors` too, which Ben-Or does not take.
+    if (!('traitors' in call || 'depth' in call) && !call.crashed)
       expect(measure((point: Call) => build({ ...point }), call).answer).toEqual(answer);
   });
 });
