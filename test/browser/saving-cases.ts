@@ -163,6 +163,17 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       }
     });
 
+    test('opens a notebook for the first time although the storage is full', async () => {
+      const unopened = `${folder}/unopened.ipynb`;
+      await write(unopened, createNotebook('// earlier work'));
+      const free = await fillStorage(first, unopened);
+      onTestFinished(async () => void (await free()));
+      await open(0, unopened);
+      await waitForPossibleSave();
+      expect(await first.locator('.jp-Dialog').count()).toBe(0);
+      await first.locator('.cm-content', { hasText: 'earlier work' }).waitFor();
+    });
+
     test('reports a full storage until a save succeeds, takes no keys for that, and offers a download', async () => {
       const free = await fillStorage(first, path);
       onTestFinished(async () => void (await free()));
