@@ -195,6 +195,13 @@ test.each([
   await findGame(0).locator('.won').waitFor();
 });
 
+test('a game in a backup of 2.0.0 opens as it was won, and unchanged', async () => {
+  const cells = readPackedFile<object[]>('89d26a80', 'played-games.json.gz').cells!;
+  await openCells('backup.ipynb', ...cells);
+  await findGame(0).locator('.ended', { hasText: 'You won in 4 moves' }).waitFor();
+  expect(await page.evaluate(`${MODEL}.dirty`)).toBe(false);
+});
+
 test('an update merges a notebook in which a stored game was won, and the win is still there', async () => {
   const release = join(folder, 'release');
   mkdirSync(release);

@@ -83,3 +83,16 @@ describe('a file of 1.12.0', () => {
     expect(saved.provenance.parameters).toEqual({ nodes: [3, 5], rounds: 3, loss: 0.2 });
   });
 });
+
+test.each(['csv', 'json', 'parquet'])(
+  'a %s file of 2.0.0 opens with the sizes that followed its faults',
+  (format) => {
+    const stored = recorded(fileURLToPath(new URL(`../stored/89d26a80/floodset.${format}`, import.meta.url)));
+    expect(stored.varied).toEqual(['crashed']);
+    expect(stored.points.map(({ parameters }) => parameters)).toMatchObject([
+      { crashed: 1, rounds: 2 },
+      { crashed: 2, rounds: 3 },
+    ]);
+    for (const { sample } of stored.points) expect(sample.outcomes.agreed?.rate).toBe(1);
+  },
+);

@@ -14,7 +14,7 @@ import { called } from '../run-cli.js';
 
 shareGrader();
 
-test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
+test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
   'a course from an earlier release (%s), with its overrides and cache, is regraded with the same points',
   async (release) => {
     const course = folderWith(readPackedFile(release, 'course.json.gz'));
@@ -33,6 +33,15 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1'])(
     expect(readResults()).toEqual(before);
   },
 );
+
+test('the individual copies of an earlier release (89d26a80) stay the same in a new release of the course', async () => {
+  const files = readPackedFile<string>('89d26a80', 'course.json.gz');
+  const course = folderWith(files);
+  expect((await called(['course', 'release', course, '--to', folderWith({})])).code).toBe(0);
+  const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
+  for (const path of ['individual/Ada/hw.ipynb', 'individual/Bob/hw.ipynb'])
+    expect(listSources(readFileSync(join(course, path), 'utf8'))).toEqual(listSources(files[path]));
+});
 
 test('homework and exams that an earlier release (303dc9c1) issued stay the same when they are issued again, also for a new student', async () => {
   const files = readPackedFile<string>('303dc9c1', 'course.json.gz');

@@ -34,6 +34,7 @@ import {
   uniform,
 } from '../../../src/index.js';
 import { readPackedFile } from '../../support/releases.js';
+import { folderWith } from '../../support/temp-folder.js';
 import { announce, captureWarnings, expectRate } from './protocols.js';
 
 type Protocol = Parameters<typeof compare>[0];
@@ -285,4 +286,17 @@ describe('what 1.12.0 saved with a column `crashed`', () => {
     );
     expect(curve(rows, { x: 'crashed', y: 'success' }).caption).not.toContain('worst');
   });
+});
+
+test.each([
+  ['crashed', [1, 0, 0], 'at the worst moment'],
+  ['down', [1, 1, 1], 'never start'],
+])('what 2.0.0 saved with a column `%s` keeps its rates and its meaning', (fault, rates, phrase) => {
+  const { csv, figure } = readPackedFile<{ csv: string; figure: never }>(
+    '89d26a80',
+    'crashed-and-down.json.gz',
+  )[fault]!;
+  expect(figureFromPlotly(figure).caption).toContain(phrase);
+  const rows = readRows(join(folderWith({ 'rows.csv': csv }), 'rows.csv'));
+  expect(rows.map((row) => [row[fault], row.success])).toEqual([...rates.entries()]);
 });

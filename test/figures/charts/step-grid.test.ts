@@ -344,3 +344,11 @@ describe('a file has the panels that the cell shows', () => {
     expect(countPanels(planSave(stored, '.pdf', { width: '12cm' }).figure)).toBe(1);
   });
 });
+
+test('a chart that 2.0.0 stored as panels keeps them, in a cell and in a saved file', () => {
+  const file = readPackedFile('89d26a80', 'step-chart.json.gz');
+  const stored = figureFromPlotly(file);
+  expect(display(stored).data).toEqual(file.data);
+  expect(countPanels(display(stored))).toBe(3);
+  expect(countPanels(planSave(stored, '.pdf', { width: '12cm' }).figure)).toBe(3);
+});
