@@ -258,6 +258,7 @@ test('a student of 1.6.0 gets a note only below those exercises that have change
     'literal-guess',
     'often-loss',
     'assignment-3',
+    'figure-voting-again-experiment',
     // Its stub now advises `down`.
     'figure-crashed-node-experiment',
     'experiment-run',
