@@ -98,7 +98,7 @@ class NotebookSaver {
     // JupyterLab would download the file, which may lack the last keys or hold another tab's version.
     context.download = async () => downloadNotebook(model, this.name);
     context._maybeSave = (/** @type {Lab} */ file) => this.write(file);
-    // Opening a notebook creates its first checkpoint. If a full storage refuses that, JupyterLab would close the notebook.
+    // Opening a notebook creates its first checkpoint. If a full storage refuses that, JupyterLite 0.8.8 closes the notebook.
     const createCheckpoint = context._maybeCheckpoint.bind(context);
     context._maybeCheckpoint = (/** @type {boolean} */ force) => createCheckpoint(force).catch(console.warn);
 

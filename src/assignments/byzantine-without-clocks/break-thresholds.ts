@@ -42,7 +42,7 @@ interface State {
   readies: [Voters, Voters];
 }
 
-/** Follows the notebook's four rules. `brachaNode` has fixed thresholds, and echoes in more cases. */
+/** Follows the notebook's four rules. `brachaNode` has fixed thresholds, echoes in more cases, and never delivers both bits. */
 const createNode = ({ echo, amplify, deliver }: Thresholds): AnyRole =>
   machine<State, BrachaMessage>({
     state: () => ({ hasEchoed: false, ready: null, echoes: [[], []], readies: [[], []] }),

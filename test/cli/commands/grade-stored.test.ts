@@ -1,5 +1,5 @@
 // @module-tag long
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvFormat, csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
@@ -14,8 +14,10 @@ import { called } from '../run-cli.js';
 
 shareGrader();
 
+const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
+
 test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
-  'a course from an earlier release (%s), with its overrides and cache, is regraded with the same points',
+  'a course that %s stored, with its overrides and cache, is regraded with the same points',
   async (release) => {
     const course = folderWith(readPackedFile(release, 'course.json.gz'));
     const read = (name: string): string => readFileSync(join(course, 'results', name), 'utf8');
@@ -34,11 +36,11 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
   },
 );
 
-test('the individual copies of an earlier release (89d26a80) stay the same in a new release of the course', async () => {
+test('the individual copies that 89d26a80 stored are the same when a release writes them again', async () => {
   const files = readPackedFile<string>('89d26a80', 'course.json.gz');
   const course = folderWith(files);
+  rmSync(join(course, 'individual'), { recursive: true });
   expect((await called(['course', 'release', course, '--to', folderWith({})])).code).toBe(0);
-  const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
   for (const path of ['individual/Ada/hw.ipynb', 'individual/Bob/hw.ipynb'])
     expect(listSources(readFileSync(join(course, path), 'utf8'))).toEqual(listSources(files[path]));
 });
@@ -115,7 +117,6 @@ test('homework that an earlier release (64177268) issued stays the same, and sti
   expect((await called(['course', 'release', course, '--to', out])).code).toBe(0);
   const issued = readFileSync(join(course, 'issued/hw/Ada.json'), 'utf8');
   expect(issued).toBe(files['issued/hw/Ada.json']);
-  const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
   expect(listSources(readFileSync(join(course, 'individual/Ada/hw.ipynb'), 'utf8'))).toEqual(
     listSources(copies['Ada/hw.ipynb']),
   );

@@ -1,9 +1,7 @@
 // @module-tag long
 /** `crashed` means the worst crashes, and `down` that the last nodes never start. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import {
   atEnd,
@@ -276,10 +274,7 @@ describe('what 1.12.0 saved with a column `crashed`', () => {
   });
 
   test('a table keeps its rates, which are not called the worst', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'crashed-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    writeFileSync(join(folder, 'rows.csv'), String(csv));
-    const rows = readRows(join(folder, 'rows.csv'));
+    const rows = readRows(join(folderWith({ 'rows.csv': String(csv) }), 'rows.csv'));
     const again = compare(floodSet, { nodes: 4, rounds: 1, down: [0, 1, 2] }, QUICK);
     expect(rows.map(({ crashed, success, messages }) => [crashed, success, messages])).toEqual(
       again.map(({ down, success, messages }) => [down, success.rate, messages.mean]),
@@ -291,7 +286,7 @@ describe('what 1.12.0 saved with a column `crashed`', () => {
 test.each([
   ['crashed', [1, 0, 0], 'at the worst moment'],
   ['down', [1, 1, 1], 'never start'],
-])('what 2.0.0 saved with a column `%s` keeps its rates and its meaning', (fault, rates, phrase) => {
+])('what 2.0.0 saved with a column `%s` keeps its rates and its caption', (fault, rates, phrase) => {
   const { csv, figure } = readPackedFile<{ csv: string; figure: never }>(
     '89d26a80',
     'crashed-and-down.json.gz',

@@ -182,6 +182,7 @@ describe.each(cases)('%s %j', (_, call, build) => {
     else if (Object.values(call).includes('worst')) {
       // `sample` refuses chosen inputs beside 'worst'. The worst ones do no better than random ones.
       expectClose(answer.rates, { success: Math.min(answer.rates.success!, sampleAllOutcomes(ruled)) });
+      if (!call.loss && !('unproven' in ruled)) expect(answer.rates.success).toBe(1);
     } else expectClose(answer.rates, predictRates(build, ruled));
     if (isByzantine(build) && !call.loss)
       expect(answer.hasNotice).toBe(answer.rates.success === 1 && 'unproven' in ruled);
@@ -200,9 +201,12 @@ describe.each(cases)('%s %j', (_, call, build) => {
     else if (call.crashed)
       expect(ofGrid.caption).toMatch(/Crashes come at the worst moment|other than the leader crash/);
     else expect(ofGrid.answer).toEqual(answer);
+    if ('traitors' in call || call.crashed) return;
+    const measureSpread = () => measure((point: Call) => build({ ...point }), call).answer;
     // A function gets `depth` as `traitors` too, which Ben-Or does not take.
-    if (!('traitors' in call || 'depth' in call) && !call.crashed)
-      expect(measure((point: Call) => build({ ...point }), call).answer).toEqual(answer);
+    if ('depth' in call && !('traitors' in build.parameters))
+      expect(measureSpread).toThrow("has no option 'traitors'");
+    else expect(measureSpread()).toEqual(answer);
   });
 });
 

@@ -335,20 +335,15 @@ describe('a file has the panels that the cell shows', () => {
     expect(await read('steps.html')).toContain('"xaxis6"');
     expect(warn).not.toHaveBeenCalled();
   });
-
-  test('but a chart that was stored in one plot stays in one', () => {
-    const file = readPackedFile('1c8770e7', 'step-chart.json.gz');
-    const stored = figureFromPlotly(file);
-    expect(display(stored).data).toEqual(file.data);
-    expect(countPanels(display(stored))).toBe(1);
-    expect(countPanels(planSave(stored, '.pdf', { width: '12cm' }).figure)).toBe(1);
-  });
 });
 
-test('a chart that 2.0.0 stored as panels keeps them, in a cell and in a saved file', () => {
-  const file = readPackedFile('89d26a80', 'step-chart.json.gz');
+test.each([
+  ['in one plot', '1c8770e7', 1],
+  ['in three panels', '89d26a80', 3],
+])('a chart that was stored %s stays so, in a cell and in a saved file', (_, commit, panels) => {
+  const file = readPackedFile(commit, 'step-chart.json.gz');
   const stored = figureFromPlotly(file);
   expect(display(stored).data).toEqual(file.data);
-  expect(countPanels(display(stored))).toBe(3);
-  expect(countPanels(planSave(stored, '.pdf', { width: '12cm' }).figure)).toBe(3);
+  expect(countPanels(display(stored))).toBe(panels);
+  expect(countPanels(planSave(stored, '.pdf', { width: '12cm' }).figure)).toBe(panels);
 });
