@@ -87,7 +87,7 @@ export async function launchWebDriver(name: BrowserName, downloads: string): Pro
     { timeout: PATIENCE, interval: 200 },
   );
 
-  const driver = await new Builder()
+  const session = new Builder()
     .disableEnvironmentOverrides()
     .usingServer(url)
     .withCapabilities({
@@ -96,9 +96,24 @@ export async function launchWebDriver(name: BrowserName, downloads: string): Pro
       timeouts: { script: PATIENCE, pageLoad: PATIENCE },
     })
     .build();
+  const driver = await awaitReply(session, `${name} did not open a session`, () => log);
+  const execute = driver.execute.bind(driver);
+  driver.execute = (request) =>
+    awaitReply(execute(request), `${name} did not answer the command ${request.getName()}`, () => log);
   onTestFinished(() => driver.quit());
   await driver.manage().window().setRect({ width: 1366, height: 1000 });
   return driver;
+}
+
+export class NoReplyError extends Error {}
+
+/** Selenium waits for ever, and WebDriver's own timeouts cover only scripts and page loads. */
+function awaitReply<Reply>(reply: Promise<Reply>, problem: string, readLog: () => string): Promise<Reply> {
+  return new Promise((resolve, reject) => {
+    const fail = () => reject(new NoReplyError(`${problem}. Its driver wrote:\n${readLog()}`));
+    const timer = setTimeout(fail, PATIENCE);
+    reply.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }
 
 /** Returns the settings of a proxy that keeps the browser's own services, such as updates, off the network. */

@@ -5,7 +5,7 @@ test.each([
   [0, 1],
   [1, 0],
 ])('a node with a quorum of Ready for %i and then for %i delivers only the first', (first, second) => {
-  const sender = machine({
+  const sender = machine<object, { type: 'Echo' | 'Ready'; bit: number }>({
     state: () => ({}),
     start(_, node) {
       for (const bit of [first, second]) node.send(1, { type: 'Ready', bit });
