@@ -105,13 +105,12 @@ export async function launchWebDriver(name: BrowserName, downloads: string): Pro
   return driver;
 }
 
-export class NoReplyError extends Error {}
-
-/** Selenium waits for ever, and WebDriver's own timeouts cover only scripts and page loads. */
+/** Selenium waits forever, and WebDriver's own timeouts cover only scripts and page loads. */
 function awaitReply<Reply>(reply: Promise<Reply>, problem: string, readLog: () => string): Promise<Reply> {
   return new Promise((resolve, reject) => {
-    const fail = () => reject(new NoReplyError(`${problem}. Its driver wrote:\n${readLog()}`));
-    const timer = setTimeout(fail, PATIENCE);
+    const fail = () => reject(new Error(`${problem}. Its driver wrote:\n${readLog()}`));
+    // Later than those timeouts, whose errors say more.
+    const timer = setTimeout(fail, 1.1 * PATIENCE);
     reply.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }

@@ -9,7 +9,7 @@ import { PATIENCE } from '../patience.js';
 import { folderWith } from '../support/temp-folder.js';
 import { startServer } from './jupyterlab-fixture.js';
 import { POLLING_MS } from './launch-browser.js';
-import { type BrowserName, launchWebDriver, NoReplyError } from './launch-webdriver.js';
+import { type BrowserName, launchWebDriver } from './launch-webdriver.js';
 import { writeNotebook } from './notebook-helpers.js';
 
 const CELLS = [
@@ -158,21 +158,10 @@ async function doTasks(browser: BrowserName): Promise<void> {
   expect(readIfPresent(downloads, 'tasks.pdf')).toContain('/S /Figure');
 }
 
-/** On a busy machine, WebKit's driver occasionally leaves a command unanswered. Only that failure gets a second attempt. */
-async function runInWebKit(work: (browser: BrowserName) => Promise<void>): Promise<void> {
-  try {
-    await work('WebKitGTK');
-  } catch (error) {
-    if (!(error instanceof NoReplyError)) throw error;
-    console.warn(`Starting over in a new browser, because ${error.message}`);
-    await work('WebKitGTK');
-  }
-}
-
 const TASKS = 'a student answers in a new kernel, wins two games, saves a figure, and exports after an edit';
 
 test(`in Firefox, ${TASKS}`, { tags: ['firefox', 'geckodriver'] }, () => doTasks('Firefox'));
-test(`in WebKitGTK, ${TASKS}`, { tags: ['webkit', 'xvfb'] }, () => runInWebKit(doTasks));
+test(`in WebKitGTK, ${TASKS}`, { tags: ['webkit', 'xvfb'] }, () => doTasks('WebKitGTK'));
 
 async function workInTwoTabs(browser: BrowserName): Promise<void> {
   const { student, folder, address } = await openNotebook(browser, ['// start']);
@@ -208,4 +197,4 @@ async function workInTwoTabs(browser: BrowserName): Promise<void> {
 const TWO_TABS = 'two tabs that take turns keep both texts, without Ctrl+S';
 
 test(`in Firefox, ${TWO_TABS}`, { tags: ['firefox', 'geckodriver'] }, () => workInTwoTabs('Firefox'));
-test(`in WebKitGTK, ${TWO_TABS}`, { tags: ['webkit', 'xvfb'] }, () => runInWebKit(workInTwoTabs));
+test(`in WebKitGTK, ${TWO_TABS}`, { tags: ['webkit', 'xvfb'] }, () => workInTwoTabs('WebKitGTK'));
