@@ -17,7 +17,7 @@ shareGrader();
 const listSources = (text = '') => JSON.parse(text).cells.map(({ source }: { source: string[] }) => source);
 
 test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
-  'a course that %s stored, with its overrides and cache, is regraded with the same points',
+  'a course that commit %s stored, with its overrides and cache, is regraded with the same points',
   async (release) => {
     const course = folderWith(readPackedFile(release, 'course.json.gz'));
     const read = (name: string): string => readFileSync(join(course, 'results', name), 'utf8');
@@ -36,7 +36,7 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
   },
 );
 
-test('the individual copies that 89d26a80 stored are the same when a release writes them again', async () => {
+test('the individual copies that commit 89d26a80 stored are the same when `course release` writes them again', async () => {
   const files = readPackedFile<string>('89d26a80', 'course.json.gz');
   const course = folderWith(files);
   rmSync(join(course, 'individual'), { recursive: true });

@@ -340,7 +340,7 @@ describe('a file has the panels that the cell shows', () => {
 test.each([
   ['in one plot', '1c8770e7', 1],
   ['in three panels', '89d26a80', 3],
-])('a chart that was stored %s stays so, in a cell and in a saved file', (_, commit, panels) => {
+])('a chart that was stored %s keeps its layout, in a cell and in a saved file', (_, commit, panels) => {
   const file = readPackedFile(commit, 'step-chart.json.gz');
   const stored = figureFromPlotly(file);
   expect(display(stored).data).toEqual(file.data);
