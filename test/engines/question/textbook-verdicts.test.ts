@@ -394,7 +394,7 @@ for (const row of ROWS) {
       if (changes === null) continue;
       const restated = { ...plain, ...changes };
       if (row.verdict === 'holds')
-        test.each(engines)(`with ${name}, %s finds no fault, and refuses only if inputs are missing`, (_, ask) => {
+        test.each(engines)(`with ${name}, %s finds no fault, or asks for missing inputs`, (_, ask) => {
           const { claim, warning } = collectAnswer(ask, row, restated);
           // `compare` keeps the inputs of a system with outcomes, and with nulls a broken protocol would succeed too.
           if (claim === 'refused' && ask === askCompare && restated.outcomes && !restated.inputs)
