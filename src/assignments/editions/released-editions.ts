@@ -366,4 +366,5 @@ export const RELEASED_EDITIONS: { readonly [commit: string]: Edition } = {
   '3cd7bee9': {},
   e9f1177c: {},
   '1c8770e7': {},
+  '8c1652e5': {},
 };
