@@ -137,6 +137,17 @@ describe('a course without a time zone', () => {
     expect(totals).toEqual([`ada,${OPEN}`]);
   });
 
+  // In Kiritimati, at UTC+14, the deadline of 23:59 is at 09:59 UTC.
+  test.each([
+    ['09:59', 'ada,5,5'],
+    ['10:00', `ada,${OPEN}`],
+  ])('is certainly on time only until the deadline in the easternmost zone: %s UTC', async (time, total) => {
+    const { totals } = await grade(handIn('ada', `2025-11-10 ${time} UTC`), {
+      'course.json': formatSettings(),
+    });
+    expect(totals).toEqual([total]);
+  });
+
   test('gives no 0 while the deadline may be ahead', async () => {
     const gradeAt = (now: string) => {
       setClock(now);
