@@ -1,12 +1,13 @@
 import { findUnproven, printNotice } from '../engines/results/unproven-results.js';
 import { formatValue } from '../util/argument-checks.js';
+import { decodeFile } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
 import { assembleSweep } from './reader/assemble-sweep.js';
 import { parseCsvTable } from './reader/parse-csv.js';
 import { parseJsonTable } from './reader/parse-json.js';
 import { parseParquetTable } from './reader/parse-parquet.node.js';
-import { decodeFile, isParquet, loadFs, readBytes } from './reader/read-file.node.js';
+import { isParquet, loadFs, readBytes } from './reader/read-file.node.js';
 import type { RecordedSweep } from './recorded-types.js';
 
 /** A function, because `import.meta.url` is not a usable base in a browser script. */

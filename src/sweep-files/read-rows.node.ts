@@ -5,11 +5,12 @@ import {
   formatValue,
   invalidArgument,
 } from '../util/argument-checks.js';
+import { decodeFile } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
 import { findTable } from './reader/find-table.js';
 import { parseColumns } from './reader/parse-columns.js';
-import { decodeFile, isParquet, readBytes } from './reader/read-file.node.js';
+import { isParquet, readBytes } from './reader/read-file.node.js';
 
 /** A row of a CSV file. The compiler cannot know the file's columns, so it accepts any use of them. */
 // biome-ignore lint/suspicious/noExplicitAny: `row.nodes > 3` must compile without a cast.
@@ -30,7 +31,7 @@ const MAX_MEGABYTES = 20;
  * columns. A column holds numbers, booleans or text. `25%` is 0.25, and a missing number, such as an empty cell or NA, is NaN.
  *
  * The separator is a tab, a semicolon, a comma or `|`: the one that splits the most consecutive lines, unless a first line such as
- * `sep=;` names it. The encoding is UTF-8 or UTF-16. Any other file is read as Windows-1252, with a warning.
+ * `sep=;` names it. The encoding is UTF-8, or UTF-16 with a byte order mark. In Excel, save as "CSV UTF-8".
  *
  * | In the file | Result |
  * | --- | --- |
@@ -45,8 +46,8 @@ const MAX_MEGABYTES = 20;
  * | dates, and numbers that all have a unit such as `12 ms` | text |
  *
  * @param path relative to the notebook, or to the working directory of a script
- * @throws ArgumentError if the file cannot be read, a row does not match the header, a word stands in a column of numbers, or a
- *   number can be read in two ways; it names the line and the column
+ * @throws ArgumentError if the file cannot be read or is not Unicode, a row does not match the header, a word stands in a column
+ *   of numbers, or a number can be read in two ways; it names the line and the column
  * @example
  * await table([{ nodes: 3, time: 12.5 }, { nodes: 5, time: 14 }]).save('measured.csv');
  * const rows = readRows('measured.csv');
@@ -78,7 +79,7 @@ export function readRows<Row extends object = FileRow>(path: string, options: Re
 function readText(file: string): string {
   const bytes = readBytes(file, 'file', MAX_MEGABYTES);
   const text = isParquet(bytes) ? undefined : decodeFile(file, bytes);
-  if (text !== undefined && !/\0|^\s*(\[\s*)?\{\s*"/.test(text)) return text;
+  if (text !== undefined && !/^\s*(\[\s*)?\{\s*"/.test(text)) return text;
   throw new ArgumentError(
     `${file} is not a CSV file. Save the table as CSV in UTF-8. To load a sweep from JSON or Parquet, use recorded.`,
   );

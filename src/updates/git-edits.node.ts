@@ -6,9 +6,10 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Notebook } from '../jupyter/notebook.js';
 import { tryParseNotebook } from '../jupyter/parse-ipynb.js';
+import { decodeLeniently } from '../util/decode-text.js';
 import { quoteForShell } from '../util/shell-quote.node.js';
 import type { EditSource } from './plan-update.js';
-import { decodeLeniently, readIfPresent } from './update-copy.node.js';
+import { readIfPresent } from './update-copy.node.js';
 
 export interface Checkout {
   /** The notebooks whose files are not the published versions. */

@@ -4,9 +4,8 @@ import { basename, dirname, extname, join } from 'node:path';
 import { type Notebook, serializeNotebook } from '../jupyter/notebook.js';
 import { tryParseNotebook } from '../jupyter/parse-ipynb.js';
 import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
-import { decodeText } from '../util/decode-text.js';
+import { decodeLeniently } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
-import { loadDetector } from '../util/load-detector.node.js';
 import { planUpdate, type UpdatePlan, type UpdateRequest } from './plan-update.js';
 
 export type CopyRequest = Omit<UpdateRequest, 'copy' | 'beforeSave' | 'loadHistory'>;
@@ -87,6 +86,3 @@ export function readIfPresent(path: string): Buffer | undefined {
 
 export const parseLeniently = (bytes: Uint8Array | undefined): Notebook | undefined =>
   bytes && tryParseNotebook(decodeLeniently(bytes));
-
-/** Also decodes a file that is cut off within a character, or was saved in a Windows code page. */
-export const decodeLeniently = (bytes: Uint8Array): string => decodeText(bytes, loadDetector());

@@ -80,8 +80,7 @@ test('the grading page keeps entered marks across a reload and a regrade, and do
   expect(await findPoints(page, 'bob').inputValue()).toBe('');
   expect(await findCard(page, 'bob').getByRole('alert').textContent()).toMatch(/has changed.*: 1$/);
 
-  // Excel saves plain "CSV" in Windows-1252.
-  writeFileSync(locate('overrides.csv'), `${read('overrides.csv')}ada;;;1;Kim\r\n`, 'latin1');
+  writeFileSync(locate('overrides.csv'), `${read('overrides.csv')}ada;;;1;Kim\r\n`);
   await page.locator('input[type=file]').setInputFiles(locate('overrides.csv'));
   await page.getByText('The next download').waitFor();
   await downloadOverrides(page, locate('overrides.csv'));

@@ -191,7 +191,7 @@ describe('what we distribute', () => {
     expect(/David Bau\.\s+Permission is hereby granted.*Johannes Baagøe/s.test(html)).toBe(hasGenerator);
   });
 
-  test.each(['csv-parse', 'd3-dsv', 'jschardet', '@exodus/bytes'])(
+  test.each(['csv-parse', 'd3-dsv', '@exodus/bytes'])(
     'has the licence of %s in the marking page',
     async (name) => {
       const { script } = await import(join(root, 'dist/modules/grading/marking/marking-bundle.js'));

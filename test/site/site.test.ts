@@ -438,7 +438,7 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     });
   });
 
-  test('readRows reads a file that the student has uploaded, in the encoding of Excel', async () => {
+  test('readRows reads a file that the student has uploaded, as Excel saves "CSV UTF-8"', async () => {
     const opened = site.context.waitForEvent('page');
     await choose(page, 'View', 'application:open-tree');
     const browser = await opened;
@@ -446,13 +446,13 @@ JSON.parse(JSON.stringify([files.readRows('./out/mine.csv'), files.readRows('/to
     await browser.locator('.jp-DirListing-item', { hasText: '00-start-here' }).waitFor();
     const chooser = browser.waitForEvent('filechooser');
     await browser.getByText('Upload', { exact: true }).click();
-    const buffer = Buffer.from('name;time\r\nRäft;1,5\r\n', 'latin1');
+    const buffer = Buffer.from('\ufeffname;time\r\nRäft;1,5\r\n');
     await (await chooser).setFiles({ name: 'measured.csv', mimeType: 'text/csv', buffer });
     await browser.locator('.jp-DirListing-item', { hasText: 'measured.csv' }).waitFor();
 
     const code =
       "import { readRows } from 'quorumlab';\nreadRows('measured.csv').map((row) => row.name + 2 * row.time)";
-    expect((await runCode(page, code)).join()).toMatch(/read as Windows-1252.*\[ 'Räft3' \]/s);
+    expect((await runCode(page, code)).join()).toContain("[ 'Räft3' ]");
     const importing = async () => (await runCode(page, "import rows from './measured.csv';\nrows")).join();
     expect(await importing()).toContain('Read it with readRows');
   });

@@ -29,8 +29,6 @@ describe('readRows gives the same rows for a file with', () => {
     ['CR', TIDY.replaceAll('\n', '\r')],
     ['UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le')],
     ['big-endian UTF-16', Buffer.from(`\uFEFF${TIDY}`, 'utf16le').swap16()],
-    ['UTF-16 without a byte order mark', Buffer.from(TIDY, 'utf16le')],
-    ['Windows-1252', Buffer.from(TIDY, 'latin1')],
     ['semicolons and decimal commas', 'protocol;loss;messages\nPaxos, 3 rounds;0,1;1.250\nRäft;0,25;19'],
     ['quoted decimal commas', 'protocol,loss,messages\n"Paxos, 3 rounds","0,1",1250\nRäft,"0,25",19'],
     ['tabs', 'protocol\tloss\tmessages\nPaxos, 3 rounds\t0.1\t1,250\nRäft\t0.25\t19'],
@@ -152,6 +150,10 @@ describe('readRows', () => {
     expect(() => read(content)).toThrow(message);
   });
 
+  test('refuses a file that is not Unicode, and says how to save it', () => {
+    expect(() => read(Buffer.from(TIDY, 'latin1'))).toThrow(/measured\.csv, line 3: .*"CSV UTF-8"/);
+  });
+
   test('follows the options that its errors suggest', () => {
     expect(read('nodes;time\n3;1.250', { decimal: ',' })).toEqual([{ nodes: 3, time: 1250 }]);
     expect(read('nodes;time\n3;1.250', { decimal: '.' })).toEqual([{ nodes: 3, time: 1.25 }]);
@@ -191,13 +193,11 @@ describe('readRows', () => {
     warn.mockRestore();
   });
 
-  test('names the encoding that it assumes for a file that is not Unicode, and only then', () => {
+  test('does not warn about a tidy file', () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
     read(TIDY);
     read('time\r\r\n12\r\r\n');
     expect(warn).not.toHaveBeenCalled();
-    read(Buffer.from(TIDY, 'latin1'));
-    expect(warn.mock.calls.join()).toMatch(/measured\.csv .* read as Windows-1252/);
     warn.mockRestore();
   });
 

@@ -75,6 +75,16 @@ test('an emptied notebook gets back its answers and outputs, and the intact file
   expect(await update()).toBe('');
 });
 
+test('a copy that an editor saved in a code page is updated, and its bytes are backed up', async () => {
+  const bytes = Buffer.from(saved.replace('My remark', 'My résumé'), 'latin1');
+  writeFileSync(locate('lab.ipynb'), bytes);
+  await update({ title: '# More sums' });
+  expect(readCells().map(getSource).slice(0, 3)).toEqual(listSources('# More sums').slice(0, 3));
+  expect(readdirSync(locate('backups')).map((name) => readFileSync(locate(`backups/${name}`)))).toEqual([
+    bytes,
+  ]);
+});
+
 test('wherever the save is cut off, the answers and a new release are merged without duplicates', async () => {
   for (let length = 1; length < saved.length; length += 13) {
     interruptSave(saved.slice(0, length));

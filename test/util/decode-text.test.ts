@@ -1,13 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeText, decodeUnicode } from '../../src/util/decode-text.js';
-import { loadDetector } from '../../src/util/load-detector.node.js';
-
-function decode(bytes: Uint8Array): { text: string; warning: string } {
-  const warnings: string[] = [];
-  const text = decodeText(bytes, loadDetector(), (problem) => warnings.push(problem));
-  return { text, warning: warnings.join() };
-}
+import { decodeFile, decodeLeniently, decodeUnicode } from '../../src/util/decode-text.js';
 
 const WITH_MARK = [
   (text: string) => Buffer.from(`\ufeff${text}`),
@@ -15,67 +8,42 @@ const WITH_MARK = [
   (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
 ];
 
-/** A detector that is free to choose takes several of these for Central European. */
-const WESTERN = ['Hélène Lefèvre', 'Iñaki Peña', 'Søren Næss', 'Niccolò Cantù', 'Þór', 'Gödel', 'José'];
+const NAMES = ['Hélène Lefèvre', 'Søren Næss', 'Þór', 'Turing', 'Paweł Woźniak', 'Иван', '王小明'];
 
-const createRosters = (names: readonly string[]) =>
-  fc
-    .array(fc.constantFrom(...names), { minLength: 1, maxLength: 5 })
-    .map((chosen) => ['name', 'Ada Lovelace', ...chosen].join('\r\n'));
-
-test('a short table in any form of Unicode is read exactly, without a warning', () => {
-  const encoders = fc.constantFrom(
-    ...WITH_MARK,
-    (text: string) => Buffer.from(text),
-    (text: string) => Buffer.from(text, 'utf16le'),
-    (text: string) => Buffer.from(text, 'utf16le').swap16(),
-  );
+test('a table in UTF-8, or in UTF-16 with a byte order mark, is read exactly', () => {
+  const rosters = fc.array(fc.constantFrom(...NAMES)).map((names) => ['name', ...names].join('\r\n'));
+  const encoders = fc.constantFrom(...WITH_MARK, (text: string) => Buffer.from(text));
   fc.assert(
-    fc.property(
-      createRosters([...WESTERN, 'Turing', 'Dvořák', 'Иван', '王小明']),
-      encoders,
-      (text, encode) => {
-        expect(decode(encode(text))).toEqual({ text, warning: '' });
-      },
-    ),
-  );
-});
-
-test('ASCII is Unicode', () => expect(decode(Buffer.from('name\nAda')).warning).toBe(''));
-
-test('a short table in Windows-1252 is read exactly, and the encoding is named', () => {
-  fc.assert(
-    fc.property(createRosters(WESTERN), (text) => {
-      const warning = expect.stringContaining('Windows-1252');
-      expect(decode(Buffer.from(text, 'latin1'))).toEqual({ text, warning });
+    fc.property(rosters, encoders, (text, encode) => {
+      expect(decodeFile('roster.csv', encode(text))).toBe(text);
     }),
   );
-  expect(decode(Buffer.from('name\n\x8aimon O\x92Brien \x80', 'latin1')).text).toBe('name\nŠimon O’Brien €');
 });
 
-test.each(['utf8', 'latin1'] as const)(
-  'an accent in the last row of a long table in %s is read',
-  (encoding) => {
-    const text = `name,time\n${'Paxos,12\n'.repeat(50_000)}Räft,14\n`;
-    expect(decode(Buffer.from(text, encoding)).text.slice(-8)).toBe('Räft,14\n');
-  },
-);
+const toBytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 
-test.each(['BMI', 'MZ', 'ID3', 'OTTO'])(
-  'a table that starts with %s is not taken for a binary file',
-  (title) => {
-    const text = `${title},name\n22,Gödel\n`;
-    expect(decode(Buffer.from(text, 'latin1'))).toEqual({
-      text,
-      warning: expect.stringContaining('Windows-1252'),
-    });
-    expect(decode(Buffer.from(text))).toEqual({ text, warning: '' });
-  },
-);
+test.each([
+  ['Windows-1252', toBytes('name\r\nAda\r\nG\xf6del\r\n'), 3],
+  ['Windows-1250', toBytes('name\r\nPawe\xb3 Wo\x9fniak\r\n'), 2],
+  ['Mac Roman, with its line endings', toBytes('name\rAda\rAnna Kr\x9fger\r'), 3],
+  ["a code page, with Python's line endings on Windows", toBytes('name\r\r\nJos\xe9\r\r\n'), 2],
+  [
+    'UTF-8 with a row in a code page',
+    Buffer.concat([Buffer.from('\ufeffname\nGödel\n'), toBytes('Jos\xe9')]),
+    3,
+  ],
+  ['a code page, with one accent in its last row', toBytes(`name\n${'Ada\n'.repeat(50_000)}Jos\xe9`), 50_002],
+  ['UTF-16 without a byte order mark', Buffer.from('name\nAda\n', 'utf16le'), 1],
+  ['UTF-16 that is cut off within a character', Buffer.from('\ufeffname\nAda', 'utf16le').subarray(0, -1), 2],
+  ['UTF-32', toBytes('\xff\xfe\0\0n\0\0\0'), 1],
+])('a table in %s is refused with its line, and the format to choose in Excel', (_, bytes, line) => {
+  expect(() => decodeFile('roster.csv', bytes)).toThrow(
+    new RegExp(`^roster\\.csv, line ${line}: .*"CSV UTF-8"`),
+  );
+});
 
-test('a row in Windows-1252 that was appended to UTF-8 causes a warning', () => {
-  const bytes = Buffer.concat([Buffer.from('name\nGödel\n'), Buffer.from('José\n', 'latin1')]);
-  expect(decode(bytes).warning).toContain('not Unicode');
+test('lenient decoding keeps the text of a file that is cut off within a character', () => {
+  for (const encode of WITH_MARK) expect(decodeLeniently(encode('Zoë').subarray(0, -1))).toBe('Zo\ufffd');
 });
 
 test('a notebook is decoded as its byte order mark says, and refused if it is not Unicode', () => {

@@ -161,14 +161,6 @@ export async function bundle(folder) {
       entryPoints: { compiler: 'src/compiler/main.ts' },
       plugins: [createBrowserPlugin(COMPILER_STAND_INS, unusedInCompiler)],
     }),
-    build({
-      ...options,
-      format: 'iife',
-      globalName: 'jschardet',
-      // It would take our stand-in for Node's whole Buffer.
-      inject: [],
-      entryPoints: { jschardet: 'src/worker/detector-bundle.ts' },
-    }),
     // Built separately, so that they do not split the kernel's bundle into more requests.
     build({
       ...options,

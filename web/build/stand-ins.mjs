@@ -25,7 +25,6 @@ export const KERNEL_STAND_INS = {
   // The library.
   'src/figures/saving/save.node.ts': 'web/src/stand-ins/library/save-figure.node.ts',
   'src/engines/explore/workers/parallel-search.ts': 'web/src/stand-ins/library/single-thread-search.ts',
-  'src/util/load-detector.node.ts': 'web/src/stand-ins/library/load-detector.node.ts',
   'src/notebook/saved-notebooks.node.ts': 'web/src/stand-ins/library/saved-notebooks.node.ts',
 };
 

@@ -129,7 +129,7 @@ Submissions:
   ignored      checkpoints, backups, __MACOSX, and hidden files other than notebooks
   not graded   archives other than zip, which are listed for you to unpack
 
-Rosters and overrides may be separated by commas, semicolons or tabs, in UTF-8, UTF-16 or Windows-1252. A submission
+Rosters and overrides may be separated by commas, semicolons or tabs. In Excel, save them as "CSV UTF-8". A submission
 matches a roster's row by any cell, two adjacent cells, or another spelling of the name. Rows of different rosters are
 one student if they share an address, a platform's id or a unique name. With --notebook, the uploads and overrides of
 other notebooks need not match, so one week's worksheet is enough.

@@ -7,7 +7,7 @@ import { fingerprintCell } from '../../jupyter/cell-fingerprint.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
 import { tryParseNotebook } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
-import { decodeLeniently } from '../../updates/update-copy.node.js';
+import { decodeLeniently } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
 import { isSameFile, isWithin } from '../../util/same-file.node.js';
 import { quoteForShell } from '../../util/shell-quote.node.js';

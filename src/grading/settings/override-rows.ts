@@ -60,8 +60,8 @@ export const formatOverrideRow = (
   cells: Partial<Record<(typeof OVERRIDE_COLUMNS)[number], string>>,
 ): string => csvFormatRows([OVERRIDE_COLUMNS.map((column) => escapeFormula(cells[column] ?? ''))]);
 
-/** Excel needs a byte order mark to read accents. */
-export const addByteOrderMark = (text: string): string => (/\P{ASCII}/u.test(text) ? `\ufeff${text}` : text);
+/** Without one, Excel reads and saves a file in a code page. So even a file that has no accents yet needs it. */
+export const addByteOrderMark = (text: string): string => `\ufeff${text}`;
 
 /** `none` is for a mark that was given although nothing was handed in. */
 export const formatAnswerId = (fingerprints: readonly string[]): string => fingerprints.join(' ') || 'none';

@@ -49,7 +49,7 @@ export interface OverridesContext extends TimeContext {
  * @throws ArgumentError that lists every invalid row
  */
 export function readOverrides(path: string, context: OverridesContext): Override[] {
-  const { rows: table, separator } = parseTable(readText(path, context.warn), path, ALL_COLUMNS);
+  const { rows: table, separator } = parseTable(readText(path), path, ALL_COLUMNS);
   if (table.length === 0) return [];
   const at = table.findIndex(({ cells }) => cells.map(normalizeTitle).includes('student'));
   if (at === -1) throwProblems(path, [`the first row must name the columns: ${OVERRIDE_COLUMNS.join(',')}.`]);

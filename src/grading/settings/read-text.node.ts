@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { decodeText } from '../../util/decode-text.js';
+import { decodeFile } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
-import { loadDetector } from '../../util/load-detector.node.js';
 
 /** Reports something that the teacher should know, but that does not stop grading. */
 export type Warn = (message: string) => void;
@@ -9,10 +8,9 @@ export type Warn = (message: string) => void;
 /**
  * Reads a text file that a teacher saved. Line endings become `\n`.
  *
- * @param warn is told the encoding that was assumed, if the file is not Unicode
- * @throws ArgumentError if it cannot be read, or is a workbook
+ * @throws ArgumentError if it cannot be read, is a workbook, or is not Unicode
  */
-export function readText(path: string, warn?: Warn): string {
+export function readText(path: string): string {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
@@ -21,8 +19,7 @@ export function readText(path: string, warn?: Warn): string {
   }
   if (WORKBOOK_SIGNATURES.includes(bytes.toString('hex', 0, 4)))
     throw new ArgumentError(`'${path}' is a workbook, not a text file. Save it as CSV (UTF-8).`);
-  const text = decodeText(bytes, loadDetector(), (problem) => warn?.(`${path} ${problem}`));
-  return text.replace(/\r+\n?/g, '\n');
+  return decodeFile(path, bytes).replace(/\r+\n?/g, '\n');
 }
 
 /** The first bytes of .xlsx and .ods files, and of .xls files. */

@@ -3,9 +3,8 @@ import { basename } from 'node:path';
 import { upgradeId } from '../../assignments/editions/editions.js';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
-import { decodeText } from '../../util/decode-text.js';
+import { decodeLeniently } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
-import { loadDetector } from '../../util/load-detector.node.js';
 import { type CourseChecks, listAssignments, readNumbers } from '../find-assignments.js';
 import { LOADS_CHECKS } from '../grade-notebook.node.js';
 import { compareWithHandouts } from '../handout-cells.node.js';
@@ -84,7 +83,7 @@ async function inspectFile(
   try {
     const bytes = await read();
     if (upload.toLowerCase() === 'timestamp.txt') {
-      const text = decodeText(bytes.subarray(0, MAX_TIMESTAMP_BYTES), loadDetector());
+      const text = decodeLeniently(bytes.subarray(0, MAX_TIMESTAMP_BYTES));
       return { kind: 'timestamp', text: text.trim() };
     }
     const { cells, metadata } = parseNotebook(bytes);

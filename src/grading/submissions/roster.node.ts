@@ -55,7 +55,7 @@ export function readRoster(
     (path, i, all) => !all.slice(i + 1).some((later) => isSameFile(path, later)),
   );
   const files = paths.map((path) => {
-    const table = readRows(path, warn);
+    const table = readRows(path);
     return { path, table, found: findWorksheets(path, table, requested.includes(path)) };
   });
   const worksheets = dropReplacedRows(
@@ -81,8 +81,8 @@ export function readRoster(
   return { path: formatList(paths), entries: joinEntries(entries), worksheets };
 }
 
-function readRows(path: string, warn: Warn): CsvRow[] {
-  const text = readText(path, warn);
+function readRows(path: string): CsvRow[] {
+  const text = readText(path);
   const { rows } = parseTable(text, path);
   return rows.some(({ cells }) => isHeader(cells)) ? rows : parseTable(text, path, null).rows;
 }

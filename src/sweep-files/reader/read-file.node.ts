@@ -1,7 +1,4 @@
-import { decodeText } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
-import { loadDetector } from '../../util/load-detector.node.js';
-import { printWarning } from '../../util/warn-in-cell.js';
 
 /** Of .xlsx, .ods and .numbers, and of .xls. */
 const WORKBOOK_SIGNATURES = ['PK\x03\x04', '\xD0\xCF\x11\xE0'];
@@ -42,7 +39,3 @@ export function readBytes(path: string, kind: 'sweep' | 'file', maxMegabytes = M
     `${path} is a spreadsheet workbook or an archive. Save the sheet as CSV, and load that.`,
   );
 }
-
-/** Decodes a file's bytes, and warns if they are not Unicode. */
-export const decodeFile = (path: string, bytes: Uint8Array): string =>
-  decodeText(bytes, loadDetector(), (problem) => printWarning(`${path} ${problem}`));

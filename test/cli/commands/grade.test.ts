@@ -228,6 +228,8 @@ export const curve = writtenAnswer({ id: 'A.1', points: 3, rubric: 'Names the ma
     /<h2>Awaiting you.*<img .*needs <strong>three.*Names the majority.*In a new cell/s,
   );
 
+  // Excel would otherwise save the first comment with an accent in a code page.
+  expect(read('overrides.csv')).toMatch(/^\ufeffstudent,/);
   const edited = read('overrides.csv').replace('ada,lab,#A.1,,,,', 'ada,lab,#A.1,2.5,,,Nearly.');
   writeFileSync(join(folder, 'course/overrides.csv'), edited);
   expect((await called(['grade', 'course', '--totals', 'course/overrides.csv'], folder)).code).toBe(2);

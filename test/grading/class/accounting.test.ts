@@ -281,13 +281,9 @@ describe('students', () => {
   });
 
   const sean = "First name,Last name,Email address\nSean,O'Neil,sean@x.org\nZoë,Müller,zoe@x.org\n";
-  test.each<[string, string | Uint8Array, RegExp?]>([
+  test.each<[string, string | Uint8Array]>([
     ['blank lines and a title row', `My class\n\n${sean}\n,,\n`],
-    [
-      'semicolons, in Windows-1252',
-      Buffer.from(sean.replaceAll(',', ';').replaceAll('\n', '\r\n'), 'latin1'),
-      /^.*roster\.csv .* read as Windows-1252.*\n/,
-    ],
+    ['semicolons, as "CSV UTF-8"', `\ufeff${sean.replaceAll(',', ';').replaceAll('\n', '\r\n')}`],
     ['tabs, in UTF-16', Buffer.from(`\ufeff${sean.replaceAll(',', '\t')}`, 'utf16le')],
     ['no header', sean.slice(sean.indexOf('\n') + 1)],
     ['no header, and a semicolon in every row', "Sean,O'Neil,sean@x.org,A;B\nZoë,Müller,zoe@x.org,A;C"],
@@ -300,16 +296,13 @@ describe('students', () => {
       "Name;Mail;Labs\nSean O'Neil;sean@x.org;1,2,3,4,5\nZoë Müller;zoe@x.org;1,2,3,4,6",
     ],
     ['last names first', 'Name;E-Mail\n"O’Neil, Sean";sean@x.org\nZoë Müller;zoe@x.org'],
-  ])('are found in a roster with %s', async (_, roster, encodingWarning = /^/) => {
+  ])('are found in a roster with %s', async (_, roster) => {
     const { totals, warningText } = await grade(
       { [`${moodle('Sean ONeil', 14)}/a.ipynb`]: generals },
       { ...DUE, 'roster.csv': roster },
     );
     expect(totals).toEqual(['Sean ONeil,sean@x.org,2,2', 'Zoë Müller,zoe@x.org,0,0']);
-    expect(warningText).toMatch(encodingWarning);
-    expect(warningText.replace(encodingWarning, '')).toBe(
-      'These students on the roster handed in nothing: Zoë Müller.',
-    );
+    expect(warningText).toBe('These students on the roster handed in nothing: Zoë Müller.');
   });
 });
 

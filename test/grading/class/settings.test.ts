@@ -97,6 +97,12 @@ test.each([
 
 const read = (content: string | Uint8Array) => readCourseSettings(createFolder({ 'course.json': content }));
 
+test('course.json in a code page is refused, with advice for a text editor', () => {
+  expect(() => read(Buffer.from('{\n"students": "élèves.csv" }', 'latin1'))).toThrow(
+    /course\.json, line 2: .* in a text editor/,
+  );
+});
+
 test('course.json may have a byte order mark, UTF-16, comments and trailing commas', () => {
   const text =
     '\ufeff{ // spring\r\n"timeZone": "Europe/Oslo", "_note": 1, "due": { "a": "2027-02-01 23:59", }, }';

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
-import { addByteOrderMark } from '../../../src/grading/settings/override-rows.js';
 import { createCourse, grade, HEADER, moodle, solved } from './grade-class.js';
 import { downloadWorksheet, LANGUAGES, type Language, PROFILE_ZONE } from './moodle-double.js';
 import { grader } from './stand-in.js';
@@ -67,14 +66,34 @@ describe('overrides.csv', () => {
     );
   });
 
-  test('in Windows-1250 gets a warning that names the assumed encoding, and one in UTF-8 gets none', async () => {
+  test('is refused in Windows-1250, and read once it is saved as "CSV UTF-8"', async () => {
     const row = `${HEADER}ada,generals,4.1,1,,,`;
-    const legacy = await gradeWith(Buffer.from(`${row}Chyb\xed d\xf9kaz`, 'latin1'));
-    expect(legacy.warningText).toMatch(/overrides\.csv .* read as Windows-1252/);
-    const marked = addByteOrderMark(`${row}Chybí důkaz`);
-    expect(marked).toMatch(/^\ufeff/);
-    expect((await gradeWith(marked)).warningText).not.toContain('Unicode');
+    await expect(gradeWith(Buffer.from(`${row}Chyb\xed d\xf9kaz`, 'latin1'))).rejects.toThrow(
+      /overrides\.csv, line 2: .*"CSV UTF-8"/,
+    );
+    expect((await gradeWith(`\ufeff${row}Chybí důkaz`)).grades[0]?.comment).toBe('Chybí důkaz');
   });
+});
+
+test('a roster from Polish Excel is refused with its line', async () => {
+  const roster = Buffer.from('Name;Email\r\nAda;ada@x.org\r\nPawe\xb3 Wo\x9fniak;pw@x.org\r\n', 'latin1');
+  await expect(grade({ 'ada/a.ipynb': solved }, { 'roster.csv': roster })).rejects.toThrow(
+    /roster\.csv, line 3: .*"CSV UTF-8"/,
+  );
+});
+
+test("a timestamp or notebook that is not Unicode leaves only its student's grades open", async () => {
+  const { totals } = await grade(
+    {
+      'ada/a.ipynb': solved,
+      'ada/timestamp.txt': '2021-02-09 09:30',
+      'bob/a.ipynb': solved,
+      'bob/timestamp.txt': Buffer.from('2021-02-1\xb3 09:30', 'latin1'),
+      'eve/generals.ipynb': Buffer.from(solved.replace('{', '{"author":"\xc8ve",'), 'latin1'),
+    },
+    { 'course.json': JSON.stringify(SETTINGS) },
+  );
+  expect(totals.map((row) => row.split(',', 2).join())).toEqual(['ada,5', 'bob,-', 'eve,-']);
 });
 
 describe.each(Object.keys(LANGUAGES) as Language[])(

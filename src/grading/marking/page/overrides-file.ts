@@ -1,5 +1,4 @@
-import { chardet } from 'jschardet';
-import { decodeText } from '../../../util/decode-text.js';
+import { decodeFile } from '../../../util/decode-text.js';
 import { editOverrides, type OverrideEdit } from '../../settings/edit-overrides.js';
 import { addByteOrderMark } from '../../settings/override-rows.js';
 import type { PageData } from '../page-data.js';
@@ -67,7 +66,7 @@ export class OverridesFile {
   private async read(file: File): Promise<string> {
     // grades.csv has similar columns, and is nearby.
     if (file.name !== this.name) throw new Error(`You chose ${file.name}. Choose ${this.name}.`);
-    return decodeText(new Uint8Array(await file.arrayBuffer()), chardet).replace(/\r+\n?/g, '\n');
+    return decodeFile(file.name, new Uint8Array(await file.arrayBuffer())).replace(/\r+\n?/g, '\n');
   }
 
   private remember(text: string): void {
