@@ -25,7 +25,7 @@ import {
 import { nameStudentPages, renderStudentPage } from '../grading/gradebook/student-page.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
-import { readText, type Warn } from '../grading/settings/read-text.node.js';
+import type { Warn } from '../grading/settings/read-text.node.js';
 import { writeFileAtomically } from '../util/atomic-write.node.js';
 import { formatCount } from '../util/format-text.js';
 import { ignoreInGit } from '../util/ignore-in-git.node.js';
@@ -41,7 +41,7 @@ export interface ResultPaths {
   readonly files?: string;
   readonly report?: string;
   readonly feedback?: string;
-  /** The teacher's file, which is only ever created. */
+  /** The teacher's file, which is created here if it is missing. */
   readonly overrides?: string;
 }
 
@@ -97,7 +97,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
       report,
       renderClassPage(
         { ...gradebook, grades: collapseGroups(gradebook), warnings },
-        { ...describeOverrides(paths.overrides, report), linkStudent },
+        { ...(await describeOverrides(paths.overrides, report)), linkStudent },
       ),
     );
   }
@@ -127,12 +127,16 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
 }
 
 /** Describes the overrides file for the class page, which saves it. `reportPending` creates it if it is missing. */
-function describeOverrides(path: string | undefined, report: string): Omit<ClassPageOptions, 'linkStudent'> {
-  const text = path !== undefined && existsSync(path) ? readText(path) : '';
+async function describeOverrides(
+  path: string | undefined,
+  report: string,
+): Promise<Omit<ClassPageOptions, 'linkStudent'>> {
+  const { readMergedRevisions } = await import('../grading/marking/merge-downloads.node.js');
+  const merged = path === undefined ? {} : readMergedRevisions(path);
   return {
     course: resolve(path ?? report),
     run: randomUUID(),
-    overrides: { name: basename(path ?? 'overrides.csv'), text, exists: path !== undefined },
+    overrides: { name: basename(path ?? 'overrides.csv'), exists: path !== undefined, merged },
     overridesPath: path && resolve(path),
   };
 }

@@ -8,7 +8,7 @@ import { type Files, notebook } from '../grading/class/support.js';
 import { createCourse, plot, text } from '../grading/class/written-course.js';
 import { PATIENCE } from '../patience.js';
 import { shareGrader } from '../support/shared-grader.js';
-import { downloadOverrides, enterMark, findCard, findPoints, openPage } from './class-page.js';
+import { downloadMarks, enterMark, findCard, findPoints, openPage } from './class-page.js';
 import { openBrowser } from './launch-browser.js';
 
 shareGrader();
@@ -40,26 +40,29 @@ async function setUp(files: Files) {
   const page = await context.newPage();
   const locate = (path: string): string => join(course.folder, path);
   const read = (path: string): string => readFileSync(locate(path), 'utf8');
-  const gradeAndOpen = async (): Promise<void> => {
+  const grade = async (): Promise<void> => {
     expect(await called(['grade', '.', '--workers', '1'], course.folder)).toMatchObject({ code: 0 });
+  };
+  const gradeAndOpen = async (): Promise<void> => {
+    await grade();
     await openPage(page, locate('results/class.html'));
   };
   const allowWriting = async (): Promise<void> => {
     // No test can operate the browser's own file picker.
-    await page.exposeFunction('readOverrides', () => read('overrides.csv'));
+    await page.exposeFunction('readOverrides', () => [...readFileSync(locate('overrides.csv'))]);
     await page.exposeFunction('writeOverrides', (content: string) =>
       writeFileSync(locate('overrides.csv'), content),
     );
     await page.addInitScript(`window.showOpenFilePicker = async () => [{
-      getFile: async () => new File([await readOverrides()], 'overrides.csv'),
+      getFile: async () => new File([new Uint8Array(await readOverrides())], 'overrides.csv'),
       createWritable: async () => ({ write: writeOverrides, close() {} }),
     }]`);
   };
-  return { ...course, page, locate, read, gradeAndOpen, allowWriting };
+  return { ...course, page, locate, read, grade, gradeAndOpen, allowWriting };
 }
 
-test('the grading page keeps entered marks across a reload and a regrade, and downloads them merged into overrides.csv', async () => {
-  const { page, locate, read, write, gradeAndOpen } = await setUp({
+test('the grading page keeps entered marks across a reload and a regrade, and its download keeps an extension that was typed meanwhile', async () => {
+  const { page, folder, read, write, gradeAndOpen } = await setUp({
     'overrides.csv': 'Student;Assignment;Points;Extension;Tutor\nbob;;;2;Zoë\n',
   });
   await page.addInitScript('delete window.showOpenFilePicker');
@@ -68,7 +71,7 @@ test('the grading page keeps entered marks across a reload and a regrade, and do
   await findPoints(page, 'ada').press('Enter');
   await page.keyboard.type('5');
   expect(await findCard(page, 'bob').getByRole('alert').textContent()).toBe('Enter a number from 0 to 4.');
-  await page.getByText('Download overrides.csv').click();
+  await page.getByText('Download new marks').click();
   expect(await page.getByRole('status').textContent()).toContain('Nothing was saved');
 
   await findPoints(page, 'bob').fill('1');
@@ -80,14 +83,12 @@ test('the grading page keeps entered marks across a reload and a regrade, and do
   expect(await findPoints(page, 'bob').inputValue()).toBe('');
   expect(await findCard(page, 'bob').getByRole('alert').textContent()).toMatch(/has changed.*: 1$/);
 
-  writeFileSync(locate('overrides.csv'), `${read('overrides.csv')}ada;;;1;Kim\r\n`);
-  await page.locator('input[type=file]').setInputFiles(locate('overrides.csv'));
-  await page.getByText('The next download').waitFor();
-  await downloadOverrides(page, locate('overrides.csv'));
+  write('overrides.csv', `${read('overrides.csv')}ada;;;1;Kim\r\n`);
+  await downloadMarks(page, folder);
+  await gradeAndOpen();
   expect(read('overrides.csv')).toMatch(
     /\nbob;;;2;Zoë;;;\nada;;;1;Kim;;;\nada;#W\.2;2\.5;;;hw;"'=1\+1; ""nearly""";a\w+\n$/,
   );
-  await gradeAndOpen();
   expect(read('results/totals.csv')).toContain('\nada,2.5,2.5,\nbob,-,-,#W.2\n');
   expect(read('results/students/ada.html')).toContain('</strong> =1+1; &quot;nearly&quot;');
 
@@ -110,32 +111,43 @@ test('the grading page saves marks directly to overrides.csv, keeping edits made
   write('overrides.csv', `${read('overrides.csv').replace('#W.2,1', '#W.2,2')}bob,hw,,,3,,\n`);
   await enterMark(page, 'bob', '4');
   await save();
-  expect(read('overrides.csv')).toMatch(/\nada,hw,#W\.2,2,,,,a\w+\nbob,hw,#W\.2,4,,,,a\w+\nbob,hw,,,3,,,\n$/);
+  expect(read('overrides.csv')).toMatch(
+    /^\ufeffstudent,.*\nada,hw,#W\.2,2,,,,a\w+\nbob,hw,#W\.2,4,,,,a\w+\nbob,hw,,,3,,,\n$/,
+  );
 });
 
-test.each(['saves into', 'loads'])(
-  "a second marker who %s the first one's file keeps both markers' corrected marks",
+test('the grading page never rewrites an overrides file that is not Unicode', async () => {
+  const { page, locate, gradeAndOpen, allowWriting } = await setUp({});
+  await allowWriting();
+  await gradeAndOpen();
+  const polish = Buffer.from('student;comment\r\nbob;B\xb3\xb9d\r\n', 'latin1');
+  writeFileSync(locate('overrides.csv'), polish);
+  await enterMark(page, 'ada', '1');
+  await page.getByText('Save to overrides.csv').click();
+  await page.getByText(/^Nothing was saved\. overrides\.csv, line 2: .*"CSV UTF-8"/).waitFor();
+  expect(readFileSync(locate('overrides.csv'))).toEqual(polish);
+  expect(await page.locator('nav').textContent()).toContain('1 not saved');
+});
+
+test.each(['downloads', 'saves'])(
+  "a second marker who %s keeps the first one's corrected marks",
   async (how) => {
-    const { page, locate, read, write, gradeAndOpen, allowWriting } = await setUp({
+    const { page, folder, read, write, gradeAndOpen, allowWriting } = await setUp({
       'overrides.csv': 'student,assignment,points\nada,W.2,1\nbob,W.2,1\n',
     });
-    if (how === 'loads') await page.addInitScript('delete window.showOpenFilePicker');
-    else await allowWriting();
+    await allowWriting();
     await gradeAndOpen();
     for (const student of ['ada', 'bob']) write(`submitted/${student}/hw.ipynb`, essay('Corrected.'));
     await gradeAndOpen();
     await enterMark(page, 'ada', '2');
-    await downloadOverrides(page, locate('overrides.csv'));
+    await downloadMarks(page, folder);
 
     // The second marker has the same page in another browser.
     await page.evaluate('localStorage.clear()');
     await page.reload();
     await enterMark(page, 'bob', '3');
-    if (how === 'loads') {
-      await page.locator('input[type=file]').setInputFiles(locate('overrides.csv'));
-      await page.getByText('The next download').waitFor();
-      await downloadOverrides(page, locate('overrides.csv'));
-    } else {
+    if (how === 'downloads') await downloadMarks(page, folder);
+    else {
       await page.getByText('Save to overrides.csv').click();
       await page.getByText('Saved overrides.csv').waitFor();
     }
@@ -144,25 +156,63 @@ test.each(['saves into', 'loads'])(
   },
 );
 
+test('a page that stays open corrects and clears its downloaded marks, and undoes no later edit', async () => {
+  const { page, folder, locate, read, write, grade, gradeAndOpen } = await setUp({
+    'submitted/eve/hw.ipynb': essay('Hence.'),
+  });
+  const readTotals = () => read('results/totals.csv').match(/^\w+,[-\d.]+/gm);
+  await gradeAndOpen();
+  for (const student of ['ada', 'bob', 'eve']) await enterMark(page, student, '1');
+  const first = readFileSync(await downloadMarks(page, folder));
+  await grade();
+  expect(readTotals()).toEqual(['ada,1', 'bob,1', 'eve,1']);
+
+  write('overrides.csv', read('overrides.csv').replace('eve,hw,#W.2,1', 'eve,hw,#W.2,'));
+  await enterMark(page, 'ada', '3');
+  await enterMark(page, 'bob', '');
+  await downloadMarks(page, folder);
+  await grade();
+  expect(readTotals()).toEqual(['ada,3', 'bob,-', 'eve,-']);
+
+  writeFileSync(locate('first (1).marks'), first);
+  await gradeAndOpen();
+  expect(readTotals()).toEqual(['ada,3', 'bob,-', 'eve,-']);
+  expect(await findPoints(page, 'eve').inputValue()).toBe('');
+  await page.getByText('Download new marks').click();
+  expect(await page.getByRole('status').textContent()).toBe('There are no new marks to download.');
+});
+
+test('a download that never reached the grader shows as not saved, and can be repeated', async () => {
+  const { page, folder, locate, read, gradeAndOpen } = await setUp({});
+  await gradeAndOpen();
+  await enterMark(page, 'ada', '1');
+  await downloadMarks(page, locate('Downloads'));
+  await gradeAndOpen();
+  expect(await page.locator('nav').textContent()).toContain('1 not saved');
+  await downloadMarks(page, folder);
+  await gradeAndOpen();
+  expect(read('results/totals.csv')).toContain('\nada,1,1,\n');
+});
+
 test('a figure that is corrected elsewhere in the notebook empties the saved mark, until the teacher keeps it', async () => {
   const draw = (colour: string): string =>
     notebook([plot(colour), text('**W.2 (4 points).** Why?'), text('**Answer W.2.**\n\nIt rises.')]);
-  const { page, locate, read, write, gradeAndOpen } = await setUp({ 'submitted/ada/hw.ipynb': draw('red') });
+  const { page, folder, read, write, gradeAndOpen } = await setUp({ 'submitted/ada/hw.ipynb': draw('red') });
   await gradeAndOpen();
   await enterMark(page, 'ada', '1', 'Wrong outcome.');
-  await downloadOverrides(page, locate('overrides.csv'));
+  await downloadMarks(page, folder);
   write('submitted/ada/hw.ipynb', draw('blue'));
   await gradeAndOpen();
   expect(await findPoints(page, 'ada').inputValue()).toBe('');
   expect(read('results/students/ada.html')).not.toContain('Wrong outcome.');
   await page.getByText('Keep this mark').click();
-  await downloadOverrides(page, locate('overrides.csv'));
+  await downloadMarks(page, folder);
   await gradeAndOpen();
   expect(read('results/totals.csv')).toContain('\nada,1,1,\n');
 });
 
 test('a late correction needs a choice of version, shows its worth beside the earlier mark, and holds back no other mark', async () => {
-  const { page, locate, read, write, gradeAndOpen, allowWriting } = await setUp({
+  const { page, folder, locate, read, write, gradeAndOpen, allowWriting } = await setUp({
     'course.json': LATE_COURSE,
     'submitted/eve/hw.ipynb': essay('Hence.'),
     'submitted/zoe/hw.ipynb': essay('Thus.'),
@@ -176,7 +226,7 @@ test('a late correction needs a choice of version, shows its worth beside the ea
   await gradeAndOpen();
   await enterMark(page, 'ada', '1');
   for (const student of ['bob', 'eve', 'zoe']) await enterMark(page, student, '2.5');
-  await downloadOverrides(page, locate('overrides.csv'));
+  await downloadMarks(page, folder);
   await gradeAndOpen();
 
   // Eve's correction replaces the file that was marked.
@@ -213,10 +263,9 @@ test('a late correction needs a choice of version, shows its worth beside the ea
   const written = read('overrides.csv');
   await page.reload();
   await findCard(page, 'zoe').locator('textarea').fill('See me.');
-  await downloadOverrides(page, locate('overrides.csv'));
-  expect(read('overrides.csv')).toBe(written);
-
+  await downloadMarks(page, folder);
   await gradeAndOpen();
+  expect(read('overrides.csv')).toBe(written);
   expect(readTotals()).toEqual(['ada,-', 'bob,2.5', 'eve,2.1', 'zoe,-']);
   expect(read('results/students/zoe.html')).toContain('See me.');
   expect([await findPoints(page, 'ada').inputValue(), await findMenu('ada').inputValue()]).toEqual(['3', '']);
@@ -231,7 +280,7 @@ test('a late correction needs a choice of version, shows its worth beside the ea
   await findPoints(page, 'zoe').fill('2');
   await findMenu('zoe').selectOption('On time: zoe/hw.ipynb');
   expect(await readWorth('zoe')).toContain("would lower the student's grade from 2.5 to 2.");
-  await downloadOverrides(page, locate('overrides.csv'));
+  await downloadMarks(page, folder);
   await gradeAndOpen();
   expect(readTotals()).toEqual(['ada,2.1', 'bob,2.5', 'eve,2.1', 'zoe,2']);
   expect(await page.locator('nav').textContent()).not.toContain('not saved');
@@ -244,13 +293,13 @@ test('a late correction needs a choice of version, shows its worth beside the ea
 });
 
 test('a mark that was saved before the deadline was set chooses no version', async () => {
-  const { page, locate, read, write, gradeAndOpen } = await setUp({
+  const { page, folder, read, write, gradeAndOpen } = await setUp({
     'submitted/ada/later/hw.ipynb': essay('Finished.'),
     'submitted/ada/later/timestamp.txt': THREE_DAYS_LATE,
   });
   await gradeAndOpen();
   await enterMark(page, 'ada', '4');
-  await downloadOverrides(page, locate('overrides.csv'));
+  await downloadMarks(page, folder);
   write('course.json', LATE_COURSE);
   await gradeAndOpen();
   expect(read('results/totals.csv')).toContain('\nada,4,');
@@ -272,6 +321,21 @@ test('a draft of 1.8.0 keeps its points, but not the version that its page chose
   await page.reload();
   expect([await findPoints(page, 'ada').inputValue(), await menu.inputValue()]).toEqual(['4', '']);
   expect(await page.locator('nav').textContent()).toContain('0 of 2 marked');
+});
+
+test('a draft of 2.0.0 is downloaded, and replaces the mark that its card had', async () => {
+  const { page, folder, read, gradeAndOpen } = await setUp({
+    'overrides.csv': 'student,assignment,points\nada,W.2,1\n',
+  });
+  await gradeAndOpen();
+  await findPoints(page, 'ada').evaluate((input) => input.closest('details')?.setAttribute('open', ''));
+  await enterMark(page, 'ada', '4');
+  await page.evaluate(`for (const [key, draft] of Object.entries(localStorage))
+    localStorage.setItem(key, JSON.stringify({ ...JSON.parse(draft), id: undefined, replaces: undefined }))`);
+  await page.reload();
+  await downloadMarks(page, folder);
+  await gradeAndOpen();
+  expect(read('results/totals.csv')).toContain('\nada,4,4,\n');
 });
 
 test("markup in a student's answer cannot run scripts, load resources, or add controls or styles to the page", async () => {

@@ -1,4 +1,5 @@
 /** What a teacher does on the class page. */
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 
@@ -14,8 +15,12 @@ export async function enterMark(page: Page, student: string, points: string, com
   await findCard(page, student).locator('textarea').fill(comment);
 }
 
-export async function downloadOverrides(page: Page, path: string): Promise<void> {
-  const download = page.waitForEvent('download');
-  await page.locator('nav').getByText('Download overrides.csv').click();
-  await (await download).saveAs(path);
+/** Downloads the new marks into a folder, and returns the file's path. */
+export async function downloadMarks(page: Page, folder: string): Promise<string> {
+  const started = page.waitForEvent('download');
+  await page.locator('nav').getByText('Download new marks').click();
+  const download = await started;
+  const path = join(folder, download.suggestedFilename());
+  await download.saveAs(path);
+  return path;
 }

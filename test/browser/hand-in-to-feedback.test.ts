@@ -9,7 +9,7 @@ import { inferAssignment, uploadFeedback, uploadWorksheet } from '../grading/cla
 import { PATIENCE } from '../patience.js';
 import { shareGrader } from '../support/shared-grader.js';
 import { folderWith } from '../support/temp-folder.js';
-import { downloadOverrides, enterMark, findCard, findPoints, openPage } from './class-page.js';
+import { downloadMarks, enterMark, findCard, findPoints, openPage } from './class-page.js';
 import { openBrowser } from './launch-browser.js';
 
 shareGrader();
@@ -62,7 +62,7 @@ test('a lab is submitted, marked, resubmitted and marked again, and the Moodle e
   const [header = [], ...rows] = csvParseRows(WORKSHEET);
   const moodle = inferAssignment(header, rows);
   const listGrades = () => uploadWorksheet(moodle, read('filled.csv')).map((grade) => String(grade ?? ''));
-  const saveMarks = () => downloadOverrides(page, join(folder, 'course/overrides.csv'));
+  const saveMarks = () => downloadMarks(page, join(folder, 'course'));
 
   await run('course', 'new', 'course', '--from', LAB);
   writeFileSync(

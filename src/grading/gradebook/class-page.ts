@@ -56,16 +56,14 @@ function renderToolbar({ overrides, overridesPath }: ClassPageOptions): string {
   const path = escapeMarkup(overridesPath ?? '');
   const afterDownload =
     overridesPath === undefined
-      ? `Grade again with --overrides and the path of the downloaded ${name}.`
-      : `Replace ${path} with the download, and grade again. The download lacks any rows that you typed into that file after grading.`;
+      ? `Move the download into a folder of yours, and grade again with --overrides FOLDER/${name}. The grader creates that file.`
+      : `Move the download into the folder of ${path}, and grade again. The grader merges it into that file.`;
   return `<noscript><p class="pending">Marking on this page needs JavaScript.</p></noscript>
 <nav aria-label="Marking" data-after-download="${afterDownload}">
 <progress data-control="bar"></progress><strong data-control="progress"></strong>
 <button data-control="next">Next unmarked</button>
 <span data-control="unsaved"></span>
-<button data-control="load" title="If you have edited ${name} since grading, load it before you download." hidden>Load edited ${name}…</button>
-<input data-control="picker" type="file" hidden>
-<button data-control="download">Download ${name}</button>
+<button data-control="download">Download new marks</button>
 <button data-control="save" title="Choose ${path}" hidden>Save to ${name}</button>
 <p data-control="message" role="status"></p>
 </nav>`;

@@ -14,6 +14,7 @@ import { allowForTeammates, createCopyMatcher, readHandoutCopies } from '../indi
 import { fingerprint } from '../marking/fingerprint.node.js';
 import { createGivenFileTest, listHandoutCells } from '../marking/handed-out.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
+import { mergeDownloads } from '../marking/merge-downloads.node.js';
 import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
 import { adoptHandoutPoints } from '../release/adopt-points.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
@@ -137,6 +138,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   if (home !== undefined && course !== defined) handouts = await readCourseHandouts(home, course);
 
   const usual = home === undefined ? undefined : join(home, 'overrides.csv');
+  await mergeDownloads(options.overrides ?? usual, folder, warn);
   const { out } = options;
   const hidden = out && join(dirname(out), `.${basename(out)}`);
   const recordPath = [options.overrides, usual, hidden]

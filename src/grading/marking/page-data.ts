@@ -40,7 +40,12 @@ export interface PageData {
   readonly course: string;
   /** Differs each time that the class is graded. */
   readonly run: string;
-  readonly overrides: { readonly name: string; readonly text: string; readonly exists: boolean };
+  readonly overrides: {
+    readonly name: string;
+    readonly exists: boolean;
+    /** The latest revision of each downloaded mark that the grader has merged, by its `draftId`. */
+    readonly merged?: Readonly<Record<string, number>>;
+  };
   /** In the order of the page's forms. */
   readonly items: readonly MarkingItem[];
 }

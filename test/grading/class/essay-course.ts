@@ -92,7 +92,7 @@ export const third = writtenAnswer({ id: 'E.3', points: 4, rubric: 'Says how.' }
         {
           course: '',
           run: '',
-          overrides: { name: '', text: '', exists: false },
+          overrides: { name: '', exists: false },
           overridesPath: undefined,
           linkStudent: () => undefined,
         },

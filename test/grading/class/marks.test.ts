@@ -32,7 +32,7 @@ const renderClass = (gradebook: Gradebook): string =>
   renderClassPage(gradebook, {
     course: '',
     run: '',
-    overrides: { name: 'overrides.csv', text: '', exists: false },
+    overrides: { name: 'overrides.csv', exists: false },
     overridesPath: undefined,
     linkStudent: () => undefined,
   });

@@ -8,11 +8,9 @@ const data: PageData = JSON.parse(
   document.querySelector('script[type="application/json"]')?.textContent ?? '',
 );
 const storage = new CourseStorage(data.course);
-const file = new OverridesFile(data, storage);
+const file = new OverridesFile(data.overrides);
 const elements = document.querySelectorAll<HTMLFormElement>('article.card > form');
-const forms = data.items.map(
-  (item, i) => new MarkForm(elements[i] as HTMLFormElement, item, storage, data.run),
-);
+const forms = data.items.map((item, i) => new MarkForm(elements[i] as HTMLFormElement, item, storage, data));
 const awaited = forms.filter(({ item }) => item.isAwaited);
 const groups = [...document.querySelectorAll('details.group')].map((group) => ({
   count: group.querySelector(':scope > summary > .count') as HTMLElement,
@@ -69,6 +67,7 @@ async function save(how: 'written' | 'downloaded'): Promise<void> {
     undecided[0]?.focus();
     return showMessage(`Nothing was saved. First, ${request}.`, true);
   }
+  if (how === 'downloaded' && saves.length === 0) return showMessage('There are no new marks to download.');
   const edits = saves.map(({ edit }) => edit);
   try {
     if (how === 'written') await file.write(edits);
@@ -87,20 +86,6 @@ async function save(how: 'written' | 'downloaded'): Promise<void> {
   const count = undecided.length === 1 ? '1 mark was' : `${undecided.length} marks were`;
   showMessage(`${count} left out: ${request}, and save again. ${done}`, true);
   undecided[0]?.focus();
-}
-
-async function load(input: HTMLInputElement): Promise<void> {
-  const [chosen] = input.files ?? [];
-  if (chosen === undefined) return;
-  try {
-    await file.load(chosen);
-    showMessage(
-      `The next download adds your marks to this version of ${file.name}. The cards show its changes after the next grading.`,
-    );
-  } catch (error) {
-    showMessage((error as Error).message, true);
-  }
-  input.value = '';
 }
 
 let lastFocused = -1;
@@ -136,14 +121,10 @@ for (const details of document.querySelectorAll<HTMLDetailsElement>('.work > det
   details.addEventListener('toggle', insertCells, { once: true });
 }
 
-const picker = findControl<HTMLInputElement>('picker');
-picker.addEventListener('change', () => void load(picker));
-findControl('load').addEventListener('click', () => picker.click());
 findControl('next').addEventListener('click', () => focusNext(lastFocused));
 findControl('save').addEventListener('click', () => void save('written'));
 findControl('download').addEventListener('click', () => void save('downloaded'));
 findControl('save').hidden = !file.canWrite;
-findControl('load').hidden = file.canWrite || !data.overrides.exists;
 findControl(file.canWrite ? 'save' : 'download').classList.add('primary');
 
 addEventListener('keydown', (event) => {

@@ -1,24 +1,36 @@
-import type { OverrideEdit } from '../../settings/edit-overrides.js';
+import type { Cells } from '../../settings/edit-overrides.js';
 import { DAYS_UNIT, formatAnswerId, POINTS_UNIT, parseAmount } from '../../settings/override-rows.js';
 import { describeWorth, type WorthNote } from '../mark-worth.js';
 import { hasChangedFigureOrDependency, hasNewFigure } from '../marked-figures.js';
-import type { FieldValues, MarkingItem } from '../page-data.js';
+import { type DownloadedMark, getRevision } from '../marks-file.js';
+import type { FieldValues, MarkingItem, PageData } from '../page-data.js';
 import { isCovered, joinAnswerIds, selectChosen } from '../review.js';
+import { createId } from './overrides-file.js';
 import type { CourseStorage } from './storage.js';
 
 /** What the teacher has entered, until a later run finds it in the overrides file. */
 interface Draft extends FieldValues {
+  readonly id: string;
+  /** What the overrides file said when the draft was begun, and then each earlier save. Only these values may be overwritten. */
+  readonly replaces: readonly FieldValues[];
   /** The fingerprints of the answer that was on the page, starting with the version that counts. */
   readonly answerId: readonly string[];
   /** Whether the marker chose that version. Up to 1.8.0, a page chose one by default, and its drafts lack this. */
   readonly isChosen?: boolean;
   /** What the overrides file said at the time. */
   readonly filed: FieldValues;
-  /** A download may never have replaced the overrides file. */
+  /** A download may never have reached the grader. */
   readonly state: 'edited' | 'downloaded' | 'written';
   /** The run on whose page it was last saved, even if it has been edited since. */
   readonly savedIn?: string | undefined;
 }
+
+/** Turns a draft into its next revision, which may overwrite what has been saved of it. */
+const revise = (draft: Draft, { amount, comment }: FieldValues = draft): Draft => ({
+  ...draft,
+  state: 'edited',
+  replaces: [...draft.replaces, { amount, comment }],
+});
 
 /** The fields of one card. Every edit is stored at once. */
 export class MarkForm {
@@ -34,7 +46,12 @@ export class MarkForm {
   private readonly worth: HTMLElement | null;
   private draft: Draft | undefined;
 
-  constructor(form: HTMLFormElement, item: MarkingItem, storage: CourseStorage, run: string) {
+  constructor(
+    form: HTMLFormElement,
+    item: MarkingItem,
+    storage: CourseStorage,
+    { run, overrides }: PageData,
+  ) {
     this.item = item;
     this.key = item.key;
     this.card = form.parentElement as HTMLElement;
@@ -53,7 +70,7 @@ export class MarkForm {
       this.amount.focus({ preventScroll: true });
       this.amount.dispatchEvent(new Event('input', { bubbles: true }));
     });
-    this.settleDraft();
+    this.settleDraft(overrides.merged ?? {});
     this.restore();
   }
 
@@ -86,7 +103,7 @@ export class MarkForm {
 
   /** Shows the stored draft, or else the mark from the overrides file. */
   restore(): void {
-    const stored = this.storage.read<Draft>(this.key);
+    const stored = this.readDraft();
     this.draft = stored && this.isCurrent(stored) ? stored : undefined;
     this.fill(
       this.draft ?? this.item.filed,
@@ -115,28 +132,29 @@ export class MarkForm {
   }
 
   /** Returns the edit of the overrides file, and a function to call once the file is saved. */
-  prepareSave(): { readonly edit: OverrideEdit; readonly confirm: (state: Draft['state']) => void } {
+  prepareSave(): { readonly edit: DownloadedMark; readonly confirm: (state: Draft['state']) => void } {
     const draft = this.draft as Draft;
-    const { of } = this.item;
-    const amount = String(this.parse(draft.amount) ?? '');
-    const isEmpty = amount === '' && draft.comment.trim() === '';
-    const answerId = isEmpty ? '' : formatAnswerId(draft.answerId);
-    const cells =
-      of === undefined
-        ? { 'days late': amount }
-        : { points: amount, comment: draft.comment, 'answer id': answerId };
+    const { student, notebook, id, of, spellings, filed, earlier } = this.item;
+    const cells = this.formatCells(draft);
+    if (of !== undefined)
+      cells['answer id'] = cells.points || cells.comment ? formatAnswerId(draft.answerId) : '';
+    const replaces = draft.replaces.map((values) => this.formatCells(values));
     const confirm = (state: Draft['state']): void => {
       // The teacher may have typed on while the file was being written.
-      const latest = this.draft ?? { ...draft, ...this.item.filed, state: 'edited' };
-      const isSaved = latest === draft;
-      this.store({ ...latest, ...(isSaved && { state }), filed: this.item.filed, savedIn: this.run });
+      const latest = this.draft ?? { ...draft, ...filed };
+      const next = latest === draft ? { ...draft, state } : revise(latest, draft);
+      this.store({ ...next, filed, savedIn: this.run });
     };
-    return { edit: { ...this.item, cells }, confirm };
+    const isReopened = earlier !== undefined;
+    return {
+      edit: { student, notebook, id, cells, replaces, isReopened, spellings, draftId: draft.id },
+      confirm,
+    };
   }
 
   /** Compares a draft from the page of an earlier run with what this run has found in the overrides file. */
-  private settleDraft(): void {
-    const draft = this.storage.read<Draft>(this.key);
+  private settleDraft(merged: Readonly<Record<string, number>>): void {
+    const draft = this.readDraft();
     if (draft === undefined || draft.savedIn === this.run) return;
     const { filed, earlier } = this.item;
     const wasSaved = draft.state !== 'edited';
@@ -144,13 +162,18 @@ export class MarkForm {
     const isObsolete = this.isCurrent(draft)
       ? this.isFiled(draft) || (wasSaved && !this.isSame(draft.filed, filed))
       : filed.amount !== '' || (earlier !== undefined && this.isSame(draft, earlier));
-    if (isObsolete) this.storage.write(this.key, undefined);
-    else if (wasSaved) this.storage.write(this.key, { ...draft, state: 'edited' });
+    const isMerged = (merged[draft.id] ?? 0) >= getRevision(draft);
+    if (isObsolete || isMerged) this.storage.write(this.key, undefined);
+    else if (wasSaved) this.storage.write(this.key, revise(draft));
   }
 
   private recordEdit(): void {
     const { versions, filed } = this.item;
+    const { id, replaces } =
+      this.draft && this.state !== 'edited' ? revise(this.draft) : (this.draft ?? this.beginDraft());
     const draft: Draft = {
+      id,
+      replaces,
       amount: this.amount.value,
       comment: this.comment?.value ?? '',
       answerId: joinAnswerIds(versions, this.chosen),
@@ -164,6 +187,21 @@ export class MarkForm {
     const needsAttention = this.needsChoice || this.worth?.querySelector('.loss');
     if (needsAttention && document.activeElement !== this.comment)
       this.worth?.scrollIntoView({ block: 'nearest' });
+  }
+
+  private beginDraft(): Pick<Draft, 'id' | 'replaces'> {
+    return { id: createId(), replaces: [this.item.earlier ?? this.item.filed] };
+  }
+
+  /** The drafts of pages up to 2.0.0 lack `id` and `replaces`. */
+  private readDraft(): Draft | undefined {
+    const stored = this.storage.read<Draft>(this.key);
+    return stored && { ...this.beginDraft(), ...stored };
+  }
+
+  private formatCells({ amount, comment }: FieldValues): Cells {
+    const number = String(this.parse(amount) ?? '');
+    return this.item.of === undefined ? { 'days late': number } : { points: number, comment: comment.trim() };
   }
 
   private store(draft: Draft | undefined): void {
@@ -189,7 +227,8 @@ export class MarkForm {
     this.amount.setAttribute('aria-invalid', String(problem !== ''));
     this.card.dataset.state = message ? 'invalid' : this.isMarked ? 'marked' : 'open';
     const status = this.card.querySelector(':scope > header > .status') as HTMLElement;
-    status.textContent = this.state === 'edited' ? 'Not saved' : this.isMarked ? 'Saved' : '';
+    const saved = this.state === 'downloaded' ? 'Downloaded' : 'Saved';
+    status.textContent = this.state === 'edited' ? 'Not saved' : this.isMarked ? saved : '';
   }
 
   private showWorth(): void {

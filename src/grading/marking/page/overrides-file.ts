@@ -1,35 +1,31 @@
 import { decodeFile } from '../../../util/decode-text.js';
 import { editOverrides, type OverrideEdit } from '../../settings/edit-overrides.js';
 import { addByteOrderMark } from '../../settings/override-rows.js';
+import { type DownloadedMark, MARKS_EXTENSION, MARKS_FORMAT, type MarksFile } from '../marks-file.js';
 import type { PageData } from '../page-data.js';
-import type { CourseStorage } from './storage.js';
 
 /** Only Chromium has the File System Access API. */
 const { showOpenFilePicker } = window as {
   showOpenFilePicker?: (options: object) => Promise<FileSystemFileHandle[]>;
 };
 
-/** The latest text of the file that the page has seen. */
-interface KnownText {
-  readonly run: string;
-  readonly text: string;
+/** `crypto.randomUUID` is missing on a page that is served without HTTPS. */
+export function createId(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(6));
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-const STORAGE_KEY = 'overrides';
-
-/** Saves the overrides file: in place where the browser can, and as a download anywhere. */
+/** Saves marks: into the overrides file where the browser can, and anywhere as a download that the grader merges into it. */
 export class OverridesFile {
   readonly name: string;
   readonly canWrite: boolean;
-  private readonly data: PageData;
-  private readonly storage: CourseStorage;
+  private readonly exists: boolean;
   private handle: FileSystemFileHandle | undefined;
 
-  constructor(data: PageData, storage: CourseStorage) {
-    this.data = data;
-    this.storage = storage;
-    this.name = data.overrides.name;
-    this.canWrite = data.overrides.exists && showOpenFilePicker !== undefined;
+  constructor({ name, exists }: PageData['overrides']) {
+    this.name = name;
+    this.exists = exists;
+    this.canWrite = exists && showOpenFilePicker !== undefined;
   }
 
   /** Reads the file again before it writes, so that rows typed since the last grading stay. */
@@ -45,31 +41,22 @@ export class OverridesFile {
     await stream.write(addByteOrderMark(text));
     await stream.close();
     this.handle = handle;
-    this.remember(text);
   }
 
-  download(edits: readonly OverrideEdit[]): void {
-    const known = this.storage.read<KnownText>(STORAGE_KEY);
-    const base = known?.run === this.data.run ? known.text : this.data.overrides.text;
+  download(marks: readonly DownloadedMark[]): void {
+    const file: MarksFile = { format: MARKS_FORMAT, overrides: this.exists ? this.name : undefined, marks };
     const link = document.createElement('a');
-    const text = addByteOrderMark(editOverrides(base, this.name, edits));
-    link.href = URL.createObjectURL(new Blob([text], { type: 'text/csv' }));
-    link.download = this.name;
+    // For a type that they know, browsers may add its extension.
+    const type = 'application/octet-stream';
+    link.href = URL.createObjectURL(new Blob([`${JSON.stringify(file, null, 2)}\n`], { type }));
+    // With the same name, one marker's download could replace another's.
+    link.download = `${new Date().toISOString().slice(0, 10)}-${createId()}${MARKS_EXTENSION}`;
     link.click();
-  }
-
-  /** Makes a newer version of the file the base of downloads. */
-  async load(file: File): Promise<void> {
-    this.remember(editOverrides(await this.read(file), this.name, []));
   }
 
   private async read(file: File): Promise<string> {
     // grades.csv has similar columns, and is nearby.
     if (file.name !== this.name) throw new Error(`You chose ${file.name}. Choose ${this.name}.`);
     return decodeFile(file.name, new Uint8Array(await file.arrayBuffer())).replace(/\r+\n?/g, '\n');
-  }
-
-  private remember(text: string): void {
-    this.storage.write(STORAGE_KEY, { run: this.data.run, text } satisfies KnownText);
   }
 }
