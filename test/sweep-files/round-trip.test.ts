@@ -247,6 +247,12 @@ describe('an edited sweep file', () => {
     },
   );
 
+  test('is refused if it is not Unicode', () => {
+    const path = join(folderWith({}), 'code-page.csv');
+    writeFileSync(path, 'protocol,outcome,count,trials\nRäft,ok,1,2\n', 'latin1');
+    expect(() => recorded(path)).toThrow(/code-page\.csv, line 2: .*"CSV UTF-8"/);
+  });
+
   test('is refused if an outcome is misspelt', () => {
     expect(() => parseRecorded('a.csv', csv.replace('alone', 'Alone '))).toThrow(
       /line 3: outcome must be 'alone'/,
