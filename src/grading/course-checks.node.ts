@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { checkRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatThrown } from '../util/user-values.js';
@@ -31,6 +31,10 @@ export async function readCourseChecks(folder: string): Promise<CourseChecks> {
   }
   return course;
 }
+
+/** Whether a notebook is in a folder `source/NAME`, whose files all belong to it. */
+export const hasOwnFolder = (notebook: string): boolean =>
+  basename(dirname(dirname(resolve(notebook)))) === 'source' && findCourseFolder(notebook) !== undefined;
 
 /** The folders between a course and a notebook: `source/NAME`. */
 const MAX_DEPTH = 2;

@@ -53,6 +53,17 @@ const parseRecord = (line: string): Set<string> => new Set(line.split(' ').slice
 
 let workbook: readonly Set<string>[] | undefined;
 
+function readWorkbookRecords(): readonly Set<string>[] {
+  workbook ??= readFileSync(WORKBOOK_RECORD, 'utf8').split(/\r?\n/).map(parseRecord);
+  return workbook;
+}
+
+/** Whether some version of the workbook has a cell with this text. */
+export function isWorkbookText(source: string): boolean {
+  const fingerprint = fingerprintCell(source);
+  return readWorkbookRecords().some((record) => record.has(fingerprint));
+}
+
 /**
  * Compares a submission with the handouts.
  *
@@ -63,9 +74,8 @@ export function compareWithHandouts(
   cells: readonly FileCell[],
   course: readonly string[],
 ): { readonly isHandout: readonly boolean[]; readonly stubs: readonly Stub[] } {
-  workbook ??= readFileSync(WORKBOOK_RECORD, 'utf8').split(/\r?\n/).map(parseRecord);
   const fingerprints = cells.map(({ source }) => fingerprintCell(source));
-  const records = [...course.map(parseRecord), ...workbook];
+  const records = [...course.map(parseRecord), ...readWorkbookRecords()];
   const counts = records.map((record) => fingerprints.filter((one) => record.has(one)).length);
   const most = Math.max(...counts);
   const entries = most === 0 ? [] : [...(records[counts.indexOf(most)] as Set<string>)];

@@ -22,6 +22,7 @@ import { recordHandout } from './handout-cells.node.js';
 import { addNbgraderMetadata, toGradeId } from './nbgrader-metadata.js';
 import { adoptHandoutPoints } from './release/adopt-points.js';
 import { applyPoints } from './release/apply-points.js';
+import { inspectRelease, refuseUnconfirmed } from './release/confirmations.node.js';
 import { readRelease } from './release/create-release.node.js';
 import { verifyRelease } from './release/verify-release.node.js';
 import { checkPointsNames } from './settings/assignment-names.js';
@@ -69,8 +70,10 @@ async function respond(request: Request): Promise<object> {
     const release = await readRelease(source);
     for (const warning of release.warnings) console.warn(warning);
     await verifyRelease(source, release, graders);
+    const { files, unconfirmed } = inspectRelease(source, release);
+    refuseUnconfirmed(unconfirmed, source);
     const released = applyPoints(release.notebook, name, course);
-    return { notebook: addNbgraderMetadata(released, name, course) };
+    return { notebook: addNbgraderMetadata(released, name, course), files: [...files.keys()] };
   }
   const { ownCases, deadlines } = settings;
   const daysLate = findDaysLate(request, settings);

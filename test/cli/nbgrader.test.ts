@@ -10,6 +10,7 @@ import { Jupyter } from '../../kernel/test/support/jupyter-environment.js';
 import type { Notebook } from '../../src/jupyter/notebook.js';
 import { writeFiles } from '../grading/class/support.js';
 import { right } from '../grading/correct-answers.js';
+import { confirm } from '../grading/release/edited-course.js';
 import { describeGuess, EDITED_GUESSES, STORED_VERDICT } from '../grading/release/edited-guesses.js';
 import { readPackedFile } from '../support/releases.js';
 import { folderWith } from '../support/temp-folder.js';
@@ -317,6 +318,34 @@ test('nbgrader hands out neither answers nor other files of the source, and expo
   expect(csvParse(readFileSync(path('grades.csv'), 'utf8')).map((row) => row.student_id)).toEqual([
     'ada',
     'bob',
+  ]);
+});
+
+test('nbgrader hands out linked images, and edits and data once they are confirmed', async () => {
+  const course = join(jupyter.folder, 'confirmed');
+  const run = async (...commands: string[]): Promise<string> => {
+    const args = ['-c', RUN, join(root, 'dist', 'grading', 'nbgrader'), process.execPath, ...commands];
+    const { code, stdout, stderr } = await jupyter.python('tests', args, course);
+    expect(code, stdout + stderr).toBe(0);
+    return stdout + stderr;
+  };
+  await called(['course', 'new', course, '--sheets', '--from', `notebooks/${NAME}.ipynb`]);
+  const file = `source/${NAME}/${NAME}.ipynb`;
+  writeFiles(course, {
+    [file]: readFileSync(join(course, file), 'utf8').replace('**4.3 (', '![A cut](images/cut.svg)\\n\\n$&'),
+    [`source/${NAME}/images/cut.svg`]: '<svg/>',
+    [`source/${NAME}/data.csv`]: 'loss\n0.1\n',
+  });
+  const refusal = await run(`try generate_assignment ${NAME}`);
+  expect(refusal).toMatch(/Question 4\.3 is reworded.*The file data\.csv/s);
+  expect(existsSync(join(course, 'release'))).toBe(false);
+  await confirm(refusal, course);
+  await run(`generate_assignment ${NAME}`);
+  expect(readdirSync(join(course, 'release', NAME), { recursive: true }).sort()).toEqual([
+    `${NAME}.ipynb`,
+    'data.csv',
+    'images',
+    join('images', 'cut.svg'),
   ]);
 });
 

@@ -54,10 +54,12 @@ Examples:
       'after',
       `
 A student copy has no outputs, solutions or hidden checks. It has the visible checks and the points of its course. Text
-that would give away a prediction is collapsed. Only notebooks are released, not the files that they import.
+that would give away a prediction is collapsed. The images that it links go with it, and so do the other files in
+its folder, once you have confirmed them.
 
 Nothing is written if a notebook has an answer outside a solution block, if a solution does not earn full points, or if a
-question would not be graded as its heading says. A built-in assignment needs no solution.
+question would not be graded as its heading says. A built-in assignment needs no solution. Your edits at the questions of a
+built-in chapter are shown, and released once you have confirmed them with course confirm.
 
 Releasing again replaces the notebooks in the folder, and is refused if one of them has been edited. Individual copies go
 to the course's folder individual, and only the missing ones are generated.
@@ -68,6 +70,21 @@ Examples:
     )
     .action(async (from, flags) =>
       (await import('../course/release-notebooks.js')).releaseNotebooks(from, flags),
+    );
+  course
+    .command('confirm')
+    .description('confirm that students may see the cells and files that a release has shown you')
+    .argument('<notebooks>', 'a course, a notebook, or a folder of notebooks')
+    .argument('[code]', 'the code that the release has printed; without it, the list is shown again')
+    .option('--sheets', 'if you release with that option')
+    .addHelpText(
+      'after',
+      `
+The code stands for exactly the list that you were shown, so it confirms no later edit. Confirmations are stored in the
+course's confirmed.json, and each holds until its cell or file changes.`,
+    )
+    .action(async (from, code, flags) =>
+      (await import('../course/confirm-edits.js')).confirmEdits(from, code, flags),
     );
   course
     .command('exam')

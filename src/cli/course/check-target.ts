@@ -1,7 +1,9 @@
 /** A release replaces the notebooks in a folder that students get, so nothing private may be there before or after it. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { hasOwnFolder } from '../../grading/course-checks.node.js';
 import { OWNER_CELL } from '../../grading/individual/individual-cells.js';
+import type { Files } from '../../grading/release/handout-files.node.js';
 import { NOT_RELEASED } from '../../grading/release/remove-secrets.js';
 import { fingerprintCell } from '../../jupyter/cell-fingerprint.js';
 import { getSource, type Notebook } from '../../jupyter/notebook.js';
@@ -13,17 +15,49 @@ import { isSameFile, isWithin } from '../../util/same-file.node.js';
 import { quoteForShell } from '../../util/shell-quote.node.js';
 
 /** The folders of a course that no student may see. */
-const PRIVATE_FOLDERS = ['source', 'assignments', 'issued', 'individual'];
+const PRIVATE_FOLDERS = [
+  'source',
+  'assignments',
+  'issued',
+  'individual',
+  'results',
+  'autograded',
+  'feedback',
+];
 
 /** @throws ArgumentError if the folder for the class overlaps with a private part of the course */
 export function checkApartFromCourse(to: string, course: string): void {
-  const overlapping = PRIVATE_FOLDERS.map((name) => join(course, name)).find(
-    (folder) => isWithin(folder, to) || isWithin(to, folder),
-  );
+  const submitted = join(course, 'submitted');
+  // A teacher may try the grader by releasing into one student's folder.
+  const overlapping = isSameFile(to, submitted)
+    ? submitted
+    : PRIVATE_FOLDERS.map((name) => join(course, name)).find(
+        (folder) => isWithin(folder, to) || isWithin(to, folder),
+      );
   if (overlapping !== undefined)
     throw new ArgumentError(
       `'${to}' would share its files with ${overlapping}, which is private. Name a separate folder with --to, such as ${join(course, 'students')}.`,
     );
+}
+
+/**
+ * Students keep all notebooks in one folder, also those of different weeks.
+ *
+ * @throws ArgumentError if another notebook of the course has a different file under one of these paths
+ */
+export function checkDistinctFiles(notebook: string, files: Files): void {
+  if (!hasOwnFolder(notebook)) return;
+  const source = join(dirname(notebook), '..');
+  const folders = readdirSync(source, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  for (const [path, content] of files) {
+    const rival = folders
+      .map(({ name }) => join(source, name, path))
+      .find((other) => existsSync(other) && statSync(other).isFile() && !readFileSync(other).equals(content));
+    if (rival !== undefined)
+      throw new ArgumentError(
+        `${join(dirname(notebook), path)} and ${rival} differ, but students would get both as ${path}. ${NOT_RELEASED} Rename one of them.`,
+      );
+  }
 }
 
 /**

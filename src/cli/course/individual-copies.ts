@@ -14,6 +14,7 @@ import { type IssuedCopy, IssueStore } from '../../grading/individual/issue-stor
 import { isSamePerson, listRecipients } from '../../grading/individual/recipients.node.js';
 import { addChecksCell } from '../../grading/release/checks-cell.js';
 import type { Release } from '../../grading/release/create-release.node.js';
+import type { Files } from '../../grading/release/handout-files.node.js';
 import type { Homework } from '../../grading/settings/homework-settings.node.js';
 import { readRoster } from '../../grading/submissions/roster.node.js';
 import type { RosterEntry } from '../../grading/submissions/roster-entries.js';
@@ -22,12 +23,18 @@ import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { createProgressLine } from '../progress-line.js';
+import type { Copies } from './write-release.js';
 
 export interface OwnCopy extends Pick<IssuedCopy, 'label' | 'recipient'> {
   /** The notebook's file name. */
   readonly file: string;
   readonly notebook: Notebook;
+  readonly files?: Files;
 }
+
+/** Lists a copy's notebook and the files that go with it, by their paths in a folder. */
+export const placeCopy = (folder: string, { file, notebook, files = new Map() }: OwnCopy) =>
+  [[file, notebook] as const, ...files].map(([path, content]) => [`${folder}/${path}`, content] as const);
 
 /** Without a terminal, progress is logged after this many problems. */
 const LOG_INTERVAL = 10;
@@ -74,7 +81,7 @@ export async function createHomeworkCopies(
 export async function createCaseCopies(
   folder: string,
   name: string,
-  { notebook, course, visible }: Release,
+  { notebook, course, visible, files }: Release & { readonly files: Files },
 ): Promise<OwnCopy[]> {
   const recipients = listRecipients(folder);
   const store = await IssueStore.open(folder, name);
@@ -88,7 +95,7 @@ export async function createCaseCopies(
     const copy = { ...reserved, cases };
     await store.save(copy);
     const own = addChecksCell(notebook, { ...visible, cases }, copy.code);
-    copies.push({ ...copy, file: `${name}.ipynb`, notebook: addIndividualCells(own, copy) });
+    copies.push({ ...copy, file: `${name}.ipynb`, notebook: addIndividualCells(own, copy), files });
   }
   return copies;
 }
@@ -108,26 +115,20 @@ export function readParticipants(worksheet: string | undefined): RosterEntry[] {
 }
 
 /** Returns the copies by their paths in Moodle's archive of feedback files. Each member of a group gets the group's. */
-export function addressCopies(
-  copies: readonly OwnCopy[],
-  participants: readonly RosterEntry[],
-): Map<string, Notebook> {
-  const addressed = new Map<string, Notebook>();
+export function addressCopies(copies: readonly OwnCopy[], participants: readonly RosterEntry[]): Copies {
+  const addressed: ReturnType<typeof placeCopy> = [];
   const omitted = new Set<string>();
-  for (const [file, same] of groupBy(copies, (copy) => copy.file)) {
-    const people = same.flatMap(({ recipient, notebook }) =>
-      (recipient.members ?? [recipient]).map((person) => ({ person, notebook })),
+  for (const same of groupBy(copies, (copy) => copy.file).values()) {
+    const people = same.flatMap((copy) =>
+      (copy.recipient.members ?? [copy.recipient]).map((person) => ({ person, copy })),
     );
-    for (const { person, notebook } of people) {
+    for (const { person, copy } of people) {
       const [found, another] = participants.filter((one) => isSamePerson(one, person));
       const isCertain =
         found && !another && people.filter((one) => isSamePerson(found, one.person)).length === 1;
       // The version of Moodle is unknown, and the later ones also read the old names.
       if (isCertain)
-        addressed.set(
-          `${nameMoodleFolder(found.name, found.moodleIds[0] as string, true)}/${file}`,
-          notebook,
-        );
+        addressed.push(...placeCopy(nameMoodleFolder(found.name, found.moodleIds[0] as string, true), copy));
       else omitted.add(person.name);
     }
   }
@@ -135,5 +136,5 @@ export function addressCopies(
     stderr.write(
       `warning: Moodle's archive has no copy for ${formatList([...omitted])}, whom the worksheet does not identify. Send them their copies yourself.\n`,
     );
-  return addressed;
+  return new Map(addressed);
 }

@@ -4,11 +4,17 @@ import { stderr, stdout } from 'node:process';
 import { findCourseFolder } from '../../grading/course-checks.node.js';
 import { GraderPool } from '../../grading/grader-pool.node.js';
 import {
+  inspectRelease,
+  refuseUnconfirmed,
+  type Unconfirmed,
+} from '../../grading/release/confirmations.node.js';
+import {
   createRelease,
   getNotebookName,
   type Release,
   type ReleaseOptions,
 } from '../../grading/release/create-release.node.js';
+import type { Files } from '../../grading/release/handout-files.node.js';
 import { verifyRelease } from '../../grading/release/verify-release.node.js';
 import { type Homework, readHomework } from '../../grading/settings/homework-settings.node.js';
 import type { Notebook } from '../../jupyter/notebook.js';
@@ -18,12 +24,18 @@ import { ignoreInClone, ignoreInGit } from '../../util/ignore-in-git.node.js';
 import { isSameFile, isWithin } from '../../util/same-file.node.js';
 import { readNotebook } from '../notebook-runner.js';
 import { checkSettings } from './check-settings.js';
-import { checkApartFromCourse, checkClassFolder, checkIndividualFolder } from './check-target.js';
+import {
+  checkApartFromCourse,
+  checkClassFolder,
+  checkDistinctFiles,
+  checkIndividualFolder,
+} from './check-target.js';
 import {
   addressCopies,
   createCaseCopies,
   createHomeworkCopies,
   type OwnCopy,
+  placeCopy,
   readParticipants,
 } from './individual-copies.js';
 import { listNotebooks, noAssignments } from './list-notebooks.js';
@@ -35,6 +47,8 @@ interface ReleaseFlags extends ReleaseOptions {
   readonly moodleFeedback?: string;
   readonly students?: string;
 }
+
+type VerifiedRelease = Release & { readonly files: Files };
 
 /** Runs `course release`. Nothing is written until every notebook and both target folders have been verified. */
 export async function releaseNotebooks(
@@ -69,13 +83,16 @@ export async function releaseNotebooks(
   if (!isZip && course !== undefined) checkApartFromCourse(to, course);
   if (course !== undefined) await checkSettings(course, files.map(getNotebookName));
 
-  const releases = await createVerifiedReleases(files, options);
+  const releases = await createVerifiedReleases(from, files, options);
   const stamp = (notebook: Notebook): Notebook => stampRelease(notebook, { course: true });
-  const common = new Map<string, Notebook>();
-  const withCases = new Map<string, Release>();
+  const common = new Map<string, Notebook | Uint8Array>();
+  const withCases = new Map<string, VerifiedRelease>();
   for (const [name, release] of releases) {
-    if (release.visible.cases === undefined) common.set(`${name}.ipynb`, stamp(release.notebook));
-    else withCases.set(name, release);
+    if (release.visible.cases !== undefined) withCases.set(name, release);
+    else {
+      common.set(`${name}.ipynb`, stamp(release.notebook));
+      for (const [path, content] of release.files) common.set(path, content);
+    }
   }
   const hasIndividual = course !== undefined && withCases.size + homework.length > 0;
   if (common.size === 0 && !hasIndividual) throw noAssignments(from);
@@ -92,7 +109,7 @@ export async function releaseNotebooks(
   const own = created.map((copy) => ({ ...copy, notebook: stamp(copy.notebook) }));
   const folder = join(course, 'individual');
   await ignoreInGit(folder);
-  await writeFolder(folder, new Map(own.map(({ label, file, notebook }) => [`${label}/${file}`, notebook])));
+  await writeFolder(folder, new Map(own.flatMap((copy) => placeCopy(copy.label, copy))));
   if (moodleFeedback !== undefined) {
     await ignoreInClone(moodleFeedback);
     await writeZip(moodleFeedback, addressCopies(own, participants));
@@ -104,10 +121,12 @@ export async function releaseNotebooks(
 
 /** Returns the releases by the names of their notebooks. */
 async function createVerifiedReleases(
+  from: string,
   files: readonly string[],
   options: ReleaseOptions,
-): Promise<Map<string, Release>> {
-  const releases = new Map<string, Release>();
+): Promise<Map<string, VerifiedRelease>> {
+  const releases = new Map<string, VerifiedRelease>();
+  const unconfirmed: Unconfirmed[] = [];
   const grader = new GraderPool();
   try {
     for (const file of files) {
@@ -116,17 +135,21 @@ async function createVerifiedReleases(
       // These come first, because they may explain why the verification fails.
       for (const warning of release.warnings) stderr.write(`warning: ${warning}\n`);
       await verifyRelease(file, release, grader);
-      releases.set(getNotebookName(file), release);
+      const inspected = inspectRelease(file, release);
+      checkDistinctFiles(file, inspected.files);
+      unconfirmed.push(...inspected.unconfirmed);
+      releases.set(getNotebookName(file), { ...release, files: inspected.files });
     }
   } finally {
     grader.end();
   }
+  refuseUnconfirmed(unconfirmed, from, options);
   return releases;
 }
 
 async function createIndividualCopies(
   course: string,
-  withCases: ReadonlyMap<string, Release>,
+  withCases: ReadonlyMap<string, VerifiedRelease>,
   homework: readonly Homework[],
 ): Promise<OwnCopy[]> {
   checkIndividualFolder(join(course, 'individual'));

@@ -7,12 +7,15 @@ import { type Notebook, serializeNotebook } from '../../jupyter/notebook.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { CommandError } from '../command-error.js';
 
-/** Stamped student copies, by file name. */
-type Copies = ReadonlyMap<string, Notebook>;
+/** Stamped student copies and the files that go with them, by path. */
+export type Copies = ReadonlyMap<string, Notebook | Uint8Array>;
+
+const toBytes = (copy: Notebook | Uint8Array): Uint8Array =>
+  copy instanceof Uint8Array ? copy : new TextEncoder().encode(serializeNotebook(copy));
 
 export async function writeFolder(folder: string, copies: Copies): Promise<void> {
   for (const [name, copy] of copies) {
-    await writeFileAtomically(join(folder, name), serializeNotebook(copy));
+    await writeFileAtomically(join(folder, name), toBytes(copy));
     stdout.write(`${join(folder, name)}\n`);
   }
 }
@@ -20,9 +23,11 @@ export async function writeFolder(folder: string, copies: Copies): Promise<void>
 /** Uses a fixed timestamp, so that the archive is reproducible. */
 export async function writeZip(file: string, copies: Copies): Promise<void> {
   const { zipSync } = await import('fflate');
-  const files = [...copies].map(([name, copy]) => [name, new TextEncoder().encode(serializeNotebook(copy))]);
+  const files = [...copies].map(([name, copy]) => [name, toBytes(copy)]);
   await writeFileAtomically(file, zipSync(Object.fromEntries(files), { mtime: new Date(1980, 0, 1) }));
-  stdout.write(`${file}: ${formatQuantity(copies.size, 'notebook')}\n`);
+  const others = [...copies.values()].filter((copy) => copy instanceof Uint8Array).length;
+  const rest = others === 0 ? '' : ` and ${formatQuantity(others, 'other file')}`;
+  stdout.write(`${file}: ${formatQuantity(copies.size - others, 'notebook')}${rest}\n`);
 }
 
 export async function commitCopies(folder: string, copies: Copies): Promise<void> {
@@ -33,8 +38,8 @@ export async function commitCopies(folder: string, copies: Copies): Promise<void
     throw new CommandError(`git ${args[0]} failed: ${error?.message ?? (stderr.trim() || stdout.trim())}`);
   };
   if (!existsSync(join(folder, '.git'))) git('init', '--quiet');
-  // A handout that the teacher has withdrawn must leave the repository too.
-  const deleted = git('ls-files', '--deleted', '-z', '--', '*.ipynb').split('\0').filter(Boolean);
+  // A file that the teacher has withdrawn must leave the repository too.
+  const deleted = git('ls-files', '--deleted', '-z').split('\0').filter(Boolean);
   git('add', '--', ...copies.keys(), ...deleted);
   if (git('diff', '--cached', '--name-only') === '')
     stdout.write('Nothing has changed since the last commit.\n');

@@ -41,12 +41,19 @@ def configure(c, node, folder):
     c.ExportApp.plugin_class = ExportFinalGrades
     ExportFinalGrades.course = Path(folder)
     GenerateAssignment.init_notebooks = release_notebooks
-    base.find_all_files = utils.find_all_files = functools.partial(find_files_outside, Path(folder, "source"))
+    utils.find_all_files = functools.partial(find_files_outside, Path(folder, "source"))
+    base.find_all_files = find_files_to_copy
 
 
 def find_files_outside(source, path, exclude=None):
     """nbgrader would copy the other files of `source`, such as slides with solutions, to the release and the feedback."""
     return [] if Path(path).resolve().is_relative_to(source.resolve()) else find_all_files(path, exclude)
+
+
+def find_files_to_copy(path, exclude=None):
+    """Adds the files that go with the notebooks that are being released from a folder."""
+    released = [os.path.join(path, name) for name in sorted(Release.files.get(Path(path).resolve(), ()))]
+    return [*utils.find_all_files(path, exclude), *released]
 
 
 class Grader:
@@ -79,19 +86,23 @@ grader = Grader()
 def release_notebooks(converter):
     """Verifies every notebook before nbgrader removes the earlier release or changes its gradebook."""
     base.BaseConverter.init_notebooks(converter)
+    Release.files = {}
     for paths in converter.assignments.values():
         for path in map(Path, paths):
             try:
-                Release.notebooks[path.resolve()] = grader.grade(name=path.stem, source=str(path.absolute()))["notebook"]
+                released = grader.grade(name=path.stem, source=str(path.absolute()))
             except NbGraderException as error:
                 converter.log.error("%s", error)
                 raise
+            Release.notebooks[path.resolve()] = released["notebook"]
+            Release.files.setdefault(path.parent.resolve(), set()).update(released["files"])
 
 
 class Release(NbGraderPreprocessor):
     """Hands out the same copy as `quorumlab course release`: without solutions and hidden checks."""
 
     notebooks = {}
+    files = {}
 
     def preprocess(self, nb, resources):
         name = resources["nbgrader"]["notebook"]

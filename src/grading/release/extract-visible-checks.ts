@@ -9,6 +9,7 @@ import {
   mapParents,
   type SyntaxNode,
 } from '../../syntax/free-variables.js';
+import { distinct } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 
 /** A top-level declaration, or one member of a top-level object literal. */
@@ -22,12 +23,16 @@ interface Part {
 const FORM = "export const … = assignment({ name: '…', … })";
 
 /**
- * Returns an ES module with the named assignments, without their hidden checks.
+ * Returns two ES modules: `checks` exports the named assignments, without their hidden checks, and `values` exports an object
+ * with the variables that those refer to.
  *
  * @param bundle the result of `bundleAssignments`
  * @throws ArgumentError if the bundle is written so that hidden and visible code cannot be told apart
  */
-export function extractVisibleChecks(bundle: string, names: readonly string[]): string {
+export function extractVisibleChecks(
+  bundle: string,
+  names: readonly string[],
+): { checks: string; values: string } {
   const text = removeHiddenOptions(bundle);
   const body = parseModule(text);
   const definitions = findDefinitions(body);
@@ -59,7 +64,13 @@ export function extractVisibleChecks(bundle: string, names: readonly string[]): 
 
   const imports = body.filter(isImport).map(({ start, end }) => text.slice(start, end));
   const declarations = joinParts(parts.filter((part) => kept.has(part)));
-  return [...imports, ...declarations, `export default [{ ${roots.join(', ')} }];`].join('\n');
+  const toModule = (exported: string): string =>
+    [...imports, ...declarations, `export default [{ ${exported} }];`].join('\n');
+  const assignments = definitions.map(({ variable }) => variable);
+  const variables = distinct([...kept].flatMap(({ declares }) => declares)).filter(
+    (name) => !assignments.includes(name),
+  );
+  return { checks: toModule(roots.join(', ')), values: toModule(`values: { ${variables.join(', ')} }`) };
 }
 
 const parseModule = (text: string): SyntaxNode[] =>

@@ -4,6 +4,7 @@ import { ANSWER_HEADING, ANSWER_PLACEHOLDER } from '../../assignments/authoring/
 import { type Cell, getNbgrader, getSource, type Notebook } from '../../jupyter/notebook.js';
 import { type Fields, isRecord } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { removeComments } from './markdown-prose.js';
 
 /** Other metadata is dropped: extensions store outputs, earlier sources and widget state there. */
 const NOTEBOOK_METADATA = ['kernelspec', 'language_info', 'title', 'authors', 'rise', 'quorumlab'];
@@ -17,7 +18,7 @@ const pick = (fields: unknown, keys: readonly string[]): Fields =>
   Object.fromEntries(Object.entries(isRecord(fields) ? fields : {}).filter(([key]) => keys.includes(key)));
 
 /**
- * Removes solutions, hidden tests, mark schemes and outputs from a notebook, with the metadata and attachments that
+ * Removes solutions, hidden tests, mark schemes, HTML comments and outputs from a notebook, with the metadata and attachments that
  * could repeat them. A stub takes the place of each solution.
  *
  * @param name names the notebook in errors
@@ -72,6 +73,16 @@ export const listBlocks = (
     findBlocks(markSolutionCell(one), `${name}, cell ${cell + 1}`).map(({ kind }) => ({ cell, kind })),
   );
 
+/** Lists the solutions in a cell's code, without their markers. */
+export const listSolutions = (code: string): string[] =>
+  findBlocks(code, 'A cell')
+    .filter(({ kind }) => kind === 'SOLUTION')
+    .map(({ start, end }) => removeMarkerLines(code.slice(start, end)).replace(MARKER, ''));
+
+/** Whether a cell has Jupyter Book's tag for a cell that is not published. */
+export const isRemovedCell = ({ metadata }: Cell): boolean =>
+  [pick(metadata, ['tags']).tags].flat().some((tag) => /^remove[-_]cell$/i.test(String(tag)));
+
 /** Lists the kinds of the blocks in a notebook's code. */
 export const listCodeBlocks = ({ cells }: Notebook): Block['kind'][] =>
   cells
@@ -90,7 +101,7 @@ function markSolutionCell(cell: Cell): string {
   return `${heading && `${heading}\n\n`}// BEGIN SOLUTION\n${body}\n// END SOLUTION`;
 }
 
-const PROMPT = '// Write your answer here.';
+export const PROMPT = '// Write your answer here.';
 
 function removeFromCode(original: string, where: string): string {
   let text = original;
@@ -136,7 +147,7 @@ function isValidCode(source: string): boolean {
 
 function removeFromText(original: string, where: string): string {
   const text = replaceBlocks(original, where, ({ kind }) => (kind === 'SOLUTION' ? ANSWER_PLACEHOLDER : ''));
-  return removeFoldedSolutions(text, where);
+  return removeFoldedSolutions(removeComments(text), where);
 }
 
 const FOLDED_SOLUTION = /<details\b[^>]*>\s*<summary\b[^>]*>(?:\s|<\w+>|\*)*Solution\b/i;

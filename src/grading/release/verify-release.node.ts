@@ -14,6 +14,8 @@ import { findChecked, findWritten } from './apply-points.js';
 import { refuseQuestions } from './check-questions.js';
 import type { Release } from './create-release.node.js';
 import { findAnswers, nameCell } from './find-answers.node.js';
+import { findExposedSolution, USE_HIDDEN } from './find-exposed-solutions.node.js';
+import { selectProse } from './markdown-prose.js';
 import { listBlocks, listCodeBlocks, NOT_RELEASED } from './remove-secrets.js';
 
 /** @throws ArgumentError if a release would give an answer away, or would not be graded as its notebook says */
@@ -21,6 +23,7 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
   refuseCopy(file, release);
   refuseQuestions(file, release.faultyQuestions);
   refuseHiddenTests(file, release.source);
+  refuseOtterMarkers(file, release.notebook);
   const answers = await findAnswers(release.notebook, release.course, grader);
   if (answers.length > 0)
     throw new ArgumentError(
@@ -32,6 +35,11 @@ export async function verifyRelease(file: string, release: Release, grader: Grad
     );
   if (release.visible.program !== '' || listCodeBlocks(release.source).includes('SOLUTION'))
     await verifySolutions(file, release, grader);
+  const exposed = findExposedSolution(release);
+  if (exposed !== undefined)
+    throw new ArgumentError(
+      `${file}: the visible checks would hand out \`${exposed.variable}\`, which is a right answer to check.${exposed.check}. ${NOT_RELEASED} ${USE_HIDDEN}`,
+    );
 }
 
 /** Refuses a notebook in source/NAME that repeats an assignment of NAME.ipynb. The class would be graded on both. */
@@ -55,6 +63,27 @@ function refuseHiddenTests(file: string, source: Notebook): void {
     throw new ArgumentError(
       `${file}, ${nameCell(source, block.cell)}: the grader does not run a HIDDEN TESTS block, so an answer that fails it would earn its points. ${NOT_RELEASED} Delete the block, and write its tests as \`hidden\` checks of an assignment in the course's folder assignments.`,
     );
+}
+
+/** Otter's markers for a line of a solution, and for blocks and cells that students must not get. */
+const OTTER_CODE = [
+  /(?:\/\/|\/\*|#)[ \t]*(?:solution(?: no prompt)?|(?:begin|end) (?:prompt|question|tests)|hidden test)[ \t#*/]*$/im,
+  /(?:\/\/|\/\*|#)[ \t]*(?:SOLUTION\b|(?:HIDDEN|IGNORE)[ \t#*/]*$)/m,
+];
+const OTTER_TEXT = /^[ \t]*(?:\*\*|<strong>)solution:?(?:\*\*|<\/strong>)/im;
+
+function refuseOtterMarkers(file: string, handout: Notebook): void {
+  for (const [index, cell] of handout.cells.entries()) {
+    const source = getSource(cell);
+    const [marker] =
+      cell.cell_type === 'markdown'
+        ? (OTTER_TEXT.exec(selectProse(source)) ?? [])
+        : OTTER_CODE.flatMap((pattern) => pattern.exec(source) ?? []);
+    if (marker !== undefined)
+      throw new ArgumentError(
+        `${file}, ${nameCell(handout, index)}: "${marker.trim()}" is a marker of Otter, which removes nothing here. ${NOT_RELEASED} Put the solution between BEGIN SOLUTION and END SOLUTION instead, or tag the cell remove-cell. If it is for students, reword the marker.`,
+      );
+  }
 }
 
 /**
@@ -86,14 +115,19 @@ async function verifySolutions(file: string, release: Release, grader: Grader): 
     for (const { id, assignment, verdict, points, of, message } of await grade(solved, checks)) {
       // A built-in assignment may be released without a solution.
       if (verdict === 'right' || (verdict === 'not started' && !own.some((one) => one.id === id))) continue;
+      // A check that calls a solution between markers fails once that is removed.
+      const remedy = checks === course ? '' : ` ${USE_HIDDEN}`;
       if (verdict === 'by hand')
         fail(
           assignment,
-          `the grader cannot confirm the solution${under}. It would tell a student: "${message.replace(` ${BY_HAND_NOTICE}`, '')}" ${MAKE_IT_GRADABLE}`,
+          `the grader cannot confirm the solution${under}. It would tell a student: "${message.replace(` ${BY_HAND_NOTICE}`, '')}" ${MAKE_IT_GRADABLE}${remedy}`,
         );
       const advice =
         verdict === 'not started' ? 'Write one between BEGIN SOLUTION and END SOLUTION.' : message;
-      fail(assignment, `the solution earns ${points} of ${of} points${under} (${verdict}). ${advice}`);
+      fail(
+        assignment,
+        `the solution earns ${points} of ${of} points${under} (${verdict}). ${advice}${remedy}`,
+      );
     }
     for (const { assignment, points, of } of await grade(notebook, checks)) {
       if (points > 0)

@@ -32,7 +32,7 @@ export const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.
 export async function readCourseHandouts(folder: string, course: CourseChecks): Promise<Handout[]> {
   const handouts: Handout[] = [];
   for (const { path, ...handout } of readHandouts(join(folder, 'source'), course)) {
-    const hasSolutions = handout.cells.some(({ source }) => source.includes('BEGIN SOLUTION'));
+    const hasSolutions = handout.cells.some(({ source }) => /BEGIN SOLUTION|<!--/.test(source));
     // A notebook that cannot be released any more must not stop grading: its cells only help to show a student's own.
     const release = hasSolutions ? await readRelease(path).catch(() => null) : null;
     handouts.push(release ? { ...handout, released: toFileCells(release.notebook) } : handout);

@@ -15,6 +15,7 @@ import { unzipSync } from 'fflate';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { executeNotebook } from '../../../src/cli/notebook-runner.js';
 import { tallyPoints } from '../../../src/notebook/my-points.js';
+import { confirmAll } from '../../grading/release/edited-course.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { called, quorumlab, root } from '../run-cli.js';
@@ -95,6 +96,16 @@ test('course release --git commits the student copies to a repository', { tags: 
   await release();
   const committed = execFileSync('git', ['-C', join(folder, 'theirs'), 'ls-tree', '--name-only', 'HEAD']);
   expect(String(committed)).toBe('b.ipynb\n');
+
+  const listCommitted = () => String(execFileSync('git', ['-C', join(folder, 'theirs'), 'ls-files']));
+  writeFileSync(join(folder, 'mine/cut.svg'), '<svg/>');
+  writeFileSync(join(folder, 'mine/b.ipynb'), notebook('**A cut.** ![](cut.svg)', attack));
+  await release();
+  expect(listCommitted()).toBe('b.ipynb\ncut.svg\n');
+  writeFileSync(join(folder, 'mine/b.ipynb'), notebook(attack));
+  rmSync(join(folder, 'theirs/cut.svg'));
+  await release();
+  expect(listCommitted()).toBe('b.ipynb\n');
   vi.unstubAllEnvs();
 });
 
@@ -229,6 +240,7 @@ const createCourse = (answer: string): string =>
 
 test('the two-phase commit example of docs/assignments.md is released, answered and graded', async () => {
   const folder = createCourse(solution);
+  await confirmAll(join(folder, 'course'));
   expect(await quorumlab(['course', 'release', 'course', '--to', 'students'], { cwd: folder })).toMatchObject(
     {
       code: 0,

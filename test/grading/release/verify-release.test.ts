@@ -1,58 +1,27 @@
 /** A release that would leak, or be graded wrongly, writes nothing. */
 // @module-tag long
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Cell, getSource, type Notebook } from '../../../src/jupyter/notebook.js';
 import { called, root } from '../../cli/run-cli.js';
+import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
 import { code, text } from '../../updates/sample-notebooks.js';
+import {
+  append,
+  confirmAll,
+  createCourse,
+  type Edit,
+  edit,
+  FORMULA,
+  fill,
+  SNAPSHOTS,
+} from './edited-course.js';
 
 shareGrader();
 
-const SNAPSHOTS = '01-snapshots';
-const FORMULA = '(1 - loss) ** (nodes * (nodes - 1))';
-
-type Edit = (cells: readonly Cell[]) => readonly Cell[];
-
-/** Edits the cells that contain a text. */
-const edit =
-  (marker: string, change: (source: string) => string): Edit =>
-  (cells) =>
-    cells.map((cell) =>
-      getSource(cell).includes(marker) ? { ...cell, source: change(getSource(cell)) } : cell,
-    );
-const fill = (check: string, answer: string): Edit =>
-  edit(`check.${check}(`, (source) => source.replace('todo()', answer));
-const append =
-  (...added: Cell[]): Edit =>
-  (cells) => [...cells, ...added];
 const solve = fill('allRecorded', FORMULA);
-
-async function createCourse(name = SNAPSHOTS, ...flags: string[]) {
-  const cwd = folderWith({});
-  await called(
-    ['course', 'new', 'course', '--from', join(root, 'notebooks', `${name}.ipynb`), ...flags],
-    cwd,
-  );
-  const read = (path: string): string => readFileSync(join(cwd, path), 'utf8');
-  return {
-    cwd,
-    read,
-    source: `course/source/${name}/${name}.ipynb`,
-    handout: `students/${name}.ipynb`,
-    has: (path: string): boolean => existsSync(join(cwd, path)),
-    /** Saves an edited notebook, in place or under another name. */
-    save(path: string, change: Edit, target = path) {
-      const notebook: Notebook = JSON.parse(read(path));
-      mkdirSync(dirname(join(cwd, target)), { recursive: true });
-      writeFileSync(join(cwd, target), JSON.stringify({ ...notebook, cells: change(notebook.cells) }));
-    },
-    release: (to = 'students', ...flags: string[]) =>
-      called(['course', 'release', 'course', '--to', to, ...flags], cwd),
-  };
-}
 
 test.each<[string, string, Edit, RegExp]>([
   ['a right answer', SNAPSHOTS, solve, /the cell with ".*": assignment 1\.\d is solved/],
@@ -109,6 +78,34 @@ test.each<[string, string, Edit, RegExp]>([
     append(code('mine', line), code('judge', "guessed(mine, 'yes');")),
     /the guess mine is answered/,
   ]),
+  ...[
+    'const n = 12; // SOLUTION',
+    'const n = 12; // solution no prompt',
+    'const n = 12; /* SOLUTION */',
+    '// HIDDEN\nconst n = 12;',
+    '// BEGIN PROMPT\nconst n = 12;\n// END PROMPT',
+  ].map((source): [string, string, Edit, RegExp] => [
+    `Otter's marker in ${JSON.stringify(source)}`,
+    SNAPSHOTS,
+    append(code('mine', source)),
+    /is a marker of Otter.*BEGIN SOLUTION/,
+  ]),
+  ["Otter's marker in Markdown", SNAPSHOTS, append(text('mine', '**SOLUTION:** 12')), /is a marker of Otter/],
+  [
+    "Otter's raw cell",
+    SNAPSHOTS,
+    append({ cell_type: 'raw', source: '# BEGIN QUESTION\nname: q1' }),
+    /is a marker of Otter/,
+  ],
+  [
+    'an assignment that only the handout would lack',
+    SNAPSHOTS,
+    (cells) =>
+      cells.map((cell) =>
+        cell.id?.startsWith('assignment-1') ? { ...cell, metadata: { tags: ['remove-cell'] } } : cell,
+      ),
+    /assignment 1\.2 would be removed.*remove-cell/,
+  ],
   [
     'hidden tests',
     SNAPSHOTS,
@@ -136,6 +133,7 @@ test('answers between markers, a reworded stub and a stub for the figure are rel
     course.source,
     edit('check.recordedSnapshot(', (source) => `// Mind the channels.\n${source}`),
   );
+  await confirmAll(join(course.cwd, 'course'));
   expect(await course.release()).toMatchObject({ code: 0, stderr: '' });
   for (const answer of [FORMULA, '[0.125]']) expect(course.read(course.handout)).not.toContain(answer);
 });
@@ -224,6 +222,18 @@ test("the archive of everybody's individual copies cannot go into the folder for
   const course = await createCourse();
   const { stderr } = await course.release('students', '--moodle-feedback', 'students/feedback.zip');
   expect(stderr).toContain("would give the whole class everybody's copies");
+});
+
+test('the folder for the class cannot be any folder of a course that has been issued and graded', async () => {
+  const cwd = folderWith(readPackedFile<string>('89d26a80', 'course.json.gz'));
+  const folders = readdirSync(cwd, { withFileTypes: true }).flatMap((one) =>
+    one.isDirectory() ? one.name : [],
+  );
+  expect(folders).toContain('issued');
+  for (const to of folders)
+    expect((await called(['course', 'release', '.', '--to', to], cwd)).stderr).toContain(
+      `${to}, which is private`,
+    );
 });
 
 test.each(['.', 'course', 'course/individual', 'course/source/students'])(
