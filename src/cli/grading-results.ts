@@ -1,9 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { stderr, stdout } from 'node:process';
 import { formatQuantity } from '../figures/core/format-text.js';
-import { formatChange, STILL_SHOWN } from '../grading/gradebook/changed-grades.js';
+import {
+  formatChange,
+  formatKept,
+  HOW_TO_REGRADE,
+  STILL_SHOWN,
+} from '../grading/gradebook/changed-grades.js';
 import { type ClassPageOptions, renderClassPage } from '../grading/gradebook/class-page.js';
 import type { ClassResults } from '../grading/gradebook/grade-class.node.js';
 import {
@@ -14,6 +20,7 @@ import {
   type Gradebook,
   isFinal,
   listUnknownLateness,
+  type RecordedTotal,
 } from '../grading/gradebook/gradebook.js';
 import {
   formatCanvasCsv,
@@ -22,13 +29,15 @@ import {
   formatGradesJson,
   formatTotalsCsv,
 } from '../grading/gradebook/gradebook-csv.js';
-import { nameStudentPages, renderStudentPage } from '../grading/gradebook/student-page.js';
+import { isGraderPage } from '../grading/gradebook/html-page.js';
+import { nameStudentPages, renderStudentPage, toFileName } from '../grading/gradebook/student-page.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import type { Warn } from '../grading/settings/read-text.node.js';
-import { writeFileAtomically } from '../util/atomic-write.node.js';
+import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
 import { formatCount } from '../util/format-text.js';
 import { ignoreInGit } from '../util/ignore-in-git.node.js';
+import { isSameFile } from '../util/same-file.node.js';
 
 /** The files of `quorumlab grade`, by their flags. */
 export interface ResultPaths {
@@ -41,6 +50,8 @@ export interface ResultPaths {
   readonly files?: string;
   readonly report?: string;
   readonly feedback?: string;
+  /** Whether that folder is the course's own, which has no other class's pages. */
+  readonly ownsFeedback?: boolean;
   /** The teacher's file, which is created here if it is missing. */
   readonly overrides?: string;
 }
@@ -72,7 +83,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   const overrides = paths.overrides ?? 'a .csv file that you name with --overrides';
 
   // First, because it refuses a worksheet that does not fit, and then no file should have changed.
-  await writePlatformFiles(gradebook, paths, (warning) => {
+  const exported = await writePlatformFiles(gradebook, paths, (warning) => {
     if (!warnings.includes(warning)) warnings.push(warning);
   });
   await writeFileAtomically(out, /\.json$/i.test(out) ? formatGradesJson(grades) : formatGradesCsv(grades));
@@ -82,11 +93,11 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
   const pages = new Map<string, string>();
   if (feedback !== undefined) {
     await ignoreInGit(feedback, ['/*.html']);
+    warnings.push(...(await removeOldPages(feedback, gradebook, paths)));
     for (const [student, name] of nameStudentPages(gradebook)) {
       pages.set(student, join(feedback, name));
       await writeFileAtomically(join(feedback, name), renderStudentPage(student, gradebook));
     }
-    warnings.push(...warnOfOldPages(feedback, [...pages.values(), ...(report ? [report] : [])]));
   }
   if (report !== undefined) {
     const linkStudent = (student: string): string | undefined => {
@@ -101,7 +112,7 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
       ),
     );
   }
-  await results.recordAnswers((warning) => warnings.push(warning));
+  await results.recordAnswers((warning) => warnings.push(warning), exported);
 
   stdout.write(
     `${out}: ${formatQuantity(grades.filter(({ of }) => of > 0).length, 'grade')} for ${formatQuantity(students.length, 'student')}\n`,
@@ -113,6 +124,12 @@ export async function writeResults(results: ClassResults, paths: ResultPaths): P
     );
     // In full, because the next run replaces the list on the class page.
     printList(gradebook.changes.map(formatChange), undefined);
+  }
+  if (gradebook.kept.length > 0) {
+    print(
+      `Final grades that stay, although new work would be graded differently: ${formatCount(gradebook.kept.length)}. ${HOW_TO_REGRADE}`,
+    );
+    printList(gradebook.kept.map(formatKept), report);
   }
   const skipped = gradebook.files.filter(({ status }) => status === 'not graded');
   if (skipped.length > 0) {
@@ -141,11 +158,12 @@ async function describeOverrides(
   };
 }
 
+/** Returns the totals that are now in Moodle's worksheet. */
 async function writePlatformFiles(
   gradebook: Gradebook,
   { moodle, moodleFeedback, canvas, canvasFeedback }: ResultPaths,
   warn: Warn,
-): Promise<void> {
+): Promise<readonly RecordedTotal[]> {
   // Loaded on demand, like the rest of the grader, so that other commands start quickly.
   const { fillWorksheet } = await import('../grading/gradebook/fill-worksheet.node.js');
   const { packCanvasFeedback, packMoodleFeedback } = await import(
@@ -153,12 +171,14 @@ async function writePlatformFiles(
   );
   // Either of Moodle's files may be refused, and then neither is written.
   const files = new Map<string, string | Uint8Array>();
-  if (moodle !== undefined) files.set(moodle, fillWorksheet(gradebook, warn));
+  const filled = moodle === undefined ? undefined : { path: moodle, ...fillWorksheet(gradebook, warn) };
+  if (filled !== undefined) files.set(filled.path, filled.text);
   if (moodleFeedback !== undefined) files.set(moodleFeedback, packMoodleFeedback(gradebook, warn));
   for (const [path, content] of files) await writeFileAtomically(path, content);
   if (canvas !== undefined) await writeFileAtomically(canvas, formatCanvasCsv(gradebook));
   if (canvasFeedback !== undefined)
     await writeFileAtomically(canvasFeedback, packCanvasFeedback(gradebook, warn));
+  return filled?.exported ?? [];
 }
 
 /** Neither platform's gradebook import can leave a cell unchanged. Moodle's needs email addresses. */
@@ -185,16 +205,37 @@ function warnOfImports(
   return warnings;
 }
 
-/** A student's name changes when the roster settles who it is. The old page stays, since the folder may be shared. */
-function warnOfOldPages(folder: string, written: readonly string[]): string[] {
-  const current = new Set(written.map((path) => resolve(path).normalize().toLowerCase()));
-  const old = (existsSync(folder) ? readdirSync(folder) : []).filter(
-    (name) => name.endsWith('.html') && !current.has(resolve(folder, name).normalize().toLowerCase()),
+/**
+ * Deletes the grader's pages under names that nobody has now, and returns a warning about any other pages. It comes before the
+ * new pages are written, since a file system may take `ada.html` for `Ada.html`.
+ */
+async function removeOldPages(
+  folder: string,
+  gradebook: Gradebook,
+  { report, ownsFeedback }: ResultPaths,
+): Promise<string[]> {
+  const current = new Set(nameStudentPages(gradebook).values());
+  const former = new Set(
+    gradebook.students
+      .flatMap(({ formerNames = [], uploads }) => [
+        ...formerNames,
+        ...uploads.flatMap(({ origin }) => [origin.name, origin.label]),
+      ])
+      .map((name) => `${toFileName(name.normalize())}.html`),
   );
-  return old.length === 0
+  const others: string[] = [];
+  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
+    const path = join(folder, name);
+    if (!name.endsWith('.html') || current.has(name.normalize()) || (report && isSameFile(path, report)))
+      continue;
+    const text = await readFile(path, 'utf8').catch(() => '');
+    if ((ownsFeedback || former.has(name.normalize())) && isGraderPage(text)) await removeFile(path);
+    else others.push(name);
+  }
+  return others.length === 0
     ? []
     : [
-        `These pages in ${folder} are not from this run, and may show outdated grades: ${old.join(', ')}. Delete them before you return the feedback.`,
+        `These pages in ${folder} are not from this run, and may show outdated grades: ${others.join(', ')}. Delete them before you return the feedback.`,
       ];
 }
 

@@ -3,10 +3,13 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { checkRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatThrown } from '../util/user-values.js';
-import { type CourseChecks, listAssignments } from './find-assignments.js';
-import { bundleAssignments, toProgram } from './release/bundle-assignments.node.js';
+import { type CourseChecks, findId, listAssignments } from './find-assignments.js';
+import { fingerprint, normalizeSource } from './marking/fingerprint.node.js';
+import { bundleAssignments, listAssignmentFiles, toProgram } from './release/bundle-assignments.node.js';
+import { IN_POINTS, resolveAssignmentName } from './settings/assignment-names.js';
 import { readCourseJson } from './settings/course-json.node.js';
 import { readHomework } from './settings/homework-settings.node.js';
+import { readNotebookFiles } from './submissions/notebook-files.node.js';
 
 /**
  * Reads a course's own assignments, with their hidden checks, and the points that its course.json changes. This runs the
@@ -24,12 +27,49 @@ export async function readCourseChecks(folder: string): Promise<CourseChecks> {
     ...(homework.length > 0 && { problems: Object.fromEntries(homework) }),
   } as CourseChecks;
   try {
-    listAssignments(course);
+    const resolved = { ...course, points: resolvePoints(folder, course) };
+    listAssignments(resolved);
+    return resolved;
   } catch (error) {
     if (error instanceof ArgumentError) throw error;
     throw new ArgumentError(`A file in ${join(folder, 'assignments')} threw ${formatThrown(error)}`);
   }
-  return course;
+}
+
+/** Replaces the numbers in `points` with the ids that they have in the course's notebooks. */
+function resolvePoints(folder: string, course: CourseChecks): CourseChecks['points'] {
+  const plain = { ...course, points: {} };
+  const names = Object.keys(course.points);
+  if (names.every((name) => findId(name, plain) === name)) return course.points;
+  const seen = readNotebookFiles(join(folder, 'source'), plain).flatMap(({ assignments }) => assignments);
+  if (seen.length === 0) return course.points;
+  const points = new Map<string, number>();
+  for (const [name, value] of Object.entries(course.points)) {
+    const id = resolveAssignmentName(name, seen, plain, IN_POINTS);
+    if (points.has(id))
+      throw new ArgumentError(
+        `\`points\` in course.json names '${id}' twice, once by a number. Keep only its id.`,
+      );
+    points.set(id, value);
+  }
+  return Object.fromEntries(points);
+}
+
+/** Hashes the source of each of a course's own assignments, by id: the file that exports it, and the files that it imports. */
+export async function fingerprintOwnChecks(folder: string): Promise<Map<string, string>> {
+  const builtIn = new Set(listAssignments().map(({ id }) => id));
+  const sources = new Map<string, string[]>();
+  for (const file of listAssignmentFiles(folder)) {
+    const texts: string[] = [];
+    const collect = (text: string): string => {
+      texts.push(normalizeSource(text));
+      return text;
+    };
+    const program = await toProgram(await bundleAssignments(folder, collect, [file]));
+    for (const { id } of listAssignments({ program, points: {} }))
+      if (!builtIn.has(id) && texts.length < (sources.get(id)?.length ?? Infinity)) sources.set(id, texts);
+  }
+  return new Map([...sources].map(([id, texts]) => [id, fingerprint(texts.sort())]));
 }
 
 /** Whether a notebook is in a folder `source/NAME`, whose files all belong to it. */

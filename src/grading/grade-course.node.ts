@@ -1,8 +1,8 @@
-import { checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
+import { checkBoolean, checkInteger, checkOptionNames, formatValue } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
 import type { GradingOptions } from './grade.js';
-import { formatChange } from './gradebook/changed-grades.js';
+import { formatChange, formatKept } from './gradebook/changed-grades.js';
 import { type CourseGrade, toCourseGrade } from './gradebook/gradebook.js';
 import type { Grader } from './grader-pool.node.js';
 import type { Deadlines } from './settings/deadlines.js';
@@ -27,6 +27,8 @@ export interface CourseOptions extends Pick<GradingOptions, 'pictures'> {
   readonly notebooks?: readonly string[];
   /** The path of the teacher's overrides. Default: `overrides.csv` next to `course.json`, if it exists. */
   readonly overrides?: string;
+  /** Whether to adopt this version's results where it would change a final grade whose inputs are the same. Default: false. */
+  readonly regrade?: boolean;
   readonly onProgress?: (done: number, of: number) => void;
   /** Receives each file that was not graded, and whatever is ambiguous. Default: `console.warn`. */
   readonly onWarning?: (message: string) => void;
@@ -34,7 +36,7 @@ export interface CourseOptions extends Pick<GradingOptions, 'pictures'> {
 
 const OPTION_NAMES = [
   ...['workers', 'pictures', 'journal', 'deadlines', 'ownCases', 'onProgress', 'grader'],
-  ...['students', 'notebooks', 'overrides', 'onWarning'],
+  ...['students', 'notebooks', 'overrides', 'regrade', 'onWarning'],
 ];
 const PATH_OPTIONS = ['journal', 'students', 'overrides'] as const;
 
@@ -61,10 +63,11 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     !(Array.isArray(options.notebooks) && options.notebooks.every((name) => typeof name === 'string'))
   )
     throw new ArgumentError(`notebooks must be a list of names, but is ${formatValue(options.notebooks)}.`);
+  if (options.regrade !== undefined) checkBoolean('regrade', options.regrade);
   const { onWarning = console.warn } = options;
   // Loaded on demand: `quorumlab/parallel` is mostly used for sampling.
   const { gradeClass } = await import('./gradebook/grade-class.node.js');
-  const { grades, files, changes, warnings, remedies, recordAnswers } = await gradeClass(
+  const { grades, files, changes, kept, warnings, remedies, recordAnswers } = await gradeClass(
     expandIfText(folder),
     {
       ...options,
@@ -76,6 +79,8 @@ export async function gradeCourse(folder: string, options: CourseOptions = {}): 
     if (status === 'not graded') onWarning(`${path} was not graded. ${reason}`);
   for (const warning of [...warnings, ...remedies]) onWarning(warning);
   for (const change of changes) onWarning(`A grade has changed. ${formatChange(change)}`);
+  for (const grade of kept)
+    onWarning(`A final grade stays. ${formatKept(grade)} To adopt the new result, pass regrade: true.`);
   await recordAnswers(onWarning);
   return grades.map(toCourseGrade);
 }

@@ -25,10 +25,10 @@ import { applyPoints } from './release/apply-points.js';
 import { inspectRelease, refuseUnconfirmed } from './release/confirmations.node.js';
 import { readRelease } from './release/create-release.node.js';
 import { verifyRelease } from './release/verify-release.node.js';
-import { checkPointsNames } from './settings/assignment-names.js';
 import { addDays, countDaysLate } from './settings/calendar.node.js';
 import { type CourseSettings, findLocalZone, readCourseSettings } from './settings/course-settings.node.js';
 import { differInPenalty } from './settings/deadlines.js';
+import { resolveNotebookNames } from './settings/notebook-names.js';
 import { hasOverrides } from './settings/overrides.node.js';
 import { readCourseHandouts } from './submissions/handouts.node.js';
 
@@ -58,14 +58,11 @@ async function respond(request: Request): Promise<object> {
   // Read each time, because nbgrader's web pages keep this process for as long as they run.
   const defined = await readCourseChecks(folder);
   const handouts = await readCourseHandouts(folder, defined);
-  checkPointsNames(
-    defined,
-    handouts.flatMap(({ assignments }) => assignments),
-    () => {},
-  );
   const course = adoptHandoutPoints(defined, handouts, () => {});
   // Also for a release, so that an invalid deadline is refused before it passes.
-  const settings = readCourseSettings(folder);
+  const written = readCourseSettings(folder);
+  const names = handouts.map((handout) => handout.name);
+  const settings = names.length === 0 ? written : { ...written, ...resolveNotebookNames(written, names) };
   if (source !== undefined) {
     const release = await readRelease(source);
     for (const warning of release.warnings) console.warn(warning);

@@ -23,6 +23,7 @@ const REMOTE_CONCURRENCY = 64;
 interface GradeFlags extends Partial<ResultPaths> {
   readonly students?: readonly string[];
   readonly notebook?: readonly string[];
+  readonly regrade?: boolean;
   readonly workers?: string;
   readonly queue?: string;
 }
@@ -46,6 +47,10 @@ export function addGrade(program: Command): void {
       '--notebook <name>',
       'grade and export only this notebook, such as 04-two-generals or just 04; can be repeated',
       collect,
+    )
+    .option(
+      '--regrade',
+      "adopt this version's results where it would change a final grade; otherwise those stay",
     )
     .option(
       '--out <file>',
@@ -101,6 +106,7 @@ Verdicts are those shown in the notebook (right, wrong, known mistake, wrong sha
   unreadable      the file is not a valid notebook
   by hand         the answer awaits your points, and its totals are left open
   set by teacher  the points come from the overrides file
+  kept            the points were final, and stay although the answer would now be judged differently
 
 Work that is not due yet gets no 0, and no total that would include one. Without a deadline, a student who has not
 started a notebook gets 0 only if --notebook names it.
@@ -142,7 +148,7 @@ skips. --moodle-feedback has a page for each student or for each group, never bo
 A time, such as 2027-02-01 23:59, may end in an offset (+01:00), a zone (Europe/Berlin) or an abbreviation (CET, AoE).
 Otherwise it is in "timeZone" of course.json. Ambiguous times are refused: 01/02/2027, CST without a "timeZone", or an
 hour that the change of clocks skips or repeats. Moodle's dates are read in most European languages, Turkish, Indonesian,
-Chinese, Japanese and Korean. "due" and "onTime" take the handouts' names without .ipynb. A deadline or extension without
+Chinese, Japanese and Korean. "due" and "onTime" name notebooks as --notebook does. A deadline or extension without
 a time means the end of that day. It has passed once this computer's clock is after it.
 
 Examples:
@@ -223,6 +229,7 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
     ...{ workers, journal, cache, out, students: flags.students, overrides: flags.overrides },
     exclude: [...outputs, ...(feedback ? [feedback] : [])],
     notebooks: flags.notebook,
+    regrade: flags.regrade,
     needsWorksheet: moodle !== undefined,
     pictures: (feedback ?? moodleFeedback ?? canvasFeedback) !== undefined,
     onShortage: line.warn,
@@ -234,7 +241,11 @@ async function gradeCommand(folder: string, flags: GradeFlags): Promise<void> {
       : withRemoteGrader(flags.queue, line.warn, (grader) =>
           gradeClass(from, { ...options, workers: REMOTE_CONCURRENCY, grader }),
         );
-  await writeResults(await grading.finally(line.clear), { ...paths, ...(overrides && { overrides }) });
+  await writeResults(await grading.finally(line.clear), {
+    ...paths,
+    ...(overrides && { overrides }),
+    ownsFeedback: isCourse && flags.feedback === undefined,
+  });
   if (cache !== undefined && existsSync(journal)) await moveFile(journal, cache);
   else await removeFile(journal);
 }

@@ -5,7 +5,6 @@ import { toRecord, tryParseJson } from '../../jupyter/parse-ipynb.js';
 import { groupBy } from '../../util/collections.js';
 import { splitCsv } from '../../util/split-csv.js';
 import { WRITTEN } from '../marking/review.js';
-import { applyLatePenalty, type Deadlines } from '../settings/deadlines.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import {
   awaitsMark,
@@ -26,10 +25,12 @@ export interface RecordedGrade extends Pick<GradebookRow, 'student' | 'notebook'
   readonly basis?: Basis | undefined;
   /** Set once its absence from the results has been announced. */
   readonly isGone?: true;
+  /** Set while it is open because the teacher has asked for a new version's grades, or because of a doubtful upload. */
+  readonly isReopened?: true;
 }
 
-/** What the points depend on, apart from the checks. */
-interface Basis {
+/** What the points depend on. */
+export interface Basis {
   readonly file: string | undefined;
   readonly answer: string;
   readonly mark: number | undefined;
@@ -39,50 +40,43 @@ interface Basis {
   readonly share: number;
   /** The fingerprint of the deadline, the penalty, the submission's time and any doubtful uploads. Releases up to 1.12.0 recorded none. */
   readonly timing?: string;
+  /** The fingerprints of the student's code that the answer uses. Releases up to 2.0.0 recorded none of the fields from here on. */
+  readonly dependencies?: readonly string[];
+  /** The fingerprint of the student's files that may hold the answer. */
+  readonly files?: string;
+  /** The fingerprint of the teacher's points, choice of version and days late. */
+  readonly decisions?: string;
+  /** The fingerprint of the course's own check and `ownCases`. */
+  readonly course?: string;
+  /** The course's time zone, or ''. */
+  readonly zone?: string;
+  /** The time of the student's last upload, if the run had Moodle's worksheet. */
+  readonly lastUpload?: string | undefined;
 }
 
 export interface ComparisonOptions {
-  readonly deadlines: Deadlines | null;
+  readonly findBasis: (grade: GradebookRow) => Basis;
+  /** Whether the teacher has asked for this version's grades. */
+  readonly regrade: boolean;
   /** Receives each change of a notebook's possible points. */
   readonly warn: Warn;
-  /** Returns the fingerprints of a grade's answer. */
-  readonly getAnswer: (grade: GradebookRow) => readonly string[];
-  readonly getTiming: (grade: GradebookRow) => string;
 }
 
-export function findBasis(
-  grade: GradebookRow,
-  { deadlines, getAnswer, getTiming }: ComparisonOptions,
-): Basis {
-  const { file, of, late = 0 } = grade;
-  return {
-    ...{ file, of, late },
-    answer: getAnswer(grade).toSorted().join(' '),
-    mark: grade.review?.mark?.points,
-    share: deadlines === null ? 100 : applyLatePenalty(deadlines, late, 100),
-    timing: getTiming(grade),
-  };
-}
-
-/** Files the grades of earlier runs under the keys that their answers have now. */
-export function indexGrades(
-  earlier: readonly RecordedGrade[],
-  grades: readonly GradebookRow[],
-): Map<string, RecordedGrade> {
+/** Files the grades of earlier runs under the keys of their answers. */
+export function indexGrades(earlier: readonly RecordedGrade[]): Map<string, RecordedGrade> {
   // Earlier releases recorded a moved answer under both its notebooks. The entry that is not gone counts.
-  const followed = followRenames(earlier, grades).sort((a, b) => Number(!a.isGone) - Number(!b.isGone));
-  return new Map(followed.map((one) => [formatAnswerKey(one), one]));
+  const sorted = earlier.toSorted((a, b) => Number(!a.isGone) - Number(!b.isGone));
+  return new Map(sorted.map((one) => [formatAnswerKey(one), one]));
 }
 
-/** Adds each student's last final total of each notebook to those of the runs before. */
-export function listEarlierTotals(
-  older: readonly RecordedTotal[],
+/** Lists each student's last final total of each notebook. */
+export function listFinalTotals(
   earlier: readonly RecordedGrade[],
   grades: readonly GradebookRow[],
 ): RecordedTotal[] {
-  const present = [...indexGrades(earlier, grades).values()].filter(({ isGone }) => !isGone);
+  const present = [...indexGrades(earlier).values()].filter(({ isGone }) => !isGone);
   const possible = new Map(grades.map((grade) => [formatAnswerKey(grade), grade.of]));
-  const last = [...groupBy(present, formatSheetKey).values()].flatMap((own) => {
+  return [...groupBy(present, formatSheetKey).values()].flatMap((own) => {
     const [{ student, notebook }] = own as [RecordedGrade];
     if (own.some(({ points }) => points === null)) return [];
     const points = roundPoints(own.reduce((sum, one) => sum + (one.points ?? 0), 0));
@@ -91,7 +85,6 @@ export function listEarlierTotals(
     );
     return { student, notebook, points, of };
   });
-  return [...new Map([...older, ...last].map((total) => [JSON.stringify(total), total])).values()];
 }
 
 /** Lists the changes since earlier runs, and the grades to record. Those of other notebooks are kept. */
@@ -101,7 +94,7 @@ export function compareGrades(
   options: ComparisonOptions,
 ): { readonly changes: GradeChange[]; readonly recorded: RecordedGrade[] } {
   const grades = all.filter(({ id }) => id !== '');
-  const recorded = indexGrades(earlier, grades);
+  const recorded = indexGrades(earlier);
   warnOfPossiblePoints([...recorded.values()], grades, options.warn);
   const sheets = groupBy([...recorded.values()], formatSheetKey);
   const changes: GradeChange[] = [];
@@ -109,7 +102,7 @@ export function compareGrades(
   for (const grade of grades) {
     const { student, notebook, id, assignment } = grade;
     const target = { student, notebook, id, assignment };
-    const basis = findBasis(grade, options);
+    const basis = options.findBasis(grade);
     const old = recorded.get(formatAnswerKey(grade));
     const after = isFinal(grade) ? grade.points : 'open';
     if (old === undefined) {
@@ -136,7 +129,9 @@ export function compareGrades(
       changes.push({ ...target, before: old.points, after, cause });
     }
     // An open grade keeps its last final points, and is announced in every run, since the platform still shows them.
+    const isReopened = old?.points != null && (old.isReopened || options.regrade || grade.unmatched);
     const kept = {
+      ...(isReopened && { isReopened }),
       points: old?.points ?? null,
       basis: old === undefined || old.points === null ? basis : old.basis,
     };
@@ -149,7 +144,7 @@ export function compareGrades(
   const present = new Set(grades.map(formatAnswerKey));
   const students = new Set(grades.map(({ student }) => student));
   for (const [key, old] of recorded) {
-    const { points, basis, isGone, ...target } = old;
+    const { points, basis, isGone, isReopened: _, ...target } = old;
     if (present.has(key) || !notebooks.has(old.notebook) || isGone) continue;
     if (points === null) {
       recorded.set(key, { ...old, isGone: true });
@@ -201,32 +196,7 @@ function warnOfPossiblePoints(
 const formatSheetKey = ({ student, notebook }: Pick<GradebookRow, 'student' | 'notebook'>): string =>
   JSON.stringify([student, notebook]);
 
-/** A roster may rename a student, or replace a group with its members. Their grades follow the submitted file. */
-function followRenames(earlier: readonly RecordedGrade[], grades: readonly GradebookRow[]): RecordedGrade[] {
-  const students = new Set(grades.map(({ student }) => student));
-  const byFile = groupBy(grades, ({ file }) => file);
-  const returned = new Set(
-    earlier.filter(({ points, isGone }) => points !== null && !isGone).map(formatSheetKey),
-  );
-  const kept: RecordedGrade[] = [];
-  const renamed: RecordedGrade[] = [];
-  for (const [name, own] of groupBy(earlier, ({ student }) => student)) {
-    const heirs = students.has(name)
-      ? []
-      : own.flatMap(({ basis }) => (basis?.file ? (byFile.get(basis.file) ?? []) : []));
-    const names = [...new Set(heirs.map(({ student }) => student))];
-    for (const old of own) {
-      const copies = names
-        .map((student) => ({ ...old, student }))
-        .filter((one) => !returned.has(formatSheetKey(one)));
-      if (copies.length > 0) renamed.push(...copies);
-      else kept.push(old);
-    }
-  }
-  return [...kept, ...renamed];
-}
-
-function explainOpen(grade: GradebookRow): string {
+export function explainOpen(grade: GradebookRow): string {
   if (grade.notDue) return 'It is not due yet.';
   if (grade.message === WRITTEN) return 'The written answer has no mark.';
   return awaitsMark(grade) || grade.unmatched ? grade.message : (grade.lateUnknown ?? grade.message);
@@ -244,9 +214,10 @@ function explainChange(old: Basis | undefined, now: Basis, { verdict }: Gradeboo
         ? 'The late penalty has changed.'
         : `The days late went from ${old.late} to ${now.late}.`),
   ].filter(Boolean);
+  const isSameContext = old.files === now.files && old.course === now.course;
   return (
     causes.join(' ') ||
-    `The answer is the same, but its check or the code around it has changed. The verdict is now '${verdict}'.`
+    `The answer is the same, but ${isSameContext ? 'it was graded again' : 'its check or the code around it has changed'}. The verdict is now '${verdict}'.`
   );
 }
 
@@ -279,6 +250,11 @@ function parseRecords(text: string): unknown[] {
 
 export const formatChange = (change: GradeChange): string =>
   `${change.student}, ${change.notebook}, ${formatAssignment(change)}: was ${change.before}, now ${change.after}. ${change.cause}`;
+
+export const formatKept = (change: GradeChange): string =>
+  `${change.student}, ${change.notebook}, ${formatAssignment(change)}: stays ${change.before}, would be ${change.after}. ${change.cause}`;
+
+export const HOW_TO_REGRADE = 'To adopt the new results, repeat the command with --regrade.';
 
 export const STILL_SHOWN =
   'If you have returned them, the platform shows the old points until you import new ones.';

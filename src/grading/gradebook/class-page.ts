@@ -6,7 +6,7 @@ import { groupBy } from '../../util/collections.js';
 import { AnswerCards } from '../marking/answer-cards.js';
 import { css, script } from '../marking/marking-bundle.js';
 import type { PageData } from '../marking/page-data.js';
-import { formatChange, STILL_SHOWN } from './changed-grades.js';
+import { formatChange, formatKept, HOW_TO_REGRADE, STILL_SHOWN } from './changed-grades.js';
 import { groupVersions, listCountedFiles } from './counted-versions.js';
 import { type CourseGrade, type Gradebook, groupByAssignment } from './gradebook.js';
 import { renderCode, renderList, renderPage } from './html-page.js';
@@ -32,6 +32,7 @@ export function renderClassPage(gradebook: Gradebook, options: ClassPageOptions)
     isMarkable && renderToolbar(options),
     renderChanges(gradebook),
     marking,
+    renderKept(gradebook),
     renderProblems(gradebook),
     renderVersions(gradebook),
     renderMistakes(grades),
@@ -50,6 +51,11 @@ const renderChanges = ({ changes }: Gradebook): string =>
   changes.length === 0
     ? ''
     : `<h2>Changed grades (${changes.length})</h2>\n<p>These were final. ${STILL_SHOWN}</p>\n${renderList(changes.map(formatChange))}`;
+
+const renderKept = ({ kept }: Gradebook): string =>
+  kept.length === 0
+    ? ''
+    : `<h2>Final grades that stay (${kept.length})</h2>\n<p>New work would be graded differently. ${HOW_TO_REGRADE}</p>\n${renderList(kept.map(formatKept))}`;
 
 function renderToolbar({ overrides, overridesPath }: ClassPageOptions): string {
   const name = escapeMarkup(overrides.name);

@@ -9,7 +9,7 @@ import { awaitsMark, type FileReport, type GradebookRow } from './gradebook.js';
  */
 export function listCountedFiles(grade: GradebookRow): string[] {
   const { verdict, file, review } = grade;
-  if (awaitsMark(grade) || ['not started', 'missing', 'unreadable'].includes(verdict)) return [];
+  if (awaitsMark(grade) || ['not started', 'missing', 'unreadable', 'kept'].includes(verdict)) return [];
   const versions = review?.versions ?? [];
   if (verdict === 'set by teacher' && versions.length > 0)
     return (differInLateness(versions) ? versions.slice(0, 1) : versions).map((one) => one.file);

@@ -13,6 +13,7 @@ import {
   type RecordedTotal,
   roundPoints,
   sumFinal,
+  sumPoints,
   sumPossible,
 } from './gradebook.js';
 import { formatRows } from './gradebook-csv.js';
@@ -43,13 +44,19 @@ export function checkWorksheets(worksheets: readonly Worksheet[]): void {
   }
 }
 
+export interface FilledWorksheet {
+  readonly text: string;
+  /** The totals that the upload puts into Moodle. */
+  readonly exported: readonly RecordedTotal[];
+}
+
 /**
  * Formats Moodle's grading worksheet with the grades filled in. Moodle skips an empty grade, so that stands for one that is
  * not final, or that the teacher entered in Moodle. The other cells stay, because Moodle stores the comments and compares the times.
  *
  * @throws ArgumentError if it is not clear which worksheet or notebooks are meant
  */
-export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
+export function fillWorksheet(gradebook: Gradebook, warn: Warn): FilledWorksheet {
   const assignment = chooseAssignment(gradebook);
   const { path, header, columns, rows } = assignment.worksheet;
   const maximum = readMaximum(assignment.worksheet) as number;
@@ -83,10 +90,16 @@ export function fillWorksheet(gradebook: Gradebook, warn: Warn): string {
       `The filled worksheet leaves the grades that were entered in Moodle: ${entered.join('; ')}. Upload it, and do not import the totals, which would replace them. To use a computed grade, clear Moodle's and download the worksheet again.`,
     );
   reportChanges(changes, assignment, warn);
-  return formatRows([header, ...filled]);
+  const exported = changes.flatMap(({ student }) =>
+    notebooks.map((notebook) => {
+      const own = gradebook.grades.filter((one) => one.student === student && one.notebook === notebook);
+      return { student, notebook, points: sumPoints(own), of: sumPossible(own) };
+    }),
+  );
+  return { text: formatRows([header, ...filled]), exported };
 }
 
-/** Computes a row's grade, and compares it with Moodle's. The teacher entered that one, unless an earlier run computed it. */
+/** Computes a row's grade, and compares it with Moodle's. The teacher entered that one, unless an earlier run exported it. */
 function compareRow(
   gradebook: Gradebook,
   { worksheet, participants }: MoodleAssignment,
@@ -130,13 +143,13 @@ type Sum = Pick<RecordedTotal, 'points' | 'of'>;
 
 /** Lists the sums over these notebooks that an earlier run may have exported for a student. */
 const listEarlierSums = (
-  { earlierTotals }: Gradebook,
+  { exportedTotals }: Gradebook,
   student: string,
   notebooks: readonly string[],
 ): Sum[] =>
   notebooks.reduce<Sum[]>(
     (sums, notebook) =>
-      earlierTotals
+      exportedTotals
         .filter((total) => total.student === student && total.notebook === notebook)
         .flatMap((total) =>
           sums.map(({ points, of }) => ({

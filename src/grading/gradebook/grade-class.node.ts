@@ -6,18 +6,18 @@ import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { isSameFile } from '../../util/same-file.node.js';
 import { quoteForShell } from '../../util/shell-quote.node.js';
-import { readCourseChecks } from '../course-checks.node.js';
+import { fingerprintOwnChecks, readCourseChecks } from '../course-checks.node.js';
 import { listAssignments, NO_COURSE } from '../find-assignments.js';
 import type { Grader } from '../grader-pool.node.js';
 import { recordHandout } from '../handout-cells.node.js';
 import { allowForTeammates, createCopyMatcher, readHandoutCopies } from '../individual/match-copies.node.js';
-import { fingerprint } from '../marking/fingerprint.node.js';
 import { createGivenFileTest, listHandoutCells } from '../marking/handed-out.node.js';
 import { locateMarkRecord, MarkRecord } from '../marking/mark-record.node.js';
 import { mergeDownloads } from '../marking/merge-downloads.node.js';
 import { describeUnplacedCells } from '../marking/unplaced-work.node.js';
 import { adoptHandoutPoints } from '../release/adopt-points.js';
 import { checkPointsNames } from '../settings/assignment-names.js';
+import { isCertainlyBefore } from '../settings/calendar.node.js';
 import { findLocalZone, readCourseSettings } from '../settings/course-settings.node.js';
 import type { Deadlines } from '../settings/deadlines.js';
 import type { Override } from '../settings/override-rows.js';
@@ -31,28 +31,32 @@ import { readRoster } from '../submissions/roster.node.js';
 import { type ClassSurvey, surveyClass } from '../submissions/survey-class.node.js';
 import { findRetired } from '../submissions/workbook-editions.js';
 import {
-  type ComparisonOptions,
   compareGrades,
-  listEarlierTotals,
+  indexGrades,
+  listFinalTotals,
   parseEarlierGrades,
   type RecordedGrade,
 } from './changed-grades.js';
 import { listClassRemedies } from './class-remedies.js';
 import { checkWorksheets } from './fill-worksheet.node.js';
+import { createHeirFinder } from './follow-renames.js';
 import { type FileResult, gradeFiles } from './grade-files.node.js';
+import { GradeInputs } from './grade-inputs.node.js';
 import {
   compareNames,
   type FileReport,
   type Gradebook,
   type GradebookRow,
-  selectOverrides,
+  type RecordedTotal,
 } from './gradebook.js';
+import { GradingLog } from './grading-log.node.js';
 import { Journal } from './journal.node.js';
 import { keepFinalGrades } from './keep-final-grades.js';
-import { countDownloads, LatenessJudge, type LatenessRules } from './lateness.node.js';
+import { LatenessJudge } from './lateness.node.js';
 import { findHandout, type MergeOptions, mayCountElsewhere, mergeGrades } from './merge-grades.node.js';
 import { listKeptAssignments, warnOfKeptAssignments } from './retired-assignments.js';
-import { withholdDoubtfulGrades } from './withhold-doubtful.js';
+import { UntimedWork } from './untimed-work.js';
+import { withholdDoubtfulGrade } from './withhold-doubtful.js';
 import { warnOfWorkNotDue, withholdZeros } from './withhold-zeros.node.js';
 import { WorksheetTimes } from './worksheet-times.node.js';
 
@@ -72,6 +76,8 @@ export interface ClassOptions {
   readonly students?: string | readonly string[] | undefined;
   /** The names of the notebooks to grade. Default: all that anybody handed in. */
   readonly notebooks?: readonly string[] | undefined;
+  /** Whether to adopt this version's results where it would change a final grade. */
+  readonly regrade?: boolean | undefined;
   /** Whether the roster must be a Moodle worksheet that can be filled in. */
   readonly needsWorksheet?: boolean;
   /** Default: `overrides.csv` next to `course.json`, if it exists. */
@@ -87,8 +93,10 @@ export interface ClassResults extends Gradebook {
   /**
    * Records that the teacher has seen these answers and grades, so that a mark typed from now on is for them. Call it
    * only once the results are written: after a failure or an interrupt, the teacher still reads the previous ones.
+   *
+   * @param exported the totals that this run has put into Moodle's worksheet
    */
-  readonly recordAnswers: (warn: Warn) => Promise<void>;
+  readonly recordAnswers: (warn: Warn, exported?: readonly RecordedTotal[]) => Promise<void>;
 }
 
 /**
@@ -123,8 +131,8 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const warn: Warn = (message) => void warnings.add(message);
   const home = findCourse(folder);
   const settings = readCourseSettings(dirname(resolve(folder)), warn);
-  const { deadlines = settings.deadlines, ownCases = settings.ownCases, students = [] } = options;
-  const { timeZone, onTime } = settings;
+  const { ownCases = settings.ownCases, students = [], regrade = false } = options;
+  const { timeZone } = settings;
   const rosterPaths = [settings.students, students].flat();
   const roster =
     rosterPaths.length === 0
@@ -144,12 +152,15 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   const recordPath = [options.overrides, usual, hidden]
     .filter((path) => path !== undefined)
     .map(locateMarkRecord)[0];
+  const record = new MarkRecord(recordPath, () => readResults(out));
   const found = await surveyClass(folder, {
     notebooks: options.notebooks,
     course,
     handouts,
     roster,
-    due: [...(deadlines?.due.keys() ?? [])],
+    settings: options.deadlines === undefined ? settings : { ...settings, deadlines: options.deadlines },
+    earlier: record.history.grades,
+    regrade,
     isGiven: createGivenFileTest(home),
     exclude: [
       ...(options.exclude ?? []),
@@ -164,7 +175,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     throw new ArgumentError(
       `${released.path} is from a course with its own assignments or points, which do not apply outside it. Put the submissions into that course's \`submitted\` folder, and grade the course.`,
     );
-  checkOnTime(onTime, found);
+  const { deadlines, onTime } = found.settings;
   const numbered = handouts.length > 0 ? handouts : found.files;
   checkPointsNames(
     defined,
@@ -176,7 +187,7 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     warn(`${path} is used instead of ${usual}, whose marks and extensions do not count in this run.`);
   const { selection } = found;
   const isSelected = (notebook: string): boolean => selection?.includes(notebook) ?? true;
-  const record = new MarkRecord(recordPath);
+  record.followRenames(createHeirFinder(record.history.grades, found.students));
   const overrides =
     path === undefined ? [] : readOverrides(path, { ...found, course, record, isSelected, timeZone, warn });
   const isGraded = ({ name, isIrrelevant }: Student): boolean =>
@@ -225,13 +236,29 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   });
   const moodle =
     roster?.worksheets.map((worksheet) => linkWorksheet(worksheet, survey.students, timeZone, warn)) ?? [];
-  const downloads = countDownloads(survey.files);
   const times = new WorksheetTimes(record.history.worksheetTimes, moodle, timeZone);
-  const rules = { deadlines, timeZone, onTime, moodle, times, recordPath, downloads, isSelected, overrides };
+  const log = new GradingLog(record.history.runs, survey.students, results, (student, file, attempt) => {
+    const target = {
+      student,
+      notebook: findHandout(file, attempt.id, survey.handouts)?.name,
+      id: attempt.id,
+    };
+    return attempt.review?.versions.every((version) => record.wasShown(target, version)) === true;
+  });
+  const hasPassed = (due: Date): boolean => !isCertainlyBefore(new Date(), due, timeZone);
+  const untimed = new UntimedWork({
+    deadlines,
+    onTime,
+    students: survey.students,
+    log,
+    isSelected,
+    hasPassed,
+  });
+  const rules = { deadlines, timeZone, onTime, moodle, times, recordPath, log, untimed, isSelected, warn };
   const written = new Set(
     listAssignments(course).flatMap(({ id, rubric }) => (rubric === undefined ? [] : id)),
   );
-  const earlier = listEarlierGrades(record, out);
+  const earlier = record.history.grades;
   // Without a course's notebooks, the student's own edition says what counts.
   const records = {
     course,
@@ -241,30 +268,20 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   };
   const listKept = (student: Student<Submission>) => listKeptAssignments(student, records);
   const byName = new Map(survey.students.map((student) => [student.name, student]));
-  const computeGrades = (mode: Pick<LatenessRules, 'isGuessing' | 'warn'>) => {
-    const judge = new LatenessJudge({ ...rules, ...mode });
-    const context = { ...rules, ...mode, judge };
-    const merged = mergeGrades(survey, results, { ...context, course, listKept, record, written });
-    const { students } = survey;
-    const grades = withholdZeros(nameGroups(merged, survey), { ...context, selection, students });
-    return { judge, grades: mode.isGuessing ? grades : withholdDoubtfulGrades(grades, byName) };
-  };
-  const guessed = earlier.length === 0 ? [] : computeGrades({ isGuessing: true, warn: () => {} }).grades;
-  const { judge, grades: computed } = computeGrades({ isGuessing: false, warn });
-  const comparison: ComparisonOptions = {
-    deadlines,
-    warn,
-    getAnswer: (grade) => record.getShown(grade),
-    getTiming: (grade) => {
-      const student = byName.get(grade.student) as Student<Submission>;
-      const own = student.uploads.flatMap(({ files }) => files);
-      const timing = judge.fingerprintTiming(grade, own, selectOverrides(overrides, student));
-      // A new upload that may be the student's reopens a final grade, as a new time does.
-      const doubtful = student.listDoubtfulUploads?.(grade.notebook) ?? [];
-      return doubtful.length === 0 ? timing : fingerprint([timing, doubtful]);
-    },
-  };
-  const grades = keepFinalGrades(computed, guessed, earlier, comparison);
+  const judge = new LatenessJudge(rules);
+  const context = { ...rules, judge, overrides };
+  const merged = mergeGrades(survey, results, { ...context, course, listKept, record, written });
+  const computed = withholdZeros(nameGroups(merged, survey), {
+    ...context,
+    selection,
+    students: survey.students,
+  });
+  const checks = home === undefined ? new Map<string, string>() : await fingerprintOwnChecks(home);
+  const inputs = new GradeInputs({ ...context, ownCases, checks, students: byName, record });
+  const { grades, kept } = keepFinalGrades(computed, indexGrades(earlier), {
+    ...{ deadlines, inputs, regrade },
+    withholdDoubtful: (grade) => withholdDoubtfulGrade(grade, byName.get(grade.student)),
+  });
   warnOfWorkNotDue(grades, deadlines, warn);
   warnOfKeptAssignments(grades, survey.handouts, warn);
   const files = reportFiles(found, results, { course, listKept, isWanted, warn });
@@ -274,14 +291,20 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
   warnOfGaps(survey.students, overrides, deadlines, warn);
   for (const name of selection?.filter((name) => !grades.some(({ notebook }) => notebook === name)) ?? [])
     warn(`Nobody handed in ${name}, so it has no grades.`);
-  const { changes, recorded } = compareGrades(earlier, grades, comparison);
-  const totals = listEarlierTotals(record.history.totals, earlier, grades);
+  const findBasis = (grade: GradebookRow) => inputs.findBasis(grade);
+  const { changes, recorded } = compareGrades(earlier, grades, { findBasis, regrade, warn });
+  // Releases up to 2.0.0 did not record what they exported, so Moodle may have any of their totals.
+  const totals = [
+    ...record.history.totals,
+    ...(record.history.runs.length === 0 ? listFinalTotals(earlier, grades) : []),
+  ];
   const handoutCells = [
     ...new Set([...earlierCells, ...handouts.flatMap(listHandoutCells).map(fingerprintFileCell)]),
   ];
   return {
     grades,
     changes,
+    kept,
     files,
     overrides,
     selection,
@@ -289,29 +312,20 @@ export async function gradeClass(folder: string, options: ClassOptions): Promise
     roster: roster?.path,
     students: survey.students,
     handouts: due,
-    earlierTotals: totals,
+    exportedTotals: totals,
     remedies: listClassRemedies(grades, { onTime, localZone: findLocalZone() }),
     warnings: [...warnings],
-    recordAnswers: (onWarning) =>
-      record.save({ grades: recorded, totals, handoutCells, worksheetTimes: times.list() }, onWarning),
+    recordAnswers(onWarning, exported = []) {
+      const all = new Map([...totals, ...exported].map((total) => [JSON.stringify(total), total]));
+      const history = { grades: recorded, totals: [...all.values()], handoutCells };
+      return record.save({ ...history, worksheetTimes: times.list(), runs: log.list() }, onWarning);
+    },
   };
 }
 
-function checkOnTime(onTime: readonly string[], { handouts }: ClassSurvey): void {
-  const names = handouts.map(({ name }) => name);
-  const unknown = onTime.filter((name) => !names.includes(name));
-  if (unknown.length === 0) return;
-  throw new ArgumentError(
-    `"onTime" in course.json has ${formatList(unknown)}, but no notebook has that name. The notebooks are ${formatList(names)}.`,
-  );
-}
-
-/** Earlier releases recorded no grades, so their results stand in for the record. */
-function listEarlierGrades({ history }: MarkRecord, out: string | undefined): readonly RecordedGrade[] {
+function readResults(out: string | undefined): RecordedGrade[] {
   const hasResults = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isFile();
-  return history.grades.length === 0 && hasResults
-    ? parseEarlierGrades(readFileSync(out, 'utf8'))
-    : history.grades;
+  return hasResults ? parseEarlierGrades(readFileSync(out, 'utf8')) : [];
 }
 
 function nameGroups(grades: readonly GradebookRow[], { students }: ClassSurvey): GradebookRow[] {

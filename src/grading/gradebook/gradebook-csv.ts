@@ -119,8 +119,11 @@ export function formatCanvasCsv({ grades, students, handouts }: Results): string
         entry?.canvasId ??
         uploads.find(({ origin }) => origin.platform === 'Canvas' && /^\d+$/.test(origin.id ?? ''))?.origin
           .id;
+      // Without logins on the roster, the teacher names the folders after them.
       const known =
-        id === undefined ? ['', '', escapeLogin(entry?.login ?? name)] : [escapeLogin(id), '', ''];
+        id === undefined
+          ? ['', '', escapeLogin(entry?.login ?? student.formerNames?.[0] ?? name)]
+          : [escapeLogin(id), '', ''];
       const own = byStudent.get(name) ?? [];
       return [
         escapeFormula(name),

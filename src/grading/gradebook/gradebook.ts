@@ -16,10 +16,11 @@ export interface CourseGrade extends Omit<Grade, 'verdict' | 'trials'> {
   readonly notebook: string;
   /**
    * The check's verdict, or `stopped` (a limit was exceeded), `by hand` (awaits the teacher, so `points` is not final),
-   * `set by teacher` (the points come from the overrides file), `missing` (the student did not hand in this assignment) or
-   * `unreadable` (the file is not a valid notebook).
+   * `set by teacher` (the points come from the overrides file), `kept` (the points were final, and this version of Quorumlab
+   * would judge the answer differently), `missing` (the student did not hand in this assignment) or `unreadable` (the file is not
+   * a valid notebook).
    */
-  readonly verdict: Grade['verdict'] | 'set by teacher' | 'missing' | 'unreadable';
+  readonly verdict: Grade['verdict'] | 'set by teacher' | 'kept' | 'missing' | 'unreadable';
   /** The source of the cell with the answer. */
   readonly answer?: string;
   /** Set if the answer has no points, but is not due yet, or its notebook is not started and has no deadline. `points` is then not final. */
@@ -44,6 +45,8 @@ export interface GradebookRow extends CourseGrade, Pick<Grade, 'trials'> {
   readonly pointsBeforePenalty?: number;
 }
 
+export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
+
 /** The grade of an answer in one file, before overrides and penalties. */
 export type Attempt = Omit<GradebookRow, 'student' | 'notebook'>;
 
@@ -55,6 +58,16 @@ export interface GradeChange extends Pick<GradebookRow, 'student' | 'notebook' |
 
 /** A student's final points for a notebook. */
 export type RecordedTotal = Pick<CourseGrade, 'student' | 'notebook' | 'points' | 'of'>;
+
+/** What a run of the grader was the first to see. */
+export interface LoggedRun {
+  /** In ISO 8601. Null for the entry that stands for the runs of releases up to 2.0.0. */
+  readonly at: string | null;
+  /** The hashes of files and answers, each with its owner. */
+  readonly versions: readonly string[];
+  /** The submission times and days late that were new or had changed. */
+  readonly times: readonly { readonly source: string; readonly value: string }[];
+}
 
 /** What became of a file. */
 export interface FileReport {
@@ -82,8 +95,10 @@ export interface Gradebook {
   readonly overrides: readonly Override[];
   /** The grades that were final in an earlier run, and are different now. */
   readonly changes: readonly GradeChange[];
-  /** The totals that were final in earlier runs, which a platform may therefore show. */
-  readonly earlierTotals: readonly RecordedTotal[];
+  /** The final grades that stay, with what they would be if they were graded again. */
+  readonly kept: readonly GradeChange[];
+  /** The totals that earlier runs have put into a worksheet, and that Moodle may therefore show. */
+  readonly exportedTotals: readonly RecordedTotal[];
   /** The settings that would make open grades final for the whole class. */
   readonly remedies: readonly string[];
   readonly warnings: readonly string[];

@@ -61,6 +61,11 @@ ${style}
 ${replaceMathText(body, (html) => typeset(unescapeMarkup(html)))}
 `;
 
+/** Recognizes a page of any release by its policy, so that a teacher's own file is never taken for one. */
+export const isGraderPage = (html: string): boolean =>
+  html.startsWith('<!doctype html>') &&
+  html.includes(`content="default-src 'none'; style-src 'unsafe-inline';`);
+
 /** Renders the feedback for one answer, with the figure of the failing run if there is one. */
 export const renderGrade = ({
   verdict,

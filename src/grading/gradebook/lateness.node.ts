@@ -1,4 +1,4 @@
-import { distinct, groupBy } from '../../util/collections.js';
+import { distinct } from '../../util/collections.js';
 import { fingerprint } from '../marking/fingerprint.node.js';
 import {
   addDays,
@@ -12,29 +12,39 @@ import type { Override } from '../settings/override-rows.js';
 import { parseTime } from '../settings/parse-time.node.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
-import { findTimestamp, type Submission, type SubmittedFile } from '../submissions/find-submissions.node.js';
+import {
+  findTimestamp,
+  listWork,
+  type Submission,
+  type SubmittedFile,
+} from '../submissions/find-submissions.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 import type { WorksheetRow } from '../submissions/moodle-worksheet.node.js';
-import { type CourseGrade, type GradebookRow, NO_TIME, NO_ZONE } from './gradebook.js';
+import {
+  type Attempt,
+  type CourseGrade,
+  type GradebookRow,
+  type Lateness,
+  NO_TIME,
+  NO_ZONE,
+} from './gradebook.js';
+import { findVouchingTime, type GradingLog, type Version } from './grading-log.node.js';
 import { LatenessNotices } from './lateness-notices.js';
 import { type Deadline, readMoodleDeadlines } from './moodle-deadlines.node.js';
+import { hasLateMarker, type UntimedWork } from './untimed-work.js';
 import type { WorksheetTimes } from './worksheet-times.node.js';
-
-export type Lateness = Pick<CourseGrade, 'late' | 'lateUnknown'>;
 
 export interface LatenessRules {
   readonly deadlines: Deadlines | null;
   readonly timeZone: string | undefined;
   /** The notebooks whose submissions count as on time if they have no time. */
   readonly onTime: readonly string[];
-  /** Whether to guess what is uncertain, as releases up to 1.12.0 did. See `keepFinalGrades`. */
-  readonly isGuessing: boolean;
   readonly moodle: readonly MoodleAssignment[];
   readonly times: WorksheetTimes;
   /** The file that keeps those times for later runs. */
   readonly recordPath: string | undefined;
-  /** For each of a platform's downloads, the number of uploads that have each notebook. */
-  readonly downloads: ReadonlyMap<string, ReadonlyMap<string, number>>;
+  readonly log: GradingLog;
+  readonly untimed: UntimedWork;
   /** Whether a notebook is graded in this run. */
   readonly isSelected: (notebook: string) => boolean;
   readonly warn: Warn;
@@ -53,6 +63,15 @@ interface ListedTime {
 /** A student's deadline, with the date on which the notebook is `due` for the class. */
 type StudentDeadline = Deadline & { readonly due: Date };
 
+/** A student's copies of a notebook. */
+interface Sheet {
+  readonly student: string;
+  readonly notebook: string;
+  /** All of the student's files. */
+  readonly own: readonly Submission[];
+  readonly deadline: StudentDeadline;
+}
+
 interface Judgement {
   /** The days late, or the least that they can be if there are problems. */
   readonly late: number;
@@ -65,19 +84,6 @@ interface Judgement {
 const MISSING_WORKSHEET =
   'An earlier run had Moodle\'s worksheet for this submission, and this one lacks it. List it under "students" in course.json.';
 
-/** Counts the notebooks in each download. Files that are directly among the submissions may be from any assignment. */
-export function countDownloads(files: readonly Submission[]): LatenessRules['downloads'] {
-  const copies = files.flatMap(({ origin, handouts }) =>
-    origin?.platform && origin.download !== '' ? handouts.map(({ name }) => ({ origin, name })) : [],
-  );
-  const countUploads = (some: typeof copies): number => new Set(some.map(({ origin }) => origin.label)).size;
-  const countNotebooks = (some: typeof copies): Map<string, number> =>
-    new Map([...groupBy(some, ({ name }) => name)].map(([name, same]) => [name, countUploads(same)]));
-  return new Map(
-    [...groupBy(copies, ({ origin }) => origin.download)].map(([path, own]) => [path, countNotebooks(own)]),
-  );
-}
-
 /** Works out how late each submission is and what is not due yet, and remembers what it had to assume. */
 export class LatenessJudge {
   private readonly rules: LatenessRules;
@@ -85,14 +91,11 @@ export class LatenessJudge {
   /** For each notebook, the deadlines in its worksheets. */
   private readonly moodleDeadlines: Map<string, ReadonlyMap<WorksheetRow, Deadline>>;
   private readonly notices = new LatenessNotices();
-  /** The zone by whose calendar days are counted. */
-  private readonly zone: string | undefined;
-  private now = new Date();
+  private readonly now = new Date();
 
   constructor(rules: LatenessRules, moodleDeadlines: LatenessJudge['moodleDeadlines'] = new Map()) {
     this.moodleDeadlines = moodleDeadlines;
     this.rules = rules;
-    this.zone = rules.isGuessing ? 'utc' : rules.timeZone;
     this.listings = rules.moodle.flatMap((assignment) =>
       assignment.participants.map((participant) => ({ ...participant, assignment })),
     );
@@ -101,6 +104,7 @@ export class LatenessJudge {
   /**
    * @param own the student's files
    * @param overrides the student's rows of the overrides file
+   * @param attempt an answer in the file. It keeps the time of an earlier file in which it was the same.
    */
   judge(
     student: string,
@@ -108,21 +112,23 @@ export class LatenessJudge {
     notebook: string,
     own: readonly Submission[],
     overrides: readonly Override[],
+    attempt?: Attempt,
   ): Lateness {
-    const { deadlines } = this.rules;
-    const daysLate = findDecision(overrides, notebook, 'daysLate');
+    const { deadlines, log } = this.rules;
+    const row = findDecidingRow(overrides, notebook, 'daysLate');
     const due = deadlines?.due.get(notebook);
     if (due === undefined || deadlines === null) {
       if (file.isLate || this.findListings(student, file).some(({ row }) => row.isLate))
         this.notices.unpenalized.get(file.origin?.platform ?? '')?.add(file.path);
-      return deadlines === null ? {} : { late: daysLate ?? 0 };
+      return deadlines === null ? {} : { late: row?.daysLate ?? 0 };
     }
-    if (daysLate !== undefined)
-      return {
-        late: Math.min(daysLate, this.findDaysLateLimit(student, file, notebook, own, overrides, due)),
-      };
-    const deadline = { due, until: due, ...this.findDeadline(student, notebook, overrides) };
-    const { late, problems } = this.judgeByEvidence(student, file, notebook, own, deadline);
+    // What the teacher has settled is not reported as an assumption.
+    const judge = row === undefined ? this : this.copyQuietly();
+    const deadline = { due, until: due, ...judge.findDeadline(student, notebook, overrides) };
+    const sheet = { student, notebook, own, deadline };
+    const version = log.findVersion(student, file, attempt);
+    const { late, problems } =
+      row === undefined ? this.judgeByEvidence(sheet, version) : judge.judgeByRow(sheet, version, row);
     if (problems.length === 0) return { late };
     if (deadlines.lostPerDay > 0) return { late, lateUnknown: problems.join(' ') };
     this.rules.warn(`${file.path} has no late penalty, and its days late are unknown. ${problems.join(' ')}`);
@@ -137,17 +143,17 @@ export class LatenessJudge {
   /** Whether a student's deadline is still ahead. Call it once the submissions have been judged. */
   isAhead(student: string, notebook: string, overrides: readonly Override[]): boolean {
     const deadline = this.findDeadline(student, notebook, overrides);
-    return deadline !== undefined && isCertainlyBefore(this.now, deadline.until, this.zone);
+    return deadline !== undefined && isCertainlyBefore(this.now, deadline.until, this.rules.timeZone);
   }
 
   /** Explains why a deadline that is not certainly ahead may be. Returns undefined if it has passed. */
   explainOpenDeadline(student: string, notebook: string, overrides: readonly Override[]): string | undefined {
     const deadline = this.findDeadline(student, notebook, overrides);
-    if (deadline === undefined || findDecision(overrides, notebook, 'daysLate') !== undefined)
+    if (deadline === undefined || findDecidingRow(overrides, notebook, 'daysLate') !== undefined)
       return undefined;
     const { until, doubt } = deadline;
     const hasPassed = (time: Date | undefined): boolean =>
-      time !== undefined && isCertainlyBefore(time, this.now, this.zone);
+      time !== undefined && isCertainlyBefore(time, this.now, this.rules.timeZone);
     if (doubt !== undefined && !hasPassed(doubt.latest)) return doubt.reason;
     return hasPassed(until) ? undefined : NO_ZONE;
   }
@@ -158,21 +164,30 @@ export class LatenessJudge {
    * @param own the student's files
    */
   fingerprintTiming(grade: CourseGrade, own: readonly Submission[], overrides: readonly Override[]): string {
-    const { deadlines, onTime, timeZone } = this.rules;
+    const { deadlines, onTime, timeZone, log } = this.rules;
     const { student, notebook, late } = grade;
     const deadline = this.findDeadline(student, notebook, overrides);
     if (deadline === undefined || !deadlines?.due.has(notebook)) return '';
     const file = own.find(({ path }) => path === grade.file);
+    const stamp = file && findTimestamp(file, own);
+    const listings = file ? this.findListings(student, file) : [];
     const times = file && [
-      findTimestamp(file, own)?.text,
-      ...this.findListings(student, file).flatMap((listing) => this.findTime(listing, file) ?? []),
+      stamp && (this.findStampedTime(student, log.findVersion(student, file), stamp, own) ?? stamp.text),
+      ...listings.flatMap((listing) => this.findTime(listing, file) ?? []),
+      ...(listings.length === 0 ? [this.rules.times.findUnlisted(file)?.text ?? []].flat() : []),
     ];
     const settings = [deadlines.freeDays, deadlines.lostPerDay, onTime.includes(notebook)];
     return fingerprint([formatLocalTime(deadline.until, timeZone), settings, times, late]);
   }
 
+  /** Returns the time in the worksheet's row for the file of a grade. */
+  findLastUpload({ student, file: path }: CourseGrade, own: readonly Submission[]): string | undefined {
+    const file = own.find((one) => one.path === path);
+    return file && this.findListings(student, file).at(-1)?.row.submitted;
+  }
+
   private countDays(due: Date, time: Date): DayRange {
-    return countDaysLate(due, time, this.zone);
+    return countDaysLate(due, time, this.rules.timeZone);
   }
 
   private affectsPenalty({ least, most }: DayRange): boolean {
@@ -191,14 +206,27 @@ export class LatenessJudge {
 
   /** A student can put any file into an upload. */
   private findStamp(file: Submission, own: readonly Submission[]): SubmittedFile | undefined {
-    return file.origin?.platform && !this.rules.isGuessing ? undefined : findTimestamp(file, own);
+    return file.origin?.platform ? undefined : findTimestamp(file, own);
   }
 
-  /** Whether a submission's time is in the future. The guess is that the clock is behind, unless a student may have written the time. */
-  private isInFuture(time: Date, isTrusted: boolean): boolean {
-    if (!isCertainlyBefore(this.now, time, this.zone)) return false;
-    if (this.rules.isGuessing && isTrusted) this.now = time;
-    return !this.rules.isGuessing;
+  /** Returns the text with which a `timestamp.txt` vouches for a version, or undefined if the version came later. */
+  private findStampedTime(
+    student: string,
+    version: Version,
+    stamp: SubmittedFile,
+    own: readonly Submission[],
+  ): string | undefined {
+    const { log, timeZone } = this.rules;
+    const { path, text = '' } = stamp;
+    const time = collectProblem([], () => parseTime(text, path, { timeZone, warn: () => {} }));
+    // No version keeps a time that has to be corrected.
+    if (time === undefined || this.isInFuture(time)) return text;
+    const files = listWork([{ files: own }]).filter((one) => findTimestamp(one, own) === stamp);
+    return findVouchingTime(log.noteTime(path, text, files), version, log.listVersions(student, files));
+  }
+
+  private isInFuture(time: Date): boolean {
+    return isCertainlyBefore(this.now, time, this.rules.timeZone);
   }
 
   private findListings(student: string, file: Submission): Listing[] {
@@ -213,59 +241,47 @@ export class LatenessJudge {
   }
 
   /**
-   * Finds the limit on the days late that the teacher can enter for a file. They are meant for the latest version, so a file
-   * keeps its own known days if another version is later, or may be. Otherwise the limit is Infinity.
+   * Applies the days late that the teacher has entered. They are meant for the latest version at that time, so an earlier one
+   * keeps its own days if they are fewer.
    */
-  private findDaysLateLimit(
-    student: string,
-    file: Submission,
-    notebook: string,
-    own: readonly Submission[],
-    overrides: readonly Override[],
-    due: Date,
-  ): number {
-    const others = own.filter((one) => one !== file && one.handouts.some(({ name }) => name === notebook));
-    if (others.length === 0) return Infinity;
-    // Do not report what the teacher has settled as an assumption.
-    const quiet = this.copyQuietly();
-    const deadline = { due, until: due, ...quiet.findDeadline(student, notebook, overrides) };
-    const countKnownDays = (version: Submission): number => {
-      const { late, evidence, problems } = quiet.judgeByEvidence(student, version, notebook, own, deadline);
-      const hasEvidence =
-        evidence === 'marker' ? this.isLastDueInDownload(version, notebook, own) : evidence !== 'none';
+  private judgeByRow(sheet: Sheet, version: Version, row: Override): Pick<Judgement, 'late' | 'problems'> {
+    const { student, notebook, own } = sheet;
+    const { log } = this.rules;
+    const { daysLate = 0, answerId = [], spelling } = row;
+    const files = own.filter(
+      (one) => one === version.file || one.handouts.some(({ name }) => name === notebook),
+    );
+    const all = log.listVersions(student, files);
+    const times = log.noteTime(`days late ${spelling}`, [daysLate, ...answerId].join(' '), files);
+    const entered = findVouchingTime(times, version, all);
+    const judged = this.judgeByEvidence(sheet, version);
+    const isKnown = judged.problems.length === 0;
+    if (entered === undefined && isKnown && !this.affectsPenalty({ least: daysLate, most: judged.late }))
+      return judged;
+    // A resubmission may have arrived after the teacher read the results, and typed a waiver for what was there.
+    const isUnseen =
+      version.run === times.at(-1)?.run &&
+      version.run > log.findStart(student, version.file, notebook) &&
+      judged.late > daysLate &&
+      isKnown;
+    if (entered === undefined || isUnseen) {
+      const id = fingerprint([times.length]);
+      const problem = `You entered ${daysLate} under "days late" before this version was first graded. Enter its own number there or, to keep this one, write '${id}' into that row, in a column named 'answer id'.`;
+      return { late: Math.min(daysLate, judged.late), problems: [problem] };
+    }
+    const days = Math.min(daysLate, Number.parseInt(entered, 10));
+    const hasSameEntry = (one: Version): boolean => findVouchingTime(times, one, all) === entered;
+    const others = all.filter(
+      (one) => (one.file !== version.file || one.run !== version.run) && hasSameEntry(one),
+    );
+    const countKnownDays = (one: Version): number => {
+      const { late, evidence, problems } = this.judgeByEvidence(sheet, one);
+      const hasEvidence = evidence !== 'none' || others.some(({ run }) => run > one.run);
       return hasEvidence && problems.length === 0 ? late : Infinity;
     };
-    const days = countKnownDays(file);
-    return others.some((other) => countKnownDays(other) > days) ? days : Infinity;
-  }
-
-  /** Canvas's marker is about the assignment of the download, which may be that of any notebook in it. */
-  private isLastDueInDownload({ origin }: Submission, notebook: string, own: readonly Submission[]): boolean {
-    if (origin === null) return false;
-    const { downloads, deadlines } = this.rules;
-    const neighbours = [
-      ...(downloads.get(origin.download)?.keys() ?? []),
-      ...own
-        .filter((one) => one.origin?.download === origin.download)
-        .flatMap(({ handouts }) => handouts.map(({ name }) => name)),
-    ];
-    const getDueTime = (name: string): number => deadlines?.due.get(name)?.getTime() ?? Infinity;
-    return neighbours.every((name) => getDueTime(name) <= getDueTime(notebook));
-  }
-
-  /** Finds the notebook that a file's download is for, if that is due after `until` and the file is a stray copy of another. */
-  private findLaterAssignment({ origin }: Submission, notebook: string, until: Date): string | undefined {
-    const { downloads, deadlines } = this.rules;
-    const own = downloads.get(origin?.download ?? '');
-    const copies = own?.get(notebook);
-    if (own === undefined || copies === undefined) return undefined;
-    // One folder may hold all the weeks, including a notebook that few students handed in.
-    if (![...downloads.values()].some((other) => other !== own && (other.get(notebook) ?? 0) >= copies))
-      return undefined;
-    // The margin is for a class that hands in whole folders, of which a few lack this week's notebook.
-    return [...own].find(
-      ([name, count]) => 3 * copies <= 2 * count && (deadlines?.due.get(name) ?? until) > until,
-    )?.[0];
+    const known = countKnownDays(version);
+    const isEarlier = others.some((other) => countKnownDays(other) > known);
+    return { late: isEarlier ? Math.min(days, known) : days, problems: [] };
   }
 
   /** Finds a student's deadline, with the extension from the overrides or else from Moodle. */
@@ -276,9 +292,9 @@ export class LatenessJudge {
   ): Deadline | undefined {
     const { deadlines, moodle, warn } = this.rules;
     const due = deadlines?.due.get(notebook);
-    const extension = findDecision(overrides, notebook, 'extension');
+    const extension = findDecidingRow(overrides, notebook, 'extension')?.extension;
     if (extension instanceof Date) return { until: extension };
-    if (extension !== undefined) return due && { until: addDays(due, extension, this.zone) };
+    if (extension !== undefined) return due && { until: addDays(due, extension, this.rules.timeZone) };
     const byRow =
       this.moodleDeadlines.get(notebook) ??
       new Map(
@@ -300,70 +316,69 @@ export class LatenessJudge {
     };
   }
 
-  /** Judges a file by the best record of when it was handed in. */
-  private judgeByEvidence(
-    student: string,
-    file: Submission,
-    notebook: string,
-    own: readonly Submission[],
-    deadline: StudentDeadline,
-  ): Judgement {
+  /** Judges a version by the best record of when it was handed in. */
+  private judgeByEvidence(sheet: Sheet, version: Version): Judgement {
+    const { student, notebook, own, deadline } = sheet;
+    const { file } = version;
     const listings = this.findListings(student, file);
     if (listings.length === 0 && this.rules.times.wasListed(file)) {
-      const remembered = this.rules.times.findUnlisted(file);
+      const remembered = this.rules.times.findUnlisted(file)?.time;
       // Only the worksheet has the extensions, so a late file cannot be judged without it.
       const isOnTime = remembered !== undefined && this.countDays(deadline.until, remembered).most === 0;
       return { late: 0, evidence: 'worksheet', problems: isOnTime ? [] : [MISSING_WORKSHEET] };
     }
-    if (this.rules.isGuessing && listings.every(({ assignment }) => assignment.worksheet.startsWithGuest))
-      return this.judgeByTimestamp(file, notebook, own, deadline);
+    const stamp = this.findStamp(file, own);
     const isByWorksheet =
       listings.some((one) => this.findTime(one, file) !== undefined) ||
-      (listings.length > 0 && this.findStamp(file, own) === undefined);
-    if (!isByWorksheet) return this.judgeByTimestamp(file, notebook, own, deadline);
+      (listings.length > 0 && stamp === undefined);
+    if (!isByWorksheet)
+      return stamp ? this.judgeByTimestamp(sheet, version, stamp) : this.judgeWithoutTime(sheet, version);
     const problems: string[] = [];
     const late = this.countDaysByWorksheet(file, notebook, listings, deadline, problems);
     return { late, evidence: 'worksheet', problems };
   }
 
   private judgeByTimestamp(
-    file: Submission,
-    notebook: string,
-    own: readonly Submission[],
-    deadline: StudentDeadline,
+    { student, own, deadline }: Sheet,
+    version: Version,
+    stamp: SubmittedFile,
   ): Judgement {
-    const { due, until } = deadline;
     const problems: string[] = [];
-    const stamp = this.findStamp(file, own);
-    const time =
-      stamp &&
-      collectProblem(file.isLate ? [] : problems, () =>
-        parseTime(stamp.text, `The time in ${stamp.path}`, this.rules),
+    const text = this.findStampedTime(student, version, stamp, own);
+    const source = `The time in ${stamp.path}`;
+    const time = collectProblem(problems, () => parseTime(text ?? stamp.text, source, this.rules));
+    if (time !== undefined && this.isInFuture(time))
+      problems.push(`${source} is in the future. Correct it, or this computer's clock.`);
+    if (time === undefined || problems.length > 0) return { late: 0, evidence: 'timestamp', problems };
+    const late = this.countLeastDaysLate(deadline, time, problems);
+    if (text === undefined && this.mayBeLater(version, deadline, late))
+      problems.push(
+        `It came after the work that was first graded with ${stamp.path}. Put its own time into that file; the earlier work keeps the old one.`,
       );
-    if (time !== undefined && (!file.isLate || time > due)) {
-      if (this.isInFuture(time, file.origin?.platform === undefined)) {
-        problems.push(`The time in ${stamp?.path} is in the future. Correct it, or this computer's clock.`);
-        return { late: 0, evidence: 'timestamp', problems };
-      }
-      const late = this.countLeastDaysLate(deadline, time, problems);
-      return { late, evidence: 'timestamp', problems };
+    return { late, evidence: 'timestamp', problems };
+  }
+
+  private judgeWithoutTime({ student, notebook, deadline }: Sheet, version: Version): Judgement {
+    const { onTime, untimed } = this.rules;
+    if (version.file.isLate) {
+      const problems = ['Canvas marks this submission as late, but does not say by how much.'];
+      return { late: deadline.until > deadline.due ? 0 : 1, evidence: 'marker', problems };
     }
-    if (file.isLate) {
-      problems.push('Canvas marks this submission as late, but does not say by how much.');
-      return { late: until > due ? 0 : 1, evidence: 'marker', problems };
-    }
-    const later = this.findLaterAssignment(file, notebook, until);
-    if (later !== undefined) {
-      problems.push(`It seems to have been handed in with ${later}, which was due later.`);
-      return { late: 0, evidence: 'none', problems };
-    }
-    // In the download of a Canvas assignment, the absence of the marker means on time.
-    const isMarked = file.origin?.platform === 'Canvas' && !file.origin.isQuiz;
-    const isSettled = isMarked || this.rules.onTime.includes(notebook) || this.rules.isGuessing;
-    // The work was handed in by now at the latest.
-    const days = { least: 0, most: this.countDays(until, this.now).most };
-    if (stamp === undefined && !isSettled && this.affectsPenalty(days)) problems.push(NO_TIME);
-    return { late: 0, evidence: isMarked ? 'marker' : 'none', problems };
+    const isMarked = hasLateMarker(version.file);
+    const explain = (): string | undefined => {
+      if (isMarked) return untimed.explainDoubtfulDownload(student, version, notebook);
+      return onTime.includes(notebook)
+        ? untimed.explainLaterThanSetting(student, version, notebook)
+        : NO_TIME;
+    };
+    const problem = this.mayBeLater(version, deadline, 0) ? explain() : undefined;
+    return { late: 0, evidence: isMarked ? 'marker' : 'none', problems: problem ? [problem] : [] };
+  }
+
+  /** Whether a version may deserve a larger penalty than that for `least` days. It was handed in by the time it was first seen. */
+  private mayBeLater(version: Version, { until }: Deadline, least: number): boolean {
+    const { most } = this.countDays(until, this.rules.log.getLatestTime(version));
+    return most > least && this.affectsPenalty({ least, most });
   }
 
   /** Returns the days late, or the least that they can be if it adds to `problems`. */
@@ -394,7 +409,7 @@ export class LatenessJudge {
       : `The time of ${file.path} in ${recordPath}`;
     const time = collectProblem(problems, () => parseLocalizedTime(submitted, source, timeZone));
     if (time === undefined) return 0;
-    if (this.isInFuture(time, true)) {
+    if (this.isInFuture(time)) {
       problems.push(
         `${source} is in the future. Check this computer's clock, and that "timeZone" in course.json is that of your Moodle profile.`,
       );
@@ -471,11 +486,11 @@ export class LatenessJudge {
 }
 
 /** A row about the notebook outranks one about all notebooks. */
-const findDecision = <Key extends 'daysLate' | 'extension'>(
+export const findDecidingRow = (
   overrides: readonly Override[],
   notebook: string,
-  key: Key,
-): Override[Key] | undefined =>
+  key: 'daysLate' | 'extension',
+): Override | undefined =>
   [notebook, undefined]
     .flatMap((name) => overrides.filter((row) => row.notebook === name))
-    .find((row) => row[key] !== undefined)?.[key];
+    .find((row) => row[key] !== undefined);

@@ -4,7 +4,7 @@ import { distinct, groupBy } from '../../util/collections.js';
 import { formatList } from '../../util/format-text.js';
 import type { Assignment, CourseChecks } from '../find-assignments.js';
 import { flagGuesses } from '../grade.js';
-import { applyMark, checkDaysLate, recognizeAnswer } from '../marking/apply-mark.node.js';
+import { applyMark, recognizeAnswer } from '../marking/apply-mark.node.js';
 import type { MarkRecord } from '../marking/mark-record.node.js';
 import { listAnswerDependencies } from '../marking/marked-figures.js';
 import { listFigures, listFingerprints, NOT_IN_COPY } from '../marking/review.js';
@@ -37,8 +37,7 @@ import {
 import type { LatenessJudge, LatenessRules } from './lateness.node.js';
 import type { KeptAssignment } from './retired-assignments.js';
 
-export interface MergeOptions
-  extends Pick<LatenessRules, 'deadlines' | 'isSelected' | 'isGuessing' | 'warn'> {
+export interface MergeOptions extends Pick<LatenessRules, 'deadlines' | 'isSelected' | 'warn'> {
   readonly course: CourseChecks;
   /** Lists the retired assignments that count for a student. */
   readonly listKept: (student: Student<Submission>) => readonly KeptAssignment[];
@@ -72,18 +71,7 @@ const listFiles = ({ uploads }: Student<Submission>): Submission[] => uploads.fl
 export function mergeGrades(
   survey: ClassSurvey,
   results: ReadonlyMap<Submission, FileResult>,
-  {
-    course,
-    listKept,
-    deadlines,
-    judge,
-    isSelected,
-    isGuessing,
-    overrides,
-    record,
-    written,
-    warn,
-  }: MergeOptions,
+  { course, listKept, deadlines, judge, isSelected, overrides, record, written, warn }: MergeOptions,
 ): GradebookRow[] {
   const { students, handouts } = survey;
   const penalize = (late: number | undefined, points: number): number =>
@@ -109,7 +97,7 @@ export function mergeGrades(
         const notebook =
           findHandout(file, attempt.id, handouts)?.name ?? kept.find(({ id }) => id === attempt.id)?.notebook;
         if (notebook === undefined || !isWanted(notebook, attempt.id)) return [];
-        const lateness = judge.judge(student.name, file, notebook, files, own);
+        const lateness = judge.judge(student.name, file, notebook, files, own, attempt);
         const row = { student: student.name, notebook, ...attempt, ...lateness, file: file.path };
         return [recognizeAnswer(row, listDecided(formatAnswerKey(row)), record)];
       });
@@ -216,7 +204,7 @@ export function mergeGrades(
     );
     const rows = answers.flatMap(({ found, decided }): GradebookRow[] => {
       if (!isSelected(pickBest(found).notebook)) return [];
-      const trusted = isGuessing ? found : flagGuesses(found);
+      const trusted = flagGuesses(found);
       const { lateUnknown, ...grade } = applyMark(trusted, decided, { record, deadlines, pickBest, warn });
       // Lateness does not matter to an answer without points.
       const matters = lateUnknown !== undefined && (grade.points > 0 || awaitsMark(grade));
@@ -225,10 +213,7 @@ export function mergeGrades(
       const penalized = points !== grade.points && { points, pointsBeforePenalty: grade.points };
       return [{ ...grade, ...penalized, ...(matters && { lateUnknown }) }];
     });
-    const ungraded = candidates.filter((candidate) => candidate.ungraded);
     judged.push(...attempts);
-    for (const [notebook, same] of groupBy([...attempts, ...ungraded], ({ notebook }) => notebook))
-      if (isSelected(notebook) && deadlines?.due.has(notebook)) checkDaysLate(same, own, { record, warn });
     const others = unreadable.filter(
       (file) => !explained.has(file) && file.handouts.every(({ name }) => isSelected(name)),
     );

@@ -31,11 +31,8 @@ export function listKeptAssignments(
   student: Student<Submission>,
   { course, handouts, overrides, earlier }: GradingRecords,
 ): KeptAssignment[] {
-  // A roster may have renamed the student since.
-  const paths = student.uploads.flatMap(({ files }) => files.map(({ path }) => path));
-  const isOwn = (grade: RecordedGrade): boolean =>
-    grade.student === student.name || paths.includes(grade.basis?.file ?? '');
-  const records = [...selectOverrides(overrides, student), ...earlier.filter(isOwn)];
+  const own = earlier.filter((grade) => grade.student === student.name);
+  const records = [...selectOverrides(overrides, student), ...own];
   const kept = new Map<string, KeptAssignment>();
   for (const { notebook, id, points } of records) {
     const handout = handouts.find(({ name }) => name === notebook);

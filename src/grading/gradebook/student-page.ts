@@ -20,14 +20,18 @@ import { renderGrade, renderList, renderPage, renderVersion } from './html-page.
 /** Leaves room for a suffix in the 255 bytes that file systems allow, at up to four bytes per character. */
 const MAX_NAME = 60;
 
-/** Gives each student a file name that is valid and distinct on every file system. */
+/** Makes a student's name valid as that of a file, on every file system. */
+export function toFileName(name: string): string {
+  const safe = name.replace(/[\p{Cc}/\\:*?"<>|]|^\.|^(?=(con|prn|aux|nul|com\d|lpt\d) *(\.|$))/giu, '_');
+  return new TextEncoder().encode(safe).length > 4 * MAX_NAME ? [...safe].slice(0, MAX_NAME).join('') : safe;
+}
+
+/** Gives each student a file name that is distinct on every file system. */
 export function nameStudentPages({ students }: Pick<Gradebook, 'students'>): Map<string, string> {
   const taken = new Set<string>();
   return new Map(
     students.map(({ name }) => {
-      const safe = name.replace(/[\p{Cc}/\\:*?"<>|]|^\.|^(?=(con|prn|aux|nul|com\d|lpt\d) *(\.|$))/giu, '_');
-      const base =
-        new TextEncoder().encode(safe).length > 4 * MAX_NAME ? [...safe].slice(0, MAX_NAME).join('') : safe;
+      const base = toFileName(name);
       let file = base;
       for (let copy = 2; taken.has(file.toLowerCase()); copy++) file = `${base} (${copy})`;
       taken.add(file.toLowerCase());

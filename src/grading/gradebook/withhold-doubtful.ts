@@ -5,16 +5,11 @@ import { type GradebookRow, isFinal } from './gradebook.js';
 const MAY_HAVE_OTHER_UPLOAD =
   "Another upload with a similar name may be this student's, and may change this grade.";
 
-/** Opens the grades that could change if an upload with a similar name turned out to be the same student's. */
-export function withholdDoubtfulGrades(
-  grades: readonly GradebookRow[],
-  students: ReadonlyMap<string, Student>,
-): GradebookRow[] {
-  return grades.map((grade) => {
-    const isDoubtful = (students.get(grade.student)?.listDoubtfulUploads?.(grade.notebook) ?? []).length > 0;
-    const isDecided = grade.verdict === 'set by teacher' && grade.pointsBeforePenalty === undefined;
-    return isDoubtful && grade.of > 0 && isFinal(grade) && !isDecided
-      ? { ...grade, unmatched: true, message: MAY_HAVE_OTHER_UPLOAD }
-      : grade;
-  });
+/** Opens a grade that could change if an upload with a similar name turned out to be the same student's. */
+export function withholdDoubtfulGrade(grade: GradebookRow, student: Student | undefined): GradebookRow {
+  const isDoubtful = (student?.listDoubtfulUploads?.(grade.notebook) ?? []).length > 0;
+  const isDecided = grade.verdict === 'set by teacher' && grade.pointsBeforePenalty === undefined;
+  return isDoubtful && grade.of > 0 && isFinal(grade) && !isDecided
+    ? { ...grade, unmatched: true, message: MAY_HAVE_OTHER_UPLOAD }
+    : grade;
 }

@@ -8,7 +8,7 @@ import { formatStudents } from './class-remedies.js';
 import { awaitsMark, type GradebookRow, NO_ZONE, selectOverrides } from './gradebook.js';
 import type { LatenessJudge, LatenessRules } from './lateness.node.js';
 
-export interface WithholdOptions extends Pick<LatenessRules, 'deadlines' | 'moodle' | 'isGuessing' | 'warn'> {
+export interface WithholdOptions extends Pick<LatenessRules, 'deadlines' | 'moodle' | 'warn'> {
   /** The notebooks that the teacher has named, and which are therefore due unless a deadline says otherwise. */
   readonly selection: readonly string[] | undefined;
   readonly students: readonly Student[];
@@ -18,7 +18,7 @@ export interface WithholdOptions extends Pick<LatenessRules, 'deadlines' | 'mood
 
 /** Marks the zeros that are not final: for work that is not due, or that Moodle has and the download lacks. */
 export function withholdZeros(grades: readonly GradebookRow[], options: WithholdOptions): GradebookRow[] {
-  const { deadlines, moodle, isGuessing, selection, students, overrides, judge, warn } = options;
+  const { deadlines, moodle, selection, students, overrides, judge, warn } = options;
   const started = new Set(grades.filter(isStarted).map(({ notebook }) => notebook));
   // Students hand in whole folders, with the notebooks of later weeks.
   const isUntouched = (notebook: string): boolean => started.size > 0 && !started.has(notebook);
@@ -64,7 +64,7 @@ export function withholdZeros(grades: readonly GradebookRow[], options: Withhold
       );
       const message = 'The submission was not among the files that were graded.';
       for (const zero of zeros) replaced.set(zero, { ...zero, unmatched: true, message });
-    } else if (mayBeUnassigned(notebook) && !own.some(isStarted) && !isGuessing) {
+    } else if (mayBeUnassigned(notebook) && !own.some(isStarted)) {
       for (const zero of zeros) if (!zero.unmatched) replaced.set(zero, { ...zero, notDue: true });
     }
   }

@@ -3,7 +3,7 @@ import { distinct, groupBy } from '../../util/collections.js';
 import { collectProblem } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
 import { isNotebookName } from '../submissions/file-names.js';
-import type { Submission } from '../submissions/find-submissions.node.js';
+import { getChecksum, listWork, type Submission } from '../submissions/find-submissions.node.js';
 import type { MoodleAssignment, Participant } from '../submissions/moodle-assignments.node.js';
 
 /** An entry of `worksheetTimes` in the record of marks. A teacher may edit its `time`. */
@@ -26,7 +26,6 @@ export class WorksheetTimes {
   private readonly entries = new Map<string, Map<string, WorksheetTime>>();
   /** The entries of earlier runs, under each part of their paths. */
   private readonly byFolder: ReadonlyMap<string, readonly WorksheetTime[]>;
-  private readonly checksums = new Map<Submission, string>();
   private readonly instants = new Map<string, Date | undefined>();
   private readonly timeZone: string | undefined;
 
@@ -61,12 +60,15 @@ export class WorksheetTimes {
   }
 
   /** Finds the remembered time of a file that no worksheet of this run lists. */
-  findUnlisted(file: Submission): Date | undefined {
+  findUnlisted(file: Submission): { readonly text: string; readonly time: Date } | undefined {
     // A group's folder has the same name every week, so its file may have the times of several. Only the latest is safe.
     const times = this.listFolderEntries(file)
-      .filter(({ checksum }) => checksum === this.getChecksum(file))
-      .flatMap(({ time }) => this.parse(time) ?? []);
-    return times.sort((a, b) => a.getTime() - b.getTime()).at(-1);
+      .filter(({ checksum }) => checksum === getChecksum(file))
+      .flatMap(({ time: text }) => {
+        const time = this.parse(text);
+        return time === undefined ? [] : { text, time };
+      });
+    return times.sort((a, b) => a.time.getTime() - b.time.getTime()).at(-1);
   }
 
   /** Compares two times, which may be in different languages. */
@@ -89,7 +91,7 @@ export class WorksheetTimes {
 
   /** Whether a notebook of an upload before `time` was graded, and is no longer among the files. */
   hasLostVersion(participant: Participant, time: string): boolean {
-    const present = new Set(listWork(participant).map((file) => this.getChecksum(file)));
+    const present = new Set(listWork(participant.uploads).map((file) => getChecksum(file)));
     return this.listEntries(participant).some(
       (entry) =>
         isNotebookName(entry.file) &&
@@ -101,7 +103,7 @@ export class WorksheetTimes {
   /** Whether a time was given to files from several downloads, among those that have these copies. It fits only the last. */
   isShared(participant: Participant, copies: readonly Submission[], time: string): boolean {
     const downloads = copies.map(({ origin }) => origin?.download);
-    const entries = listWork(participant)
+    const entries = listWork(participant.uploads)
       .filter(({ origin }) => downloads.includes(origin?.download))
       .flatMap((file) => this.findEntry(participant, file) ?? [])
       .filter((entry) => entry.time === time);
@@ -114,7 +116,7 @@ export class WorksheetTimes {
   }
 
   private findEntry({ row }: Participant, file: Submission): WorksheetTime | undefined {
-    return this.entries.get(row.id)?.get(this.getChecksum(file));
+    return this.entries.get(row.id)?.get(getChecksum(file));
   }
 
   private listEntries({ row }: Participant): WorksheetTime[] {
@@ -131,7 +133,7 @@ export class WorksheetTimes {
   }
 
   private addNewFiles(participant: Participant, time: string): void {
-    for (const file of listWork(participant)) {
+    for (const file of listWork(participant.uploads)) {
       if (this.findEntry(participant, file) !== undefined) continue;
       this.add({
         student: participant.student.name,
@@ -139,7 +141,7 @@ export class WorksheetTimes {
         time,
         participant: participant.row.id,
         download: file.origin?.download ?? '',
-        checksum: this.getChecksum(file),
+        checksum: getChecksum(file),
       });
     }
   }
@@ -157,14 +159,4 @@ export class WorksheetTimes {
     }
     return this.instants.get(text);
   }
-
-  /** A student could give a late notebook the CRC of an earlier one, so that serves only for files that are not read. */
-  private getChecksum(file: Submission): string {
-    const checksum = this.checksums.get(file) ?? file.sha256 ?? String(file.checksum?.() ?? file.upload);
-    this.checksums.set(file, checksum);
-    return checksum;
-  }
 }
-
-const listWork = ({ uploads }: Participant): Submission[] =>
-  uploads.flatMap(({ files }) => files).filter(({ kind }) => kind !== 'clutter');

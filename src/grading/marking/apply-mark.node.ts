@@ -3,15 +3,10 @@ import { awaitsMark, formatAnswerKey, type GradebookRow } from '../gradebook/gra
 import type { Deadlines } from '../settings/deadlines.js';
 import { formatAnswerId, type Override } from '../settings/override-rows.js';
 import type { Warn } from '../settings/read-text.node.js';
-import { combineDependencies, fingerprint, isUnplacedFingerprint } from './fingerprint.node.js';
+import { isUnplacedFingerprint } from './fingerprint.node.js';
 import type { MarkRecord } from './mark-record.node.js';
 import { computeWorth, type Standing, type VersionLateness, type Worth } from './mark-worth.js';
-import {
-  hasChangedFigureOrDependency,
-  hasNewFigure,
-  listAnswerDependencies,
-  omitPictures,
-} from './marked-figures.js';
+import { hasChangedFigureOrDependency, hasNewFigure, omitPictures } from './marked-figures.js';
 import {
   type AnswerVersion,
   addLateness,
@@ -215,39 +210,6 @@ function findLastGrade(attempts: readonly GradebookRow[], { record }: MarkingCon
       one.points !== null &&
       !one.isGone &&
       formatAnswerKey(one) === formatAnswerKey(first),
-  );
-}
-
-/**
- * Warns if the teacher entered the days late of an earlier submission. They still apply, since they may be a waiver.
- *
- * @param attempts a student's attempts in one notebook, including those in files that could not be graded
- * @param rows the student's rows of the overrides file
- */
-export function checkDaysLate(
-  attempts: readonly GradebookRow[],
-  rows: readonly Override[],
-  { record, warn }: Pick<MarkingContext, 'record' | 'warn'>,
-): void {
-  const [{ student, notebook }] = attempts as [GradebookRow];
-  const row = rows.find((one) => one.notebook === notebook && one.daysLate !== undefined);
-  const versions = attempts.flatMap(({ review }) => review?.versions ?? []);
-  const fingerprints = [fingerprint(listFingerprints(versions).sort())];
-  const dependencies = listAnswerDependencies(listFigures(versions));
-  const figures = { shown: dependencies.length > 0 ? [combineDependencies(dependencies)] : [], edited: [] };
-  const shown = [...fingerprints, ...figures.shown];
-  const former = [fingerprint(listFormerFingerprints(versions).sort())];
-  const entered = record.bind(
-    { student, notebook, id: undefined },
-    shown,
-    row,
-    [former],
-    [{ file: notebook, fingerprints, figures }],
-  );
-  if (row === undefined || (isCovered(shown, entered) && !hasChangedFigureOrDependency([figures], entered)))
-    return;
-  warn(
-    `The answers of ${row.student} in ${notebook} have changed since you set its days late to ${row.daysLate}, which still applies. Check that number in the overrides file, and confirm it with '${formatAnswerId(shown)}' in a column named 'answer id'.`,
   );
 }
 

@@ -27,13 +27,6 @@ export interface CodeFingerprints {
 export const fingerprintAnswerDependencies = (answer: string, code: readonly CodeFingerprints[]): string =>
   `d-${hash([answer, code.map(({ used }) => used)])}-${hash([answer, code.map(({ above }) => above)])}`;
 
-/** Hashes the dependencies of several answers as those of one, whatever their order and repetitions. */
-export function combineDependencies(all: readonly CodeFingerprints[]): string {
-  const hashPart = (part: keyof CodeFingerprints): string =>
-    hash([...new Set(all.map((one) => one[part]))].sort());
-  return `d-${hashPart('used')}-${hashPart('above')}`;
-}
-
 /** Hashes a figure's source as `fingerprintFigure` does, and separately the code that it uses. */
 export const fingerprintFigureDependencies = (source: string, { used, above }: CodeFingerprints): string =>
   `d${hash(normalizeSource(source))}-${hash(used)}-${hash(above)}`;

@@ -4,7 +4,8 @@ import { isRecord } from '../../util/argument-checks.js';
 import { writeFileAtomically } from '../../util/atomic-write.node.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { RecordedGrade } from '../gradebook/changed-grades.js';
-import { formatAnswerKey, type RecordedTotal } from '../gradebook/gradebook.js';
+import type { HeirFinder } from '../gradebook/follow-renames.js';
+import { formatAnswerKey, type LoggedRun, type RecordedTotal } from '../gradebook/gradebook.js';
 import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
 import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
@@ -23,7 +24,7 @@ const FORMAT = 2;
 
 /** A row without an answer id, and the answer that it was typed for. */
 interface TypedMark {
-  /** The row's points or days late, or else its comment. Another value is a new mark. */
+  /** The row's points, or else its comment. Another value is a new mark. */
   readonly value: number | string | undefined;
   /** The row's own spelling of its target, which survives a change of the student's name in the results. */
   readonly spelling: string;
@@ -50,11 +51,13 @@ type Work = Pick<AnswerVersion, 'file' | 'fingerprints' | 'figures' | 'unlabelle
 /** What one run leaves for the next, besides the answers. */
 export interface GradingHistory {
   readonly grades: readonly RecordedGrade[];
-  /** The totals that were final before `grades`. */
+  /** The totals that were put into Moodle's worksheets. Releases up to 2.0.0 list all that were final before `grades`. */
   readonly totals: readonly RecordedTotal[];
   /** The fingerprints of the cells that the course's handouts have had. */
   readonly handoutCells: readonly string[];
   readonly worksheetTimes: readonly WorksheetTime[];
+  /** Empty in the records of releases up to 2.0.0. */
+  readonly runs: readonly LoggedRun[];
 }
 
 export const locateMarkRecord = (overrides: string): string =>
@@ -66,26 +69,43 @@ export const locateMarkRecord = (overrides: string): string =>
  * which a teacher may delete. Without an overrides file, it is a hidden file beside the grades.
  */
 export class MarkRecord {
-  readonly history: GradingHistory;
+  history: GradingHistory;
   private readonly path: string | undefined;
-  private readonly earlier: ReadonlyMap<string, Entry>;
+  private earlier: ReadonlyMap<string, Entry>;
   private readonly bySpelling = new Map<string, TypedMark>();
   /** The key of each answer's latest entry, which is under another notebook if the answer has moved since. */
-  private readonly latestKeys: ReadonlyMap<string, string>;
+  private latestKeys: ReadonlyMap<string, string> = new Map();
   private readonly current = new Map<string, Entry>();
 
-  /** @throws ArgumentError if the file is damaged */
-  constructor(path: string | undefined) {
+  /**
+   * @param readResults returns the grades in the last results. The first releases recorded none, so these stand in for them.
+   * @throws ArgumentError if the file is damaged
+   */
+  constructor(path: string | undefined, readResults: () => readonly RecordedGrade[]) {
     this.path = path;
     const { entries, ...history } =
       path !== undefined && existsSync(path)
         ? readRecord(path)
-        : { entries: new Map(), grades: [], totals: [], handoutCells: [], worksheetTimes: [] };
+        : { entries: new Map(), grades: [], totals: [], handoutCells: [], worksheetTimes: [], runs: [] };
     this.earlier = entries;
-    this.history = history;
-    const present = history.grades.filter(({ isGone }) => !isGone);
-    this.latestKeys = new Map(present.map((grade) => [formatAnswerKey(grade), formatRowKey(grade)]));
+    this.history = history.grades.length > 0 ? history : { ...history, grades: readResults() };
     for (const { typed } of this.earlier.values()) if (typed) this.bySpelling.set(typed.spelling, typed);
+  }
+
+  /** Files the records under the students' present names. Call it before any answer is looked up. */
+  followRenames(findHeirs: HeirFinder): void {
+    // What has been renamed comes last, and so replaces the heir's own entry.
+    const follow = <One extends Pick<RecordedTotal, 'student' | 'notebook'>>(all: readonly One[]): One[] =>
+      all
+        .flatMap((one) => findHeirs(one.student, one.notebook).map((student) => ({ one, student })))
+        .sort((a, b) => Number(a.student !== a.one.student) - Number(b.student !== b.one.student))
+        .map(({ one, student }) => ({ ...one, student }));
+    const entries = [...this.earlier].map(([key, entry]) => ({ ...parseKey(key), entry }));
+    this.earlier = new Map(follow(entries).map((one) => [formatRowKey(one), one.entry]));
+    const { grades, totals } = this.history;
+    this.history = { ...this.history, grades: follow(grades), totals: follow(totals) };
+    const present = this.history.grades.filter(({ isGone }) => !isGone);
+    this.latestKeys = new Map(present.map((grade) => [formatAnswerKey(grade), formatRowKey(grade)]));
   }
 
   /**
@@ -147,7 +167,7 @@ export class MarkRecord {
   }
 
   private bindTyped(row: Override, entry: Entry | undefined, shown: readonly string[]): TypedMark {
-    const value = row.points ?? row.daysLate ?? row.comment;
+    const value = row.points ?? row.comment;
     const known = [entry?.typed, this.bySpelling.get(row.spelling)].find((one) => one?.value === value);
     return { value, spelling: row.spelling, marked: known?.marked ?? entry?.shown ?? shown };
   }
@@ -157,13 +177,33 @@ export class MarkRecord {
     const [first = ''] = answerId.split(' ');
     return [...this.earlier].some(
       ([key, { typed, shown }]) =>
-        (typed?.spelling === spelling || shown.includes(first)) && JSON.parse(key)[2] === id,
+        (typed?.spelling === spelling || shown.includes(first)) && parseKey(key).id === id,
     );
   }
 
   /** Leaves out the dependencies, which earlier releases lack, and the figures from elsewhere, since adding one does not change the answer. */
   getShown(target: RowTarget): readonly string[] {
     return omitFigures(this.current.get(formatRowKey(target))?.shown ?? []);
+  }
+
+  /** Returns all fingerprints of an answer, in the previous results and in the present ones. */
+  listShown(target: RowTarget): { readonly earlier: readonly string[]; readonly present: readonly string[] } {
+    return {
+      earlier: this.findEntry(target)?.shown ?? [],
+      present: this.current.get(formatRowKey(target))?.shown ?? [],
+    };
+  }
+
+  /** Whether the previous results had this version of an answer, under any fingerprints that an earlier release gave it. */
+  wasShown(target: RowTarget, version: AnswerVersion): boolean {
+    const { earlier } = this.listShown(target);
+    if (earlier.length === 0 || hasChangedFigureOrDependency(listFigures([version]), earlier)) return false;
+    const isShown = ([first = '']: readonly string[] = []): boolean => earlier.includes(first);
+    const { fingerprints, formerFingerprints, unlabelledFingerprints, listEarlierFingerprints } = version;
+    return (
+      [fingerprints, formerFingerprints, unlabelledFingerprints].some(isShown) ||
+      (listEarlierFingerprints?.() ?? []).some(isShown)
+    );
   }
 
   /** Keeps the entries of the students and notebooks that this run has not graded. */
@@ -209,9 +249,14 @@ function coversUnlabelled(marked: readonly string[], work: readonly Work[]): boo
   return isCovered(lists.flat(), marked) && !hasChangedFigureOrDependency(dependencies, marked);
 }
 
-function upgradeKey(key: string): string {
+function parseKey(key: string) {
   const [student, notebook, id] = JSON.parse(key) as [string, string, string];
-  return formatRowKey({ student, notebook, id: upgradeId(id) });
+  return { student, notebook, id };
+}
+
+function upgradeKey(key: string): string {
+  const target = parseKey(key);
+  return formatRowKey({ ...target, id: upgradeId(target.id) });
 }
 
 interface StoredRecord extends Partial<GradingHistory> {
@@ -240,19 +285,21 @@ function readRecord(path: string): GradingHistory & { readonly entries: Map<stri
       totals = [],
       handoutCells = [],
       worksheetTimes = [],
+      runs = [],
     } = json as StoredRecord;
     const entries = new Map(Object.entries<Entry>(answers).map(([key, entry]) => [upgradeKey(key), entry]));
     const isValid =
       [...entries.values()].every(isEntry) &&
       [...grades, ...totals].every(isGrade) &&
-      worksheetTimes.every(isTime);
+      worksheetTimes.every(isTime) &&
+      runs.every(({ versions, times }) => Array.isArray(versions) && times.every(isRecord));
     if (problems.length === 0 && [1, FORMAT].includes(format) && isValid)
-      return { entries, grades, totals, handoutCells: [...handoutCells], worksheetTimes };
+      return { entries, grades, totals, handoutCells: [...handoutCells], worksheetTimes, runs };
   } catch {
     // Reported below, like a file with other contents.
   }
   const fault = problems.length > 0 ? `: ${problems.join(' ')}` : ' or from a newer version.';
   throw new ArgumentError(
-    `'${path}' records which answers you marked, but is damaged${fault} If you have edited it, correct that. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the worksheets' present times to all files.`,
+    `'${path}' records which answers you marked, but is damaged${fault} If you have edited it, correct that. Otherwise restore it, or delete it to apply the marks that you typed by hand to the present answers, and the present times to all files.`,
   );
 }

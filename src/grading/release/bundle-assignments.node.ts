@@ -10,6 +10,16 @@ const SOURCE_FILE = /^(?!\.)(?!.*\.(d|test|spec)\.).*\.m?[jt]s$/;
 /** The entries whose names the root entry also exports. */
 const LIBRARY_ENTRY = /^quorumlab(\/(?!play$|parallel$)[a-z]+)?$/;
 
+/** Lists the names of the source files in a course's `assignments` folder. */
+export function listAssignmentFiles(course: string): string[] {
+  const folder = resolve(course, 'assignments');
+  return existsSync(folder)
+    ? readdirSync(folder)
+        .filter((name) => SOURCE_FILE.test(name))
+        .sort()
+    : [];
+}
+
 /**
  * Bundles the files in a course's `assignments` folder into one ES module that imports only the library. Its default
  * export lists the exports of each file. Returns '' if there are no files.
@@ -20,11 +30,11 @@ const LIBRARY_ENTRY = /^quorumlab(\/(?!play$|parallel$)[a-z]+)?$/;
 export async function bundleAssignments(
   course: string,
   edit: (text: string, file: string) => string = (text) => text,
+  files: readonly string[] = listAssignmentFiles(course),
 ): Promise<string> {
   const folder = resolve(course, 'assignments');
-  const files = existsSync(folder) ? readdirSync(folder).filter((name) => SOURCE_FILE.test(name)) : [];
   if (files.length === 0) return '';
-  const imports = files.sort().map((name, i) => `import * as file${i} from ${JSON.stringify(`./${name}`)};`);
+  const imports = files.map((name, i) => `import * as file${i} from ${JSON.stringify(`./${name}`)};`);
   const plugin: Plugin = {
     name: 'assignments',
     setup(build) {

@@ -9,7 +9,7 @@ import { type CourseChecks, listAssignments } from '../find-assignments.js';
 import { BY_HAND_NOTICE } from '../grade.js';
 import { gradeNotebook, pickBestGrades } from '../grade-notebook.node.js';
 import type { Grader } from '../grader-pool.node.js';
-import { listNotebookAssignments } from '../submissions/handouts.node.js';
+import { listNotebookAssignments } from '../submissions/notebook-files.node.js';
 import { findChecked, findWritten } from './apply-points.js';
 import { refuseQuestions } from './check-questions.js';
 import type { Release } from './create-release.node.js';

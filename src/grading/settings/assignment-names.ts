@@ -1,58 +1,65 @@
-/** In a teacher's files, a number always means the assignment that had it first. Where that may surprise, it is not accepted silently. */
-import { CURRENT_EDITION } from '../../assignments/editions/current-edition.js';
-import { listMeanings, type Numbered } from '../../assignments/editions/editions.js';
+/** In a teacher's files, a number means what it means in the course's notebooks. */
+import type { Numbered } from '../../assignments/editions/editions.js';
+import { distinct } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
+import { formatList } from '../../util/format-text.js';
 import { type CourseChecks, findId } from '../find-assignments.js';
 
 type Warn = (message: string) => void;
 
-const CURRENT: readonly Numbered[] = Object.values(CURRENT_EDITION).flatMap((numbering) =>
-  Object.entries(numbering).map(([id, number]) => ({ id, assignment: number ?? id })),
-);
-
 /**
- * Checks that a name in a teacher's file means what the teacher sees. It warns if some notebook uses it for another assignment.
+ * Finds the id that a name stands for. A number that no notebook has means the assignment that had it first, which may be retired.
  *
- * @param written the name, and the id that it stands for
  * @param seen the assignments of the notebooks that the name refers to, with their numbers there
  * @param where the place of the name, as in `in course.json`
- * @throws ArgumentError if those notebooks use the number only for another assignment
+ * @throws ArgumentError if those notebooks use the number for several assignments
  */
-export function checkAssignmentName(
-  written: Numbered,
+export function resolveAssignmentName(
+  name: string,
+  seen: readonly Numbered[],
+  course: CourseChecks,
+  where: string,
+): string {
+  const first = findId(name, course);
+  const ids = distinct(seen.filter(({ assignment }) => assignment === name).map(({ id }) => id));
+  if (first === name || ids.length === 0) return first;
+  if (ids.length === 1) return ids[0] as string;
+  throw new ArgumentError(
+    `${name} ${where} is ambiguous: these notebooks use it for ${formatList(ids.map((id) => `'${id}'`))}. Write one of these ids instead.`,
+  );
+}
+
+/** Warns if a name is read as `id`, although a notebook has it as the number of another assignment. */
+export function warnOfOtherMeaning(
+  { id, assignment: name }: Numbered,
   seen: readonly Numbered[],
   where: string,
   warn: Warn,
 ): void {
-  const { id, assignment: name } = written;
-  const isRival = (one: Numbered): boolean => one.assignment === name && one.id !== id;
-  const rival = seen.find(isRival)?.id;
-  if (name === id) {
-    if (rival !== undefined) warn(refuseName(written, rival, where).message);
-    return;
-  }
-  if (rival !== undefined && !seen.some((one) => one.assignment === name && one.id === id))
-    throw refuseName(written, rival, where);
-  const later = rival ?? CURRENT.find(isRival)?.id;
-  if (later !== undefined)
-    warn(
-      `${name} ${where} is read as '${id}', which had that number first. In a later edition, ${name} is '${later}'. Write one of these ids instead.`,
-    );
-}
-
-/** Creates the error for a number that the notebooks at hand use for `rival`. */
-export const refuseName = ({ id, assignment: name }: Numbered, rival: string, where: string): ArgumentError =>
-  new ArgumentError(
+  const rival = seen.find((one) => one.assignment === name && one.id !== id)?.id;
+  if (rival === undefined) return;
+  warn(
     name === id
       ? `${name} ${where} is the id of your own assignment. For the workbook's ${name}, write '${rival}'.`
-      : `${name} ${where} is ambiguous: it is the number of '${rival}' in these notebooks, and was that of '${id}' in an earlier edition. Write one of these ids instead.`,
+      : `${name} ${where} is read as '${id}'. In another edition, ${name} is '${rival}'. Write one of these ids instead.`,
   );
+}
 
-/** Checks the names in `points` of course.json, as {@link checkAssignmentName} does. */
+export const IN_POINTS = 'in `points` of course.json';
+
+/**
+ * Checks the names in `points` of course.json. Without notebooks in `source`, a number there means the assignment that had it first.
+ *
+ * @throws ArgumentError if the notebooks at hand use such a number only for another assignment
+ */
 export function checkPointsNames(course: CourseChecks, seen: readonly Numbered[], warn: Warn): void {
   for (const name of Object.keys(course.points)) {
     const id = findId(name, course);
-    if (seen.some((one) => one.id === id || listMeanings(name).includes(one.id)))
-      checkAssignmentName({ id, assignment: name }, seen, 'in `points` of course.json', warn);
+    const meanings = seen.filter(({ assignment }) => assignment === name).map((one) => one.id);
+    if (id !== name && meanings.length > 0 && !meanings.includes(id))
+      throw new ArgumentError(
+        `${name} ${IN_POINTS} is ambiguous: it is the number of '${meanings[0]}' in these notebooks, and was that of '${id}' in an earlier edition. Write one of these ids instead, or put the notebooks into the course's folder source.`,
+      );
+    warnOfOtherMeaning({ id, assignment: name }, seen, IN_POINTS, warn);
   }
 }

@@ -73,8 +73,6 @@ export function readCourseSettings(folder: string, warn: Warn = () => {}): Cours
   const due = new Map<string, Date>();
   for (const [notebook, text] of Object.entries(readSection('due', json.due))) {
     if (isComment(notebook)) continue;
-    if (/\.ipynb$/i.test(notebook))
-      problems.push(`"${notebook}" in due is not the name of a notebook. Remove ".ipynb" from it.`);
     const time = collectProblem(problems, () =>
       parseDeadline(text, `The deadline of ${notebook}`, { timeZone, warn }),
     );

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { hasMoved, listHomes, type Numbered } from '../../assignments/editions/editions.js';
+import { hasMoved, listHomes, listMeanings, type Numbered } from '../../assignments/editions/editions.js';
 import { formatValue } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
@@ -13,7 +13,8 @@ import type { Student } from '../submissions/identify-students.node.js';
 import { spellMoodleGroup } from '../submissions/platform-names.js';
 import { compactName, isSimilarName, normalizeName } from '../submissions/student-names.js';
 import { findRetired, numberAssignments } from '../submissions/workbook-editions.js';
-import { checkAssignmentName, refuseName } from './assignment-names.js';
+import { resolveAssignmentName, warnOfOtherMeaning } from './assignment-names.js';
+import { findNotebookName } from './notebook-names.js';
 import {
   ALL_COLUMNS,
   type Column,
@@ -119,10 +120,10 @@ function checkSwallowedRows(
     const [student, notebook, assignment] = [read('student'), read('notebook'), read('assignment')];
     const isRow =
       parts.length > 2 &&
-      collectProblem(
-        [],
-        () => findStudent(student, context.students) && findTarget({ notebook, assignment }, context),
-      );
+      collectProblem([], () => {
+        const row = { ...nameCells([], []), student, notebook, assignment };
+        return findStudent(student, context.students) && findTarget(row, context);
+      });
     if (isRow)
       throw new ArgumentError(
         `a cell in quotes (") runs on into the row ${formatValue(line)}. Close the quote at the end of the cell.`,
@@ -194,17 +195,7 @@ function parseRow(row: Record<Column, string>, context: OverridesContext): Overr
   const student = isSelected ? find() : collectProblem([], find);
   if (student === undefined) return undefined;
   const spelling = formatRowKey(readTarget(row));
-  if (target !== undefined) {
-    // A number that an earlier run has accepted keeps its meaning when a release gives it to another assignment.
-    const isSettled =
-      target.assignment !== id && context.record.hasBound(target.id, spelling, row['answer id']);
-    checkAssignmentName(
-      target,
-      [...listSeen(student, context), ...(isSettled ? [target] : [])],
-      WHERE,
-      context.warn,
-    );
-  }
+  if (target !== undefined) warnOfOtherMeaning(target, listSeen(student, context), WHERE, context.warn);
   const fail = (problem: string): never => {
     throw new ArgumentError(problem);
   };
@@ -250,11 +241,16 @@ function parseRow(row: Record<Column, string>, context: OverridesContext): Overr
 const MAX_EXTENSION_DAYS = 1_000;
 const WHERE = 'in the overrides';
 
+const listFiles = (name: string | undefined, students: OverridesContext['students']): Submission[] =>
+  students.flatMap((student) =>
+    student.uploads.flatMap(({ group, files }) =>
+      student.name === name || (group && group === name) ? files : [],
+    ),
+  );
+
 /** Lists the assignments of the notebooks in use, with the numbers that they have for a student or group. */
 function listSeen(name: string, { students, handouts }: OverridesContext): Numbered[] {
-  const files = students.flatMap((student) =>
-    student.uploads.flatMap(({ group, files }) => (student.name === name || group === name ? files : [])),
-  );
+  const files = listFiles(name, students);
   return handouts.flatMap((handout) => [
     ...numberAssignments(handout, files),
     ...files.flatMap((file) => numberAssignments(handout, file.handouts.includes(handout) ? [file] : files)),
@@ -287,6 +283,8 @@ function findStudent(text: string, students: readonly Student[]): string {
     ({ formerNames = [] }) => formerNames.includes(wanted),
     (student) => listNames(student).some((name) => normalizeName(name) === normalizeName(wanted)),
     (student) => listNames(student).some((name) => isSimilarName(name, wanted)),
+    // The upload with this name may have been removed since.
+    ({ entry }) => entry !== undefined && wanted !== '' && entry.aliases.has(normalizeName(wanted)),
   ];
   for (const test of tests) {
     const names = students.filter(test).map(({ name }) => name);
@@ -301,12 +299,39 @@ function findStudent(text: string, students: readonly Student[]): string {
   );
 }
 
+/** Finds the assignment that a row names. A number keeps the meaning with which an earlier run has accepted the row. */
+function resolveId(
+  assignment: string,
+  row: Record<Column, string>,
+  named: readonly Handout[],
+  { students, course, record }: OverridesContext,
+): string {
+  const meanings = listMeanings(assignment);
+  const first = findId(assignment, course);
+  if (first === assignment || meanings.length < 2) return first;
+  const spelling = formatRowKey(readTarget(row));
+  const settled = meanings.find((id) => record.hasBound(id, spelling, row['answer id']));
+  if (settled !== undefined) return settled;
+  const student = collectProblem([], () => findStudent(row.student, students));
+  const seen = named.flatMap((handout) =>
+    numberAssignments(handout, listFiles(student, students)).filter(
+      ({ id }) => !handout.optional?.includes(id),
+    ),
+  );
+  return resolveAssignmentName(assignment, seen, course, WHERE);
+}
+
 function findTarget(
-  row: Record<'notebook' | 'assignment', string>,
-  { handouts, course }: OverridesContext,
+  row: Record<Column, string>,
+  context: OverridesContext,
 ): { readonly handout: Handout | undefined; readonly target: Assignment | undefined } {
-  const notebook = normalizeName(row.notebook.replace(/\.ipynb$/i, ''));
-  const named = handouts.filter(({ name }) => notebook === '' || normalizeName(name) === notebook);
+  const { handouts, course } = context;
+  const { notebook } = row;
+  const wanted = findNotebookName(
+    notebook,
+    handouts.map(({ name }) => name),
+  );
+  const named = handouts.filter(({ name }) => notebook === '' || name === wanted);
   if (named.length === 0) {
     throw new ArgumentError(
       `there is no notebook ${formatValue(row.notebook)}. The notebooks are ${formatList(handouts.map(({ name }) => name))}.`,
@@ -314,7 +339,7 @@ function findTarget(
   }
   if (row.assignment === '') return { handout: notebook === '' ? undefined : named[0], target: undefined };
   const assignment = row.assignment.replace(/^(assignment|#|')\s*/i, '').replace(',', '.');
-  const id = findId(assignment, course);
+  const id = resolveId(assignment, row, named, context);
   const target = { id, assignment };
   const having = handouts.filter((one) => hasAssignment(one, id));
   const isNumbered = ({ assignments }: Handout): boolean =>
@@ -330,10 +355,6 @@ function findTarget(
       named.filter((one) => findIn(one) && (notebook !== '' || listHomes(id).includes(one.name))).slice(-1),
     ].find((some) => some.length > 0) ?? [];
   if (handout === undefined) {
-    const rival = named
-      .flatMap(({ assignments }) => assignments)
-      .find((one) => one.assignment === assignment);
-    if (rival !== undefined) throw refuseName(target, rival.id, WHERE);
     throw new ArgumentError(
       `${notebook === '' ? 'no notebook has an' : `${row.notebook} has no`} assignment ${formatValue(row.assignment)}. If a spreadsheet changed the number, write it after a #.`,
     );

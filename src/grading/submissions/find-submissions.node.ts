@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { upgradeId } from '../../assignments/editions/editions.js';
+import { fingerprintFileCell } from '../../jupyter/cell-fingerprint.js';
 import { parseNotebook, toRecord } from '../../jupyter/parse-ipynb.js';
 import { getReleasedCells, readStamp } from '../../jupyter/stamp-format.js';
 import { decodeLeniently } from '../../util/decode-text.js';
@@ -10,9 +11,10 @@ import { LOADS_CHECKS } from '../grade-notebook.node.js';
 import { compareWithHandouts } from '../handout-cells.node.js';
 import { isNotebookName, isZipName, stripExtension } from './file-names.js';
 import { findOrigins, type PlacedFile } from './find-origins.js';
-import { type Handout, listNotebookAssignments } from './handouts.node.js';
+import type { Handout } from './handouts.node.js';
 import type { NotebookClues } from './identify-notebook.js';
 import { describeFailure, listFiles, NOT_A_NOTEBOOK } from './list-files.node.js';
+import { listNotebookAssignments } from './notebook-files.node.js';
 import { findByName, type Roster } from './roster.node.js';
 
 /** A file among the submissions, after a first look at its contents. */
@@ -33,6 +35,8 @@ export interface SubmittedFile extends PlacedFile, NotebookClues {
   readonly releasedIds?: readonly string[] | undefined;
   /** Whether the notebook is empty, or mostly a copy of one that was handed out, so that it is no attachment to another. */
   readonly standsAlone?: boolean;
+  /** Whether every cell of the notebook is as it was handed out. */
+  readonly isUntouched?: boolean;
 }
 
 /** A file whose notebook has been identified. */
@@ -109,6 +113,9 @@ async function inspectFile(
       releasedCells,
       releasedIds: releasedPoints?.map(({ id }) => id),
       standsAlone: filled.length === 0 || 3 * given.length > 2 * Math.max(filled.length, releasedCells.size),
+      isUntouched: filled.every(
+        (cell, i) => isHandout[i] || releasedCells.get(cell.id ?? '') === fingerprintFileCell(cell),
+      ),
       needsCourse:
         cells.some(({ source }) => LOADS_CHECKS.test(source)) || releasedPoints?.every(isKnown) === false,
     };
@@ -119,6 +126,14 @@ async function inspectFile(
       : { kind: 'other', problem: NOT_A_NOTEBOOK };
   }
 }
+
+/** Lists the files of these uploads that may hold work. */
+export const listWork = (uploads: readonly { readonly files: readonly Submission[] }[]): Submission[] =>
+  uploads.flatMap(({ files }) => files).filter(({ kind }) => kind !== 'clutter' && kind !== 'timestamp');
+
+/** A student could give a late notebook the CRC of an earlier one, so that serves only for files that are not read. */
+export const getChecksum = (file: SubmittedFile): string =>
+  file.sha256 ?? String(file.checksum?.() ?? file.upload);
 
 /**
  * Finds the `timestamp.txt` of a notebook. nbgrader writes it at the top of a submission, so the outermost one wins over

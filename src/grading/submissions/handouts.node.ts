@@ -1,14 +1,12 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Numbering } from '../../assignments/editions/released-editions.js';
-import { type FileCell, parseNotebookCells, toFileCells } from '../../jupyter/parse-ipynb.js';
-import { ArgumentError } from '../../util/errors.js';
-import { type Assignment, type CourseChecks, findAssignments, readNumbers } from '../find-assignments.js';
+import { type FileCell, toFileCells } from '../../jupyter/parse-ipynb.js';
+import type { Assignment, CourseChecks } from '../find-assignments.js';
 import { createHomeworkNotebook } from '../individual/homework-notebook.js';
 import type { IssuedCopy } from '../individual/issue-store.node.js';
 import { readRelease } from '../release/create-release.node.js';
-import { findWrittenAnswers } from '../written-answers.js';
+import { listNotebookAssignments, readNotebookFiles } from './notebook-files.node.js';
 
 /** A notebook as it was handed out. */
 export interface Handout {
@@ -31,11 +29,11 @@ export const WORKBOOK = fileURLToPath(new URL('../../../notebooks', import.meta.
 /** Reads the notebooks with assignments in a course's `source` folder, and adds its generated homework. */
 export async function readCourseHandouts(folder: string, course: CourseChecks): Promise<Handout[]> {
   const handouts: Handout[] = [];
-  for (const { path, ...handout } of readHandouts(join(folder, 'source'), course)) {
+  for (const { path, ...handout } of readNotebookFiles(join(folder, 'source'), course)) {
     const hasSolutions = handout.cells.some(({ source }) => /BEGIN SOLUTION|<!--/.test(source));
     // A notebook that cannot be released any more must not stop grading: its cells only help to show a student's own.
     const release = hasSolutions ? await readRelease(path).catch(() => null) : null;
-    handouts.push(release ? { ...handout, released: toFileCells(release.notebook) } : handout);
+    handouts.push({ ...handout, released: release ? toFileCells(release.notebook) : handout.cells });
   }
   return [
     ...handouts,
@@ -49,39 +47,5 @@ export function createHomeworkHandout(name: string, course: CourseChecks, copy?:
   return { name, assignments: listNotebookAssignments(cells, course), cells, released: cells };
 }
 
-export const readWorkbookHandouts = (course: CourseChecks): Handout[] => readHandouts(WORKBOOK, course);
-
-function readHandouts(folder: string, course: CourseChecks): (Handout & { readonly path: string })[] {
-  if (!existsSync(folder)) return [];
-  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('.ipynb') && !/(^|[\\/])(\.|__MACOSX|backups[\\/])/.test(path))
-    .sort();
-  const handouts = paths.flatMap((path) => {
-    const cells = readCells(join(folder, path)).map(({ outputs: _, ...cell }) => cell);
-    const assignments = listNotebookAssignments(cells, course);
-    return assignments.length === 0
-      ? []
-      : [{ name: basename(path, '.ipynb'), assignments, cells, released: cells, path: join(folder, path) }];
-  });
-  const twice = handouts.find(({ name }, i) => handouts.findIndex((other) => other.name === name) < i);
-  if (twice === undefined) return handouts;
-  throw new ArgumentError(`'${folder}' has two notebooks named ${twice.name}. Rename or remove one of them.`);
-}
-
-function readCells(path: string): FileCell[] {
-  try {
-    return parseNotebookCells(readFileSync(path));
-  } catch (error) {
-    throw new ArgumentError(`The handout '${path}' cannot be read. ${(error as Error).message}`);
-  }
-}
-
-/** Lists a notebook's checked and written assignments, each once, with the numbers that it gives them. */
-export function listNotebookAssignments(cells: readonly FileCell[], course: CourseChecks): Assignment[] {
-  const all = [
-    ...cells.flatMap(({ isCode, source }) => (isCode ? findAssignments(source, course) : [])),
-    ...findWrittenAnswers(cells, course),
-  ];
-  const { getNumber } = readNumbers(cells, course);
-  return [...new Map(all.map(({ id, of }) => [id, { id, assignment: getNumber(id), of }])).values()];
-}
+export const readWorkbookHandouts = (course: CourseChecks): Handout[] =>
+  readNotebookFiles(WORKBOOK, course).map(({ path: _, ...one }) => ({ ...one, released: one.cells }));

@@ -5,7 +5,7 @@ import type { Origin } from './find-origins.js';
 import { findGroup, type Group } from './groups.node.js';
 import { findById, findByName, findInFileName, isNamedByIdentifier, type Roster } from './roster.node.js';
 import { mayBeSameStudent, type RosterEntry } from './roster-entries.js';
-import { listNameKeys, normalizeName } from './student-names.js';
+import { differInOrder, listNameKeys, normalizeName } from './student-names.js';
 
 /** The files of one origin. They are certainly one student's or one group's. */
 export interface Upload<File> {
@@ -41,6 +41,16 @@ export interface Student<File = unknown> {
 /** Lists the notebooks that are graded in this run, and that an upload has or may have in a file that cannot be read. */
 export type NotebookLister<File> = (upload: Upload<File>) => readonly string[];
 
+export interface IdentityOptions<File> {
+  readonly roster: Roster | undefined;
+  readonly listNotebooks: NotebookLister<File>;
+  /** Lists the students to whom earlier runs gave final grades for an upload. */
+  readonly listEarlierOwners: (upload: Upload<File>) => readonly string[];
+  /** Whether the teacher has asked for this version's grades. */
+  readonly regrade: boolean;
+  readonly warn: Warn;
+}
+
 /**
  * Groups uploads by student, and adds the students on the roster who have none. Uploads are joined only if their names or
  * ids agree and nothing suggests two people. Otherwise they stay apart, with a warning. A doubt about an upload affects
@@ -48,10 +58,9 @@ export type NotebookLister<File> = (upload: Upload<File>) => readonly string[];
  */
 export function identifyStudents<File>(
   found: readonly Upload<File>[],
-  roster: Roster | undefined,
-  listNotebooks: NotebookLister<File>,
-  warn: Warn,
+  options: IdentityOptions<File>,
 ): Student<File>[] {
+  const { roster, listNotebooks, warn } = options;
   // Under blind marking, every upload may be every student's.
   const cache = new Map<Upload<File>, readonly string[]>();
   const listCached: NotebookLister<File> = (upload) => {
@@ -76,7 +85,7 @@ export function identifyStudents<File>(
       `These uploads may be from groups, whose members are unknown: ${unknown.map(({ origin }) => origin.label).join('; ')}. Until they are known, nobody gets a 0 for a missing notebook. Write each of these names into the row of every member, in a column named Group of ${roster?.path ?? 'a roster that you name with --students'}. For a single student, write it into that student's row.`,
     );
   }
-  const { listed, ambiguous, unlisted, candidates } = matchRoster(uploads, groups, roster, isRelevant, warn);
+  const { listed, ambiguous, unlisted, candidates } = matchRoster(uploads, groups, isRelevant, options);
   const collectNotebooks = (some: readonly Upload<File>[]): string[] => [
     ...new Set(some.flatMap(listCached)),
   ];
@@ -111,7 +120,7 @@ export function identifyStudents<File>(
     ...ambiguous.map((upload) => ({ ...nameByLabel(upload), isIrrelevant: !isRelevant(upload) })),
     ...groupSimilar(unlisted)
       .flatMap((similar) =>
-        joinOrSeparate(similar, warn).map((student) => ({
+        joinOrSeparate(similar, options).map((student) => ({
           ...student,
           ...describeDoubts(similar.filter((upload) => mayBelongTo(upload, student))),
         })),
@@ -135,9 +144,8 @@ export function identifyStudents<File>(
 function matchRoster<File>(
   uploads: readonly Upload<File>[],
   groups: ReadonlyMap<Upload<File>, Group>,
-  roster: Roster | undefined,
   isRelevant: (upload: Upload<File>) => boolean,
-  warn: Warn,
+  { roster, listEarlierOwners, warn }: IdentityOptions<File>,
 ) {
   const listed: Student<File>[] = [];
   const ambiguous: Upload<File>[] = [];
@@ -149,9 +157,18 @@ function matchRoster<File>(
   };
   if (roster === undefined) return { listed, ambiguous, unlisted: uploads, candidates };
   const fix = `Add each of these names to its student's row in ${roster.path}, in any column.`;
+  const names = makeNamesUnique(roster.entries.map((entry) => ({ name: entry.name, uploads: [], entry })));
+  // An earlier run may have had the worksheet that tells whose upload it is.
+  const recallOwner = (upload: Upload<File>, match: ReturnType<typeof findCandidates>): typeof match => {
+    const owners = upload.origin.platform && match.entries.length > 1 ? listEarlierOwners(upload) : [];
+    const entries = match.entries.filter((entry) =>
+      names.some((one) => one.entry === entry && owners.includes(one.name)),
+    );
+    return entries.length === 1 ? { entries, isCertain: true } : match;
+  };
   const matches = uploads.flatMap((upload) => {
     const group = groups.get(upload);
-    if (group === undefined) return { upload, ...findCandidates(roster, upload.origin) };
+    if (group === undefined) return { upload, ...recallOwner(upload, findCandidates(roster, upload.origin)) };
     // Canvas's id is that of one member.
     const uploader = upload.origin.platform === 'Canvas' ? findById(roster, upload.origin) : undefined;
     const members = group.members?.map((member) => [member]) ?? [uploader ? [uploader] : []];
@@ -242,10 +259,24 @@ function groupSimilar<File>(uploads: readonly Upload<File>[]): Upload<File>[][] 
   return [...new Set(groups.values())].map((group) => uploads.filter((upload) => group.has(upload)));
 }
 
-function joinOrSeparate<File>(similar: readonly Upload<File>[], warn: Warn): Student<File>[] {
+function joinOrSeparate<File>(
+  similar: readonly Upload<File>[],
+  { listEarlierOwners, regrade, warn }: IdentityOptions<File>,
+): Student<File>[] {
   const labels = formatList(similar.map(({ origin }) => origin.label));
-  if (!similar.some((one, i) => similar.slice(0, i).some((other) => mayBeTwoPeople(one, other)))) {
-    if (new Set(similar.map(({ origin }) => normalizeName(origin.name))).size > 1)
+  const pairs = similar.flatMap((one, i) => similar.slice(0, i).map((other) => [one, other] as const));
+  const reordered = pairs.filter(([one, other]) => differInOrder(one.origin.name, other.origin.name));
+  const wereJoined =
+    !regrade &&
+    reordered.some(([one, other]) =>
+      listEarlierOwners(one).some((name) => listEarlierOwners(other).includes(name)),
+    );
+  if ((reordered.length === 0 || wereJoined) && !pairs.some(([one, other]) => mayBeTwoPeople(one, other))) {
+    if (wereJoined)
+      warn(
+        `${labels} keep their final grades as one student, although they may be different people. To list them separately, repeat the command with --regrade.`,
+      );
+    else if (new Set(similar.map(({ origin }) => normalizeName(origin.name))).size > 1)
       warn(
         `${labels} are graded as one student. If they are different people, rename them or give a roster.`,
       );
@@ -307,37 +338,38 @@ function chooseName(uploads: readonly Upload<unknown>[], entry?: RosterEntry): s
   return named?.origin.name ?? entry?.name ?? (uploads[0] as Upload<unknown>).origin.name;
 }
 
-/** Gives the students their final names. An upload that only the worksheet shows to be anonymous is named after its row. */
+/** Gives the students their final names. One on the roster has its name, unless that is only Moodle's identifier. */
 function nameStudents<File>(students: readonly Student<File>[]): Student<File>[] {
   const byFolder = makeNamesUnique(students);
   const renamed = students.map((student, i): Student<File> => {
     const { entry, uploads } = student;
     if (entry === undefined) return student;
-    const name = chooseName(
-      uploads.filter(({ origin }) => !isNamedByIdentifier(origin, entry)),
-      entry,
+    const named = uploads.filter(
+      ({ origin, group }) => group === undefined && !isNamedByIdentifier(origin, entry),
     );
-    // Earlier releases took rows without a common address for namesakes.
-    const suffixes = entry.isJoinedWithoutAddress
-      ? [
-          entry.email,
-          entry.login,
-          entry.canvasId,
-          ...entry.tables.slice(1).map((_, copy) => copy + 2),
-        ].filter(Boolean)
-      : [];
-    return {
-      ...student,
-      name,
-      formerNames: [byFolder[i]?.name ?? name, ...suffixes.map((suffix) => `${name} (${suffix})`)],
-    };
+    const name = entry.isAnonymous ? chooseName(named, entry) : entry.name;
+    // Earlier releases used the name of any upload, and took rows without a common address for namesakes.
+    const bases = [entry.name, ...named.map(({ origin }) => origin.name.normalize('NFC'))];
+    const copies = entry.isJoinedWithoutAddress ? entry.tables.slice(1).map((_, copy) => copy + 2) : [];
+    const suffixes = [entry.email, entry.login, entry.canvasId, ...copies].filter(Boolean);
+    const formerNames = bases.flatMap((base) => [base, ...suffixes.map((suffix) => `${base} (${suffix})`)]);
+    return { ...student, name, formerNames: [byFolder[i]?.name ?? name, ...formerNames] };
   });
-  return makeNamesUnique(renamed);
+  // An upload that matches nobody must not change the name of a student on the roster.
+  const listed = makeNamesUnique(renamed.filter(({ entry }) => entry !== undefined));
+  const others = makeNamesUnique(
+    renamed.filter(({ entry }) => entry === undefined),
+    listed.map(({ name }) => name),
+  );
+  return renamed.map(({ entry }) => (entry === undefined ? others : listed).shift() as Student<File>);
 }
 
-function makeNamesUnique<File>(students: readonly Student<File>[]): Student<File>[] {
+function makeNamesUnique<File>(
+  students: readonly Student<File>[],
+  reserved: readonly string[] = [],
+): Student<File>[] {
   const namesakes = groupBy(students, ({ name }) => normalizeName(name));
-  const taken = new Set<string>();
+  const taken = new Set(reserved);
   return students.map((student) => {
     const { entry } = student;
     const isShared = (namesakes.get(normalizeName(student.name))?.length ?? 0) > 1;

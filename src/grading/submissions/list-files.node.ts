@@ -119,9 +119,11 @@ function listDiskFile(
   stats: Stats,
 ): Promise<ListedFile[]> | ListedFile[] {
   if (!stats.isFile()) return [{ parts, problem: 'It is not a regular file.' }];
+  let crc: number | undefined;
   const checksum = (): number | undefined => {
     try {
-      return crc32(readFileSync(path));
+      crc ??= crc32(readFileSync(path));
+      return crc;
     } catch {
       return undefined;
     }

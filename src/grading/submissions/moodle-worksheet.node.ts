@@ -9,8 +9,6 @@ export interface Worksheet {
   readonly header: readonly string[];
   /** Whether it was named for this run, and not only in `course.json`. */
   readonly isRequested: boolean;
-  /** Whether the row below the header was added by hand. Releases up to 1.12.0 then read no times from the file. */
-  readonly startsWithGuest: boolean;
   /**
    * The index of each column, or -1. `graded` is the time of the last grade, which Moodle's upload requires. `unknownDate`
    * has dates that may be deadlines.
@@ -98,9 +96,8 @@ export function findWorksheets(path: string, table: readonly CsvRow[], isRequest
     const rows = table.slice(start + 1, starts[i + 1]).filter(isStudent);
     const columns = rows.length === 0 ? undefined : findColumns(header, rows, id);
     if (columns === undefined) return [];
-    const startsWithGuest = starts.every((one) => !isStudent(table[one + 1]));
     const parsed = rows.map((row) => parseRow(row, columns));
-    return { path, header, isRequested, startsWithGuest, columns, rows: parsed };
+    return { path, header, isRequested, columns, rows: parsed };
   });
 }
 

@@ -23,6 +23,8 @@ export interface RosterEntry {
   readonly isJoinedWithoutAddress?: boolean;
   /** The student's groups, each with a key for the column that names it. */
   readonly groups: readonly { readonly name: string; readonly column: string }[];
+  /** Every cell of the student's row, normalized. */
+  readonly cells: ReadonlySet<string>;
   /** Every cell of the student's row, and every two adjacent cells, normalized. */
   readonly aliases: ReadonlySet<string>;
   /** The keys of the student's names, for other spellings. */
@@ -116,6 +118,7 @@ const mergeEntries = (same: readonly RosterEntry[]): RosterEntry => ({
   moodleIds: same.flatMap(({ moodleIds }) => moodleIds),
   identifiers: same.flatMap(({ identifiers }) => identifiers),
   groups: same.flatMap(({ groups }) => groups),
+  cells: new Set(same.flatMap(({ cells }) => [...cells])),
   aliases: new Set(same.flatMap(({ aliases }) => [...aliases])),
   keys: new Set(same.flatMap(({ keys }) => [...keys])),
 });

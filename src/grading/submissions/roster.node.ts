@@ -214,6 +214,7 @@ function createEntry(
     isAnonymous: false,
     tables: [source],
     groups,
+    cells: new Set(cells.map(normalizeName)),
     aliases: new Set([...cells, ...names, ...qualified, email ?? ''].filter(Boolean).map(normalizeName)),
     keys: new Set([...names, ...(email?.split('@').slice(0, 1) ?? [])].flatMap(listNameKeys)),
   };
@@ -223,11 +224,12 @@ function createEntry(
 export const isNamedByIdentifier = ({ name, id }: Origin, { identifiers }: RosterEntry): boolean =>
   identifiers.some((identifier) => compactName(identifier) === compactName(`${name}${id}`));
 
-/** Finds the students that a name may refer to: by any cell of their rows, or else by another spelling. */
+/** Finds the students that a name may refer to: by a cell of their rows, by two adjacent cells, or else by another spelling. */
 export function findByName({ entries }: Roster, name: string): RosterEntry[] {
   const alias = normalizeName(name);
   const exact = entries.filter(({ aliases }) => aliases.has(alias));
-  if (exact.length > 0) return exact;
+  const inOneCell = exact.filter(({ cells }) => cells.has(alias));
+  if (exact.length > 0) return inOneCell.length > 0 ? inOneCell : exact;
   const keys = listNameKeys(name);
   return entries.filter((entry) => keys.some((key) => entry.keys.has(key)));
 }

@@ -51,3 +51,11 @@ export function isSimilarName(one: string, other: string): boolean {
   const keys = listNameKeys(one);
   return listNameKeys(other).some((key) => keys.includes(key));
 }
+
+/** Whether two similar names have their words in another order, as `Wei Li` and `Li Wei`, and no comma explains that. */
+export function differInOrder(one: string, other: string): boolean {
+  if ([one, other].some((name) => /[,@\d]/.test(name) || splitWords(name).length < 2)) return false;
+  const listSpellings = (name: string): string[] =>
+    [name, replaceLetters(normalizeName(name), DIGRAPHS)].map(compactName);
+  return !listSpellings(one).some((spelling) => listSpellings(other).includes(spelling));
+}

@@ -1,7 +1,9 @@
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
+import type { RecordedGrade } from '../gradebook/changed-grades.js';
 import { findStandIns } from '../marking/ungraded-files.node.js';
+import { type DeadlineSettings, findNotebookName, resolveNotebookNames } from '../settings/notebook-names.js';
 import type { Warn } from '../settings/read-text.node.js';
 import type { Origin } from './find-origins.js';
 import {
@@ -13,7 +15,6 @@ import {
 import { type Handout, readWorkbookHandouts } from './handouts.node.js';
 import { hasAssignment, identifyNotebook, inferHandouts } from './identify-notebook.js';
 import { identifyStudents, type Student, type Upload } from './identify-students.node.js';
-import { normalizeName } from './student-names.js';
 import { adoptMovedAssignments, selectEditions } from './workbook-editions.js';
 
 /** Who handed in what. */
@@ -24,13 +25,17 @@ export interface ClassSurvey {
   readonly handouts: readonly Handout[];
   /** The full names of the notebooks that the teacher chose to grade. Undefined for all. */
   readonly selection: readonly string[] | undefined;
+  /** The settings, with the notebooks' full names. */
+  readonly settings: DeadlineSettings;
 }
 
 export interface SurveyOptions extends SubmissionOptions {
   /** The course's handouts. Without any, the workbook's are used. */
   readonly handouts: readonly Handout[];
-  /** The names of the notebooks with deadlines. */
-  readonly due: readonly string[];
+  readonly settings: DeadlineSettings;
+  /** The grades of earlier runs. */
+  readonly earlier: readonly RecordedGrade[];
+  readonly regrade: boolean;
   /** The notebooks to grade, as the teacher named them. Undefined for all. */
   readonly notebooks: readonly string[] | undefined;
   readonly warn: Warn;
@@ -42,7 +47,7 @@ export interface SurveyOptions extends SubmissionOptions {
  * @throws ArgumentError if the folder cannot be read or has no notebooks, or a notebook to grade or with a deadline is unknown
  */
 export async function surveyClass(folder: string, options: SurveyOptions): Promise<ClassSurvey> {
-  const { course, roster, due, warn } = options;
+  const { course, roster, regrade, warn } = options;
   const found = await findSubmissions(folder, options);
   if (!found.some(({ kind }) => kind === 'notebook' || kind === 'unreadable')) {
     throw new ArgumentError(
@@ -52,6 +57,10 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
   let { handouts } = options;
   if (handouts.length === 0) {
     const workbook = selectEditions(readWorkbookHandouts(course), found, course, warn);
+    const known = workbook.map(({ name }) => name);
+    const due = [...(options.settings.deadlines?.due.keys() ?? [])].map(
+      (text) => findNotebookName(text, known) ?? text.replace(/\.ipynb$/i, ''),
+    );
     const inferred = inferHandouts(found, workbook, due);
     if (inferred.length > 0) {
       warn(
@@ -60,22 +69,28 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
     }
     handouts = [...inferred, ...workbook];
   } else handouts = adoptMovedAssignments(handouts, found, warn);
-  const unknown = due.filter((notebook) => !handouts.some(({ name }) => name === notebook));
-  if (unknown.length > 0) {
-    throw new ArgumentError(
-      `There is a deadline for ${formatList(unknown)}, but no notebook has that name. The notebooks are ${formatList(handouts.map(({ name }) => name))}.`,
-    );
-  }
+  const names = handouts.map(({ name }) => name);
+  const settings = resolveNotebookNames(options.settings, names);
   const files = found.map((file): Submission => {
     const isWork = file.kind === 'notebook' || file.kind === 'unreadable';
     const own = isWork ? identifyNotebook(file, handouts) : [];
     return { ...file, handouts: own, origin: file.origin?.isLoose ? nameLooseFile(file, own) : file.origin };
   });
-  const selection = options.notebooks?.map((name) => findNotebook(name, handouts));
+  const selection = options.notebooks?.map((name) => findNotebook(name, names));
   const selected = handouts.filter(({ name }) => selection?.includes(name) ?? true);
   const listNotebooks = (upload: Upload<Submission>): string[] =>
     selected.filter((handout) => mayHold(upload, handout, { files, handouts })).map(({ name }) => name);
-  const students = identifyStudents(groupUploads(files), roster, listNotebooks, warn);
+  const final = options.earlier.filter(({ points, isGone }) => points !== null && !isGone);
+  const byFile = groupBy(final, ({ basis }) => basis?.file);
+  const listEarlierOwners = (upload: Upload<Submission>): string[] =>
+    upload.files.flatMap(({ path }) => byFile.get(path) ?? []).map(({ student }) => student);
+  const students = identifyStudents(groupUploads(files), {
+    roster,
+    listNotebooks,
+    listEarlierOwners,
+    regrade,
+    warn,
+  });
   const loose = students.flatMap(({ name, uploads }) =>
     uploads.flatMap(({ origin, files }) =>
       origin.isLoose ? files.map(({ path }) => `${path} (${name})`) : [],
@@ -85,17 +100,12 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
     warn(
       `These files are in no student's folder, so their names decide whose they are: ${loose.join(', ')}.`,
     );
-  return { files, students, handouts, selection };
+  return { files, students, handouts, selection, settings };
 }
 
-/** Finds a notebook by its name, or by its number, as in `04` or `lab-1`. */
-function findNotebook(text: string, handouts: readonly Handout[]): string {
-  const wanted = normalizeName(text.replace(/\.ipynb$/i, ''));
-  const names = handouts.map(({ name }) => name);
-  const exact = names.filter((name) => normalizeName(name) === wanted);
-  const [name, another] =
-    exact.length > 0 ? exact : names.filter((name) => normalizeName(name).startsWith(`${wanted}-`));
-  if (name !== undefined && another === undefined) return name;
+function findNotebook(text: string, names: readonly string[]): string {
+  const name = findNotebookName(text, names);
+  if (name !== undefined) return name;
   throw new ArgumentError(`There is no notebook '${text}' to grade. The notebooks are ${formatList(names)}.`);
 }
 

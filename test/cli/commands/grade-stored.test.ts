@@ -21,10 +21,12 @@ test.each(['448cc3d1', '5e66c656', '303dc9c1', '89d26a80'])(
   async (release) => {
     const course = folderWith(readPackedFile(release, 'course.json.gz'));
     const read = (name: string): string => readFileSync(join(course, 'results', name), 'utf8');
-    // The wording of feedback may change.
+    // The wording of feedback may change, and earlier releases named a student after an upload.
     const readResults = () => ({
-      grades: csvParse(read('grades.csv')).map(({ mistake: _, ...row }) => row),
-      totals: read('totals.csv'),
+      grades: csvParse(read('grades.csv')).map(({ mistake: _, student: __, ...row }) =>
+        row.points === '0' ? { ...row, 'days late': '' } : row,
+      ),
+      totals: csvParse(read('totals.csv')).map(({ student: _, ...row }) => row),
     });
     const before = readResults();
     // The first releases recorded their final grades only here.

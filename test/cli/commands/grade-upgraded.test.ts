@@ -1,9 +1,9 @@
-/* 1.12.0 made these grades final on guesses. See test/stored/README.md for each student's case. */
+/* Earlier releases made these grades final under other rules. See test/stored/README.md for each student's case. */
 // @module-tag long
-import { readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type Files, writeFiles } from '../../grading/class/support.js';
 import { readPackedFile } from '../../support/releases.js';
 import { shareGrader } from '../../support/shared-grader.js';
@@ -12,7 +12,10 @@ import { called } from '../run-cli.js';
 
 shareGrader();
 
-const STORED = readPackedFile<Record<string, string>>('1c8770e7', 'guessed-grades.json.gz');
+const STORED = {
+  ...readPackedFile<Record<string, string>>('1c8770e7', 'guessed-grades.json.gz'),
+  ...readPackedFile<Record<string, string>>('8c1652e5', 'graded-courses.json.gz'),
+};
 
 function openCourse(name: string) {
   const stored = STORED[name] ?? {};
@@ -31,24 +34,88 @@ function openCourse(name: string) {
       expect(code, stderr).toBe(0);
       const rows = csvParse(read('results/totals.csv'));
       const list = (notebook: string) => Object.fromEntries(rows.map((row) => [row.student, row[notebook]]));
-      return { stderr, week1: list('week1'), week2: list('week2'), week3: list('week3') };
+      return {
+        stderr,
+        week1: list('week1'),
+        week2: list('week2'),
+        week3: list('week3'),
+        total: list('total'),
+      };
     },
   };
 }
 
 test.each([
-  ['zoned', /keep their final grades for week1.*: ada, bob, cyd, dee and eve\./],
-  ['zoneless', /keep their final grades for week1.*: ida and jon\./],
-])('upgrading alone reopens or changes no final grade of the course %s', async (name, notice) => {
+  ['zoned', ['ada', 'bob', 'cyd', 'dee', 'eve']],
+  ['zoneless', ['ida', 'jon']],
+])('upgrading alone reopens or changes no final grade of the course %s', async (name, told) => {
   const { stored, read, grade } = openCourse(name);
-  const parse = (text = '') => csvParse(text).map(({ mistake: _, ...row }) => row);
-  for (const isFirstRun of [true, false]) {
+  const parse = (text = '') => csvParse(text).map(({ mistake: _, verdict: __, ...row }) => row);
+  for (const _ of ['first run', 'second run']) {
     const { stderr } = await grade({ 'results/grades.csv': '', 'results/totals.csv': '' });
     expect(parse(read('results/grades.csv'))).toEqual(parse(stored['results/grades.csv']));
     expect(read('results/totals.csv')).toBe(stored['results/totals.csv']);
-    expect(stderr).not.toMatch(/have changed|open\./);
-    expect(notice.test(stderr), stderr).toBe(isFirstRun);
+    expect(stderr).not.toContain('have changed');
+    expect(Array.from(stderr.matchAll(/^ +(\w+), week1, .*: stays/gm), ([, one]) => one)).toEqual(told);
   }
+});
+
+describe('a course that 2.0.0 has graded', () => {
+  const TOTALS = {
+    'Edsger Dijkstra': '4',
+    'Grace Hopper': '3.6',
+    'Ada Lovelace': '6',
+    'Alan Turing': '6',
+    'Paweł Woźniak': '2',
+  };
+
+  test("keeps its totals and marks under the roster's names, with one page for each student", async () => {
+    const { folder, stored, grade } = openCourse('term');
+    const before = csvParse(stored['results/totals.csv'] ?? '').map(({ total }) => total);
+    expect(before).toEqual(Object.values(TOTALS));
+    for (const _ of ['first run', 'second run']) {
+      const { total, stderr } = await grade();
+      expect(total).toEqual(TOTALS);
+      expect(stderr).not.toContain('have changed');
+      expect(stderr).toMatch(
+        /--regrade.*Ada Lovelace, 01-snapshots, 1\.2.*: stays 2, would be open\. It may have been handed in with quiz/s,
+      );
+    }
+    const pages = readdirSync(join(folder, 'results/students')).filter((name) => name.endsWith('.html'));
+    expect(pages.sort()).toEqual(
+      Object.keys(TOTALS)
+        .map((name) => `${name}.html`)
+        .sort(),
+    );
+  });
+
+  test('has the results of this version after --regrade, also in later runs', async () => {
+    const { grade } = openCourse('term');
+    for (const flags of [['--regrade'], []]) {
+      const { total, stderr } = await grade({}, ...flags);
+      expect(total).toMatchObject({ 'Ada Lovelace': '-', 'Grace Hopper': '3.6' });
+      expect(stderr).toMatch(/Ada Lovelace, 01-snapshots, 1\.2.*: was 2, now open/);
+    }
+  });
+
+  test('leaves work open that has come without a time since', async () => {
+    const { stored, grade } = openCourse('term');
+    const { total } = await grade({
+      'submitted/hopper/quiz.ipynb': stored['submitted/dijkstra/quiz.ipynb'] ?? '',
+      'submitted/dijkstra/01.ipynb': stored['submitted/wozniak/corrected.ipynb'] ?? '',
+    });
+    expect(total).toEqual({ ...TOTALS, 'Grace Hopper': '-', 'Edsger Dijkstra': '-' });
+  });
+
+  test('keeps the total that it gave to two names in different order, until --regrade', async () => {
+    const { grade } = openCourse('namesakes');
+    expect(await grade()).toMatchObject({
+      total: { 'Li Wei': '6' },
+      stderr: expect.stringContaining('--regrade'),
+    });
+    await grade({}, '--regrade');
+    expect((await grade()).total).toEqual({ 'Li Wei': '-', 'Wei Li': '-' });
+  });
 });
 
 test('without the earlier grades, the same submissions get no guessed grade', async () => {
@@ -77,16 +144,20 @@ test('after the upgrade, a new mark, submission or setting changes a grade, and 
   expect(later.stderr).toMatch(/eve, week2, B\.1: was 0, now open/);
 });
 
-test('setting the time zone together with the upgrade corrects the grades that were read as UTC', async () => {
+test.each([
+  ['after the upgrade', true, []],
+  ['together with the upgrade and --regrade', false, ['--regrade']],
+])('setting the time zone %s corrects the grades that were read as UTC', async (_, isUpgraded, flags) => {
   const { grade, configure } = openCourse('zoneless');
-  const { week1, stderr } = await grade(configure({ timeZone: 'America/New_York' }));
+  if (isUpgraded) await grade();
+  const { week1, stderr } = await grade(configure({ timeZone: 'America/New_York' }), ...flags);
   expect(week1).toEqual({ ida: '10', jon: '10' });
   expect(stderr).toMatch(/ida, week1, A\.1: was 9, now 10\./);
 });
 
 test("a correction replaces the grade that 1.12.0 gave to Moodle, but not the teacher's own", async () => {
   const { grade, configure, read } = openCourse('zoneless');
-  await grade(configure({ timeZone: 'America/New_York' }));
+  await grade(configure({ timeZone: 'America/New_York' }), '--regrade');
   const worksheet = `Identifier,Full name,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade)
 Participant 1,ida,No submission,9.00,10.00,-,-
 Participant 2,jon,No submission,9.00,10.00,-,-

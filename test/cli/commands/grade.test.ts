@@ -1,5 +1,5 @@
 // @module-tag long
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { todo } from '../../../src/assignments/shared/feedback.js';
@@ -288,6 +288,51 @@ test('grading a group submission produces a filled-in Moodle worksheet and a fee
   ).toEqual([1.5, 1.5]);
   for (const page of uploadFeedback({ participants }, readFileSync(join(folder, 'pages.zip'))))
     expect(page).toContain('1.5 of 3 points.');
+});
+
+test('a grade in Moodle is replaced only if a filled worksheet has put it there', async () => {
+  const formatWorksheet = (ann: string, bo: string): string =>
+    `Identifier,Full name,Status,Grade,Maximum Grade,Last modified (submission),Last modified (grade)
+Participant 1,Ann,No submission,${ann},2.00,-,-
+Participant 2,Bo,No submission,${bo},2.00,-,-
+`;
+  const folder = folderWith({
+    'course.json': '{"students":"sheet.csv"}',
+    'source/hw.ipynb': notebook('check.bothAttack(f);'),
+    'submitted/Ann/hw.ipynb': notebook('check.bothAttack(() => 7);'),
+    'submitted/Bo/hw.ipynb': notebook('check.bothAttack(() => 7);'),
+  });
+  const grade = async (worksheet: string, ...flags: string[]): Promise<void> => {
+    writeFileSync(join(folder, 'sheet.csv'), worksheet);
+    expect((await called(['grade', '.', '--workers', '1', ...flags], folder)).code).toBe(0);
+  };
+  await grade(formatWorksheet('', ''));
+  // The teacher has given Ann a 0 in Moodle, which the grader computes too.
+  await grade(formatWorksheet('0.00', ''), '--moodle', 'filled.csv');
+  writeFileSync(
+    join(folder, 'overrides.csv'),
+    'student,assignment,points\nAnn,bothAttack,1\nBo,bothAttack,1\n',
+  );
+  await grade(formatWorksheet('0.00', '0.00'), '--moodle', 'filled.csv');
+  const rows = readFileSync(join(folder, 'filled.csv'), 'utf8').trim().split('\n').slice(1);
+  expect(rows.map((row) => row.split(',')[3])).toEqual(['', '1']);
+});
+
+test("a renamed student's old page is deleted, and any other file in the folder stays", async () => {
+  const answer = notebook('check.bothAttack(() => 7);');
+  const folder = folderWith({
+    'a/hopper/hw.ipynb': answer,
+    'b/eve/hw.ipynb': answer,
+    'class.csv': 'First name,Last name\nGrace,Hopper\n',
+    'pages/notes.html': '<!doctype html><p>Mine',
+  });
+  const grade = (...args: string[]) =>
+    called(['grade', ...args, '--workers', '1', '--feedback', 'pages'], folder);
+  await grade('a');
+  await grade('b', '--out', 'b.csv');
+  await grade('a', '--students', 'class.csv');
+  const pages = readdirSync(join(folder, 'pages')).filter((name) => name.endsWith('.html'));
+  expect(pages.sort()).toEqual(['Grace Hopper.html', 'eve.html', 'notes.html']);
 });
 
 test.each([

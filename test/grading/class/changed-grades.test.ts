@@ -1,6 +1,6 @@
 /* A grade that was final never changes unannounced. */
 // @module-tag long
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { formatChange } from '../../../src/grading/gradebook/changed-grades.js';
@@ -32,9 +32,11 @@ test.each([
 });
 
 test('the effect of a stricter check is announced, also after a run for another notebook', async () => {
-  const { grade } = createEssayCourse({ ...SOLVED, 'submitted/ada/later.ipynb': LATER });
+  const { folder, grade, write } = createEssayCourse({ ...SOLVED, 'submitted/ada/later.ipynb': LATER });
   await grade({ notebooks: ['hw'] });
   expect((await grade({ notebooks: ['later'] })).changes).toEqual([]);
+  const checks = readFileSync(join(folder, 'assignments/essay.ts'), 'utf8');
+  write('assignments/essay.ts', checks.replace('() => true', '() => false'));
   const { changes } = await grade({
     notebooks: ['hw'],
     grader: {

@@ -67,10 +67,10 @@ test('the final grades that an earlier release gave to both uploads stay', async
   const out = join(course, 'grades.csv');
   const rows = ['ada,generals,4.1,2', 'ada,generals,4.2,0', `${ADA},generals,4.1,2`, `${ADA},generals,4.2,3`];
   writeFileSync(out, ['student,notebook,assignment,points', ...rows].join('\n'));
-  for (const isFirstRun of [true, false]) {
-    const { totals, changes, warningText } = await regrade(course, {}, { out });
+  for (const _ of ['first run', 'second run']) {
+    const { totals, changes, kept } = await regrade(course, {}, { out });
     expect({ totals, changes }).toEqual({ totals: ['ada,2,2', `${ADA},5,5`], changes: [] });
-    expect(warningText.includes('keep their final grades')).toBe(isFirstRun);
+    expect(kept.map(({ cause }) => cause)).toEqual(rows.map(() => expect.stringContaining('Another upload')));
   }
 });
 
@@ -88,7 +88,7 @@ test('an upload that matches several students of the roster opens their grades f
     { 'a@x.org/a.ipynb': generals, 'a@x.org/b.ipynb': paxos, 'Wei Chen/a.ipynb': solved },
     { ...DUE, 'roster.csv': 'Name,Email\nWei Chen,a@x.org\nWei Chen,b@x.org\n' },
   );
-  expect(totals[0]).toBe('a@x.org,a@x.org,-,2,-');
+  expect(totals[0]).toBe('Wei Chen (a@x.org),a@x.org,-,2,-');
 });
 
 test('an answer that is no longer among the files is not announced as changed', async () => {

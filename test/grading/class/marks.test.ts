@@ -8,7 +8,7 @@ import { foldSpoiler } from '../../../src/assignments/authoring/notebook-text.js
 import { writeResults } from '../../../src/cli/grading-results.js';
 import { renderClassPage } from '../../../src/grading/gradebook/class-page.js';
 import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
-import { type Gradebook, isPending } from '../../../src/grading/gradebook/gradebook.js';
+import { type Gradebook, isPending, listUnknownLateness } from '../../../src/grading/gradebook/gradebook.js';
 import { renderStudentPage } from '../../../src/grading/gradebook/student-page.js';
 import { renderAnswers } from '../../../src/grading/marking/render-answers.node.js';
 import { readPackedFile } from '../../support/releases.js';
@@ -198,7 +198,7 @@ describe("two markers' files, joined", () => {
   );
 });
 
-test('a manually entered `days late` value causes a warning after a resubmission, until the teacher confirms it', async () => {
+test('a manually entered `days late` value leaves a resubmission open, until the teacher confirms it', async () => {
   const late = 'submitted/ada_LATE_5176_90210_hw.ipynb';
   const { write, grade } = setUp({
     'course.json': '{"due":{"hw":"2020-01-01 UTC"},"late":{"lostPerDay":0.1}}',
@@ -207,15 +207,15 @@ test('a manually entered `days late` value causes a warning after a resubmission
   });
   expect((await grade()).warnings).toEqual([]);
   write(late, homework(undefined, { code: 'const mine = right;' }));
-  const { warnings, grades } = await grade();
-  expect(grades[0]?.points).toBe(1.8);
-  expect(warnings).toEqual([expect.stringContaining('have changed since you set its days late to 1')]);
-  const [, id] = /with '(.*?)'/.exec(warnings.join()) ?? [];
+  const reason = (await grade()).grades[0]?.lateUnknown ?? '';
+  expect(reason).toContain('You entered 1 under "days late" before');
+  const [, id] = /write '(.*?)'/.exec(reason) ?? [];
   write('overrides.csv', `student,notebook,days late,answer id\nada,hw,1,${id}\n`);
-  expect((await grade()).warnings).toEqual([]);
+  const [confirmed] = (await grade()).grades;
+  expect([confirmed?.points, confirmed?.lateUnknown]).toEqual([1.8, undefined]);
 });
 
-test('a `days late` value entered for a PDF causes a warning when a notebook replaces the PDF', async () => {
+test('a `days late` value entered for a PDF does not settle a notebook that replaces the PDF', async () => {
   const pdf = 'submitted/ada_LATE_5176_90210_hw.pdf';
   const { folder, write, grade } = setUp({
     'course.json': '{"due":{"hw":"2020-01-01 UTC"},"late":{"lostPerDay":0.1}}',
@@ -223,13 +223,13 @@ test('a `days late` value entered for a PDF causes a warning when a notebook rep
     [pdf]: '%PDF',
     'overrides.csv': 'student,notebook,days late\nada,hw,1\n',
   });
-  expect((await grade()).warnings.join()).not.toContain('days late');
+  expect(listUnknownLateness((await grade()).grades)).toEqual([]);
   rmSync(join(folder, pdf));
   write('submitted/ada_LATE_5176_90212_hw.ipynb', homework('First.'));
-  expect((await grade()).warnings.join()).toContain('have changed since you set its days late to 1');
+  expect(listUnknownLateness((await grade()).grades)[0]?.lateUnknown).toContain('You entered 1');
 });
 
-test('a waived late penalty causes a warning if a resubmission arrives before the next grading run', async () => {
+test('a waived late penalty does not settle a resubmission that arrives before the next grading run', async () => {
   const { write, grade } = setUp({
     'course.json': '{"due":{"hw":"2020-01-01 UTC"},"late":{"lostPerDay":0.1}}',
     [ADA]: homework('First.'),
@@ -239,7 +239,7 @@ test('a waived late penalty causes a warning if a resubmission arrives before th
   write('overrides.csv', 'student,notebook,days late\nada,hw,0\n');
   write(ADA, homework('Second.'));
   write('submitted/ada/timestamp.txt', '2020-01-09 09:00 UTC');
-  expect((await grade()).warnings.join()).toContain('have changed since you set its days late to 0');
+  expect(listUnknownLateness((await grade()).grades)[0]?.lateUnknown).toContain('You entered 0');
 });
 
 describe('a draft and a final version in one submission', () => {

@@ -76,7 +76,7 @@ const gradeAssignment = (assignment: Assignment, others: Files = {}) =>
 function upload(assignment: Assignment, gradebook: Gradebook) {
   const told = [...gradebook.warnings, ...gradebook.grades.flatMap(({ lateUnknown }) => lateUnknown ?? [])];
   const warn = (warning: string): void => void told.push(warning);
-  const grades = uploadWorksheet(assignment, fillWorksheet(gradebook, warn));
+  const grades = uploadWorksheet(assignment, fillWorksheet(gradebook, warn).text);
   const pages = uploadFeedback(assignment, packMoodleFeedback(gradebook, warn));
   const titles = pages.map((page) => [...page.matchAll(/<h1>(.*?)<\/h1>/g)].map(([, title]) => title).join());
   return { grades, pages, titles, told: told.join('\n') };
@@ -96,7 +96,13 @@ async function correct(assignment: Assignment, others: Files = {}) {
     .map(({ name }) => `${name},,bothAttack,1\n`)
     .join('')}`;
   const options = { students: join(course, 'roster.csv') };
-  await regrade(course, { ...createSettings({ late: {} }), 'overrides.csv': overrides }, options);
+  const first = await regrade(
+    course,
+    { ...createSettings({ late: {} }), 'overrides.csv': overrides },
+    options,
+  );
+  const exported = first.grades.filter(({ points }) => points === 1);
+  await first.recordAnswers(expect.fail, exported);
   // The correction is exported only by the run after it.
   await regrade(course, { ...createSettings(), 'overrides.csv': HEADER, ...others }, options);
   return upload(assignment, await regrade(course, {}, options));
@@ -416,7 +422,7 @@ describe('a file that is named for one run', () => {
   });
 
   test('counts once with its filled copy', async () => {
-    const filled = fillWorksheet(await gradeAssignment(late), () => {});
+    const filled = fillWorksheet(await gradeAssignment(late), () => {}).text;
     expect((await roundTrip(late, { 'roster2.csv': filled })).grades).toEqual([6]);
   });
 

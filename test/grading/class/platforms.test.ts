@@ -56,7 +56,7 @@ const listCanvas = (gradebook: Gradebook): string[] =>
 /** Fills in the worksheet, and returns the grades that Moodle takes from it. */
 function fill(gradebook: Gradebook) {
   const warnings: string[] = [];
-  const text = fillWorksheet(gradebook, (warning) => warnings.push(warning));
+  const { text } = fillWorksheet(gradebook, (warning) => warnings.push(warning));
   const [header = [], ...rows] = csvParseRows(text);
   const grades = uploadWorksheet(inferAssignment(header, rows), text).map((grade) => String(grade ?? ''));
   return { text, grades, warningText: warnings.join('\n') };

@@ -111,10 +111,7 @@ test('course.json may have a byte order mark, UTF-16, comments and trailing comm
 });
 
 test.each([
-  [
-    '{"due":{"a.ipynb":"2027-02-01 23:59Z"},"extensions":{}}',
-    /"extensions" is not a setting.*\n.*Remove ".ipynb"/,
-  ],
+  ['{"due":{"a":"soon"},"extensions":{}}', /"extensions" is not a setting.*\n.*The deadline of a/],
   ['{"late":{"lostperday":0.1}}', '"late.lostperday" is not a setting'],
   ['{"late":{"lostPerDay":10}}', 'must be a fraction from 0 to 1'],
   ['{"due":["2027-02-01 23:59Z"]}', 'due must be an object'],

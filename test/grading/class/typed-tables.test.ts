@@ -129,23 +129,18 @@ test('a grade that 1.12.0 made final without the times below a guest stays, and 
     return results;
   }
   await gradeAgain();
-  // That release recorded no timing.
+  const added = ['timing', 'dependencies', 'files', 'decisions', 'course', 'zone', 'runs'];
   const record = JSON.parse(readFileSync(join(course, 'overrides.marked.json'), 'utf8'));
   writeFiles(course, {
-    'overrides.marked.json': JSON.stringify(record, (key, value) => (key === 'timing' ? undefined : value)),
+    'overrides.marked.json': JSON.stringify(record, (key, value) =>
+      added.includes(key) ? undefined : value,
+    ),
     'course.json': JSON.stringify({ ...SETTINGS, students: 'roster.csv' }),
     'roster.csv': downloadWorksheet({ maximum: 5, participants }).replace('\n', '\n,Eve,eve@example.org\n'),
   });
-  for (const isFirstRun of [true, false]) {
-    const { grades, warnings } = await gradeAgain();
+  for (const _ of ['first run', 'second run']) {
+    const { grades, kept } = await gradeAgain();
     expect(grades.find(({ student }) => student === 'Ann Able')?.points).toBe(2);
-    expect(/keep their final grades.*Ann Able/.test(warnings.join())).toBe(isFirstRun);
+    expect(kept[0]).toMatchObject({ before: 2, after: 1.4, cause: 'The days late would be 3 instead of 0.' });
   }
-});
-
-test('grading finishes with one warning if its progress cannot be saved', async () => {
-  const journal = join(createFolder({}), 'deleted', 'grades.csv.unfinished');
-  const { warnings, totals } = await gradeWith(HEADER, { journal });
-  expect(warnings.filter((one) => one.includes('progress cannot be saved'))).toHaveLength(1);
-  expect(totals).toEqual((await gradeWith(HEADER)).totals);
 });

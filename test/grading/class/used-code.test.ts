@@ -231,29 +231,21 @@ describe('a mark of 1.8.0, saved or typed,', () => {
   });
 });
 
-test.each(['typed', 'confirmed in 1.8.0'])(
-  'a late file that changes only a loop is reported, with days late %s',
-  async (how) => {
-    const { write, grade } = setUp({
-      'course.json': DEADLINE,
-      'submitted/ada/timestamp.txt': '2020-01-02 09:00 UTC',
-      [SOURCE]: notebook([LIST, CHECK]),
-      [ADA]: notebook([LIST, loop(1), CHECK]),
-    });
-    const waive = (id = ''): void =>
-      write('overrides.csv', `student,notebook,days late,answer id\nada,hw,0,${id}\n`);
-    waive(how === 'typed' ? '' : 'ac7d6e580ec');
-    expect((await grade()).warnings).toEqual([]);
-    write(AGAIN, notebook([LIST, loop(1), 'const other = [];', CHECK]));
-    expect((await grade()).warnings).toEqual([]);
-    write(AGAIN, notebook([LIST, loop(2), CHECK]));
-    const versions = expect.stringContaining('1 student handed in several versions');
-    const { warnings } = await grade();
-    expect(warnings).toEqual([expect.stringContaining('have changed since you set its days late'), versions]);
-    waive(/confirm it with '(.*?)'/.exec(warnings.join())?.[1]);
-    expect((await grade()).warnings).toEqual([versions]);
-  },
-);
+test('the days late that were entered do not settle a later file that changes only a loop', async () => {
+  const { write, grade } = setUp({
+    'course.json': DEADLINE,
+    'overrides.csv': 'student,notebook,days late\nada,hw,0\n',
+    'submitted/ada/timestamp.txt': '2020-01-02 09:00 UTC',
+    [SOURCE]: notebook([LIST, CHECK]),
+    [ADA]: notebook([LIST, loop(1), `${CHECK} // by hand`]),
+  });
+  const listLateness = async () => (await grade()).grades[0]?.review?.versions.map(({ late }) => late);
+  expect(await listLateness()).toEqual([0]);
+  write(AGAIN, notebook([LIST, loop(1), 'const other = [];', `${CHECK} // by hand`]));
+  expect(await listLateness()).toEqual([0]);
+  write(AGAIN, notebook([LIST, loop(2), `${CHECK} // by hand`]));
+  expect(await listLateness()).toEqual([0, 'unknown']);
+});
 
 describe('a notebook that is too large to analyze', () => {
   const nested = `${'('.repeat(20_000)}1${')'.repeat(20_000)};`;

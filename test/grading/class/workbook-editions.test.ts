@@ -201,36 +201,36 @@ describe.each([
     ['old copies in a mixed class', { ...OLD, ...NEW }, 'ida'],
     ['an old handout', { ...oldCourse, ...OLD }, 'ida'],
     ['an old handout and updated copies', { ...oldCourse, ...NEW }, 'ole'],
-  ])(
-    'with an old number keeps its meaning for %s, with a warning that names both ids',
-    async (_, files, student) => {
-      const { list, warningText } = await grade({ ...files, ...write('4.3', student) });
-      expect(list('plan')[0]).toBe(`${student} 04 4.3 ${score}`);
-      expect(warningText).toMatch(/4\.3 in .* is read as 'plan'.* is 'bounded-losses'/);
-    },
-  );
+  ])('with an old number keeps its meaning for %s', async (_, files, student) => {
+    const { list } = await grade({ ...files, ...write('4.3', student) });
+    expect(list('plan')[0]).toBe(`${student} 04 4.3 ${score}`);
+  });
 
-  test.each([
-    ['new copies', NEW, 'ole'],
-    ['a new handout', { ...newCourse, ...OLD }, 'ida'],
-  ])(
-    'with a reused number is refused for %s, and works with the id or an unambiguous number',
-    async (_, files, student) => {
-      await expect(grade({ ...files, ...write('4.3', student) })).rejects.toThrow(
-        /4\.3 in .* is ambiguous.*'bounded-losses'.*'plan'/,
-      );
-      await expect(grade({ ...files, ...write('4.1', student) })).rejects.toThrow(/'plan'.*'bothAttack'/);
-      const { list, warnings } = await grade({ ...files, ...write('plan', student) });
-      expect([list('plan'), warnings]).toEqual([[`${student} 04 4.1 ${score}`], []]);
-      expect((await grade({ ...files, ...write('4.5', student) })).list('indistinguishableRuns')[0]).toMatch(
-        /4\.2 1\//,
-      );
-    },
-  );
+  test.each(['4.1', 'plan'])("means what the course's notebook means by %s", async (name) => {
+    const { list, warnings } = await grade({ ...newCourse, ...NEW, ...write(name, 'ole') });
+    expect([list('plan'), warnings]).toEqual([[`ole 04 4.1 ${score}`], []]);
+  });
+
+  test("follows the course's notebook, and not an old copy", async () => {
+    const { list } = await grade({ ...newCourse, ...OLD, ...write('4.1', 'ida') });
+    expect(list('plan')).toEqual([`ida 04 4.1 ${score}`]);
+  });
+
+  test('with a number that the notebook no longer has means the assignment that had it', async () => {
+    const { list } = await grade({ ...newCourse, ...NEW, ...write('4.5', 'ole') });
+    expect(list('indistinguishableRuns')[0]).toMatch(/4\.2 1\//);
+  });
 });
 
-test("in a mixed class, an override's reused number is refused for a student with a new copy", async () => {
-  await expect(grade({ ...OLD, ...NEW, ...overrides('ole,,#4.3,1') })).rejects.toThrow(/ambiguous/);
+test("without a course's notebooks, a number in the overrides is that of the student's edition", async () => {
+  const { list } = await grade({ ...OLD, ...NEW, ...overrides('ole,,#4.1,1\nida,,#4.3,2') });
+  expect(list('plan')).toEqual(['ida 04 4.3 2/5', 'ole 04 4.1 1/5']);
+});
+
+test("without a course's notebooks, `points` refuses a number that has passed to another assignment", async () => {
+  await expect(grade({ ...NEW, ...setPoints({ '4.3': 1 }) })).rejects.toThrow(
+    /4\.3 in .* is ambiguous.*'bounded-losses'.*'plan'/,
+  );
 });
 
 test("a number in the overrides keeps the meaning that it had in an earlier run, after the course's notebook is replaced", async () => {
@@ -341,9 +341,11 @@ test.each([
   },
 );
 
-test('a release of a new notebook refuses points for a reused number', async () => {
-  const file = join(createFolder(setPoints({ '4.3': 9 })), 'source', 'a.ipynb');
-  await expect(createRelease(file, JSON.parse(copy(getCurrent(FOUR), [])))).rejects.toThrow(/ambiguous/);
+test('a release gives the points of a number to the assignment that has it in the notebook', async () => {
+  const source = copy(getCurrent(FOUR), []);
+  const folder = createFolder({ ...setPoints({ '4.1': 9 }), 'source/a.ipynb': source });
+  const { notebook } = await createRelease(join(folder, 'source', 'a.ipynb'), JSON.parse(source));
+  expect(notebook.cells.map(getSource).join()).toContain('"points":{"plan":9}');
 });
 
 test.each([

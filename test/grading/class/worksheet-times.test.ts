@@ -99,7 +99,7 @@ describe('a correction that is two days late', () => {
     expect(told).not.toContain('back beside');
   });
 
-  test('awaits the teacher, and never counts as on time, in a run without the worksheet', async () => {
+  test('awaits the teacher in a run without the worksheet, unless its grade is final', async () => {
     const { write, download, grade } = await gradeOnTime();
     const gradeWithoutWorksheet = async () => {
       write({ 'course.json': formatSettings({ students: undefined }) });
@@ -111,7 +111,7 @@ describe('a correction that is two days late', () => {
     download('second', solved, LATE);
     expect(await gradeWithoutWorksheet()).toMatchObject(expected);
     expect((await grade()).points).toEqual([2, 2.4]);
-    expect(await gradeWithoutWorksheet()).toMatchObject(expected);
+    expect((await gradeWithoutWorksheet()).points).toEqual([2, 2.4]);
   });
 
   test('keeps its own time after a further upload', async () => {
@@ -210,7 +210,7 @@ describe('the days late that the teacher enters, if the first version was two da
 describe('a new version never gets the time of another', () => {
   test.each([
     ['in a second download', 'second', {}, ON_TIME, [2, 'open']],
-    ['in place of the first', 'first', {}, ON_TIME, ['open', 'open']],
+    ['in place of the first', 'first', {}, ON_TIME, [2, 'open']],
     ['with that time in another language', 'second', { language: 'de' }, ON_TIME, [2, 'open']],
     ['with a still older worksheet', 'second', {}, '2021-02-09T09:30:20-03:00', [2, 'open']],
   ] as const)('%s', async (_, name, more, submitted, expected) => {
@@ -266,7 +266,7 @@ test("a group's late file stays open without a worksheet, although another week'
   write({ 'worksheet.csv': formatWorksheet({ id: 21, submitted: morning(19) }) });
   expect((await grade({ notebooks: ['paxos'] })).points).toEqual([1.6]);
   write({ 'course.json': formatSettings({ students: undefined }) });
-  expect((await grade({ notebooks: ['paxos'] })).points).toEqual(['open']);
+  expect((await grade({ notebooks: ['paxos'], regrade: true })).points).toEqual(['open']);
 });
 
 test('a late notebook keeps its grade when only the photo beside it is replaced', async () => {
