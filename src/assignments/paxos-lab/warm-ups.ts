@@ -25,12 +25,13 @@ const requestEverywhere = (nodes: number): Scenario => ({
   clients: listNodes(nodes).map((node) => ({ values: ['abcde'.charAt(node)] })),
 });
 
-/** One request, while a minority of the other nodes may crash. */
+/** One request, while a minority of the other nodes may crash. Every message arrives, so an answer need not resend or relay. */
 const requestOnce = (nodes: number, node: number, value: string): ProgressSearch => ({
   nodes,
   clients: { [node]: { values: [value] } },
   faults: {
     crash: { nodes: listNodes(nodes).filter((other) => other !== node), atMost: countMinority(nodes) },
+    crashBetweenSteps: true,
   },
   goal: termination,
   steps: 3000,

@@ -1,10 +1,10 @@
 import { checkHeapCanGrow } from '../../util/address-space.js';
 import { type FairEdge, findFairCycle } from '../state-space/fair-cycles.js';
-import type { FaultRules } from '../state-space/fault-rules.js';
-import type { Behaviour } from '../state-space/local-transitions.js';
-import type { EncodedMove, Move } from '../state-space/moves.js';
+import { type FaultRules, needsUnsentMessages } from '../state-space/fault-rules.js';
+import type { Behaviour, PendingEvent } from '../state-space/local-transitions.js';
+import { type EncodedMove, KINDS, MOVE, type Move } from '../state-space/moves.js';
 import { evaluateOnLocals, type Predicate, type Property } from '../state-space/properties.js';
-import { StateSpace } from '../state-space/successors.js';
+import { RECOVERIES, StateSpace } from '../state-space/successors.js';
 import type { Constraint } from './constraint.js';
 import { SequenceSet } from './sparse-states/sequence-set.js';
 import { type SparseState, StateCodec } from './sparse-states/sparse-state.js';
@@ -20,6 +20,9 @@ export interface Lasso {
 /**
  * Looks for a run in which an `eventually` property never holds. Such a run either reaches a state in which only faults are
  * enabled, or repeats a weakly fair cycle. Tosses are nondeterministic here: any face may come up every time.
+ *
+ * A crash can cut a broadcast short, so fairness does not require the delivery of a message whose sender is down. The run
+ * shows those that are left as `unsent` losses.
  *
  * An `atEnd` property may have held earlier: only the last state, or the cycle, must be without it.
  *
@@ -48,6 +51,21 @@ export function findLasso(
     const length = codec.encode(next);
     return states.add(codec.words, length);
   };
+  const mayStayUnsent = needsUnsentMessages(rules);
+  const isFromCrashedNode = (pending: number): boolean => {
+    const { event } = behaviour.pendingEvents[pending] as PendingEvent;
+    return event.event === 'message' && !behaviour.locals[event.from]?.[state.locals[event.from] as number]?.up;
+  };
+  const isOwed = (code: number): boolean =>
+    !(mayStayUnsent && code % KINDS === MOVE.happen && isFromCrashedNode(Math.floor(code / KINDS)));
+  /** Lists the edges that drop a message of a crashed node from `state`. */
+  const listUnsent = (): Edge[] => {
+    const edges: Edge[] = [];
+    successors.visitUnsent(state, isFromCrashedNode, (next, code, choice) =>
+      edges.push({ code, choice, event: null, to: add(next), unsent: true }),
+    );
+    return edges;
+  };
   /** Returns null for a state outside the constraint. */
   const expand = (from: number): Expanded | null => {
     if (from % HEAP_CHECK_INTERVAL === HEAP_CHECK_INTERVAL - 1) checkHeapCanGrow('explore');
@@ -59,9 +77,11 @@ export function findLasso(
     successors.visit(state, (next, code, choice) => {
       const event = space.fairnessKey({ code, choice });
       // The outcomes of one event are consecutive.
-      if (event !== null && event !== enabled.at(-1)) enabled.push(event);
+      if (event !== null && event !== enabled.at(-1) && isOwed(code)) enabled.push(event);
       if (isFinal || !holds(next)) edges.push({ code, choice, event, to: add(next) });
     });
+    // After a recovery the messages are owed again, so they must be dropped before it.
+    if (mayStayUnsent && state.budgets[RECOVERIES]) edges.push(...listUnsent());
     return { edges, enabled, isFalse };
   };
   const parents = [0];
@@ -70,6 +90,20 @@ export function findLasso(
     for (let at = end; at > 0; at = parents[at] as number)
       path.push(expand(parents[at] as number)?.edges.find(({ to }) => to === at) as Edge);
     return path.reverse();
+  };
+  const buildLasso = (start: number, cycle: readonly Edge[]): Lasso => {
+    const path = findPath(start);
+    // No node crashes or recovers on a cycle, so it never touches the messages that are dropped here.
+    for (let at = start; mayStayUnsent; ) {
+      codec.decode(states, at, state);
+      const [edge] = listUnsent();
+      if (edge === undefined) break;
+      path.push(edge);
+      at = edge.to;
+    }
+    const edges = [...path, ...cycle];
+    const moves = space.decodePath(edges).map((move, i) => (edges[i]?.unsent ? { ...move, unsent: true } : move));
+    return { moves: moves as Move[], cycle: cycle.length };
   };
 
   add(state);
@@ -80,8 +114,7 @@ export function findLasso(
     isTruncated ||= expanded === null;
     while (parents.length < states.size) parents.push(from);
     if (expanded && states.size > maxStates) return 'open';
-    if (expanded?.isFalse && expanded.enabled.length === 0)
-      return { moves: space.decodePath(findPath(from)), cycle: 0 };
+    if (expanded?.isFalse && expanded.enabled.length === 0) return buildLasso(from, []);
   }
   const graph = parents.map((_, from) => expand(from));
   const found = findFairCycle(
@@ -89,13 +122,13 @@ export function findLasso(
     (number) => graph[number]?.enabled ?? [],
   );
   if (found === null) return isTruncated ? 'holds within' : 'holds';
-  return { moves: space.decodePath([...findPath(found.start), ...found.cycle]), cycle: found.cycle.length };
+  return buildLasso(found.start, found.cycle);
 }
 
 /** The number of expanded states between two checks of the address space. */
 const HEAP_CHECK_INTERVAL = 4096;
 
-type Edge = FairEdge & EncodedMove;
+type Edge = FairEdge & EncodedMove & { readonly unsent?: true };
 
 interface Expanded {
   readonly edges: Edge[];

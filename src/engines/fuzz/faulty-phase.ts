@@ -1,6 +1,7 @@
 import type { Toss } from '../../model/event.js';
 import type { Value } from '../../model/values/value.js';
 import { type Driver, Execution, type Pending } from '../state-space/execution.js';
+import { needsUnsentMessages } from '../state-space/fault-rules.js';
 import type { Random } from '../state-space/random.js';
 import type { EventKind, TransitionCache } from '../state-space/transition-cache.js';
 import type { Agenda, Entry } from './agenda.js';
@@ -18,6 +19,7 @@ export class FaultyPhase implements Driver {
   private readonly random: Random;
   private readonly scheduler: Scheduler;
   private readonly left: { lose: number; duplicate: number; crash: number; recover: number };
+  private readonly cutsBroadcasts: boolean;
   /** The side of each node while there is a partition, and the messages that it holds back. */
   private sides: boolean[] | null = null;
   private held: Pending[] = [];
@@ -35,6 +37,8 @@ export class FaultyPhase implements Driver {
     this.scheduler = new Scheduler(this.plan, problem.system.nodes, random, agenda);
     const { lose, duplicate, crash, recover } = problem.rules;
     this.left = { lose, duplicate, crash, recover };
+    this.cutsBroadcasts =
+      needsUnsentMessages(problem.rules) && problem.properties.some(({ kind }) => kind === 'eventually');
     this.execution = new Execution(cache, this);
     agenda.clear();
     for (let node = 0; node < problem.system.nodes; node++) {
@@ -106,8 +110,21 @@ export class FaultyPhase implements Driver {
     if (left.crash === 0 || !execution.isUp(node)) return false;
     left.crash -= 1;
     execution.control('crash', node);
+    if (this.cutsBroadcasts && random.chance(0.7)) this.leaveUnsent(node);
     this.down.push({ node, until: execution.steps + this.plan.downtime * random.exponential() });
     return true;
+  }
+
+  /** Drops some of the messages in flight from a node that has just crashed: on each link, the latest ones if it is FIFO. */
+  private leaveUnsent(node: number): void {
+    const { random, execution } = this;
+    for (const link of execution.links.values()) {
+      if (link[0]?.event.kind.from !== node) continue;
+      for (const message of link.toReversed()) {
+        if (random.chance(0.5)) execution.leaveUnsent(message);
+        else if (this.problem.system.network.fifo) break;
+      }
+    }
   }
 
   /** Restarts a node that is due by the given step, if there is one. */

@@ -13,6 +13,9 @@ export interface ListedStep {
   readonly printed: readonly string[];
 }
 
+/** The fate of an `unsent` message, which may be from an earlier step than its sender's last. */
+export const NEVER_LEFT = 'never left, because its sender crashed while it was still queued';
+
 const MAX_LISTED = 40;
 /** Longer messages are truncated. The one on which a handler fails matters most. */
 const MAX_MESSAGE_LENGTH = 120;
@@ -105,7 +108,7 @@ class Parties {
     const faults = [
       [one.duplicatedAt, `the network duplicates ${route}`],
       [isForged ? one.sent : null, `${sender} forges ${what} for ${receiver}`],
-      [one.lostAt, `the network loses ${route}`],
+      [one.lostAt, one.unsent ? `${route} ${NEVER_LEFT}` : `the network loses ${route}`],
       [one.receivedBy === null ? one.arrived : null, `${route} is dropped, because its receiver is down`],
     ] as const;
     return faults.flatMap(([time, text]) =>

@@ -210,9 +210,18 @@ export class TraceFollower implements Driver {
     else {
       const pending = move === 'timer' ? execution.timers.get(event) : this.findMessage(traced);
       if (pending === undefined) return;
-      if (move === 'lose' || move === 'duplicate') execution[move](pending);
+      if (traced.unsent) {
+        if (this.canStayUnsent(pending)) execution.leaveUnsent(pending);
+      } else if (move === 'lose' || move === 'duplicate') execution[move](pending);
       else if (!execution.mustStart(node)) execution.happen(pending);
     }
+  }
+
+  /** The sender must be down, and no later message may have left it on the same FIFO channel. */
+  private canStayUnsent({ event }: Pending): boolean {
+    const { execution } = this;
+    const isLast = !execution.cache.system.network.fifo || execution.listLink(event).at(-1)?.event === event;
+    return isLast && !execution.isUp(event.kind.from);
   }
 
   private findMessage({ move, event, cause, place }: TracedMove): Pending | undefined {

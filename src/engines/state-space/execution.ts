@@ -28,6 +28,8 @@ export interface TracedMove {
   /** The position of its message among those in flight on the link. */
   readonly place: number;
   faces: number[] | null;
+  /** Present for the loss of a message that never left its crashed sender. */
+  unsent?: true;
 }
 
 /** Makes the choices that the moves leave open, and hears of new events. */
@@ -121,6 +123,11 @@ export class Execution {
 
   lose(message: Pending): void {
     this.record('lose', message.event, message.cause, this.remove(message));
+  }
+
+  /** Drops a message that had not left its sender at the moment of its crash. */
+  leaveUnsent(message: Pending): void {
+    this.record('lose', message.event, message.cause, this.remove(message)).unsent = true;
   }
 
   /** The copy directly follows the original. */
@@ -240,11 +247,11 @@ const createTossLoopError = (node: number, { name }: Toss): ProtocolError =>
 
 /** Converts a trace to the moves that `replay` takes. */
 export function toMoves(trace: readonly TracedMove[], isFifo: boolean): Move[] {
-  return trace.map(({ move, event: { kind, event }, place, faces }) => {
+  return trace.map(({ move, event: { kind, event }, place, faces, unsent }) => {
     const tossed = faces === null ? {} : { faces };
     if (event.event === 'timer') return { move, node: kind.node, name: event.name, ...tossed } as Move;
     if (event.event !== 'message') return { move, node: kind.node, ...tossed } as Move;
     const position = isFifo && (move === 'lose' || move === 'duplicate') ? { place } : {};
-    return { move, from: event.from, to: kind.node, message: event.message, ...position, ...tossed } as Move;
+    return { move, from: event.from, to: kind.node, message: event.message, ...position, ...tossed, ...(unsent && { unsent }) } as Move;
   });
 }

@@ -40,6 +40,8 @@ export type Move =
       readonly to: number;
       readonly message: Value;
       readonly place?: number;
+      /** Marks a loss for which the network is not to blame: the sender crashed before the message had left it. */
+      readonly unsent?: true;
     };
 
 const NAMES = ['start', 'crash', 'recover', 'happen', 'lose', 'duplicate', 'lie'] as const;

@@ -96,6 +96,10 @@ export class Replay {
     return this.lastFaces.length > 0 ? ({ ...plain, faces: [...this.lastFaces] } as Move) : (plain as Move);
   }
 
+  isUp(node: number): boolean {
+    return this.local({ node }).up;
+  }
+
   end(): End {
     return buildEnd(this.system, this.locals);
   }
@@ -147,6 +151,7 @@ export class Replay {
         const lost = this.findInFlight(move);
         lost.lost = true;
         lost.lostAt = time;
+        if (move.unsent) lost.unsent = true;
         break;
       }
       case 'duplicate': {

@@ -1,7 +1,7 @@
 import { hasTossingRoles, tossesInputs } from '../../engines/changed-copies.js';
 import type { Exploration, Verdict } from '../../engines/explore/explore.js';
 import type { ReduceOptions } from '../../engines/explore/reduction/plan-reductions.js';
-import { formatPrintedLines, listSteps } from '../../engines/results/list-steps.js';
+import { formatPrintedLines, listSteps, NEVER_LEFT } from '../../engines/results/list-steps.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import type { Move } from '../../engines/state-space/moves.js';
@@ -55,10 +55,9 @@ function formatSearched(
       : `Never ran${scope}: ${coverage.neverRan.join('; ')}`;
   const isVacuous =
     !hasDecision && !isResumed && passes.some(({ name }) => DECISION_PROPERTIES.includes(name));
-  const mayCrash = formatFaults({ crash: faults.crash ?? 0 }).length > 0;
   return [
     `Searched with any delays and timer lengths, and ${allowed.join(' and ') || 'no faults'}${explored ? describeInputs(explored) : ''}. ` +
-      `${mayCrash ? 'Crashes come between steps, never inside a handler. ' : ''}${handlers}.${isVacuous ? ' No node decided.' : ''}`,
+      `${faults.crashBetweenSteps ? 'Crashes come between steps, never inside a handler. ' : ''}${handlers}.${isVacuous ? ' No node decided.' : ''}`,
   ];
 }
 
@@ -233,8 +232,9 @@ function formatMove(move: Move): string {
       return `node ${move.from} forges ${describeMessage(move.message)} for node ${move.to}`;
     case 'lose':
     case 'duplicate': {
-      const what = move.move === 'lose' ? 'loses' : 'duplicates';
-      return `the network ${what} ${describeMessage(move.message)} from node ${move.from} to node ${move.to}`;
+      const route = `${describeMessage(move.message)} from node ${move.from} to node ${move.to}`;
+      if (move.unsent) return `${route} ${NEVER_LEFT}`;
+      return `the network ${move.move === 'lose' ? 'loses' : 'duplicates'} ${route}`;
     }
   }
 }

@@ -1,3 +1,4 @@
+import { NEVER_LEFT } from '../../engines/results/list-steps.js';
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import { quoteProperty } from '../../engines/question/criterion.js';
@@ -133,7 +134,7 @@ function tellNetwork({ run, times, gst }: TimedAttack, teller: SceneTeller): Lin
       run.events.some(({ node, time }) => node === to && time > arrived);
     return [
       ...(duplicatedAt === undefined ? [] : [{ at: duplicatedAt, fate: 'is duplicated', message }]),
-      ...(lostAt === undefined ? [] : [{ at: lostAt, fate: 'is lost', message }]),
+      ...(lostAt === undefined ? [] : [{ at: lostAt, fate: message.unsent ? NEVER_LEFT : 'is lost', message }]),
       ...(isMissed ? [{ at: arrived, fate: 'finds its receiver down', message }] : []),
     ];
   });

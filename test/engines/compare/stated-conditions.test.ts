@@ -185,21 +185,21 @@ describe('a caption', () => {
   });
 });
 
-test('explore names its inputs, and says when nodes crash', async () => {
+test('explore names its inputs, and says if nodes crash only between steps', async () => {
   captureWarnings();
-  const report = async (explored: System, crash: number): Promise<string> => {
+  const report = async (explored: System, crashBetweenSteps: boolean): Promise<string> => {
     const result = explore(explored, {
       properties: [always('anything', () => true)],
-      faults: { crash },
+      faults: { crash: 1, crashBetweenSteps },
       limits: { states: 200 },
     });
     return (await Reflect.get(result, Symbol.for('Jupyter.display'))())['text/plain'];
   };
-  expect(await report(twoPhases, 1)).toContain(
+  expect(await report(twoPhases, true)).toContain(
     "only for fixed inputs (all 'yes'). Crashes come between steps",
   );
-  expect(await report(twoPhases, 0)).not.toContain('Crashes');
-  expect(await report(oralMessages({ nodes: 3, traitors: 0 }), 0)).toContain(
+  expect(await report(twoPhases, false)).not.toContain('Crashes');
+  expect(await report(oralMessages({ nodes: 3, traitors: 0 }), false)).toContain(
     'all inputs that the nodes can toss',
   );
 });

@@ -94,7 +94,7 @@ describe('relaying only after a timeout', () => {
 
 test('the deputy terminates after a crash between steps, but not after one in the middle of a broadcast', () => {
   expect(judge({ withDeputy }, { claims: ['termination'] })).toContainEqual(
-    expect.objectContaining({ fault: 'one crash', verdict: 'holds' }),
+    expect.objectContaining({ fault: 'one crash', verdict: 'violated' }),
   );
   function crashAfter(messagesSent: number) {
     const role = (id: number) => (id === 0 ? stopping(withDeputy, { after: messagesSent }) : withDeputy);

@@ -135,6 +135,22 @@ export class SparseSuccessors {
     }
   }
 
+  /** Visits the loss, at no cost, of each selected message. In a FIFO channel, only the last one can have stayed unsent. */
+  visitUnsent(state: SparseState, isSelected: (event: number) => boolean, visitor: Visitor): void {
+    const { pendingEvents, times, count } = state;
+    const queueAt = (at: number) => (at < count ? this.queues[pendingEvents[at] as number] : undefined);
+    for (let at = 0, copies = 0; at < count; at++) {
+      const event = pendingEvents[at] as number;
+      copies += times[at] as number;
+      if (queueAt(at + 1) === queueAt(at)) continue;
+      if (isSelected(event)) {
+        this.next.derive(state, at, -1, NO_EDITS);
+        visitor(this.next, MOVE.lose + KINDS * event, this.behaviour.channels ? copies - 1 : 0);
+      }
+      copies = 0;
+    }
+  }
+
   /** Visits each outcome of an event at a node. `at` is the event's entry, or -1 if it is not a pending event. */
   private visitOutcomes(
     state: SparseState,

@@ -7,7 +7,7 @@ import type { Effect, NodeEvent, Toss } from '../../../model/event.js';
 import { longestDelay } from '../../../model/network.js';
 import { findSymbolicSigner } from '../../../model/signature-formats.js';
 import { watchSignatures } from '../../../model/signature-log.js';
-import { type Local, localStep } from '../../../model/step/local-step.js';
+import { countSendsBeforeDecision, type Local, localStep } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import { addTime } from '../../../model/time.js';
 import { deepEqual, type Value } from '../../../model/values/value.js';
@@ -236,15 +236,17 @@ class Auditor {
   }
 
   private step(node: number, first: NodeEvent, faces: readonly number[] = []): void {
-    const { decisions } = this.locals[node] as Local;
+    let decidesAfterSending = false;
     const tosses: Toss[] = [];
     const sent: Envelope[] = [];
     let event: NodeEvent | undefined = first;
     for (let tossed = 0; event !== undefined; tossed++) {
       const current: NodeEvent = event;
-      const { after, effects } = this.watch(() =>
-        localStep(this.run.system, node, this.locals[node] as Local, current),
-      );
+      const before = this.locals[node] as Local;
+      const step = this.watch(() => localStep(this.run.system, node, before, current));
+      const { after, effects } = step;
+      if (after.decisions.length > before.decisions.length)
+        decidesAfterSending ||= sent.length + countSendsBeforeDecision(step, node) > 0;
       this.locals[node] = after;
       for (const effect of effects) {
         if (effect.action === 'toss') tosses.push(effect);
@@ -255,7 +257,9 @@ class Auditor {
       event = toss && { event: 'toss', name: toss.name, face: faces[tossed] as number };
     }
     for (const envelope of sent) this.send(envelope);
-    this.lastStep = { node, unsent: this.locals[node]?.decisions.length === decisions.length ? sent : [] };
+    const isAtomic =
+      this.problem.rules.crashBetweenSteps || (decidesAfterSending && this.model.timing === 'synchronous');
+    this.lastStep = { node, unsent: isAtomic ? [] : sent };
   }
 
   private send({ from, to, message }: Envelope): void {

@@ -1,8 +1,9 @@
 import type { Toss } from '../../../model/event.js';
 import type { Delay } from '../../../model/network.js';
+import { countSendsBeforeDecision, type Local, localStep } from '../../../model/step/local-step.js';
 import type { System } from '../../../model/system.js';
 import type { Value } from '../../../model/values/value.js';
-import { type Driver, Execution, type Pending } from '../../state-space/execution.js';
+import { type Driver, Execution, type Pending, type TracedMove } from '../../state-space/execution.js';
 import type { AddressedEvent, EventKind } from '../../state-space/transition-cache.js';
 import { DelayAdder } from '../delay-adder.js';
 import type { Arena, Cast } from './arena.js';
@@ -240,7 +241,7 @@ export class TimedRun implements Driver {
 
   private step(node: number, move: () => void): void {
     const { execution, controller } = this;
-    const decisions = execution.locals[node]?.decisions.length;
+    const before = execution.locals[node] as Local;
     try {
       this.arena.act(node, move);
     } finally {
@@ -250,12 +251,21 @@ export class TimedRun implements Driver {
     this.created = [];
     this.stepsByNode[node] = this.countSteps(node) + 1;
     const crash = execution.isUp(node) ? controller.chooseCrash(node, events) : null;
-    if (crash !== null) {
-      // A step does not record whether it decided before or after sending, so such a step is never cut short.
-      const isAtomic = execution.locals[node]?.decisions.length !== decisions;
-      this.crash(isAtomic ? { ...crash, unreached: [] } : crash, events);
-    }
+    if (crash !== null) this.crash(this.canCutShort(node, before) ? crash : { ...crash, unreached: [] }, events);
     for (const event of events) if (event.pending.isLive) controller.place(event);
+  }
+
+  /**
+   * Whether a crash can keep the messages of the step just taken from leaving. The step's decision stands, and a synchronous
+   * protocol may rely on having sent everything before it. With any other timing, those messages could as well be slow.
+   */
+  private canCutShort(node: number, before: Local): boolean {
+    const { arena, execution } = this;
+    if (arena.problem.rules.crashBetweenSteps) return false;
+    const hasDecided = ({ decisions }: Local): boolean => decisions.length > before.decisions.length;
+    if (arena.model.timing !== 'synchronous' || !hasDecided(execution.locals[node] as Local)) return true;
+    const step = localStep(this.system, node, before, (execution.trace.at(-1) as TracedMove).event.event);
+    return hasDecided(step.after) && countSendsBeforeDecision(step, node) === 0;
   }
 
   private crash(crash: Crash, events: readonly TimedEvent[]): void {
@@ -263,7 +273,7 @@ export class TimedRun implements Driver {
     const { node, unreached, downtime } = crash;
     this.choices.push(crash);
     for (const { pending } of events)
-      if (pending.delay === null && unreached.includes(pending.event.kind.node)) execution.lose(pending);
+      if (pending.delay === null && unreached.includes(pending.event.kind.node)) execution.leaveUnsent(pending);
     execution.control('crash', node);
     this.stampMoves();
     this.faultyUntil = Math.max(this.faultyUntil, this.now + (downtime ?? 0));
