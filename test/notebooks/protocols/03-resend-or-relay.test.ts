@@ -94,16 +94,16 @@ test.each([
 
 test("the notebook's search refutes sending twice only if A may crash, and never refutes relaying", () => {
   expect(allOrNone).toEqual([
-    { protocol: 'send twice', 'one loss': 'holds', 'one loss, and A may crash': 'violated' },
-    { protocol: 'relaying', 'one loss': 'holds', 'one loss, and A may crash': 'holds' },
+    { protocol: 'send twice', 'one loss': 'holds', 'A may crash': 'violated' },
+    { protocol: 'relaying', 'one loss': 'holds', 'A may crash': 'holds' },
   ]);
 });
 
-test('even with a loss and a crash of A together, only all or none tells relaying from sending twice', () => {
+test('if A may crash, only all or none tells relaying from sending twice', () => {
   const listVerdicts = (role: AnyRole) =>
     explore(system({ nodes: 3, role, inputs: [1, 0, 1] }), {
       properties: [consistency, validity, termination, totality],
-      faults: { lose: 1, crash: { nodes: [0], atMost: 1 } },
+      faults: { crash: { nodes: [0], atMost: 1 } },
     }).properties.map(({ verdict }) => verdict);
   expect(listVerdicts(sendTwice)).toEqual(['holds', 'holds', 'violated', 'violated']);
   expect(listVerdicts(relaying)).toEqual(['holds', 'holds', 'violated', 'holds']);

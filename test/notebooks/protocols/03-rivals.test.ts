@@ -79,7 +79,7 @@ describe('relaying only after a timeout', () => {
   const connect = (role: AnyRole, nodes: number) => system({ nodes, role, inputs: Array(nodes).fill(1) });
 
   test("passes the chapter's search like relaying at once, which sending twice fails", () => {
-    const faults = { lose: 1, crash: { nodes: [0], atMost: 1 } };
+    const faults = { crash: { nodes: [0], atMost: 1 } };
     const verdicts = [relayingLate, relaying, sendTwice].map(
       (role) => explore(connect(role, 3), { properties: [totality], faults }).properties[0]?.verdict,
     );
