@@ -30,10 +30,10 @@ export function checkTossSides(
  */
 export function refuseRandomTimer(reason: string, node: number, name: string, delay: RandomDelay): never {
   const [law, ...numbers] = serializeDelay(delay).split(':');
-  // The command-line format lists a Pareto delay's arguments in the opposite order to `pareto()`.
-  const given = delay.law === 'pareto' ? numbers.reverse() : numbers;
+  const given =
+    delay.law === 'pareto' ? `{ least: ${delay.least}, shape: ${delay.shape} }` : numbers.join(', ');
   throw new ArgumentError(
-    `${reason}, but node ${node} sets its timer ${name} to ${law}(${given.join(', ')}). Use a constant delay, such as ` +
+    `${reason}, but node ${node} sets its timer ${name} to ${law}(${given}). Use a constant delay, such as ` +
       `setTimer('${name}', ${findTypicalDelay(delay)}), or use sample, which supports random delays.`,
   );
 }

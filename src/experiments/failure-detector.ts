@@ -17,7 +17,7 @@ import { FAILURE_DETECTOR } from './specifications.js';
  * @throws ArgumentError if `given` is not a delay or `time` is negative
  * @example
  * slowerThan(uniform(0, 4), 3)    // 0.25
- * slowerThan(pareto(1, 2), 4)     // 0.0625
+ * slowerThan(pareto({ least: 1, shape: 2 }), 4)     // 0.0625
  */
 export function slowerThan(given: Delay | number | string, time: number): number {
   const delay = parseDelay(given);

@@ -86,7 +86,7 @@ export const toEveryone = <Message extends AnyMessage>(
  * ignores the delay; `solve` accepts only constant delays.
  *
  * @param name one of the role's timers
- * @param delay in ms, at least 0; or `uniform(low, high)`, `exponential(mean)` or `pareto(least, shape)`
+ * @param delay in ms, at least 0; or `uniform(low, high)`, `exponential(mean)` or `pareto({ least, shape })`
  * @example
  * const patient = role<{ rang: boolean }, never>({
  *   start: () => [{ rang: false }, setTimer('wake', 5)],

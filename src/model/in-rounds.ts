@@ -7,12 +7,14 @@ import {
   checkNumberAbove,
   checkOptionNames,
   checkString,
+  type Fields,
 } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { formatPrinted } from '../util/format-printed.js';
 import type { NotInferred } from '../util/not-inferred.js';
 import { type Context, checkKeepsState, findMachineOrigin, machine } from './machine/machine.js';
 import { ONE_ROUND } from './network.js';
+import { checkWithExample, ROUNDS_EXAMPLE } from './protocol-examples.js';
 import { type AnyRole, findWrappedHandlers, markWrapper, type Role, type Self } from './role.js';
 import { HandlerMistake } from './step/handler-mistakes.js';
 import { copyData, isObject } from './values/copy-data.js';
@@ -301,13 +303,20 @@ const createUndeclaredError = (said: Value, round: number, list: readonly Value[
 
 const KEYS = ['rounds', 'values', 'state', 'send', 'receive', 'roundLength', 'roundName'];
 
-function checkRounds(given: unknown): Omit<RoundProtocol, 'endRound'> {
+function checkParts(given: unknown): Fields {
   const parts = { ...checkOptionNames('inRounds()', given, KEYS) };
-  const rounds = checkInteger('rounds of inRounds()', parts.rounds, 1, MAX_ROUNDS);
   if (parts.state !== undefined)
     checkFunction('state of inRounds()', parts.state, 'that returns the initial state');
   checkFunction('send of inRounds()', parts.send, 'from (me, round, node) to a value or null');
   checkFunction('receive of inRounds()', parts.receive, 'of (me, heard, round, node)');
+  const missing = ['rounds', 'values'].find((key) => parts[key] === undefined);
+  if (missing !== undefined) throw new ArgumentError(`inRounds() needs \`${missing}\`.`);
+  return parts;
+}
+
+function checkRounds(given: unknown): Omit<RoundProtocol, 'endRound'> {
+  const parts = checkWithExample(ROUNDS_EXAMPLE, () => checkParts(given));
+  const rounds = checkInteger('rounds of inRounds()', parts.rounds, 1, MAX_ROUNDS);
   for (const name of ['send', 'receive']) checkKeepsState(name, parts[name] as () => void);
   if (parts.roundLength !== undefined) checkNumberAbove('roundLength of inRounds()', parts.roundLength, 0);
 

@@ -5,6 +5,7 @@ import {
   checkNumberAbove,
   checkOptionNames,
   checkProbability,
+  checkRecord,
   formatValue,
   invalidArgument,
 } from '../util/argument-checks.js';
@@ -51,13 +52,17 @@ export const exponential = (mean: number): Delay => checkDelay({ law: 'exponenti
 /**
  * Creates a heavy-tailed Pareto delay: P(delay > t) = (least / t)^shape.
  *
- * @param least the minimum delay in ms, above 0
- * @param shape at least 0.1. Smaller values give a heavier tail; at 1 or below, the mean is infinite.
- * @throws ArgumentError if a parameter is out of range
+ * @param parameters `least` is the minimum delay in ms, above 0. `shape` is at least 0.1: smaller values give a heavier tail, and
+ *   at 1 or below, the mean is infinite. They are named, because textbooks and libraries differ in their order.
+ * @throws ArgumentError if a parameter is missing or out of range
  * @example
- * run(twoGenerals({ messages: 1, loss: 0, delay: pareto(3, 1.5) })).messages[0].arrived! >= 3   // true
+ * run(twoGenerals({ messages: 1, loss: 0, delay: pareto({ least: 3, shape: 1.5 }) })).messages[0].arrived! >= 3   // true
  */
-export const pareto = (least: number, shape: number): Delay => checkDelay({ law: 'pareto', least, shape });
+export function pareto(parameters: { readonly least: number; readonly shape: number }): Delay {
+  checkRecord('The argument of pareto()', parameters, 'an object such as { least: 1, shape: 3 }');
+  checkOptionNames('pareto()', parameters, ['least', 'shape']);
+  return checkDelay({ law: 'pareto', least: parameters.least, shape: parameters.shape });
+}
 
 /**
  * Returns the upper bound of a delay in ms, or Infinity if it is unbounded.
@@ -227,7 +232,7 @@ export function checkDelay(delay: Delay): Delay {
     default:
       throw invalidArgument(
         'delay',
-        'a number of ms, constant(ms), uniform(low, high), exponential(mean) or pareto(least, shape)',
+        'a number of ms, constant(ms), uniform(low, high), exponential(mean) or pareto({ least, shape })',
         delay,
       );
   }

@@ -83,6 +83,13 @@ export function formatParameter(value: unknown): number | string {
   return 'law' in value ? serializeDelay(value as Delay) : JSON.stringify(value);
 }
 
+/** Undoes {@link formatParameter} for a boolean, because 'false' would count as true in a condition. */
+export const parseBoolean = (value: unknown): unknown =>
+  value === 'true' || value === 'false' ? value === 'true' : value;
+
+export const restoreBooleans = <Row extends object>(row: Row): Row =>
+  Object.fromEntries(Object.entries(row).map(([name, value]) => [name, parseBoolean(value)])) as Row;
+
 /** The unrounded rows of a point: one for each of `outcomes`, or a single one if there are none. */
 export function tabulatePoint(
   point: PointData,

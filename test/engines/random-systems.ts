@@ -61,7 +61,7 @@ const ask: fc.Arbitrary<Ask> = fc.oneof(
         constant(1),
         uniform(0.5, 3),
         exponential(2),
-        pareto(0.5, 1.5),
+        pareto({ least: 0.5, shape: 1.5 }),
       ),
     }),
   },

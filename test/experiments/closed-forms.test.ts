@@ -167,7 +167,7 @@ describe('sampled outcome rates match the closed-form probabilities', () => {
     const bounded = name.includes('resend') || name.includes('rounds');
     for (const delay of bounded
       ? [uniform(0, 3), uniform(2, 2)]
-      : [uniform(0, 3), exponential(2), pareto(1, 1.1)]) {
+      : [uniform(0, 3), exponential(2), pareto({ least: 1, shape: 1.1 })]) {
       expectClosedForm(at(0.3, delay), `${name} ${delay.law}`);
     }
   });
@@ -405,7 +405,7 @@ describe('built-in experiments', () => {
   });
 
   test('reject unbounded delays if they rely on a timeout', () => {
-    for (const delay of [exponential(1), pareto(1, 2)]) {
+    for (const delay of [exponential(1), pareto({ least: 1, shape: 2 })]) {
       expect(() => twoGeneralsResend({ delay })).toThrow(
         /delay must have a bound, but it is .*constant.*uniform/,
       );

@@ -289,8 +289,8 @@ test.each<[string, () => unknown, string[]]>([
   ['constant(Infinity)', () => constant(Infinity), ['delay', 'Infinity']],
   ['uniform(2, 1)', () => uniform(2, 1), ['at least 2', '1']],
   ['exponential(−1)', () => exponential(-1), ['mean', '-1']],
-  ['pareto(0, 1)', () => pareto(0, 1), ['minimum', 'above 0', '0']],
-  ['pareto(1, 0)', () => pareto(1, 0), ['shape', '0.1', 'is 0']],
+  ['pareto({ least: 0, shape: 1 })', () => pareto({ least: 0, shape: 1 }), ['minimum', 'above 0', '0']],
+  ['pareto({ least: 1, shape: 0 })', () => pareto({ least: 1, shape: 0 }), ['shape', '0.1', 'is 0']],
 ])('throws an explanatory ArgumentError for %s', (_, attempt, fragments) => {
   expect(attempt).toThrow(ArgumentError);
   for (const words of fragments) {
@@ -387,10 +387,7 @@ describe('system()', () => {
 });
 
 test('longestDelay returns the upper bound of a distribution, or Infinity if it is unbounded', () => {
-  expect([constant(3), uniform(1, 4), exponential(2), pareto(1, 2)].map(longestDelay)).toEqual([
-    3,
-    4,
-    Infinity,
-    Infinity,
-  ]);
+  expect(
+    [constant(3), uniform(1, 4), exponential(2), pareto({ least: 1, shape: 2 })].map(longestDelay),
+  ).toEqual([3, 4, Infinity, Infinity]);
 });

@@ -33,6 +33,12 @@ describe.each(['csv', 'json', 'parquet'])('a %s file', (format) => {
     expect(wrapped.varied).toEqual(['n']);
   });
 
+  test('gives booleans back, also when it is saved again', async () => {
+    const swept = sweep(({ large }) => paxosRound({ nodes: large ? 5 : 3 }), { large: [false, true] }, FEW);
+    const loaded = await reload(await reload(swept));
+    expect(loaded.points.map(({ parameters }) => parameters.large)).toEqual([false, true]);
+  });
+
   test('tells a size that follows the faults from an axis of the grid, also when it is saved again', async () => {
     const following = await reload(await reload(sweep(floodSet, { crashed: [1, 2] }, FEW)));
     expect(following.points.map(({ parameters }) => parameters.rounds)).toEqual([2, 3]);

@@ -54,7 +54,9 @@ export function findLasso(
   const mayStayUnsent = needsUnsentMessages(rules);
   const isFromCrashedNode = (pending: number): boolean => {
     const { event } = behaviour.pendingEvents[pending] as PendingEvent;
-    return event.event === 'message' && !behaviour.locals[event.from]?.[state.locals[event.from] as number]?.up;
+    return (
+      event.event === 'message' && !behaviour.locals[event.from]?.[state.locals[event.from] as number]?.up
+    );
   };
   const isOwed = (code: number): boolean =>
     !(mayStayUnsent && code % KINDS === MOVE.happen && isFromCrashedNode(Math.floor(code / KINDS)));
@@ -102,7 +104,9 @@ export function findLasso(
       at = edge.to;
     }
     const edges = [...path, ...cycle];
-    const moves = space.decodePath(edges).map((move, i) => (edges[i]?.unsent ? { ...move, unsent: true } : move));
+    const moves = space
+      .decodePath(edges)
+      .map((move, i) => (edges[i]?.unsent ? { ...move, unsent: true } : move));
     return { moves: moves as Move[], cycle: cycle.length };
   };
 

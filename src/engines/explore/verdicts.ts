@@ -20,7 +20,7 @@ export interface Verdict<Outcome extends string = string> {
   /**
    * 'holds' and 'never' mean that every state was visited. 'holds within' and 'never within' cover the states
    * reachable within the constraint (`within` or `limits.copies`) and their direct successors, and say nothing about
-   * states beyond. 'open' means that the search was cut off.
+   * states beyond. 'open' means that the search was cut off, or that a message type seems to be misspelt.
    */
   readonly verdict: 'holds' | 'holds within' | 'violated' | 'found' | 'never' | 'never within' | 'open';
   /** The number of transitions to the witness state, or to the start of the cycle. Null if there is no witness. */

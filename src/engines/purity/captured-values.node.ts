@@ -10,6 +10,7 @@ import { isNamespace } from '../batches/serializer/allowlist.node.js';
 import { isObject } from '../batches/serializer/builtins.node.js';
 import { type Scopes, withScopes } from '../batches/serializer/captured-variables.node.js';
 import { listWorkerNames, type Names } from '../batches/serializer/library-names.node.js';
+import { parseOuterState } from '../explore/diagnostics/mutated-variables.node.js';
 import { readOwnGlobal } from './captured-constants.node.js';
 import { analyseSource, isNodeModule, readMember } from './captured-functions.node.js';
 
@@ -86,13 +87,46 @@ export function findWrittenVariable(functions: readonly object[]): string | unde
     recordValues(functions, (owner) => {
       const variables = readVariables(owner, getScopes);
       // Only the library's own functions fill its caches, so what they call is not the user's code either.
-      if (variables.written.some(({ value }) => isObject(value) && isCache(value)))
-        return { places: [], written: [] };
+      if (variables.written.some(({ value }) => isObject(value) && isCache(value))) return NO_VARIABLES;
       written.push(...variables.written.filter(({ isCertain }) => isCertain).map(({ name }) => name));
       return variables;
     });
     return written[0];
   });
+}
+
+/** Returns a summary of the contents of each outer variable that the functions, or their helpers, both change and read. */
+export function readOuterState(functions: readonly object[]): Map<string, string> {
+  return withScopes((getScopes) => {
+    const written = new Map<string, unknown>();
+    const read: string[] = [];
+    recordValues(functions, (owner) => {
+      const variables = readVariables(owner, getScopes);
+      if (variables.written.some(({ value }) => isObject(value) && isCache(value))) return NO_VARIABLES;
+      const changes = variables.written.filter(({ isCertain }) => isCertain);
+      for (const { name, value } of changes) written.set(name, value);
+      // The read in `calls = calls + 1` serves only the update, and the update in `if (calls++ < 3)` is also a read.
+      if (changes.length > 0) read.push(...parseOuterState(Function.prototype.toString.call(owner)));
+      read.push(
+        ...variables.places
+          .map(({ name }) => name)
+          .filter((name) => !changes.some((one) => overlap(one.name, name))),
+      );
+      return variables;
+    });
+    const remembered = [...written].filter(([name]) => read.some((other) => overlap(name, other)));
+    return new Map(remembered.map(([name, value]) => [name, summarizeContents(value)]));
+  });
+}
+
+const NO_VARIABLES: Variables = { places: [], written: [] };
+
+/** Whether two paths, such as `totals` and `totals.sent`, share a value. */
+const overlap = (a: string, b: string): boolean => `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
+
+function summarizeContents(value: unknown): string {
+  const parts = isObject(value) && !types.isProxy(value) ? listParts(value).map(([, part]) => part) : [];
+  return [value, ...parts].map((one) => String(summarize(one, false))).join();
 }
 
 function recordValues(root: object, getVariables: (owner: object) => Variables): Map<string, CapturedValue> {

@@ -1,4 +1,4 @@
-/* Finds a handler that changes an outer variable. Such a handler is refused only if it is caught giving two answers to the same event. */
+/* Finds a handler that changes an outer variable. That is harmless for a cache or a log, so it only earns a warning; see refuse-outer-state.ts for the rest. */
 
 import { listUserHandlers } from '../../model/role.js';
 import type { System } from '../../model/system.js';
@@ -12,7 +12,7 @@ export const findOuterWrite = (system: System): string | null =>
   describeWrite([...mapHandlersBySource(system).values()]);
 
 /** An inspection takes longer than most runs. Equal code may call other helpers, so a cell inspects it this many times. */
-const MAX_INSPECTIONS = 10;
+export const MAX_INSPECTIONS = 10;
 
 /** By the handlers' code. */
 const getInspectionCounts = keepPerCell(() => new Map<string, number>());
@@ -31,7 +31,7 @@ export function warnOfOuterWrite(system: System): void {
 }
 
 /** A built-in protocol has no handlers that need inspecting. */
-function mapHandlersBySource({ roles }: System): Map<string, object> {
+export function mapHandlersBySource({ roles }: System): Map<string, object> {
   const experiment = experimentCalls.get(roles)?.experiment;
   if (experiment !== undefined && specifications.has(experiment)) return new Map();
   const handlers = [...new Set(roles)].flatMap(listUserHandlers).map(({ handler }) => handler);

@@ -252,6 +252,14 @@ export function toMoves(trace: readonly TracedMove[], isFifo: boolean): Move[] {
     if (event.event === 'timer') return { move, node: kind.node, name: event.name, ...tossed } as Move;
     if (event.event !== 'message') return { move, node: kind.node, ...tossed } as Move;
     const position = isFifo && (move === 'lose' || move === 'duplicate') ? { place } : {};
-    return { move, from: event.from, to: kind.node, message: event.message, ...position, ...tossed, ...(unsent && { unsent }) } as Move;
+    return {
+      move,
+      from: event.from,
+      to: kind.node,
+      message: event.message,
+      ...position,
+      ...tossed,
+      ...(unsent && { unsent }),
+    } as Move;
   });
 }

@@ -1,3 +1,4 @@
+import { checkWithExample, formatExample, PROPERTY_EXAMPLE } from '../../model/protocol-examples.js';
 import type { AnyState, End, System } from '../../model/system.js';
 import { canonicalJson, checkPlainValue, deepEqual, type Value } from '../../model/values/value.js';
 import {
@@ -111,8 +112,10 @@ function createProperty(
   name: string,
   holds: (at: never, system: System) => boolean,
 ): Property {
-  checkString('name of a property', name);
-  checkFunction(`holds of the property '${name}'`, holds, 'from the states of the nodes to true or false');
+  checkWithExample(PROPERTY_EXAMPLE, () => {
+    checkString('name of a property', name);
+    checkFunction(`holds of the property '${name}'`, holds, 'from the states of the nodes to true or false');
+  });
   return Object.freeze({ name, kind, holds: holds as Property['holds'] });
 }
 
@@ -293,7 +296,9 @@ export const totality: Property = atEnd('totality', ({ nodes }) => {
 
 /** Validates a list of properties from a user. */
 export function checkProperties(given: unknown): readonly Property[] {
-  const properties = checkArray('properties', given) as readonly Property[];
+  const properties = checkWithExample(PROPERTY_EXAMPLE, () =>
+    checkArray('properties', given),
+  ) as readonly Property[];
   for (const [i, one] of properties.entries()) {
     const { kind, name, holds, sees } = (one ?? {}) as Partial<Property>;
     if (
@@ -302,7 +307,7 @@ export function checkProperties(given: unknown): readonly Property[] {
       typeof holds !== 'function'
     ) {
       throw new ArgumentError(
-        `\`properties[${i}]\` must be created by always(), sometimes(), eventually() or atEnd(), or be a built-in property such as consistency, but is ${formatValue(one)}.`,
+        `\`properties[${i}]\` must be created by always(), sometimes(), eventually() or atEnd(), or be a built-in property such as consistency, but is ${formatValue(one)}.${formatExample(PROPERTY_EXAMPLE)}`,
       );
     }
     if (sees !== undefined && sees !== 'decisions') {

@@ -18,7 +18,12 @@ export function advanceRules(system: System, rules: FaultRules, moves: readonly 
   for (const [i, move] of moves.entries()) {
     const kind = move.move;
     const isPartOfCrash = kind === 'lose' && move.unsent && !replayed.isUp(move.from);
-    if ((kind === 'lose' && !isPartOfCrash) || kind === 'duplicate' || kind === 'crash' || kind === 'recover') {
+    if (
+      (kind === 'lose' && !isPartOfCrash) ||
+      kind === 'duplicate' ||
+      kind === 'crash' ||
+      kind === 'recover'
+    ) {
       if (left[kind] === 0)
         rejectMove(i, move, `it exceeds the budget \`faults.${kind}\`, which is ${rules[kind]}`);
       if ('node' in move && !rules.crashing.includes(move.node)) {

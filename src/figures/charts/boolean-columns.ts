@@ -1,13 +1,6 @@
-/* A sweep stores a boolean as a word. A formula gets the boolean, because 'false' would count as true in a condition. */
 import { distinct } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
-
-export const parseBoolean = (value: unknown): unknown =>
-  value === 'true' || value === 'false' ? value === 'true' : value;
-
-export const restoreBooleans = <Row extends object>(row: Row): Row =>
-  Object.fromEntries(Object.entries(row).map(([name, value]) => [name, parseBoolean(value)])) as Row;
 
 /**
  * Refuses a formula that compares a boolean with 'true' or 'false', which never holds. Such a formula tells the two words apart, but

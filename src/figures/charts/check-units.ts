@@ -1,6 +1,6 @@
 /*
  * Data and options take rates as fractions, but an axis shows them in per cent, and its range follows the axis. These
- * checks refuse a probability that is given in per cent, and warn of any other mix, which can be intended.
+ * checks refuse a mix of the two that is certainly a mistake, and warn of any other, which can be intended.
  */
 
 import { suggestFraction } from '../../util/argument-checks.js';
@@ -115,16 +115,27 @@ export function suggestRange(range: readonly number[], { lines, unit }: Scale): 
   return `For ${formatEnds(range, '%')}, write [${range.map((end) => roundValue(end / 100)).join(', ')}].`;
 }
 
-/** Warns of a range in the wrong unit, but not of a zoom into the part of the data that is below 1%. */
+/**
+ * Checks the unit of a range. It accepts a zoom into the part of the data that is below 1%, and warns if the range might be one.
+ *
+ * @throws ArgumentError if the range can only have been meant in the other unit
+ */
 export function checkRangeUnit(name: string, range: readonly number[], scale: Scale): void {
   const advice = suggestRange(range, scale);
   if (advice === '') return;
   const subject = `\`${name}\` [${range.join(', ')}]`;
   if (scale.unit === 'percent') {
     if (isZoom(range, scale)) return;
-    printWarning(`${subject} is in per cent, so it covers only ${formatEnds(range, '%')}. ${advice}`);
+    const problem = `${subject} is in per cent, so it covers only ${formatEnds(range, '%')}. ${advice}`;
+    const shown = scale.lines
+      .flat()
+      .filter((value) => value > 0 && value >= Math.min(...range) && value <= Math.max(...range));
+    if (shown.length === 0) throw new ArgumentError(problem);
+    printWarning(problem);
   } else if (Math.max(...range) > (scale.unit === 'fraction' && !scale.log ? 2 : 10)) {
-    printWarning(`${subject} is not in per cent here, and the data are at most 1. ${advice}`);
+    const problem = `${subject} is not in per cent here, and the data are at most 1. ${advice}`;
+    if (scale.unit === 'fraction' && !scale.log) throw new ArgumentError(problem);
+    printWarning(problem);
   }
 }
 

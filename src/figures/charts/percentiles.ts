@@ -3,7 +3,7 @@ import { sampleOrigins } from '../../engines/simulate/result-provenance.js';
 import { type Distributed, findRanked, isMeasured, type Measured } from '../../stats/histogram.js';
 
 /** Matches a statistic of a measure, as a table or a formula names it: 'time p95' or 'time.p95'. */
-export const STATISTIC = /^(.+)[ .](mean|median|p[1-9]\d)$/;
+export const STATISTIC = /^(.+)[ .](mean|median|p[1-9]\d|lowest|highest)$/;
 
 /** A median or percentile. It stands in the place of the mean, so it gets the same markers, but it has no interval. */
 interface Percentile extends Measured {
@@ -32,7 +32,9 @@ export function selectStatistic(
   const { distribution, trials } = measure;
   const value: number | undefined =
     Reflect.get(measure, statistic) ??
-    (distribution && findRanked(distribution, (Number(statistic.slice(1)) * trials) / 100));
+    (distribution && statistic.startsWith('p')
+      ? findRanked(distribution, (Number(statistic.slice(1)) * trials) / 100)
+      : undefined);
   if (value === undefined) return undefined;
   const percentile: Percentile = { ...measure, statistic, mean: value, low: Number.NaN, high: Number.NaN };
   const origin = sampleOrigins.get(measure);

@@ -6,7 +6,6 @@ import {
   suggestFraction,
 } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
-import { printWarning } from '../../util/warn-in-cell.js';
 import { toAxisUnits, toPercent } from '../core/format-text.js';
 import { checkHeights, warnOfFraction } from './check-units.js';
 import { findExtent } from './line-chart/axes.js';
@@ -60,8 +59,8 @@ export function buildReference(reference: ReferenceLine, plotted: Plotted): Seri
     .filter(({ y }) => Number.isFinite(y));
   const heights = path.map(({ y }) => y);
   if (heights.length === 0)
-    printWarning(
-      `The reference ${formatValue(reference.label)} gives no number at any point, so it is not drawn. Its \`y\` is a function of x alone, as in (loss) => 1 - loss.`,
+    throw new ArgumentError(
+      `The reference ${formatValue(reference.label)} gives no number at any point, so it cannot be drawn. Its \`y\` is a function of x alone, as in (loss) => 1 - loss.`,
     );
   // A bound such as 8 × loss may exceed 1, but it is below 1 wherever it says anything.
   const isBound = heights.some((y) => y > 0 && y <= 1) && Math.max(...heights) <= 50;

@@ -67,7 +67,9 @@ export function verdictMatrix(judgements: readonly Judgement[], options: Verdict
   const height = keyY + 20;
   const isIncomplete = judgements.some(({ verdict }) => verdict === 'open');
   if (isIncomplete)
-    warnInCell('The search reached its limit, so some verdicts are open. Raise `limits.states` of judge().');
+    warnInCell(
+      'Some verdicts are open. If the search reached its limit, raise `limits.states` of judge(). Otherwise, give each message type a handler.',
+    );
 
   const leftOf = (claim: Claim) => left + claims.indexOf(claim) * (faults.length * CELL_WIDTH + CLAIM_GAP);
   const placeOf = ({ candidate, claim, fault }: Judgement) => ({

@@ -139,12 +139,16 @@ const formatAnyOfNodes = (nodes: readonly number[]): string =>
 
 function formatVerdict(
   verdict: Verdict,
-  { stopped }: Exploration,
+  { stopped, misspelt }: Exploration,
   { partialOrder }: ReduceOptions,
 ): string[] {
   const { name, kind, moves } = verdict;
   // Partial-order reduction may skip the shortest path.
   const path = formatPathLength(moves ?? [], partialOrder ? 'one path' : 'a shortest path');
+  if (misspelt && verdict.verdict === 'open')
+    return [
+      `${name} is open: no role handles messages of type ${formatList(misspelt.map((type) => `'${type}'`))}.`,
+    ];
   if (kind === 'eventually') return formatLivenessVerdict(verdict);
   switch (verdict.verdict) {
     case 'holds':

@@ -1,7 +1,7 @@
-import { NEVER_LEFT } from '../../engines/results/list-steps.js';
 import type { FuzzVerdict } from '../../engines/fuzz/fuzz.js';
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import { quoteProperty } from '../../engines/question/criterion.js';
+import { NEVER_LEFT } from '../../engines/results/list-steps.js';
 import type { Run } from '../../engines/results/run-record.js';
 import type { Value } from '../../model/values/value.js';
 import { groupBy, listNodes } from '../../util/collections.js';
@@ -134,7 +134,9 @@ function tellNetwork({ run, times, gst }: TimedAttack, teller: SceneTeller): Lin
       run.events.some(({ node, time }) => node === to && time > arrived);
     return [
       ...(duplicatedAt === undefined ? [] : [{ at: duplicatedAt, fate: 'is duplicated', message }]),
-      ...(lostAt === undefined ? [] : [{ at: lostAt, fate: message.unsent ? NEVER_LEFT : 'is lost', message }]),
+      ...(lostAt === undefined
+        ? []
+        : [{ at: lostAt, fate: message.unsent ? NEVER_LEFT : 'is lost', message }]),
       ...(isMissed ? [{ at: arrived, fate: 'finds its receiver down', message }] : []),
     ];
   });

@@ -24,9 +24,11 @@ export interface Exporter {
   ): Promise<string>;
 }
 
+export const NEEDS_BROWSER = 'ERR_QUORUMLAB_NEEDS_BROWSER';
+
 /** Whether the exporter has refused a plot that only a browser can draw. */
 export const needsBrowser = (error: unknown): error is Error =>
-  (error as NodeJS.ErrnoException | null)?.code === 'ERR_QUORUMLAB_NEEDS_BROWSER';
+  (error as NodeJS.ErrnoException | null)?.code === NEEDS_BROWSER;
 
 const NAME = 'quorumlab-export';
 

@@ -56,6 +56,7 @@ export function readOverrides(path: string, context: OverridesContext): Override
   if (at === -1) throwProblems(path, [`the first row must name the columns: ${OVERRIDE_COLUMNS.join(',')}.`]);
   const titles = table[at]?.cells.map(normalizeTitle) ?? [];
   const others = titles.filter((title) => title !== '' && !ALL_COLUMNS.includes(title as Column));
+  const lacking = ['points', 'extension', 'days late'].filter((column) => !titles.includes(column));
   if (others.length > 0)
     context.warn(
       `${path} has columns that are ignored: ${formatList(others)}. Its columns are ${formatList(ALL_COLUMNS)}.`,
@@ -79,6 +80,11 @@ export function readOverrides(path: string, context: OverridesContext): Override
     const parse = (): void => {
       checkSwallowedRows(cells, titles, separator, context);
       const row = nameCells(cells, titles, separator);
+      const ignored = others.find((title) => cells[titles.indexOf(title)]?.trim());
+      if (ignored && lacking.length > 0 && !row.points && !row.extension && !row['days late'])
+        throw new ArgumentError(
+          `the column ${ignored} is unknown, so this row changes no grade. Correct that title, or if the column is your own, add ${formatList(lacking)} to the header.`,
+        );
       if (!row.points && !row.extension && !row['days late'] && !row.comment) return;
       const override = parseRow(row, context);
       if (override !== undefined) overrides.push(omitRepeated(override, line, decided, context));

@@ -1,6 +1,7 @@
 import { checkOptionNames, formatValue, invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
 import type { Needs } from '../network-requirements.js';
+import { checkWithExample, MACHINE_EXAMPLE } from '../protocol-examples.js';
 import {
   type AnyRole,
   checkRole,
@@ -227,6 +228,12 @@ const selectFields = (state: Fields, isSelected: (field: string) => boolean): Fi
 const MACHINE_KEYS = ['state', 'stable', 'start', 'recover', 'on', 'timer', 'toss', 'needs', 'bundles'];
 
 function checkMachine(given: unknown): Definition {
+  const definition = checkWithExample(MACHINE_EXAMPLE, () => checkParts(given));
+  for (const [name, handler] of listHandlers(definition)) checkKeepsState(name, handler);
+  return definition;
+}
+
+function checkParts(given: unknown): Definition {
   const { state, stable, ...handlers } = checkOptionNames('machine()', given, MACHINE_KEYS);
   if (typeof state !== 'function') {
     throw invalidArgument(
@@ -241,7 +248,7 @@ function checkMachine(given: unknown): Definition {
   const { start, recover, on, timer, toss, needs, bundles } = handlers;
   checkRole('The argument of machine()', { ...handlers, start: start === undefined ? doNothing : start });
 
-  const definition = {
+  return {
     state,
     ...(stable !== undefined && { stable: [...(stable as string[])] }),
     start,
@@ -252,8 +259,6 @@ function checkMachine(given: unknown): Definition {
     timer: { ...(timer as Handlers) },
     toss: { ...(toss as Handlers) },
   } as unknown as Definition;
-  for (const [name, handler] of listHandlers(definition)) checkKeepsState(name, handler);
-  return definition;
 }
 
 function checkStableFields(stable: unknown): void {

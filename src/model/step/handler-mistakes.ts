@@ -20,14 +20,17 @@ const ADVICE: { readonly [Kind in SourceKind]: string } = {
   random:
     'A handler must not draw random numbers itself, because the engines replay its steps and try every outcome. ' +
     "For a random delay, call node.setTimer('retry', uniform(10, 20)). For a random choice, call node.flip('coin', 0.3) or " +
-    "node.toss('die', 6), and continue in the handler toss: { coin(me, face, node) { … } }. In the pure style, return these actions.",
+    "node.toss('die', 6), and continue in the handler toss: { coin(me, face, node) { … } }. In the pure style, return these actions. " +
+    'A role from inRounds() has no coins: use machine(), or draw its inputs in the function that you give to compare(), ' +
+    'as in () => system({ nodes: 2, role, inputs: [0, 1].map(() => Number(Math.random() < 0.5)) }).',
   clock:
     'A handler must not read the clock, because simulated time is not real time. ' +
     "To wait, call node.setTimer('retry', 10), and continue in the handler timer: { retry(me, node) { … } }. In the pure style, return " +
-    'this action. To order events, keep a counter in the state.',
+    'this action. To order events, keep a counter in the state. In inRounds(), count rounds instead.',
   timer:
     'A handler must not start a real timer, because simulated time is not real time. ' +
-    "Call node.setTimer('retry', 10), and continue in the handler timer: { retry(me, node) { … } }. In the pure style, return this action.",
+    "Call node.setTimer('retry', 10), and continue in the handler timer: { retry(me, node) { … } }. In the pure style, return this action. " +
+    'In inRounds(), count rounds instead.',
 };
 
 const EXEMPTION =

@@ -37,8 +37,9 @@ testRefusals('model', {
     [() => call.exponential(Infinity), /Infinity/],
   ],
   pareto: [
-    [() => call.pareto(), /Pareto delay.*undefined/],
-    [() => call.pareto(1, 0), /shape.*is 0/],
+    [() => call.pareto(1, 3), /pareto\(\) must be an object such as \{ least: 1, shape: 3 \}, but is 1/],
+    [() => call.pareto({ shape: 3 }), /minimum of a Pareto delay.*undefined/],
+    [() => call.pareto({ least: 1, shape: 0 }), /shape.*is 0/],
   ],
   longestDelay: [
     [() => call.longestDelay(), /`delay` must be.*undefined/],

@@ -76,10 +76,29 @@ describe('a handler that changes an outer variable', () => {
   const totals = { received: 0 };
 
   test.each([
-    ['calls', () => ++calls < 1e9],
-    ['seen', () => seen.push(1) < 1e9],
-    ['totals.received', () => ++totals.received < 1e9],
-  ])('is named: %s', { tags: ['build'] }, (name, accepts) => {
+    [
+      'calls',
+      () => {
+        calls++;
+      },
+    ],
+    [
+      'seen',
+      () => {
+        seen.push(1);
+      },
+    ],
+    [
+      'totals.received',
+      () => {
+        totals.received++;
+      },
+    ],
+  ])('is named: %s', { tags: ['build'] }, (name, count) => {
+    const accepts = (): boolean => {
+      count();
+      return true;
+    };
     const read = captureWarnings();
     const warning = `changes the outer variable \`${name}\``;
     compare(deliver(accepts), { loss: [0, 0.3] }, OPTIONS);

@@ -45,7 +45,10 @@ const plain = connect(createBroadcast(false));
 const relaying = connect(createBroadcast(true));
 
 const limits = { steps: 20_000 };
-type Question = { properties: Property[]; faults: NonNullable<Parameters<typeof explore>[1]>['faults'] & object };
+type Question = {
+  properties: Property[];
+  faults: NonNullable<Parameters<typeof explore>[1]>['faults'] & object;
+};
 const SEARCHES = {
   explore: (searched: System, question: Question) => explore(searched, question),
   fuzz: (searched: System, question: Question) => fuzz(searched, { ...question, limits }),
@@ -152,6 +155,11 @@ test('synchronous fuzz does not cut a broadcast that comes before the decision o
     timer: { decide: (me, node) => node.decide(me.least) },
   });
   const pair = system({ nodes: 2, role: announcing, inputs: [0, 1] });
-  const found = fuzz(pair, { properties: [consistency], faults: { crash: 1 }, timing: 'synchronous', limits });
+  const found = fuzz(pair, {
+    properties: [consistency],
+    faults: { crash: 1 },
+    timing: 'synchronous',
+    limits,
+  });
   expect(found.properties[0]?.verdict).toBe('open');
 });

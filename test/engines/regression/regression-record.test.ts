@@ -125,7 +125,7 @@ const SAMPLED: Record<string, System> = {
   'two generals, resending': twoGeneralsResend({ tries: 3, loss: 0.4 }),
   'Paxos round, exponential delay': paxosRound({ nodes: 5, loss: 0.2, delay: exponential(1) }),
   'Paxos round, uniform delay': paxosRound({ nodes: 5, loss: 0.2, delay: uniform(0.1, 0.7) }),
-  'Paxos round, Pareto delay': paxosRound({ nodes: 5, loss: 0.2, delay: pareto(0.3, 1.5) }),
+  'Paxos round, Pareto delay': paxosRound({ nodes: 5, loss: 0.2, delay: pareto({ least: 0.3, shape: 1.5 }) }),
   'Paxos with timers': paxos({ nodes: 5, rounds: 3, loss: 0.4 }),
 };
 

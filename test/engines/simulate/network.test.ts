@@ -48,8 +48,8 @@ describe('message delays', () => {
   test.each<[string, Delay, (t: number) => number]>([
     ['uniform', uniform(2, 5), (t) => Math.min(1, Math.max(0, (t - 2) / 3))],
     ['exponential', exponential(4), (t) => 1 - Math.exp(-t / 4)],
-    ['Pareto', pareto(0.5, 1.5), (t) => 1 - (0.5 / t) ** 1.5],
-    ['Pareto with the heaviest tail', pareto(1, 0.1), (t) => 1 - t ** -0.1],
+    ['Pareto', pareto({ least: 0.5, shape: 1.5 }), (t) => 1 - (0.5 / t) ** 1.5],
+    ['Pareto with the heaviest tail', pareto({ least: 1, shape: 0.1 }), (t) => 1 - t ** -0.1],
   ])('follow the configured distribution: %s', (_, delay, expectedCdf) => {
     const delays = Array.from({ length: 10 }, (_, trial) => run(burst(2000, { delay }), { trial }).messages)
       .flat()
@@ -88,7 +88,9 @@ describe('the maximum message lifetime', () => {
   });
 
   test('also limits the time that a message waits behind others on a FIFO channel', () => {
-    const { messages } = run(stream(500, { delay: pareto(1, 1), lifetime: 5, fifo: true }, { every: 1 }));
+    const { messages } = run(
+      stream(500, { delay: pareto({ least: 1, shape: 1 }), lifetime: 5, fifo: true }, { every: 1 }),
+    );
     const times = messages.flatMap(({ sent, arrived }) => (arrived === null ? [] : [arrived - sent]));
     expect(times.length).toBeGreaterThan(100);
     expect(Math.max(...times)).toBeLessThanOrEqual(5 + 1e-9);
@@ -116,7 +118,7 @@ describe('the maximum message lifetime', () => {
 });
 
 describe('FIFO channels', () => {
-  const delays = [exponential(5), uniform(0, 9), pareto(1, 1), constant(1)];
+  const delays = [exponential(5), uniform(0, 9), pareto({ least: 1, shape: 1 }), constant(1)];
 
   test('deliver in send order, whereas other channels can reorder', () => {
     for (const delay of delays) {

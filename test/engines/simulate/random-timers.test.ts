@@ -28,7 +28,7 @@ describe('a timer with a random delay', () => {
   test.each<[Delay, (t: number) => number]>([
     [uniform(150, 300), (t) => Math.min(1, Math.max(0, (t - 150) / 150))],
     [exponential(20), (t) => 1 - Math.exp(-t / 20)],
-    [pareto(5, 1.5), (t) => (t < 5 ? 0 : 1 - (5 / t) ** 1.5)],
+    [pareto({ least: 5, shape: 1.5 }), (t) => (t < 5 ? 0 : 1 - (5 / t) ** 1.5)],
   ])('fires at times that follow the distribution %j', (delay, cdf) => {
     expect(ksDistance(times(delay, 4_000), cdf)).toBeLessThan(ksBound(4_000));
   });
@@ -38,7 +38,7 @@ describe('a timer with a random delay', () => {
     const sending = role<object, { type: 'Hey' }>({
       start: ({ id }) => (id === 0 ? [{}, broadcast({ type: 'Hey' })] : {}),
     });
-    for (const delay of [uniform(0, 7), exponential(3), pareto(2, 1.2)]) {
+    for (const delay of [uniform(0, 7), exponential(3), pareto({ least: 2, shape: 1.2 })]) {
       const one = createRunner(system({ nodes: 2, role: sending, network: { delay } }), 10);
       const arrivals = Array.from({ length: 300 }, (_, trial) => one({ trial }).messages[0]?.arrived);
       expect(times(delay, 300)).toEqual(arrivals);
@@ -145,7 +145,9 @@ describe('random timers in engines that do not sample', () => {
   );
 
   test('the error from solve shows the delay distribution as it is written in code', () => {
-    expect(() => solve(two(pareto(3, 1.5)))).toThrow(/to pareto\(3, 1\.5\)\. .*setTimer\('wake', 3\)/);
+    expect(() => solve(two(pareto({ least: 3, shape: 1.5 })))).toThrow(
+      /to pareto\(\{ least: 3, shape: 1\.5 \}\)\. .*setTimer\('wake', 3\)/,
+    );
     expect(() => solve(two(exponential(4)))).toThrow(/to exponential\(4\)\. .*setTimer\('wake', 4\)/);
   });
 

@@ -227,7 +227,7 @@ describe('solve refuses', () => {
   test.each([
     [uniform(1, 2), 'uniform'],
     [exponential(1), 'exponential'],
-    [pareto(1, 2), 'Pareto'],
+    [pareto({ least: 1, shape: 2 }), 'Pareto'],
   ])('random message delays, and suggests constant ones', (delay, what) => {
     expect(() => solve(paxosRound({ nodes: 3, delay }))).toThrow(
       new ArgumentError(

@@ -7,6 +7,7 @@ import {
   majorityVote,
   oralMessages,
   phaseKing,
+  run,
   sample,
   signedMessages,
   solve,
@@ -66,7 +67,7 @@ describe("with a loyal commander, the strategy 'worst' of oralMessages", () => {
   });
 });
 
-describe("the strategy 'worst' warns that it ignores loss", () => {
+describe("the strategy 'worst' ignores loss", () => {
   const traitor = { ...worst, traitors: 1, commander: 'traitor' } as const;
   const loss = 0.1;
   const trials = 20;
@@ -76,13 +77,9 @@ describe("the strategy 'worst' warns that it ignores loss", () => {
       'sweep',
       () => sweep(oralMessages, { strategy: ['worst'], commander: ['traitor'], loss: [0, loss] }, { trials }),
     ],
-    ['solve', () => solve(oralMessages(traitor))],
     ['compare', () => compare(() => oralMessages(traitor), { loss: [0, loss] }, { trials })],
     ['the worst positions', () => sample(oralMessages({ ...worst, commander: 'worst', loss }), { trials })],
     ['too few generals', () => sample(oralMessages({ ...worst, nodes: 3, loss }), { trials })],
-    ['solve of signed messages', () => solve(signedMessages({ ...worst, nodes: 3, signatures: 'symbolic' }))],
-    ['solve of the majority vote', () => solve(majorityVote(worst))],
-    ["solve of Bracha's broadcast", () => solve(bracha({ ...worst, nodes: 3 }))],
     [
       'a copy of the phase king with another network',
       () => {
@@ -90,7 +87,17 @@ describe("the strategy 'worst' warns that it ignores loss", () => {
         sample({ ...king, network: { ...king.network, loss } }, { trials });
       },
     ],
-  ])('in %s', (_, measure) => {
+  ])('so it is refused in %s', (_, measure) => {
+    expect(measure).toThrow(STRATEGY_WARNING);
+  });
+
+  test.each<[string, () => unknown]>([
+    ['a single run', () => run(oralMessages({ ...traitor, loss }))],
+    ['solve', () => solve(oralMessages(traitor))],
+    ['solve of signed messages', () => solve(signedMessages({ ...worst, nodes: 3, signatures: 'symbolic' }))],
+    ['solve of the majority vote', () => solve(majorityVote(worst))],
+    ["solve of Bracha's broadcast", () => solve(bracha({ ...worst, nodes: 3 }))],
+  ])('so %s warns', (_, measure) => {
     const warnings = captureWarnings();
     measure();
     expect(
@@ -100,21 +107,18 @@ describe("the strategy 'worst' warns that it ignores loss", () => {
     ).toHaveLength(1);
   });
 
-  test.each(['sample', 'sweep', 'solve'])('in the command %s', async (command) => {
-    const flags = ['--strategy', 'worst', '--commander', 'traitor', '--loss', '0.1'];
-    const { code, stderr } = await quorumlab([command, 'oral-messages', ...flags]);
-    expect(code).toBe(0);
-    expect(stderr.split('\n').filter((line) => STRATEGY_WARNING.test(line))).toHaveLength(1);
+  test('but its formula is right without loss: three generals cannot obey a loyal commander', () => {
+    captureWarnings();
+    const three = oralMessages({ ...worst, nodes: 3, traitors: 1, commander: 'loyal' });
+    // The traitor defeats the order 1, and cannot defeat the default 0.
+    expect(solve(three).outcomes.both.at(0).value).toBe(0.5);
   });
 
-  test('in the caption of a sweep', () => {
-    captureWarnings();
-    const swept = sweep(
-      oralMessages,
-      { strategy: ['worst'], commander: ['traitor'], loss: [0, loss] },
-      { trials },
-    );
-    expect(lossCurve(swept).caption).toContain('the strategy that is worst without loss');
+  test.each(['sample', 'sweep', 'solve'])('so the command %s refuses --loss', async (command) => {
+    const flags = ['--strategy', 'worst', '--commander', 'traitor', '--loss', '0.1'];
+    const { code, stderr } = await quorumlab([command, 'oral-messages', ...flags]);
+    expect(code).not.toBe(0);
+    expect(stderr).toMatch(STRATEGY_WARNING);
   });
 
   test('only under loss', () => {
@@ -125,7 +129,7 @@ describe("the strategy 'worst' warns that it ignores loss", () => {
   });
 });
 
-test('the worst positions warn at another loss than they were chosen for', () => {
+test('the worst positions are not measured at another loss than they were chosen for', () => {
   const warnings = captureWarnings();
   const grid = { commander: ['worst'], strategy: ['targeted'], loss: [0, 0.1, 0.2] } as const;
   lossCurve(sweep(oralMessages, grid, { trials: 200 }));
@@ -137,6 +141,7 @@ test('the worst positions warn at another loss than they were chosen for', () =>
   );
   // Without loss, no position does harm here, so none is searched for.
   const king = phaseKing({ king: 'worst', strategy: 'targeted' });
-  sample({ ...king, network: { ...king.network, loss: 0.1 } }, { trials: 20 });
-  expect(warnings()).toContain("In phase-king, 'worst' chooses the traitors' positions for no loss.");
+  expect(() => sample({ ...king, network: { ...king.network, loss: 0.1 } })).toThrow(
+    "In phase-king, 'worst' chooses the traitors' positions for no loss.",
+  );
 });

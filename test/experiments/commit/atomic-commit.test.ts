@@ -26,7 +26,7 @@ describe.each(protocols)('atomic commit with the %s protocol', (protocol) => {
 
   test('has sampled rates that match the closed form for every delay distribution', () => {
     const trials = 4000;
-    for (const delay of [constant(1), uniform(0, 5), exponential(3), pareto(1, 1.1)]) {
+    for (const delay of [constant(1), uniform(0, 5), exponential(3), pareto({ least: 1, shape: 1.1 })]) {
       const one = commit({ protocol, crash: 0.3, delay });
       const { atomic, blocked, unfinished } = sample(one, { trials, seed: delay.law });
       expect({ atomic: atomic.rate, unfinished }).toEqual({ atomic: 1, unfinished: 0 });

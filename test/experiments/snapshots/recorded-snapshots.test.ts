@@ -30,7 +30,7 @@ import { ArgumentError } from '../../../src/util/errors.js';
 import { systems } from '../../engines/random-systems.js';
 import { chooseByTier } from '../../support/release-tier.js';
 
-const delays = fc.constantFrom<Delay>(uniform(0, 4), exponential(2), pareto(0.5, 1.2));
+const delays = fc.constantFrom<Delay>(uniform(0, 4), exponential(2), pareto({ least: 0.5, shape: 1.2 }));
 
 const schedules = fc.record({
   delay: delays,

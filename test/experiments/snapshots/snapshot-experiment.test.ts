@@ -95,7 +95,7 @@ describe('sampled snapshots', () => {
   );
 
   test('are correct and finish with the closed-form probability for every delay distribution', () => {
-    for (const delay of [uniform(0, 5), exponential(2), pareto(0.5, 1.1)]) {
+    for (const delay of [uniform(0, 5), exponential(2), pareto({ least: 0.5, shape: 1.1 })]) {
       const one = snapshot({ nodes: 3, initiators: 2, loss: 0.05, delay });
       const found = sample(one, { trials: 1000, seed: delay.law });
       expectLikelyCount(found.finished, 0.95 ** 12);

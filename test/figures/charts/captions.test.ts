@@ -167,7 +167,7 @@ test('a Pareto delay is described by its minimum and its shape, however it was w
   const words = 'Pareto delays of minimum 2 ms and shape 3';
   expect(figure.caption).toContain(words);
   expect(figure.data.map(({ name }) => name)).toContain(words);
-  const slow = system({ ...announce(4), network: { delay: pareto(2, 3) } });
+  const slow = system({ ...announce(4), network: { delay: pareto({ least: 2, shape: 3 }) } });
   const rows = [1, 2].map((x) => ({ x, ...sample(slow, OPTIONS) }));
   expect(curve(rows, { x: 'x', y: 'success' }).caption).toContain(words);
 });

@@ -325,13 +325,11 @@ describe('a formula that is not drawn', () => {
       () => lossCurve(rows, { reference: { label: 'bound', y: () => Number.NaN } }),
       /The reference 'bound' gives no number/,
     ],
-  ])('causes a warning if it %s', (_, draw, warning) => {
-    const read = captureWarnings();
-    draw();
-    expect(read()).toMatch(warning);
+  ])('is refused if it %s', (_, draw, message) => {
+    expect(draw).toThrow(message);
   });
 
-  test('causes none if it covers another line', () => {
+  test('is accepted if it covers another line', () => {
     const read = captureWarnings();
     lossCurve(rows, { exact: (row) => (row.twice ? {} : 1 - row.loss) });
     expect(read()).toBe('');

@@ -38,7 +38,6 @@ test.each<[string, () => unknown, string]>([
     'write 90.',
   ],
   ['level of percentages', () => plot({ y: 'shown', percent: false, level: 0.9 }), 'write 90.'],
-  ['xRange', () => lossCurve(swept, { xRange: [0, 0.3] }), 'For 0% to 30%, write [0, 30].'],
   [
     'xRange on a log axis',
     () => lossCurve(fine, { xType: 'log', xRange: [0.0001, 0.1] }),
@@ -52,12 +51,6 @@ test.each<[string, () => unknown, string]>([
     () => heatMap(rows, { x: 'loss', y: 'rare', value: 'shown', percent: true }),
     'For 100%, write 1.',
   ],
-  ['zRange', () => heatMap(grid, { zRange: [0, 1] }), 'write [0, 100].'],
-  [
-    'xRange of a heat map',
-    () => heatMap(grid, { x: 'loss', y: 'nodes', xRange: [0, 0.3] }),
-    'write [0, 30].',
-  ],
   ['a column with percent', () => plot({ y: 'shown', percent: true }), 'For 100%, write 1.'],
   ['percent', () => percent(74.6), 'For 74.6%, write 0.746.'],
   ['a guess', () => guessed(80, 0.41, { unit: '%' }), 'For 80%, write 0.8.'],
@@ -65,6 +58,26 @@ test.each<[string, () => unknown, string]>([
 ])('%s in the wrong unit gets a warning', (_, call, advice) => {
   call();
   expect(warn).toHaveBeenCalledWith(expect.stringContaining(advice));
+});
+
+test.each<[string, () => unknown, string]>([
+  ['xRange', () => lossCurve(swept, { xRange: [0, 0.3] }), 'For 0% to 30%, write [0, 30].'],
+  ['yRange', () => plot({ y: ({ loss }: { loss: number }) => loss, yRange: [0, 1] }), 'write [0, 100].'],
+  ['zRange', () => heatMap(grid, { zRange: [0, 1] }), 'write [0, 100].'],
+  [
+    'xRange of a heat map',
+    () => heatMap(grid, { x: 'loss', y: 'nodes', xRange: [0, 0.3] }),
+    'write [0, 30].',
+  ],
+])('%s in the wrong unit is refused if it would show nothing but zeros', (_, call, advice) => {
+  expect(call).toThrow(advice);
+});
+
+test('a range that may be meant as a zoom into the tail of a curve is drawn, with a warning', () => {
+  const tail = [1, 0.6, 0.3, 0.1, 0.005].map((success, nodes) => ({ nodes, success }));
+  const { layout } = curve(tail, { x: 'nodes', y: 'success', percent: true, yRange: [0, 1] });
+  expect(layout).toMatchObject({ yaxis: { range: [0, 1] } });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('write [0, 100].'));
 });
 
 test.each<[string, () => unknown]>([

@@ -6,7 +6,7 @@ import { crc32, inflateSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { curve } from '../../../src/figures/charts/curve.js';
 import { distribution } from '../../../src/figures/charts/distribution.js';
-import type { Figure } from '../../../src/figures/core/figure.js';
+import { Figure } from '../../../src/figures/core/figure.js';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import { displayBundle, endings } from '../../../src/figures/saving/save.node.js';
 import { show } from '../../../src/jupyter/display.js';
@@ -302,4 +302,26 @@ test('a figure stored by version d3982ea loads without loss and can be saved at 
   const svg = await readFile(await figure.save(join(folder, 'old.svg'), { width: '12cm' }), 'utf8');
   expect(svg).toContain('width="120mm" height="75mm"');
   expect(svg).toContain(`>${stored.layout.xaxis.title.text}</text>`);
+});
+
+test.each<[string, object, RegExp]>([
+  ['its LaTeX', { layout: { title: { text: 'Success is $p^2$' } } }, /LaTeX is not typeset.*Use Unicode/],
+  ['a linked image', { layout: { images: [{ source: 'logo.png' }] } }, /data: URL/],
+  [
+    'rows of its table',
+    { data: [{ type: 'table', cells: { values: [Array.from({ length: 60 }, (_, i) => i)] } }] },
+    /no room for its last rows/,
+  ],
+])('does not save a picture that would lack %s', async (name, parts, message) => {
+  const figure = new Figure({ data: [{ y: [1, 2] }], layout: {}, ...parts });
+  await expect(figure.save(join(folder, `${name}.svg`))).rejects.toThrow(message);
+  expect(await readdir(folder)).not.toContain(`${name}.svg`);
+});
+
+test('saves prices, whose dollar signs may be no formula, with a warning', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const figure = new Figure({ data: [{ y: [1, 2] }], layout: { title: { text: 'Costs $5-$10' } } });
+  expect(await readFile(await figure.save(join(folder, 'prices.svg')), 'utf8')).toContain('Costs $5-$10');
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('LaTeX is not typeset'));
+  warn.mockRestore();
 });

@@ -130,6 +130,8 @@ test("exports have only the teacher's own marks until the check is repaired", as
   expect(grades).toMatch(/ada,week,A\.1,,2,by hand.*bob,week,A\.1,1,2,set by teacher/s);
   expect(totals).toMatch(/^ada,-/m);
   expect(canvas).toMatch(/^ada,\D*$/m);
+  // The file is right for an assignment without grades of the teacher's own, which the grader cannot know.
+  expect(output).toContain("Canvas's import erases the grade of such a cell");
   expect(read('class.html')).toContain('Confidential');
   expect(read('students/ada.html')).toContain('Awaits your teacher');
   expect(read('students/ada.html')).not.toContain('Confidential');

@@ -26,6 +26,19 @@ const findPoints = async (overrides: string, student: string) =>
 
 describe('overrides.csv', () => {
   test.each([
+    ['student,assignment,score,comment\nada,4.1,1,Good', 'score'],
+    ['student,notebook,points,late days\nada,generals,,0', 'late days'],
+  ])('is refused if a row would decide nothing because of a title: %j', async (text, title) => {
+    await expect(gradeWith(text)).rejects.toThrow(`line 2: the column ${title} is unknown`);
+  });
+
+  test("may have a teacher's own column, with a warning", async () => {
+    const { grades, warnings } = await gradeWith('student,assignment,points,marker\nada,4.1,1,Eve');
+    expect(grades.find(({ student }) => student === 'ada')?.points).toBe(1);
+    expect(warnings).toContainEqual(expect.stringContaining('columns that are ignored: marker'));
+  });
+
+  test.each([
     ['a later comment in quotes', 'bob,generals,,,3,,Ill\nbob,generals,4.1,0,,,"Copied, see me."'],
     ['a later comment that lacks its first quote', 'bob,generals,,,3,,Ill"'],
     ['no other quote', 'bob,generals,,,3,,Ill'],

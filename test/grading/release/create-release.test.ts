@@ -22,6 +22,14 @@ test.each([
   ]);
 });
 
+test('a release keeps such an import, for a teacher who hands out the file separately', async () => {
+  const source = "import { twice } from './helpers';";
+  const { notebook } = await createRelease(join(tmpdir(), 'sheet.ipynb'), {
+    cells: [{ cell_type: 'code', source }],
+  });
+  expect(notebook.cells.map(getSource)).toContain(source);
+});
+
 test('a release does not warn about packages, or about a file that only the solution imports', async () => {
   const source = [
     "import { role } from 'quorumlab';",

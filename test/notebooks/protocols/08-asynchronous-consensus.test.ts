@@ -90,7 +90,7 @@ test.each([1, 2, 5])(
 );
 
 describe('repeated voting', () => {
-  test.each([exponential(1), uniform(1, 2), pareto(1, 1.5)])(
+  test.each([exponential(1), uniform(1, 2), pareto({ least: 1, shape: 1.5 })])(
     'soon leaves the tie under independent $law delays, although the tie sometimes recurs',
     (delay) => {
       const four = system({ nodes: 4, role: repeatedVoting, inputs: [0, 0, 1, 1], network: { delay } });

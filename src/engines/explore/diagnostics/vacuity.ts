@@ -63,6 +63,28 @@ function hasOnlyStarted({ ran, neverRan }: Coverage): boolean {
   return hasIdleHandler && ran.every((handler) => /^(start|recover)/.test(handler));
 }
 
+/**
+ * Lists the message types that seem to be misspelt: a loyal node is sent one that no role handles, while a handler never ran or
+ * has the same name in another case. A search of such a protocol proves nothing about the one that was meant.
+ */
+export function listMisspeltTypes(
+  system: System,
+  rules: FaultRules,
+  activity: Activity,
+  { neverRan }: Coverage,
+): string[] {
+  const handlers = collectHandlers(system, new Set(system.roles.keys()));
+  const lowerCase = new Set(Array.from(handlers, (handler) => handler.toLowerCase()));
+  const hasIdleHandler = neverRan.some((handler) => handler.startsWith('on '));
+  const sent = listSentTypes(activity).filter((type) => {
+    const { senders, receivers } = collectTraffic(activity, type);
+    return countLoyal(system, senders) > 0 && countLoyal(system, receivers) === receivers.size;
+  });
+  return distinct([...sent, ...listLies(rules).map((lie) => stripClient(typeOf(lie)))]).filter(
+    (type) => !handlers.has(`on ${type}`) && (hasIdleHandler || lowerCase.has(`on ${type}`.toLowerCase())),
+  );
+}
+
 function* checkMessages({ system, rules, result, activity, isFromStart }: Findings): Generator<string> {
   const handlers = collectHandlers(system, new Set(system.roles.keys()));
   const idle = result.coverage.neverRan.filter((handler) => handler.startsWith('on '));

@@ -251,7 +251,8 @@ export class TimedRun implements Driver {
     this.created = [];
     this.stepsByNode[node] = this.countSteps(node) + 1;
     const crash = execution.isUp(node) ? controller.chooseCrash(node, events) : null;
-    if (crash !== null) this.crash(this.canCutShort(node, before) ? crash : { ...crash, unreached: [] }, events);
+    if (crash !== null)
+      this.crash(this.canCutShort(node, before) ? crash : { ...crash, unreached: [] }, events);
     for (const event of events) if (event.pending.isLive) controller.place(event);
   }
 
@@ -273,7 +274,8 @@ export class TimedRun implements Driver {
     const { node, unreached, downtime } = crash;
     this.choices.push(crash);
     for (const { pending } of events)
-      if (pending.delay === null && unreached.includes(pending.event.kind.node)) execution.leaveUnsent(pending);
+      if (pending.delay === null && unreached.includes(pending.event.kind.node))
+        execution.leaveUnsent(pending);
     execution.control('crash', node);
     this.stampMoves();
     this.faultyUntil = Math.max(this.faultyUntil, this.now + (downtime ?? 0));

@@ -1,5 +1,5 @@
-import { NEVER_LEFT } from '../../../engines/results/list-steps.js';
 import { createPartitionTest } from '../../../engines/partitions.js';
+import { NEVER_LEFT } from '../../../engines/results/list-steps.js';
 import type { Run, RunEvent, RunMessage } from '../../../engines/simulate/run.js';
 import type { Partition } from '../../../model/network.js';
 import type { PlotlyPart } from '../../core/figure-types.js';
@@ -273,7 +273,9 @@ function formatMessageHover(
   { moment }: TimeAxis,
 ): string[] {
   const fate = message.lost
-    ? message.unsent ? NEVER_LEFT : `lost${message.lostAt === undefined ? '' : ` at ${moment(message.lostAt)}`}`
+    ? message.unsent
+      ? NEVER_LEFT
+      : `lost${message.lostAt === undefined ? '' : ` at ${moment(message.lostAt)}`}`
     : message.arrived === null
       ? 'still in transit'
       : `${isDropped(message) ? 'reaches a node that is down' : 'arrives'} at ${moment(message.arrived)}`;

@@ -274,3 +274,31 @@ test('a self-addressed message is handled atomically with the step that sends it
   });
   expect(verdicts).toEqual(['holds', 'violated']);
 });
+
+describe('a message type that no role handles', () => {
+  const verdictOf = (...roles: AnyRole[]) => explore(build(...roles), { properties }).properties[0]?.verdict;
+
+  test('leaves a property open if a handler never ran', () => {
+    expect(verdictOf(proposer('Propse'), proposer('Propse'))).toBe('open');
+    expect(verdictOf(proposer('Propose'), proposer('Propose'))).toBe('holds');
+  });
+
+  test('leaves it open if only the case differs, although the handler ran', () => {
+    expect(verdictOf(proposer('Propose'), proposer('propose'))).toBe('open');
+  });
+
+  test('does not hide a violation', () => {
+    const { properties: verdicts } = explore(pair(proposer('Propse')), { properties: [termination] });
+    expect(verdicts[0]?.verdict).toBe('violated');
+  });
+
+  test('only earns a warning if it may be ignored on purpose', () => {
+    const thanking: AnyRole = {
+      ...proposer('Propose'),
+      on: { Propose: (me: object) => [me, decide('yes'), broadcast({ type: 'Thanks' })] },
+    };
+    const result = explore(pair(thanking), { properties });
+    expect(result.properties[0]?.verdict).toBe('holds');
+    expect(result.warning).toContain("No role handles messages of type 'Thanks'");
+  });
+});

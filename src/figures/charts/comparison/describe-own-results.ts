@@ -1,0 +1,81 @@
+/* The sentences of a caption that say to which case a system's own outcomes and measures belong. */
+
+import {
+  countSearchedNodes,
+  hasLiars,
+  nameOwnColumn,
+  type RowDetails,
+} from '../../../engines/compare/rows/rows.js';
+import { distinct, groupBy } from '../../../util/collections.js';
+import { formatList } from '../../../util/format-text.js';
+import { formatNumeral } from '../../core/format-text.js';
+import { namePoint } from './name-rows.js';
+
+type Kind = 'outcome' | 'measure';
+
+/** With more points, the caption gives only the range over all of them. */
+const MAX_NAMED_POINTS = 6;
+
+/**
+ * A search chooses the case that is worst for success, which may be any case for another result. Empty if no such result is shown.
+ *
+ * @param drawn the columns as the user has named them, with statistics such as 'rounds highest'
+ */
+export function describeOwnResults(
+  all: readonly RowDetails[],
+  shown: readonly string[],
+  drawn: readonly unknown[],
+): string {
+  const rows = all.filter((row) => countSearchedNodes(row) > 0 || row.ranges);
+  const columns = distinct(shown).filter((column) => rows.some((row) => findResult(row, column)));
+  const isExtreme = (column: string): boolean =>
+    drawn.some(
+      (name) => typeof name === 'string' && name.startsWith(column) && /[ .](lowest|highest)$/.test(name),
+    );
+  const plain = columns.filter((column) => !isExtreme(column));
+  const kind = rows.some(hasLiars) ? 'attack' : 'case';
+  return [
+    plain.length > 0 &&
+      `${formatList(plain.map((column) => `“${column}”`))} ${plain.length > 1 ? 'are' : 'is'} measured in the ${kind} that leaves the fewest successes, which need not be the worst in that respect.`,
+    ...plain.map((column) => describeRanges(rows, column)),
+    plain.length < columns.length && 'Lowest and highest values are taken over all cases.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function findResult(row: RowDetails, column: string): { kind: Kind; name: string } | undefined {
+  const list = (kind: Kind, results: object) => Object.keys(results).map((name) => ({ kind, name }));
+  return [...list('outcome', row.totals.outcomes), ...list('measure', row.totals.measures)].find(
+    ({ kind, name }) => nameOwnColumn(name, kind, row) === column,
+  );
+}
+
+/** Empty unless some row has run every case. */
+function describeRanges(rows: readonly RowDetails[], column: string): string {
+  const ranges = rows.flatMap((row) => {
+    const result = findResult(row, column);
+    const range = result && row.ranges?.get(`${result.kind} ${result.name}`);
+    return range ? { row, kind: result.kind, ...range } : [];
+  });
+  const [first] = ranges;
+  if (first === undefined) return '';
+  const format = (value: number): string =>
+    first.kind === 'outcome' ? `${100 * value}%` : formatNumeral(value);
+  const formatRange = (some: typeof ranges): string => {
+    const ends = [
+      Math.min(...some.map(({ lowest }) => lowest)),
+      Math.max(...some.map(({ highest }) => highest)),
+    ];
+    return distinct(ends).map(format).join(' to ');
+  };
+  const groups = [...groupBy(ranges, (one) => formatRange([one]))];
+  const opening = `Over all cases, “${column}” is`;
+  if (groups.length === 1 && ranges.length === rows.length) return `${opening} ${formatRange(ranges)}.`;
+  if (ranges.length > MAX_NAMED_POINTS)
+    return `${opening} ${formatRange(ranges)} at the ${ranges.length} points where all were tried.`;
+  const parts = groups.map(
+    ([text, some]) => `${text} (${some.map(({ row }) => namePoint(row, rows)).join('; ')})`,
+  );
+  return `${opening} ${formatList(parts)}.`;
+}
