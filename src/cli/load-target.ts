@@ -13,7 +13,7 @@ import {
   loadProtocol,
   resolveSource,
 } from '../loader/load-protocol.node.js';
-import type { Protocol } from '../loader/protocol-from-export.js';
+import { buildSampled, type Protocol } from '../loader/protocol-from-export.js';
 import { resolveFile } from '../loader/resolve-file.node.js';
 import { serializeDelay } from '../model/network.js';
 import type { System } from '../model/system.js';
@@ -96,6 +96,23 @@ function offerDelay(experiment: Protocol): Protocol {
   return Object.assign(build, experiment, {
     parameters: { ...experiment.parameters, delay: OPTIONAL_DELAY },
   });
+}
+
+const OPTIONAL_DOWN = {
+  kind: 'whole',
+  least: 0,
+  most: 999,
+  default: 0,
+  about: 'nodes that are down from the start, those with the highest ids',
+  optional: true,
+} as const;
+
+/** Lets a target build its systems as `sweep` does, and gives it the parameter `down` unless it has its own. */
+export function offerDown(target: Target): Target {
+  const { protocol } = target;
+  const parameters = { ...protocol.parameters, down: protocol.parameters.down ?? OPTIONAL_DOWN };
+  const build = (given: object = {}): System => buildSampled(protocol, given).system;
+  return { ...target, protocol: Object.assign(build, protocol, { parameters }) };
 }
 
 /** Loads a protocol, and explains what happened if the process exits during the import. */

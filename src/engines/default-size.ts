@@ -1,10 +1,24 @@
 /* A protocol's size, such as its `depth` or its `rounds`, follows the faults unless the call gives it. */
 import type { Parameters, System } from '../model/system.js';
+import { sum } from '../util/collections.js';
 import { ArgumentError } from '../util/errors.js';
 import { listStoppingNodes } from './question/faulty-nodes.js';
-import { experimentCalls, specifications } from './specification.js';
+import { experimentCalls, type Specification, specifications } from './specification.js';
 
-/** The faulty nodes that a protocol is built for: those that it faces, at least one, and never so many that fewer than two are left. */
+/** The parameters of a grid that count faulty nodes. */
+export const NODE_FAULTS = ['crashed', 'down', 'traitors'];
+
+export const countNamedFaulty = (point: Parameters): number =>
+  sum(NODE_FAULTS.map((name) => Number(point[name] ?? 0)));
+
+/** Returns the size that a user's function gets at a point of a grid: its `depth`, else its faulty nodes, or 1 if it names none. */
+export function chooseDepth(point: Parameters): number {
+  if (point.depth === 'traitors') return Number(point.traitors ?? 0);
+  if (point.depth !== undefined) return Number(point.depth);
+  return NODE_FAULTS.some((name) => name in point) ? countNamedFaulty(point) : 1;
+}
+
+/** The faulty nodes that a built-in protocol is built for: those that it faces, at least one, and never so many that fewer than two are left. */
 export const countTolerated = (faulty: number, nodes: number): number =>
   Math.max(0, Math.min(Math.max(1, faulty), nodes - 2));
 
@@ -35,19 +49,24 @@ export function checkDefaultSize({ roles }: System, faulty: number): void {
   }
 }
 
+/** Selects the sizes among the parameters of a built-in protocol. */
+export function selectSizes(specification: Specification | undefined, parameters: Parameters): Parameters {
+  return Object.fromEntries(
+    (specification?.sizes ?? []).flatMap((name) =>
+      name in parameters ? [[name, Number(parameters[name])]] : [],
+    ),
+  );
+}
+
 /** Returns for each system the sizes that the grid leaves out and that differ between the systems, so that a table shows them. */
 export function listVaryingSizes(systems: readonly System[], grid: object): Parameters[] {
-  const [first] = systems as [System];
-  const sizes = systems.flatMap(({ outcomes, parameters }) =>
-    Object.keys(specifications.get(outcomes)?.chooseSizes?.(0, parameters) ?? {}),
+  const all = systems.map(({ outcomes, parameters }) =>
+    selectSizes(specifications.get(outcomes), parameters),
   );
-  const names = [...new Set(sizes)].filter(
-    (name) =>
-      !(name in grid) && systems.some(({ parameters }) => parameters[name] !== first.parameters[name]),
+  const names = [...new Set(all.flatMap(Object.keys))].filter(
+    (name) => !(name in grid) && all.some((sizes) => sizes[name] !== all[0]?.[name]),
   );
-  return systems.map(({ parameters }) =>
-    Object.fromEntries(
-      names.flatMap((name) => (name in parameters ? [[name, Number(parameters[name])]] : [])),
-    ),
+  return all.map((sizes) =>
+    Object.fromEntries(Object.entries(sizes).filter(([name]) => names.includes(name))),
   );
 }

@@ -30,6 +30,7 @@ export const QUANTITIES: ByName<Quantity> = {
   nodes: count('node'),
   traitors: count('traitor'),
   crashed: { ...count('crashed node'), label: 'crashed' },
+  down: count('node down', 'nodes down'),
   rounds: count('round'),
   messages: count('message'),
   tries: count('try', 'tries'),
@@ -80,8 +81,6 @@ export interface Wording {
   readonly settings?: ByName<(values: string, usual: string) => string>;
   /** The parameters that a caption states only if the grid names them. */
   readonly minor?: readonly string[];
-  /** The parameters whose defaults follow the faults or the mutant. A figure states them if they differ between its points. */
-  readonly sizes?: readonly string[];
   /** Set if the name says how many nodes there are. */
   readonly statesSize?: true;
   /** The parameter that states the experiment's own crashes. */
@@ -126,14 +125,13 @@ const GENERALS = {
     ic2: 'a loyal commander is obeyed (IC2)',
   },
   settings: { ...DEPTH, ...STRATEGY, commander: (values: string) => `a ${values} commander` },
-  sizes: ['depth'],
 };
 
 const MUTANTS = { settings: { mutant: (values: string) => `the deliberate bug “${values}”` } };
 
 /** Keyed by the experiments' names, since a saved sweep records nothing else. */
 export const WORDING: ByName<Wording> = {
-  'ben-or': { name: 'Ben-Or’s protocol', settings: describeThresholds('crash', 'crashes'), sizes: ['depth'] },
+  'ben-or': { name: 'Ben-Or’s protocol', settings: describeThresholds('crash', 'crashes') },
   bracha: {
     name: 'Bracha’s broadcast',
     settings: {
@@ -141,7 +139,6 @@ export const WORDING: ByName<Wording> = {
       ...STRATEGY,
       sender: (values) => `a ${values} sender`,
     },
-    sizes: ['depth'],
   },
   candidates: { name: 'simple attempts at consensus' },
   commit: {
@@ -157,7 +154,7 @@ export const WORDING: ByName<Wording> = {
     settings: { rounds: (_, usual) => `${usual} counted per leader` },
   },
   'failure-detector': { name: 'a heartbeat failure detector' },
-  floodset: { name: 'FloodSet', quantities: { step: ROUND_LENGTH }, minor: ['step'], sizes: ['rounds'] },
+  floodset: { name: 'FloodSet', quantities: { step: ROUND_LENGTH }, minor: ['step'] },
   gossip: {
     name: 'gossip',
     quantities: {
@@ -187,7 +184,6 @@ export const WORDING: ByName<Wording> = {
     name: 'phase king',
     ...AGREEMENT,
     settings: { ...DEPTH, ...STRATEGY, king: (values) => `a ${values} king` },
-    sizes: ['depth'],
   },
   raft: {
     name: 'Raft',
@@ -199,7 +195,7 @@ export const WORDING: ByName<Wording> = {
     minor: ['least', 'spread', 'terms'],
     ...MUTANTS,
   },
-  'reference-paxos': { name: 'Paxos', ...MUTANTS, sizes: ['leaders', 'acceptors'] },
+  'reference-paxos': { name: 'Paxos', ...MUTANTS },
   replicas: { name: 'a replicated list' },
   'signed-messages': { name: 'signed messages', ...GENERALS, minor: ['signatures'] },
   snapshot: { name: 'the Chandy–Lamport snapshot', minor: ['initiators'] },

@@ -1,3 +1,5 @@
+import type { FaultySystem } from '../engines/compare/setup/build-system.js';
+import { buildPoint } from '../engines/simulate/build-point.js';
 import { refuseIgnoredFaults } from '../engines/simulate/ignored-faults.js';
 import {
   checkParameterValues,
@@ -8,7 +10,7 @@ import {
   type ParameterSpecs,
 } from '../experiments/define-experiment.js';
 import { type Delay, parseDelay } from '../model/network.js';
-import { isSystem, type System } from '../model/system.js';
+import { isSystem, type Parameters, type System } from '../model/system.js';
 import { checkProbability, formatValue, isRecord } from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { isThenable } from '../util/user-values.js';
@@ -63,6 +65,22 @@ export function protocolFromExport(exported: unknown, from: Origin, declared?: u
     );
   }
   return wrapFunction(make, from, declared);
+}
+
+/** Builds a system to sample as `sweep` does, which applies `down` and refuses a fault that has no effect. */
+export const buildSampled = (protocol: Protocol, given: object): FaultySystem =>
+  buildPoint(protocol, given as Parameters, protocol.parameters);
+
+/** Likewise, for a grid that lists the defaults too. A file's default `traitors` or `crashed` may be only a size. */
+export function buildWithDefaults(protocol: Protocol, given: object): FaultySystem {
+  const isDefault = ([name, value]: [string, unknown]): boolean =>
+    ['traitors', 'crashed'].includes(name) &&
+    Number(value) > 0 &&
+    value === protocol.parameters[name]?.default;
+  return buildSampled(
+    protocol,
+    Object.fromEntries(Object.entries(given).filter((entry) => !isDefault(entry))),
+  );
 }
 
 function wrapFunction(

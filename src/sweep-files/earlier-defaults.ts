@@ -23,7 +23,7 @@ const EARLIER_DEFAULTS: { readonly [experiment: string]: (given: Parameters) => 
   'majority-vote': () => ({ traitors: 1 }),
   'oral-messages': () => ONE_TRAITOR,
   paxos: () => LOSSY,
-  'paxos-crash': () => ({ ...LOSSY, crashed: 1 }),
+  'paxos-crash': () => ({ ...LOSSY, down: 1 }),
   'paxos-round': () => LOSSY,
   'phase-king': () => ({ ...ONE_TRAITOR, strategy: 'random' }),
   raft: () => LOSSY,
@@ -50,15 +50,19 @@ export function restoreEarlierDefaults(
 ): readonly RecordedPoint[] {
   const experiment = experiments.find((one) => one.experiment === name);
   if (!experiment || !/^[01]\./.test(version)) return points;
+  // Before 3.0.0, `down` of paxos-crash was called `crashed`. A file keeps the name that it has.
+  const rename = ({ crashed, ...others }: Parameters): Parameters =>
+    crashed === undefined ? others : { ...others, [name === 'paxos-crash' ? 'down' : 'crashed']: crashed };
   const restore = (point: RecordedPoint): RecordedPoint => {
-    const given = { ...EARLIER_DEFAULTS[name]?.(point.parameters), ...point.parameters };
+    const stored = rename(point.parameters);
+    const given = { ...EARLIER_DEFAULTS[name]?.(stored), ...stored };
     const missing = Object.entries(experiment.completeParameters(given))
-      .filter(([parameter]) => !(parameter in point.parameters))
+      .filter(([parameter]) => !(parameter in stored))
       .map(([parameter, value]) => [parameter, formatParameter(value)]);
     return { ...point, parameters: { ...point.parameters, ...Object.fromEntries(missing) } };
   };
   const hasItsExactValues = ({ parameters, exact }: RecordedPoint): boolean => {
-    const expected = experiment.exact(experiment.completeParameters(parameters), parameters.delay);
+    const expected = experiment.exact(experiment.completeParameters(rename(parameters)), parameters.delay);
     // A changed copy has no exact values at all. Otherwise, a later version may know more of them.
     if (Object.keys(exact).length === 0) return until !== undefined || Object.keys(expected).length === 0;
     return Object.entries(exact).every(

@@ -67,6 +67,21 @@ describe('a protocol is built for its faults, for at least one and at most nodes
     expect(rows.map((row) => row.rounds)).toEqual([3, 4]);
   });
 
+  test('a crash by chance does not count, in compare as in sample', () => {
+    const faults = { crash: [3, 4].map((node) => ({ node, at: 0, chance: 0.5 })) };
+    const copy = system({ ...floodSet({ nodes: 6 }), faults });
+    const options = { trials: 1000, workers: 1 };
+    // In each of two rounds, the five nodes that are up on average send to five others.
+    const [row] = compare(copy, {}, options);
+    expect(Math.abs(row!.messages.mean - 2 * 5 * 5)).toBeLessThan(1);
+    expect(Math.abs(sample(copy, options).traffic.sent / options.trials - 2 * 5 * 5)).toBeLessThan(1);
+  });
+
+  test('sweep counts the nodes that are down, as compare does', () => {
+    const grid = { nodes: 7, traitors: 1, down: [0, 1] };
+    expect(sweep(oralMessages, grid, FEW).points.map(({ parameters }) => parameters.depth)).toEqual([1, 2]);
+  });
+
   test('a mutant of Paxos has a size at which it does harm', () => {
     const { properties } = explore(referencePaxos({ mutant: 'half-quorum' }), {
       properties: [consistency],
@@ -194,7 +209,9 @@ describe('figures and tables state sizes that differ', () => {
       lossCurve(swept, { x: 'traitors' }),
       heatMap(swept, { x: 'loss', y: 'traitors' }),
     ])
-      expect(caption).toContain('(a depth of 1 or 2 to match the faults at each point)');
+      expect(caption).toContain(
+        '(a depth of 1 or 2, built for the faulty nodes at each point but for at least one)',
+      );
     expect(swept.points.map(({ parameters }) => parameters.depth)).toEqual([1, 1, 1, 1, 2, 2]);
     expect(await showTable(swept)).toMatch(/\bDepth\b/);
     expect(await showTable(compare(floodSet, grid, FEW))).toMatch(/\bRounds\b/);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   atEnd,
+  type Build,
   benOr,
   commit,
   compare,
@@ -10,9 +11,12 @@ import {
   flip,
   floodSet,
   fuzz,
+  type Grid,
   inRounds,
+  mutualExclusion,
   oralMessages,
   ownBit,
+  paxosCrash,
   paxosRound,
   role,
   run,
@@ -127,7 +131,7 @@ describe.each([
 });
 
 describe('sweep', () => {
-  test.each(['loss', 'duplication', 'crash', 'crashed', 'down', 'traitors'])(
+  test.each(['duplication', 'crash', 'crashed', 'traitors'])(
     'refuses `%s` if the function does not read it',
     (name) => {
       for (const values of [1, [0, 1]])
@@ -138,55 +142,112 @@ describe('sweep', () => {
   );
 
   test('refuses a fault that the function reads, but does not pass on', () => {
-    expect(() => sweep(({ nodes, loss: _ }) => announce(nodes), { nodes: 3, loss: 0.5 }, FEW)).toThrow(
-      '`loss` has no effect',
-    );
-    const fixed = ({ loss: _ }: { loss: number }) => announce(3, { network: { loss: 0.2 } });
-    expect(() => sweep(fixed, { loss: [0.1, 0.5] }, FEW)).toThrow("the network's loss stays at 0.2");
     const sized = ({ traitors }: { traitors: number }) => oralMessages({ depth: traitors });
     expect(() => sweep(sized, { traitors: 1 }, FEW)).toThrow('`traitors` has no effect');
   });
+
+  test.each(['crashed', 'traitors'])(
+    'refuses `%s` of a built-in protocol that lacks it, and names compare',
+    (name) => {
+      expect(() => sweep(paxosRound, { nodes: 3, [name]: 1 }, FEW)).toThrow('Call compare(build, grid)');
+      expect(compare(paxosRound, { nodes: 3, [name]: 1 }, FEW)).toHaveLength(1);
+    },
+  );
 
   test('refuses a number of nodes that the function ignores', () => {
     for (const nodes of [5, [3, 5]])
       expect(() => sweep(() => announce(3), { nodes }, FEW)).toThrow(/`nodes`/);
   });
 
-  test('names two calls that apply the loss', () => {
+  test.each<[string, (point: { nodes: number; loss: number }) => System<'agreed'>]>([
+    ['does not read', ({ nodes }) => announce(nodes)],
+    ['passes on', ({ nodes, loss }) => announce(nodes, { network: { loss } })],
+    ['reads in vain', ({ nodes, loss: _ }) => announce(nodes, { network: { loss: 0.2 } })],
+  ])('applies once, as compare does, a loss that the function %s', (_, build) => {
     const grid = { nodes: 3, loss: 0.5 };
     const options = { trials: 2000, workers: 1 };
-    const swept = sweep(({ nodes, loss }) => announce(nodes, { network: { loss } }), grid, options);
-    const [row] = compare(({ nodes }) => announce(nodes), grid, options);
     // Both listeners must hear node 0.
-    for (const rate of [swept.points[0]?.sample.agreed.rate, row?.agreed?.rate])
-      expect(rate).toBeCloseTo(0.25, 1);
+    expect(sweep(build, grid, options).points[0]?.sample.agreed.rate).toBeCloseTo(0.25, 1);
+    expect(compare(build, grid, options)[0]?.agreed?.rate).toBeCloseTo(0.25, 1);
   });
 
-  test('leaves alone a fault of 0, and handlers that lose messages themselves', () => {
-    expect(sweep(({ nodes }) => announce(nodes), { nodes: 3, loss: 0 }, FEW).points).toHaveLength(1);
-    const lossy = ({ loss }: { loss: number }) =>
+  test.each<[string, Build<'success'>]>([
+    ['itself', paxosRound],
+    ['from a function', ({ nodes }) => paxosRound({ nodes })],
+    ['from a function that hands on everything', (point: object) => paxosRound({ ...point })],
+    ['with a parameter for them', ({ nodes, down }) => paxosCrash({ nodes, down, rounds: 1 })],
+  ])('takes down the last nodes of a built-in protocol, as compare does: %s', (_, build) => {
+    const grid = { nodes: 3, down: [1, 2], loss: 0.2 };
+    const options = { trials: 2000, workers: 1 };
+    // The only live follower must answer twice.
+    const expected = [expect.closeTo(0.8 ** 4, 1), 0];
+    const { points } = sweep(build, grid, options);
+    expect(points.map(({ sample }) => sample.success.rate)).toEqual(expected);
+    expect(points.map(({ exact }) => exact.success)).toEqual([expect.closeTo(0.8 ** 4, 9), 0]);
+    expect(compare(build, grid, options).map(({ success }) => success.rate)).toEqual(expected);
+  });
+
+  test('refuses to take down every node', () => {
+    expect(() => sweep(paxosRound, { nodes: 3, down: 3 }, FEW)).toThrow('none of the 3 nodes is left');
+  });
+
+  test('refuses, as compare does, handlers that may lose messages too, and both remedies work', () => {
+    const lossy = (drop: number, loss = 0) =>
       system({
         nodes: 2,
         role: role<{ heard: boolean }, { type: 'Hello' }>({
-          start: ({ id }) => (id === 0 ? [{ heard: true }, flip('lost', loss)] : { heard: false }),
+          start: ({ id }) => (id === 0 ? [{ heard: true }, flip('lost', drop)] : { heard: false }),
           toss: { lost: (me, face) => (face === 1 ? me : [me, send(1, { type: 'Hello' })]) },
           on: { Hello: () => ({ heard: true }) },
         }),
-        outcomes: { heard: ({ nodes }) => nodes[1]?.state?.heard === true },
+        network: { loss },
+        outcomes: { success: ({ nodes }) => nodes[1]?.state?.heard === true },
       });
-    const swept = sweep(lossy, { loss: [0, 1] }, FEW);
-    expect(swept.points.map(({ sample }) => sample.heard.rate)).toEqual([1, 0]);
-    expect(swept.warning).toBeUndefined();
+    const options = { trials: 2000, workers: 1 };
+    const ask = [
+      (build: Build<'success'>, grid: Grid) => sweep(build, grid, options).points[0]?.sample.success.rate,
+      (build: Build<'success'>, grid: Grid) => compare(build, grid, options)[0]?.success.rate,
+    ];
+    for (const measure of ask) {
+      expect(() => measure(({ loss }) => lossy(loss), { loss: 0.5 })).toThrow(/network: \{ loss \}.*`drop`/);
+      expect(measure(({ drop }) => lossy(drop), { drop: 0.5 })).toBeCloseTo(0.5, 1);
+      expect(measure(({ loss }) => lossy(0, loss), { loss: 0.5 })).toBeCloseTo(0.5, 1);
+    }
   });
 
-  test('only warns if the function reads `traitors`, which its handlers may apply', () => {
-    const seen = new Set<number>();
-    const build = ({ traitors }: { traitors: number }) => {
-      seen.add(traitors);
-      return announce(3);
-    };
-    expect(sweep(build, { traitors: [0, 1, 5] }, FEW).warning).toMatch('`traitors`');
-    expect([...seen].sort()).toEqual([0, 1, 5]);
+  test('refuses `traitors` that only size a protocol, and takes those that get roles of their own', () => {
+    const mute = inRounds({
+      rounds: 1,
+      values: [0, 1],
+      send: () => null,
+      receive: (_me, _heard, _round, node) => node.decide(0),
+    });
+    const sized = ({ traitors }: { traitors: number }) => announce(3 * traitors + 1);
+    expect(() => sweep(sized, { traitors: 1 }, FEW)).toThrow('`traitors` has no effect');
+    const placed = ({ traitors }: { traitors: number }) =>
+      announce(3, { role: (id: number) => (id < traitors ? mute : announcer) });
+    const { points } = sweep(placed, { traitors: [0, 1] }, FEW);
+    expect(points.map(({ sample }) => sample.agreed.rate)).toEqual([1, 0]);
+  });
+});
+
+describe("a built-in protocol's `channels: 'unordered'`", () => {
+  const unordered = { channels: 'unordered' } as const;
+
+  test.each<[string, (given: typeof unordered & { delay?: string }) => number | undefined]>([
+    ['sample', (given) => sample(snapshot(given), FEW).conserved.rate],
+    ['sweep', (given) => sweep(snapshot, given, FEW).points[0]?.sample.conserved.rate],
+    ['compare', (given) => compare(snapshot, given, FEW)[0]?.success.rate],
+  ])('is refused by %s under a constant delay, and does harm with the delay that it names', (_, measure) => {
+    const delay = /delay: '(.*?)'/.exec(readError(() => measure(unordered)))?.[1] as string;
+    expect(measure({ ...unordered, delay })).toBeLessThan(1);
+  });
+
+  test('is refused by solve, but not in a single run, and `fifo: false` is no fault', () => {
+    expect(() => solve(snapshot(unordered))).toThrow('use sample');
+    expect(run(snapshot(unordered)).outcomes.conserved).toBe(true);
+    const copy = system({ ...mutualExclusion(), network: { fifo: false, delay: 1 } });
+    expect(sample(copy, FEW).collided.rate).toBe(0);
   });
 });
 

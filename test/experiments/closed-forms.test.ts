@@ -69,7 +69,7 @@ const small: Case[] = [
   ].map(
     ([nodes = 1, crashed = 0]): Case => [
       `paxos-crash, ${nodes} nodes, ${crashed} down`,
-      (loss) => paxosCrash({ nodes, crashed, rounds: nodes < 4 ? 2 : 1, loss }),
+      (loss) => paxosCrash({ nodes, down: crashed, rounds: nodes < 4 ? 2 : 1, loss }),
     ],
   ),
   ...mutants.flatMap((mutant) =>
@@ -134,7 +134,7 @@ describe('sampled outcome rates match the closed-form probabilities', () => {
     ],
     [
       'paxos-crash, 7 nodes, 2 down, 3 rounds',
-      (loss, delay) => paxosCrash({ nodes: 7, crashed: 2, rounds: 3, loss, ...withDelay(delay) }),
+      (loss, delay) => paxosCrash({ nodes: 7, down: 2, rounds: 3, loss, ...withDelay(delay) }),
     ],
     ['paxos, 5 nodes, 3 rounds', (loss, delay) => paxos({ nodes: 5, rounds: 3, loss, ...withDelay(delay) })],
     [

@@ -15,7 +15,7 @@ const sizes: { readonly [experiment: string]: Grid } = {
   'two-generals-resend': { tries: [1, 2, 3, 5, 8, 25] },
   'paxos-round': { nodes: range(1, 11, 1) },
   paxos: { nodes: [1, 2, 3, 4, 5], rounds: [1, 2, 3] },
-  'paxos-crash': { nodes: [3, 4, 5], crashed: [0, 1, 2], rounds: [1, 2] },
+  'paxos-crash': { nodes: [3, 4, 5], down: [0, 1, 2], rounds: [1, 2] },
   'reference-paxos': { leaders: 1, acceptors: [1, 2, 3, 4], mutant: [...mutants] },
   candidates: {
     candidate: ['always-zero', 'own-bit', 'wait-for-all', 'majority-by-deadline', 'leader-decides'],

@@ -214,8 +214,8 @@ describe('the other experiments', () => {
     ['Raft that obeys old leaders', raft({ mutant: 'old-leader' })],
     ['Raft that forgets votes', raft({ nodes: 3, mutant: 'forgets-vote' })],
     [
-      'mutual exclusion with a constant delay',
-      mutualExclusion({ nodes: 5, channels: 'unordered', delay: 'constant:1' }),
+      'mutual exclusion with a nearly constant delay',
+      mutualExclusion({ nodes: 5, channels: 'unordered', delay: 'uniform:1:1.5' }),
     ],
     ['replicas without a delay', replicas({ delay: 'constant:0' })],
     ['a vote with early crashes', candidates({ candidate: 'majority-by-deadline', loss: 0, crashed: 1 })],

@@ -53,7 +53,7 @@ describe('a file of 1.12.0', () => {
 
   test.each([
     ['paxos.csv', { loss: 0.2, rounds: 3 }, '20% message loss'],
-    ['paxos-crash.json', { crashed: 1 }, '1 crashed node'],
+    ['paxos-crash.json', { down: 1 }, '1 node down'],
     ['commit.json', { crash: 0.1 }, '10% coordinator crash probability'],
     ['floodset.json', { crashed: 1, rounds: 1 }, '1 crashed node'],
     ['ben-or.json', { crashed: 1, depth: 1 }, 'thresholds for 1 crash'],

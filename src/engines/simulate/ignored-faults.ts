@@ -1,27 +1,24 @@
 /* A user's function builds each system of a sweep, and may forget a fault that the call names. The figure would still state it. */
 import type { Parameters, System } from '../../model/system.js';
 import { ArgumentError } from '../../util/errors.js';
-import { findBuilder, hasOwnTraitors } from '../changed-copies.js';
-import { listStoppingNodes } from '../question/faulty-nodes.js';
+import { findBuilder } from '../changed-copies.js';
 import { losesOnlyMarkers } from '../specification.js';
 
-/** The faults that a grid can name, and how a function passes each on. */
-const REMEDIES: { readonly [fault: string]: string } = {
-  loss: 'Pass it on, as in system({ …, network: { loss } }), or call compare(build, grid), which applies it.',
+/** The faults that `sweep` leaves to the function, and what to do if that does not apply them. */
+export const REMEDIES: { readonly [fault: string]: string } = {
   duplication: 'Pass it on, as in system({ …, network: { duplication } }).',
   crash: 'Pass it on, as in system({ …, faults: { crash: [{ node: 0, at: 0, chance: crash }] } }).',
-  crashed: 'Call compare(build, grid), which applies it.',
-  down: 'Call compare(build, grid), which applies it.',
-  traitors: 'Call compare(build, grid), which applies it.',
+  crashed:
+    'Call compare(build, grid), which searches for the worst crashes. For nodes that are down from the start, write `down`.',
+  traitors: 'Call compare(build, grid), which searches for the worst traitors.',
 };
 
-/** Lists the faults to which the parameters give a positive value. */
-export const listNamedFaults = (parameters: Parameters): string[] =>
-  Object.keys(REMEDIES).filter((name) => Number(parameters[name]) > 0);
-
-export const createIgnoredError = (name: string): ArgumentError =>
+export const createIgnoredError = (
+  name: string,
+  remedy = REMEDIES[name] ?? 'Pass it on to the system.',
+): ArgumentError =>
   new ArgumentError(
-    `\`${name}\` has no effect, because your function does not apply it. ${REMEDIES[name] ?? 'Pass it on to the system.'} If it means something else, give it another name.`,
+    `\`${name}\` has no effect, because the protocol does not apply it. ${remedy} If your handlers act it out, or it means something else, give it another name.`,
   );
 
 /** Whether the handlers could lose or duplicate messages themselves, which takes a coin. */
@@ -33,19 +30,10 @@ export const mayTossForFaults = (system: System): boolean =>
 export const mayLose = (system: System): boolean =>
   [system.network.loss].flat(2).some((rate) => rate > 0) || mayTossForFaults(system);
 
-export const hasFaultyNodes = (system: System): boolean =>
-  system.faults.crash.some(({ chance }) => chance !== 0) ||
-  hasOwnTraitors(system) ||
-  listStoppingNodes(system).length > 0;
-
-/** @throws ArgumentError if the parameters name a fault that the system certainly lacks */
-export function refuseIgnoredFaults(system: System, parameters: Parameters): void {
-  const isApplied = (name: string): boolean => {
-    if (name === 'loss') return mayLose(system);
-    if (name === 'duplication') return system.network.duplication > 0 || mayTossForFaults(system);
-    // The handlers of a user's own role may imitate a crash or tell a lie.
-    return findBuilder(system) === undefined || hasFaultyNodes(system);
-  };
-  const ignored = listNamedFaults(parameters).find((name) => !isApplied(name));
-  if (ignored !== undefined) throw createIgnoredError(ignored);
+/** @throws ArgumentError if the parameters name a fault of the network that the system certainly lacks */
+export function refuseIgnoredFaults(system: System, { loss, duplication }: Parameters): void {
+  if (Number(loss) > 0 && !mayLose(system))
+    throw createIgnoredError('loss', 'Pass it on, as in system({ …, network: { loss } }).');
+  if (Number(duplication) > 0 && system.network.duplication === 0 && !mayTossForFaults(system))
+    throw createIgnoredError('duplication');
 }

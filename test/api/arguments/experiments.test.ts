@@ -271,8 +271,8 @@ testRefusals('experiments', {
   paxosCrash: [
     ...experimentRefusals('paxosCrash', 'nodes'),
     [
-      () => call.paxosCrash({ nodes: 3, crashed: 3 }),
-      /^`crashed` of paxos-crash must be at most 2 with 3 nodes, but is 3\. The leader never crashes\.$/,
+      () => call.paxosCrash({ nodes: 3, down: 3 }),
+      /^`down` of paxos-crash must be at most 2 with 3 nodes, but is 3\. The leader stays up\.$/,
     ],
   ],
   duel: [

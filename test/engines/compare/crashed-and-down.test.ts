@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { figureFromPlotly } from '../../../src/figures/core/from-plotly.js';
 import {
-  atEnd,
   benOr,
   bracha,
   type ComparisonResult,
   commit,
   compare,
   curve,
+  duel,
   type End,
   explain,
   floodSet,
@@ -71,8 +71,8 @@ describe('the worst crashes give the verdicts of the textbooks', () => {
 
   test.each<[string, Protocol, object, number[]]>([
     ['FloodSet, built for its crashes, survives any number', floodSet, { nodes: 3 }, [1, 1, 1]],
-    ['Paxos needs a majority', paxos, { nodes: 5 }, [1, 1, 1, 0]],
-    ['the reference Paxos needs a majority of its acceptors', referencePaxos, { acceptors: 3 }, [1, 1, 0]],
+    ['Paxos needs its only leader', paxos, { nodes: 5 }, [1, 0]],
+    ['with more leaders, it needs a majority', duel, { nodes: 3, leaders: 2, backoff: 'random' }, [1, 1, 0]],
     ['Raft needs a majority', raft, { nodes: 3 }, [1, 1, 0]],
     ['Ben-Or needs a majority', benOr, { nodes: 3 }, [1, 1, 0]],
     ['two-phase commit blocks', commit, {}, [1, 0]],
@@ -125,7 +125,7 @@ describe('`down`', () => {
     expect(listRates(compare(flooding, { nodes: 4, rounds: [1, 2], down: 1, crashed: 1 }, QUICK))).toEqual([
       0, 1,
     ]);
-    expect(listRates(compare(paxosRound, { nodes: 5, down: 1, crashed: [1, 2] }, QUICK))).toEqual([1, 0]);
+    expect(listRates(compare(benOr, { nodes: 3, down: 1, crashed: [0, 1] }, QUICK))).toEqual([1, 0]);
     const rows = compare(oralMessages, { nodes: 7, traitors: 1, strategy: 'silent', down: [0, 1] }, QUICK);
     expect(rows.map(({ depth }) => depth)).toEqual([1, 2]);
   });
@@ -161,39 +161,25 @@ test.each([{ crashed: 0.1 }, { down: 0.1 }, { crash: 0.1 }])('%j is told how to 
 
 describe('a node that nobody could replace', () => {
   test.each([paxosRound, paxos, paxosCrash])(
-    'stays up in the built-in Paxos, as the caption says: %#',
+    'crashes in the built-in Paxos, and `down` keeps it up: %#',
     (protocol) => {
       const read = captureWarnings();
       const rows = compare(protocol, { nodes: 5, crashed: [0, 1, 2] }, QUICK);
-      expect(listRates(rows)).toEqual([1, 1, 1]);
-      expect(readCaption(rows)).toContain('Only nodes other than the leader crash.');
-      expect(read()).toBe('');
+      expect(listRates(rows)).toEqual([1, 0, 0]);
+      expect(readCaption(rows)).toContain('The crash of node 0 alone makes every run fail.');
+      expect(read()).toMatch(/node 0 alone.*leader.*`down: 1`/);
+      expect(listRates(compare(protocol, { nodes: 5, down: [1, 2, 3] }, QUICK))).toEqual([1, 1, 0]);
     },
   );
 
-  test('stays up in gossip, whose other nodes crash at the worst moment', () => {
-    const rows = compare(gossip, { nodes: 4, fanout: 3, crashed: [0, 1, 2] }, { ...QUICK, plans: 8 });
-    // Without its source, no rumour would spread at all.
-    expect(listRates(rows)).not.toContain(0);
-    expect(readCaption(rows)).toContain('Only nodes other than the source of the rumour crash.');
-  });
-
-  test('stays up where the worst crash of a follower must be searched for', () => {
-    captureWarnings();
-    // The leader hears only from node 1, so that is the one to crash.
-    const cutOff = system({
-      ...paxosRound({ nodes: 3 }),
-      network: {
-        loss: [
-          [0, 0, 1],
-          [0, 0, 0],
-          [0, 0, 0],
-        ],
-      },
-    });
-    expect(readCaption(compare(cutOff, { crashed: [0, 1] }, QUICK))).toContain('crash of node 1 alone');
-    const properties = [atEnd('node 1 is up', ({ nodes }) => nodes[1]?.crashed === false)];
-    expect(listRates(compare(paxosRound, { nodes: 3, crashed: 1 }, { ...QUICK, properties }))).toEqual([0]);
+  test('is excused in gossip, unless it has told only some of the live nodes', () => {
+    const measure = (rounds: number) =>
+      compare(gossip, { nodes: 3, fanout: 1, rounds, crashed: 1 }, { workers: 1, plans: 8 })[0]!.success;
+    // A node that has heard misses its only live peer in all its rounds, or the source wastes all its own on the crashed node.
+    expectRate(measure(4), 1 - 0.5 ** 4);
+    const sourceDown = system({ ...gossip({ nodes: 3 }), faults: { crash: [{ node: 0, at: 0 }] } });
+    expect(listRates(compare(sourceDown, {}, QUICK))).toEqual([1]);
+    expect(listRates(compare(gossip, { nodes: 3, loss: 1 }, QUICK))).toEqual([0]);
   });
 
   test('does not make Paxos unlike another protocol', () => {
@@ -225,6 +211,15 @@ describe('one crash that ruins a protocol', () => {
     expect(explain(rows.at(-1)!).attack).toContain('node 0 crashes');
   });
 
+  test.each<[string, Protocol, object]>([
+    ['flooding', flooding, { nodes: 4, rounds: 1 }],
+    ['two-phase commit', commit, {}],
+  ])('gets no advice to write `down` if the moment of the crash does the harm: %s', (_, protocol, grid) => {
+    const read = captureWarnings();
+    expect(listRates(compare(protocol, { ...grid, crashed: 1 }, QUICK))).toEqual([0]);
+    expect(read()).not.toContain('`down');
+  });
+
   test('is named with the points at which it does', () => {
     captureWarnings();
     const rows = compare(flooding, { nodes: 4, rounds: [1, 2], crashed: [1, 2] }, QUICK);
@@ -233,7 +228,7 @@ describe('one crash that ruins a protocol', () => {
 
   test.each<[string, Protocol, object]>([
     ['it takes two crashes', flooding, { nodes: 4, rounds: 2, crashed: [0, 2] }],
-    ['loss is to blame', referencePaxos, { crashed: [0, 1], loss: 1 }],
+    ['loss is to blame', floodSet, { crashed: [0, 1], loss: 1 }],
     ['no run succeeds anyway', () => referencePaxos({ loss: 1 }), { crashed: [0, 1] }],
   ])('is not claimed if %s', (_, protocol, grid) => {
     const read = captureWarnings();

@@ -29,7 +29,7 @@ const OPTIONS = { trials: chooseByTier({ ci: 50, release: 100 }), workers: 1 };
 const CALLS: Record<string, Call[]> = {
   'paxos-round': [{ nodes: 3, loss: 0.3 }, { nodes: 3 }],
   paxos: [{ nodes: 3, loss: 0.3 }],
-  'paxos-crash': [{ nodes: 3, loss: 0.3, crashed: 1 }],
+  'paxos-crash': [{ nodes: 3, loss: 0.3, down: 1 }],
   snapshot: [{ loss: 0.1 }],
   commit: [{ crash: 0.3 }],
   candidates: [{ loss: 0.1 }],
@@ -198,15 +198,10 @@ describe.each(cases)('%s %j', (_, call, build) => {
     const ofGrid = measure(build, call);
     if (call.traitors)
       expect(ofGrid.caption).toMatch(/Traitors make the strongest attack|every position and lie/);
-    else if (call.crashed)
-      expect(ofGrid.caption).toMatch(/Crashes come at the worst moment|other than the leader crash/);
+    else if (call.crashed) expect(ofGrid.caption).toMatch('Crashes come at the worst moment');
     else expect(ofGrid.answer).toEqual(answer);
     if ('traitors' in call || call.crashed) return;
-    const measureSpread = () => measure((point: Call) => build({ ...point }), call).answer;
-    // A function gets `depth` as `traitors` too, which Ben-Or does not take.
-    if ('depth' in call && !('traitors' in build.parameters))
-      expect(measureSpread).toThrow("has no option 'traitors'");
-    else expect(measureSpread()).toEqual(answer);
+    expect(measure((point: Call) => build({ ...point }), call).answer).toEqual(answer);
   });
 });
 

@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sample } from '../../../src/engines/simulate/sample.js';
 import { sweep } from '../../../src/engines/simulate/sweep.js';
-import { paxosRound } from '../../../src/experiments/index.js';
 import { compare } from '../../../src/index.js';
 import { type End, machine, type System, system } from '../../../src/model/index.js';
 
@@ -64,20 +63,12 @@ describe('a swept parameter', () => {
   test('is refused if it does not reach the system', () => {
     const lossy = ({ loss }: Given) => ({ network: { loss } });
     const ignoring = (given: Given) => ({ name: `reads ${Object.values(given).length} values` });
-    expect(() => warn(ignoring, { nodes: 3, delay: 1, loss })).toThrow(
-      /^The sweep varies `loss`.* at 0\..*network: \{ loss \}/,
-    );
     expect(() => warn(ignoring, { nodes: 3, delay: [1, 2], loss: 0 })).toThrow('network: { delay }');
-    expect(() => warn(({ loss }) => ({ name: `loss ${loss}` }), { loss })).toThrow('varies `loss`');
-    expect(() => warn(() => ({ network: { loss: 0.2 } }), { loss })).toThrow('`loss`');
     expect(() => warn(lossy, { nodes: [3, 5], loss })).toThrow('`nodes`');
-    expect(() => sweep(({ loss: _ }) => paxosRound({ nodes: 3 }), { loss }, trials)).toThrow(
-      'for the experiment',
-    );
   });
 
-  test.each([{ loss: 0.5 }, { loss: [0.2] }, { delay: 5 }, { crashed: [0, 1] }, { traitors: [0, 1] }])(
-    'is refused if it is a fault or a delay that the function never reads: %j',
+  test.each([{ delay: 5 }, { crashed: [0, 1] }, { traitors: [0, 1] }, { rounds: 2 }, { fifo: 'true' }])(
+    'is refused if a caption would state it, but the function never reads it: %j',
     (setting) => {
       expect(() => warn(({ nodes }) => ({ nodes }), { nodes: [3, 4], ...(setting as object) })).toThrow(
         `\`${Object.keys(setting)}\` has no effect`,
@@ -85,12 +76,11 @@ describe('a swept parameter', () => {
     },
   );
 
-  test.each([{ rounds: 2 }, { fifo: 'true' }])(
-    'is reported if it may be a label, but a caption would state it: %j',
-    (setting) => {
-      expect(warn(({ nodes }) => ({ nodes }), { nodes: [3, 4], ...(setting as object) })).toContain(
-        `The grid has \`${Object.keys(setting)}\``,
-      );
+  test.each(['loss', 'down'])(
+    'is reported if the function reads `%s`, and the sweep applies it too',
+    (name) => {
+      const choosing = (given: Given) => ({ role: createRelay(Reflect.get(given, name) > 1) });
+      expect(warn(choosing, { [name]: [0, 1] })).toContain(`The function reads \`${name}\``);
     },
   );
 
@@ -109,7 +99,6 @@ describe('a swept parameter', () => {
     expect(
       warn(({ nodes, loss }) => ({ nodes, network: { loss } }), { nodes: [3, 5], loss }),
     ).toBeUndefined();
-    expect(warn(({ loss }) => ({ role: createRelay(loss > 0.7) }), { loss })).toBeUndefined();
     expect(warn(() => ({}), { repeat: [1, 2] })).toBeUndefined();
     expect(warn(() => ({}), { nodes: 3, loss: 0, delay: 1, traitors: 0, fifo: 'false' })).toBeUndefined();
     const readLate = (given: Given) => ({ outcomes: { long: () => Reflect.get(given, 'rounds') > 1 } });

@@ -556,7 +556,10 @@ describe('notebook 06', async () => {
     for (const { loss, crashed, success } of chances) {
       expect(success).toBeCloseTo(1 - (1 - computeSuccess(7, loss, 6 - crashed)) ** 3, 10);
       if (loss !== 0.2) continue;
-      const sampled = sample(paxosCrash({ nodes: 7, crashed, rounds: 3, loss }), { trials: 1_000, seed: 1 });
+      const sampled = sample(paxosCrash({ nodes: 7, down: crashed, rounds: 3, loss }), {
+        trials: 1_000,
+        seed: 1,
+      });
       expect(sampled.success.rate).toBeCloseTo(success, 1);
     }
   });

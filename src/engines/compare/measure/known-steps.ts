@@ -8,9 +8,8 @@
  */
 import type { System } from '../../../model/system.js';
 import { deepEqual } from '../../../model/values/value.js';
-import { originalRoles } from '../../attacks/restore-protocol.js';
 import { StepCache } from '../../simulate/step-cache.js';
-import { experimentCalls, specifications } from '../../specification.js';
+import { experimentCalls, originalRoles, specifications } from '../../specification.js';
 import type { Setup } from '../setup/set-up.js';
 import type { GetTable } from './rounds/round-trials.js';
 

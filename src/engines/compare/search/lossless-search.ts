@@ -72,7 +72,6 @@ export function* runExactSearch(
   traitors: number,
   work = toWork(setup.settings.limits.steps ?? DEFAULT_STEPS_PER_SIZE),
 ): Work<ExactResult> {
-  if (setup.crashes?.spared) return { status: 'unknown', reason: 'It would let any node crash.' };
   let problem: Problem;
   try {
     problem = createProblem(setup, traitors);

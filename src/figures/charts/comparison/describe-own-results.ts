@@ -1,11 +1,6 @@
 /* The sentences of a caption that say to which case a system's own outcomes and measures belong. */
 
-import {
-  countSearchedNodes,
-  hasLiars,
-  nameOwnColumn,
-  type RowDetails,
-} from '../../../engines/compare/rows/rows.js';
+import { hasLiars, nameOwnColumn, type RowDetails } from '../../../engines/compare/rows/rows.js';
 import { distinct, groupBy } from '../../../util/collections.js';
 import { formatList } from '../../../util/format-text.js';
 import { formatNumeral } from '../../core/format-text.js';
@@ -26,7 +21,7 @@ export function describeOwnResults(
   shown: readonly string[],
   drawn: readonly unknown[],
 ): string {
-  const rows = all.filter((row) => countSearchedNodes(row) > 0 || row.ranges);
+  const rows = all.filter((row) => row.traitors > 0 || row.ranges);
   const columns = distinct(shown).filter((column) => rows.some((row) => findResult(row, column)));
   const isExtreme = (column: string): boolean =>
     drawn.some(

@@ -1,0 +1,10 @@
+import type { System } from '../../model/system.js';
+
+/** A function that builds a system from parameters, such as an experiment. */
+// biome-ignore lint/suspicious/noExplicitAny: each builder names its own parameters
+export type Build<Outcome extends string = string> = (parameters: any) => System<Outcome>;
+
+/** A parameter grid: one value or a list of values for each parameter. */
+export type Grid = {
+  readonly [name: string]: number | string | boolean | readonly (number | string | boolean)[];
+};
