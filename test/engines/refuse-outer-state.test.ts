@@ -41,7 +41,7 @@ function resend(triesAgain: (tries: number, id: number) => boolean, loss = 0): S
   return system({ nodes: 2, role, inputs: [1, 1], network: { loss }, outcomes });
 }
 
-const REFUSAL = /changes and reads the outer variable `tries`.*Keep it in the node's state/;
+const REFUSAL = /Node 0, timer send: keeps state in the outer variable `tries`.*Keep it in the node's state/;
 const properties = [consistency, termination];
 
 function countOutside(limit: number): () => boolean {

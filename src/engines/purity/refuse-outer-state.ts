@@ -5,9 +5,10 @@
  */
 
 import type { NodeEvent } from '../../model/event.js';
+import { listUserHandlers, type NamedHandler } from '../../model/role.js';
 import { localStep, UNSTARTED } from '../../model/step/local-step.js';
 import type { System } from '../../model/system.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { ProtocolError } from '../../util/errors.js';
 import { runMuted } from '../../util/mute-console.js';
 import { keepPerCell } from '../../util/warn-in-cell.js';
 import { getCheckAuthor } from '../question/check-scope.js';
@@ -19,7 +20,7 @@ const MAX_STEPS = 200;
 /** By the handlers' code. */
 const getInspectionCounts = keepPerCell(() => new Map<string, number>());
 
-/** @throws ArgumentError if the handlers read an outer variable that they change again whenever the same steps are repeated */
+/** @throws ProtocolError if the handlers read an outer variable that they change again whenever the same steps are repeated */
 export function refuseOuterState(system: System): void {
   // The grader cannot see an answer's variables, and a check must give the same verdict in the notebook.
   if (getCheckAuthor() !== undefined) return;
@@ -33,10 +34,21 @@ export function refuseOuterState(system: System): void {
     counts.set(code, count + 1);
     return;
   }
-  throw new ArgumentError(
-    `A handler changes and reads the outer variable \`${variable}\`. All nodes and trials share it, and steps may be repeated or skipped, so the result would be wrong. ` +
+  const { node, name } = findWriter(system);
+  throw new ProtocolError(
+    node,
+    name,
+    `keeps state in the outer variable \`${variable}\`. All nodes and trials share it, and steps may be repeated or skipped, so the result would be wrong. ` +
       "Keep it in the node's state, as in state: () => ({ tries: 0 }) and me.tries += 1.",
   );
+}
+
+/** Finds the first handler that changes an outer variable. */
+function findWriter({ roles }: System): { readonly node: number; readonly name: string } {
+  const handlers = roles.flatMap((role, node) => listUserHandlers(role).map((one) => ({ ...one, node })));
+  const writes = ({ handler }: NamedHandler): boolean =>
+    tryInNode((load) => load('capturedValues').findWrittenVariable([handler])) !== undefined;
+  return handlers.find(writes) ?? { node: 0, name: 'start' };
 }
 
 function findChangingVariable(system: System, handlers: readonly object[]): string | undefined {

@@ -96,7 +96,9 @@ export function testRefusals(
     for (const [attempt, expectedMessage] of refusals) {
       const error = await thrownBy(attempt);
       expect(error, String(attempt)).toBeInstanceOf(ArgumentError);
-      expect((error as Error).message, String(attempt)).toMatch(expectedMessage);
+      // test/model/protocol-examples.test.ts runs the examples.
+      const [message] = (error as Error).message.split('\nA complete example:');
+      expect(message, String(attempt)).toMatch(expectedMessage);
     }
   });
 

@@ -125,7 +125,7 @@ test('finds strongly connected components in order, also in a cycle of 100,000 n
 });
 
 /** Builds the graph of all states and transitions, indexed by state key. */
-function buildGraph(system: System, faults: object) {
+function buildGraph(system: System, faults: object, cutsBroadcasts = false) {
   const rules = resolveFaults(faults, system);
   const behaviour = new Behaviour(system);
   const space = new StateSpace(behaviour, rules);
@@ -140,12 +140,25 @@ function buildGraph(system: System, faults: object) {
       const to = space.apply(state, move);
       return { ...move, due: space.fairnessKey(move), to, key: space.key(to) };
     });
+    for (const to of cutsBroadcasts ? dropUnsent(behaviour, state) : [])
+      all.push({ code: -1, choice: 0, due: null, to, key: space.key(to) });
     edges.set(key, all);
     for (const edge of all) if (!states.has(edge.key)) states.set(edge.key, edge.to);
   }
   return { behaviour, first: space.key(first), states, edges };
 }
 type Graph = ReturnType<typeof buildGraph>;
+
+/** Lists the states that lack one message of a node that is down. Channels must not be FIFO. */
+function dropUnsent(behaviour: Behaviour, state: GlobalState): GlobalState[] {
+  const locals = behaviour.localStates(state.locals);
+  return state.pending.flatMap(({ event, copies }, at) => {
+    const pending = behaviour.pendingEvents[event]?.event;
+    if (pending?.event !== 'message' || locals[pending.from]?.up) return [];
+    const rest = copies > 1 ? [{ event, copies: copies - 1 }] : [];
+    return { ...state, pending: state.pending.toSpliced(at, 1, ...rest) };
+  });
+}
 
 const CASES = Number(process.env.CASES ?? chooseByTier({ ci: 20, release: 40 }));
 const SMALL = 150;
@@ -186,6 +199,34 @@ test('liveness verdicts match a brute-force check, and counterexamples are fair 
   }
   expect(Math.min(holds, ends)).toBeGreaterThan(CASES / 20);
   expect(cycles).toBeGreaterThanOrEqual(CYCLIC_SEEDS.length);
+});
+
+test('with crashes, verdicts match a brute-force check in which dropping a message of a crashed node is a move', () => {
+  let changed = 0;
+  for (let seed = 1; seed <= 3 * CASES; seed++) {
+    const { system } = randomCase(seed);
+    const faults = { crash: 1, recover: seed % 2 };
+    if (system.network.fifo || explore(system, { faults, limits: { states: SMALL } }).states > SMALL)
+      continue;
+    const graph = buildGraph(system, faults, true);
+    for (const [node, local] of graph.behaviour.locals.entries()) {
+      // A crash before the sender's start would avoid most goals, so this one excuses it.
+      const goal = JSON.stringify(local.at(-1)?.state);
+      const property = eventually('progress', ({ nodes }) =>
+        nodes.some(({ crashed, state }, id) =>
+          id === node ? crashed || JSON.stringify(state) === goal : crashed && state === null,
+        ),
+      );
+      const judge = (crashBetweenSteps: boolean) =>
+        only(
+          explore(system, { faults: { ...faults, crashBetweenSteps }, properties: [property] }).properties,
+        );
+      const { verdict } = judge(false);
+      expect([seed, verdict === 'violated']).toEqual([seed, canAvoid(graph, property, system)]);
+      changed += Number(verdict !== judge(true).verdict);
+    }
+  }
+  expect(changed).toBeGreaterThan(0);
 });
 
 const holdsAt = ({ behaviour, states }: Graph, key: string, property: Property, system: System): boolean =>

@@ -130,8 +130,9 @@ describe('sample detects and names a handler that misbehaves only after the step
       /sends to node 2, but the node ids are 0 to 1/,
     ],
   ])('when %s', (_, broken, problem) => {
-    let calls = 0;
-    const onTick: OnTick = (...given) => (++calls > 2500 ? broken(...given) : pure(...given));
+    // A plain counter would be refused before the first trial.
+    const calls = Array(2500).keys();
+    const onTick: OnTick = (...given) => (calls.next().done ? broken(...given) : pure(...given));
     let error: unknown;
     try {
       sample(clocks(onTick), { trials });
