@@ -75,7 +75,7 @@ testRefusals('engines', {
     ],
     [
       () => explored({ faults: { loss: 1 } }),
-      /^`faults` of explore has no option 'loss': it takes lose, duplicate, crash, recover, byzantine, inputs\.$/,
+      /^`faults` of explore has no option 'loss': it takes lose, duplicate, crash, crashBetweenSteps, recover, byzantine, inputs\.$/,
     ],
     [
       () => explored({ faults: { lose: 'some' } }),

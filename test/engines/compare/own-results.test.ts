@@ -28,7 +28,7 @@ function createFlood(inputs: number[]) {
 const flood = createFlood([0, 1, 2, 3, 4]);
 const FIXED = { trials: 20, values: 'fixed' } as const;
 
-test('have their range over all crashes, which the caption gives and a curve can draw', () => {
+test('have their range over all crashes, which the caption gives and a curve can draw', async () => {
   captureWarnings();
   const rows = compare(flood, { crashed: [1, 2] }, FIXED);
   expect(rows.map(({ decisions }) => [decisions?.lowest, decisions?.highest])).toEqual([
@@ -44,7 +44,7 @@ test('have their range over all crashes, which the caption gives and a curve can
   expect(caption).toContain('“decisions” is measured in the case that leaves the fewest successes');
   expect(caption).toMatch(/Over all cases, “decisions” is 1 to 2 \(.*1.*\) and 1 to 3 \(.*2.*\)\./);
   expect(curve(rows, { x: 'crashed', y: 'few' }).caption).toMatch(/“few” is 100% \(.*\) and 0% to 100%/);
-  expect(String(table(rows))).toContain('1 to 3');
+  expect((await Reflect.get(table(rows), Symbol.for('Jupyter.display'))())['text/plain']).toContain('1 to 3');
 
   const highest = curve(rows, { x: 'crashed', y: 'decisions highest' });
   expect(highest.data.some(({ y }) => String(y) === '2,3')).toBe(true);

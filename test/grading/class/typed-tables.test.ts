@@ -34,7 +34,8 @@ describe('overrides.csv', () => {
 
   test("may have a teacher's own column, with a warning", async () => {
     const { grades, warnings } = await gradeWith('student,assignment,points,marker\nada,4.1,1,Eve');
-    expect(grades.find(({ student }) => student === 'ada')?.points).toBe(1);
+    // Three days late cost 30%.
+    expect(grades.find(({ student }) => student === 'ada')?.points).toBe(0.7);
     expect(warnings).toContainEqual(expect.stringContaining('columns that are ignored: marker'));
   });
 
