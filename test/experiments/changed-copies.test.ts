@@ -318,10 +318,8 @@ test('an outcome of tossing nodes may read other parts of the system than the in
   expect(warnings()).toContain('only placeholders');
 });
 
-test('a warning points out `values` that a protocol ignores', () => {
-  const warnings = captureWarnings();
-  compare(benOr, { nodes: 3 }, { ...QUICK, values: [1] });
-  expect(warnings()).toContain('`values` has no effect');
+test('`values` that a protocol would ignore are refused', () => {
+  expect(() => compare(benOr, { nodes: 3 }, { ...QUICK, values: [1] })).toThrow('`values` cannot be applied');
 });
 
 test('a warning points out a parameter of a sweep that never reaches the experiment', () => {

@@ -102,7 +102,7 @@ describe("survives(), which tests a student's protocol against an impossibility 
     ],
     ['covering', 3, /^Your protocol must be a role, such as role\(\{ start, on \}\), but is 3\.$/],
     ['covering', {}, /no `start` handler/],
-    ['covering', () => 3, /^The role of node 0 must be a role, .*is 3\.$/],
+    ['covering', () => 3, /^The role of node 0 must be a role, .*is 3\.\nA complete example:/],
   ])('reports malformed arguments: theorem %s, protocol %s', (theorem, protocol, message) => {
     const found = check(theorem, protocol);
     expect(found.verdict).toBe('wrong shape');

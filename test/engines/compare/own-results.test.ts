@@ -46,8 +46,11 @@ test('have their range over all crashes, which the caption gives and a curve can
   expect(curve(rows, { x: 'crashed', y: 'few' }).caption).toMatch(/“few” is 100% \(.*\) and 0% to 100%/);
   expect((await Reflect.get(table(rows), Symbol.for('Jupyter.display'))())['text/plain']).toContain('1 to 3');
 
-  const highest = curve(rows, { x: 'crashed', y: 'decisions highest' });
-  expect(highest.data.some(({ y }) => String(y) === '2,3')).toBe(true);
+  const highest = curve(compare(flood, { crashed: [0, 1, 2] }, FIXED), {
+    x: 'crashed',
+    y: 'decisions highest',
+  });
+  expect(highest.data.some(({ y }) => String(y) === '1,2,3')).toBe(true);
   expect(highest.caption).not.toContain('fewest successes');
   expect(curve(rows, { x: 'crashed', y: 'success' }).caption).not.toContain('Over all cases');
 });

@@ -135,7 +135,7 @@ test('a message that never left uses no budget, and the report and the diagram n
   const { moves, run } = found.properties[0]!;
   expect(possibleMoves(plain, moves!, { faults })).toEqual([]);
   expect(formatExploration(found, faults, null)).toMatch(/News from node 0 to node \d never left/);
-  expect(spaceTime(run!).caption).toMatch(/from node 0 to node \d is cut off by a crash before leaving/);
+  expect(spaceTime(run!).caption).toMatch(/from node 0 to node \d never left/);
 });
 
 test('synchronous fuzz does not cut a broadcast that comes before the decision of its step', () => {

@@ -165,13 +165,13 @@ test("the notebook's deadlineVote decides like the library's majorityByDeadline 
 });
 
 test.each([2, ...addForRelease(4)])(
-  'with %d nodes too, the deputy trades agreement for termination after a crash',
+  'with %d nodes, the deputy gives up agreement, and terminates after a crash only if no broadcast can stop halfway',
   (nodes) => {
     const listViolations = (role: AnyRole) =>
       judge({ role }, { claims, nodes })
         .filter(({ fault, verdict }) => fault === 'one crash' && verdict === 'violated')
         .map(({ claim }) => claim);
     expect(listViolations(gallery['leader decides'])).toEqual(['termination']);
-    expect(listViolations(withDeputy)).toEqual(['agreement']);
+    expect(listViolations(withDeputy)).toEqual(nodes === 2 ? ['agreement'] : ['agreement', 'termination']);
   },
 );

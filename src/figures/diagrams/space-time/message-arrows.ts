@@ -27,6 +27,8 @@ const BAND = 14;
 const STANDOFF = 4.5;
 /** Where a message that does not arrive may end, best first, as fractions of the last gap before its receiver. */
 const ENDS_AT = [0.6, 0.55, 0.65, 0.5, 0.7, 0.45, 0.75, 0.4, 0.8, 0.33, 0.26];
+/** A message that never left ends this far from its sender, as a part of the gap between two nodes. */
+const BESIDE_SENDER = [0.3, 0.4, 0.2];
 /** A message that is dropped at the moment of a crash ends this share of a gap early, or the octagon would hide its cross. */
 const SHORT_OF_CRASH = 0.4;
 /** Factors for the delay that such a message is drawn with. It has no true one. */
@@ -83,7 +85,9 @@ export function buildArrows(run: Run, partitions: readonly Partition[]): Arrow[]
       const [to, ...alternatives] = (offLines.length > 0 ? offLines : heights).map((y) => ({ x: edge, y }));
       return { from, to: to as Point, alternatives };
     }
-    const parts = listPartsInBands(message, partitions, run.nodes) ?? nearReceiver;
+    const parts = message.unsent
+      ? BESIDE_SENDER.map((part) => part / Math.abs(distance))
+      : (listPartsInBands(message, partitions, run.nodes) ?? nearReceiver);
     // If the time of the loss is known, the cross goes there.
     const [to, ...alternatives] = (message.lostAt === undefined ? SLOWER : [1]).flatMap((factor) =>
       parts.map((part) => ({
