@@ -1,4 +1,10 @@
-import { checkOptionNames, checkRecord, checkString, invalidArgument } from '../util/argument-checks.js';
+import {
+  checkBoolean,
+  checkOptionNames,
+  checkRecord,
+  checkString,
+  invalidArgument,
+} from '../util/argument-checks.js';
 import { ArgumentError } from '../util/errors.js';
 import { markAsCache } from '../util/memoize.js';
 import type { Action } from './actions.js';
@@ -70,6 +76,8 @@ export interface Role<State, Message extends { readonly type: string }, Input = 
    * `{ Orders: 'orders' }`. The measure `messages` counts its items.
    */
   readonly bundles?: { readonly [type: string]: string };
+  /** Set if null is an input like any other, such as "no proposal" or a default. A search then accepts a system without `inputs`. */
+  readonly acceptsNullInput?: boolean;
 }
 
 /** A handler of any event, as wrappers see it. */
@@ -138,7 +146,17 @@ export type StateOf<Part> = Part extends { start: (self: never) => infer Answer 
   ? Exclude<Answer, readonly unknown[]>
   : never;
 
-const ROLE_KEYS = ['start', 'on', 'timer', 'toss', 'stable', 'recover', 'needs', 'bundles'];
+const ROLE_KEYS = [
+  'start',
+  'on',
+  'timer',
+  'toss',
+  'stable',
+  'recover',
+  'needs',
+  'bundles',
+  'acceptsNullInput',
+];
 
 /** Validates a role and returns it. `what` names the role in errors. */
 export function checkRole(what: string, given: unknown): AnyRole {
@@ -153,6 +171,7 @@ export function checkRole(what: string, given: unknown): AnyRole {
     const value = parts[part];
     if (value === undefined) continue;
     if (part === 'needs') checkNeeds(what, value);
+    else if (part === 'acceptsNullInput') checkBoolean(`${what}: \`acceptsNullInput\``, value);
     else if (part === 'bundles') {
       const fields = checkRecord(`${what}: \`bundles\``, value, 'an object of field names by message type');
       for (const [type, field] of Object.entries(fields)) checkString(`${what}: \`bundles.${type}\``, field);

@@ -14,6 +14,9 @@ export class ArgumentError extends Error {
   override readonly name = 'ArgumentError';
 }
 
+/** Refuses a call that does not say what it asks. In a check, that is the author's mistake, so the grader leaves the answer to the teacher. */
+export class QuestionError extends ArgumentError {}
+
 /**
  * Thrown when a handler breaks a rule of the model, for example by mutating its state. The message names the node and
  * the handler.

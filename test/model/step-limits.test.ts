@@ -74,5 +74,6 @@ test('fuzz does not run an endless loop to its limit again while it shrinks the 
   expect(() => fuzz(system({ nodes: 2, role: late }), { properties })).toThrow(
     /on Data: took more than 500,000/,
   );
-  expect(calls).toBeLessThan(3_000_000);
+  // Two more runs find out whether the nodes read inputs.
+  expect(calls).toBeLessThan(4_000_000);
 });

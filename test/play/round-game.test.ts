@@ -255,9 +255,7 @@ describe('play() with traitors', () => {
     expect(play(system).moves).toEqual([]);
   });
 
-  test('says on which inputs an outcome counts, and that a protocol without decisions proves little', () => {
-    const outcomes = { unsafe: () => false };
-    expect(readState(play({ ...system, outcomes }, { traitors: 1 }).html).restriction).toContain('[0, 1, 1]');
+  test('says that a protocol without decisions proves little', () => {
     const role = library.inRounds({
       rounds: 1,
       values: [0, 1],

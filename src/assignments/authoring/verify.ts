@@ -1,15 +1,17 @@
 import { type ExploreOptions, explore, type Verdict } from '../../engines/explore/explore.js';
 import { fuzz, fuzzWithoutAdvice } from '../../engines/fuzz/fuzz.js';
 import type { FuzzOptions } from '../../engines/fuzz/options.js';
+import { getCheckAuthor, runAsCheck } from '../../engines/question/check-scope.js';
+import { checkQuestion } from '../../engines/question/single-system.js';
 import type { ExploreFaults } from '../../engines/state-space/fault-rules.js';
 import { checkProperties, type Property } from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { formatQuantity } from '../../figures/core/format-text.js';
 import { checkSystem, type System } from '../../model/system.js';
 import { checkBoolean, checkFunction, checkRecord } from '../../util/argument-checks.js';
-import { ArgumentError } from '../../util/errors.js';
+import { ArgumentError, QuestionError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
-import { FaultyCheckError, type Finding } from '../shared/feedback.js';
+import type { Finding } from '../shared/feedback.js';
 
 /** What `verify` reads from the result of `explore` or `fuzz`. */
 interface Search {
@@ -97,7 +99,10 @@ export function verify(systems: System | readonly System[], options: VerifyOptio
 
   const searches: Search[] = [];
   for (const system of all) {
-    const search: Search = runEngine(system, { ...defaults, ...rest, faults, ...limits, ...finish });
+    const search: Search = runAsCheck(getCheckAuthor() ?? 'course', () => {
+      const asked = { ...defaults, ...rest, faults, ...limits, ...finish };
+      return runEngine(system, isFuzz ? checkQuestion('fuzz', system, asked) : asked);
+    });
     const reportViolation = ({ properties: verdicts }: Search): Finding | undefined => {
       const violated = verdicts.find(({ kind, run }) => kind !== 'sometimes' && run);
       if (violated === undefined) return undefined;
@@ -145,7 +150,7 @@ function requireFaults(systems: readonly System[], { faults, timing = 'asynchron
   if (faults !== undefined || timing !== 'asynchronous') return;
   const allowsDuplicates = systems.every(({ roles }) => roles.every(({ needs }) => !needs?.noDuplicates));
   const budget = `lose: 'any'${allowsDuplicates ? ', duplicate: 1000' : ''}`;
-  throw new FaultyCheckError(
+  throw new QuestionError(
     `The check does not say which faults verify() should inject with fuzz. Its author must add \`faults: { ${budget} }\`, with \`crash: 1000, recover: 1000\` in it if nodes must survive restarts, or \`faults: {}\` for none.`,
   );
 }

@@ -1,4 +1,5 @@
 /** Judges the two checked parts of a generated problem: the break and the repair. */
+import { runAsCheck } from '../../engines/question/check-scope.js';
 import type { Run, RunMessage } from '../../engines/simulate/run.js';
 import {
   always,
@@ -60,10 +61,13 @@ export function checkRepair(
   { showsRuns }: { readonly showsRuns: boolean },
 ): Finding {
   const roles = readRoles(problem, answer);
+  // A course names its homework, so the id does not show that the check is ours.
+  const judge = (check: typeof checkSafety): Finding =>
+    runAsCheck('workbook', () => catchFinding(() => check(problem, roles)));
   // Safety comes first, because a feature that the unchanged protocol lacks would point at its fault.
-  const safety = catchFinding(() => checkSafety(problem, roles));
+  const safety = judge(checkSafety);
   if (safety.verdict !== 'right') return showsRuns ? safety : withholdRun(safety);
-  const progress = catchFinding(() => checkProgress(problem, roles));
+  const progress = judge(checkProgress);
   if (progress.verdict !== 'right') return showsRuns ? progress : withholdRun(progress);
   const searched = `${safety.message} ${progress.message}`.trimEnd();
   const deviation = findDeviation(problem, roles);

@@ -9,7 +9,7 @@ import type { SpaceTimeOptions } from '../../figures/diagrams/space-time/options
 import type { System } from '../../model/system.js';
 import { AddressSpaceError } from '../../util/address-space.js';
 import { type Fields, formatValue, isRecord } from '../../util/argument-checks.js';
-import { ArgumentError, ProtocolError } from '../../util/errors.js';
+import { ArgumentError, ProtocolError, QuestionError } from '../../util/errors.js';
 import { formatThrown, isThenable } from '../../util/user-values.js';
 import { locateError } from './locate-error.js';
 import { takeStandIn } from './stand-ins.js';
@@ -140,12 +140,9 @@ export class AnswerError extends Error {
   override readonly name = 'AnswerError';
 }
 
-/** A mistake of a check's author. It is an error in a notebook, and the grader leaves the answer to the teacher. */
-export class FaultyCheckError extends ArgumentError {}
-
 /** A limit of this machine, or a faulty check, is no verdict on the answer. */
 const isBeyondAnswer = (error: unknown): boolean =>
-  error instanceof AddressSpaceError || error instanceof FaultyCheckError;
+  error instanceof AddressSpaceError || error instanceof QuestionError;
 
 /**
  * Marks the place where a student writes an answer. Until it is replaced, the assignment's check reports "not started"

@@ -13,6 +13,11 @@ export const toleranceCommandSpec: ProtocolCommand = {
     command
       .option('--nodes <numbers>', 'numbers of nodes: a list, or a range first:last:step', '3:9:1')
       .option('--traitors <numbers>', 'numbers of traitors', '1,2')
+      .addOption(
+        new Option('--crashed <numbers>', 'numbers of nodes that crash, for a protocol in rounds').conflicts(
+          'traitors',
+        ),
+      )
       .option(
         '--timing <model>',
         "synchronous, partial or asynchronous (default: the file's export timing, or that of tolerance())",
@@ -33,8 +38,8 @@ The file's default export is a function ({ nodes, traitors }) => system, with ev
 also export its properties and its timing. Sizes that leave fewer than two nodes loyal are skipped.
 
 The defaults are those of tolerance(). A built-in experiment has its own properties and timing, and a protocol in rounds is
-synchronous consensus. A system's outcomes success and unsafe count too. Any other protocol is asynchronous, and is checked
-for consistency.
+synchronous consensus. A system's outcomes success and unsafe count too. Any other protocol needs --property, and --timing if
+it has timers, unless the file exports them.
 
 Each size is 'broken', with the property and the attack, or has 'no attack found', which proves nothing. A protocol in rounds
 can also be 'proved' for a size. The exit code is 0 in every case. Ctrl-C prints the sizes that are finished.

@@ -294,6 +294,17 @@ export const totality: Property = atEnd('totality', ({ nodes }) => {
   return deciders.length === 0 || deciders.length === correct.length;
 });
 
+/** The properties that the library exports under their own names. */
+export const BUILT_IN_PROPERTIES: readonly Property[] = [
+  consistency,
+  validity,
+  unanimity,
+  obedience,
+  termination,
+  totality,
+  survivorAgreement,
+];
+
 /** Validates a list of properties from a user. */
 export function checkProperties(given: unknown): readonly Property[] {
   const properties = checkWithExample(PROPERTY_EXAMPLE, () =>

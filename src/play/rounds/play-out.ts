@@ -2,15 +2,9 @@
 
 import { isExcused } from '../../engines/question/criterion.js';
 import {
-  consistency,
+  BUILT_IN_PROPERTIES,
   evaluatePredicate,
-  obedience,
   type Property,
-  survivorAgreement,
-  termination,
-  totality,
-  unanimity,
-  validity,
 } from '../../engines/state-space/properties.js';
 import {
   buildGrid,
@@ -90,16 +84,6 @@ export const holdsAt = (property: Property, end: End, system: System): boolean =
   (end.nodes.some(({ crashed }) => crashed) && isExcused(property, system, end));
 
 /** A page can judge these without a kernel. */
-export const BUILT_IN_PROPERTIES: readonly Property[] = [
-  consistency,
-  validity,
-  unanimity,
-  obedience,
-  termination,
-  totality,
-  survivorAgreement,
-];
-
 function listOtherViolations({ alsoCheck = {} }: RoundRules, history: RoundHistory): string[] {
   // The built-in properties read nothing else of a system.
   const system = { inputs: history.nodes.map(({ input }) => input) } as unknown as System;

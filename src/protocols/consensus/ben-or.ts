@@ -148,6 +148,7 @@ export function createBenOrNode(options: BenOrOptions, countsRounds: boolean): R
     recurring ? label(one + 1) === other : one < other;
 
   return role<BenOrNode, BenOrMessage>({
+    acceptsNullInput: true,
     ...(recurring && { needs: RECURRING_NEEDS }),
     start: (self) => {
       checkTolerance(tolerates, self);

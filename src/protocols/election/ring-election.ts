@@ -63,6 +63,7 @@ export function ringElection(options: RingElectionOptions = {}): Role<RingNode, 
   );
 
   return role<RingNode, RingMessage, number | null>({
+    acceptsNullInput: true,
     start: (self) =>
       initiators === null ? startElection(self) : [{ takesPart: false, leader: null }, ...timers.set(self)],
     timer: timers.timer,

@@ -27,6 +27,7 @@ export function writing(options: WritingOptions): Role<number, AppendMessage, Va
   const entries = checkInteger('entries of writing()', options.entries, 1);
   const every = checkNumber('every of writing()', options.every, 0);
   return role<number, AppendMessage, Value>({
+    acceptsNullInput: true,
     start: ({ input }) => (input === null ? 0 : [0, setTimer('write', 0)]),
     timer: {
       write: (written, { id, input }) => [

@@ -20,6 +20,7 @@ export function proposing(after: readonly number[] = []): Role<object, ProposeMe
     checkNumber(`after[${node}] of proposing()`, ms, 0);
   }
   return role<object, ProposeMessage, Value>({
+    acceptsNullInput: true,
     start: ({ id, input }) => {
       if (input === null) return {};
       return [{}, after[id] ? setTimer('propose', after[id]) : send(id, Propose(input))];

@@ -120,6 +120,7 @@ export function referenceLeader(
     Array.from({ length: acceptors(self) }, (_, i) => send(leaders + i, message));
 
   return role<ReferenceLeader, PaxosMessage>({
+    acceptsNullInput: true,
     // 1. Initiates its round: sends Collect to every acceptor.
     start: (self) => [{ phase: 'collect', lasts: [] }, ...toAcceptors(self, Collect(roundOf(self)))],
     on: {

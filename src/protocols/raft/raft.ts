@@ -223,6 +223,7 @@ export function raftNode(options: RaftOptions = {}): Role<RaftNode, RaftMessage,
   };
 
   return role<RaftNode, RaftMessage, Value>({
+    acceptsNullInput: true,
     start: () => [{ ...follower, currentTerm: 0, votedFor: null, log: [], commitIndex: 0 }, ...wait(0)],
     timer: {
       election: (me, self) =>

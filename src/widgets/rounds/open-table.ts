@@ -4,13 +4,16 @@ import { poseRoundProblem, type ToleranceOptions } from '../../engines/attacks/t
 import { attackRecords } from '../../engines/fuzz/timed/attack-record.js';
 import type { Run } from '../../engines/results/run-record.js';
 import { runSystems } from '../../engines/simulate/result-provenance.js';
-import { checkProperties, judgesOutcomes } from '../../engines/state-space/properties.js';
+import {
+  BUILT_IN_PROPERTIES,
+  checkProperties,
+  judgesOutcomes,
+} from '../../engines/state-space/properties.js';
 import { resolveNodeNames } from '../../figures/core/check-arguments.js';
 import { readHistory } from '../../figures/diagrams/round-table/round-history.js';
 import { checkSystem, isSystem, type System } from '../../model/system.js';
 import { deepEqual, type Value } from '../../model/values/value.js';
 import { findPosition } from '../../play/rounds/convert-runs.js';
-import { BUILT_IN_PROPERTIES } from '../../play/rounds/play-out.js';
 import { isAllowed, type RoundRules } from '../../play/rounds/position.js';
 import { RoundGame } from '../../play/rounds/round-game.js';
 import {

@@ -122,3 +122,32 @@ it('tolerance does not prove "always decide 0", and says that consistency alone 
   expect(await judge('rounds.mjs', inRounds)).toMatch(/^ *4 +1 +broken +unanimity/m);
   expect(await judge('machine.mjs', 'alwaysZero')).toContain('Even "always decide 0" satisfies consistency');
 });
+
+it('tolerance searches crashes with --crashed, and names the flags that a machine lacks', async () => {
+  const write = (name: string, role: string) => {
+    const source = `import { inRounds, machine, system } from 'quorumlab';
+      export default ({ nodes = 3, crashed = 1 } = {}) => system({ nodes, role: ${role} });`;
+    writeFileSync(join(folder, name), source);
+    return join(folder, name);
+  };
+  const flooding = write(
+    'flooding.mjs',
+    `inRounds({ rounds: 2, values: [0, 1], state: ({ input }) => ({ least: input }), send: (me) => me.least,
+      receive(me, heard, round, node) { if (heard.includes(0)) me.least = 0; if (round === 2) node.decide(me.least); } })`,
+  );
+  const crashes = await called(['tolerance', flooding, '--nodes', '4', '--crashed', '1,2', '--json']);
+  expect(JSON.parse(crashes.stdout).map((row: ToleranceRow) => row.proved ?? row.property)).toEqual([
+    true,
+    'consistency',
+  ]);
+
+  const stubborn = write(
+    'stubborn.mjs',
+    "machine({ state: () => ({}), start: (me, node) => node.setTimer('end', 1), timer: { end: (me, node) => node.decide(node.input) } })",
+  );
+  const { stderr } = await called(['tolerance', stubborn, ...SIZES]);
+  const flags = /On the command line, add (.*)\./.exec(stderr)![1]!.split(' ');
+  expect((await called(['tolerance', stubborn, ...SIZES, ...flags])).stdout).toMatch(
+    /4 +1 +broken +consistency/,
+  );
+});

@@ -276,7 +276,7 @@ test('a commit is judged by its outcome and by agreement, in compare and in tole
   ]);
 });
 
-test('an outcome that cannot be judged with crashes leaves consensus in place', () => {
+test('an outcome that counts crashed nodes is refused with crashes, but not under loss', () => {
   captureWarnings();
   const role = inRounds({
     rounds: 1,
@@ -288,7 +288,9 @@ test('an outcome that cannot be judged with crashes leaves consensus in place', 
   });
   const success = ({ nodes }: End) => nodes.every(({ decided }) => decided !== undefined);
   const blocking = () => system({ nodes: 3, role, inputs: [0, 1, 1], outcomes: { success } });
-  expect(tolerance(blocking, { nodes: [3], traitors: [1] }, CRASH)[0]?.property).toBe('termination');
+  expect(() => tolerance(blocking, { nodes: [3], traitors: [1] }, CRASH)).toThrow(
+    '`success` also counts faulty nodes',
+  );
   expect(toleranceMap(tolerance(blocking, { nodes: [3] }, ANY_LOSS)).caption).toContain(
     'covers agreement only',
   );

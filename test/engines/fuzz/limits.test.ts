@@ -52,7 +52,11 @@ test('the fault-free runs before an attack count towards limits.steps', () => {
 });
 
 test('tolerance cuts its last run off at limits.steps', () => {
-  const [row] = tolerance(ticking, { nodes: [3], traitors: [1] }, { ...waiting, limits: { steps: 3_000 } });
+  const [row] = tolerance(
+    ticking,
+    { nodes: [3], traitors: [1] },
+    { ...waiting, timing: 'asynchronous', limits: { steps: 3_000 } },
+  );
   expect(row?.steps).toBe(3_000);
 });
 
@@ -93,7 +97,7 @@ describe.each<FuzzOptions>([{ faults: {} }, { faults: { byzantine: 1 } }])('with
 
 test('a size of tolerance that the time limit ended says so', () => {
   useCallsAsClock();
-  const options = { properties: [harmless], limits: { seconds: 1 } };
+  const options = { properties: [harmless], timing: 'asynchronous', limits: { seconds: 1 } } as const;
   const rows = tolerance(ticking, { nodes: [3, 4], traitors: [1] }, options);
   expect(rows.map(({ stopped }) => stopped)).toEqual(['seconds', 'seconds']);
   expect(rows[0]?.warning).toMatch(/time limit ended the search/);

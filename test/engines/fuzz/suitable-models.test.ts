@@ -89,10 +89,19 @@ const createVoter = (conclude: (votes: unknown[]) => unknown, choose = (input: u
 
 /** It reads no input, and decides whether another node has voted. */
 const hearsAnyone = withRole(
-  createVoter(
-    (votes) => Number(votes.length > 1),
-    () => 0,
-  ),
+  machine<{ hasHeard: boolean }, { type: 'Vote' }>({
+    state: () => ({ hasHeard: false }),
+    start(_me, node) {
+      node.broadcast({ type: 'Vote' });
+      node.setTimer('count', 2);
+    },
+    on: {
+      Vote(me) {
+        me.hasHeard = true;
+      },
+    },
+    timer: { count: (me, node) => node.decide(Number(me.hasHeard)) },
+  }),
 );
 
 describe('a built-in experiment is broken exactly where its theorem does not apply', () => {
@@ -161,7 +170,7 @@ describe('a violation that needs no traitor', () => {
     ['obedience on consensus', king, { properties: BROADCAST }, /property of broadcast.*use `unanimity`/],
     ['a round below the delay bound', withRole(phaseKingNode(1, 0.5)), {}, /up to 1 ms.*each round longer/],
     ['a delay above the round', slow, {}, /up to 5 ms.*each round longer/],
-    ['rounds without a timing', king, { timing: undefined }, /set timing: 'synchronous'/],
+    ['rounds under asynchronous timing', king, { timing: 'asynchronous' }, /set timing: 'synchronous'/],
     ['no values', hearsAnyone, { values: undefined, properties: [obedience] }, /no inputs.*`values`/],
     ['no decision', withRole(createVoter(() => undefined)), {}, /No node decides.*reach decide/],
     [

@@ -59,7 +59,10 @@ test('there is no proof outside the model of the search', () => {
     [plain, { timing: 'partial' }],
     [plain, { properties: [readsState] }],
     [system({ ...plain, until: 3 }), {}],
-    [system({ ...plain, role: together({ part: plain.roles[0] as never }) }), { properties: [consistency] }],
+    [
+      system({ ...plain, role: together({ part: plain.roles[0] as never }) }),
+      { properties: [consistency], timing: 'synchronous' },
+    ],
   ];
   for (const [built, options] of cases) {
     const [row] = tolerance(() => built, { nodes: [4], traitors: [1] }, { ...FEW_STEPS, ...options });

@@ -71,7 +71,7 @@ describe('tolerance', () => {
     const idle = tolerance(
       hastyNodes,
       { nodes: [3, 4], traitors: [1] },
-      { properties: [consistency], limits },
+      { properties: [consistency], timing: 'asynchronous', limits },
     );
     expect(toleranceMap(idle).caption).toMatch(/handlers never ran at 2 sizes\.$/);
     expect(JSON.stringify(toleranceMap(idle).data)).toContain('Never ran: on Cancel; timer retry.');
@@ -82,7 +82,12 @@ describe('tolerance', () => {
   });
 
   test('says if the traitors sent no malformed messages', async () => {
-    const tame = { properties: [consistency], malformed: false, limits: { steps: 500 } };
+    const tame = {
+      properties: [consistency],
+      timing: 'asynchronous',
+      malformed: false,
+      limits: { steps: 500 },
+    } as const;
     const map = toleranceMap(tolerance(hastyNodes, { nodes: [3], traitors: [1] }, tame));
     expect(map.caption).toContain('no malformed messages');
     const found = fuzz(hastyNodes({ nodes: 3 }), { ...tame, faults: { byzantine: 1 } });
@@ -102,7 +107,7 @@ describe('tolerance', () => {
       tolerance(
         ({ nodes }) => system({ nodes, role: fickle }),
         { nodes: [3], traitors: [1] },
-        { properties: [always('anything', () => true)], limits },
+        { properties: [always('anything', () => true)], timing: 'asynchronous', limits },
       ),
     );
     expect(JSON.stringify(map.layout.annotations)).toContain('no attack found (weak evidence)');

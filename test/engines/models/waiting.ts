@@ -7,7 +7,8 @@ export const waiting = (rounds: number, choose: (input: number) => number | unde
     values: [0, 1],
     send: () => 0,
     receive(_me, _heard, round, node) {
-      const choice = round === rounds ? choose(node.input) : undefined;
+      // A system needs inputs only if `choose` takes one.
+      const choice = round === rounds ? choose(choose.length > 0 ? node.input : 0) : undefined;
       if (choice !== undefined) node.decide(choice);
     },
   });

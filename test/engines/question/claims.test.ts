@@ -21,6 +21,7 @@ import {
   termination,
   tolerance,
   toleranceMap,
+  unanimity,
 } from '../../../src/index.js';
 import { captureWarnings } from '../compare/protocols.js';
 import { phaseKing, type RoundDefinition } from './textbook-protocols.js';
@@ -137,17 +138,17 @@ test('a proof names each outcome that it did not judge, even beside a property o
   const commit = createCommit(2, { success, vetoed, unsafe: () => false });
   const stated = { properties: [consistency, always('vetoed', () => true)], values: VOTES };
   const BOTH = 'The proof does not cover the outcomes “success” and “vetoed”.';
-  expect(prove(commit, stated)[0]?.provisos).toEqual([BOTH]);
+  expect(prove(commit, stated)[0]?.provisos).toEqual(['The proof does not cover the outcome “vetoed”.']);
   expect(compareCrashes(commit, stated).caption).toContain('does not cover the outcome “vetoed”.');
   expect(
     lossCurve(compare(commit, { loss: [0, 0.1] }, { ...QUICK, ...stated, values: 'fixed' })).caption,
   ).toContain(BOTH);
 });
 
-describe('against lies, the defaults stay beside an outcome `success`', () => {
+describe('against lies, an outcome `success` needs properties beside it', () => {
   const LIES = { strategy: 'strongest', values: [0, 1] };
 
-  test('so crusader broadcast is told how to replace them, and is then proved', () => {
+  test('so crusader broadcast is refused, and is proved with its own', () => {
     const role = inRounds({
       rounds: 2,
       values: [0, 1],
@@ -159,7 +160,7 @@ describe('against lies, the defaults stay beside an outcome `success`', () => {
       },
     });
     const crusader = system({ nodes: 4, role, inputs: [1, null, null, null], outcomes: { success } });
-    expect(prove(crusader, LIES)[0]?.warning).toMatch(/'consistency' is a default.*properties: .*values: /);
+    expect(() => prove(crusader, LIES)).toThrow('needs `properties` beside the outcome `success`');
     expect(prove(crusader, { ...LIES, properties: [consistency] })[0]?.warning).toBeUndefined();
     const oneBit = always('one bit', (end) => decisionsIn(end).filter((one) => one !== 'none').length <= 1);
     expect(prove(crusader, { ...LIES, properties: [oneBit, termination] })[0]?.proved).toBe(true);
@@ -174,7 +175,10 @@ describe('against lies, the defaults stay beside an outcome `success`', () => {
         definition.receive(me, heard, round, node);
       },
     });
-    expect(prove(system({ nodes: 5, role, outcomes: { success } }), LIES)[0]?.property).toBe('unanimity');
+    const built = system({ nodes: 5, role, outcomes: { success } });
+    expect(() => prove(built, LIES)).toThrow('properties: [consistency, unanimity, termination]');
+    const properties = [consistency, unanimity, termination];
+    expect(prove(built, { ...LIES, properties })[0]?.property).toBe('unanimity');
   });
 });
 

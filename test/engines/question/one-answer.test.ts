@@ -64,7 +64,7 @@ test('tolerance and compare give the verdict of a brute force, for rounds and fo
   );
 });
 
-test("without properties, tolerance judges a system's outcome `unsafe` on its own inputs", () => {
+test("without properties, tolerance judges a system's outcome `unsafe`", () => {
   captureWarnings();
   const met = requireCases('safe', 'unsafe');
   fc.assert(
@@ -77,7 +77,10 @@ test("without properties, tolerance judges a system's outcome `unsafe` on its ow
       for (const style of STYLES) {
         const options =
           style === 'machine' ? ({ timing: 'synchronous', limits: { steps: 2_000 } } as const) : {};
-        const [row] = tolerance(createProtocol(design, style, outcomes), size, options);
+        const [row] = tolerance(createProtocol(design, style, outcomes), size, {
+          ...options,
+          values: 'fixed',
+        });
         expect(row).toMatchObject({ property: isUnsafe ? 'not unsafe' : null, inputs });
       }
       met(isUnsafe ? 'unsafe' : 'safe');
@@ -190,29 +193,26 @@ test('a client of lying replicas is judged by its outcomes, under the default ti
   );
 });
 
-test('outcomes do not narrow the inputs of the default properties', () => {
+test('beside properties, the outcome `success` must hold too, in tolerance as in compare', () => {
+  captureWarnings();
   const outcomes = { success: (end: End) => decisionsIn(end).includes(1) };
-  const build = () => system({ ...vote({ nodes: 5 }), inputs: [1, 1, 1, 1, 1], outcomes });
-  const rows = tolerance(build, { nodes: [5], traitors: [0, 1] });
-  expect(rows.map(({ proved, property }) => proved ?? property)).toEqual([true, 'consistency']);
-  expect(toleranceMap(rows).caption).toContain("inputs 0 and 1 (for success, the system's own)");
+  const ask = (inputs: number[]) => {
+    const build = () => system({ ...vote({ nodes: 3 }), inputs, outcomes });
+    const size = { nodes: [3], traitors: [0] };
+    const options = { ...CONSENSUS, values: 'fixed' } as const;
+    return [tolerance(build, size, options)[0]?.property, compare(build, size, options)[0]?.success.rate];
+  };
+  expect([ask([1, 1, 1]), ask([0, 0, 0])]).toEqual([
+    [null, 1],
+    ['success', 0],
+  ]);
 });
 
-test('an outcome that also counts traitors is left out with a warning, and the proof stays', () => {
+test('an outcome that also counts traitors is refused, in tolerance as in compare', () => {
   const outcomes = { success: ({ nodes }: End) => nodes.every(({ decided }) => decided !== undefined) };
   const build = () => system({ ...twoRoundKing({ nodes: 5, traitors: 1 }), outcomes });
-  const [row] = tolerance(build, { nodes: [5], traitors: [1] });
-  expect(row).toMatchObject({ proved: true, properties: ['consistency', 'unanimity', 'termination'] });
-  expect(row?.warning).toContain('`success` also counts traitors');
-});
-
-test("both searches of tolerance leave out the system's own loss, and the caption says so", () => {
-  const rows = tolerance(() => system({ ...relay({ nodes: 4 }), network: { loss: 0.3 } }), {
-    nodes: [4],
-    traitors: [1],
-  });
-  expect(rows[0]?.proved).toBe(true);
-  expect(toleranceMap(rows).caption).toContain('no losses');
+  for (const ask of [tolerance, compare])
+    expect(() => ask(build, { nodes: [5], traitors: [1] }, CONSENSUS)).toThrow('also counts faulty nodes');
 });
 
 test('a property that holds only in the middle of a run is not blamed for chance', () => {

@@ -67,8 +67,9 @@ function compareCrashes(build: () => ReturnType<typeof system>, options: object 
 describe('a system without inputs', () => {
   const outcomes = { success, unsafe };
 
-  test('is refused if its outcomes depend on the inputs', () => {
-    expect(() => compareCrashes(floodSet(1, { outcomes }))).toThrow('Give each node an input');
+  test('is tried on bits if its nodes read them', () => {
+    captureWarnings();
+    expect(compareCrashes(floodSet(1, { outcomes })).rows.map((row) => row.unsafe.rate)).toEqual([0, 1]);
   });
 
   test('gets its claim once `values` lists the inputs', () => {
@@ -244,16 +245,20 @@ describe('a fault that the system declares', () => {
     ['losses', { network: { loss: 0.2 } }],
     ['crashes', { faults: { crash: [{ node: 0, at: 1 }] } }],
     ['partitions', { network: { partitions: [{ groups: [[0], [1, 2]], from: 0, until: 5 }] } }],
-  ])('is named beside the proof and the hint that leave it out: %s', async (name, parts) => {
-    const build = floodSet(2, parts);
-    const sentence = `The ${name} that the system declares are left out.`;
-    const rows = tolerance(build, { nodes: [3], traitors: [0] });
-    expect([rows[0]?.proved, rows[0]?.warning]).toEqual([true, undefined]);
-    expect(toleranceMap(rows).caption).toContain(sentence);
-    const below = await Reflect.get(toleranceMap(rows), Symbol.for('quorumlab.display.below'))();
-    expect(below['text/html']).toContain(sentence);
-    expect(play(build(), { traitors: 0, faults: {} }).html).toContain(`"restriction":"${sentence}"`);
-  });
+  ])(
+    'is refused, or named beside the proof and the hint if a budget replaces it: %s',
+    async (name, parts) => {
+      const build = floodSet(2, parts);
+      const sentence = `The ${name} that the system declares are left out.`;
+      expect(() => tolerance(build, { nodes: [3], traitors: [0] })).toThrow(`cannot apply the ${name}`);
+      const rows = tolerance(build, { nodes: [3], traitors: [0] }, { faults: {} });
+      expect([rows[0]?.proved, rows[0]?.warning]).toEqual([true, undefined]);
+      expect(toleranceMap(rows).caption).toContain(sentence);
+      const below = await Reflect.get(toleranceMap(rows), Symbol.for('quorumlab.display.below'))();
+      expect(below['text/html']).toContain(sentence);
+      expect(play(build(), { traitors: 0, faults: {} }).html).toContain(`"restriction":"${sentence}"`);
+    },
+  );
 
   test('is not named if the search tries it', () => {
     const rows = proveUnderLoss(floodSet(2, { network: { loss: 0.2 } }), { properties: [validity] });

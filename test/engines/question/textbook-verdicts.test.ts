@@ -394,11 +394,10 @@ for (const row of ROWS) {
       if (changes === null) continue;
       const restated = { ...plain, ...changes };
       if (row.verdict === 'holds')
-        test.each(engines)(`with ${name}, %s finds no fault, or asks for missing inputs`, (_, ask) => {
+        test.each(engines)(`with ${name}, %s finds no fault, or asks for properties`, (_, ask) => {
           const { claim, warning } = collectAnswer(ask, row, restated);
-          // `compare` keeps the inputs of a system with outcomes, and with nulls a broken protocol would succeed too.
-          if (claim === 'refused' && ask === askCompare && restated.outcomes && !restated.inputs)
-            return expect(warning).toContain('Give each node an input');
+          if (claim === 'refused' && ask === askTolerance && restated.outcomes?.success)
+            return expect(warning).toContain('needs `properties` beside the outcome `success`');
           expect(claim, warning).toBeOneOf(['holds', 'none']);
           expect(warning).not.toMatch(/a run violates|An unsafe run exists/);
         });
