@@ -2,7 +2,7 @@ import { Console } from 'node:console';
 import { resolve } from 'node:path';
 import { stderr } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { buildOnce } from '../engines/random-builder.js';
 import { experiments } from '../experiments/registry.js';
 import { formatFileLocation, locateLine } from '../loader/format-file-location.node.js';
@@ -106,6 +106,9 @@ const OPTIONAL_DOWN = {
   about: 'nodes that are down from the start, those with the highest ids',
   optional: true,
 } as const;
+
+/** The option that `offerDown` reads. */
+export const createDownOption = (): Option => new Option('--down <number>', OPTIONAL_DOWN.about);
 
 /** Lets a target build its systems as `sweep` does, and gives it the parameter `down` unless it has its own. */
 export function offerDown(target: Target): Target {

@@ -39,6 +39,32 @@ test('the recorded command names every parameter, and writes the same file again
   }
 });
 
+test('--down takes the last nodes of an experiment or a file down, also on other threads', async () => {
+  const file = writeProtocol('plain.mjs', '({ nodes = 3 }) => paxosRound({ nodes })');
+  for (const target of ['paxos-round', 'FILE']) {
+    const { rows } = await readJson(`sweep ${target} --nodes 3 --down 1,2 ${FEW}`, file);
+    expect(rows).toMatchObject([
+      { down: 1, rate: 1 },
+      { down: 2, rate: 0 },
+    ]);
+    const { outcomes } = await readJson(
+      `sample ${target} --nodes 3 --down 2 --trials 200000 --workers 2 --json`,
+      file,
+    );
+    expect(outcomes.success.rate).toBe(0);
+  }
+});
+
+test.each(['sample', 'sweep'])(
+  '%s refuses --traitors that only size a file, but not their default',
+  async (command) => {
+    const file = writeProtocol('sized.mjs', '({ traitors = 1 }) => paxosRound({ nodes: 2 * traitors + 1 })');
+    const { code, stderr } = await call(`${command} FILE --traitors 1`, file);
+    expect([code, stderr]).toEqual([2, expect.stringContaining('`traitors` has no effect')]);
+    expect((await call(`${command} FILE --trials 50 --workers 1`, file)).code).toBe(0);
+  },
+);
+
 test('a size that follows the faults has a column, but is no axis of the grid', async () => {
   const { parameters, derived, rows } = await readJson(`sweep floodset --crashed 1,2 ${FEW}`);
   expect([parameters.rounds, derived]).toEqual([[2, 3], ['rounds']]);

@@ -20,6 +20,7 @@ import {
   majorityVote,
   oralGeneral,
   oralMessages,
+  paxosRound,
   phaseKing,
   raft,
   referencePaxos,
@@ -322,10 +323,13 @@ test('`values` that a protocol would ignore are refused', () => {
   expect(() => compare(benOr, { nodes: 3 }, { ...QUICK, values: [1] })).toThrow('`values` cannot be applied');
 });
 
-test('a warning points out a parameter of a sweep that never reaches the experiment', () => {
-  const warnings = captureWarnings();
-  sweep(() => referencePaxos(), { mutant: ['half-quorum'] }, QUICK);
-  expect(warnings()).toContain('The grid has `mutant`');
+test('a parameter of a sweep reaches the experiment that a function calls, or is refused', () => {
+  captureWarnings();
+  const { points } = sweep(() => paxosRound({ loss: 1 }), { nodes: [1, 3] }, QUICK);
+  expect(points.map(({ sample }) => sample.success.rate)).toEqual([1, 0]);
+  expect(() => sweep(() => referencePaxos({ mutant: 'none' }), { mutant: 'half-quorum' }, QUICK)).toThrow(
+    '`mutant` has no effect',
+  );
 });
 
 test('explore may give a new role its inputs in `faults`', () => {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +8,7 @@ import {
   floodSet,
   lossCurve,
   paxos,
+  paxosCrash,
   paxosRound,
   type RecordedSweep,
   recorded,
@@ -77,6 +78,18 @@ describe('a file of 1.12.0', () => {
     expect(listCounts(again)).toEqual(listCounts(old));
   });
 
+  test('keeps the column `crashed` of paxosCrash, and gets the other defaults', () => {
+    const path = fileURLToPath(new URL('../stored/1c8770e7/paxos-crash.json', import.meta.url));
+    const { parameters, rows, ...others } = JSON.parse(readFileSync(path, 'utf8'));
+    const addColumn = (values: object) => ({ crashed: 1, ...values });
+    const file = join(folder, 'crashed.json');
+    writeFileSync(
+      file,
+      JSON.stringify({ ...others, parameters: addColumn(parameters), rows: rows.map(addColumn) }),
+    );
+    expect(recorded(file).points[0]?.parameters).toEqual({ crashed: 1, loss: 0, nodes: 5, rounds: 3 });
+  });
+
   test('gets no defaults that its exact values contradict', () => {
     expect(open('own-loss.json').points.map(({ parameters }) => parameters)).toEqual([
       { nodes: 3 },
@@ -102,3 +115,13 @@ test.each(['csv', 'json', 'parquet'])(
     for (const { sample } of stored.points) expect(sample.outcomes.agreed?.rate).toBe(1);
   },
 );
+
+test('a sweep of paxosCrash from 2.0.0 keeps its column `crashed`, and `down` repeats its trials', () => {
+  const stored = recorded(fileURLToPath(new URL('../stored/89d26a80/paxos-crash.json', import.meta.url)));
+  expect(stored.varied).toEqual(['crashed', 'loss']);
+  expect(lossCurve(stored).caption).toContain('0, 2 or 3 crashed nodes');
+  const again = sweep(paxosCrash, { down: [0, 2, 3], loss: [0, 0.2] }, { trials: stored.trials });
+  expect(stored.points.map(({ sample }) => sample.outcomes.success?.count)).toEqual(
+    again.points.map(({ sample }) => sample.success.count),
+  );
+});

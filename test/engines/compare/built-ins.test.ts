@@ -51,10 +51,10 @@ test('the option until cannot erase an axis', () => {
   expect(() => compare(raft, { within: [200, 1000] }, { until: 2000 })).toThrow(/varies the length of a run/);
 });
 
-test('Paxos with crashed nodes keeps a closed form, which agrees with the samples', () => {
+test('Paxos with nodes that are down keeps a closed form, which agrees with the samples', () => {
   const rows = compare(
     paxos,
-    { nodes: 41, rounds: 2, crashed: 9, loss: [0.15, 0.2] },
+    { nodes: 41, rounds: 2, down: 9, loss: [0.15, 0.2] },
     { trials: 200, confidence: 0.999 },
   );
   for (const [i, { exact }] of lossCurve(rows).rows.entries()) {
@@ -67,7 +67,7 @@ test('FloodSet in one round survives a node that is down, but neither its own cr
   captureWarnings();
   const measure = (protocol: Parameters<typeof compare>[0], fault: object) =>
     compare(protocol, { nodes: 4, rounds: 1, ...fault }, { trials: 50 })[0]!.success.rate;
-  const own = measure(({ crashed }: { crashed: number }) => floodSet({ crashed }), { crashed: 1 });
+  const own = measure(() => floodSet({ crashed: 1 }), {});
   expect(own).toBeGreaterThan(0);
   expect(own).toBeLessThan(1);
   expect([measure(floodSet, { down: 1 }), measure(floodSet, { crashed: 1 })]).toEqual([1, 0]);

@@ -175,7 +175,7 @@ describe('faults', () => {
   });
 
   test('Paxos needs a live majority', () => {
-    expect(compare(paxos, { nodes: 5, crashed: [0, 2, 3] }).map(({ undecided }) => undecided.rate)).toEqual([
+    expect(compare(paxos, { nodes: 5, down: [0, 2, 3] }).map(({ undecided }) => undecided.rate)).toEqual([
       0, 0, 1,
     ]);
   });
