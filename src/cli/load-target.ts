@@ -110,12 +110,11 @@ const OPTIONAL_DOWN = {
 /** The option that `offerDown` reads. */
 export const createDownOption = (): Option => new Option('--down <number>', OPTIONAL_DOWN.about);
 
-/** Lets a target build its systems as `sweep` does, and gives it the parameter `down` unless it has its own. */
-export function offerDown(target: Target): Target {
-  const { protocol } = target;
+/** Gives a protocol the parameter `down`, unless it has its own, and applies it as `sweep` does. */
+export function offerDown(protocol: Protocol): Protocol {
   const parameters = { ...protocol.parameters, down: protocol.parameters.down ?? OPTIONAL_DOWN };
-  const build = (given: object = {}): System => buildSampled(protocol, given).system;
-  return { ...target, protocol: Object.assign(build, protocol, { parameters }) };
+  const build = (given: object = {}): System => buildSampled(protocol, given);
+  return Object.assign(build, protocol, { parameters });
 }
 
 /** Loads a protocol, and explains what happened if the process exits during the import. */

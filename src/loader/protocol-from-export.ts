@@ -1,6 +1,7 @@
-import type { FaultySystem } from '../engines/compare/setup/build-system.js';
+import { checkAppliedOnce } from '../engines/compare/setup/build-system.js';
 import { buildPoint } from '../engines/simulate/build-point.js';
-import { refuseIgnoredFaults } from '../engines/simulate/ignored-faults.js';
+import { createIgnoredError, refuseIgnoredFaults } from '../engines/simulate/ignored-faults.js';
+import { specifications } from '../engines/specification.js';
 import {
   checkParameterValues,
   checkSpec,
@@ -67,20 +68,29 @@ export function protocolFromExport(exported: unknown, from: Origin, declared?: u
   return wrapFunction(make, from, declared);
 }
 
-/** Builds a system to sample as `sweep` does, which applies `down` and refuses a fault that has no effect. */
-export const buildSampled = (protocol: Protocol, given: object): FaultySystem =>
-  buildPoint(protocol, given as Parameters, protocol.parameters);
+/** Builds a system to sample, on any thread. A protocol applies its parameters and the loss, so only `down` is left to add. */
+export const buildSampled = (protocol: Protocol, given: object): System =>
+  'down' in given
+    ? buildPoint(protocol, omitDefaultSizes(protocol, given), protocol.parameters).system
+    : protocol(given);
 
-/** Likewise, for a grid that lists the defaults too. A file's default `traitors` or `crashed` may be only a size. */
-export function buildWithDefaults(protocol: Protocol, given: object): FaultySystem {
-  const isDefault = ([name, value]: [string, unknown]): boolean =>
-    ['traitors', 'crashed'].includes(name) &&
-    Number(value) > 0 &&
-    value === protocol.parameters[name]?.default;
-  return buildSampled(
-    protocol,
-    Object.fromEntries(Object.entries(given).filter((entry) => !isDefault(entry))),
-  );
+/** A grid may list a file's defaults too, whose `traitors` or `crashed` may be only a size. */
+export function omitDefaultSizes({ parameters }: Protocol, given: object): Parameters {
+  const isDefaultSize = ([name, value]: [string, unknown]): boolean =>
+    ['traitors', 'crashed'].includes(name) && Number(value) > 0 && value === parameters[name]?.default;
+  return Object.fromEntries(Object.entries(given).filter((entry) => !isDefaultSize(entry)));
+}
+
+/**
+ * Returns the warnings about faults that `buildSampled` may apply twice.
+ *
+ * @throws ArgumentError if a fault that `given` names has no effect, as in `sweep`
+ */
+export function checkSampled(protocol: Protocol, given: object): string[] {
+  if (specifications.has(protocol)) return [];
+  const built = buildPoint(protocol, given as Parameters, protocol.parameters);
+  if (built.added.includes('loss') && built.system.nodes > 1) throw createIgnoredError('loss');
+  return checkAppliedOnce(built, built.taken);
 }
 
 function wrapFunction(

@@ -1,5 +1,5 @@
 import { inferParametersFromSource } from '../loader/infer-parameters.js';
-import { buildWithDefaults, type Protocol, protocolFromExport } from '../loader/protocol-from-export.js';
+import { buildSampled, type Protocol, protocolFromExport } from '../loader/protocol-from-export.js';
 import { type System, system } from '../model/system.js';
 import { LIMITS } from '../sandbox/limits.js';
 import { Sandbox } from '../sandbox/quickjs-sandbox.node.js';
@@ -23,7 +23,7 @@ export default async function runSandboxedBatch({
     try {
       const { program } = source as { program: string };
       sandbox.runCell({ body: PROLOGUE + toCommonJs(program, 'protocol.js') + EPILOGUE, imports: [] });
-      return simulateBatch(buildWithDefaults(toProtocol(exported[0]), given).system, options);
+      return simulateBatch(buildSampled(toProtocol(exported[0]), given), options);
     } catch (error) {
       const { limit, unavailable } = sandbox;
       if (limit !== null) throw new ArgumentError(`In the sandbox of a worker: ${LIMITS[limit]}`);

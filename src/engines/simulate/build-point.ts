@@ -60,17 +60,14 @@ export function buildPoint(
   for (const [fault, check] of Object.entries(isApplied))
     if (Number(point[fault]) > 0 && !check()) throw createIgnoredError(fault);
 
-  if (!added.includes('down')) return built;
-  if (listLiveNodes(system).length === 0)
+  if (added.includes('down') && listLiveNodes(system).length === 0)
     throw new ArgumentError(
       `With down: ${point.down}, none of the ${system.nodes} nodes is left to judge. Use fewer faulty nodes, or more nodes.`,
     );
   // A sample is described by its system's parameters, if that has any.
-  if (Object.keys(system.parameters).length === 0) return built;
-  return {
-    ...built,
-    system: { ...system, parameters: { ...system.parameters, down: point.down as number } },
-  };
+  if (added.length === 0 || Object.keys(system.parameters).length === 0) return built;
+  const stated = Object.fromEntries(added.map((fault) => [fault, point[fault] as number]));
+  return { ...built, system: { ...system, parameters: { ...system.parameters, ...stated } } };
 }
 
 /** Wraps a builder so that it does not get the faults for which it has no parameter. */
@@ -118,7 +115,7 @@ function hasSetting({ system, parameters }: BuiltPoint, name: string): boolean {
 const formatNames = (names: readonly string[]): string => formatList(names.map((name) => `\`${name}\``));
 
 /**
- * Checks the grid of a finished sweep, and returns the result of `warnOfRepeatedFaults`.
+ * Checks the grid of a finished sweep. Prints and returns the warnings about faults that may have been applied twice.
  *
  * @throws ArgumentError if the grid has an option of `sweep`, a misspelt name, or a setting that no point has read
  */
@@ -152,11 +149,6 @@ export function checkGrid(points: readonly BuiltPoint[], options: ProbeLimits): 
     throw new ArgumentError(
       `The grid has ${formatNames(unused)}, which your function does not read, and lacks ${formatNames(absent)}, which it does. Use the same names in both. To keep a name as a label, give the grid all that the function reads. To sample each point several times, call the name \`repeat\`.`,
     );
-  return warnOfRepeatedFaults(points, read);
-}
-
-/** Prints and returns the warnings about faults that may have been applied twice. @param read names that any point has read */
-export function warnOfRepeatedFaults(points: readonly FaultySystem[], read: Iterable<string> = []): string[] {
   const warnings = new Set(
     points.flatMap((point) => checkAppliedOnce(point, new Set([...read, ...point.taken]))),
   );

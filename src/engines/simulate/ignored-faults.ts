@@ -4,8 +4,9 @@ import { ArgumentError } from '../../util/errors.js';
 import { findBuilder } from '../changed-copies.js';
 import { losesOnlyMarkers } from '../specification.js';
 
-/** The faults that `sweep` leaves to the function, and what to do if that does not apply them. */
+/** The faults that a protocol may have to apply itself, and what to do if it does not. */
 export const REMEDIES: { readonly [fault: string]: string } = {
+  loss: 'Pass it on, as in system({ …, network: { loss } }).',
   duplication: 'Pass it on, as in system({ …, network: { duplication } }).',
   crash: 'Pass it on, as in system({ …, faults: { crash: [{ node: 0, at: 0, chance: crash }] } }).',
   crashed:
@@ -13,12 +14,9 @@ export const REMEDIES: { readonly [fault: string]: string } = {
   traitors: 'Call compare(build, grid), which searches for the worst traitors.',
 };
 
-export const createIgnoredError = (
-  name: string,
-  remedy = REMEDIES[name] ?? 'Pass it on to the system.',
-): ArgumentError =>
+export const createIgnoredError = (name: string): ArgumentError =>
   new ArgumentError(
-    `\`${name}\` has no effect, because the protocol does not apply it. ${remedy} If your handlers act it out, or it means something else, give it another name.`,
+    `\`${name}\` has no effect, because the protocol does not apply it. ${REMEDIES[name] ?? 'Pass it on to the system.'} If your handlers act it out, or it means something else, give it another name.`,
   );
 
 /** Whether the handlers could lose or duplicate messages themselves, which takes a coin. */
@@ -32,8 +30,7 @@ export const mayLose = (system: System): boolean =>
 
 /** @throws ArgumentError if the parameters name a fault of the network that the system certainly lacks */
 export function refuseIgnoredFaults(system: System, { loss, duplication }: Parameters): void {
-  if (Number(loss) > 0 && !mayLose(system))
-    throw createIgnoredError('loss', 'Pass it on, as in system({ …, network: { loss } }).');
+  if (Number(loss) > 0 && !mayLose(system)) throw createIgnoredError('loss');
   if (Number(duplication) > 0 && system.network.duplication === 0 && !mayTossForFaults(system))
     throw createIgnoredError('duplication');
 }
