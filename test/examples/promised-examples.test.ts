@@ -13,6 +13,9 @@ import { repository } from './markdown-pages.js';
 const UPGRADES: Record<string, [string, string]> = {
   // A search of a system with loss needs a budget.
   'docs/api/engines.md:1020': ['[linearizable] }', '[linearizable], faults: {} }'],
+  // The parameters of a Pareto delay are named.
+  'docs/api/experiments.md:816': ['pareto(1, 2)', 'pareto({ least: 1, shape: 2 })'],
+  'docs/api/model.md:398': ['pareto(3, 1.5)', 'pareto({ least: 3, shape: 1.5 })'],
 };
 
 const examples = Object.entries(readPackedFile<string>('2f057dd8', 'examples.json.gz')).map(

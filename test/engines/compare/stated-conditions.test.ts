@@ -149,14 +149,12 @@ describe('a caption', () => {
     expect(text).toMatch(/A\b.*3.*10%.*B\b.*30%/);
   });
 
-  test('claims no formula if that gives no number', () => {
-    const read = captureWarnings();
+  test('is not made for a formula that gives no number', () => {
     const rows = compare(paxosRound, LOSSES, OPTIONS);
     const exact = (row: { loss: number }) => 1 - row.loss;
-    expect(curve(rows, { x: 'loss', y: 'success', exact: exact as never }).caption).not.toContain('formula');
-    expect(read()).toContain('use lossCurve()');
+    expect(() => curve(rows, { x: 'loss', y: 'success', exact: exact as never })).toThrow('use lossCurve()');
     const own = rows.map(({ loss, success }) => ({ loss, success: success.rate }));
-    expect(lossCurve(own, { exact: () => ({}) }).caption).not.toContain('formula');
+    expect(() => lossCurve(own, { exact: () => ({}) })).toThrow('covers no line');
     expect(lossCurve(own, { exact }).caption).toContain('formula');
   });
 
