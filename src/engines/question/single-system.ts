@@ -59,9 +59,8 @@ export function checkQuestion<Options extends object>(
 }
 
 const askForBudget = (name: string, { names, budget, flags }: OwnFaults): Gap => ({
-  problem: `${name}() does not apply the faults of a system, but tries those that its option \`faults\` allows. For this system's ${formatList(names)}, add the option \`faults: ${formatSource(budget)}\`. For none, add \`faults: {}\` (--lose none).`,
+  problem: `${name}() does not apply the faults of a system, but tries those that its option \`faults\` allows. For this system's ${formatList(names)}, add the option \`faults: ${formatSource(budget)}\` (on the command line, ${flags}). For none, add \`faults: {}\` (--lose none).`,
   remedy: { options: { faults: budget } },
-  flags,
 });
 
 function askForInputs(system: System, { problem, inputs }: MissingInputs, faults: object | undefined): Gap {

@@ -164,6 +164,14 @@ function findOtherSearch(
   const judged = properties?.filter(
     (one) => (!isLossy || one.kind === 'always') && (asked.properties || BUILT_IN_PROPERTIES.includes(one)),
   );
+  const outcomes = flattenCriterion(question, listConditions(question)).properties.flatMap(
+    ({ name, outcome }) =>
+      outcome
+        ? new Code(
+            `atEnd('${name}', (end, system) => ${outcome === 'unsafe' ? '!' : ''}system.outcomes.${outcome}(end, system))`,
+          )
+        : [],
+  );
   return {
     problem: `${problem} To search one size with these faults, use fuzz(). For a proof without traitors, on the system's own inputs, use explore().`,
     remedy: {
@@ -171,7 +179,7 @@ function findOtherSearch(
       subject: `protocol(${formatSource(parameters)})`,
       grid: undefined,
       options: {
-        ...(judged && { properties: judged }),
+        ...(judged && { properties: [...judged, ...outcomes] }),
         ...(values && { values }),
         timing,
         strategy: undefined,

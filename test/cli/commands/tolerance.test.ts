@@ -108,19 +108,20 @@ it.each<[string, unknown]>([
   expect(summarize(JSON.parse(stdout))).toEqual(summarize(expected));
 });
 
-it('tolerance does not prove "always decide 0", and says that consistency alone would allow it', async () => {
+it('tolerance does not prove "always decide 0", and asks for the properties of a machine', async () => {
   const judge = async (name: string, role: string) => {
     const file = join(folder, name);
     writeFileSync(
       file,
       `import { alwaysZero, inRounds, system } from 'quorumlab';\nexport default ({ nodes }) => system({ nodes, role: ${role} });`,
     );
-    return (await called(['tolerance', file, ...SIZES])).stdout;
+    const { stdout, stderr } = await called(['tolerance', file, ...SIZES]);
+    return stdout + stderr;
   };
   const inRounds =
     'inRounds({ rounds: 1, values: [0, 1], send: () => null, receive(me, heard, round, node) { node.decide(0); } })';
   expect(await judge('rounds.mjs', inRounds)).toMatch(/^ *4 +1 +broken +unanimity/m);
-  expect(await judge('machine.mjs', 'alwaysZero')).toContain('Even "always decide 0" satisfies consistency');
+  expect(await judge('machine.mjs', 'alwaysZero')).toContain('--property consistency,unanimity,termination');
 });
 
 it('tolerance searches crashes with --crashed, and names the flags that a machine lacks', async () => {

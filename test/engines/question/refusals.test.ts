@@ -212,6 +212,15 @@ describe('tolerance', () => {
     expect(rows.map(({ verdict }) => verdict)).toEqual(['open', 'violated']);
   });
 
+  test("hands a machine's outcome `unsafe` on to fuzz under any loss", () => {
+    const unsafe = ({ nodes }: End) => new Set(nodes.map(({ decided }) => decided)).size > 1;
+    const protocol = () => system({ nodes: 3, role: voter, outcomes: { unsafe } });
+    const refusal = readRefusal(() =>
+      tolerance(protocol, { nodes: [3] }, { faults: { lose: 'any' }, ...FEW }),
+    );
+    expect(listVerdicts(paste(refusal, { protocol }))).toEqual(['violated']);
+  });
+
   test('keeps the timing of a built-in protocol whose properties are stated', () => {
     const options = { properties: [consistency, obedience, termination], ...FEW };
     const rows = tolerance(oralMessages, { nodes: [3, 4], traitors: [1] }, options);
