@@ -108,6 +108,15 @@ describe('`traitors` of a function', () => {
     expectRate(compare(build, { traitors: 0, loss: 0.3 }, { values: 'fixed' })[0]!.success, 0.7 ** 3);
   });
 
+  test('is 1 in a sweep that names no faulty node too, unless that would script a traitor', () => {
+    const sized = sweep(({ traitors }: Point) => flood(3 * traitors + 1, 1), { loss: 0 }, QUICK);
+    expect(sized.systemAt?.({ loss: 0 }).nodes).toBe(4);
+    for (const usual of [0, 2]) {
+      const build = ({ traitors = usual }: Point) => oralMessages({ nodes: 7, traitors });
+      expect(sweep(build, { loss: 0 }, QUICK).systemAt?.({ loss: 0 }).parameters.traitors).toBe(usual);
+    }
+  });
+
   test('follows `down` in sweep too, and then scripts no traitor', () => {
     const build = ({ traitors }: Point) => oralMessages({ nodes: 3 * traitors + 1, traitors });
     const swept = sweep(build, { down: [1, 2] }, QUICK);
