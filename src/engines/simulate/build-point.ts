@@ -4,7 +4,7 @@ import { deepEqual } from '../../model/values/value.js';
 import { ArgumentError } from '../../util/errors.js';
 import { formatList } from '../../util/format-text.js';
 import { printWarning } from '../../util/warn-in-cell.js';
-import { hasOwnTraitors, raiseDoubts } from '../changed-copies.js';
+import { findDoubts, hasOwnTraitors, raiseDoubts } from '../changed-copies.js';
 import { FAULTS } from '../compare/options.js';
 import {
   buildSystem,
@@ -35,8 +35,8 @@ export function buildPoint(
   const built = buildAt(point);
   const { system, added, gridNodes, doubts = {} } = built;
   if (built.isDrawn) throw new ArgumentError(ONE_DRAW);
-  // `admitSystem` cannot find them any more once the system has been changed, and gives the warnings otherwise.
-  raiseDoubts(Object.values(doubts), () => {});
+  // `admitSystem` cannot find the doubts about a copy once that has been changed.
+  if (!Object.values(findDoubts(system)).some(Boolean)) raiseDoubts(Object.values(doubts));
   checkAppliedOnce(built, built.taken);
   refuseIgnoredFaults(system, { ...point, loss: 0 });
 

@@ -294,8 +294,8 @@ test('the search for exact lines stays within its budget, and a large protocol l
 });
 
 test('a heat map keeps the row in which no run has a value, and marks a mean of few runs', () => {
-  const rows = compare(paxosRound, { nodes: 5, crashed: [0, 3], loss: [0, 0.5] }, { trials: 100 });
-  const figure = heatMap(rows, { x: 'loss', y: 'crashed', value: 'time' });
+  const rows = compare(paxosRound, { nodes: 5, down: [0, 3], loss: [0, 0.5] }, { trials: 100 });
+  const figure = heatMap(rows, { x: 'loss', y: 'down', value: 'time' });
   expect(JSON.stringify(figure.layout.shapes).match(/no value/g)).toHaveLength(2);
   expect(labelsOf(figure).filter((text) => text.includes('<sup>‡'))).toHaveLength(1);
   expect(figure.caption).toMatch(/100 trials per cell.*struck out has no value/);

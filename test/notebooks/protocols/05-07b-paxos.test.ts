@@ -512,7 +512,6 @@ describe('notebook 06', async () => {
 
     test.each([
       ['paxosRound', 'down', paxosRound],
-      ['paxosRound', 'crashed', paxosRound],
       ['cluster', 'down', ownCluster],
     ])('with %s and `%s: 1` has curves that cross at 25%% success', (_, fault, protocol) => {
       for (const { success } of compare(protocol, { ...grid, [fault]: 1 }))
