@@ -1,10 +1,12 @@
 /** Compares `explore` with a naive reference search on small random protocols. */
 // @module-tag long
+
 import { expect, test } from 'vitest';
 import { buildEnd } from '../../../src/engines/results/end-state.js';
-import { type End, explore, replay } from '../../../src/index.js';
+import { type End, replay } from '../../../src/index.js';
 import { the } from '../../figures/inspect-figure.js';
 import { chooseByTier } from '../../support/release-tier.js';
+import { exploreAsWritten } from './explore-as-written.js';
 import { type Found, plainSearch } from './oracles/plain-search.js';
 import { randomCase } from './random-protocols.js';
 
@@ -18,7 +20,7 @@ test(`explore matches the reference search in states, transitions, depth and ver
   for (let seed = 1; seed <= CASES; seed++) {
     const { system, faults, properties, found } = randomCase(seed);
     const { verdicts, ...plain } = found;
-    const result = explore(system, { faults, properties });
+    const result = exploreAsWritten(system, { faults, properties });
     const { states, outside, transitions, depth } = result;
     expect({ seed, states, outside, transitions, depth }).toEqual({ seed, ...plain });
     expect(
@@ -30,7 +32,7 @@ test(`explore matches the reference search in states, transitions, depth and ver
       })),
     ).toEqual(verdicts);
     // Dropping dead events changes neither the verdicts nor the trace lengths.
-    const shorter = explore(system, { faults, properties, reduce: { dropDead: true } });
+    const shorter = exploreAsWritten(system, { faults, properties, reduce: { dropDead: true } });
     expect(shorter.properties.map(({ verdict, steps }) => [verdict, steps])).toEqual(
       result.properties.map(({ verdict, steps }) => [verdict, steps]),
     );
@@ -71,7 +73,7 @@ test('explore matches the reference search under random constraints, with and wi
       within(buildEnd(system, locals));
     const plainly = plainSearch(system, faults, properties, Infinity, undefined, undefined, inside);
     const { verdicts, ...plain } = plainly as Found;
-    const result = explore(system, { faults, properties, within });
+    const result = exploreAsWritten(system, { faults, properties, within });
     const { states, outside, transitions, depth } = result;
     expect({ seed, states, outside, transitions, depth }).toEqual({ seed, ...plain });
     const steps = verdicts.map((verdict) => verdict.steps);
@@ -82,9 +84,9 @@ test('explore matches the reference search under random constraints, with and wi
       expect(replay(system, moves)).toEqual(run);
     }
     if (result.stopped === 'outside') cut += 1;
-    const fewer = explore(system, { faults, properties, within, reduce: { dropDead: true } });
+    const fewer = exploreAsWritten(system, { faults, properties, within, reduce: { dropDead: true } });
     expect(fewer.properties.map((verdict) => verdict.steps)).toEqual(steps);
-    const inOrder = explore(system, { faults, properties, within, reduce: { partialOrder: true } });
+    const inOrder = exploreAsWritten(system, { faults, properties, within, reduce: { partialOrder: true } });
     const isFound = inOrder.properties.map(({ moves }) => moves !== null);
     expect({ seed, isFound }).toEqual({ seed, isFound: steps.map((one) => one !== null) });
   }

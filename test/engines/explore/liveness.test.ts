@@ -1,5 +1,6 @@
 /** The counterexample to a liveness property is a run that terminates or cycles forever. */
 // @module-tag long
+
 import { expect, test } from 'vitest';
 import { buildEnd } from '../../../src/engines/results/end-state.js';
 import { resolveFaults } from '../../../src/engines/state-space/fault-rules.js';
@@ -25,6 +26,7 @@ import {
 } from '../../../src/index.js';
 import { stronglyConnectedComponents } from '../../../src/util/strongly-connected-components.js';
 import { chooseByTier } from '../../support/release-tier.js';
+import { exploreAsWritten } from './explore-as-written.js';
 import { randomCase } from './random-protocols.js';
 
 const only = <T>(items: readonly T[]): T => items[0] as T;
@@ -180,7 +182,7 @@ test('liveness verdicts match a brute-force check, and counterexamples are fair 
       const property = eventually(`someone decides ${value}`, ({ nodes }) =>
         nodes.some(({ decided }) => decided === value),
       );
-      const verdict = only(explore(system, { faults, properties: [property] }).properties);
+      const verdict = only(exploreAsWritten(system, { faults, properties: [property] }).properties);
       const { moves, cycle } = verdict;
       // Compute the verdict independently.
       expect([seed, verdict.verdict]).toEqual([

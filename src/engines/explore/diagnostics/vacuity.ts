@@ -64,24 +64,24 @@ function hasOnlyStarted({ ran, neverRan }: Coverage): boolean {
 }
 
 /**
- * Lists the message types that seem to be misspelt: a loyal node is sent one that no role handles, while a handler never ran or
- * has the same name in another case. A search of such a protocol proves nothing about the one that was meant.
+ * Lists the message types that seem to be misspelt: a loyal node is sent one that no role handles, while another type has a handler
+ * but is never sent, or differs only in case. A search of such a protocol proves nothing about the one that was meant.
  */
-export function listMisspeltTypes(
-  system: System,
-  rules: FaultRules,
-  activity: Activity,
-  { neverRan }: Coverage,
-): string[] {
-  const handlers = collectHandlers(system, new Set(system.roles.keys()));
-  const lowerCase = new Set(Array.from(handlers, (handler) => handler.toLowerCase()));
-  const hasIdleHandler = neverRan.some((handler) => handler.startsWith('on '));
-  const sent = listSentTypes(activity).filter((type) => {
+export function listMisspeltTypes(system: System, rules: FaultRules, activity: Activity): string[] {
+  const handled = [...collectHandlers(system, new Set(system.roles.keys()))]
+    .filter((handler) => handler.startsWith('on '))
+    .map((handler) => handler.slice('on '.length));
+  const lies = listLies(rules).map((lie) => stripClient(typeOf(lie)));
+  const sent = listSentTypes(activity);
+  const isLoyalTraffic = (type: string): boolean => {
     const { senders, receivers } = collectTraffic(activity, type);
     return countLoyal(system, senders) > 0 && countLoyal(system, receivers) === receivers.size;
-  });
-  return distinct([...sent, ...listLies(rules).map((lie) => stripClient(typeOf(lie)))]).filter(
-    (type) => !handlers.has(`on ${type}`) && (hasIdleHandler || lowerCase.has(`on ${type}`.toLowerCase())),
+  };
+  const hasIdleHandler = handled.some((type) => !sent.includes(type) && !lies.includes(type));
+  return distinct([...sent.filter(isLoyalTraffic), ...lies]).filter(
+    (type) =>
+      !handled.includes(type) &&
+      (hasIdleHandler || handled.some((one) => one.toLowerCase() === type.toLowerCase())),
   );
 }
 

@@ -4,6 +4,7 @@
  * and node permutations explicitly.
  */
 // @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { BreadthFirstSearch } from '../../../../dist/engines/explore/breadth-first-search.js';
 import { planReductions } from '../../../../dist/engines/explore/reduction/plan-reductions.js';
@@ -32,6 +33,7 @@ import {
   sometimes,
 } from '../../../../src/index.js';
 import { chooseByTier } from '../../../support/release-tier.js';
+import { exploreAsWritten } from '../explore-as-written.js';
 import { plainDead } from '../oracles/plain-dead-events.js';
 import {
   type Faults,
@@ -85,7 +87,7 @@ function expectSame(
   { verdicts }: Pick<Found, 'verdicts'>,
 ): number {
   const { faults, properties, reduce } = options;
-  const result = explore(system, options);
+  const result = exploreAsWritten(system, options);
   const expected = new Map(verdicts.map((one) => [one.name, one]));
   for (const [k, { name, kind, verdict, steps, moves, run }] of result.properties.entries()) {
     const wanted = expected.get(name);

@@ -1,5 +1,6 @@
 /** Reductions must not change any verdict. The oracle is an unreduced search. */
 // @module-tag long
+
 import { describe, expect, test } from 'vitest';
 import { planReductions } from '../../../../src/engines/explore/reduction/plan-reductions.js';
 import { applyFaults, resolveFaults } from '../../../../src/engines/state-space/fault-rules.js';
@@ -22,6 +23,7 @@ import { type AnyRole, role } from '../../../../src/model/role.js';
 import { type End, type System, system } from '../../../../src/model/system.js';
 import type { Mutant } from '../../../../src/protocols/paxos/reference-paxos.js';
 import { requireCases } from '../../../support/require-cases.js';
+import { exploreAsWritten } from '../explore-as-written.js';
 import { plainDead } from '../oracles/plain-dead-events.js';
 import {
   type Property as PlainProperty,
@@ -81,7 +83,7 @@ test(`reductions preserve verdicts on ${CASES} random protocols, and dropDead pr
     const asked = { any: [...generated, { ...never, sees: undefined }], decisions: [...onDecisions, never] };
     for (const [about, properties] of Object.entries(asked) as [string, Property[]][]) {
       for (const reduce of REDUCTIONS) {
-        const result = explore(system, { faults, properties, reduce });
+        const result = exploreAsWritten(system, { faults, properties, reduce });
         expect(result.complete).toBe(true);
         expect(result.states).toBeLessThanOrEqual(states);
         const key = [...Object.keys(reduce), about].join();
