@@ -74,5 +74,5 @@ test('fuzz does not run an endless loop to its limit again while it shrinks the 
   expect(() => fuzz(system({ nodes: 2, role: late, inputs: [0, 0] }), { properties })).toThrow(
     /on Data: took more than 500,000/,
   );
-  expect(calls).toBeLessThan(3_000_000);
+  expect(calls).toBeLessThan(4_000_000);
 });

@@ -111,8 +111,12 @@ function describeGap(system: System, undecided: readonly number[], properties: r
     const holds = property === totality ? `${all} || ${none}` : needsSurvivor ? `${all} && ${some}` : all;
     return new Code(`atEnd('${property.name}', ({ nodes }) => ${holds})`);
   };
+  const [outcome] = 'success' in system.outcomes ? [] : Object.keys(system.outcomes);
+  const alternative = outcome
+    ? ` If the outcome \`${outcome}\` is what you mean by success, rename it instead, as in outcomes: { success: … }, and give no \`properties\`.`
+    : '';
   return {
-    problem: `${who}, even without faults, so every run would violate '${properties.find(asksEveryNode)?.name}'. If that is a mistake, call node.decide(value) there too. Otherwise say in \`properties\` which nodes must decide; for the command line, export them from the file.`,
+    problem: `${who}, even without faults, so every run would violate '${properties.find(asksEveryNode)?.name}'. If that is a mistake, call node.decide(value) there too. Otherwise say in \`properties\` which nodes must decide; for the command line, export them from the file.${alternative}`,
     remedy: { options: { properties: properties.map(restate) } },
   };
 }

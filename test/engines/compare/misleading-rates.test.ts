@@ -60,11 +60,10 @@ describe('a function that reads `loss`', () => {
 });
 
 test('an outcome with another name gets the advice to call it `success`, and following that gives its rates', () => {
-  const read = captureWarnings();
+  captureWarnings();
   const { success } = deliver(() => true).outcomes;
   const rename = (name: string) => system({ ...deliver(() => true), outcomes: { [name]: success! } });
-  expect(compare(rename('acked'), { loss: [0, 1] }, OPTIONS).map((row) => row.success.rate)).toEqual([0, 0]);
-  expect(read()).toContain('outcomes: { success: ');
+  expect(() => compare(rename('acked'), { loss: [0, 1] }, OPTIONS)).toThrow('outcomes: { success: ');
   expect(compare(rename('success'), { loss: [0, 1] }, OPTIONS).map((row) => row.success.rate)).toEqual([
     1, 0,
   ]);
