@@ -6,7 +6,7 @@ import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { createCourse, grade, HEADER, moodle, solved } from './grade-class.js';
 import { downloadWorksheet, LANGUAGES, type Language, PROFILE_ZONE } from './moodle-double.js';
 import { grader } from './stand-in.js';
-import { createFolder, writeFiles } from './support.js';
+import { writeFiles } from './support.js';
 
 const SETTINGS = { timeZone: PROFILE_ZONE, due: { generals: '2021-02-10' }, late: { lostPerDay: 0.1 } };
 const SHORT_HEADER = 'student,assignment,points,comment\n';
