@@ -80,7 +80,7 @@ export async function surveyClass(folder: string, options: SurveyOptions): Promi
   const selected = handouts.filter(({ name }) => selection?.includes(name) ?? true);
   const listNotebooks = (upload: Upload<Submission>): string[] =>
     selected.filter((handout) => mayHold(upload, handout, { files, handouts })).map(({ name }) => name);
-  const final = options.earlier.filter(({ points, isGone }) => points !== null && !isGone);
+  const final = options.earlier.filter((one) => one.points !== null && !one.isGone && !one.isReopened);
   const byFile = groupBy(final, ({ basis }) => basis?.file);
   const listEarlierOwners = (upload: Upload<Submission>): string[] =>
     upload.files.flatMap(({ path }) => byFile.get(path) ?? []).map(({ student }) => student);
