@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { extname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { decodeUnicode } from '../../util/decode-text.js';
 import { ArgumentError } from '../../util/errors.js';
@@ -7,6 +7,8 @@ import { ArgumentError } from '../../util/errors.js';
 /** Source files, apart from hidden files, declarations and tests. */
 const SOURCE_FILE = /^(?!\.)(?!.*\.(d|test|spec)\.).*\.m?[jt]s$/;
 
+/** The code and the data that esbuild can import. */
+const LOADED_FILE = /\.([cm]?[jt]sx?|json|txt)$/;
 /** The entries whose names the root entry also exports. */
 const LIBRARY_ENTRY = /^quorumlab(\/(?!play$|parallel$)[a-z]+)?$/;
 
@@ -24,7 +26,7 @@ export function listAssignmentFiles(course: string): string[] {
  * Bundles the files in a course's `assignments` folder into one ES module that imports only the library. Its default
  * export lists the exports of each file. Returns '' if there are no files.
  *
- * @param edit changes the text of each source file before it is compiled
+ * @param edit changes the text of each source or data file before it is compiled
  * @throws ArgumentError if a file does not compile
  */
 export async function bundleAssignments(
@@ -43,9 +45,9 @@ export async function bundleAssignments(
           ? { path: 'quorumlab', external: true }
           : { errors: [{ text: `A check cannot import '${path}'. Import from 'quorumlab'` }] },
       );
-      build.onLoad({ filter: /\.m?[jt]s$/ }, ({ path }) => ({
+      build.onLoad({ filter: LOADED_FILE }, ({ path }) => ({
         contents: edit(decodeUnicode(readFileSync(path)), path),
-        loader: extname(path).endsWith('ts') ? 'ts' : 'js',
+        loader: path.endsWith('ts') ? 'ts' : 'default',
       }));
     },
   };

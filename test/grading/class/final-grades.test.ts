@@ -25,7 +25,8 @@ const configure = (more: object): Files => ({ 'course.json': JSON.stringify({ ..
 const define = (name: string, id: string): string =>
   `import { assignment } from 'quorumlab';
 import { limit } from './shared/limit';
-export const ${name} = assignment({ name: '${name}', id: '${id}', points: 10, checks: (size) => size < limit });`;
+import { margin } from './margin.json';
+export const ${name} = assignment({ name: '${name}', id: '${id}', points: 10, checks: (size) => size < limit + margin });`;
 const answer = (step = 1, ...more: string[]): string =>
   notebook([
     'const list = [];',
@@ -42,6 +43,7 @@ async function gradeFirst() {
       ...configure({}),
       'assignments/size.ts': define('size', 'A.1'),
       'assignments/shared/limit.ts': 'export const limit = 3;',
+      'assignments/margin.json': '{ "margin": 1 }',
       'source/quiz/quiz.ipynb': notebook(['check.size(f);']),
     },
   );
@@ -112,6 +114,7 @@ test.each<[string, Files, number]>([
   ['time', { 'submitted/ada/timestamp.txt': '2021-02-05 10:00' }, 0],
   ['check', { 'assignments/size.ts': define('size', 'A.1').replace('<', '>') }, 0],
   ['file that the check imports', { 'assignments/shared/limit.ts': 'export const limit = 0;' }, 0],
+  ['data that the check imports', { 'assignments/margin.json': '{ "margin": -3 }' }, 0],
   ['possible points', configure({ points: { 'A.1': 5 } }), 0],
   ['penalty', configure({ late: { lostPerDay: 0.2 } }), 0],
   ['setting ownCases', configure({ ownCases: true }), 0],
