@@ -8,7 +8,7 @@ import {
   isCertainlyBefore,
 } from '../settings/calendar.node.js';
 import { type Deadlines, differInPenalty } from '../settings/deadlines.js';
-import type { Override } from '../settings/override-rows.js';
+import { formatRowKey, type Override, parseRowKey } from '../settings/override-rows.js';
 import { parseTime } from '../settings/parse-time.node.js';
 import { collectProblem, type Warn } from '../settings/read-text.node.js';
 import { parseLocalizedTime } from '../settings/translate-time.node.js';
@@ -252,7 +252,9 @@ export class LatenessJudge {
       (one) => one === version.file || one.handouts.some(({ name }) => name === notebook),
     );
     const all = log.listVersions(student, files);
-    const times = log.noteTime(`days late ${spelling}`, [daysLate, ...answerId].join(' '), files);
+    // A roster may rename the student, and a spreadsheet turns the notebook 04 into 4.
+    const source = `days late ${formatRowKey({ ...parseRowKey(spelling), notebook })}`;
+    const times = log.noteTime(source, [daysLate, ...answerId].join(' '), files);
     const entered = findVouchingTime(times, version, all);
     const judged = this.judgeByEvidence(sheet, version);
     const isKnown = judged.problems.length === 0;

@@ -8,7 +8,7 @@ import type { HeirFinder } from '../gradebook/follow-renames.js';
 import { formatAnswerKey, type LoggedRun, type RecordedTotal } from '../gradebook/gradebook.js';
 import type { WorksheetTime } from '../gradebook/worksheet-times.node.js';
 import { parseEditedJson } from '../settings/course-json.node.js';
-import { formatRowKey, type Override, type RowTarget } from '../settings/override-rows.js';
+import { formatRowKey, type Override, parseRowKey, type RowTarget } from '../settings/override-rows.js';
 import { readText, type Warn } from '../settings/read-text.node.js';
 import { isUnplacedFingerprint } from './fingerprint.node.js';
 import {
@@ -100,7 +100,7 @@ export class MarkRecord {
         .flatMap((one) => findHeirs(one.student, one.notebook).map((student) => ({ one, student })))
         .sort((a, b) => Number(a.student !== a.one.student) - Number(b.student !== b.one.student))
         .map(({ one, student }) => ({ ...one, student }));
-    const entries = [...this.earlier].map(([key, entry]) => ({ ...parseKey(key), entry }));
+    const entries = [...this.earlier].map(([key, entry]) => ({ ...parseRowKey(key), entry }));
     this.earlier = new Map(follow(entries).map((one) => [formatRowKey(one), one.entry]));
     const { grades, totals } = this.history;
     this.history = { ...this.history, grades: follow(grades), totals: follow(totals) };
@@ -177,7 +177,7 @@ export class MarkRecord {
     const [first = ''] = answerId.split(' ');
     return [...this.earlier].some(
       ([key, { typed, shown }]) =>
-        (typed?.spelling === spelling || shown.includes(first)) && parseKey(key).id === id,
+        (typed?.spelling === spelling || shown.includes(first)) && parseRowKey(key).id === id,
     );
   }
 
@@ -249,13 +249,8 @@ function coversUnlabelled(marked: readonly string[], work: readonly Work[]): boo
   return isCovered(lists.flat(), marked) && !hasChangedFigureOrDependency(dependencies, marked);
 }
 
-function parseKey(key: string) {
-  const [student, notebook, id] = JSON.parse(key) as [string, string, string];
-  return { student, notebook, id };
-}
-
 function upgradeKey(key: string): string {
-  const target = parseKey(key);
+  const target = parseRowKey(key);
   return formatRowKey({ ...target, id: upgradeId(target.id) });
 }
 

@@ -43,6 +43,11 @@ export type RowTarget = Pick<Override, 'student' | 'notebook' | 'id'>;
 export const formatRowKey = ({ student, notebook, id }: RowTarget): string =>
   JSON.stringify([student, notebook ?? '', id ?? '']);
 
+export function parseRowKey(key: string) {
+  const [student, notebook, id] = JSON.parse(key) as [string, string, string];
+  return { student, notebook, id };
+}
+
 /** Returns what a row is about, as it is spelled there. */
 export const readTarget = ({ student, notebook, assignment }: Record<Column, string>): RowTarget => ({
   student,

@@ -62,6 +62,17 @@ describe.each([
   });
 });
 
+test("the days late do not cover a correction after a spreadsheet has respelled their notebook's number", async () => {
+  const grade = setUp({
+    ...configure({ due: { '06': '2021-02-01' } }),
+    'source/paxos/paxos.ipynb': notebook([]),
+    'source/06-paxos/06-paxos.ipynb': notebook(['check.isQuorum(f);']),
+  });
+  const waive = (name: string): Files => ({ 'overrides.csv': `${HEADER}ada,${name},,,,0\n` });
+  expect(await grade({ 'ada/a.ipynb': notebook(['check.isQuorum(f);']), ...waive('06') })).toBe('0');
+  expect(await grade({ 'ada/b.ipynb': paxos, ...waive('6') })).toBe('-');
+});
+
 test('a timestamp does not cover a notebook that is added later, and its new time leaves the first on time', async () => {
   const grade = setUp();
   await grade(
