@@ -95,12 +95,18 @@ export class GradingLog {
    * Notes the present value of a source of times, such as a `timestamp.txt`, and returns all the values that it has had.
    *
    * @param files those that the source is about
+   * @param alias another name for the source, by which a new one takes over the values of the one that it replaces
    */
-  noteTime(source: string, value: string, files: readonly Submission[]): readonly LoggedTime[] {
-    const known = this.times.get(source) ?? [];
+  noteTime(
+    source: string,
+    value: string,
+    files: readonly Submission[],
+    alias = source,
+  ): readonly LoggedTime[] {
+    const known = [...(this.times.get(source) ?? this.times.get(alias) ?? [])];
     const isOld = known.length === 0 && files.some((file) => this.carriedOver.has(file));
     if (known.at(-1)?.value !== value) known.push({ value, run: isOld ? BEFORE_LOG : this.present });
-    this.times.set(source, known);
+    this.times.set(source, known).set(alias, known);
     return known;
   }
 

@@ -117,7 +117,11 @@ export class LatenessJudge {
     const { deadlines, log } = this.rules;
     const row = findDecidingRow(overrides, notebook, 'daysLate');
     const due = deadlines?.due.get(notebook);
+    const version = log.findVersion(student, file, attempt);
     if (due === undefined || deadlines === null) {
+      // A deadline may be set later, so the log must know which versions came with this time.
+      const stamp = this.findStamp(file, own);
+      if (stamp !== undefined) this.findStampedTime(student, version, stamp, own);
       if (file.isLate || this.findListings(student, file).some(({ row }) => row.isLate))
         this.notices.unpenalized.get(file.origin?.platform ?? '')?.add(file.path);
       return deadlines === null ? {} : { late: row?.daysLate ?? 0 };
@@ -126,7 +130,6 @@ export class LatenessJudge {
     const judge = row === undefined ? this : this.copyQuietly();
     const deadline = { due, until: due, ...judge.findDeadline(student, notebook, overrides) };
     const sheet = { student, notebook, own, deadline };
-    const version = log.findVersion(student, file, attempt);
     const { late, problems } =
       row === undefined ? this.judgeByEvidence(sheet, version) : judge.judgeByRow(sheet, version, row);
     if (problems.length === 0) return { late };
@@ -222,7 +225,10 @@ export class LatenessJudge {
     // No version keeps a time that has to be corrected.
     if (time === undefined || this.isInFuture(time)) return text;
     const files = listWork([{ files: own }]).filter((one) => findTimestamp(one, own) === stamp);
-    return findVouchingTime(log.noteTime(path, text, files), version, log.listVersions(student, files));
+    // The teacher may have renamed or copied the folder.
+    const alias = fingerprint([student, version.file.handouts.map(({ name }) => name), text]);
+    const times = log.noteTime(path, text, files, alias);
+    return findVouchingTime(times, version, log.listVersions(student, files));
   }
 
   private isInFuture(time: Date): boolean {

@@ -1,4 +1,6 @@
 /* A time vouches only for the versions that were first graded with it. */
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { ClassOptions } from '../../../src/grading/gradebook/grade-class.node.js';
 import { stampRelease } from '../../../src/updates/release-stamp.js';
@@ -71,6 +73,39 @@ test("the days late do not cover a correction after a spreadsheet has respelled 
   const waive = (name: string): Files => ({ 'overrides.csv': `${HEADER}ada,${name},,,,0\n` });
   expect(await grade({ 'ada/a.ipynb': notebook(['check.isQuorum(f);']), ...waive('06') })).toBe('0');
   expect(await grade({ 'ada/b.ipynb': paxos, ...waive('6') })).toBe('-');
+});
+
+describe('a timestamp does not cover a correction', () => {
+  const TIME = '2021-02-01 10:00';
+
+  test('if the deadline is set only after the first grading', async () => {
+    const grade = setUp({});
+    expect(await grade({ 'ada/a.ipynb': generals, 'ada/timestamp.txt': TIME })).toBe('2');
+    expect(await grade({ 'ada/b.ipynb': solved, ...configure() })).toBe('-');
+  });
+
+  test('in a copy of its folder', async () => {
+    const grade = setUp();
+    await grade({ 'ada/first/a.ipynb': generals, 'ada/first/timestamp.txt': TIME });
+    expect(await grade({ 'ada/again/a.ipynb': solved, 'ada/again/timestamp.txt': TIME })).toBe('-');
+    expect(await grade({ 'ada/again/timestamp.txt': '2021-02-04 10:00' })).toBe('4.1');
+  });
+
+  test("after the student's folder is renamed, which also keeps the earlier time", async () => {
+    const course = createCourse(
+      { 'ada/a.ipynb': generals, 'ada/timestamp.txt': TIME },
+      { ...configure({ students: 'class.csv' }), 'class.csv': 'Name,Login\nAda Lovelace,ada\n' },
+    );
+    const rename = (from: string, to: string): void =>
+      renameSync(join(course, 'submitted', from), join(course, 'submitted', to));
+    const grade = async (files?: Files) => (await regrade(course, files)).totals[0]?.split(',')[1];
+    await grade();
+    rename('ada', 'Ada Lovelace');
+    expect(await grade({ 'submitted/Ada Lovelace/b.ipynb': solved })).toBe('-');
+    expect(await grade({ 'submitted/Ada Lovelace/timestamp.txt': '2021-02-04 10:00' })).toBe('4.1');
+    rename('Ada Lovelace', 'ada');
+    expect(await grade()).toBe('4.1');
+  });
 });
 
 test('a timestamp does not cover a notebook that is added later, and its new time leaves the first on time', async () => {
