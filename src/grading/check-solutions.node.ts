@@ -39,7 +39,7 @@ export async function findFailedSolutions(
     if (fault !== undefined) {
       failed.push(...handout.assignments.flatMap((one) => (one.of === 0 ? [] : flagAnswer(one, fault))));
       options.warn(
-        `${fault} Until then, this notebook's checks cannot be tested on its solutions, and the grades of started answers are not final.`,
+        `${fault} Until then, this notebook's checks cannot be tested on its solutions, and started answers are left open, unless their grades stay final.`,
       );
       continue;
     }
@@ -53,7 +53,7 @@ export async function findFailedSolutions(
           ? 'cannot be confirmed'
           : `fails a ${hidden ? 'hidden ' : ''}check, and earns ${points} of ${of} points (${verdict})`;
       options.warn(
-        `${handout.name}, assignment ${stated.assignment}: the course's own solution ${problem}: "${message.replace(` ${BY_HAND_NOTICE}`, '')}" The grades of this assignment are not final. Correct the check in \`assignments\` or the solution in \`source\`, and grade again.`,
+        `${handout.name}, assignment ${stated.assignment}: the course's own solution ${problem}: "${message.replace(` ${BY_HAND_NOTICE}`, '')}" Answers to this assignment are left open, unless their grades stay final. Correct the check in \`assignments\` or the solution in \`source\`, and grade again.`,
       );
     }
   }

@@ -54,7 +54,7 @@ async function grade(course: string, options: ClassOptions = {}) {
   return { least: list('A.1'), other: list('A.2'), warnings };
 }
 
-const WARNING = expect.stringMatching(/week, assignment A\.1: the course's own solution .* not final/s);
+const WARNING = expect.stringMatching(/week, assignment A\.1: the course's own solution .* left open/s);
 
 test.for([
   ['has a misspelt name', '(f) => f() === expectd'],
@@ -161,7 +161,7 @@ test.for(['/* BEGIN SOLUTION */ 4', '4 /* END SOLUTION */', '4 /* BEGIN HIDDEN T
     expect(await grade(createCourse(FAULTY, files))).toEqual({
       least: [null, 1, 0],
       other: [null, null, null],
-      warnings: [expect.stringMatching(/^week, cell 2, line 1: .* not final\.$/)],
+      warnings: [expect.stringMatching(/^week, cell 2, line 1: .* left open/)],
     });
   },
 );
