@@ -6,7 +6,7 @@ import { gradeClass } from '../../../src/grading/gradebook/grade-class.node.js';
 import { createCourse, grade, HEADER, moodle, solved } from './grade-class.js';
 import { downloadWorksheet, LANGUAGES, type Language, PROFILE_ZONE } from './moodle-double.js';
 import { grader } from './stand-in.js';
-import { writeFiles } from './support.js';
+import { createFolder, writeFiles } from './support.js';
 
 const SETTINGS = { timeZone: PROFILE_ZONE, due: { generals: '2021-02-10' }, late: { lostPerDay: 0.1 } };
 const SHORT_HEADER = 'student,assignment,points,comment\n';
@@ -157,4 +157,11 @@ test('a grade that 1.12.0 made final without the times below a guest stays, and 
     expect(grades.find(({ student }) => student === 'Ann Able')?.points).toBe(2);
     expect(kept[0]).toMatchObject({ before: 2, after: 1.4, cause: 'The days late would be 3 instead of 0.' });
   }
+});
+
+test('grading finishes with one warning if its progress cannot be saved', async () => {
+  const journal = join(createFolder({}), 'deleted', 'grades.csv.unfinished');
+  const { warnings, totals } = await gradeWith(HEADER, { journal });
+  expect(warnings.filter((one) => one.includes('progress cannot be saved'))).toHaveLength(1);
+  expect(totals).toEqual((await gradeWith(HEADER)).totals);
 });
