@@ -157,6 +157,7 @@ describe('a correction that is two days late', () => {
   ])('follows %s in the overrides', async (_, cells, expected) => {
     const { write, download, grade } = await gradeOnTime();
     download('second', solved, LATE);
+    await grade();
     write({ 'overrides.csv': `${HEADER}Ann Able,generals,,${cells}\n` });
     expect((await grade()).points).toEqual(expected);
   });
