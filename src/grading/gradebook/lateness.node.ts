@@ -366,7 +366,7 @@ export class LatenessJudge {
     return { late, evidence: 'timestamp', problems };
   }
 
-  private judgeWithoutTime({ student, notebook, deadline }: Sheet, version: Version): Judgement {
+  private judgeWithoutTime({ student, notebook, own, deadline }: Sheet, version: Version): Judgement {
     const { onTime, untimed } = this.rules;
     if (version.file.isLate) {
       const problems = ['Canvas marks this submission as late, but does not say by how much.'];
@@ -374,7 +374,7 @@ export class LatenessJudge {
     }
     const isMarked = hasLateMarker(version.file);
     const explain = (): string | undefined => {
-      if (isMarked) return untimed.explainDoubtfulDownload(student, version, notebook);
+      if (isMarked) return untimed.explainDoubtfulDownload(student, version, notebook, own);
       return onTime.includes(notebook)
         ? untimed.explainLaterThanSetting(student, version, notebook)
         : NO_TIME;

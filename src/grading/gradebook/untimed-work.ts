@@ -80,21 +80,39 @@ export class UntimedWork {
       : 'It came after the work that was first graded with "onTime", and has no time of its own.';
   }
 
-  /** Explains why a version may be late although Canvas does not mark it so. Returns undefined if it is on time. */
-  explainDoubtfulDownload(student: string, version: Version, notebook: string): string | undefined {
+  /**
+   * Explains why a version may be late although Canvas does not mark it so. Returns undefined if it is on time.
+   *
+   * @param files all of the student's
+   */
+  explainDoubtfulDownload(
+    student: string,
+    version: Version,
+    notebook: string,
+    files: readonly Submission[],
+  ): string | undefined {
     const { file, run } = version;
     const { deadlines, log } = this.options;
     const { first, last } = this.periods.get(notebook)?.canvas ?? UNBOUNDED;
     const start = log.findStart(student, file, notebook);
     const own = this.downloads.get(file.origin?.download) ?? [];
     const getDue = (name: string): number => deadlines?.due.get(name)?.getTime() ?? -Infinity;
-    const later = own.find((one) => one.run <= run && getDue(one.notebook) > getDue(notebook))?.notebook;
+    // A version that came late, or outside Canvas, comes again with the whole folder of a later week.
+    const isCopy = files.some(
+      (other) =>
+        (other.isLate || !hasLateMarker(other)) &&
+        log.isInFile(version, other) &&
+        log.findVersion(student, other).run <= log.findVersion(student, file).run,
+    );
+    const later = own.find(
+      (one) => (isCopy || one.run <= run) && getDue(one.notebook) > getDue(notebook),
+    )?.notebook;
     if (later === undefined)
       return run <= Math.max(first, start)
         ? undefined
         : 'It came after the version that was first graded, and Canvas does not say when or for which assignment.';
     const doubt = `It may have been handed in with ${later}, which was due later.`;
-    if (run > Math.min(start, last)) return doubt;
+    if (isCopy || run > Math.min(start, last)) return doubt;
     // The downloads of two sections have no student in common.
     const uploaders = new Set(own.map((one) => one.file.origin?.id));
     const isRival = (one: Work): boolean =>

@@ -382,7 +382,8 @@ test("cached grades are reused until an assignment's points change", async () =>
     'submitted/ada/a.ipynb': notebook(attack),
   });
   const grade = async () => {
-    await called(['grade', '.'], folder);
+    // The final grade would otherwise stay, whatever the cache says.
+    await called(['grade', '.', '--regrade'], folder);
     return readFileSync(join(folder, 'results/grades.csv'), 'utf8');
   };
   expect(await grade()).toContain('ada,a,4.1,2,2,right');

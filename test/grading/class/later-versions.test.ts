@@ -191,6 +191,19 @@ describe("Canvas's downloads of whole folders", () => {
     ).toBe('- 5');
   });
 
+  test.each<[string, Files]>([
+    ['Canvas marked late', { 'week-1/ada_LATE_5197_90011_a.ipynb': solved }],
+    ['came late by email', { 'ada/a.ipynb': solved, 'ada/timestamp.txt': '2021-02-04 10:00' }],
+  ])('do not make a version on time that %s', async (_, late) => {
+    const grade = setUp({
+      ...configure({ students: 'class.csv' }),
+      'class.csv': 'Name,ID\nada,5197\nbob,5198\n',
+    });
+    await grade({ ...late, ...upload(1, 'bob', solved, untouched) });
+    expect(await grade(upload(3, 'ada', solved, paxos))).toMatch(/^(-|3\.5) 5$/);
+    expect(await grade(enterDays(3))).toBe('3.5 5');
+  });
+
   test('cost the class nothing if one student works ahead', async () => {
     const grade = setUp();
     expect(await grade({ ...FIRST, ...upload(1, 'bob', solved, paxos) })).toBe('2 5');
