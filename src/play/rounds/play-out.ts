@@ -83,7 +83,6 @@ export const holdsAt = (property: Property, end: End, system: System): boolean =
   evaluatePredicate(property, end, system) ||
   (end.nodes.some(({ crashed }) => crashed) && isExcused(property, system, end));
 
-/** A page can judge these without a kernel. */
 function listOtherViolations({ alsoCheck = {} }: RoundRules, history: RoundHistory): string[] {
   // The built-in properties read nothing else of a system.
   const system = { inputs: history.nodes.map(({ input }) => input) } as unknown as System;
