@@ -1,4 +1,4 @@
-/** A program that follows the user docs of 2f057dd8 keeps working. Its results may change, as the changelog says. */
+/** A program that follows the user docs of b4d12627 keeps working. Its results may change, as the changelog says. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -11,14 +11,14 @@ import { repository } from './markdown-pages.js';
 
 /** The examples that need one of the changelog's steps, with the text that it replaces. */
 const UPGRADES: Record<string, [string, string]> = {
-  // A search of a system with loss needs a budget.
-  'docs/api/engines.md:1020': ['[linearizable] }', '[linearizable], faults: {} }'],
   // The parameters of a Pareto delay are named.
-  'docs/api/experiments.md:816': ['pareto(1, 2)', 'pareto({ least: 1, shape: 2 })'],
+  'docs/api/experiments.md:831': ['pareto(1, 2)', 'pareto({ least: 1, shape: 2 })'],
   'docs/api/model.md:398': ['pareto(3, 1.5)', 'pareto({ least: 3, shape: 1.5 })'],
+  // The parameter of paxosCrash is called down.
+  'docs/api/experiments.md:2003': ['crashed, loss', 'down: crashed, loss'],
 };
 
-const examples = Object.entries(readPackedFile<string>('2f057dd8', 'examples.json.gz')).map(
+const examples = Object.entries(readPackedFile<string>('b4d12627', 'examples.json.gz')).map(
   ([place, code]) => [place, UPGRADES[place] ? code.replace(...UPGRADES[place]) : code] as const,
 );
 const getFile = (place: string) => join(repository, 'test', 'examples', `${place.replace(/\W/g, '-')}.ts`);
