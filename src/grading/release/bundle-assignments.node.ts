@@ -9,6 +9,7 @@ const SOURCE_FILE = /^(?!\.)(?!.*\.(d|test|spec)\.).*\.m?[jt]s$/;
 
 /** The code and the data that esbuild can import. */
 const LOADED_FILE = /\.([cm]?[jt]sx?|json|txt)$/;
+
 /** The entries whose names the root entry also exports. */
 const LIBRARY_ENTRY = /^quorumlab(\/(?!play$|parallel$)[a-z]+)?$/;
 

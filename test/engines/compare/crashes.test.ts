@@ -246,14 +246,14 @@ describe('a protocol of one’s own', () => {
     for (const row of [tossing, repeating]) expect(explain(row!).attack).not.toContain('exhaustive');
   });
 
-  test('is built for the crashes of each point, and at least one, if it reads `traitors`', () => {
+  test('is built for the crashes of each point if it reads `traitors`', () => {
     const rows = compare(
       ({ traitors }: { traitors: number }) => build(flooding(traitors + 1), 4),
       { traitors: [0, 2], strategy },
       QUICK,
     );
     expect(rows.map(({ success, time }) => [success.rate, time.mean])).toEqual([
-      [1, 4],
+      [1, 2],
       [1, 6],
     ]);
   });

@@ -134,7 +134,7 @@ test.each(Object.entries({ floodSet, paxos, commit, candidates }))(
   },
 );
 
-test("a user's protocol is built for the traitors of each point, and at least one", () => {
+test("a user's protocol is built for the traitors of each point", () => {
   captureWarnings();
   const protocols = {
     king: ({ nodes, traitors }: ProtocolSize) => system({ nodes, role: phaseKingNode(traitors, 2) }),
@@ -144,9 +144,9 @@ test("a user's protocol is built for the traitors of each point, and at least on
   };
   const rows = compare(protocols, { nodes: 7, traitors: [0, 1, 2, 3] }, { limits, ...EFFORT });
   expect(rows.map(({ success }) => success.rate)).toEqual([1, 1, 0, 0, 1, 1, 1, 0, 1, 1, 1, 0]);
-  // Rounds take 2 ms. Two phases have four of them, and OM(m) has m + 1.
+  // Rounds take 2 ms. Against m traitors, the king has 2(m + 1) of them, and OM(m) has m + 1.
   expect(rows.filter(({ success }) => success.rate === 1).map(({ time }) => time.mean)).toEqual([
-    8, 8, 4, 4, 6, 4, 4, 6,
+    4, 8, 2, 4, 6, 2, 4, 6,
   ]);
 });
 
