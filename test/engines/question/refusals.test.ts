@@ -361,3 +361,18 @@ test('a crashed commander is excused from obedience in fuzz, as in compare and t
     true,
   );
 });
+
+test.each([explore, fuzz])(
+  'a property that reads the state of an unstarted node is told to use ?.',
+  (search) => {
+    const role = machine({
+      state: () => ({ leader: false }),
+      start: (_, node) => node.setTimer('wait', 1),
+      timer: { wait() {} },
+    });
+    const ask = (holds: (end: End<{ leader: boolean }>) => boolean) =>
+      search(system({ nodes: 2, role }), { properties: [always('no leader', holds)] }).properties[0]?.verdict;
+    expect(() => ask(({ nodes }) => nodes.every((node) => !node.state.leader))).toThrow('node.state?.leader');
+    expect(ask(({ nodes }) => nodes.every((node) => !node.state?.leader))).not.toBe('violated');
+  },
+);
