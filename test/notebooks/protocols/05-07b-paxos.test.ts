@@ -552,10 +552,10 @@ describe('notebook 06', async () => {
 
   test('the heat map of crashes agrees with the theorem and with sampled runs', async () => {
     const { chances } = await evaluateCells('06', ['chances']);
-    for (const { loss, crashed, success } of chances) {
-      expect(success).toBeCloseTo(1 - (1 - computeSuccess(7, loss, 6 - crashed)) ** 3, 10);
+    for (const { loss, down, success } of chances) {
+      expect(success).toBeCloseTo(1 - (1 - computeSuccess(7, loss, 6 - down)) ** 3, 10);
       if (loss !== 0.2) continue;
-      const sampled = sample(paxosCrash({ nodes: 7, down: crashed, rounds: 3, loss }), {
+      const sampled = sample(paxosCrash({ nodes: 7, down, rounds: 3, loss }), {
         trials: 1_000,
         seed: 1,
       });
