@@ -32,6 +32,7 @@ import {
 import { isGraderPage } from '../grading/gradebook/html-page.js';
 import { nameStudentPages, renderStudentPage, toFileName } from '../grading/gradebook/student-page.js';
 import { renderAnswers } from '../grading/marking/render-answers.node.js';
+import { differInLateness } from '../grading/marking/review.js';
 import { addByteOrderMark, OVERRIDE_COLUMNS } from '../grading/settings/override-rows.js';
 import type { Warn } from '../grading/settings/read-text.node.js';
 import { removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
@@ -247,7 +248,10 @@ function reportPending(
   const grades = collapseGroups(gradebook);
   const byHand = grades.filter(awaitsMark);
   // A changed answer has a row already, and a warning that says how to edit it.
-  const unmarked = byHand.filter(({ review }) => review?.earlier?.points === undefined);
+  const waiting = byHand.filter(({ review }) => review?.earlier?.points === undefined);
+  // A typed row cannot say which version its points are for, and so which penalty they get.
+  const ambiguous = waiting.filter(({ review }) => differInLateness(review?.versions ?? []));
+  const unmarked = waiting.filter((grade) => !ambiguous.includes(grade));
   const untimed = listUnknownLateness(grades);
   const listRows = (blank?: string): string[] => [
     OVERRIDE_COLUMNS.join(','),
@@ -258,6 +262,10 @@ function reportPending(
   if (byHand.length > 0)
     print(
       `Answers that need manual grading: ${formatCount(byHand.length)}. ${report ? `Mark them in ${report}.` : 'Add --report <file> to mark them.'}`,
+    );
+  for (const { student, notebook, assignment } of ambiguous)
+    print(
+      `${student}, ${notebook}, ${assignment} has versions that differ in lateness. Mark it on the class page, and choose the one that the points are for.`,
     );
   for (const { file, student, lateUnknown } of untimed)
     print(`The late penalty of ${file ?? student} awaits you. ${lateUnknown}`);

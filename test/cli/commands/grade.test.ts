@@ -203,6 +203,25 @@ test('grades a class with correct, partial, empty, broken and hostile submission
   expect(read('pages/=1+1.html')).not.toContain('<b>');
 });
 
+test('no row of points is offered for an answer whose versions differ in lateness', async () => {
+  const lab = (answer: string) =>
+    JSON.stringify({ cells: [{ cell_type: 'markdown', source: `**Answer A.1.** ${answer}` }] });
+  const folder = folderWith({
+    'course/course.json':
+      '{ "timeZone": "UTC", "due": { "lab": "2021-02-01" }, "late": { "lostPerDay": 0.1 } }',
+    'course/assignments/curve.ts': `import { writtenAnswer } from 'quorumlab';
+export const curve = writtenAnswer({ id: 'A.1', points: 3, rubric: 'Names the majority.' });`,
+    'course/source/lab/lab.ipynb': lab('*Write your answer here.*'),
+    'course/submitted/ada/first/a.ipynb': lab('Two.'),
+    'course/submitted/ada/first/timestamp.txt': '2021-02-01 10:00',
+    'course/submitted/ada/second/a.ipynb': lab('Three.'),
+    'course/submitted/ada/second/timestamp.txt': '2021-02-04 10:00',
+  });
+  const { stderr } = await called(['grade', 'course'], folder);
+  expect(stderr).toContain('ada, lab, A.1 has versions that differ in lateness. Mark it on the class page');
+  expect(stderr).not.toContain('POINTS');
+});
+
 test("written answers are left for manual grading, and regrading never overwrites the teacher's overrides", async () => {
   const text = (source: string) => ({ cell_type: 'markdown', source });
   const plot = { cell_type: 'code', source: 'draw();', outputs: [{ data: { 'image/svg+xml': '<svg/>' } }] };
