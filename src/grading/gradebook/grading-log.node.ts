@@ -72,6 +72,17 @@ export class GradingLog {
     );
   }
 
+  /**
+   * Whether an answer was first seen with a file that has since been replaced.
+   *
+   * @param files all of the student's present ones
+   */
+  cameWith(student: string, version: Version, checksum: string, files: readonly Submission[]): boolean {
+    const isSource = (file: Submission): boolean =>
+      this.isInFile(version, file) && this.findVersion(student, file).run === version.run;
+    return !files.some(isSource) && this.findRun(student, version.file, checksum) === version.run;
+  }
+
   /** Lists the versions in a student's files, one for each file and run. */
   listVersions(student: string, files: readonly Submission[]): Version[] {
     return files.flatMap((file) => {

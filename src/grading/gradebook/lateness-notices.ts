@@ -57,7 +57,7 @@ export class LatenessNotices {
     );
     list(
       this.replacedDownload,
-      'An earlier upload of these students is no longer among the submissions, so their unchanged answers are late too. To let it count, put its download back beside the new one',
+      'An earlier upload of these students is no longer among the submissions, so it does not count for the answers that they have changed. To let it count, put its download back beside the new one',
     );
     list(
       new Set(this.remembered.values()),

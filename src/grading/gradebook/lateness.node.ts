@@ -326,7 +326,7 @@ export class LatenessJudge {
 
   /** Judges a version by the best record of when it was handed in. */
   private judgeByEvidence(sheet: Sheet, version: Version): Judgement {
-    const { student, notebook, own, deadline } = sheet;
+    const { student, own, deadline } = sheet;
     const { file } = version;
     const listings = this.findListings(student, file);
     if (listings.length === 0 && this.rules.times.wasListed(file)) {
@@ -342,7 +342,7 @@ export class LatenessJudge {
     if (!isByWorksheet)
       return stamp ? this.judgeByTimestamp(sheet, version, stamp) : this.judgeWithoutTime(sheet, version);
     const problems: string[] = [];
-    const late = this.countDaysByWorksheet(file, notebook, listings, deadline, problems);
+    const late = this.countDaysByWorksheet(sheet, version, listings, problems);
     return { late, evidence: 'worksheet', problems };
   }
 
@@ -391,14 +391,14 @@ export class LatenessJudge {
 
   /** Returns the days late, or the least that they can be if it adds to `problems`. */
   private countDaysByWorksheet(
-    file: Submission,
-    notebook: string,
+    { student, notebook, own, deadline }: Sheet,
+    version: Version,
     listings: readonly Listing[],
-    deadline: StudentDeadline,
     problems: string[],
   ): number {
+    const { file } = version;
     const { due, until } = deadline;
-    const { timeZone, times, recordPath } = this.rules;
+    const { timeZone, times, log, recordPath } = this.rules;
     const listing =
       listings.find((one) => this.findTime(one, file) !== undefined) ?? (listings[0] as Listing);
     const { path } = listing.assignment.worksheet;
@@ -431,14 +431,15 @@ export class LatenessJudge {
 
     const late = this.countDays(until, time).most;
     const least = this.countLeastDaysLate(deadline, time, problems);
-    const student = listing.student.name;
-    const version = { student, notebook, file: file.path };
-    if (current === undefined) this.notices.addRemembered(version, submitted);
+    const subject = { student, notebook, file: file.path };
+    if (current === undefined) this.notices.addRemembered(subject, submitted);
     else if (least === late && (current.row.isLate ? time <= due : late > 0))
-      this.notices.addDisputed(version);
+      this.notices.addDisputed(subject);
     if (listings.some((one) => times.isAheadOfFiles(one))) this.notices.outdatedDownload.add(student);
-    if (least > 0 && times.hasLostVersion(listing, submitted)) this.notices.replacedDownload.add(student);
-    return least;
+    const lost = least > 0 ? times.listLostFiles(listing, submitted) : [];
+    if (lost.length > 0) this.notices.replacedDownload.add(student);
+    const first = lost.find(({ checksum }) => log.cameWith(student, version, checksum, own));
+    return first === undefined ? least : this.countLeastDaysLate(deadline, first.time, problems);
   }
 
   /** Explains why a time does not settle how late a file is. Returns undefined if it does. */

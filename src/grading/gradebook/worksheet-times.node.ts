@@ -89,15 +89,19 @@ export class WorksheetTimes {
     return time !== undefined && time.getTime() < Math.min(...times) ? time : undefined;
   }
 
-  /** Whether a notebook of an upload before `time` was graded, and is no longer among the files. */
-  hasLostVersion(participant: Participant, time: string): boolean {
+  /** Lists the notebooks of uploads before `time` that were graded, and are no longer among the files, the latest first. */
+  listLostFiles(
+    participant: Participant,
+    time: string,
+  ): { readonly checksum: string; readonly time: Date }[] {
     const present = new Set(listWork(participant.uploads).map((file) => getChecksum(file)));
-    return this.listEntries(participant).some(
-      (entry) =>
-        isNotebookName(entry.file) &&
-        !present.has(entry.checksum) &&
-        (this.readTime(entry.time) ?? 0) < (this.readTime(time) ?? 0),
-    );
+    return this.listEntries(participant)
+      .filter(({ file, checksum }) => isNotebookName(file) && !present.has(checksum))
+      .flatMap(({ checksum, time: text }) => {
+        const own = this.parse(text);
+        return own !== undefined && own.getTime() < (this.readTime(time) ?? 0) ? { checksum, time: own } : [];
+      })
+      .sort((a, b) => b.time.getTime() - a.time.getTime());
   }
 
   /** Whether a time was given to files from several downloads, among those that have these copies. It fits only the last. */

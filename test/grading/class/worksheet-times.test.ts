@@ -86,17 +86,20 @@ describe('a correction that is two days late', () => {
     },
   );
 
-  test('that has overwritten the first download is reported, until that is put back', async () => {
+  test('that has overwritten the first download leaves unchanged answers on time, and is reported until that is put back', async () => {
     const { download, grade } = await gradeOnTime();
     download('first', solved, LATE);
     expect(await grade()).toMatchObject({
-      points: [1.6, 2.4],
+      points: [2, 2.4],
       told: expect.stringMatching(/back beside.*: Ann Able/),
     });
+    expect((await grade({ regrade: true })).points).toEqual([2, 2.4]);
     download('restored', generals);
     const { points, told } = await grade();
     expect(points).toEqual([2, 2.4]);
     expect(told).not.toContain('back beside');
+    download('first', `${solved}\n`, LATER);
+    expect((await grade()).points).toEqual([2, 2.4]);
   });
 
   test('awaits the teacher in a run without the worksheet, unless its grade is final', async () => {
