@@ -46,7 +46,7 @@ export function refuseGaps(call: Call, found: readonly (Gap | null | false | und
     [
       ...gaps.map(({ problem }) => problem),
       ...(flags === '' ? [] : [`On the command line, add ${flags}.`]),
-      `With your own ${formatList(yours)}, write:\n  ${source}`,
+      ...(remedies.some(Boolean) ? [`With your own ${formatList(yours)}, write:\n  ${source}`] : []),
     ].join('\n'),
   );
 }
