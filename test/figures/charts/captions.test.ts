@@ -188,7 +188,13 @@ test('the diagram of a run that violates termination names the undecided nodes, 
         },
       },
     });
-    const [row] = compare(system({ nodes: 3, role, inputs: ['go', 'go', 'go'] }), {}, OPTIONS);
+    // A call with the built-in property is refused, because these nodes never decide.
+    const properties = [{ ...termination }];
+    const [row] = compare(
+      system({ nodes: 3, role, inputs: ['go', 'go', 'go'] }),
+      {},
+      { ...OPTIONS, properties },
+    );
     return (to?: number) => spaceTime(row!, { names: ['server', 'A', 'B'], ...(to && { to }) }).caption;
   };
   expect(wait(20, false)()).toMatch(

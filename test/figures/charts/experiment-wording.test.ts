@@ -67,7 +67,7 @@ function describeSystem(name: string): string[] {
   const rows = compare({ [name]: build }, { every: [1, 2], loss }, quick);
   const swept = sweep(build, { every: 1, loss }, quick);
   const sizes = tolerance(
-    () => build({ every: 1, loss: 0 }),
+    () => system({ ...build({ every: 1, loss: 0 }), outcomes: {} }),
     { nodes: [3], traitors: [1] },
     { properties: [consistency], limits: { steps: 200 }, workers: 1 },
   );
