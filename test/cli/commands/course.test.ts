@@ -58,7 +58,7 @@ test('course release writes student copies to another folder or to a ZIP file', 
 test.each([
   [{ due: { a: '12/4/2026 11:59 PM' } }, 'could have the day or the month first'],
   [{ late: { lostPerDay: '10%' } }, 'late.lostPerDay must be a fraction'],
-  [{ due: { b: '2026-12-04', c: '2026-12-04' } }, 'has c, but no notebook has that name'],
+  [{ due: { b: '2026-12-04', c: '2026-12-04' } }, 'deadline for c, but no notebook has that name'],
 ])('course release writes nothing if course.json has %j', async (settings, problem) => {
   const folder = folderWith({
     'course/course.json': JSON.stringify(settings),
