@@ -187,6 +187,7 @@ const CASES: Record<Builder, readonly Argument[]> & Partial<Record<Name, readonl
       ...handlers(steps),
       stable: steps,
       recover: [(kept: unknown) => kept, () => ({})],
+      acceptsNullInput: [false, true],
       ...declarations,
     },
   ],
