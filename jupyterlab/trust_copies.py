@@ -13,9 +13,9 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
-from jupyter_server.services.contents.largefilemanager import AsyncLargeFileManager
 from nbformat import NotebookNode, v4
 from nbformat.sign import NotebookNotary
+from safe_files import SafeContentsManager
 
 PLOT = "application/vnd.plotly.v1+json"
 
@@ -29,8 +29,8 @@ MAX_VERSIONS = 30
 DAMAGE = (ValueError, LookupError, TypeError, AttributeError)
 
 
-class TrustingContentsManager(AsyncLargeFileManager):
-    """Jupyter's default contents manager, for a server whose root is the checkout."""
+class TrustingContentsManager(SafeContentsManager):
+    """The contents manager of a server whose root is the checkout."""
 
     def mark_trusted_cells(self, nb: NotebookNode, path: str = "") -> None:
         folder, _, name = path.strip("/").rpartition("/")

@@ -407,6 +407,16 @@ describe('on a page of 1366 by 657 pixels', () => {
     },
   );
 
+  test('after a double click on a written answer, typing continues it, and another selects a word', async () => {
+    await openTexts('Why?', '**Answer 9.3.**\n\nNever sure.', 'The end');
+    await page.locator('.jp-RenderedMarkdown p', { hasText: 'Never' }).dblclick();
+    await page.keyboard.type(' For example');
+    expect(await readSources()).toEqual(['Why?', '**Answer 9.3.**\n\nNever sure. For example', 'The end']);
+    await page.locator('.cm-line:visible', { hasText: 'Never' }).dblclick({ position: { x: 15, y: 8 } });
+    await page.keyboard.type('Not');
+    expect((await readSources())[1]).toBe('**Answer 9.3.**\n\nNot sure. For example');
+  });
+
   test('a click opens the placeholder under it, but neither a hint nor other text', async () => {
     const question = `<details><summary>Hint</summary>Count.</details>\n\n(a) ${ANSWER_PLACEHOLDER}\n\n(b) `;
     await openTexts('Why?', question + ANSWER_PLACEHOLDER);

@@ -48,6 +48,7 @@ function startServer(fault: string, python = ours.python) {
   const places = resolvePaths(
     folderWith({
       'jupyterlab/lab.py': `${fault}\n${readScript('lab.py')}`,
+      'jupyterlab/safe_files.py': readScript('safe_files.py'),
       'jupyterlab/trust_copies.py': readScript('trust_copies.py'),
       'notebooks/README.md': '[Start](start.ipynb)',
       'work/0-one-sitting.ipynb': '{}',
