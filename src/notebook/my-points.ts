@@ -13,8 +13,8 @@ import { type TableRow, table } from './table.js';
 
 /**
  * Shows your points in all notebooks of the current folder, and the assignments that remain. JupyterLab and the site first
- * save the open notebooks; in another editor, save them yourself. A result whose cell is out of date does not count. An assignment that
- * occurs in several copies counts once, with its best result.
+ * save the open notebooks; in another editor, save them yourself. A result whose cell is out of date does not count. Each row has the points
+ * of one file, and names any copy that has a better result. The total counts each assignment once, with its best result.
  *
  * @example
  * show(myPoints());
@@ -38,7 +38,7 @@ interface Progress {
   readonly number: string;
   readonly possible: number;
   /** The fraction of the points earned. For a written answer, 1 if it has been started. */
-  share: number;
+  readonly share: number;
   readonly isWritten: boolean;
   /** Whether it has a result that does not count, because its cell is out of date. */
   readonly isOutdated: boolean;
@@ -62,25 +62,35 @@ export function tallyPoints(
   const originalsFirst = notebooks.toSorted(
     (a, b) => Number(b.isOriginal) - Number(a.isOriginal) || a.name.length - b.name.length,
   );
-  const counted = new Map<string, Progress>();
-  for (const one of originalsFirst.flatMap(({ found }) => found)) {
-    const first = counted.get(one.id) ?? one;
-    first.share = Math.max(first.share, one.share);
-    counted.set(one.id, first);
+  const first = new Map<string, Progress>();
+  const best = new Map<string, Progress & { readonly file: string }>();
+  for (const { name, found } of originalsFirst) {
+    for (const one of found) {
+      const original = first.get(one.id) ?? one;
+      first.set(one.id, original);
+      if (one.share > (best.get(one.id)?.share ?? -1))
+        best.set(one.id, { ...original, share: one.share, file: name });
+    }
   }
+  // A row has only the points of its own file, because a student hands in one. A copy that adds none has no row.
   const rows = notebooks.flatMap(({ name, found }) => {
-    const own = found.filter((one) => counted.get(one.id) === one);
-    const open = listOpen(own).join(', ');
-    return own.length === 0 ? [] : [{ notebook: name, points: formatPoints(own), 'still to do': open }];
+    if (!found.some((one) => first.get(one.id) === one || best.get(one.id)?.file === name)) return [];
+    const open = found.filter(isOpen).map(({ id, number, share, isOutdated }) => {
+      const better = best.get(id);
+      if (better && better.share > share)
+        return `${number} (${better.share < 1 ? 'better' : 'done'} in ${better.file})`;
+      return isOutdated ? `${number} (out of date)` : number;
+    });
+    return [{ notebook: name, points: formatPoints(found), 'still to do': open.join(', ') }];
   });
-  const all = [...counted.values()];
-  return [...rows, { notebook: 'all', points: formatPoints(all), 'still to do': `${listOpen(all).length}` }];
+  const all = [...best.values()];
+  return [
+    ...rows,
+    { notebook: 'all', points: formatPoints(all), 'still to do': `${all.filter(isOpen).length}` },
+  ];
 }
 
-const listOpen = (all: readonly Progress[]): string[] =>
-  all.flatMap(({ number, share, isOutdated }) =>
-    share < 1 ? [isOutdated ? `${number} (out of date)` : number] : [],
-  );
+const isOpen = ({ share }: Progress): boolean => share < 1;
 
 function formatPoints(all: readonly Progress[]): string {
   const sum = (isWritten: boolean, count: (one: Progress) => number): number =>

@@ -12,6 +12,10 @@ import { openBrowser, POLLING_MS } from './launch-browser.ts';
 
 const root = resolve(import.meta.dirname, '..', '..');
 const venv = join(root, '.venv', process.platform === 'win32' ? 'Scripts' : 'bin');
+const OWN_SERVER = [
+  join(root, 'jupyterlab', 'lab.py'),
+  '--ServerApp.contents_manager_class=trust_copies.TrustingContentsManager',
+];
 
 export interface Lab {
   /** The folder of Jupyter's settings and layouts. */
@@ -29,6 +33,8 @@ export interface Lab {
 export interface LabOptions {
   /** Whether new kernels rehearse, as a user's do. That takes seconds, so it is the default only in the release tier. */
   readonly rehearse?: boolean;
+  /** Whether the server has the contents manager of `npm start`. By default it has Jupyter's, as on a JupyterHub. */
+  readonly hasOwnManager?: boolean;
 }
 
 /**
@@ -74,12 +80,13 @@ export interface LabServer {
 /** Starts JupyterLab on `folder`, bound to loopback with a token. */
 export async function startServer(
   folder: string,
-  { rehearse = runsReleaseTier }: LabOptions = {},
+  { rehearse = runsReleaseTier, hasOwnManager = false }: LabOptions = {},
 ): Promise<LabServer> {
   const home = mkdtempSync(join(tmpdir(), 'quorumlab-lab-'));
   const server = spawn(
-    join(venv, 'jupyter-lab'),
+    join(venv, hasOwnManager ? 'python' : 'jupyter-lab'),
     [
+      ...(hasOwnManager ? OWN_SERVER : []),
       '--no-browser',
       '--port=0',
       '--ip=127.0.0.1',

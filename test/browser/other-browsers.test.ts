@@ -1,6 +1,6 @@
 /** A student's tasks in JupyterLab, in Firefox and in Safari's engine, with real clicks and keys. */
 // @module-tag release
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { By, Key, type WebDriver, type WebElement } from 'selenium-webdriver';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -174,24 +174,22 @@ async function workInTwoTabs(browser: BrowserName): Promise<void> {
   await driver.get(`${address.origin}/lab/workspaces/second/tree/tasks.ipynb?${address.searchParams}`);
   await student.find(selectCell(0));
 
-  for (const [tab, typed, saved] of [
-    [first, ' AAA', '// start AAA'],
-    [second, ' BBB and more words', '// start BBB and more words'],
-    [first, ' again', '// start AAA again'],
+  let text = '// start';
+  for (const [tab, typed] of [
+    [first, ' AAA'],
+    [second, ' BBB and more words'],
+    [first, ' again'],
   ] as const) {
     await driver.switchTo().window(tab);
+    await student.find(`${selectCell(0)} .cm-content`, text);
+    text += typed;
     // Without a window manager, WebKit's first window never reports the focus for which `edit` waits.
     await student.click(`${selectCell(0)} .cm-content`);
     await student.pressWithControl(Key.END);
     await student.type(typed);
-    await expect.poll(() => readIfPresent(folder, 'tasks.ipynb')).toContain(saved);
+    await expect.poll(() => readIfPresent(folder, 'tasks.ipynb')).toContain(text);
   }
-  await student.find('.Toastify__toast', 'tasks.ipynb was also changed elsewhere');
-  const listBackups = () => readdirSync(join(folder, 'backups')).filter((name) => name.endsWith('.ipynb'));
-  await expect
-    .poll(() => listBackups().map((name) => readIfPresent(folder, 'backups', name)))
-    .toEqual([expect.stringContaining('// start BBB and more words')]);
-  expect(await driver.findElements(By.css('.jp-Dialog'))).toEqual([]);
+  expect(await driver.findElements(By.css('.jp-Dialog, .Toastify__toast'))).toEqual([]);
 }
 
 const TWO_TABS = 'two tabs that take turns keep both texts, without Ctrl+S';

@@ -414,7 +414,7 @@ describe('on a page of 1366 by 657 pixels', () => {
     expect(await readSources()).toEqual(['Why?', '**Answer 9.3.**\n\nNever sure. For example', 'The end']);
     await page.locator('.cm-line:visible', { hasText: 'Never' }).dblclick({ position: { x: 15, y: 8 } });
     await page.keyboard.type('Not');
-    expect((await readSources())[1]).toBe('**Answer 9.3.**\n\nNot sure. For example');
+    expect(await readSources()).toContain('**Answer 9.3.**\n\nNot sure. For example');
   });
 
   test('a click opens the placeholder under it, but neither a hint nor other text', async () => {

@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { openDocument } from './jupyterlab-fixture.ts';
-import { choose } from './notebook-helpers.ts';
+import { cellAt, choose } from './notebook-helpers.ts';
 
 const CONTENTS = 'jupyterapp.serviceManager.contents';
 const CONTEXT = 'jupyterapp.shell.currentWidget.context';
@@ -17,6 +17,12 @@ export const createNotebook = (source: string, cell: object = { outputs: [], exe
   metadata: { kernelspec: { name: 'quorumlab', display_name: 'TypeScript (Quorumlab)' } },
   nbformat: 4,
   nbformat_minor: 5,
+});
+
+/** A notebook of code cells, each of which has its id as a comment. */
+export const createCells = (...ids: string[]) => ({
+  ...createNotebook(''),
+  cells: ids.flatMap((id) => createNotebook(`// ${id}`, { id, outputs: [], execution_count: null }).cells),
 });
 
 /** Calls a method of the page's contents manager. */
@@ -38,10 +44,10 @@ export const listFiles = (page: Page, folder: string): Promise<string[]> =>
     () => [],
   );
 
-/** Types at the end of the first cell. */
-export async function typeText(page: Page, text: string): Promise<void> {
-  await page.locator('.jp-CodeCell .cm-content').first().click();
-  await page.locator('.jp-CodeCell .cm-focused').waitFor();
+/** Types at the end of a code cell. */
+export async function typeText(page: Page, text: string, index = 0): Promise<void> {
+  await cellAt(page, index).locator('.cm-content').click();
+  await cellAt(page, index).locator('.cm-focused').waitFor();
   await page.keyboard.press('Control+End');
   await page.keyboard.type(text);
 }
@@ -51,6 +57,42 @@ export const waitUntilSaved = (page: Page) =>
 
 export const findNotice = (page: Page, text: string | RegExp): Locator =>
   page.locator('.Toastify__toast', { hasText: text });
+
+export const listSources = (page: Page): Promise<string[]> =>
+  page.evaluate(`${CONTEXT}.model.sharedModel.cells.map((cell) => cell.source)`);
+
+export const parseSources = (file: string): string[] =>
+  JSON.parse(file).cells.map(({ source }: { source: string | string[] }) => [source].flat().join(''));
+
+export const runCommand = (page: Page, command: string): Promise<void> =>
+  page.evaluate(`void jupyterapp.commands.execute('${command}')`);
+
+/** Playwright keeps all pages in view and focused. This makes one look to our plugins as if it were in the background. */
+export async function hideTab(page: Page): Promise<() => Promise<void>> {
+  await page.evaluate(`Object.defineProperties(document, {
+    hidden: { value: true, configurable: true },
+    hasFocus: { value: () => false, configurable: true },
+  }) && undefined`);
+  const show = () =>
+    page.evaluate<void>(
+      "delete document.hidden, delete document.hasFocus, void dispatchEvent(new Event('focus'))",
+    );
+  onTestFinished(show);
+  return show;
+}
+
+/** Restores the newest entry whose label matches, from the dialog that is open or opening. */
+export async function chooseRemoval(page: Page, label: string | RegExp): Promise<void> {
+  const dialog = page.locator('.jp-Dialog');
+  await dialog.getByRole('option', { name: label }).first().click();
+  await dialog.getByRole('button', { name: 'Restore' }).click();
+  await dialog.waitFor({ state: 'detached' });
+}
+
+export async function restore(page: Page, label: string | RegExp): Promise<void> {
+  await choose(page, 'File', 'quorumlab:restore-removed-cells');
+  await chooseRemoval(page, label);
+}
 
 /** Uploads a file into the file browser's folder, over one of the same name. */
 export async function uploadOver(page: Page, name: string, buffer: Buffer): Promise<void> {
@@ -96,14 +138,24 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     return page;
   }
 
-  async function answer(page: Page, text: string): Promise<void> {
-    await typeText(page, text);
+  async function answer(page: Page, text: string, index = 0): Promise<void> {
+    await typeText(page, text, index);
     await waitUntilSaved(page);
   }
 
-  async function upload(source: string): Promise<void> {
+  async function replaceCells(...ids: string[]): Promise<void> {
+    path = `${folder}/cells.ipynb`;
+    await write(path, createCells(...ids));
+    await open(0);
+  }
+
+  const readSources = async (file = path) => parseSources(await read(file));
+  const countNotices = (page: Page) => page.locator('.Toastify__toast, .jp-Dialog').count();
+
+  async function upload(source: string, metadata: object = {}): Promise<void> {
     await first.evaluate(`jupyterapp.commands.execute('filebrowser:go-to-path', { path: '${folder}' })`);
-    await uploadOver(first, `${folder}.ipynb`, Buffer.from(JSON.stringify(createNotebook(source))));
+    const notebook = createNotebook(source, { metadata, outputs: [], execution_count: null });
+    await uploadOver(first, `${folder}.ipynb`, Buffer.from(JSON.stringify(notebook)));
   }
 
   beforeEach(async () => {
@@ -197,119 +249,189 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
   });
 
+  describe('Restore Removed Cells', () => {
+    test('puts back one replaced digit after a rename and a new visit, and leaves later work alone', async () => {
+      await answer(first, '\n7');
+      await first.keyboard.press('Backspace');
+      await waitUntilSaved(first);
+      await first.keyboard.press('Control+Home');
+      await first.keyboard.type('// later');
+      await first.evaluate(`${CONTEXT}.rename('new.ipynb')`);
+      await waitUntilSaved(first);
+      await open(0, `${folder}/new.ipynb`);
+      await restore(first, /Text: 7$/);
+      await expect.poll(() => readSources(`${folder}/new.ipynb`)).toEqual(['// later// start\n7']);
+    });
+
+    test('puts deleted cells back in their places, with words that no save has seen', async () => {
+      await replaceCells('a', 'b', 'c', 'd');
+      await first.evaluate(`{
+        const { sharedModel } = ${CONTEXT}.model;
+        sharedModel.cells[2].updateSource(4, 4, ' last words');
+        sharedModel.deleteCellRange(1, 3);
+      }`);
+      await answer(first, ' later');
+      expect(await readSources()).toEqual(['// a later', '// d']);
+      await restore(first, 'Deleted cells (2)');
+      await expect.poll(readSources).toEqual(['// a later', '// b', '// c last words', '// d']);
+    });
+
+    test('keeps only the last cleared output of a cell, and leaves its text alone', async () => {
+      for (const text of ['first run', 'second run', 'third run']) {
+        const output = { output_type: 'stream', name: 'stdout', text };
+        await first.evaluate(
+          `${CONTEXT}.model.cells.get(0).outputs.add(${JSON.stringify(output)}), ${CONTEXT}.save()`,
+        );
+        await first.evaluate(
+          `jupyterapp.commands.execute('notebook:clear-all-cell-outputs').then(() => ${CONTEXT}.save())`,
+        );
+      }
+      expect((await readBackups()).map((text) => text.match(/\w+ run/g))).toEqual([['third run']]);
+      await answer(first, ' later');
+      await restore(first, 'Output: // start');
+      await expect.poll(read).toContain('third run');
+      expect(await readSources()).toEqual(['// start later']);
+    });
+
+    test('has text that was overtyped before any save, and keeps both versions', {
+      tags: ['release'],
+    }, async () => {
+      await typeText(first, ' 42');
+      await first.keyboard.press('Control+a');
+      await first.keyboard.type('oops');
+      await restore(first, 'Text: // start 42');
+      await findNotice(first, 'two versions of some lines').waitFor();
+      await expect.poll(readSources).toEqual(['// start 42\noops']);
+    });
+  });
+
   describe('several tabs', () => {
-    test('keep both texts, without a dialog, and the notice opens the other version', async () => {
+    test('that take turns end with every answer in the file, without a notice or a backup', async () => {
+      await replaceCells('a', 'b');
       const second = await open(1);
-      await answer(first, ' AAA ä✓');
-      await typeText(second, ' BBB');
-      const notice = findNotice(second, `${folder}.ipynb was also changed elsewhere`);
+      await answer(first, ' A1 ä✓😀');
+      await second.locator('.cm-content', { hasText: 'A1 ä✓😀' }).waitFor();
+      const showFirst = await hideTab(first);
+      await answer(second, ' B1');
+      await answer(second, ' B2', 1);
+      await showFirst();
+      await first.locator('.cm-content', { hasText: 'B2' }).waitFor();
+      await answer(first, ' A2', 1);
+      expect(await readSources()).toEqual(['// a A1 ä✓😀 B1', '// b B2 A2']);
+      expect([await countNotices(first), await countNotices(second)]).toEqual([0, 0]);
+      expect(await listBackups()).toEqual([]);
+    });
+
+    test('keep both versions of a line, say so, and lead to its cell', async () => {
+      await replaceCells('a', 'b');
+      const second = await open(1);
+      await hideTab(second);
+      await answer(first, ' AAA', 1);
+      await typeText(second, ' BBB', 1);
+      const notice = findNotice(second, 'A cell in cells.ipynb now has two versions of some lines');
       await notice.waitFor();
-      await second.keyboard.type(' and more words');
-      await waitUntilSaved(second);
-      expect(await read()).toContain('// start BBB and more words');
-      expect(await readBackups()).toEqual([expect.stringContaining('// start AAA ä✓')]);
-      await notice.getByText('Open that version').click();
-      await second.locator('.cm-content', { hasText: 'AAA ä✓' }).waitFor();
+      await second.keyboard.type(' and more');
+      await expect.poll(readSources).toEqual(['// a', '// b AAA\n// b BBB and more']);
+      await findNotice(first, 'two versions of some lines').waitFor();
+      await answer(second, ' elsewhere');
+      await notice.getByText('Edit the cell').click();
+      await cellAt(second, 1).locator('.cm-focused').waitFor();
     });
 
-    test("download what the tab shows at once, and not the other tab's file", async () => {
+    test("follow added, moved and deleted cells, and keep the cursor and each tab's undo history", async () => {
+      await replaceCells('a', 'b', 'c', 'd');
       const second = await open(1);
-      await answer(first, ' AAA');
-      await typeText(second, ' BBB');
-      const { bytes } = await download(second, () =>
-        second.evaluate("jupyterapp.commands.execute('docmanager:download')"),
-      );
-      expect(JSON.parse(String(bytes)).cells[0].source).toBe('// start BBB');
-      await waitUntilSaved(second);
-    });
-
-    test('that take turns leave one backup each, with all that was typed', async () => {
-      const tabs = [first, await open(1), await open(2)];
-      for (const turn of [1, 2, 3])
-        for (const [i, tab] of tabs.entries()) await answer(tab, ` ${'ABC'[i]}${turn}`);
-      expect(await read()).toContain('// start C1 C2 C3');
-      expect(await readBackups()).toEqual([
-        expect.stringContaining('// start A1 A2 A3'),
-        expect.stringContaining('// start B1 B2 B3'),
-      ]);
+      await answer(first, '\nmine', 2);
+      await second.locator('.cm-content', { hasText: 'mine' }).waitFor();
+      await second.evaluate(`{
+        const { sharedModel } = ${CONTEXT}.model;
+        sharedModel.cells[2].updateSource(0, 0, 'theirs\\n');
+        sharedModel.moveCell(3, 0);
+        sharedModel.deleteCell(1);
+        sharedModel.insertCell(1, { cell_type: 'markdown', source: 'new' });
+      }`);
+      await expect.poll(() => listSources(first)).toEqual(['// d', 'new', '// b', 'theirs\n// c\nmine']);
+      await first.keyboard.type('!');
+      expect((await listSources(first))[3]).toBe('theirs\n// c\nmine!');
+      // On a slow machine, each key is a step of its own.
+      for (const _ of '\nmine!') await first.keyboard.press('Control+z');
+      await expect.poll(readSources).toEqual(['// d', 'new', '// b', 'theirs\n// c']);
     });
 
     test('that save at the same moment keep both texts', async () => {
       const tabs = [first, await open(1)];
+      for (const tab of tabs) await hideTab(tab);
       const save = (i: number) =>
         `${CONTEXT}.model.sharedModel.cells[0].setSource('text ${i}'), ${CONTEXT}.save()`;
       await Promise.all(tabs.map((tab, i) => tab.evaluate(save(i))));
-      const files = [await read(), ...(await readBackups())];
-      expect(files.map((text) => /text \d/.exec(text)?.[0]).sort()).toEqual(['text 0', 'text 1']);
+      expect((await readSources())[0]?.split('\n').sort()).toEqual(['text 0', 'text 1']);
     });
 
-    test('leave a backup alone in which the student has worked', async () => {
+    test('follow a rename, and bring no old file back', async () => {
+      await replaceCells('a', 'b');
       const second = await open(1);
-      await answer(first, ' AAA');
-      await answer(second, ' BBB');
-      await answer(await open(1, (await listBackups())[0]), ' in the backup');
-      await answer(first, ' again');
-      expect((await readBackups()).join()).toMatch(/AAA in the backup.*BBB|BBB.*AAA in the backup/s);
-    });
-
-    test('keep the newer text when a stale tab renames the notebook', async () => {
-      const second = await open(1);
+      await hideTab(second);
       await answer(first, ' AAA');
       await second.evaluate(`${CONTEXT}.rename('new.ipynb')`);
-      await answer(second, ' BBB');
-      expect(await read(`${folder}/new.ipynb`)).toContain('// start BBB');
-      expect(await readBackups()).toEqual([expect.stringContaining('// start AAA')]);
       await answer(first, ' again');
-      expect(await read()).toContain('// start AAA again');
+      await answer(second, ' BBB', 1);
+      expect(await readSources(`${folder}/new.ipynb`)).toEqual(['// a AAA again', '// b BBB']);
+      expect(await listFiles(first, folder)).not.toContain(path);
     });
 
-    test('offer the new version in a stale tab, which then needs no backup', async () => {
-      const second = await open(1);
-      await answer(first, ' AAA');
-      // Playwright gives all pages the focus at once.
-      await second.evaluate("dispatchEvent(new Event('focus'))");
-      await findNotice(second, `${folder}.ipynb was changed elsewhere`)
-        .getByText('Load the new version')
-        .click();
-      await second.locator('.cm-content', { hasText: 'AAA' }).waitFor();
-      await answer(second, ' BBB');
-      expect(await read()).toContain('// start AAA BBB');
-      expect(await listBackups()).toEqual([]);
+    test('download what the tab shows at once', async () => {
+      await typeText(first, ' AAA');
+      const { bytes } = await download(first, () => runCommand(first, 'docmanager:download'));
+      expect(parseSources(String(bytes))).toEqual(['// start AAA']);
+      await waitUntilSaved(first);
     });
 
-    test('do not let an output in a stale background tab displace an answer', async () => {
+    test("save a background tab's output together with the other tab's answer", async () => {
       const second = await open(1);
+      await hideTab(second);
       await answer(first, ' AAA');
-      await second.evaluate('void (document.hasFocus = () => false)');
-      onTestFinished(() => second.evaluate<void>('void delete document.hasFocus'));
       await second.evaluate(
         `${CONTEXT}.model.cells.get(0).outputs.add({ output_type: 'stream', name: 'stdout', text: 'late' })`,
       );
-      await waitForPossibleSave();
-      expect(await second.evaluate(`${CONTEXT}.model.dirty`)).toBe(true);
-      expect(await read()).toContain('// start AAA');
+      await expect.poll(read).toContain('late');
+      expect(await readSources()).toEqual(['// start AAA']);
+    });
+
+    test('merge a notebook whose cells have no ids', { tags: ['release'] }, async () => {
+      const { cells, ...rest } = createCells('a', 'b');
+      path = `${folder}/old.ipynb`;
+      await write(path, { ...rest, nbformat_minor: 4, cells: cells.map(({ id: _, ...cell }) => cell) });
+      const second = await open(1);
+      await hideTab(second);
+      await answer(await open(0), ' AAA');
+      await answer(second, ' BBB', 1);
+      expect(await readSources()).toEqual(['// a AAA', '// b BBB']);
     });
   });
 
   describe('a file operation', () => {
-    test('that uploads over an open notebook keeps a backup, and offers the upload', async () => {
+    test('that uploads over an open notebook shows the upload, and offers the replaced answer', async () => {
       await answer(first, ' AAA');
       await upload('// uploaded ä✓');
-      await findNotice(first, `${folder}.ipynb was changed elsewhere`)
-        .getByText('Load the new version')
-        .click();
       await first.locator('.cm-content', { hasText: '// uploaded ä✓' }).waitFor();
-      expect(await readBackups()).toEqual([expect.stringContaining('// start AAA')]);
+      expect(await readSources()).toEqual(['// uploaded ä✓']);
+      const whole = (await listBackups()).filter((file) => !file.includes('.removed.'));
+      expect(await Promise.all(whole.map(readSources))).toEqual([['// start AAA']]);
+      await findNotice(first, `has replaced some of your work in ${folder}.ipynb`)
+        .getByText('Restore…')
+        .click();
+      await chooseRemoval(first, 'Text: // start AAA');
+      await expect.poll(readSources).toEqual(['// start AAA']);
     });
 
     test('that uploads in chunks survives typing in the open notebook', async () => {
       await answer(first, ' AAA');
-      const large = `// uploaded ${'x'.repeat(1_200_000)}`;
-      await upload(large);
-      await expect.poll(async () => (await read().catch(() => '')).includes(large)).toBe(true);
+      const padding = 'x'.repeat(1_200_000);
+      await upload('// uploaded', { padding });
+      await first.locator('.cm-content', { hasText: '// uploaded' }).waitFor();
       await answer(first, ' again');
-      expect(await read()).toContain('// start AAA again');
-      expect((await readBackups()).map((text) => text.includes(large))).toEqual([true]);
+      expect(await readSources()).toEqual(['// uploaded again']);
+      expect((await read()).includes(padding)).toBe(true);
     });
 
     test('that deletes an open notebook keeps a backup, and typing brings the file back', async () => {
@@ -348,7 +470,11 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await first.evaluate(`${CONTEXT}.restoreCheckpoint().then(() => ${CONTEXT}.revert())`);
       await answer(first, ' BBB');
       expect(await read()).toContain('// start BBB');
-      expect(await readBackups()).toEqual([expect.stringContaining('// start AAA')]);
+      // The whole file, and the text that its cell has lost.
+      expect(await Promise.all((await listBackups()).map(readSources))).toEqual([
+        ['// start AAA'],
+        ['// start AAA'],
+      ]);
     });
   });
 }

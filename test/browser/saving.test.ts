@@ -1,21 +1,28 @@
 /** Saving in JupyterLab, with the settings that students have. */
 // @module-tag browser
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { join } from 'node:path';
+import type { Browser, BrowserContext, Page, Route } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { called } from '../cli/run-cli.js';
 import { root } from '../notebooks/load-notebooks.js';
 import { PATIENCE } from '../patience.js';
+import { addForRelease } from '../support/release-tier.js';
 import { folderWith } from '../support/temp-folder.js';
 import { type LabServer, openDocument, startServer, waitUntilRestored } from './jupyterlab-fixture.js';
 import { openBrowser, POLLING_MS } from './launch-browser.js';
-import { run } from './notebook-helpers.js';
+import { ended, run, writeNotebook } from './notebook-helpers.js';
 import {
+  createCells,
   createNotebook,
   describeSaving,
   findNotice,
+  listFiles,
+  listSources,
+  parseSources,
   readWholeNotebook,
+  restore,
+  runCommand,
   typeText,
   waitForPossibleSave,
   waitUntilSaved,
@@ -32,7 +39,7 @@ beforeAll(async () => {
   // Inside the project, where cells find the library.
   folder = mkdtempSync(join(root, 'artifacts', 'saving-'));
   browser = await openBrowser();
-  server = await startServer(folder, { rehearse: false });
+  server = await startServer(folder, { rehearse: false, hasOwnManager: true });
   profile = await browser.newContext({ viewport: { width: 1000, height: 700 } });
   profile.setDefaultTimeout(PATIENCE);
 });
@@ -52,14 +59,11 @@ async function getTab(index: number): Promise<Page> {
   return page;
 }
 
-/** Answers as the server does on a full disk, and leaves its files: one cut off, and the previous version beside it. */
+/** Answers as the server does on a full disk. */
 async function fillStorage(page: Page, path: string) {
-  const file = join(folder, path);
   const address = `**/api/contents/${path}*`;
   await page.route(address, (route) => {
     if (route.request().method() !== 'PUT') return route.continue();
-    writeFileSync(join(dirname(file), `.~${basename(file)}`), readFileSync(file));
-    writeFileSync(file, '{"cells": [');
     const message = `Unexpected error while saving file: ${path} [Errno 28] No space left on device`;
     return route.fulfill({ status: 500, json: { message } });
   });
@@ -67,6 +71,16 @@ async function fillStorage(page: Page, path: string) {
 }
 
 const read = (...path: string[]): string => readFileSync(join(folder, ...path), 'utf8');
+
+const WITHOUT_KERNEL = { kernelPreference: { shouldStart: false, canStart: false } };
+
+async function openCells(file: string, tab = 0): Promise<Page> {
+  writeFileSync(join(folder, file), JSON.stringify(createCells('a', 'b')));
+  const page = await getTab(tab);
+  await openDocument(page, file, WITHOUT_KERNEL);
+  await page.evaluate('jupyterapp.shell.currentWidget.context.ready');
+  return page;
+}
 
 describe('in JupyterLab', () => describeSaving({ getTab, fillStorage }));
 
@@ -108,14 +122,152 @@ test('an update while the server is away loses nothing that an open tab has', as
   await update('Second edition');
   await page.unroute('**/api/contents/**');
   await waitUntilSaved(page);
-  const backups = readdirSync(join(folder, 'work', 'backups')).filter((name) => name.endsWith('.ipynb'));
-  expect(backups.map((name) => read('work', 'backups', name))).toEqual([
-    expect.stringContaining('Second edition'),
-  ]);
+  expect(parseSources(read('work', 'sheet.ipynb'))).toEqual(['// answer before during', 'Second edition']);
 
-  await update('Second edition');
-  expect(read('work', 'sheet.ipynb')).toMatch(/answer before during.*Second edition/s);
+  await update('Third edition');
+  await page.evaluate("dispatchEvent(new Event('focus'))");
+  await expect.poll(() => listSources(page)).toEqual(['// answer before during', 'Third edition']);
+  await expect.poll(() => page.locator('.Toastify__toast').count()).toBe(0);
 });
+
+test('outputs from an untrusted file stay untrusted, also after a save and a restore', async () => {
+  const page = await openCells('trust.ipynb');
+  const data = { 'text/html': '<b>foreign</b><script>globalThis.hasRun = true</script>' };
+  const outputs = [{ output_type: 'display_data', metadata: {}, data }];
+  const cell = { id: 'b', metadata: { trusted: true }, outputs, execution_count: 1 };
+  const notebook = createCells('a');
+  const cells = [
+    ...notebook.cells,
+    ...['b', 'c'].flatMap((id) => createNotebook(`// ${id}`, { ...cell, id }).cells),
+  ];
+  writeFileSync(join(folder, 'trust.ipynb'), JSON.stringify({ ...notebook, cells }));
+  await typeText(page, ' typed');
+  await expect.poll(() => page.locator('.jp-OutputArea b').count()).toBe(2);
+  await waitUntilSaved(page);
+  await runCommand(page, 'notebook:clear-all-cell-outputs');
+  await restore(page, 'Outputs (2)');
+  await expect.poll(() => page.locator('.jp-OutputArea b').count()).toBe(2);
+  await waitUntilSaved(page);
+  await openDocument(page, 'trust.ipynb', WITHOUT_KERNEL);
+  await page.locator('.jp-OutputArea b').first().waitFor();
+  expect(await page.evaluate('globalThis.hasRun')).toBeUndefined();
+});
+
+test('a save that hangs is announced, and holds up no other notebook', async () => {
+  const page = await openCells('hanging.ipynb');
+  const held: Route[] = [];
+  await page.route('**/api/contents/hanging.ipynb*', (route) =>
+    route.request().method() === 'PUT' ? held.push(route) : route.continue(),
+  );
+  await typeText(page, ' one');
+  await expect.poll(() => held.length).toBe(1);
+  const other = await openCells('other.ipynb', 1);
+  await typeText(other, ' two');
+  await expect.poll(() => read('other.ipynb')).toContain('// a two');
+  const notice = findNotice(page, 'hanging.ipynb is not saved. Saving takes unusually long.');
+  await notice.waitFor();
+  await page.unroute('**/api/contents/hanging.ipynb*');
+  await held[0]?.continue().catch(() => {});
+  await notice.waitFor({ state: 'detached' });
+  await expect.poll(() => read('hanging.ipynb')).toContain('// a one');
+});
+
+test('a change is announced while autosave is off', { tags: ['release'] }, async () => {
+  const page = await openCells('manual.ipynb');
+  const toggle = () => page.evaluate<void>("jupyterapp.commands.execute('docmanager:toggle-autosave')");
+  await toggle();
+  onTestFinished(toggle);
+  await typeText(page, ' one');
+  const notice = findNotice(page, 'manual.ipynb is not saved. Autosave is off.');
+  await notice.waitFor();
+  await page.keyboard.press('Control+s');
+  await notice.waitFor({ state: 'detached' });
+  expect(read('manual.ipynb')).toContain('// a one');
+});
+
+test('a notebook that was opened read-only is announced, and saved once it is writable', {
+  tags: ['release'],
+}, async () => {
+  const page = await getTab(0);
+  // Permissions do not bind root, who runs the tests in a container.
+  await page.route('**/api/contents/locked.ipynb?*', async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), writable: false } }),
+  );
+  await openCells('locked.ipynb');
+  await typeText(page, ' one');
+  await findNotice(page, 'locked.ipynb is not saved. It is read-only.').waitFor();
+  await page.unrouteAll({ behavior: 'wait' });
+  await expect.poll(() => read('locked.ipynb')).toContain('// a one');
+});
+
+test('a save whose reply is lost does not double the line', { tags: ['release'] }, async () => {
+  const page = await openCells('reply.ipynb');
+  await page.route('**/api/contents/reply.ipynb*', async (route) => {
+    if (route.request().method() !== 'PUT') return route.continue();
+    await route.fetch();
+    return route.abort();
+  });
+  await typeText(page, ' one');
+  await findNotice(page, 'reply.ipynb is not saved.').waitFor();
+  await page.keyboard.type(' two');
+  await page.unrouteAll({ behavior: 'wait' });
+  await waitUntilSaved(page);
+  expect(parseSources(read('reply.ipynb'))).toEqual(['// a one two', '// b']);
+});
+
+test("a damaged file goes into the backups, and the tab's version replaces it", async () => {
+  const page = await openCells('damaged.ipynb');
+  writeFileSync(join(folder, 'damaged.ipynb'), '<<<<<<< HEAD');
+  await typeText(page, ' one');
+  await findNotice(page, 'The file damaged.ipynb was damaged.').getByText('OK').click();
+  await waitUntilSaved(page);
+  expect(parseSources(read('damaged.ipynb'))).toEqual(['// a one', '// b']);
+  const backups = readdirSync(join(folder, 'backups')).filter((name) => name.startsWith('damaged.'));
+  expect(backups.map((name) => read('backups', name))).toEqual(['<<<<<<< HEAD']);
+});
+
+test('repeated Restart and Run All adds at most one backup', { tags: ['release'] }, async () => {
+  mkdirSync(join(folder, 'rerun'));
+  const cells = ['console.log(Math.random())', 'await new Promise((done) => setTimeout(done, 1500)); 2'];
+  const page = await getTab(0);
+  await openDocument(page, `rerun/${writeNotebook(join(folder, 'rerun'), 'all.ipynb', cells)}`);
+  await run(page, 0);
+  for (let round = 0; round < 3; round++) {
+    const finished = page.evaluate("jupyterapp.commands.execute('notebook:restart-run-all').then(() => {})");
+    await page.locator('.jp-Dialog .jp-mod-accept').click();
+    await finished;
+    await ended(page, 1);
+    await waitUntilSaved(page);
+  }
+  expect([[], ['rerun/backups/all.outputs.ipynb']]).toContainEqual(await listFiles(page, 'rerun/backups'));
+});
+
+test.each(['_maybeSave', ...addForRelease('_maybeCheckpoint', '_onSave')])(
+  "without the private member %s, the student gets JupyterLab's own saving",
+  async (member) => {
+    const context = await browser.newContext();
+    onTestFinished(() => context.close());
+    context.setDefaultTimeout(PATIENCE);
+    await context.route('**/static/lab/jlab_core.*.js*', async (route) => {
+      const script = await (await route.fetch()).text();
+      await route.fulfill({ contentType: 'text/javascript', body: script.replaceAll(member, '_renamed') });
+    });
+    const page = await context.newPage();
+    const warned = page.waitForEvent('console', (message) =>
+      message.text().includes("JupyterLab's own autosave"),
+    );
+    const file = `without${member}.ipynb`;
+    writeFileSync(join(folder, file), JSON.stringify(createCells('a')));
+    await page.goto(
+      `${server.address.origin}/lab/workspaces/${member}/tree/${file}?${server.address.searchParams}`,
+    );
+    await warned;
+    await waitUntilRestored(page);
+    await typeText(page, ' one');
+    await page.evaluate('jupyterapp.shell.currentWidget.context.save()');
+    expect(parseSources(read(file))).toEqual(['// a one']);
+  },
+);
 
 test('myPoints() has no row for a backup', async () => {
   mkdirSync(join(folder, 'points', 'backups'), { recursive: true });

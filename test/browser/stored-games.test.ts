@@ -119,7 +119,7 @@ test('a game that was run is continued after its kernel has gone, and loses its 
   expect(readOutput(file).data).not.toHaveProperty('image/svg+xml');
 });
 
-test('running or clearing a played game keeps its last move in a backup, and an unplayed one makes none', async () => {
+test('running or clearing a played game keeps its last move for restoring, and an unplayed one is not kept', async () => {
   mkdirSync(join(folder, 'again'));
   const source = "import { challenge } from 'quorumlab';\nchallenge('lone attack')";
   await saveCells(page, 'again/sheet.ipynb', [
@@ -127,8 +127,9 @@ test('running or clearing a played game keeps its last move in a backup, and an 
     { cell_type: 'code', source: '// My answer', execution_count: null, outputs: [] },
   ]);
   await lab.open('again/sheet.ipynb');
-  const readBackups = async () =>
-    Promise.all((await listFiles(page, 'again/backups')).map((file) => readFile(page, file)));
+  const listGames = async () =>
+    (await listFiles(page, 'again/backups')).filter((file) => file.includes('.removed.'));
+  const readBackups = async () => Promise.all((await listGames()).map((file) => readFile(page, file)));
 
   // Shift+Enter comes before the win is saved.
   await winBoard(findGame(0));
@@ -142,18 +143,18 @@ test('running or clearing a played game keeps its last move in a backup, and an 
   await waitUntilStored(page, 'Moves played: 1.');
   await page.evaluate("jupyterapp.commands.execute('notebook:clear-all-cell-outputs')");
   await waitUntilSaved(page);
-  const backups = await readBackups();
-  expect(backups.map((text) => /Moves played: \d/.exec(text)?.[0])).toEqual([
-    'Moves played: 4',
-    'Moves played: 1',
-  ]);
-  expect(backups.join()).not.toContain('My answer');
+  const backups = (await readBackups()).join();
+  expect(backups).toMatch(/Moves played: 4.*Moves played: 1/s);
+  expect(backups).not.toContain('My answer');
 
-  await findNotice(page, 'A game in sheet.ipynb was reset').getByText('Open the played game').click();
-  await expect
-    .poll(() => page.evaluate('jupyterapp.shell.currentWidget.context.path'))
-    .toContain('backups/sheet.games.');
-  await openWithoutKernel((await listFiles(page, 'again/backups'))[0]!);
+  await findNotice(page, 'A game in sheet.ipynb was reset').getByText('Restore…').click();
+  await page.getByRole('option', { name: 'Played game' }).last().click();
+  await page.getByRole('button', { name: 'Restore', exact: true }).click();
+  await findGame(0).locator('.won').waitFor();
+  await waitUntilStored(page, 'You won in 4 moves');
+
+  // The backup is an ordinary notebook too.
+  await openWithoutKernel((await listGames())[0]!);
   await findGame(0).locator('.won').waitFor();
   await page.screenshot({ path: join(root, 'artifacts', 'erased-game.png') });
 });

@@ -46,15 +46,18 @@ test('counts an assignment that is worth a single point', async () => {
   expect(tallyPoints([notebook])[0]).toEqual({ notebook: '09', points: '1 of 1', 'still to do': '' });
 });
 
-test('tallyPoints() reads structured check outputs, and counts an assignment once even if it is in several copies', async () => {
+test('tallyPoints() reads structured check outputs, names the copy that has the points, and counts them once', async () => {
   const { 'text/plain': _, ...data } = await check.folded(() => [0, 1, 0, 1])[displaySymbol]();
   const solved = { cell_type: 'code', source: '', outputs: [{ data }, { text: 'A later line.' }] };
   const original = saved('09.ipynb', task('9.1', 3), task('9.1', 3), answered());
   const copy = saved('09-Copy1.ipynb', task('9.1', 1), solved);
   expect(tallyPoints([copy, original])).toEqual([
-    { notebook: '09', points: '3 of 3', 'still to do': '' },
+    { notebook: '09-Copy1', points: '1 of 1', 'still to do': '' },
+    { notebook: '09', points: '0 of 3', 'still to do': '9.1 (done in 09-Copy1)' },
     { notebook: 'all', points: '3 of 3', 'still to do': '0' },
   ]);
+  const answeredToo = saved('09.ipynb', task('9.1', 3), solved);
+  expect(tallyPoints([copy, answeredToo]).map(({ notebook }) => notebook)).toEqual(['09', 'all']);
 });
 
 test('tallyPoints() counts hand-graded written answers separately, and lists blank ones as still to do', () => {
@@ -85,5 +88,9 @@ test('a tick does not count once a line behind it has changed, unless a copy has
     { notebook: 'all', points: '0 of 2', 'still to do': '1' },
   ]);
   const commented = withAnswer('03-Copy1.ipynb', '1 /* sure */');
-  expect(tallyPoints([changed, commented], listOutdatedCells)[0]).toMatchObject({ points: '2 of 2' });
+  expect(tallyPoints([changed, commented], listOutdatedCells)).toMatchObject([
+    { points: '0 of 2', 'still to do': '3.1 (done in 03-Copy1)' },
+    { notebook: '03-Copy1', points: '2 of 2' },
+    { notebook: 'all', points: '2 of 2' },
+  ]);
 });

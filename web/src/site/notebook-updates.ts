@@ -10,7 +10,7 @@ import type { UpdateRequest } from '../../../dist/updates/plan-update.js';
 import { readStamp, stampRelease } from '../../../dist/updates/release-stamp.js';
 import type { CopyStore, Moves } from '../../../dist/updates/update-together.js';
 import { decodeUnicode } from '../../../dist/util/decode-text.js';
-import { backUp } from '../../../jupyterlab/backups.js';
+import { backUp, runExclusively } from '../../../jupyterlab/backups.js';
 import { base, site } from '../page/base-urls.js';
 import type { Contents } from '../page/jupyterlab.js';
 import { readText } from './browser-storage.js';
@@ -179,9 +179,13 @@ export async function updateNotebook(
   if (plan.status === 'foreign') return undefined;
   if ('notebook' in plan) {
     if (plan.needsBackup) await backUp(contents, path);
-    // Another tab may have saved the notebook meanwhile.
-    if ((await readText(contents, path)) !== copy) return updateNotebook(contents, path, request, renamed);
-    await contents.save(path, { type: 'notebook', format: 'json', content: plan.notebook });
+    const isSaved = await runExclusively(path, async () => {
+      // Another tab may have saved the notebook meanwhile.
+      if ((await readText(contents, path)) !== copy) return false;
+      await contents.save(path, { type: 'notebook', format: 'json', content: plan.notebook });
+      return true;
+    });
+    if (!isSaved) return updateNotebook(contents, path, request, renamed);
   }
   for (const file of renamed) {
     await backUp(contents, file);

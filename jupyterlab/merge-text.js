@@ -1,0 +1,137 @@
+/** Compares and merges the text of one cell. */
+
+/**
+ * Says that `items` replace the stretch from `start` up to `end`.
+ * @typedef {{ start: number, end: number, items: string[] }} Change
+ */
+
+/**
+ * Finds the one stretch of `from` that `to` replaces.
+ * @param {string[]} from
+ * @param {string[]} to
+ * @returns {Change}
+ */
+export function findChange(from, to) {
+  const most = Math.min(from.length, to.length);
+  let [start, tail] = [0, 0];
+  while (start < most && from[start] === to[start]) start++;
+  while (start + tail < most && from.at(-1 - tail) === to.at(-1 - tail)) tail++;
+  return { start, end: from.length - tail, items: to.slice(start, to.length - tail) };
+}
+
+/** Beyond this many pairs of items, as in pasted data, a comparison would hold up the page. */
+const MAX_PAIRS = 4_000_000;
+
+/**
+ * Lists the changes that turn `from` into `to` and keep a longest common subsequence.
+ * @param {string[]} from
+ * @param {string[]} to
+ * @returns {Change[]}
+ */
+export function listChanges(from, to) {
+  const whole = findChange(from, to);
+  const [old, next] = [from.slice(whole.start, whole.end), whole.items];
+  if (old.length * next.length > MAX_PAIRS) return [whole];
+  const width = next.length + 1;
+  const lengths = new Uint16Array((old.length + 1) * width);
+  /** @type {(i: number, j: number) => number} */
+  const countCommon = (i, j) => lengths[i * width + j] ?? 0;
+  for (let i = old.length - 1; i >= 0; i--)
+    for (let j = next.length - 1; j >= 0; j--)
+      lengths[i * width + j] =
+        old[i] === next[j]
+          ? countCommon(i + 1, j + 1) + 1
+          : Math.max(countCommon(i + 1, j), countCommon(i, j + 1));
+
+  const changes = [];
+  for (let [i, j] = [0, 0]; i < old.length || j < next.length; i++, j++) {
+    const [firstOld, firstNext] = [i, j];
+    while (old[i] !== next[j]) {
+      if (j === next.length || (i < old.length && countCommon(i + 1, j) >= countCommon(i, j + 1))) i++;
+      else j++;
+    }
+    if (i > firstOld || j > firstNext)
+      changes.push({ start: whole.start + firstOld, end: whole.start + i, items: next.slice(firstNext, j) });
+  }
+  return changes;
+}
+
+/**
+ * Applies the changes of both sides. Where they have changed the same lines, both versions stay, and ours comes second.
+ * @param {string} base
+ * @param {string} ours
+ * @param {string} theirs
+ * @returns {{ text: string, hasBothVersions: boolean }}
+ */
+export function mergeText(base, ours, theirs) {
+  if (ours === base || ours === theirs) return { text: theirs, hasBothVersions: false };
+  if (theirs === base) return { text: ours, hasBothVersions: false };
+  const split = (/** @type {string} */ text) => (text === '' ? [] : text.split('\n'));
+  const lines = split(base);
+  const changes = [theirs, ours]
+    .flatMap((text, side) => listChanges(lines, split(text)).map((change) => ({ ...change, side })))
+    .sort((a, b) => a.start - b.start || a.end - b.end);
+
+  const parts = [];
+  let [done, hasBothVersions] = [0, false];
+  for (const { start, end, members } of groupOverlapping(changes)) {
+    const [first = [], second = []] = [0, 1].map((side) => {
+      const own = members.filter((change) => change.side === side);
+      return own.length > 0 ? applyChanges(lines, own, start, end) : [];
+    });
+    // The lines with which both versions start or end appear once.
+    const change = findChange(first, second);
+    parts.push(lines.slice(done, start), first.slice(0, change.end), change.items, first.slice(change.end));
+    hasBothVersions ||= change.end > change.start && change.items.length > 0;
+    done = end;
+  }
+  return { text: [...parts, lines.slice(done)].flat().join('\n'), hasBothVersions };
+}
+
+/**
+ * Groups the changes that concern the same lines, or that insert at the same place.
+ * @template {Change} T
+ * @param {T[]} changes sorted by position
+ */
+function groupOverlapping(changes) {
+  /** @type {{ start: number, end: number, members: T[] }[]} */
+  const groups = [];
+  for (const change of changes) {
+    const last = groups.at(-1);
+    if (last && (change.start < last.end || change.end === last.start)) {
+      last.members.push(change);
+      last.end = Math.max(last.end, change.end);
+    } else groups.push({ start: change.start, end: change.end, members: [change] });
+  }
+  return groups;
+}
+
+/**
+ * Returns what the changes make of the lines from `start` up to `end`.
+ * @param {string[]} lines
+ * @param {Change[]} changes
+ * @param {number} start
+ * @param {number} end
+ */
+function applyChanges(lines, changes, start, end) {
+  const parts = changes.flatMap((change, i) => [
+    lines.slice(changes[i - 1]?.end ?? start, change.start),
+    change.items,
+  ]);
+  return [...parts, lines.slice(changes.at(-1)?.end, end)].flat();
+}
+
+/**
+ * Whether `after` lacks a word or a sign of `before`. Typing on, even within a word, and changes of spacing lose nothing.
+ * @param {string} before
+ * @param {string} after
+ */
+export function hasLostText(before, after) {
+  if (before === after) return false;
+  const { start, end } = findChange([...before], [...after]);
+  if (start === end) return false;
+  const [old = [], next = []] = [before, after].map((text) => text.match(/[\p{L}\p{N}]+|\S/gu) ?? []);
+  let found = 0;
+  for (const word of next) if (word === old[found]) found++;
+  return found < old.length;
+}

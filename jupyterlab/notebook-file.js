@@ -1,0 +1,115 @@
+/** Reads and writes the file of one open notebook, and knows which version its tab has seen. */
+import { backUp, findFile } from './backups.js';
+import { isEqual, normalizeNotebook } from './merge-cells.js';
+
+/** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
+/** @typedef {import('./backups.js').Version} Version */
+/** @typedef {import('./merge-cells.js').Notebook} Notebook */
+
+/** Says that somebody else used the file during a save, which must start again. */
+export class InterferenceError extends Error {
+  /** @override */
+  message = 'Another program is using its file. Keep this tab open.';
+}
+
+export class NotebookFile {
+  /** The file as this tab last read or wrote it. @type {Version & { content: Notebook }} */
+  base = { last_modified: '', content: { cells: [], metadata: {} } };
+  /** The content of a save whose reply never came, and which the server may have written. @type {Notebook | undefined} */
+  unconfirmed;
+
+  /**
+   * @param {Lab} contents
+   * @param {Lab} context
+   */
+  constructor(contents, context) {
+    this.contents = contents;
+    this.context = context;
+  }
+
+  /** Returns the file's present version, or undefined if it is missing. */
+  async find() {
+    const { context, contents } = this;
+    const stored = await findFile(contents, context.path);
+    if (stored) return stored;
+    // Another browser may have renamed the notebook. Its kernel's session then has the new name.
+    await context.sessionContext.sessionManager.refreshRunning();
+    return findFile(contents, context.path);
+  }
+
+  /** @param {Version | undefined} stored */
+  isUnseen(stored) {
+    return stored !== undefined && !isSameVersion(stored, this.base);
+  }
+
+  /**
+   * Returns the file, or undefined if it is damaged, as by git's conflict markers.
+   * @param {Version} stored the version that `find` has returned
+   * @returns {Promise<(Version & { content: Notebook }) | undefined>}
+   */
+  async read(stored) {
+    const { context, contents, unconfirmed } = this;
+    try {
+      const file = await contents.get(context.path, {
+        type: 'notebook',
+        format: 'json',
+        content: true,
+        hash: true,
+      });
+      const content = normalizeNotebook(file.content);
+      // Otherwise this tab's own words would count as somebody else's.
+      if (unconfirmed && hasSameText(content, unconfirmed))
+        this.base = { ...this.base, content: unconfirmed };
+      this.unconfirmed = undefined;
+      return { ...file, content };
+    } catch (/** @type {Lab} */ error) {
+      if (!(error instanceof SyntaxError || error.response?.status === 400)) throw error;
+      const now = await this.find();
+      if (now && isSameVersion(now, stored)) return undefined;
+      throw new InterferenceError();
+    }
+  }
+
+  /**
+   * Moves a damaged version out of the way of the next write.
+   * @param {Version} stored
+   */
+  async setAside(stored) {
+    await backUp(this.contents, this.context.path);
+    this.base = { ...stored, content: this.base.content };
+  }
+
+  /**
+   * @param {{ content: Notebook }} file
+   * @returns {Promise<Version>} the saved file's model
+   */
+  async write(file) {
+    const { contents, base } = this;
+    const { path } = this.context;
+    this.unconfirmed = file.content;
+    const saved = await contents.save(path, file).catch(async (/** @type {unknown} */ error) => {
+      // On a full disk, Jupyter's own contents manager leaves the file cut off. Reading it restores the previous version,
+      // which the next attempt would overwrite.
+      await contents.get(path, { content: true }).catch(() => {});
+      throw error;
+    });
+    // The reply has no hash. A later time means that the hash is that of somebody else's save.
+    const stored = await findFile(contents, path);
+    // That manager also brings back the previous version if somebody reads the file while it is being written.
+    const isPrevious =
+      stored?.hash && stored.hash === base.hash && stored.last_modified === base.last_modified;
+    if (!stored || (isPrevious && !isEqual(file.content.cells, base.content.cells)))
+      throw new InterferenceError();
+    this.unconfirmed = undefined;
+    const hash = stored.last_modified === saved.last_modified ? stored.hash : undefined;
+    this.base = { last_modified: saved.last_modified, hash, content: file.content };
+    return { ...saved, hash };
+  }
+}
+
+/** @type {(a: Version, b: Version) => boolean} */
+const isSameVersion = (a, b) => (a.hash && b.hash ? a.hash === b.hash : a.last_modified === b.last_modified);
+
+/** @type {(a: Notebook, b: Notebook) => boolean} */
+export const hasSameText = (a, b) =>
+  a.cells.length === b.cells.length && a.cells.every(({ source }, i) => source === b.cells[i]?.source);

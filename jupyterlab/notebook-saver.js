@@ -1,0 +1,428 @@
+/** Keeps one open notebook and its file the same. It takes in the file's changes when its tab comes into view, and before it saves. */
+import { openChannel, runExclusively } from './backups.js';
+import { findCell, indexCells, mergeFile, normalizeNotebook } from './merge-cells.js';
+import { hasSameText, InterferenceError, NotebookFile } from './notebook-file.js';
+import { RemovalFinder } from './removal-finder.js';
+import { RemovalStore } from './removal-store.js';
+import { explainFailure, Notice } from './save-notices.js';
+
+/** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
+/** @typedef {import('./merge-cells.js').Notebook} Notebook */
+
+/** A save waits for this pause in the changes, so that it does not hold up typing. */
+const PAUSE_MS = 1000;
+/** The longest wait for a pause, and the wait before a failed save is tried again. */
+const MAX_DELAY_MS = 5000;
+/** A change that stays unsaved for this long is announced. */
+const PATIENCE_MS = 15_000;
+/** How often a save starts when others interfere with it. */
+const MAX_ATTEMPTS = 3;
+
+export const RESTORE_COMMAND = 'quorumlab:restore-removed-cells';
+
+export class NotebookSaver {
+  /** Whether a cell has changed since the last save read the notebook. */
+  hasChanged = false;
+  /** Whether somebody else has written the file since this tab last wrote it. */
+  hasRival = false;
+  /** The ids of the cells whose text was changed in this tab. @type {Set<string>} */
+  edited = new Set();
+  /** The cells with two versions of some lines, of which the other tabs have not heard yet. @type {string[]} */
+  doubled = [];
+  /** The time of the last version that another tab of this browser has saved. */
+  siblingVersion = '';
+  /** The number of tasks on the file that are running or waiting. */
+  tasks = 0;
+  /** Why the last attempt did not save the notebook. @type {string | undefined} */
+  obstacle;
+  /** When the next save is due, even without a pause. */
+  deadline = Number.POSITIVE_INFINITY;
+  /** @type {Partial<Record<'save' | 'announce' | 'verify', ReturnType<typeof setTimeout> | undefined>>} */
+  timers = {};
+  /** The notebook's views. @type {Lab[]} */
+  panels = [];
+
+  /**
+   * @param {Lab} context
+   * @param {Lab} app
+   * @param {Lab} Notification
+   */
+  constructor(context, { commands, serviceManager: { contents } }, Notification) {
+    this.context = context;
+    this.commands = commands;
+    this.file = new NotebookFile(contents, context);
+    this.finder = new RemovalFinder(context.model);
+    this.removals = new RemovalStore(contents, context);
+    this.channel = openChannel(contents);
+    this.notices = {
+      failure: new Notice(Notification, 'error'),
+      doubled: new Notice(Notification, 'warning'),
+      removal: new Notice(Notification, 'info'),
+    };
+    this.takeOverSaving();
+    this.watchNotebook();
+  }
+
+  get name() {
+    return this.context.path.split('/').at(-1);
+  }
+
+  takeOverSaving() {
+    const { context } = this;
+    const { model } = context;
+    const [save, revert] = [context.save.bind(context), context.revert.bind(context)];
+    context.save = () => this.save(save);
+    context.revert = () =>
+      this.run(async () => {
+        await revert();
+        this.noteRemovals(model.toJSON());
+        for (const notice of Object.values(this.notices)) notice.hide();
+        await this.removals.flush();
+      });
+    // JupyterLab would download the file, which may lack the last keys.
+    context.download = async () => downloadNotebook(model, this.name);
+    context._maybeSave = (/** @type {Lab} */ file) =>
+      this.write({ ...file, content: omitUnusedAttachments(file.content) }).catch((cause) => {
+        // After an error of this name, JupyterLab opens no dialog.
+        throw Object.assign(new Error(cause.message, { cause }), { name: 'ModalCancelError' });
+      });
+    // Opening a notebook creates its first checkpoint. If a full storage refuses that, JupyterLite 0.8.8 closes the notebook.
+    const createCheckpoint = context._maybeCheckpoint.bind(context);
+    context._maybeCheckpoint = (/** @type {boolean} */ force) => createCheckpoint(force).catch(console.warn);
+
+    // `contentsModel` cannot serve as the version: after a rename, it describes a file that this tab may never have read.
+    const fromJSON = model.fromJSON.bind(model);
+    model.fromJSON = (/** @type {object} */ file) => {
+      const content = normalizeNotebook(file);
+      this.noteRemovals(context.isReady ? model.toJSON() : content);
+      fromJSON(content);
+      // The context records the file's version right after this call.
+      queueMicrotask(() => {
+        this.file.base = { ...context.contentsModel, content };
+      });
+    };
+  }
+
+  watchNotebook() {
+    const { context } = this;
+    context.model.sharedModel.ydoc.getArray('cells').observeDeep(() => {
+      this.hasChanged = true;
+      this.scheduleSave(PAUSE_MS);
+    });
+    context.model.metadataChanged.connect(() => this.scheduleSave(PAUSE_MS));
+    context.model.stateChanged.connect((/** @type {Lab} */ _, /** @type {Lab} */ { name }) => {
+      if (name !== 'dirty') return;
+      this.restartPatience();
+      if (context.model.dirty) this.scheduleSave(PAUSE_MS);
+    });
+
+    const listening = new AbortController();
+    const { signal } = listening;
+    // The student may be about to close the tab, or to open the notebook in another.
+    const saveNow = () => this.scheduleSave(0);
+    const synchronize = () => {
+      this.follow();
+      saveNow();
+    };
+    addEventListener('blur', saveNow, { signal });
+    document.documentElement.addEventListener('mouseleave', saveNow, { signal });
+    addEventListener('focus', synchronize, { signal });
+    document.addEventListener('visibilitychange', synchronize, { signal });
+    this.channel.onmessage = ({ data: { type, newValue, doubled } }) => {
+      if (newValue?.path !== context.path) return;
+      if (type === 'merged') {
+        this.siblingVersion = newValue.last_modified;
+        // The tab that has merged them may be out of view.
+        if (doubled.length > 0) this.announceVersions(doubled);
+      } else this.follow();
+    };
+
+    context.disposed.connect(() => {
+      listening.abort();
+      this.channel.close();
+      for (const timer of Object.values(this.timers)) clearTimeout(timer);
+      for (const notice of Object.values(this.notices)) notice.hide();
+    });
+  }
+
+  /** @param {number} delay in milliseconds */
+  scheduleSave(delay) {
+    const now = performance.now();
+    this.deadline = Math.min(this.deadline, now + MAX_DELAY_MS);
+    clearTimeout(this.timers.save);
+    // A failed save reports itself.
+    const save = () => this.saveChanges().catch(console.warn);
+    this.timers.save = setTimeout(save, Math.min(delay, this.deadline - now));
+  }
+
+  async saveChanges() {
+    const { context } = this;
+    this.deadline = Number.POSITIVE_INFINITY;
+    if (context.isDisposed || !context.model.dirty || !this.savesItself()) return;
+    // On a slow connection, saves would otherwise pile up.
+    if (this.tasks > 0) return this.scheduleSave(PAUSE_MS / 10);
+    await context.save();
+  }
+
+  savesItself() {
+    return this.commands.isToggled('docmanager:toggle-autosave');
+  }
+
+  /**
+   * Runs a task while no other tab of this browser uses the file.
+   * @param {() => Promise<unknown>} task
+   */
+  async run(task) {
+    const { context } = this;
+    await context.ready;
+    this.tasks++;
+    try {
+      // A rename while the task waits gives the file another lock.
+      for (let isDone = false; !isDone && !context.isDisposed; ) {
+        const { path } = context;
+        await runExclusively(path, async () => {
+          isDone = path === context.path;
+          if (isDone && !context.isDisposed) await task();
+        });
+      }
+    } finally {
+      this.tasks--;
+    }
+  }
+
+  /** Takes in the file's changes, if the tab is in view. */
+  follow() {
+    // A task that is still waiting will do that.
+    if (document.hidden || this.tasks > 1) return;
+    const task = async () => {
+      await this.merge(await this.file.find());
+      await this.removals.flush();
+    };
+    this.run(task).catch(console.warn);
+  }
+
+  /** @param {() => Promise<void>} write JupyterLab's save, which calls `this.write` */
+  async save(write) {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.run(() => this.mergeAndWrite(write));
+      } catch (/** @type {Lab} */ error) {
+        const cause = error.cause ?? error;
+        if (cause instanceof InterferenceError && attempt < MAX_ATTEMPTS) continue;
+        if (this.context.isDisposed) throw error;
+        this.obstacle = explainFailure(cause);
+        this.context.saveState.emit('failed');
+        this.announceUnsaved();
+        this.deadline = Number.POSITIVE_INFINITY;
+        this.scheduleSave(MAX_DELAY_MS);
+        throw error;
+      }
+    }
+  }
+
+  /** @param {() => Promise<void>} write */
+  async mergeAndWrite(write) {
+    const { context, file } = this;
+    const stored = await file.find();
+    if (stored?.writable === false) throw new Error('It is read-only. Choose File > Save Notebook As.');
+    if (stored && !(await this.merge(stored))) {
+      await file.setAside(stored);
+      const text = `The file ${this.name} was damaged. It is now in the folder backups, and this tab's version replaces it.`;
+      this.notices.removal.show(text, 'OK', () => {});
+    }
+    if (context.isDisposed) return;
+    if (this.holdsOutputsBack()) {
+      this.obstacle = 'Its outputs wait until its cells have finished, or you return to this tab.';
+      return this.scheduleSave(MAX_DELAY_MS);
+    }
+    this.hasChanged = false;
+    await write();
+    if (context.isDisposed) return;
+    this.hasRival = false;
+    // JupyterLab overlooks some changes that are made during a save, such as a move in a game.
+    if (this.hasChanged) context.model.dirty = true;
+    this.restartPatience();
+    // A save from another browser may have crossed this one, and the student may never type again.
+    clearTimeout(this.timers.verify);
+    this.timers.verify = setTimeout(() => context.model.dirty || this.follow(), 2 * MAX_DELAY_MS);
+  }
+
+  /** Two browsers share no lock. So a forgotten tab that keeps printing would sooner or later undo a save of the student's. */
+  holdsOutputsBack() {
+    const { model } = this.context;
+    if (!this.hasRival || document.hasFocus()) return false;
+    const isRunning = [...model.cells].some(({ executionState }) => executionState === 'running');
+    return isRunning && hasSameText(model.sharedModel, this.file.base.content);
+  }
+
+  /**
+   * Merges what has changed in the file since this tab last read or wrote it.
+   * @param {import('./backups.js').Version | undefined} stored
+   * @returns {Promise<boolean>} false if the file is damaged
+   */
+  async merge(stored) {
+    const { context, file } = this;
+    if (!stored || !file.isUnseen(stored)) return true;
+    const version = await file.read(stored);
+    if (!version || context.isDisposed) return version !== undefined;
+    const { model } = context;
+    const { dirty } = model;
+    const ours = model.toJSON();
+    this.noteEdits(ours);
+    this.noteRemovals(ours);
+    const doubled = mergeFile(model, file.base.content, version.content);
+    model.dirty = dirty;
+    file.base = version;
+    // Such a tab shares the lock, had taken in this tab's version, and has kept what it removed.
+    const isSibling = version.last_modified === this.siblingVersion && 'locks' in navigator;
+    this.hasRival ||= !isSibling;
+
+    const removals = this.finder.compare(model.toJSON().cells, { isMerge: true });
+    this.removals.add(removals.filter(({ lost }) => !isSibling || lost !== 'output'));
+    const isOwnWork = (/** @type {import('./removal-finder.js').Removal} */ { lost, cell }) =>
+      lost === 'game' || (lost !== 'output' && this.edited.has(cell.id));
+    if (version.last_modified !== this.siblingVersion && removals.some(isOwnWork))
+      this.offerRestore(`A change from elsewhere has replaced some of your work in ${this.name}.`);
+    this.doubled.push(...doubled);
+    if (doubled.length > 0) this.announceVersions(doubled);
+    return true;
+  }
+
+  /**
+   * Takes the place of JupyterLab's check for conflicts and its write.
+   * @param {{ content: Notebook }} model the file's model
+   */
+  async write(model) {
+    const { file, removals } = this;
+    this.noteEdits(model.content);
+    this.noteRemovals(model.content);
+    if (removals.pending.length > 0) {
+      await removals.flush();
+      if (file.isUnseen(await file.find())) throw new InterferenceError();
+    }
+    const saved = await file.write(model);
+    const newValue = { path: this.context.path, last_modified: saved.last_modified };
+    if (!this.context.isDisposed)
+      this.channel.postMessage({ type: 'merged', newValue, doubled: this.doubled.splice(0) });
+    return saved;
+  }
+
+  /** @param {Notebook} notebook */
+  noteEdits({ cells }) {
+    const before = indexCells(this.file.base.content.cells);
+    for (const { id, source } of cells) if (before.get(id)?.source !== source) this.edited.add(id);
+  }
+
+  /** @param {Notebook} notebook */
+  noteRemovals({ cells }) {
+    const removals = this.finder.compare(cells);
+    this.removals.add(removals);
+    // Unlike an edit, that cannot be undone.
+    const isReset = (/** @type {import('./removal-finder.js').Removal} */ { lost, cell }) =>
+      lost === 'game' && cells.some(({ id }) => id === cell.id);
+    if (removals.some(isReset)) this.offerRestore(`A game in ${this.name} was reset.`);
+  }
+
+  /** Returns all that the notebook has lost, including what no save has seen yet. */
+  listRemovals() {
+    this.noteRemovals(this.context.model.toJSON());
+    this.notices.removal.hide();
+    return this.removals.list();
+  }
+
+  /** Starts to count how long a change has been unsaved, or stops if there is none. */
+  restartPatience() {
+    clearTimeout(this.timers.announce);
+    this.obstacle = undefined;
+    this.notices.failure.hide();
+    if (this.context.model.dirty)
+      this.timers.announce = setTimeout(() => this.announceUnsaved(), PATIENCE_MS);
+  }
+
+  announceUnsaved() {
+    const cause =
+      this.obstacle ??
+      (this.savesItself() || this.tasks > 0
+        ? 'Saving takes unusually long. Keep this tab open.'
+        : 'Autosave is off. Save it, or choose Settings > Autosave Documents.');
+    this.notices.failure.show(
+      `${this.name} is not saved. ${cause}`,
+      'Download a copy',
+      this.context.download,
+    );
+  }
+
+  /** @param {string} text */
+  offerRestore(text) {
+    const restore = () => this.open().then(() => this.commands.execute(RESTORE_COMMAND));
+    this.notices.removal.show(text, 'Restore…', restore);
+  }
+
+  /**
+   * Tells the student of the cells that have two versions of some lines, and leads through them.
+   * @param {string[]} ids
+   */
+  announceVersions([id, ...others]) {
+    const cells =
+      others.length > 0
+        ? `${others.length + 1} cells in ${this.name} now have`
+        : `A cell in ${this.name} now has`;
+    this.notices.doubled.show(
+      `${cells} two versions of some lines. Delete the one that you do not need.`,
+      'Edit the cell',
+      async () => {
+        const { content: notebook } = await this.open();
+        if (revealCell(notebook, id, { movesCursor: true })) notebook.mode = 'edit';
+        // The click closes the notice after this call.
+        if (others.length > 0) setTimeout(() => this.announceVersions(others));
+      },
+    );
+    // The keys of a student who is typing must not end up in another cell.
+    for (const { content: notebook } of this.panels)
+      if (!notebook.isDisposed) revealCell(notebook, id, { movesCursor: notebook.mode !== 'edit' });
+  }
+
+  open() {
+    return this.commands.execute('docmanager:open', { path: this.context.path });
+  }
+}
+
+/**
+ * Scrolls to a cell, and returns whether it exists.
+ * @param {Lab} notebook
+ * @param {string | undefined} id
+ * @param {{ movesCursor: boolean }} options
+ */
+export function revealCell(notebook, id, { movesCursor }) {
+  const index = findCell(notebook.model, id);
+  if (index < 0) return false;
+  if (movesCursor) {
+    notebook.deselectAll();
+    notebook.activeCellIndex = index;
+  }
+  notebook.scrollToItem(index).catch(console.warn);
+  return true;
+}
+
+/**
+ * Leaves out the pasted images to which their cell no longer links.
+ * @param {{ cells: Lab[], metadata: object }} notebook
+ */
+function omitUnusedAttachments(notebook) {
+  const cells = notebook.cells.map((cell) => {
+    if (cell.cell_type !== 'markdown' || !cell.attachments) return cell;
+    const used = Object.entries(cell.attachments).filter(([name]) => cell.source.includes(name));
+    return { ...cell, attachments: Object.fromEntries(used) };
+  });
+  return { ...notebook, cells };
+}
+
+/**
+ * @param {Lab} model
+ * @param {string} name
+ */
+function downloadNotebook(model, name) {
+  const text = JSON.stringify(omitUnusedAttachments(model.toJSON()), null, 1);
+  const file = new Blob([text], { type: 'application/x-ipynb+json' });
+  Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: name }).click();
+}

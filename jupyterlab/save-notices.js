@@ -1,0 +1,50 @@
+/** The messages about saving. None is a dialog, which the next typed space would accept. */
+
+/** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
+
+/** A notification with one button. It takes no keys, and stays until it is closed or hidden. */
+export class Notice {
+  id = '';
+  text = '';
+
+  /**
+   * @param {Lab} Notification
+   * @param {'error' | 'warning' | 'info'} type
+   */
+  constructor(Notification, type) {
+    this.Notification = Notification;
+    this.type = type;
+  }
+
+  /**
+   * @param {string} text JupyterLab cuts it off after 140 characters
+   * @param {string} label
+   * @param {() => unknown} callback
+   */
+  show(text, label, callback) {
+    this.callback = callback;
+    if (text === this.text && this.Notification.manager.has(this.id)) return;
+    this.hide();
+    this.text = text;
+    const actions = [{ label, callback: () => this.callback?.() }];
+    this.id = this.Notification.emit(text, this.type, { autoClose: false, actions });
+  }
+
+  hide() {
+    // Without an id, JupyterLab would dismiss all notifications.
+    if (this.id !== '') this.Notification.dismiss(this.id);
+    this.id = '';
+  }
+}
+
+/** @param {Error & { response?: Response }} error */
+export function explainFailure({ name, message, response }) {
+  // Any other file would go to the trash, or be backed up first.
+  if (name === 'QuotaExceededError' || /No space left|not enough space|quota exceeded/i.test(message))
+    return 'The storage is full. Delete old files in the folder backups, or free space outside Jupyter.';
+  if (name === 'TypeError' || response?.status === 503 || response?.status === 424)
+    return 'The server does not answer. Keep this tab open, and start the server again.';
+  if (message === 'Forbidden') return 'You are logged out. Keep this tab open, and log in again in another.';
+  // A server's message starts with the file's path, which would push the cause out of view.
+  return message.replace(/^Unexpected error while saving file: .*?(?=\[)/, '');
+}

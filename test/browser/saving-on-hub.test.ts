@@ -1,0 +1,144 @@
+/** Saving as on a JupyterHub over plain HTTP: with Jupyter's own contents manager, and in two browsers that share no lock. */
+// @module-tag browser
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page, Route } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { PATIENCE } from '../patience.js';
+import { type LabServer, openDocument, startServer, waitUntilRestored } from './jupyterlab-fixture.js';
+import { openBrowser } from './launch-browser.js';
+import {
+  chooseRemoval,
+  createCells,
+  findNotice,
+  hideTab,
+  parseSources,
+  typeText,
+  waitForPossibleSave,
+  waitUntilSaved,
+} from './saving-cases.js';
+
+const MODEL = 'jupyterapp.shell.currentWidget.model';
+
+let folder: string;
+let server: LabServer;
+let browser: Browser;
+let first: Page;
+let second: Page;
+let name: string;
+let count = 0;
+
+/** Each page has a profile of its own. */
+async function openProfile(workspace: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1000, height: 700 } });
+  page.setDefaultTimeout(PATIENCE);
+  await page.addInitScript('delete Navigator.prototype.locks');
+  await page.goto(`${server.address.origin}/lab/workspaces/${workspace}?${server.address.searchParams}`);
+  await waitUntilRestored(page);
+  return page;
+}
+
+beforeAll(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'quorumlab-hub-'));
+  browser = await openBrowser();
+  server = await startServer(folder, { rehearse: false });
+  [first, second] = await Promise.all([openProfile('first'), openProfile('second')]);
+});
+
+afterAll(async () => {
+  await browser?.close();
+  await server?.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+beforeEach(async () => {
+  name = `case${++count}.ipynb`;
+  writeFileSync(join(folder, name), JSON.stringify(createCells('a', 'b')));
+  for (const page of [first, second]) {
+    await openDocument(page, name, { kernelPreference: { shouldStart: false, canStart: false } });
+    await page.evaluate('jupyterapp.shell.currentWidget.context.ready');
+  }
+});
+afterEach(() => Promise.all([first, second].map((page) => page.unrouteAll({ behavior: 'ignoreErrors' }))));
+
+const read = () => readFileSync(join(folder, name), 'utf8');
+const readSources = () => parseSources(read());
+
+async function answer(page: Page, text: string, index: number): Promise<void> {
+  await typeText(page, text, index);
+  await waitUntilSaved(page);
+}
+
+/** Hands the page's next save to `handle`. */
+async function interceptSave(page: Page, handle: (route: Route) => unknown): Promise<void> {
+  let isFirst = true;
+  await page.route(`**/api/contents/${name}*`, (route) => {
+    if (route.request().method() !== 'PUT' || !isFirst) return route.continue();
+    isFirst = false;
+    return handle(route);
+  });
+}
+
+test('two browsers that take turns end with every answer', async () => {
+  await answer(first, ' A1', 0);
+  await answer(second, ' B1', 1);
+  await answer(first, ' A2', 0);
+  expect(readSources()).toEqual(['// a A1 A2', '// b B1']);
+});
+
+test('if two saves cross, the replaced answer is announced and can be restored', {
+  tags: ['release'],
+}, async () => {
+  const held: Route[] = [];
+  await interceptSave(second, (route) => held.push(route));
+  await second.evaluate(`${MODEL}.sharedModel.cells[1].setSource('// b BBB')`);
+  await expect.poll(() => held.length).toBe(1);
+  await answer(first, ' AAA', 0);
+  await held[0]?.continue();
+  await findNotice(first, `has replaced some of your work in ${name}`).getByText('Restore…').click();
+  await chooseRemoval(first, 'Text: // a AAA');
+  await expect.poll(readSources).toEqual(['// a AAA', '// b BBB']);
+});
+
+test('a forgotten tab that prints saves nothing beside the student, until its cell has finished', async () => {
+  await hideTab(second);
+  await answer(first, ' AAA', 0);
+  await second.evaluate(`{
+    const cell = ${MODEL}.cells.get(1);
+    cell.executionState = 'running';
+    cell.outputs.add({ output_type: 'stream', name: 'stdout', text: 'printed' });
+  }`);
+  await waitForPossibleSave();
+  expect(read()).not.toContain('printed');
+  await second.evaluate(`${MODEL}.cells.get(1).executionState = 'idle'`);
+  await waitUntilSaved(second);
+  expect(read()).toContain('printed');
+  expect(readSources()).toEqual(['// a AAA', '// b']);
+});
+
+test('a save that the server undoes for a reader is repeated', async () => {
+  await interceptSave(first, async (route) => {
+    renameSync(join(folder, name), join(folder, 'previous'));
+    const response = await route.fetch();
+    renameSync(join(folder, 'previous'), join(folder, name));
+    await route.fulfill({ response });
+  });
+  await answer(first, ' AAA', 0);
+  expect(readSources()).toEqual(['// a AAA', '// b']);
+});
+
+test('a file that a full disk has cut off is restored, and saved once there is space', {
+  tags: ['release'],
+}, async () => {
+  await interceptSave(first, (route) => {
+    renameSync(join(folder, name), join(folder, `.~${name}`));
+    writeFileSync(join(folder, name), '{"cells": [');
+    return route.fulfill({ status: 500, json: { message: '[Errno 28] No space left on device' } });
+  });
+  await typeText(first, ' AAA');
+  await findNotice(first, 'The storage is full.').waitFor();
+  expect(readSources()).toHaveLength(2);
+  await waitUntilSaved(first);
+  expect(readSources()).toEqual(['// a AAA', '// b']);
+});
