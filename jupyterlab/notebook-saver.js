@@ -4,6 +4,7 @@ import { findCell, indexCells, mergeFile, normalizeNotebook } from './merge-cell
 import { hasSameText, InterferenceError, NotebookFile } from './notebook-file.js';
 import { RemovalFinder } from './removal-finder.js';
 import { RemovalStore } from './removal-store.js';
+import { restoreCells } from './restore-cells.js';
 import { explainFailure, Notice } from './save-notices.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
@@ -17,8 +18,6 @@ const MAX_DELAY_MS = 5000;
 const PATIENCE_MS = 15_000;
 /** How often a save starts when others interfere with it. */
 const MAX_ATTEMPTS = 3;
-
-export const RESTORE_COMMAND = 'quorumlab:restore-removed-cells';
 
 export class NotebookSaver {
   /** Whether a cell has changed since the last save read the notebook. */
@@ -45,19 +44,21 @@ export class NotebookSaver {
   /**
    * @param {Lab} context
    * @param {Lab} app
-   * @param {Lab} Notification
+   * @param {{ Dialog: Lab, Notification: Lab, showDialog: Lab, Widget: Lab }} lab
    */
-  constructor(context, { commands, serviceManager: { contents } }, Notification) {
+  constructor(context, { commands, serviceManager: { contents }, shell }, lab) {
     this.context = context;
     this.commands = commands;
+    this.shell = shell;
+    this.lab = lab;
     this.file = new NotebookFile(contents, context);
     this.finder = new RemovalFinder(context.model);
     this.removals = new RemovalStore(contents, context);
     this.channel = openChannel(contents);
     this.notices = {
-      failure: new Notice(Notification, 'error'),
-      doubled: new Notice(Notification, 'warning'),
-      removal: new Notice(Notification, 'info'),
+      failure: new Notice(lab.Notification, 'error'),
+      doubled: new Notice(lab.Notification, 'warning'),
+      removal: new Notice(lab.Notification, 'info'),
     };
     this.takeOverSaving();
     this.watchNotebook();
@@ -323,11 +324,17 @@ export class NotebookSaver {
     if (removals.some(isReset)) this.offerRestore(`A game in ${this.name} was reset.`);
   }
 
-  /** Returns all that the notebook has lost, including what no save has seen yet. */
-  listRemovals() {
-    this.noteRemovals(this.context.model.toJSON());
+  /**
+   * Lets the student put back something that the notebook has lost, also since the last save.
+   * @param {Lab} notebook the view that shows the result
+   */
+  async restore(notebook) {
+    const { model } = this.context;
+    this.noteRemovals(model.toJSON());
     this.notices.removal.hide();
-    return this.removals.list();
+    const { restored, doubled } = await restoreCells(model, await this.removals.list(), this.lab);
+    if (restored.length > 0) revealCell(notebook, restored[0], { movesCursor: true });
+    if (doubled.length > 0) this.announceVersions(doubled);
   }
 
   /** Starts to count how long a change has been unsaved, or stops if there is none. */
@@ -354,8 +361,7 @@ export class NotebookSaver {
 
   /** @param {string} text */
   offerRestore(text) {
-    const restore = () => this.open().then(() => this.commands.execute(RESTORE_COMMAND));
-    this.notices.removal.show(text, 'Restore…', restore);
+    this.notices.removal.show(text, 'Restore…', () => this.restore(this.activateView()));
   }
 
   /**
@@ -370,8 +376,8 @@ export class NotebookSaver {
     this.notices.doubled.show(
       `${cells} two versions of some lines. Delete the one that you do not need.`,
       'Edit the cell',
-      async () => {
-        const { content: notebook } = await this.open();
+      () => {
+        const notebook = this.activateView();
         if (revealCell(notebook, id, { movesCursor: true })) notebook.mode = 'edit';
         // The click closes the notice after this call.
         if (others.length > 0) setTimeout(() => this.announceVersions(others));
@@ -382,8 +388,11 @@ export class NotebookSaver {
       if (!notebook.isDisposed) revealCell(notebook, id, { movesCursor: notebook.mode !== 'edit' });
   }
 
-  open() {
-    return this.commands.execute('docmanager:open', { path: this.context.path });
+  /** Brings the notebook to the front. On the site, the command to open it would open another tab of the browser. */
+  activateView() {
+    const panel = this.panels.find(({ isDisposed }) => !isDisposed);
+    this.shell.activateById(panel.id);
+    return panel.content;
   }
 }
 
@@ -393,7 +402,7 @@ export class NotebookSaver {
  * @param {string | undefined} id
  * @param {{ movesCursor: boolean }} options
  */
-export function revealCell(notebook, id, { movesCursor }) {
+function revealCell(notebook, id, { movesCursor }) {
   const index = findCell(notebook.model, id);
   if (index < 0) return false;
   if (movesCursor) {

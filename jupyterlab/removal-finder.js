@@ -11,6 +11,11 @@ import { hasLostText } from './merge-text.js';
  */
 
 /**
+ * A text that no save has seen. If it began with a deletion, `start` is what that left.
+ * @typedef {Version & { start?: string | undefined }} Draft
+ */
+
+/**
  * `rest` is the text that the cell had afterwards. Removals with the same `time` and `lost` are restored together.
  * @typedef {Version & { lost: 'cell' | 'text' | 'game' | 'output', rest: string, time: string }} Removal
  */
@@ -18,7 +23,7 @@ import { hasLostText } from './merge-text.js';
 export class RemovalFinder {
   /** The cells when they were last compared. @type {Map<string, Version>} */
   compared = new Map();
-  /** The texts that a cell has had since: before each deletion of several characters, and last. @type {Map<string, Version[]>} */
+  /** The texts that a cell has had since: before each deletion of several characters, and last. @type {Map<string, Draft[]>} */
   drafts = new Map();
   /** The played games that have been cleared since, with the moves that no save has seen. @type {Version[]} */
   games = [];
@@ -47,8 +52,10 @@ export class RemovalFinder {
       const drafts = this.drafts.get(id) ?? [];
       const above = drafts.at(-1)?.above ?? findAbove();
       // Backspace corrects a slip, which nobody wants back.
-      if (!sourceChange.some((/** @type {Lab} */ step) => step.delete > 1)) drafts.pop();
-      drafts.push({ cell: { id, cell_type, source: sharedModel.source, metadata: {} }, above });
+      const isDeletion = sourceChange.some((/** @type {Lab} */ step) => step.delete > 1);
+      const { source } = sharedModel;
+      const start = isDeletion ? source : drafts.pop()?.start;
+      drafts.push({ cell: { id, cell_type, source, metadata: {} }, above, start });
       this.drafts.set(id, drafts);
     });
     if (cell_type !== 'code') return;
@@ -126,18 +133,19 @@ const findCellAbove = (cells, index) =>
 /**
  * Returns the versions of one cell whose text is neither in the next version nor in the present one.
  * @param {Version | undefined} old
- * @param {Version[]} drafts
+ * @param {Draft[]} drafts
  * @param {Cell | undefined} now
  * @returns {Omit<Removal, 'time'>[]}
  */
 function findLostTexts(old, drafts, now) {
+  /** @type {Draft[]} */
   const versions = old ? [old, ...drafts] : drafts;
   return versions.flatMap(({ cell: { source, cell_type, id }, above }, index) => {
     const next = versions[index + 1];
-    const rest = next?.cell.source ?? now?.source ?? '';
-    if (!hasLostText(source, rest) || !hasLostText(source, now?.source ?? '')) return [];
+    const later = next?.cell.source ?? now?.source ?? '';
+    if (!hasLostText(source, later) || !hasLostText(source, now?.source ?? '')) return [];
     const { metadata = {}, attachments } = old?.cell ?? {};
     const cell = { id, cell_type, source, metadata, attachments };
-    return [{ cell, above, rest, lost: now || next ? 'text' : 'cell' }];
+    return [{ cell, above, rest: next?.start ?? later, lost: now || next ? 'text' : 'cell' }];
   });
 }

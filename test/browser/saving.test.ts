@@ -27,6 +27,7 @@ import {
   waitForPossibleSave,
   waitUntilSaved,
 } from './saving-cases.js';
+import { workInWindow } from './saving-in-window.js';
 
 let folder: string;
 let server: LabServer;
@@ -83,6 +84,9 @@ async function openCells(file: string, tab = 0): Promise<Page> {
 }
 
 describe('in JupyterLab', () => describeSaving({ getTab, fillStorage }));
+
+test('two tabs in a real window end with every answer', { tags: ['release', 'xvfb'] }, () =>
+  workInWindow((workspace) => `${server.address.origin}/lab/workspaces/${workspace}?${server.address.searchParams}`));
 
 test('opening and reading a chapter does not change its file', async () => {
   const file = '0-one-sitting.ipynb';

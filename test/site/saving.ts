@@ -17,6 +17,7 @@ import {
   waitForPossibleSave,
   waitUntilSaved,
 } from '../browser/saving-cases.js';
+import { workInWindow } from '../browser/saving-in-window.js';
 import { openSite, runCode, type Site } from './site-driver.js';
 
 const NAME = '04-two-generals.ipynb';
@@ -53,6 +54,12 @@ export function describeSavingOnSite(): void {
       return page;
     }
     describeSaving({ getTab, fillStorage });
+  });
+
+  test('two tabs of the site in a real window end with every answer', { tags: ['release', 'xvfb'] }, async () => {
+    const site = await openSite();
+    onTestFinished(() => site.close());
+    await workInWindow((workspace) => `${site.url}/lab/index.html?workspace=${workspace}`);
   });
 
   // Each test continues where the one before has ended.

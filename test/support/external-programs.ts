@@ -44,7 +44,7 @@ const PROGRAMS = {
     install: { linux: 'sudo apt install webkit2gtk-driver', darwin: USE_LINUX, win32: USE_LINUX },
   },
   xvfb: {
-    title: 'Xvfb, a display for WebKitGTK',
+    title: 'Xvfb, a display for windowed browsers',
     find: () => findOnPath('xauth') && findOnPath('xvfb-run'),
     install: { linux: 'sudo apt install xvfb xauth', darwin: USE_LINUX, win32: USE_LINUX },
   },
