@@ -333,7 +333,7 @@ export class NotebookSaver {
     this.noteRemovals(model.toJSON());
     this.notices.removal.hide();
     const { restored, doubled } = await restoreCells(model, await this.removals.list(), this.lab);
-    if (restored.length > 0) revealCell(notebook, restored[0], { movesCursor: true });
+    if (restored.length > 0) void revealCell(notebook, restored[0], { movesCursor: true });
     if (doubled.length > 0) this.announceVersions(doubled);
   }
 
@@ -377,15 +377,14 @@ export class NotebookSaver {
       `${cells} two versions of some lines. Delete the one that you do not need.`,
       'Edit the cell',
       () => {
-        const notebook = this.activateView();
-        if (revealCell(notebook, id, { movesCursor: true })) notebook.mode = 'edit';
+        editCell(this.activateView(), id).catch(console.warn);
         // The click closes the notice after this call.
         if (others.length > 0) setTimeout(() => this.announceVersions(others));
       },
     );
     // The keys of a student who is typing must not end up in another cell.
     for (const { content: notebook } of this.panels)
-      if (!notebook.isDisposed) revealCell(notebook, id, { movesCursor: notebook.mode !== 'edit' });
+      if (!notebook.isDisposed) void revealCell(notebook, id, { movesCursor: notebook.mode !== 'edit' });
   }
 
   /** Brings the notebook to the front. On the site, the command to open it would open another tab of the browser. */
@@ -397,20 +396,34 @@ export class NotebookSaver {
 }
 
 /**
- * Scrolls to a cell, and returns whether it exists.
+ * Scrolls to a cell, and returns its widget, if it still exists.
  * @param {Lab} notebook
  * @param {string | undefined} id
  * @param {{ movesCursor: boolean }} options
  */
-function revealCell(notebook, id, { movesCursor }) {
+async function revealCell(notebook, id, { movesCursor }) {
   const index = findCell(notebook.model, id);
-  if (index < 0) return false;
+  if (index < 0) return undefined;
   if (movesCursor) {
     notebook.deselectAll();
     notebook.activeCellIndex = index;
   }
-  notebook.scrollToItem(index).catch(console.warn);
-  return true;
+  const cell = notebook.widgets[index];
+  await notebook.scrollToItem(index).catch(console.warn);
+  return cell;
+}
+
+/**
+ * @param {Lab} notebook
+ * @param {string | undefined} id
+ */
+async function editCell(notebook, id) {
+  const cell = await revealCell(notebook, id, { movesCursor: true });
+  if (!cell) return;
+  // A cell that is far from the window has no editor yet.
+  await cell.ready;
+  notebook.mode = 'edit';
+  cell.editor.focus();
 }
 
 /**

@@ -67,16 +67,10 @@ export const parseSources = (file: string): string[] =>
 export const runCommand = (page: Page, command: string): Promise<void> =>
   page.evaluate(`void jupyterapp.commands.execute('${command}')`);
 
-/** Playwright keeps all pages in view and focused. This makes one look to our plugins as if it were in the background. */
+/** Playwright keeps all pages in view. This keeps one from following the file, as in the background, although it takes keys. */
 export async function hideTab(page: Page): Promise<() => Promise<void>> {
-  await page.evaluate(`Object.defineProperties(document, {
-    hidden: { value: true, configurable: true },
-    hasFocus: { value: () => false, configurable: true },
-  }) && undefined`);
-  const show = () =>
-    page.evaluate<void>(
-      "delete document.hidden, delete document.hasFocus, void dispatchEvent(new Event('focus'))",
-    );
+  await page.evaluate("void Object.defineProperty(document, 'hidden', { value: true, configurable: true })");
+  const show = () => page.evaluate<void>("delete document.hidden, void dispatchEvent(new Event('focus'))");
   onTestFinished(show);
   return show;
 }

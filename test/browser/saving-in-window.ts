@@ -2,13 +2,29 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { type BrowserContext, chromium, type Page } from 'playwright-core';
+import { type BrowserContext, type ConnectOverCDPTransport, chromium, type Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { PATIENCE } from '../patience.ts';
 import { requireProgram } from '../support/external-programs.ts';
 import { folderWith } from '../support/temp-folder.js';
 import { openDocument, waitUntilRestored } from './jupyterlab-fixture.ts';
 import { callContents, createCells, listSources, parseSources, readFile, restore, typeText } from './saving-cases.ts';
+
+/** Playwright keeps every tab in view and focused, and has no option against that. This connection reverses its request. */
+async function connectWithRealFocus(address: string): Promise<ConnectOverCDPTransport> {
+  const socket = new WebSocket(address);
+  await once(socket, 'open');
+  const transport: ConnectOverCDPTransport = {
+    send(message: { method?: string }) {
+      const isEmulation = message.method === 'Emulation.setFocusEmulationEnabled';
+      socket.send(JSON.stringify(isEmulation ? { ...message, params: { enabled: false } } : message));
+    },
+    close: () => socket.close(),
+  };
+  socket.onmessage = ({ data }) => transport.onmessage?.(JSON.parse(data));
+  socket.onclose = () => transport.onclose?.();
+  return transport;
+}
 
 async function openWindow(): Promise<BrowserContext> {
   const options = ['--no-sandbox', '--disable-gpu', '--no-first-run', '--disable-background-networking'];
@@ -30,8 +46,7 @@ async function openWindow(): Promise<BrowserContext> {
       createInterface({ input }).on('line', (line) => line.includes('ws://') && resolve(line.replace(/.*(?=ws:)/, '')));
     void closed.then(() => reject(new Error('The browser did not open a window. Install the whole of Chromium.')));
   });
-  // By default, Playwright would keep every tab in view and focused.
-  const browser = await chromium.connectOverCDP(address, { noDefaults: true, timeout: PATIENCE });
+  const browser = await chromium.connectOverCDP(await connectWithRealFocus(address), { timeout: PATIENCE });
   const profile = browser.contexts()[0]!;
   profile.setDefaultTimeout(PATIENCE);
   return profile;

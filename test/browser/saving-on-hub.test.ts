@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page, Route } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { PATIENCE } from '../patience.js';
 import { type LabServer, openDocument, startServer, waitUntilRestored } from './jupyterlab-fixture.js';
 import { openBrowser } from './launch-browser.js';
@@ -12,7 +12,6 @@ import {
   chooseRemoval,
   createCells,
   findNotice,
-  hideTab,
   parseSources,
   typeText,
   waitForPossibleSave,
@@ -102,7 +101,8 @@ test('if two saves cross, the replaced answer is announced and can be restored',
 });
 
 test('a forgotten tab that prints saves nothing beside the student, until its cell has finished', async () => {
-  await hideTab(second);
+  await second.evaluate('void (document.hasFocus = () => false)');
+  onTestFinished(() => second.evaluate<void>('void delete document.hasFocus'));
   await answer(first, ' AAA', 0);
   await second.evaluate(`{
     const cell = ${MODEL}.cells.get(1);
