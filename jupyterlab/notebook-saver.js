@@ -333,7 +333,10 @@ export class NotebookSaver {
     this.noteRemovals(model.toJSON());
     this.notices.removal.hide();
     const { restored, doubled } = await restoreCells(model, await this.removals.list(), this.lab);
-    if (restored.length > 0) void revealCell(notebook, restored[0], { movesCursor: true });
+    if (restored.length === 0) return;
+    const displaced = this.finder.compare(model.toJSON().cells);
+    this.removals.add(displaced.map((removal) => ({ ...removal, byRestoring: true })));
+    void revealCell(notebook, restored[0], { movesCursor: true });
     if (doubled.length > 0) this.announceVersions(doubled);
   }
 

@@ -17,7 +17,7 @@ import { hasLostText } from './merge-text.js';
 
 /**
  * `rest` is the text that the cell had afterwards. Removals with the same `time` and `lost` are restored together.
- * @typedef {Version & { lost: 'cell' | 'text' | 'game' | 'output', rest: string, time: string }} Removal
+ * @typedef {Version & { lost: 'cell' | 'text' | 'game' | 'output', rest: string, time: string, byRestoring?: boolean }} Removal
  */
 
 export class RemovalFinder {

@@ -71,13 +71,17 @@ function listEntries(model, removals) {
     const key = `${removal.time} ${removal.lost}`;
     groups.set(key, [.../** @type {Entry} */ (groups.get(key) ?? []), removal]);
   }
-  const seen = new Set();
-  return [...groups.values()].filter((entry) => {
+  /** @type {Map<string, Entry[]>} */
+  const repeats = new Map();
+  for (const entry of groups.values()) {
     const key = JSON.stringify(
       entry.map(({ lost, cell }) => [lost, cell.id, cell.source, describeGame(cell)]),
     );
-    return !seen.has(key) && seen.add(key);
-  });
+    repeats.set(key, [...(repeats.get(key) ?? []), entry]);
+  }
+  // What a restore has replaced comes last. Otherwise restoring the first entry twice would undo the first restore.
+  const rank = (/** @type {Entry[]} */ entries) => Number(entries.some(([{ byRestoring }]) => byRestoring));
+  return [...repeats.values()].sort((a, b) => rank(a) - rank(b)).flatMap((entries) => entries.slice(0, 1));
 }
 
 /** @param {import('./merge-cells.js').Cell} cell */

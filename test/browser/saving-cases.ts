@@ -44,10 +44,11 @@ export const listFiles = (page: Page, folder: string): Promise<string[]> =>
     () => [],
   );
 
-/** Types at the end of a code cell. */
+/** Types at the end of a code cell. Collapsed cells do not count. */
 export async function typeText(page: Page, text: string, index = 0): Promise<void> {
-  await cellAt(page, index).locator('.cm-content').click();
-  await cellAt(page, index).locator('.cm-focused').waitFor();
+  const editor = page.locator('.jp-CodeCell .cm-editor').nth(index);
+  await editor.locator('.cm-content').click();
+  await editor.and(page.locator('.cm-focused')).waitFor();
   await page.keyboard.press('Control+End');
   await page.keyboard.type(text);
 }
@@ -268,6 +269,16 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(await readSources()).toEqual(['// a later', '// d']);
       await restore(first, 'Deleted cells (2)');
       await expect.poll(readSources).toEqual(['// a later', '// b', '// c last words', '// d']);
+    });
+
+    test('goes further back each time that its first entry is chosen', { tags: ['release'] }, async () => {
+      await replaceCells('a', 'b');
+      for (const index of [0, 1])
+        await first.evaluate(
+          `${CONTEXT}.model.sharedModel.cells[${index}].setSource('slip'), ${CONTEXT}.save()`,
+        );
+      for (const _ of [0, 1]) await restore(first, /./);
+      await expect.poll(readSources).toEqual(['// a', '// b']);
     });
 
     test('keeps only the last cleared output of a cell, and leaves its text alone', async () => {

@@ -8,7 +8,15 @@ import { PATIENCE } from '../patience.ts';
 import { requireProgram } from '../support/external-programs.ts';
 import { folderWith } from '../support/temp-folder.js';
 import { openDocument, waitUntilRestored } from './jupyterlab-fixture.ts';
-import { callContents, createCells, listSources, parseSources, readFile, restore, typeText } from './saving-cases.ts';
+import {
+  callContents,
+  createCells,
+  listSources,
+  parseSources,
+  readFile,
+  restore,
+  typeText,
+} from './saving-cases.ts';
 
 /** Playwright keeps every tab in view and focused, and has no option against that. This connection reverses its request. */
 async function connectWithRealFocus(address: string): Promise<ConnectOverCDPTransport> {
@@ -28,10 +36,22 @@ async function connectWithRealFocus(address: string): Promise<ConnectOverCDPTran
 
 async function openWindow(): Promise<BrowserContext> {
   const options = ['--no-sandbox', '--disable-gpu', '--no-first-run', '--disable-background-networking'];
-  const command = [requireProgram('browser'), ...options, '--disable-component-update', '--remote-debugging-port=0'];
+  const command = [
+    requireProgram('browser'),
+    ...options,
+    '--disable-component-update',
+    '--remote-debugging-port=0',
+  ];
   const child = spawn(
     requireProgram('xvfb'),
-    ['-a', '-s', '-screen 0 1280x1000x24 -nolisten tcp', ...command, `--user-data-dir=${folderWith({})}`, 'about:blank'],
+    [
+      '-a',
+      '-s',
+      '-screen 0 1280x1000x24 -nolisten tcp',
+      ...command,
+      `--user-data-dir=${folderWith({})}`,
+      'about:blank',
+    ],
     // xvfb-run cannot use a temporary folder with a space in its name.
     { env: { ...process.env, TMPDIR: '/tmp' }, detached: true, stdio: ['ignore', 'pipe', 'pipe'] },
   );
@@ -43,8 +63,13 @@ async function openWindow(): Promise<BrowserContext> {
   const address = await new Promise<string>((resolve, reject) => {
     // Some versions of xvfb-run redirect the browser's errors to its output.
     for (const input of [child.stdout, child.stderr])
-      createInterface({ input }).on('line', (line) => line.includes('ws://') && resolve(line.replace(/.*(?=ws:)/, '')));
-    void closed.then(() => reject(new Error('The browser did not open a window. Install the whole of Chromium.')));
+      createInterface({ input }).on(
+        'line',
+        (line) => line.includes('ws://') && resolve(line.replace(/.*(?=ws:)/, '')),
+      );
+    void closed.then(() =>
+      reject(new Error('The browser did not open a window. Install the whole of Chromium.')),
+    );
   });
   const browser = await chromium.connectOverCDP(await connectWithRealFocus(address), { timeout: PATIENCE });
   const profile = browser.contexts()[0]!;
@@ -59,13 +84,15 @@ async function openWindow(): Promise<BrowserContext> {
 export async function workInWindow(getAddress: (workspace: string) => string): Promise<void> {
   const profile = await openWindow();
   const tabs: Page[] = [];
-  const open = (page: Page, path: string) => openDocument(page, path, { kernelPreference: { shouldStart: false, canStart: false } });
+  const open = (page: Page, path: string) =>
+    openDocument(page, path, { kernelPreference: { shouldStart: false, canStart: false } });
   for (const workspace of ['left', 'right']) {
     const page = await profile.newPage();
     await page.goto(getAddress(workspace));
     await waitUntilRestored(page);
     const content = createCells('a', 'b', 'c');
-    if (tabs.length === 0) await callContents(page, 'save', 'window.ipynb', { type: 'notebook', format: 'json', content });
+    if (tabs.length === 0)
+      await callContents(page, 'save', 'window.ipynb', { type: 'notebook', format: 'json', content });
     await open(page, 'window.ipynb');
     await page.locator('.cm-content', { hasText: '// c' }).waitFor();
     tabs.push(page);

@@ -86,7 +86,10 @@ async function openCells(file: string, tab = 0): Promise<Page> {
 describe('in JupyterLab', () => describeSaving({ getTab, fillStorage }));
 
 test('two tabs in a real window end with every answer', { tags: ['release', 'xvfb'] }, () =>
-  workInWindow((workspace) => `${server.address.origin}/lab/workspaces/${workspace}?${server.address.searchParams}`));
+  workInWindow(
+    (workspace) => `${server.address.origin}/lab/workspaces/${workspace}?${server.address.searchParams}`,
+  ),
+);
 
 test('opening and reading a chapter does not change its file', async () => {
   const file = '0-one-sitting.ipynb';

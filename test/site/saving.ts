@@ -56,7 +56,9 @@ export function describeSavingOnSite(): void {
     describeSaving({ getTab, fillStorage });
   });
 
-  test('two tabs of the site in a real window end with every answer', { tags: ['release', 'xvfb'] }, async () => {
+  test('two tabs of the site in a real window end with every answer', {
+    tags: ['release', 'xvfb'],
+  }, async () => {
     const site = await openSite();
     onTestFinished(() => site.close());
     await workInWindow((workspace) => `${site.url}/lab/index.html?workspace=${workspace}`);
