@@ -126,6 +126,9 @@ describe('a student', () => {
     return () => writeFileSync(getPublishedFile(), published);
   });
 
+  const listWholeBackups = async () =>
+    (await list('notebooks/backups')).filter((path) => !/\.(removed|outputs)\./.test(path));
+
   test('keeps an answer when the site publishes a corrected notebook, and gets its points when the download is graded', async () => {
     page = await site.context.newPage();
     page.setDefaultTimeout(PATIENCE);
@@ -185,7 +188,7 @@ describe('a student', () => {
     // myPoints counts the notebooks of this folder.
     const counted = (await list('notebooks')).filter((path) => path.endsWith('.ipynb'));
     expect(counted.sort()).toEqual(notebooks.map(({ file }) => `notebooks/${file}`).sort());
-    const backups = await list('notebooks/backups');
+    const backups = await listWholeBackups();
     expect(
       backups.filter((path) => path.includes(ASSIGNMENT.notebook) || path.includes('(mine')),
     ).toHaveLength(2);
@@ -212,7 +215,7 @@ describe('a student', () => {
     await page.click('.jp-Dialog button:has-text("Reset")');
     await expect.poll(getSources).not.toContain(ANSWER);
     expect((await getSources())[0]).toMatch(/ corrected$/);
-    const backups = (await list('notebooks/backups')).filter((path) => path.includes(ASSIGNMENT.notebook));
+    const backups = (await listWholeBackups()).filter((path) => path.includes(ASSIGNMENT.notebook));
     expect(await read(backups.sort().at(-1)!)).toContain(ASSIGNMENT.solution);
   });
 });
