@@ -42,7 +42,7 @@ class SafeContentsManager(AsyncLargeFileManager):
 
 @contextmanager
 def open_replacement(target: Path, encoding: str | None) -> Iterator[IO[Any]]:
-    """Opens a file that takes the place of `target` once it is complete. Without an encoding, it is binary."""
+    """Opens a file that replaces `target` once it is complete. Without an encoding, it is binary."""
     if target.exists() and not os.access(target, os.W_OK):
         raise PermissionError(errno.EACCES, "The file is read-only", str(target))
     # Jupyter hides a name that starts with ".~", and Dropbox ignores it.
