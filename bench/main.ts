@@ -22,6 +22,7 @@ import { benchProblems } from './problems.ts';
 import { benchProofs } from './proofs.ts';
 import { benchReport } from './report.ts';
 import { benchSample } from './sample.ts';
+import { benchSearch } from './search.ts';
 import { benchSite } from './site.ts';
 import { benchSolve } from './solve.ts';
 import { benchStepCache } from './step-cache.ts';
@@ -37,6 +38,7 @@ const topics: Record<string, () => Promise<void>> = {
   'step-cache': async () => benchStepCache(),
   proofs: async () => benchProofs(),
   'worst-case': async () => benchWorstCase(),
+  search: async () => benchSearch(),
   crashes: async () => benchCrashes(),
   explore: async () => benchExplore(),
   'explore-unbounded': async () => benchUnbounded(),

@@ -157,3 +157,37 @@ function findLeastProduct(law: Float64Array, successes: readonly Float64Array[])
   }
   return least;
 }
+
+/**
+ * The lowest chance that flooding the least of bits ends in agreement, over all inputs and all ways in which node 0 can crash. The nodes
+ * are alike, so which one crashes makes no difference. A state is the set of nodes that hold a 0.
+ */
+export function findWorstFloodingCrash(nodes: number, rounds: number, loss: number): number {
+  const everyone = 2 ** nodes - 1;
+  const ids = Array.from({ length: nodes }, (_, id) => id);
+  const has = (set: number, id: number) => ((set >> id) & 1) === 1;
+  function agree(zeros: number, round: number, crashRound: number, reached: number): number {
+    const survivors = crashRound > rounds ? everyone : everyone - 1;
+    if (round > rounds) return Number([0, survivors].includes(zeros & survivors));
+    const sends = (from: number, to: number) =>
+      from > 0 || round < crashRound || (round === crashRound && has(reached, to));
+    const staysOne = ids.map((to) =>
+      has(zeros, to) ? 0 : loss ** ids.filter((from) => has(zeros, from) && sends(from, to)).length,
+    );
+    let total = 0;
+    for (let next = 0; next <= everyone; next++) {
+      const chance = staysOne.reduce(
+        (product, stays, id) => product * (has(next, id) ? 1 - stays : stays),
+        1,
+      );
+      if (chance > 0) total += chance * agree(next, round + 1, crashRound, reached);
+    }
+    return total;
+  }
+  let worst = 1;
+  for (let zeros = 0; zeros <= everyone; zeros++)
+    for (let crashRound = 1; crashRound <= rounds + 1; crashRound++)
+      for (let reached = 0; reached <= everyone; reached += 2)
+        worst = Math.min(worst, agree(zeros, 1, crashRound, reached));
+  return worst;
+}

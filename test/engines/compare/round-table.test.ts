@@ -1,19 +1,11 @@
 // @module-tag long
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createProblem } from '../../../src/engines/compare/measure/attack-trials.js';
 import { deferTable, RoundTrials } from '../../../src/engines/compare/measure/rounds/round-trials.js';
 import type { Script, Trial } from '../../../src/engines/compare/measure/scenario.js';
 import { TrialRunner } from '../../../src/engines/compare/measure/trials.js';
 import { resolveSettings } from '../../../src/engines/compare/options.js';
-import { createCachedRounds } from '../../../src/engines/compare/search/scripts/cached-rounds.js';
-import { CachedTrials } from '../../../src/engines/compare/search/scripts/cached-trials.js';
 import { type Setup, setUp } from '../../../src/engines/compare/setup/set-up.js';
-import { Pacer } from '../../../src/engines/fuzz/pacer.js';
-import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
-import { judgeEnd } from '../../../src/engines/question/criterion.js';
-import { createStream, trialStreams } from '../../../src/engines/simulate/random-streams.js';
-import { MAX_EVENTS } from '../../../src/engines/simulate/run-limits.js';
 import * as library from '../../../src/index.js';
 import { fitRound } from '../../../src/model/network.js';
 import type { System } from '../../../src/model/system.js';
@@ -123,56 +115,6 @@ test('on generated protocols, a trial in rounds equals that of the simulation, o
       }
     }),
     { numRuns: chooseByTier({ ci: 100, release: 300 }) },
-  );
-});
-
-test('the search for scripts takes the same steps and misses a round at a time, also if its cache overflows', () => {
-  const meet = requireCases('lies', 'crashed', 'overflow', 'error');
-  fc.assert(
-    fc.property(roundTraits, losses, drafts, fc.boolean(), (generated, loss, given, isSmall) => {
-      const flaw = generated.flaw === 'throws' ? generated.flaw : null;
-      const { setup, scripts } = prepareCase({ ...generated, flaw }, loss, given);
-      const [byEvents, byRounds] = [0, 1].map(() => {
-        const cached = new CachedTrials(new Arena(createProblem(setup, 1), new Pacer()));
-        if (isSmall) cached.arena.cache.maxBytes = 40_000;
-        return cached;
-      }) as [CachedTrials, CachedTrials];
-      const rounds = createCachedRounds(byRounds, setup);
-      if (rounds === null) return;
-
-      for (const script of [...scripts, ...scripts]) {
-        const { cast, lies } = script;
-        const runRounds = rounds.prepare(setup, cast, lies);
-        if (runRounds === null) return;
-        const runEvents = byEvents.prepare(setup, script, MAX_EVENTS);
-        for (let number = 0; number < TRIALS; number++) {
-          const [one, other] = [createStream(), createStream()];
-          for (const stream of [one, other]) trialStreams(1)(number, stream);
-          let expected: ReturnType<typeof runEvents> | undefined;
-          try {
-            expected = runEvents(one);
-          } catch (error) {
-            expect(() => runRounds(other)).toThrow((error as Error).message);
-            meet('error');
-          }
-          if (expected !== undefined) {
-            runRounds(other);
-            expect(other).toEqual(one);
-            expect(rounds.countSteps(cast, lies)).toBe(expected.events);
-            expect(rounds.lastDecision).toBe(expected.lastDecision);
-            expect(rounds.readEnd().nodes.map((node) => ({ ...node }))).toEqual(expected.end.nodes);
-            expect(rounds.judge(rounds.getJudge(cast))).toEqual(
-              judgeEnd(setup.criterion, byEvents.arena.buildSystem(cast), expected.end),
-            );
-          }
-          expect(byRounds.arena.cache.misses).toBe(byEvents.arena.cache.misses);
-        }
-        meet('lies', lies.length > 0);
-        meet('crashed', generated.crashed > 0);
-        meet('overflow', isSmall && byEvents.arena.cache.misses > 200);
-      }
-    }),
-    { numRuns: chooseByTier({ ci: 75, release: 150 }) },
   );
 });
 

@@ -6,13 +6,13 @@ import type { Attack, Scenario, Work } from '../measure/scenario.js';
 import type { Totals } from '../measure/totals.js';
 import { TrialRunner } from '../measure/trials.js';
 import type { UnsafeScenarios } from '../measure/unsafe-scenarios.js';
-import { capTraitors, findMissedCasts, listAllCasts, listCasts } from './casts.js';
+import { capTraitors, findMissedCasts, listCasts, listOtherCasts } from './casts.js';
 import { FIRST_COMPETITION_TRIAL, type Measured } from './competition.js';
 import type { Coverage } from './crash-search.js';
 import { countHarmless } from './harm.js';
 import { type Line, listCastRates, listSearchRates, type RateCores, runTasks } from './line.js';
 import type { LosslessResult } from './lossless-search.js';
-import { type FoundScripts, searchScripts } from './scripts/script-search.js';
+import { type FoundScripts, searchScripts } from './scripts/find-scripts.js';
 
 /** The search of one line. */
 export interface LineSearch extends Line {
@@ -54,11 +54,13 @@ export interface FewestSuccesses {
 export function* chooseCasts(line: LineSearch, toScenario: (cast: Cast) => Scenario): Work<Cast[]> {
   const { lossless, setups, traitors, warn } = line;
   const usual = listCasts(lossless, traitors);
-  // Under loss, a built-in protocol's worst casts are among the usual ones.
-  const rates = specifications.has(lossless.system.outcomes) ? [0] : listSearchRates(line);
+  // Under loss, a built-in protocol's worst casts are among the usual ones. Without it, a theorem may say that none does harm.
+  const isBuiltIn = specifications.has(lossless.system.outcomes);
+  if (isBuiltIn && line.isAttackable && line.strategy === 'strongest' && !line.isSearched) return usual;
+  const rates = isBuiltIn ? [0] : listSearchRates(line);
   // The search for lies ranks its casts anyway, and on cached steps, which are several times faster.
-  const all = rates.length > 1 && line.isSearched && traitors > 0 ? listAllCasts(lossless, traitors) : null;
-  if (all !== null) return [...usual, ...all];
+  if (rates.length > 1 && line.isSearched && traitors > 0)
+    return [...usual, ...listOtherCasts(lossless, usual)];
   const runners = rates.map(
     (loss) => new TrialRunner(setups.get(loss) ?? lossless, 0, warn, true, line.knownSteps),
   );
@@ -83,25 +85,9 @@ export function* findScripts(
   const searchesSilence = strategy !== 'random' && line.traitors > 0 && (lossless.values?.length ?? 0) > 2;
   if (!line.isAttackable || !(mayLie || searchesSilence)) return null;
   const traitors = mayLie && line.traitors > 0 ? capTraitors(lossless, line.traitors) : line.traitors;
-  const problem = { ...line, rates: listCastRates(line), traitors, casts, attacks: [], silences: [] };
+  const problem = { ...line, rates: listCastRates(line), traitors, casts, attacks, mayLie, searchesSilence };
   try {
-    const quiet = searchesSilence
-      ? yield* searchScripts({ ...problem, mayLie: false, isPreliminary: mayLie })
-      : null;
-    const silences = quiet?.scripts.map(({ cast }) => cast) ?? [];
-    // The casts have competed already, on the same trials.
-    const remaining = quiet?.silences ?? casts;
-    const lying = mayLie
-      ? yield* searchScripts({ ...problem, mayLie, attacks, silences, casts: remaining })
-      : null;
-    const found = lying ?? quiet;
-    return (
-      found && {
-        ...found,
-        silences: [...new Set([...silences, ...found.silences])],
-        needsPlans: lying?.needsPlans ?? mayLie,
-      }
-    );
+    return yield* searchScripts(problem);
   } catch (error) {
     // The plans meet the mistake again, and report it with the run that leads there.
     if (isUserError(error)) return null;

@@ -3,9 +3,8 @@
  * state. It draws the same random numbers as a `Simulation`, so a trial has the same result on both paths. It does not handle plans,
  * crashes during a run, or a network on which a message can arrive after its round.
  *
- * A subclass says where the entries of the table come from. That of `round-trials.ts` measures rows and ranks candidate attacks, and
- * that of `search/scripts/cached-rounds.ts` serves the search for scripts. test/engines/compare/round-table.test.ts compares each
- * with the event loop that it replaces.
+ * The subclass in `round-trials.ts` computes the entries of the table. test/engines/compare/round-table.test.ts compares it with the
+ * event loop that it replaces.
  *
  * The key of an entry has one digit for each sender: the position of its value in the round's alphabet, or 0 if nothing arrived.
  */
@@ -92,12 +91,9 @@ export function findRoundModel(setup: Setup): RoundModel | null {
 }
 
 export abstract class RoundTable<Source, Result> {
-  /** The counts of the last trial: the messages of the loyal nodes, those that arrived, and those of them that went to traitors. */
+  /** The counts of the last trial: the messages of the loyal nodes, and those that arrived. */
   sent = 0;
   private delivered = 0;
-  protected deliveredToTraitors = 0;
-  /** The time of its last decision in ms, or 0. */
-  lastDecision = 0;
   /** Whether a property has read `heardSoFar` before the end of a run. It changes within a round, which the table does not show. */
   hasReadHearing = false;
   readonly model: RoundModel;
@@ -120,7 +116,7 @@ export abstract class RoundTable<Source, Result> {
   private hasReadState = false;
   private readonly keys: Float64Array;
   private readonly networks = new WeakMap<Network, SimulatedNetwork>();
-  /** A search runs one script several times in a row. */
+  /** A competition runs one script several times in a row. */
   private lastScript: { readonly lies: readonly Lie[]; readonly keys: readonly number[] | null } | null =
     null;
 
@@ -290,7 +286,7 @@ export abstract class RoundTable<Source, Result> {
   ): void {
     const { keys, states, times } = this;
     const nodes = keys.length;
-    this.sent = this.delivered = this.deliveredToTraitors = this.lastDecision = 0;
+    this.sent = this.delivered = 0;
     this.history = this.emptyHistory;
     for (let round = 0; round < times.length - 1; round++) {
       const before = states[round] as TableState<Source>[];
@@ -299,7 +295,7 @@ export abstract class RoundTable<Source, Result> {
       for (let node = 0; node < nodes; node++) keys[node] = lieKeys[round * nodes + node] as number;
       for (let from = 0; from < nodes; from++) {
         const { said } = before[from] as TableState<Source>;
-        if (said > 0) this.broadcast(from, said * (places[from] as number), stream, network, isTraitor);
+        if (said > 0) this.broadcast(from, said * (places[from] as number), stream, network);
       }
 
       let missing: number[] | undefined;
@@ -319,13 +315,7 @@ export abstract class RoundTable<Source, Result> {
     }
   }
 
-  private broadcast(
-    from: number,
-    term: number,
-    stream: StreamState,
-    network: SimulatedNetwork,
-    isTraitor: readonly boolean[],
-  ): void {
+  private broadcast(from: number, term: number, stream: StreamState, network: SimulatedNetwork): void {
     const { keys } = this;
     this.sent += keys.length - 1;
     for (let to = 0; to < keys.length; to++) {
@@ -334,7 +324,6 @@ export abstract class RoundTable<Source, Result> {
         // The delay makes no difference, but it uses up random numbers.
         if (network.hasRandomDelays) network.drawArrival(from, to, 0, false, stream);
         this.delivered++;
-        if (isTraitor[to]) this.deliveredToTraitors++;
       }
       keys[to] = (keys[to] as number) + term;
     }
@@ -360,7 +349,6 @@ export abstract class RoundTable<Source, Result> {
       this.entries += HISTORY_SIZE;
     }
     this.history = next;
-    this.lastDecision = this.times[round + 1] as number;
   }
 }
 

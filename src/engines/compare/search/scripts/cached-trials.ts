@@ -2,12 +2,13 @@
  * Runs the trials of a search for scripts. A `Simulation` has a step cache for one set of inputs and traitors, which a search
  * changes all the time. Here they all share one, at every loss rate, so that most steps are look-ups.
  *
- * It draws the same random numbers as a `Simulation`, and gives the same verdicts. Those only choose a script: the row is
- * measured in a `Simulation`.
+ * Unless the caller decides the losses, it draws the same random numbers as a `Simulation`, and gives the same verdicts. Those only
+ * choose a script: the row is measured in a `Simulation`.
  */
 import type { Toss } from '../../../../model/event.js';
 import type { End } from '../../../../model/system.js';
 import { addTime, roundTime } from '../../../../model/time.js';
+import type { Value } from '../../../../model/values/value.js';
 import type { Arena } from '../../../fuzz/timed/arena.js';
 import { getMessage } from '../../../fuzz/timed/timed-run.js';
 import { EventQueue } from '../../../simulate/event-queue.js';
@@ -18,7 +19,15 @@ import type { Lie } from '../../../simulate/simulation.js';
 import type { AddressedEvent, CachedLocal } from '../../../state-space/transition-cache.js';
 import type { Script } from '../../measure/scenario.js';
 import type { Setup } from '../../setup/set-up.js';
-import type { Speech } from './phrase-book.js';
+
+/** One message of a recorded run. */
+export interface Speech {
+  readonly from: number;
+  readonly to: number;
+  readonly message: Value;
+  /** When it was sent, in ms. */
+  readonly sent: number;
+}
 
 export interface CachedTrial {
   readonly end: End;
@@ -34,10 +43,7 @@ const CACHE_BYTES = 128 << 20;
 /** The system must be one that the adversary can attack: `explainObstacle` must return null for it. */
 export class CachedTrials {
   readonly arena: Arena;
-  /** The steps that it has taken. */
-  steps = 0;
   private readonly queue = new EventQueue();
-  private readonly addressed = new WeakMap<Lie, AddressedEvent>();
 
   constructor(arena: Arena) {
     this.arena = arena;
@@ -54,7 +60,7 @@ export class CachedTrials {
     { cast, lies }: Pick<Script, 'cast' | 'lies'>,
     maxEvents: number,
     onSend?: (speech: Speech) => void,
-  ): (stream: StreamState) => CachedTrial {
+  ): (stream: StreamState, isLost?: (from: number, now: number) => boolean) => CachedTrial {
     const { arena, queue } = this;
     const { cache, model } = arena;
     const network = new SimulatedNetwork(system);
@@ -66,12 +72,12 @@ export class CachedTrials {
       ...(model.down ?? []).map((node) => cache.events.control(node, 'crash')),
       ...arena.nodes.map((node) => cache.events.control(node, 'start')),
     ];
-    const told = lies.map((lie) => this.address(lie));
+    const told = lies.map(({ from, to, message }) => cache.events.message(from, to, message));
     const queued: AddressedEvent[] = [];
     const timers = new Map<AddressedEvent, number>();
     const tosses: AddressedEvent[] = [];
 
-    return (stream) => {
+    return (stream, isLost) => {
       const locals = cache.begin(variants);
       queue.clear();
       tosses.length = 0;
@@ -113,8 +119,8 @@ export class CachedTrials {
           if (target?.kind.from === node) {
             const to = target.kind.node;
             onSend?.({ from: node, to, message: getMessage(target), sent: now });
-            const isLost = network.drawLoss(node, to, stream);
-            const arrival = isLost ? LOST : network.drawArrival(node, to, now, isExact, stream);
+            if (isLost ? isLost(node, now) : network.drawLoss(node, to, stream)) continue;
+            const arrival = network.drawArrival(node, to, now, isExact, stream);
             if (arrival === LOST || isTraitor[to]) continue;
             queued[count] = target;
             queue.add(arrival, count++);
@@ -139,14 +145,7 @@ export class CachedTrials {
           }
         }
       }
-      this.steps += events;
       return { end: { nodes: locals.map(({ end }) => end) }, lastDecision, events, hasCoins };
     };
-  }
-
-  address(lie: Lie): AddressedEvent {
-    const event = this.addressed.get(lie) ?? this.arena.cache.events.message(lie.from, lie.to, lie.message);
-    this.addressed.set(lie, event);
-    return event;
   }
 }

@@ -1,4 +1,4 @@
-/* Records the runs from which a phrase book is made. */
+/* Records the runs from which the vocabulary is made. */
 import type { Network } from '../../../../model/network.js';
 import { holdsSignature } from '../../../../model/signature-formats.js';
 import type { Value } from '../../../../model/values/value.js';
@@ -14,10 +14,10 @@ import { isUserError } from '../../../shrink/goals.js';
 import { createStream, trialStreams } from '../../../simulate/random-streams.js';
 import type { Random } from '../../../state-space/random.js';
 import type { Setup } from '../../setup/set-up.js';
-import type { CachedTrials } from './cached-trials.js';
-import type { Recording, Speech } from './phrase-book.js';
+import type { CachedTrials, Speech } from './cached-trials.js';
 
-export interface LoyalRecording extends Recording {
+export interface LoyalRecording {
+  readonly speeches: readonly Speech[];
   /** The nodes that took part. The others were silent. */
   readonly speakers: readonly number[];
   readonly events: number;
@@ -35,7 +35,7 @@ const TROUBLED_LOSS = [0, 0.1, 0.3];
 
 const REHEARSAL_LOSS = [0, 0.5, 0.7];
 
-export const hasSignatures = ({ speeches }: Recording): boolean =>
+export const hasSignatures = ({ speeches }: LoyalRecording): boolean =>
   findStrings(
     speeches.map(({ message }) => message),
     holdsSignature,
@@ -117,7 +117,7 @@ export class LoyalRecorder {
     const runTrial = cached.prepare(lossy, { cast, lies: [] }, maxEvents, (speech) => speeches.push(speech));
     const stream = createStream();
     trialStreams(settings.seed)(trial, stream);
-    const recording = { speeches, traitors: [], speakers };
+    const recording = { speeches, speakers };
     try {
       return { ...recording, ...silenceHandlers(() => runTrial(stream)) };
     } catch (error) {
@@ -135,7 +135,7 @@ export function recordPlan(
   plan: PlanKey,
   maxEvents: number,
   random: Random,
-): Recording & { readonly cast: Cast } {
+): { readonly cast: Cast; readonly speeches: readonly Speech[] } {
   const { until = Infinity, network } = system;
   const { run } = runner.followPlan(
     plan,
@@ -147,5 +147,5 @@ export function recordPlan(
       ? { from: one.lie.kind.from, to: one.lie.kind.node, message: getMessage(one.lie), sent: one.time }
       : [],
   );
-  return { speeches, traitors: run.cast.traitors, cast: run.cast };
+  return { cast: run.cast, speeches };
 }

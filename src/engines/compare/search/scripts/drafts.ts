@@ -1,0 +1,270 @@
+/* Generates and changes the scripts of `local-search.ts`. */
+import type { Value } from '../../../../model/values/value.js';
+import { groupBy } from '../../../../util/collections.js';
+import type { Cast } from '../../../fuzz/timed/arena.js';
+import { takesInput } from '../../../fuzz/timed/inputs.js';
+import { listLiveNodes } from '../../../question/faulty-nodes.js';
+import type { Lie } from '../../../simulate/simulation.js';
+import type { Random } from '../../../state-space/random.js';
+import type { Script } from '../../measure/scenario.js';
+import type { Setup } from '../../setup/set-up.js';
+import type { Draft } from './runs.js';
+import type { Vocabulary, Word } from './vocabulary.js';
+
+/** A *voice* chooses a word on any link: it is an index among those of the link, or from `PLANNED` on, among those of plans. */
+const [SILENCE, PLANNED] = [-1, 5_040];
+
+/** The probabilities of the kinds of voice. The rest is for any word of a loyal node. */
+const VOICES = { silence: 0.15, input: 0.6, planned: 0.07 };
+
+/** The probabilities of the choices in `vary` and `draw`. */
+const CHANGE = { input: 0.1, copy: 0.3, fromStart: 0.15, nextRound: 0.2, oneReceiver: 0.7, oneSeat: 0.3 };
+const SPLIT = { late: 0.3, sameTraitors: 0.7, scattered: 0.15, keepRest: 0.4, newVoices: 0.4, newCut: 0.4 };
+
+const MOST_ALTERNATIVES = 4;
+
+export const isMixed = ({ cast }: Draft): boolean =>
+  new Set(cast.inputs.filter((input, node) => input !== null && !cast.traitors.includes(node))).size > 1;
+
+export function toScript({ cast, words }: Draft): Script {
+  const { traitors, inputs } = cast;
+  const lies = words.flatMap((word, at) => {
+    const slot = Math.floor(at / traitors.length);
+    const [from, to] = [traitors[at % traitors.length] as number, slot % inputs.length];
+    const round = Math.floor(slot / inputs.length) + 1;
+    return traitors.includes(to) ? [] : word.lies.map((lie) => ({ ...lie, from, to, round }));
+  });
+  return { kind: 'script', cast, lies: lies.sort((a, b) => a.time - b.time || a.from - b.from) };
+}
+
+export class DraftWriter {
+  readonly vocabulary: Vocabulary;
+  /** Without lies, it only varies the positions and the inputs. */
+  mayLie = false;
+  private readonly setup: Setup;
+  private readonly traitors: number;
+  private readonly random: Random;
+  private readonly live: readonly number[];
+  private readonly nodes: number;
+  private readonly rounds: number;
+
+  constructor(vocabulary: Vocabulary, setup: Setup, traitors: number, random: Random) {
+    this.vocabulary = vocabulary;
+    this.setup = setup;
+    this.traitors = traitors;
+    this.random = random;
+    this.live = listLiveNodes(setup.system);
+    this.nodes = setup.system.nodes;
+    this.rounds = vocabulary.starts.length;
+  }
+
+  /** Writes the script with these lies, except forgeries. */
+  follow(cast: Cast, lies: readonly Lie[] = []): Draft {
+    const { vocabulary, nodes } = this;
+    const { traitors } = cast;
+    const words: Word[] = Array(this.rounds * nodes * traitors.length).fill(vocabulary.silence);
+    const locate = ({ time, to, from }: Lie): number =>
+      (vocabulary.findRound(time) * nodes + to) * traitors.length + traitors.indexOf(from);
+    for (const [at, own] of groupBy(lies, locate))
+      words[at] = vocabulary.intern(own.map(({ message, sent, time }) => ({ message, sent, time })));
+    return this.finish(cast, words);
+  }
+
+  /**
+   * Draws a *split*: the nodes form two camps with an input each, and the traitors tell each camp one thing in each round, often what it
+   * wants to hear.
+   *
+   * @param parent may keep its traitors, and some of its first or last rounds
+   */
+  draw(parent?: Draft): Draft {
+    const { random, live, rounds } = this;
+    const first = parent && random.chance(SPLIT.late) ? random.below(rounds) : 0;
+    const traitors =
+      parent && (first > 0 || random.chance(SPLIT.sameTraitors))
+        ? parent.cast.traitors
+        : this.drawTraitors(parent?.cast.traitors.length ?? this.traitors);
+    const offset = random.chance(0.5) ? 0 : random.below(live.length);
+    const isScattered = random.chance(SPLIT.scattered);
+    const places: number[] = [];
+    for (const [i, node] of live.entries())
+      places[node] = isScattered ? random.below(live.length) : (i + offset) % live.length;
+    // Only a close vote can be split, so cuts near the middle are the most likely.
+    let cut = Math.round(((random.fraction() + random.fraction()) * live.length) / 2);
+    let voices = this.drawSides();
+    const findVoice = (node: number): number => voices[Number((places[node] ?? 0) >= cut)] as number;
+    const cast = parent && first > 0 ? parent.cast : this.assignInputs(traitors, findVoice);
+
+    const words = [...(parent ?? this.follow(cast)).words];
+    for (let round = first; this.mayLie && round < rounds; round++) {
+      if (parent && round > first && random.chance(SPLIT.keepRest)) break;
+      if (random.chance(SPLIT.newVoices)) voices = [this.drawVoice(), this.drawVoice()];
+      if (random.chance(SPLIT.newCut))
+        cut = random.pick([cut - 1, cut + 1, 0, 1, 2, random.below(live.length)]);
+      for (const to of live)
+        for (const seat of traitors.keys()) this.write(words, traitors, round, to, seat, findVoice(to));
+    }
+    return this.finish(cast, words);
+  }
+
+  /**
+   * Lists the classic splits: in every round, a traitor argues for one value to the loyal nodes below its threshold, and for another to
+   * the rest. Each threshold is tried for all traitors together, and then `drawn` times each has its own.
+   */
+  listSteadySplits(drawn: number): Draft[] {
+    const { live, traitors: count, random } = this;
+    const loyalCount = live.length - count;
+    const split = (traitors: number[], sides: readonly number[], chooseThreshold: () => number): Draft => {
+      const loyal = live.filter((node) => !traitors.includes(node));
+      const divide = (threshold: number) => (node: number) =>
+        sides[Number(loyal.indexOf(node) >= threshold)] as number;
+      const cast = this.assignInputs(traitors, divide(chooseThreshold()));
+      const words = [...this.follow(cast).words];
+      for (const seat of traitors.keys()) {
+        const findVoice = divide(chooseThreshold());
+        for (let round = 0; round < this.rounds; round++)
+          for (const to of loyal) this.write(words, traitors, round, to, seat, findVoice(to));
+      }
+      return this.finish(cast, words);
+    };
+    const drawThreshold = (): number =>
+      random.chance(0.7) ? Math.floor(loyalCount / 2) - 1 + random.below(3) : random.below(loyalCount + 1);
+    return [
+      ...[live.slice(0, count), live.slice(-count)].flatMap((traitors) =>
+        Array.from({ length: loyalCount - 1 }, (_, i) => split(traitors, [1, 0], () => i + 1)),
+      ),
+      ...Array.from({ length: drawn }, () =>
+        split(this.drawTraitors(count), this.drawSides(), drawThreshold),
+      ),
+    ];
+  }
+
+  /** Changes an input or what some nodes are told, or treats one node like another. */
+  vary(draft: Draft): Draft {
+    const { random, rounds, nodes } = this;
+    const { values, system } = this.setup;
+    const { traitors, inputs } = draft.cast;
+    const loyal = this.live.filter((node) => !traitors.includes(node));
+    if (loyal.length === 0) return draft;
+    const [node, other] = [random.pick(loyal), random.pick(loyal)];
+    const give = (input: Value): Cast =>
+      input === inputs[node] || values === null || !takesInput(system, node)
+        ? draft.cast
+        : { traitors, inputs: inputs.with(node, input) };
+    if (!this.mayLie || traitors.length === 0 || random.chance(CHANGE.input))
+      return { cast: give(values && random.pick(values)), words: draft.words };
+
+    const words = [...draft.words];
+    const first = random.chance(CHANGE.fromStart) ? 0 : random.below(rounds);
+    let end = first + 1;
+    if (random.chance(CHANGE.copy)) {
+      end += random.below(rounds - first);
+      for (let round = first; round < end; round++) {
+        const source = (round * nodes + other) * traitors.length;
+        words.copyWithin((round * nodes + node) * traitors.length, source, source + traitors.length);
+      }
+      const copiesInput = first === 0 && takesInput(system, other) && random.chance(0.5);
+      return { cast: copiesInput ? give(inputs[other] as Value) : draft.cast, words };
+    }
+    while (end < rounds && random.chance(CHANGE.nextRound)) end++;
+    const share = random.pick([0.5, 1]);
+    const receivers = random.chance(CHANGE.oneReceiver) ? [node] : loyal.filter(() => random.chance(share));
+    const seats = random.chance(CHANGE.oneSeat) ? [random.below(traitors.length)] : [...traitors.keys()];
+    const voice = this.drawVoice();
+    for (let round = first; round < end; round++)
+      for (const to of receivers)
+        for (const seat of seats) this.write(words, traitors, round, to, seat, voice);
+    return this.finish(draft.cast, words);
+  }
+
+  /** Lists the scripts in which the traitors tell one node something else in one round: nothing, or one of the usual words. */
+  listAlternatives(draft: Draft, round: number, to: number): Draft[] {
+    const { traitors } = draft.cast;
+    if (!this.mayLie || traitors.length === 0 || traitors.includes(to)) return [];
+    const usual = this.vocabulary.listWords(round, traitors[0] as number, to).slice(0, MOST_ALTERNATIVES);
+    return [SILENCE, ...usual.keys()].map((voice) => {
+      const words = [...draft.words];
+      for (const seat of traitors.keys()) this.write(words, traitors, round, to, seat, voice);
+      return this.finish(draft.cast, words);
+    });
+  }
+
+  /** Lists the scripts in which a node has another input, and one in which it swaps all its lies with another node. */
+  listRecasts(draft: Draft, node: number): Draft[] {
+    const { traitors, inputs } = draft.cast;
+    const loyal = this.live.filter((one) => !traitors.includes(one));
+    if (!loyal.includes(node)) return [];
+    const { values, system } = this.setup;
+    const others = takesInput(system, node) ? (values ?? []).filter((one) => one !== inputs[node]) : [];
+    const partner = this.random.pick(loyal);
+    const words = draft.words.map((_, at) => {
+      const to = Math.floor(at / traitors.length) % this.nodes;
+      const source = to === node ? partner : to === partner ? node : to;
+      return draft.words[at + (source - to) * traitors.length] as Word;
+    });
+    return [
+      { cast: draft.cast, words },
+      ...others
+        .slice(0, MOST_ALTERNATIVES)
+        .map((input) => ({ cast: { traitors, inputs: inputs.with(node, input) }, words: draft.words })),
+    ];
+  }
+
+  /** Draws one or two values, and gives them to the nodes at random. */
+  drawCast(traitors: readonly number[]): Cast {
+    const [sides, share] = [this.drawSides(), this.random.fraction()];
+    return this.assignInputs(traitors, () => sides[Number(this.random.chance(share))] as number);
+  }
+
+  /** Draws the positions of two values, which are also the voices that argue for them. */
+  private drawSides(): number[] {
+    const count = Math.max(2, this.setup.values?.length ?? 0);
+    const side = this.random.below(count);
+    return [side, (side + 1 + this.random.below(count - 1)) % count];
+  }
+
+  private assignInputs(traitors: readonly number[], findSide: (node: number) => number): Cast {
+    const { system, values } = this.setup;
+    const choose = (own: Value, node: number): Value =>
+      values && takesInput(system, node) ? (values[findSide(node) % values.length] as Value) : own;
+    return { traitors, inputs: system.inputs.map(choose) };
+  }
+
+  /** Leaders take their turns from the first node or from the last. */
+  private drawTraitors(count: number): number[] {
+    const { random, live } = this;
+    const [first, last] = [live.slice(0, count + 1), live.slice(-count - 1)];
+    const candidates = random.pick([live, first, first, last]);
+    const placed = new Set<number>();
+    while (placed.size < count) placed.add(random.pick(candidates));
+    return live.filter((node) => placed.has(node));
+  }
+
+  private drawVoice(): number {
+    const { random } = this;
+    const chance = random.fraction() - VOICES.silence;
+    if (chance < 0) return SILENCE;
+    if (chance < VOICES.input) return random.below(this.setup.values?.length ?? 2);
+    return random.below(PLANNED) + (chance < VOICES.input + VOICES.planned ? PLANNED : 0);
+  }
+
+  private write(
+    words: Word[],
+    traitors: readonly number[],
+    round: number,
+    to: number,
+    seat: number,
+    voice: number,
+  ): void {
+    const { vocabulary } = this;
+    const planned = voice >= PLANNED ? vocabulary.planned[round] : undefined;
+    const known = planned?.length ? planned : vocabulary.listWords(round, traitors[seat] as number, to);
+    const word = voice === SILENCE ? undefined : known[voice % known.length];
+    words[(round * this.nodes + to) * traitors.length + seat] = word ?? vocabulary.silence;
+  }
+
+  private finish(cast: Cast, words: readonly Word[]): Draft {
+    const { vocabulary } = this;
+    if (!vocabulary.hasSignatures) return { cast, words };
+    return { cast, words: words.map((word) => vocabulary.removeForgeries(word, cast.traitors)) };
+  }
+}

@@ -1,0 +1,109 @@
+// @module-tag long
+import { expect, test } from 'vitest';
+import { createProblem } from '../../../src/engines/compare/measure/attack-trials.js';
+import { resolveSettings } from '../../../src/engines/compare/options.js';
+import { CachedTrials } from '../../../src/engines/compare/search/scripts/cached-trials.js';
+import { collectWords } from '../../../src/engines/compare/search/scripts/collect-words.js';
+import { Lockstep } from '../../../src/engines/compare/search/scripts/lockstep.js';
+import { StoredRuns } from '../../../src/engines/compare/search/scripts/stored-runs.js';
+import { WholeRuns } from '../../../src/engines/compare/search/scripts/whole-runs.js';
+import { setUp } from '../../../src/engines/compare/setup/set-up.js';
+import { Pacer } from '../../../src/engines/fuzz/pacer.js';
+import { Arena } from '../../../src/engines/fuzz/timed/arena.js';
+import { Random } from '../../../src/engines/state-space/random.js';
+import { inRounds, machine, type System, system } from '../../../src/index.js';
+import { drain } from '../../../src/util/drain-generator.js';
+import { chooseByTier } from '../../support/release-tier.js';
+import { requireCases } from '../../support/require-cases.js';
+import { SEED } from '../../support/seed.js';
+import { wordyKing } from './protocols.js';
+
+const TRIALS = 16;
+
+const buildRounds = (choose: (heard: (number | null)[]) => number) =>
+  system({
+    nodes: 5,
+    role: inRounds({
+      rounds: 3,
+      values: [0, 1],
+      state: ({ input }) => ({ bit: input }),
+      send: (me) => me.bit,
+      receive(me, heard, round, node) {
+        me.bit = choose(heard);
+        if (round === 3) node.decide(me.bit);
+      },
+    }),
+  });
+
+/** It counts the votes a round later, so a traitor can still replace its own. */
+const lateCounter = machine<
+  { votes: Record<number, number> },
+  { type: 'Vote' | 'Done'; bit: number },
+  number
+>({
+  state: () => ({ votes: {} }),
+  start(_, node) {
+    node.toEveryone({ type: 'Vote', bit: node.input });
+    node.setTimer('wait', 2);
+  },
+  on: {
+    Vote(me, { bit }, from) {
+      me.votes[from] = bit;
+    },
+    Done() {},
+  },
+  timer: {
+    wait(_, node) {
+      node.broadcast({ type: 'Done', bit: 0 });
+      node.setTimer('count', 2);
+    },
+    count: (me, node) => node.decide(Number(Object.values(me.votes).filter((bit) => bit === 1).length > 2)),
+  },
+});
+
+test.each<[string, System]>([
+  ['count votes', buildRounds((heard) => Number(heard.filter((bit) => bit === 1).length > 2))],
+  ['prefer the first sender', buildRounds((heard) => heard.find((bit) => bit !== null) ?? 0)],
+  ['keep votes by their senders', system({ nodes: 5, role: lateCounter, inputs: [0, 1, 0, 1, 0] })],
+  ['keep a log', wordyKing({ nodes: 5 })],
+])('for nodes that %s, replayed trials end as whole runs do', (_, built) => {
+  const meet = requireCases('kept', 'refused', 'success', 'failure');
+  const [lossless, lossy] = [0, 0.2].map((loss) =>
+    setUp({ ...built, network: { ...built.network, loss } }, resolveSettings({}), {
+      hasTraitors: true,
+      variesInputs: true,
+    }),
+  ) as [ReturnType<typeof setUp>, ReturnType<typeof setUp>];
+  const random = new Random(SEED, 0);
+  const cached = new CachedTrials(new Arena(createProblem(lossless, 1), new Pacer()));
+  const problem = { lossless, traitors: 1, mayLie: true, attacks: [], warn() {} };
+  const { writer, recite } = collectWords(problem, cached, random);
+  const { vocabulary } = writer;
+  writer.mayLie = true;
+  const planned = drain(recite(10));
+  const model = new Lockstep(cached.arena, vocabulary, Infinity, true, random);
+  const [replayed, fresh] = [new StoredRuns(model, 1), new StoredRuns(model, 1)];
+  const { starts } = vocabulary;
+  const whole = new WholeRuns({ getCache: () => cached, knownSteps: undefined, starts, steps: 1, share: 1 });
+  const drawn = Array.from({ length: chooseByTier({ ci: 10, release: 50 }) }, () => writer.draw());
+
+  for (const [seed, start] of [...planned, ...drawn].entries()) {
+    const countHarm = (runs: StoredRuns | WholeRuns, draft = replayed.draft) => {
+      const { harmless, unsafe } = runs.load(draft, lossy, TRIALS, seed);
+      return { harmless, unsafe };
+    };
+    let harm = countHarm(replayed, start);
+    for (let change = 0; change < 10; change++) {
+      const variant = writer.vary(replayed.draft);
+      const expected = countHarm(whole, variant);
+      expect(countHarm(fresh, variant)).toEqual(expected);
+      replayed.attempt(variant);
+      const isKept = replayed.draft === variant;
+      if (expected.harmless > harm.harmless) expect(isKept).toBe(false);
+      if (isKept) harm = expected;
+      meet(isKept ? 'kept' : 'refused');
+      meet('success', expected.harmless > 0);
+      meet('failure', expected.harmless < TRIALS);
+    }
+  }
+});
