@@ -127,7 +127,7 @@ test.each<[string, (i: number) => object, number, string?]>([
     2,
     "by: ['k', 'retries']",
   ],
-  ['a count without them', (i) => ({ retries: Number(i > 4) }), 2],
+  ['a count that divides the runs equally', (i) => ({ retries: Number(i > 2) }), 2],
   ['a limit of iterations', (i) => ({ max_iter: 1 + 7 * (i % 2), run: i >> 1 }), 2],
   ['a number of iterations', (i) => ({ nIter: 1 + 7 * (i % 2) }), 2],
   [
