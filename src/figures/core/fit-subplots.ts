@@ -2,6 +2,7 @@
  * Makes room for the text around the axes of a user's own plot. Plotly enlarges only the outer margins for it, and wraps no title.
  * The labels are not known until the plot is drawn, so their sizes are generous estimates.
  */
+import { measureColourBars, placeColourBars } from './colour-bars.js';
 import type { PlotlyPart, Size } from './figure-types.js';
 import { readPart } from './layout-overrides.js';
 import { listAxes, nameAxis } from './plot-template.js';
@@ -34,20 +35,39 @@ interface Axis {
 
 /** One direction of a grid, in pixels. A plot without a grid has one cell. */
 interface Track {
+  readonly count: number;
   readonly total: number;
+  /** The room for the text before the first cell, and after the last. */
+  readonly outer: readonly [number, number];
   readonly cell: number;
   /** As plotly takes it: a share of a cell with its gap. */
   readonly gap: number;
 }
 
-/** Returns the layout with wrapped axis titles, a size, and the gaps of its `grid`. The user's own values stay. */
-export function fitSubplots(layout: PlotlyPart, data: readonly PlotlyPart[], frame: PlotFrame): PlotlyPart {
+/** Returns the plot with wrapped axis titles, a size, the gaps of its `grid`, and places for its colour bars. The user's own values stay. */
+export function fitSubplots(
+  layout: PlotlyPart,
+  data: readonly PlotlyPart[],
+  frame: PlotFrame,
+): { data: readonly PlotlyPart[]; layout: PlotlyPart } {
   const measure = (wrapped: PlotlyPart) => measureTracks(wrapped, data, frame);
   // A wrapped title needs a wider gap, which changes the length of the other axis only if the size is fixed.
   const wrapped = wrapTitles(layout, data, measure(layout), frame.fontSize);
   const { x, y } = measure(wrapped);
   const grid = layout.grid && { grid: { ...readPart(layout, 'grid'), xgap: x.gap, ygap: y.gap } };
-  return { ...wrapped, width: x.total, height: y.total, ...(grid as object) };
+  const sized = { ...wrapped, width: x.total, height: y.total, ...(grid as object) };
+  return placeColourBars(data, sized, { x, y }, frame.fontSize);
+}
+
+/** Returns the margin that a fitted plot needs where plotly cannot enlarge it. */
+export function measureMargin(layout: PlotlyPart, data: readonly PlotlyPart[]): PlotFrame['margin'] {
+  const { x, y } = measureTracks(layout, data, {
+    fontSize: Number(readPart(layout, 'font').size),
+    margin: layout.margin as PlotFrame['margin'],
+    size: layout as unknown as Size,
+    isFixed: { width: true, height: true },
+  });
+  return { l: x.outer[0], r: x.outer[1], t: y.outer[0], b: y.outer[1] };
 }
 
 function readAxes(layout: PlotlyPart, data: readonly PlotlyPart[], letter: string): Axis[] {
@@ -89,11 +109,15 @@ function measureTracks(
 
   const measureWidth = (axis: Axis): number => measureWidest(listLabels(axis), readTickSize(axis, fontSize));
   const [left, right] = [measureSide(yAxes, false, measureWidth), measureSide(yAxes, true, measureWidth)];
+  const bars = measureColourBars(data, layout, fontSize);
   const x = fitTrack({
     count: columns,
-    outer: Math.max(margin.l, left) + Math.max(margin.r, right + measureLegend(layout, data, fontSize)),
+    outer: [
+      Math.max(margin.l, left),
+      Math.max(margin.r, right + bars + measureLegend(layout, data, fontSize)),
+    ],
     // The last label of an x axis reaches beyond its plot.
-    inner: hasInnerAxes(grid, 'y') ? left + Math.max(right, fontSize / 2) : 0,
+    inner: bars + (hasInnerAxes(grid, 'y') ? left + Math.max(right, fontSize / 2) : 0),
     leastCell: SUBPLOT.width * fontSize,
     total: size.width,
     isFixed: isFixed.width,
@@ -110,7 +134,7 @@ function measureTracks(
   const heading = Array.isArray(layout.annotations) && layout.annotations.length > 0 ? 1.5 * line : 0;
   const y = fitTrack({
     count: rows,
-    outer: Math.max(margin.t, top) + Math.max(margin.b, bottom),
+    outer: [Math.max(margin.t, top), Math.max(margin.b, bottom)],
     inner: (hasInnerAxes(grid, 'x') ? bottom + top : line) + heading,
     leastCell: SUBPLOT.height * fontSize,
     total: size.height,
@@ -145,8 +169,8 @@ function hasInnerAxes({ pattern, subplots }: PlotlyPart, letter: 'x' | 'y'): boo
 
 interface TrackNeeds {
   readonly count: number;
-  /** The room for the text outside all cells, and between two of them. */
-  readonly outer: number;
+  readonly outer: Track['outer'];
+  /** The room for the text between two cells. */
   readonly inner: number;
   readonly leastCell: number;
   readonly total: number;
@@ -155,13 +179,14 @@ interface TrackNeeds {
   readonly gap: unknown;
 }
 
-function fitTrack({ count, outer, inner, leastCell, isFixed, ...given }: TrackNeeds): Track {
+function fitTrack({ count, inner, leastCell, isFixed, ...given }: TrackNeeds): Track {
+  const outer = given.outer[0] + given.outer[1];
   const needed = Math.ceil(outer + count * leastCell + (count - 1) * inner);
   const total = isFixed || count === 1 ? given.total : Math.max(given.total, needed);
   const room = Math.max(total - outer, 1);
   const fitting = Math.min(Math.max((count * inner) / (room + inner), DEFAULT_GAP), MAX_GAP);
   const gap = typeof given.gap === 'number' ? given.gap : Math.ceil(1000 * fitting) / 1000;
-  return { total, gap, cell: (room * (1 - gap)) / (count - gap) };
+  return { count, total, outer: given.outer, gap, cell: (room * (1 - gap)) / (count - gap) };
 }
 
 /** Lists an axis's names, or one number that is as long as its longest. */
