@@ -8,6 +8,7 @@ import {
 import { decodeFile } from '../util/decode-text.js';
 import { ArgumentError } from '../util/errors.js';
 import { expandPath } from '../util/user-path.js';
+import { checkTotals } from './reader/check-totals.js';
 import { findTable } from './reader/find-table.js';
 import { parseColumns } from './reader/parse-columns.js';
 import { isParquet, readBytes } from './reader/read-file.node.js';
@@ -31,7 +32,8 @@ const MAX_MEGABYTES = 20;
  * columns. A column holds numbers, booleans or text. `25%` is 0.25, and a missing number, such as an empty cell or NA, is NaN.
  *
  * The separator is a tab, a semicolon, a comma or `|`: the one that splits the most consecutive lines, unless a first line such as
- * `sep=;` names it. The encoding is UTF-8, or UTF-16 with a byte order mark. In Excel, save as "CSV UTF-8".
+ * `sep=;` names it. Without any of them, spaces separate the columns, as in the files of NumPy and gnuplot, if all lines have as many
+ * words and some are numbers. The encoding is UTF-8, or UTF-16 with a byte order mark. In Excel, save as "CSV UTF-8".
  *
  * | In the file | Result |
  * | --- | --- |
@@ -47,7 +49,7 @@ const MAX_MEGABYTES = 20;
  *
  * @param path relative to the notebook, or to the working directory of a script
  * @throws ArgumentError if the file cannot be read or is not Unicode, a row does not match the header, a word stands in a column
- *   of numbers, or a number can be read in two ways; it names the line and the column
+ *   of numbers, a number can be read in two ways, or the last row holds totals; it names the line and the column
  * @example
  * await table([{ nodes: 3, time: 12.5 }, { nodes: 5, time: 14 }]).save('measured.csv');
  * const rows = readRows('measured.csv');
@@ -71,6 +73,7 @@ export function readRows<Row extends object = FileRow>(path: string, options: Re
     );
   }
   const columns = parseColumns(file, table, text, decimal);
+  checkTotals(file, table, columns, text);
   return (columns[0] ?? []).map(
     (_, row) => Object.fromEntries(headings.map((heading, i) => [heading, columns[i]?.[row]])) as Row,
   );

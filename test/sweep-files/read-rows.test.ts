@@ -136,7 +136,16 @@ describe('readRows', () => {
     ['nodes,time,\n3,12,\n5,14,5', /line 3: column 3 holds '5', but has no name/],
     ['nodes,note\n3,"slow\n5,fast', /line 2: a cell starts with a quote/],
     ['nodes,note\n3,"slow\n5,"fast"', /line 2: a cell starts with a quote/],
-    ['nodes time\n3 100', /line 2: '3 100' seems to have spaces between its fields/],
+    ['nodes run time\n3 100', /line 2: '3 100' seems to have spaces between its fields/],
+    ['3.0e+00 1.25e+01\n5.0e+00 1.4e+01', /line 1: expected the names of the columns/],
+    ['protocol,sent\nPaxos,10\nRaft,20\nTotal,30', /line 4: this seems to be a row of totals/],
+    ['nodes,time\n3,10\n5,21\n,31', /line 4: this seems to be a row of totals/],
+    ['protocol,time\nPaxos,10\nRaft,11\nPBFT,13\nAverage,11.33', /line 5: this seems to be a row of totals/],
+    ['Type,Name,Count\nGET,/a,4\nPUT,/b,5\n,Aggregated,9', /line 4: this seems to be a row of totals/],
+    ['nodes,time\n,ms\n3,10\n5,21', /line 2/],
+    ['protocol,time\n,(ms)\nPaxos,10\nRaft,21', /line 2/],
+    ['protocol,time\n,[s]\nPaxos,10', /line 2/],
+    ['nodes,loss\n-,%\n3,10\n5,21', /line 2/],
     ['nodes,time\n3,12\n3,13\nnodes,time,sent\n5,14,20\n5,15,22\n5,16,20', /line 4: a second table/],
     ['time\n12\n\nnodes,ms\n5,14\n5,15', /line 4: a second table/],
     ['name,time\na,1\na,2\nb,1,2\nb,1,2\nb,1,2\nb,1,2', /line \d/],
@@ -152,6 +161,34 @@ describe('readRows', () => {
 
   test('refuses a file that is not Unicode, and says how to save it', () => {
     expect(() => read(Buffer.from(TIDY, 'latin1'))).toThrow(/measured\.csv, line 3: .*"CSV UTF-8"/);
+  });
+
+  test.each([
+    'nodes time\n3 12.5\n5 140',
+    '# nodes time\n3.000000000000000000e+00 1.250000000000000000e+01\n5.0e+00 1.4e+02\n',
+    '# measured on a laptop\r\n# nodes   time\r\n    3   12.5\r\n\r\n# a second block\r\n    5  140\r\n',
+    '"nodes" "time"\n3 12,5\n5 140',
+  ])('reads the columns between the spaces of %j', (content) => {
+    expect(read(content)).toEqual([
+      { nodes: 3, time: 12.5 },
+      { nodes: 5, time: 140 },
+    ]);
+  });
+
+  test('keeps one column whose words are names, or numbers with their unit', () => {
+    expect(read('full name\nphase king\noral messages')).toEqual([
+      { 'full name': 'phase king' },
+      { 'full name': 'oral messages' },
+    ]);
+    expect(read('response time\n12 ms\n14 ms')).toEqual([
+      { 'response time': '12 ms' },
+      { 'response time': '14 ms' },
+    ]);
+  });
+
+  test("takes a last row called 'total' for data unless it sums up the others", () => {
+    expect(read('order,sent\nfifo,10\ncausal,20\ntotal,45')).toHaveLength(3);
+    expect(read('order,sent\nfifo,10\ncausal,20\ntotal,30', { text: ['order'] })).toHaveLength(3);
   });
 
   test('follows the options that its errors suggest', () => {

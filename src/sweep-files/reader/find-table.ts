@@ -70,7 +70,33 @@ function splitTable(file: string, text: string): { all: CsvRecord[]; separator: 
     const filled = dropBlank(all);
     if (filled[findHeader(filled)]?.cells.length !== 1) return { all, separator };
   }
+  const spaced = splitAtSpaces(text);
+  if (spaced !== undefined) return { all: spaced, separator: ' ' };
   return { all: readRecords(file, trimLastLines(file, text), NO_SEPARATOR), separator: undefined };
+}
+
+const UNIT = /^([mµμun]?s|secs?|seconds?|min|[kKMG]i?B|B|bytes?|%)$/;
+
+/** Returns the records if the header and all rows have as many words, and some column holds numbers that are not followed by their unit. */
+function splitAtSpaces(text: string): CsvRecord[] | undefined {
+  const records = dropBlank(
+    text.split(/\r*\n|\r/).map((line, i) => ({
+      line: i + 1,
+      // The sign of a comment stays with the word that follows it.
+      cells: (line.match(/^ *# +[^ ]+|"[^"]*"|[^ ]+/g) ?? []).map((word) =>
+        word.trim().replace(/^"(.*)"$/, '$1'),
+      ),
+      isQuotedStart: false,
+    })),
+  );
+  const start = findHeader(records);
+  const width = records[start]?.cells.length ?? 0;
+  const rows = records.slice(start + 1).filter(({ cells }) => !cells[0]?.startsWith('#'));
+  if (width < 2 || rows.some(({ cells }) => cells.length !== width)) return undefined;
+  const holdsNumbers = (column: number): boolean =>
+    rows.some(({ cells }) => isNumber(cells[column] ?? '') && !UNIT.test(cells[column + 1] ?? ''));
+  const hasNumbers = Array.from({ length: width }, (_, column) => holdsNumbers(column)).includes(true);
+  return hasNumbers ? [...records.slice(0, start + 1), ...rows] : undefined;
 }
 
 /** Empty lines at the end of a single column may be padding or missing values. */
@@ -158,7 +184,7 @@ function checkTitle(file: string, records: readonly CsvRecord[]): void {
 function checkSingleField(file: string, { line, cells: [text = ''] }: CsvRecord): void {
   if (!/\d +[-.]?\d/.test(text) || !text.split(/ +/).some(isNumber)) return;
   throw new ArgumentError(
-    `${file}, line ${line}: ${formatValue(text)} seems to have spaces between its fields. Separate them with commas, semicolons or tabs.`,
+    `${file}, line ${line}: ${formatValue(text)} seems to have spaces between its fields, but the header and the rows have different numbers of them. Separate them with commas, semicolons or tabs.`,
   );
 }
 
