@@ -13,7 +13,7 @@ import {
   type TextStyle,
 } from './document-model.js';
 import { isHidden, markHidden } from './hidden-content.js';
-import { highlightCode } from './highlight-code.js';
+import { convertCode, highlightCode } from './highlight-code.js';
 import {
   escapeHtml,
   findColor,
@@ -25,6 +25,7 @@ import {
   parseHtml,
 } from './html-tree.js';
 import { loadImage, serializeSvg } from './images.js';
+import { indent } from './indentation.js';
 import { listTargets } from './list-targets.js';
 import { renderMarkdown } from './markdown.js';
 import { extractEquations, PLACEHOLDER, restoreEquations } from './math/find-equations.js';
@@ -220,6 +221,9 @@ function findHighlight(element: Element): string | undefined {
 
 const isLight = (color: string): boolean => /^#..[c-f]/i.test(color);
 
+const findTagStyle = ({ tagName }: Element): TextStyle | undefined =>
+  TAG_STYLES.find(([tags]) => tags.test(tagName))?.[1];
+
 function applyStyle(element: Element, context: Context): Context {
   const color = findColor(getStyle(element, 'color') || getAttribute(element, 'color'));
   // Dark backgrounds are not printed, so a light colour would be invisible.
@@ -229,7 +233,7 @@ function applyStyle(element: Element, context: Context): Context {
   const resolved = link && !URL.canParse(link) ? context.web?.resolveLink(link) : undefined;
   const style = {
     ...context.style,
-    ...TAG_STYLES.find(([tags]) => tags.test(element.tagName))?.[1],
+    ...findTagStyle(element),
     ...(getStyle(element, 'text-decoration').includes('line-through') && { strike: true }),
     ...(highlight && { highlight }),
     ...(isLegible && { color }),
@@ -289,6 +293,9 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
         context.warn(
           'a Mermaid diagram cannot be drawn and appears as source. Paste a picture of it instead.',
         );
+      // As plain text, 2<sup>k</sup> would read as 2k.
+      if (['sup', 'sub'].some((tag) => findElements(element, tag).length > 0))
+        return [convertCode(element, (part, style) => ({ ...style, ...findTagStyle(part) }), restore)];
       return [highlightCode(restore(getText(element)), language)];
     }
     case 'ul':
@@ -321,13 +328,15 @@ async function convertElement(element: Element, context: Context): Promise<(Bloc
       block.type === 'paragraph' ? { ...block, type: 'heading', level: Number(tagName[1]) } : block,
     );
   }
-  if (!CONTAINERS.test(tagName)) return convertNodes(children, context);
+  // The margins of an output are its layout, but those in Markdown may be the nesting of pseudocode.
+  const keepIndent = (nodes: (Block | Inline)[]) => (context.equations ? indent(nodes, element) : nodes);
+  if (!CONTAINERS.test(tagName)) return keepIndent(await convertNodes(children, context));
   // An assignment's verdict is a box with a coloured left border.
   const color =
     findColor(getStyle(element, 'border-left')) ?? (tagName === 'blockquote' ? COLORS.rule : undefined);
   return color
     ? [{ type: 'quote', color, blocks: await convertBlocks(children, nest(context)) }]
-    : convertBlocks(children, context);
+    : keepIndent(await convertBlocks(children, context));
 }
 
 /** An empty, coloured box, such as a bar of a chart. */

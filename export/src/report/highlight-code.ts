@@ -1,5 +1,5 @@
 /** Source code as lines of coloured text. */
-import type { Nodes } from 'hast';
+import type { Element, Nodes } from 'hast';
 import bash from 'highlight.js/lib/languages/bash';
 import javascript from 'highlight.js/lib/languages/javascript';
 import json from 'highlight.js/lib/languages/json';
@@ -29,22 +29,34 @@ export function highlightCode(source: string, language: string): Block {
     .trimEnd()
     .split('\n')
     .map((line) => expandTabs(line, TAB_SIZE));
-  const lines: Text[][] = [[]];
-  const visit = (node: Nodes, style: TextStyle): void => {
-    if (node.type === 'text') {
-      for (const [index, part] of node.value.split('\n').entries()) {
-        if (index > 0) lines.push([]);
-        if (part) lines.at(-1)?.push(createText(part, style));
-      }
-    } else if ('children' in node) {
-      const classes = node.type === 'element' ? getAttribute(node, 'className') : '';
-      for (const child of node.children)
-        visit(child, THEME.find(([scope]) => scope.test(classes))?.[1] ?? style);
-    }
-  };
   const value = code.join('\n');
   const canHighlight =
     lowlight.registered(language) && code.every((line) => line.length <= MAX_HIGHLIGHTED_LINE);
-  visit(canHighlight ? lowlight.highlight(language, value) : { type: 'text', value }, {});
+  return convertCode(
+    canHighlight ? lowlight.highlight(language, value) : { type: 'text', value },
+    (element) => THEME.find(([scope]) => scope.test(getAttribute(element, 'className')))?.[1],
+  );
+}
+
+/** @param findStyle returns the style of an element's text, or undefined for that of its parent */
+export function convertCode(
+  root: Nodes,
+  findStyle: (element: Element, inherited: TextStyle) => TextStyle | undefined,
+  readText = (text: string): string => text,
+): Block {
+  const lines: Text[][] = [[]];
+  const visit = (node: Nodes, style: TextStyle): void => {
+    if (node.type === 'text') {
+      for (const [index, part] of readText(node.value).split('\n').entries()) {
+        if (index > 0) lines.push([]);
+        if (part) lines.at(-1)?.push(createText(expandTabs(part, TAB_SIZE), style));
+      }
+    } else if ('children' in node) {
+      const own = node.type === 'element' ? findStyle(node, style) : undefined;
+      for (const child of node.children) visit(child, own ?? style);
+    }
+  };
+  visit(root, {});
+  if (lines.length > 1 && lines.at(-1)?.length === 0) lines.pop();
   return { type: 'code', lines };
 }

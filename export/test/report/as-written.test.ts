@@ -96,3 +96,56 @@ it('a warning names its cell by its first words, and advises no flag', async () 
   ]);
   expect(warnings.join()).not.toContain('--');
 });
+
+describe.each(['html', 'docx'] as const)('pseudocode in %s', (format) => {
+  const readSource = async (text: string) => (await openReport([markdown(text)], { format })).source;
+
+  it.each(['$\\quad$', '$\\qquad$', '$\\hspace{1cm}$', '<span style="margin-left:2em"></span>'])(
+    'keeps the indentation %s',
+    async (indentation) => {
+      const [plain, indented] = [
+        await readSource('repeat  \nadopt'),
+        await readSource(`repeat  \n${indentation} adopt`),
+      ];
+      const readGap = (source: string): number =>
+        source.indexOf('adopt') - source.indexOf('repeat', source.indexOf('adopt') - 2000);
+      expect(readGap(indented)).toBeGreaterThan(readGap(plain) + 3);
+    },
+  );
+
+  it.each(['margin-left: 20px', 'padding: 0 0 0 20px', 'margin: 0 20px'])(
+    'indents each line by %s',
+    async (style) => {
+      const source = await readSource(
+        `<div style="${style}">send<br>wait<p style="${style}">adopt</p></div>`,
+      );
+      const countSpaces = (word: string): number =>
+        new RegExp(`(\u00a0*)${word}`).exec(
+          source.replace(/<[^>]*>/g, '').replaceAll('&nbsp;', '\u00a0'),
+        )?.[1]?.length ?? 0;
+      expect(countSpaces('send')).toBeGreaterThan(0);
+      expect([countSpaces('wait'), countSpaces('adopt')]).toEqual([
+        countSpaces('send'),
+        2 * countSpaces('send'),
+      ]);
+    },
+  );
+
+  it('keeps an exponent inside <pre>', async () => {
+    expect(await readSource('<pre>wait 2<sup>k</sup> ms\n  retry</pre>')).toMatch(
+      /<sup[^>]*>(<[^>]*>)*k|"superscript"/,
+    );
+  });
+});
+
+it('a heading below a figure stays there, and is no title', async () => {
+  const { text } = await openReport([
+    markdown(`![chart](data:image/png;base64,${PNG})\n\nBelow it.`),
+    markdown('# Results'),
+  ]);
+  expect(text.indexOf('Results')).toBeGreaterThan(text.indexOf('Below it.'));
+  const figure = { output_type: 'display_data', data: { 'image/png': PNG }, metadata: {} };
+  const { source } = await openReport([code('chart', figure), markdown('# Results')], { format: 'html' });
+  const body = source.slice(source.indexOf('<body'));
+  expect(body.indexOf('Results')).toBeGreaterThan(body.indexOf('<img'));
+});

@@ -25,8 +25,8 @@ export function parseEquation(source: string, context: CellContext): (Equation |
           'a reference has no number. Give its equation a \\tag and a \\label, in this or an earlier cell',
         );
     }
-    if (math.every(({ type }) => type === 'space'))
-      return math.length > 0 && !display ? [createText(' ')] : [];
+    // An inline formula of spaces stays, because it may indent a line of pseudocode.
+    if (math.every(({ type }) => type === 'space') && (math.length === 0 || display)) return [];
     return [{ type: 'equation', source, math, text: readText(root), display, cell: cell.number }];
   } catch (error) {
     return [showAsSource(source, error, warn)];
