@@ -396,7 +396,7 @@ test('imports CommonJS and ESM-only packages', async () => {
   expect(await readTraceback('made.wrong')).toContain("Property 'wrong' does not exist on type 'Hidden'.");
   write('../above-package.ts', "import { tool } from 'common';\nexport const x = tool;\n");
   expect(await readTraceback("import { x } from '../above-package';\nx")).toContain(
-    "Cannot find the package 'common'. Install it with: npm install common",
+    "Cannot find the package 'common'. Install it by running this in a cell: %npm install common",
   );
 });
 
@@ -418,12 +418,12 @@ test('a static import of a package with top-level await fails and suggests impor
 test('reports a missing package or missing types, and finds them once they are installed', async () => {
   const cell = "import pad from 'untyped';\npad('a', 3)";
   expect(await readTraceback(cell)).toContain(
-    "Cannot find the package 'untyped'. Install it with: npm install untyped",
+    "Cannot find the package 'untyped'. Install it by running this in a cell: %npm install untyped",
   );
   install('untyped', { main: 'main.js' }, { 'main.js': 'module.exports = (text, n) => text.padStart(n);' });
   const text = await readTraceback(cell);
   expect(text).toContain(
-    "There are no types for 'untyped'.\n  Install them with: npm install --save-dev @types/untyped\n",
+    "There are no types for 'untyped'.\n  Install them by running this in a cell: %npm install @types/untyped\n",
   );
   expect(text).toContain('write // @ts-expect-error on the line above the import');
   expect(await evaluate(`// @ts-expect-error\n${cell}`)).toBe("'  a'");
@@ -486,17 +486,13 @@ test('error messages refer to a package by name, not by file path', async () => 
   );
 });
 
-test('a missing-package error says where to run npm, and suggests ./ for a local file', async () => {
+test('a missing-package error advises %npm, which leaves the project alone, and suggests ./ for a local file', async () => {
   write('beside.ts', 'export const beside = 1;\n');
   const text = await readTraceback("import { beside } from 'beside';\nbeside");
-  const where = (folder: string) =>
-    `Run that command in a terminal (JupyterLab: File > New > Terminal), in the folder ${folder}\n`;
-  // There is no package.json: the folder is its own project.
-  expect(text).toContain(where(join(root, 'notebook')));
   expect(text).toContain("Or, if you mean the file next to the notebook: import … from './beside';");
   write('../package.json', '{}');
-  expect(await readTraceback("import none from 'none';\nnone")).toContain(where(root));
-  expect(await readTraceback("await import('no' + 'ne')")).toContain(where(root));
+  expect(await readTraceback("import none from 'none';\nnone")).toContain('%npm install none');
+  expect(await readTraceback("await import('no' + 'ne')")).toContain('%npm install none');
   rmSync(join(root, 'package.json'));
 });
 
