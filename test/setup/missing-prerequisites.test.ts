@@ -191,6 +191,14 @@ test.each([
     'could not be reached',
   ],
   ['cause: error sending request\n  cause: invalid peer certificate: UnknownIssuer', 'certificate'],
+  [
+    'Error: Refusing to create a venv in /Users/ada/CSC 258:458/.venv because it contains the PATH separator :.',
+    'Rename that folder',
+  ],
+  [
+    'ERROR: Could not install packages due to an OSError: Missing dependencies for SOCKS support.',
+    'HTTPS_PROXY',
+  ],
 ])('diagnose() gives the matching advice for the installer error %s', (output, advice) => {
   expect(diagnose(output)).toContain(advice);
 });
