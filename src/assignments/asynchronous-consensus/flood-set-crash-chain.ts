@@ -131,7 +131,7 @@ function explainAgreement(stops: readonly [number, number], zero: 0 | 1, nodes: 
   const [first, second] = zero === 0 ? stops : [stops[1], stops[0]];
   if (first === 0) return `${a} stops before it sends anything, so nobody learns of its 0.`;
   if (first > 1) return `${a} sends its 0 directly to C in round 1. So C has a whole round to pass it on.`;
-  if (second < nodes) return `${b} has heard of the 0, but stops before round 2, and tells nobody.`;
+  if (second < nodes) return `${a} sends its 0 only to ${b}, which stops within round 1, and tells nobody.`;
   if (second === nodes) return `In round 2, ${b} sends the 0 only to ${a}, which has crashed.`;
   return `${b} sends the 0 to ${nodes === 4 ? 'C and to D' : 'all others'}.`;
 }

@@ -30,7 +30,7 @@ describe('check.chain (two crashes that make FloodSet disagree)', () => {
   test.each([
     [[0, 5], /before it sends anything.* both decide 1/],
     [[2, 5], /directly to C.* both decide 0/],
-    [[1, 3], /before round 2, and tells nobody.* both decide 1/],
+    [[1, 3], /stops within round 1, and tells nobody.* both decide 1/],
     [[1, 4], /only to A, which has crashed.* both decide 1/],
     [[1, 6], /to C and to D.* both decide 0/],
   ])('shows in a run why crashes after %j sent messages cause no disagreement', (answer, message) => {
