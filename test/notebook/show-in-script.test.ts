@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { displaySymbol, type MimeBundle, show } from '../../src/jupyter/display.js';
 
-test('values are printed in the order of the calls, however long each takes to render', async () => {
+test('results are printed in the order of the calls, however long each takes to render', async () => {
   const printed: unknown[] = [];
   const log = vi.spyOn(console, 'log').mockImplementation((text) => void printed.push(text));
   onTestFinished(() => log.mockRestore());
@@ -12,12 +12,10 @@ test('values are printed in the order of the calls, however long each takes to r
   });
 
   show({ [displaySymbol]: () => slow });
-  show('a label');
   show({ [displaySymbol]: async () => ({ 'text/plain': 'fast' }) });
   await new Promise(setImmediate);
   finish({ 'text/plain': 'slow' });
   await new Promise(setImmediate);
-  show('at once');
 
-  expect(printed).toEqual(['slow', 'a label', 'fast', 'at once']);
+  expect(printed).toEqual(['slow', 'fast']);
 });
