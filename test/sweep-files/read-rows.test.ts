@@ -142,6 +142,7 @@ describe('readRows', () => {
     ['nodes,time\n3,10\n5,21\n,31', /line 4: this seems to be a row of totals/],
     ['protocol,time\nPaxos,10\nRaft,11\nPBFT,13\nAverage,11.33', /line 5: this seems to be a row of totals/],
     ['Type,Name,Count\nGET,/a,4\nPUT,/b,5\n,Aggregated,9', /line 4: this seems to be a row of totals/],
+    ['protocol,sent\nPaxos,10\nRaft,20\nTotal,30\nMean,15', /line 4: this seems to be a row of totals/],
     ['nodes,time\n,ms\n3,10\n5,21', /line 2/],
     ['protocol,time\n,(ms)\nPaxos,10\nRaft,21', /line 2/],
     ['protocol,time\n,[s]\nPaxos,10', /line 2/],
@@ -176,6 +177,7 @@ describe('readRows', () => {
   });
 
   test('keeps one column whose words are names, or numbers with their unit', () => {
+    expect(read('run name\nrun 1\nrun 2')).toEqual([{ 'run name': 'run 1' }, { 'run name': 'run 2' }]);
     expect(read('full name\nphase king\noral messages')).toEqual([
       { 'full name': 'phase king' },
       { 'full name': 'oral messages' },
@@ -188,6 +190,7 @@ describe('readRows', () => {
 
   test("takes a last row called 'total' for data unless it sums up the others", () => {
     expect(read('order,sent\nfifo,10\ncausal,20\ntotal,45')).toHaveLength(3);
+    expect(read('consistency,replicas,ms\none,1,10\nquorum,2,15\nall,3,40')).toHaveLength(3);
     expect(read('order,sent\nfifo,10\ncausal,20\ntotal,30', { text: ['order'] })).toHaveLength(3);
   });
 

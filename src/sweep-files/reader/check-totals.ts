@@ -6,15 +6,17 @@ import type { TextTable } from './find-table.js';
 /** Spreadsheets leave the label empty, or use one of these. Locust writes 'Aggregated'. */
 const LABEL = /^((grand )?totals?|sum|summe|gesamt|average|avg|mean|aggregated|all|overall|):?$/i;
 
+/** These may also name a setting, such as an order of delivery or a level of consistency. */
+const AMBIGUOUS_LABEL = /^(total|all|)$/i;
+
 /** A total may be rounded. */
 const TOLERANCE = 0.005;
 
 /**
- * The label alone proves nothing, because 'total' is also an order of delivery.
- *
  * @param values the parsed columns
  * @param text the columns that the user has declared to be labels
- * @throws ArgumentError if the last row has such a label, and the sum or the mean of a column
+ * @throws ArgumentError if the table ends with such labels, and the first of those rows has the sum or the mean of a column. After
+ *   an ambiguous label, most of its numbers must be that.
  */
 export function checkTotals(
   file: string,
@@ -22,25 +24,26 @@ export function checkTotals(
   values: readonly (readonly unknown[])[],
   text: readonly string[],
 ): void {
-  const at = Math.max(
-    0,
-    columns.findIndex(({ cells }) => cells.at(-1)?.text !== '' || cells.at(-2)?.text !== ''),
-  );
-  const { heading = '', cells = [] } = columns[at] ?? {};
-  const labels = columns.slice(at, at + 2).map((column) => column.cells.at(-1)?.text ?? '');
-  const label = labels.find((one) => one !== '' && LABEL.test(one)) ?? labels[0] ?? '';
-  const isNew = cells.slice(0, -1).every((cell) => cell.text !== label);
-  if (cells.length < 3 || columns.length < 2 || !LABEL.test(label) || !isNew || text.includes(heading))
-    return;
-  const summed = values.findIndex((column) => {
-    const [last, above] = [column.at(-1), column.slice(0, -1).filter(Number.isFinite) as number[]];
-    const isClose = (expected: number): boolean =>
-      Math.abs(Number(last) - expected) <= TOLERANCE * Math.abs(expected);
-    const isMean = new Set(above).size > 1 && isClose(sum(above) / above.length);
-    return typeof last === 'number' && above.length > 1 && ((last !== 0 && isClose(sum(above))) || isMean);
+  const [first, second] = columns;
+  if (first === undefined || second === undefined || text.includes(first.heading)) return;
+  const labels = first.cells.map((cell, row) => {
+    const next = second.cells[row]?.text ?? '';
+    return cell.text === '' && LABEL.test(next) ? next : cell.text;
   });
-  if (summed === -1) return;
+  const row = labels.findLastIndex((one) => !LABEL.test(one)) + 1;
+  const label = labels[row];
+  if (label === undefined || row < 2 || labels.indexOf(label) < row) return;
+  const numeric = values.filter((column) => Number.isFinite(column[row]));
+  const summed = numeric.filter((column) => isSummary(column[row] as number, column.slice(0, row)));
+  if (summed.length <= (AMBIGUOUS_LABEL.test(label) ? numeric.length / 2 : 0)) return;
   throw new ArgumentError(
-    `${file}, line ${cells.at(-1)?.line}: this seems to be a row of totals, because its ${columns[summed]?.heading} sums up the rows above. Delete it. If it is data, move it up, or add the option text: ['${heading}'].`,
+    `${file}, line ${first.cells[row]?.line}: this seems to be a row of totals, because it sums up the rows above. Delete it. If it is data, add the option text: ['${first.heading}'].`,
   );
+}
+
+function isSummary(value: number, above: readonly unknown[]): boolean {
+  const numbers = above.filter(Number.isFinite) as number[];
+  const isClose = (expected: number): boolean => Math.abs(value - expected) <= TOLERANCE * Math.abs(expected);
+  const isMean = new Set(numbers).size > 1 && isClose(sum(numbers) / numbers.length);
+  return numbers.length > 1 && ((value !== 0 && isClose(sum(numbers))) || isMean);
 }

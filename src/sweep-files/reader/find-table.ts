@@ -93,6 +93,10 @@ function splitAtSpaces(text: string): CsvRecord[] | undefined {
   const width = records[start]?.cells.length ?? 0;
   const rows = records.slice(start + 1).filter(({ cells }) => !cells[0]?.startsWith('#'));
   if (width < 2 || rows.some(({ cells }) => cells.length !== width)) return undefined;
+  // As in '3 nodes' or 'run 1', a word that every row repeats belongs to its number.
+  const isRepeatedWord = (column: number): boolean =>
+    rows.every(({ cells }) => cells[column] === rows[0]?.cells[column] && !isNumber(cells[column] ?? ''));
+  if (width === 2 && rows.length > 1 && [0, 1].some(isRepeatedWord)) return undefined;
   const holdsNumbers = (column: number): boolean =>
     rows.some(({ cells }) => isNumber(cells[column] ?? '') && !UNIT.test(cells[column + 1] ?? ''));
   const hasNumbers = Array.from({ length: width }, (_, column) => holdsNumbers(column)).includes(true);
