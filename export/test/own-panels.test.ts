@@ -30,6 +30,12 @@ test.each(
   Object.entries({
     'stacked shares': shares,
     'two lines': { data: series('scatter') },
+    'a line and its band': {
+      data: [
+        { y: [1, 2], name: 'Paxos' },
+        { y: [2, 3], showlegend: false },
+      ],
+    },
     'lines without names': { data: [{ y: [1, 2] }, { y: [2, 1] }] },
     'grouped boxes': { data: series('box'), layout: { boxmode: 'group' } },
     'a palette of its own': { data: series('bar'), layout: { colorway: ['#123456', '#654321'] } },

@@ -51,6 +51,8 @@ export function convertCode(
         if (index > 0) lines.push([]);
         if (part) lines.at(-1)?.push(createText(expandTabs(part, TAB_SIZE), style));
       }
+    } else if (node.type === 'element' && node.tagName === 'br') {
+      lines.push([]);
     } else if ('children' in node) {
       const own = node.type === 'element' ? findStyle(node, style) : undefined;
       for (const child of node.children) visit(child, own ?? style);

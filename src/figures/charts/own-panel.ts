@@ -38,8 +38,10 @@ export function prepareOwnPlot({ data, layout: given }: Plot, subject: string): 
     };
   });
 
-  const entries = data.filter(({ showlegend, visible }) => showlegend !== false && visible !== false);
-  const showlegend = layout.showlegend ?? (entries.length > 1 || entries[0]?.showlegend === true);
+  const visible = data.filter((trace) => trace.visible !== false);
+  const entries = visible.filter((trace) => trace.showlegend !== false);
+  const showlegend =
+    layout.showlegend ?? entries.some((trace) => visible.length > 1 || trace.showlegend === true);
   const legend = readPart(layout, 'legend');
   const isBeside = legend.orientation !== 'h' && legend.x === undefined;
   const complete = {
@@ -84,7 +86,7 @@ export function shareSettings(whole: Plot, panel: Plot, label: string): PlotlyPa
     const differing = isAffected(whole) && names.find((name) => format(whole, name) !== format(panel, name));
     if (differing)
       throw new ArgumentError(
-        `Panel ${label} differs from an earlier one in \`layout.${differing}\`, but plotly has one for a whole figure, even with \`layout.grid\`. Give all panels the same, or show them as separate figures.`,
+        `Panel ${label} differs from an earlier one in \`layout.${differing}\`, but plotly has one for a whole figure, even with \`layout.grid\`. Show them as separate figures or, if both are plots of your own, give them the same.`,
       );
     return names.flatMap((name) => (name in panel.layout ? [[name, panel.layout[name]]] : []));
   });

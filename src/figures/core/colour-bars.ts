@@ -61,7 +61,7 @@ function findCell(trace: PlotlyPart, grid: PlotlyPart): { row: number; column: n
       0,
       subplots.findIndex((names) => names.includes(x + y)),
     );
-    return { row, column: Math.max(0, subplots[row].indexOf(x + y)) };
+    return { row, column: Math.max(0, subplots[row]?.indexOf(x + y) ?? 0) };
   }
   const findIndex = (axis: string, axes: unknown): number =>
     Array.isArray(axes) ? Math.max(0, axes.indexOf(axis)) : Number(axis.slice(1) || 1) - 1;
