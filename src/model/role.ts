@@ -111,9 +111,10 @@ export const mapHandlers = <Wrapped>(
     ]),
   );
 
-/** Wraps a role's message, timer and toss handlers alike, and keeps its `bundles`. Spread the result into the wrapping role. */
+/** Wraps a role's message, timer and toss handlers alike, and keeps its `bundles` and `acceptsNullInput`. Spread the result into the wrapping role. */
 export const wrapHandlers = <Wrapped>(role: AnyRole, wrap: (handler: AnyHandler) => Wrapped) => ({
   ...mergeBundles(role),
+  ...(role.acceptsNullInput && { acceptsNullInput: true }),
   on: mapHandlers(role.on, wrap),
   timer: mapHandlers(role.timer, wrap),
   toss: mapHandlers(role.toss, wrap),
