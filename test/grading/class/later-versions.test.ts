@@ -197,11 +197,18 @@ describe("Canvas's downloads of whole folders", () => {
   ])('do not make a version on time that %s', async (_, late) => {
     const grade = setUp({
       ...configure({ students: 'class.csv' }),
-      'class.csv': 'Name,ID\nada,5197\nbob,5198\n',
+      'class.csv':
+        'Student,ID,SIS User ID,SIS Login ID,Section\nada,5197,,ada,A\nbob,5198,,bob,A\ncyd,5199,,cyd,A\n',
     });
-    await grade({ ...late, ...upload(1, 'bob', solved, untouched) });
-    expect(await grade(upload(3, 'ada', solved, paxos))).toMatch(/^(-|3\.5) 5$/);
-    expect(await grade(enterDays(3))).toBe('3.5 5');
+    const others = (week: number, second: string): Files => ({
+      ...upload(week, 'bob', solved, second),
+      ...upload(week, 'cyd', solved, second),
+    });
+    await grade({ ...late, ...others(1, untouched) });
+    expect(await grade({ ...upload(3, 'ada', solved, paxos), ...others(3, paxos) })).toMatch(
+      /^(-|3\.5) 5 5$/,
+    );
+    expect(await grade(enterDays(3))).toBe('3.5 5 5');
   });
 
   test('cost the class nothing if one student works ahead', async () => {
