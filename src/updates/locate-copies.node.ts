@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import type { Notebook } from '../jupyter/notebook.js';
 import { ensureWritable, moveFile, removeFile, writeFileAtomically } from '../util/atomic-write.node.js';
 import { ArgumentError } from '../util/errors.js';
+import { listFiles } from '../util/release-files.node.js';
 import { isSameFile } from '../util/same-file.node.js';
 import {
   compareIdentities,
@@ -12,7 +13,6 @@ import {
   normalizeName,
   readIdentity,
 } from './identify-copies.js';
-import { listFiles } from './read-release.node.js';
 import { isOlderRelease, stampRelease } from './release-stamp.js';
 import { getRecoveryPath, parseLeniently, readIfPresent } from './update-copy.node.js';
 

@@ -1,10 +1,8 @@
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ArgumentError } from '../util/errors.js';
+import { IGNORED, listFiles } from '../util/release-files.node.js';
 import { readIfPresent } from './update-copy.node.js';
-
-/** Hidden files, installed packages, backups, and the metadata that macOS adds to archives. Also matches `..`. */
-const IGNORED = /(^|\/)(\.|(node_modules|backups|__MACOSX)(\/|$))/;
 
 /**
  * Reads a release: a folder, a zip file or one notebook.
@@ -29,16 +27,6 @@ export async function readRelease(path: string): Promise<Map<string, Uint8Array>
 type File = [name: string, content: Uint8Array];
 
 const read = (path: string): Uint8Array => readIfPresent(path) ?? new Uint8Array();
-
-/** Lists the files under `prefix` in a folder, down to `depth` levels of subfolders. */
-export function listFiles(folder: string, prefix = '', depth = Infinity): string[] {
-  return readdirSync(join(folder, prefix), { withFileTypes: true }).flatMap((entry) => {
-    const name = prefix + entry.name;
-    if (IGNORED.test(name)) return [];
-    if (entry.isDirectory()) return depth > 0 ? listFiles(folder, `${name}/`, depth - 1) : [];
-    return statSync(join(folder, name), { throwIfNoEntry: false })?.isFile() ? [name] : [];
-  });
-}
 
 async function unzip(path: string): Promise<File[]> {
   const { unzipSync } = await import('fflate');

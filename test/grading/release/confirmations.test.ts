@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { type Cell, getSource } from '../../../src/jupyter/notebook.js';
-import { listFiles } from '../../../src/updates/read-release.node.js';
+import { listFiles } from '../../../src/util/release-files.node.js';
 import { called } from '../../cli/run-cli.js';
 import { shareGrader } from '../../support/shared-grader.js';
 import { folderWith } from '../../support/temp-folder.js';
