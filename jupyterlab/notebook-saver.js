@@ -236,7 +236,6 @@ export class NotebookSaver {
       this.obstacle = 'Its outputs wait until its cells have finished, or you return to this tab.';
       return this.scheduleSave(MAX_DELAY_MS);
     }
-    this.hasChanged = false;
     await write();
     if (context.isDisposed) return;
     this.hasRival = false;
@@ -295,6 +294,8 @@ export class NotebookSaver {
    */
   async write(model) {
     const { file, removals } = this;
+    // The content includes what other plugins have added when the save started, such as the pictures of plots.
+    this.hasChanged = false;
     this.noteEdits(model.content);
     this.noteRemovals(model.content);
     if (removals.pending.length > 0) {
