@@ -16,12 +16,12 @@ const shapesOf = (figure: ReturnType<typeof heatMap>) =>
     y1: number;
   }[];
 
-test('draws a labelled cell for each row, darker for lower values', () => {
+test('draws a labelled cell for each row, darker for higher values', () => {
   const figure = heatMap(rows, { x: 'nodes', y: 'loss', value: 'success', percent: true });
   const lightness = (nodes: number) =>
     Number(/\d+/.exec(shapesOf(figure).find(({ x0 }) => x0 === nodes - 3)?.fillcolor ?? '')?.[0]);
-  expect(lightness(3)).toBeLessThan(lightness(4));
-  expect(lightness(5)).toBe(255);
+  expect(lightness(5)).toBeLessThan(lightness(4));
+  expect(lightness(3)).toBe(255);
   expect(labelsOf(figure)).toEqual(['0', '0', '50', '50', '100', '100', 'Success rate (%)']);
   expect(axisOf(figure, 'x').ticktext).toEqual(['3', '4', '5']);
   // Loss rates are shown as percentages, as on every axis.
@@ -34,6 +34,13 @@ test('draws a labelled cell for each row, darker for lower values', () => {
     'Heat map of success, 0 to 100%, by nodes, 3 to 5, and message loss, 10 to 20%. From 0% to 100%.',
   );
   expect(figure.rows).toHaveLength(6);
+});
+
+test('does not use the blue of a proof for any value, since a high one may be a rate of failures', () => {
+  const figure = heatMap(rows, { x: 'nodes', y: 'loss', value: 'success', percent: true });
+  const colours = shapesOf(figure).map(({ fillcolor }) => fillcolor?.match(/\d+/g)?.map(Number) ?? []);
+  expect(colours).toHaveLength(rows.length);
+  expect(colours.filter(([red = 0, , blue = 0]) => blue > red)).toEqual([]);
 });
 
 test('draws a boundary line only between cells for which the `boundary` predicate differs', () => {

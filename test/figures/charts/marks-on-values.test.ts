@@ -225,7 +225,7 @@ test('the colour of each cell of a heat map reads as its value on the colour bar
       const shapes = figure.layout.shapes as { name?: string; x0: number; y0: number; fillcolor?: string }[];
       const readRed = (shape?: { fillcolor?: string }): number => Number(/\d+/.exec(the(shape?.fillcolor)));
       const bar = shapes.filter(({ name, fillcolor }) => name === 'colour bar' && fillcolor).map(readRed);
-      const [darkEnd = '', , lightEnd = ''] = labelsOf(figure).slice(-3);
+      const [lightEnd = '', , darkEnd = ''] = labelsOf(figure).slice(-3);
       const [dark, light] = [Number(/\d+/.exec(darkEnd)), Number(/\d+/.exec(lightEnd))];
       for (const { protocol, loss, success } of rows) {
         const [column, line] = [
@@ -233,7 +233,7 @@ test('the colour of each cell of a heat map reads as its value on the colour bar
           the(axisOf(figure, 'y').ticktext).indexOf(`${protocol} `),
         ];
         const red = readRed(shapes.find(({ name, x0, y0 }) => !name && x0 === column && y0 === line));
-        const read = dark + ((light - dark) * (red - the(bar[0]))) / (the(bar.at(-1)) - the(bar[0]));
+        const read = light + ((dark - light) * (red - the(bar[0]))) / (the(bar.at(-1)) - the(bar[0]));
         const value = (100 * success.count) / TRIALS;
         if (isWithin(value, zRange)) {
           // A colour has 8 bits.

@@ -42,7 +42,7 @@ export type Category = number | string;
 export const toCategory = (value: Category | boolean): Category =>
   typeof value === 'boolean' ? String(value) : value;
 
-/** The values of the darkest and the lightest colour, in the units that the cells show. */
+/** The values of the lightest and the darkest colour, in the units that the cells show. */
 export interface ColourScale {
   readonly low: number;
   readonly high: number;
@@ -141,11 +141,14 @@ export function buildCells<R extends PointRow>(
   });
 }
 
-const DARKEST = [0, 66, 112] as const;
+const DARKEST = [88, 16, 84] as const;
 
-/** One hue from dark (0) to white (1), so that it reads the same in grey and with any colour vision. */
-export const mixColour = (lightness: number): string =>
-  `rgb(${DARKEST.map((part) => Math.round(part + (255 - part) * (0.06 + 0.94 * lightness))).join(',')})`;
+/**
+ * One hue from white (0) to dark (1), so that it reads the same in grey and with any colour vision. It is neither the blue nor the
+ * orange of verdicts, because a high value may be good or bad. In grey, certain success is dark, like a proof in a tolerance map.
+ */
+export const mixColour = (darkness: number): string =>
+  `rgb(${DARKEST.map((part) => Math.round(255 - (255 - part) * darkness)).join(',')})`;
 
 export function chooseScale(
   cells: readonly Cell<unknown>[],
@@ -177,11 +180,11 @@ export function chooseScale(
 export const isFullScale = ({ low, high, isPercent }: ColourScale): boolean =>
   isPercent && low === 0 && high === 100;
 
-/** The place of a value on the scale: from 0 at its dark end to 1 at its light end, or beyond them. */
+/** The place of a value on the scale: from 0 at its light end to 1 at its dark end, or beyond them. */
 export const placeOnScale = ({ low, high, isPercent }: ColourScale, value: number): number =>
   ((isPercent ? toPercent(value) : value) - low) / (high - low);
 
-export function computeLightness(scale: ColourScale, value: number): number {
+export function computeDarkness(scale: ColourScale, value: number): number {
   return Math.min(1, Math.max(0, placeOnScale(scale, value)));
 }
 

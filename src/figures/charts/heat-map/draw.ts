@@ -19,7 +19,7 @@ import { describeColumn, formatTitle } from '../axis-titles.js';
 import { formatCategory, formatHover, formatKey } from './captions.js';
 import {
   type Cell,
-  computeLightness,
+  computeDarkness,
   formatCell,
   type HeatMap,
   isFullScale,
@@ -34,6 +34,8 @@ const MAP_GAP = 30;
 const MAX_PLOT_HEIGHT = 560;
 /** Numbers that would be smaller than this share of the font size give way to a colour bar. */
 const MIN_NUMBER_SCALE = 0.7;
+/** On a darker cell, white text has more contrast than black. */
+const WHITE_TEXT_ABOVE = 0.61;
 const BAR_STEPS = 32;
 /** As a share of the colour scale. */
 const ROUNDING_ERROR = 1e-9;
@@ -80,11 +82,11 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
       showarrow: false,
       font: {
         size: plan.hasNumbers ? plan.numberSize : Math.ceil(MIN_NUMBER_SCALE * fontSize),
-        color: computeLightness(scale, value) < 0.4 ? PAPER : INK,
+        color: computeDarkness(scale, value) > WHITE_TEXT_ABOVE ? PAPER : INK,
       },
     })),
   );
-  // An empty cell is white, like the highest value.
+  // An empty cell is white, like the lowest value.
   const strokes = cells.flatMap((group, i) => {
     const filled = new Set(group.map(({ column, line }) => `${column} ${line}`));
     return map.ys.flatMap((_, line) =>
@@ -144,7 +146,7 @@ export function drawHeatMap<R>(map: HeatMap<R>, style: Style): Plot {
       yaxis: drawAxis('y', [0]),
       shapes: [
         ...cells.flatMap((group, i) =>
-          group.map((one) => drawCell(one, startOf(i), mixColour(computeLightness(scale, one.value)))),
+          group.map((one) => drawCell(one, startOf(i), mixColour(computeDarkness(scale, one.value)))),
         ),
         ...strokes,
         ...(boundary ? cells.flatMap((group, i) => drawBoundary(group, boundary, startOf(i))) : []),
@@ -252,16 +254,16 @@ function planFrame<R>(map: HeatMap<R>, style: Style, hasBar: boolean, fontSize: 
 
 const formatFlag = <R>({ flag }: HeatMap<R>, row: R): string => (flag?.(row) ? '*' : '');
 
-/** Labels the dark end, the middle and the light end. An end whose colour also stands for values beyond it says so: '≤ 90'. */
+/** Labels the light end, the middle and the dark end. An end whose colour also stands for values beyond it says so: '≤ 90'. */
 function listBarLabels<R>({ scale, cells }: HeatMap<R>): string[] {
   const { low, high, isBoolean } = scale;
   if (isBoolean) return ['no', '', 'yes'];
   const places = cells.flat().map(({ value }) => placeOnScale(scale, value));
-  const [darker, lighter] = low < high ? ['≤ ', '≥ '] : ['≥ ', '≤ '];
+  const [lighter, darker] = low < high ? ['≤ ', '≥ '] : ['≥ ', '≤ '];
   return [
-    `${places.some((place) => place < -ROUNDING_ERROR) ? darker : ''}${low}`,
+    `${places.some((place) => place < -ROUNDING_ERROR) ? lighter : ''}${low}`,
     String(roundValue((low + high) / 2)),
-    `${places.some((place) => place > 1 + ROUNDING_ERROR) ? lighter : ''}${high}`,
+    `${places.some((place) => place > 1 + ROUNDING_ERROR) ? darker : ''}${high}`,
   ];
 }
 
