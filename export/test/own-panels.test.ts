@@ -79,6 +79,17 @@ test.each([
   else expect(first!.y - first!.len / 2).toBeGreaterThan(second!.y + second!.len / 2);
 });
 
+test.each([
+  ['heat maps', heat],
+  ['markers', (_: string, more = {}) => ({ y: [1, 2], marker: { color: [1, 2], showscale: true }, ...more })],
+])("the colour bars of %s move when a figure's data is used in another layout", (_, createTrace) => {
+  const data = [createTrace('Success'), createTrace('Messages', { xaxis: 'x2', yaxis: 'y2' })];
+  const row = new Figure({ data, layout: { grid: { rows: 1, columns: 2, pattern: 'independent' } } });
+  const layout = { grid: { rows: 2, columns: 1, pattern: 'independent' } };
+  expect(new Figure({ data: row.data, layout }).data).toEqual(new Figure({ data, layout }).data);
+  expect(JSON.stringify(new Figure({ data: row.data.slice(0, 1) }).data)).not.toContain('"len"');
+});
+
 test('a colour bar stays where the user has put it', () => {
   const placed = heat('Success', { colorbar: { x: -0.2 } });
   const grid = { rows: 1, columns: 2, pattern: 'independent' };

@@ -2,7 +2,6 @@
 import type { PlotlyPart } from './figure-types.js';
 import { readPart } from './layout-overrides.js';
 import { measureWidest } from './text-layout.js';
-import { deepMerge } from './theme.js';
 
 export interface ColourBar {
   /** The index of its trace, or of the last one that shares it. */
@@ -22,6 +21,12 @@ interface Track {
 const HAS_SCALE = /^(heatmap|contour|histogram2d|histogram2dcontour)$/;
 /** In pixels. */
 const BAR = { thickness: 18, padding: 24 };
+
+/** The user's own settings behind each `colorbar` that has been placed. */
+const ownSettings = new WeakMap<object, PlotlyPart>();
+
+/** Returns a placed `colorbar` as the user wrote it, because its place holds only in its own grid. Returns any other value as it is. */
+export const removePlace = (value: unknown): unknown => ownSettings.get(value as object) ?? value;
 
 export function listColourBars(data: readonly PlotlyPart[], layout: PlotlyPart): ColourBar[] {
   const bars = data.flatMap((trace, i): ColourBar[] => {
@@ -111,9 +116,13 @@ export function placeColourBars(
       ypad: 0,
       ...settings,
     };
-    const change = owner === 'trace' ? { colorbar } : { [owner]: { colorbar } };
-    if (isShared(bar)) placed = deepMerge(placed, change) as PlotlyPart;
-    else traces[trace] = deepMerge(traces[trace], change) as PlotlyPart;
+    ownSettings.set(colorbar, settings);
+    const addTo = (part: PlotlyPart): PlotlyPart =>
+      owner === 'trace'
+        ? { ...part, colorbar }
+        : { ...part, [owner]: { ...readPart(part, owner), colorbar } };
+    if (isShared(bar)) placed = addTo(placed);
+    else traces[trace] = addTo(traces[trace] as PlotlyPart);
   }
   return { data: traces, layout: placed };
 }

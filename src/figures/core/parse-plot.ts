@@ -1,6 +1,7 @@
 /** Checks and copies a user's own traces and layout. Plotly does not reject a mistake: it draws empty axes, or another plot. */
 import { checkArray, checkRecord, invalidArgument } from '../../util/argument-checks.js';
 import { ArgumentError } from '../../util/errors.js';
+import { removePlace } from './colour-bars.js';
 import type { FigureParts, PlotlyPart } from './figure-types.js';
 import { isPlain } from './theme.js';
 
@@ -107,7 +108,7 @@ function copyValue(path: string, value: unknown, isRecord: boolean): unknown {
     fields.map(([key, field]) => {
       // Most examples write a title as a string, which plotly has ignored since version 3.
       if (key === 'title' && typeof field === 'string' && !isRecord) return [key, { text: field }];
-      return [key, copyValue(`${path}.${key}`, field, isRecord || RECORDS.includes(key))];
+      return [key, copyValue(`${path}.${key}`, removePlace(field), isRecord || RECORDS.includes(key))];
     }),
   );
 }
