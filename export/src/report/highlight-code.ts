@@ -6,7 +6,7 @@ import json from 'highlight.js/lib/languages/json';
 import python from 'highlight.js/lib/languages/python';
 import typescript from 'highlight.js/lib/languages/typescript';
 import { createLowlight } from 'lowlight';
-import { type Block, createText, type Text, type TextStyle } from './document-model.js';
+import { type Block, createText, type Text, type TextStyle, toPlainText } from './document-model.js';
 import { expandTabs } from './format-output.js';
 import { getAttribute } from './html-tree.js';
 
@@ -25,13 +25,9 @@ const MAX_HIGHLIGHTED_LINE = 2000;
 const TAB_SIZE = 4;
 
 export function highlightCode(source: string, language: string): Block {
-  const code = source
-    .trimEnd()
-    .split('\n')
-    .map((line) => expandTabs(line, TAB_SIZE));
-  const value = code.join('\n');
+  const value = source.trimEnd();
   const canHighlight =
-    lowlight.registered(language) && code.every((line) => line.length <= MAX_HIGHLIGHTED_LINE);
+    lowlight.registered(language) && value.split('\n').every((line) => line.length <= MAX_HIGHLIGHTED_LINE);
   return convertCode(
     canHighlight ? lowlight.highlight(language, value) : { type: 'text', value },
     (element) => THEME.find(([scope]) => scope.test(getAttribute(element, 'className')))?.[1],
@@ -45,11 +41,17 @@ export function convertCode(
   readText = (text: string): string => text,
 ): Block {
   const lines: Text[][] = [[]];
+  const append = (text: string, style: TextStyle): void => {
+    const line = lines.at(-1) as Text[];
+    // A tab's width depends on the text before it, which may have another style.
+    const before = text.includes('\t') ? toPlainText(line) : '';
+    line.push(createText(expandTabs(before + text, TAB_SIZE).slice(before.length), style));
+  };
   const visit = (node: Nodes, style: TextStyle): void => {
     if (node.type === 'text') {
       for (const [index, part] of readText(node.value).split('\n').entries()) {
         if (index > 0) lines.push([]);
-        if (part) lines.at(-1)?.push(createText(expandTabs(part, TAB_SIZE), style));
+        if (part) append(part, style);
       }
     } else if (node.type === 'element' && node.tagName === 'br') {
       lines.push([]);

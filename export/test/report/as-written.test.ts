@@ -138,6 +138,14 @@ describe.each(['html', 'docx'] as const)('pseudocode in %s', (format) => {
   });
 });
 
+it.each([
+  ['highlighted code', '```ts\nlet a\t= 1\n```', 'let a   = 1'],
+  ['code with an exponent', '<pre>2<sup>k</sup> ms\twait</pre>', '2k ms   wait'],
+])('a tab in %s reaches the next multiple of four columns', async (_, text, expected) => {
+  const { source } = await openReport([markdown(text)], { format: 'html' });
+  expect(source.replace(/<[^>]*>/g, '')).toContain(expected);
+});
+
 it('a heading below a figure stays there, and is no title', async () => {
   const { text } = await openReport([
     markdown(`![chart](data:image/png;base64,${PNG})\n\nBelow it.`),
