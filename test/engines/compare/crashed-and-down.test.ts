@@ -191,8 +191,14 @@ describe('a node that nobody could replace', () => {
   test('may be a traitor in Paxos, whose caption says that this counts as a success', () => {
     const rows = compare(paxosRound, { nodes: 5, traitors: [0, 1], strategy: 'silent' }, QUICK);
     expect(readCaption(rows, 'traitors')).toMatch(
-      /the leader, if loyal, decides.*worst traitors are followers/,
+      /the leader decides.*A traitorous leader counts as a success/,
     );
+  });
+
+  test('is not called loyal in a figure of Paxos without traitors', () => {
+    const caption = readCaption(compare(paxosRound, { nodes: 3, down: [0, 1] }, QUICK), 'down');
+    expect(caption).toContain('Success means that the leader decides');
+    expect(caption).not.toMatch(/loyal|traitor/i);
   });
 });
 

@@ -78,7 +78,7 @@ describe('a caption', () => {
       values: 'fixed',
     });
     expect(lossCurve(rows).caption).toMatch(
-      /“Commit”, success means .* same value, whichever it is; for “Paxos”, that the leader, if loyal, .*; for “Strict”, .* outcome “success”/,
+      /“Commit”, success means .* same value, whichever it is; for “Paxos”, that the leader decides .*; for “Strict”, .* outcome “success”/,
     );
     expect(lossCurve(rows.slice(0, 2)).caption).not.toContain('means');
   });

@@ -410,7 +410,7 @@ test('success is not defined if all protocols solve the same textbook problem', 
   });
   expect(caption).not.toMatch(/success means/i);
   expect(caption.split('. ').length).toBeLessThanOrEqual(3);
-  expect(lossCurve(timed).caption).toContain('Success means that the leader, if loyal, decides');
+  expect(lossCurve(timed).caption).toContain('Success means that the leader decides');
 });
 
 test('the coordinator’s crash is stated once', () => {
@@ -485,7 +485,7 @@ test('a run with chosen losses is not captioned with a loss rate', () => {
 });
 
 test('a time to success comes with the meaning of success', () => {
-  expect(distribution(timed, 'time').caption).toContain('Success means that the leader, if loyal, decides');
+  expect(distribution(timed, 'time').caption).toContain('Success means that the leader decides');
 });
 
 test('the table of a time curve has only its axes, and states the rest in its note', () => {

@@ -6,6 +6,7 @@ import { lastMessage } from '../../../src/adversaries/last-message.js';
 import { chainOfRuns } from '../../../src/figures/diagrams/proofs/chain-of-runs.js';
 import { coveringRing } from '../../../src/figures/diagrams/proofs/covering-ring.js';
 import { valences } from '../../../src/figures/diagrams/proofs/valences.js';
+import { oralGeneral } from '../../../src/protocols/byzantine/oral-messages.js';
 import { phaseKingNode } from '../../../src/protocols/byzantine/phase-king.js';
 import { paxosLedBy } from '../../../src/protocols/consensus/single-value-paxos-raft.js';
 import { promising } from '../../../src/protocols/flawed/catalog.js';
@@ -61,6 +62,18 @@ test('coveringRing() labels each copy of a node, and what the nodes must decide 
   expect(labels.filter((label) => label.startsWith('as ')).join()).toBe(
     'as A0,as A1,as B0,as B1,as C0,as C1',
   );
+});
+
+test('coveringRing() gives an input only to the copies of the commander', () => {
+  const found = covering(oralGeneral(1, 2), { nodes: 3, traitors: 1, form: 'commander' });
+  const ring = coveringRing(found, { part: 'ring' });
+  expect(ring.rows.map(({ input }) => input)).toEqual([0, null, null, 1, null, null]);
+  const countNodes = (meta: string) => tracesOf(ring, meta).flatMap(({ x }) => x).length;
+  expect(['input 0', 'input 1', 'input none'].map(countNodes)).toEqual([1, 1, 4]);
+  expect(ring.caption).toContain('Hexagon: no input.');
+  // A loyal commander must be obeyed, and the two lieutenants of a traitor must agree.
+  const demands = labelsOf(coveringRing(found)).filter((label) => label.startsWith('must'));
+  expect(demands).toEqual(['must decide 0', 'must agree', 'must decide 1']);
 });
 
 test("coveringRing() draws the ring or the scenarios alone, without one protocol's decisions", () => {

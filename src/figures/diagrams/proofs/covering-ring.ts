@@ -19,7 +19,7 @@ import { drawSmallRun, SHARED_VIEW } from './mini-space-time.js';
 
 /** The part of the result of `covering` that `coveringRing` draws. */
 export interface Covered {
-  readonly ring: readonly { readonly id: number; readonly input: 0 | 1; readonly decided: unknown }[];
+  readonly ring: readonly { readonly id: number; readonly input: 0 | 1 | null; readonly decided: unknown }[];
   readonly scenarios: readonly { readonly loyal: readonly number[]; readonly broken?: unknown }[];
   readonly shown: number | null;
   readonly run: Run | null;
@@ -48,7 +48,7 @@ const HEIGHT = 610;
 /** The heights of the ring and of the scenarios when each is drawn alone, with the key. */
 const PART_HEIGHTS = { ring: 380, scenarios: 244 };
 
-const INPUT_KEY = 'Circle: input 0. Square: input 1.';
+const INPUT_SYMBOLS = { 0: 'circle', 1: 'square', none: 'hexagon' };
 
 /** A scenario as it is drawn. */
 interface Arc {
@@ -65,14 +65,17 @@ interface Arc {
 /**
  * Draws the ring with which `covering` defeats a protocol. The copies of node A are called A0, A1, and so on. Each of
  * three numbered arcs marks nodes that see the same as in a real system whose other nodes are traitors. These three
- * scenarios are drawn below the ring, and the run of the blue one beside it.
+ * scenarios are drawn below the ring, and the run of the blue one beside it. A node's shape shows its input, which a
+ * lieutenant lacks.
  *
  * @param found a result of `covering` that has a run
  * @throws ArgumentError if `found` has no ring or run or `names` does not have one item per node, or for an
  *   unknown option
  * @example
  * const found = covering(phaseKingNode(1, 2), { nodes: 3, traitors: 1 });
- * coveringRing(found, { names: ['A', 'B', 'C'] }).name   // 'protocol-ring'
+ * const figure = coveringRing(found, { names: ['A', 'B', 'C'] });
+ * show(figure);
+ * figure.name   // 'protocol-ring'
  */
 export function coveringRing(found: Covered, options: CoveringRingOptions = {}): Figure {
   const { ring, scenarios, shown: arc, run } = (found ?? {}) as Partial<Covered>;
@@ -103,6 +106,8 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     return `${name}${/\d$/.test(name) ? '.' : ''}${Math.floor(place / run.nodes)}`;
   };
   const common = { sources: [describeRunSource(run)], name: options.name ?? slugify(`${run.system} ring`) };
+  const hasLieutenants = ring.some(({ input }) => input === null);
+  const inputKey = `Circle: input 0. Square: input 1.${hasLieutenants ? ' Hexagon: no input.' : ''}`;
   const demands = arcs
     .map(({ places, demand }) => `${formatList(places.map(nameCopy))} ${demand}`)
     .join('; ');
@@ -112,7 +117,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
     const neutral = arcs.map((one) => ({ ...one, isShown: false, isBroken: null }));
     if (part === 'ring') drawRing(drawing, ring, neutral, nameCopy, { ...CENTRE, x: WIDTH / 2 });
     else for (const one of neutral) drawScenario(drawing, ring, one, names, nameCopy, 20);
-    drawing.text(INPUT_KEY, { x: WIDTH / 2, y: PART_HEIGHTS[part] - 14 }, INK, 'center', 16);
+    drawing.text(inputKey, { x: WIDTH / 2, y: PART_HEIGHTS[part] - 14 }, INK, 'center', 16);
     const description =
       part === 'ring'
         ? `A ring of ${ring.length} nodes: ${formatList([...ring.keys()].map(nameCopy))}. Three overlapping arcs mark the nodes of the three scenarios.`
@@ -121,7 +126,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
       ...common,
       ...drawing.build(WIDTH, PART_HEIGHTS[part]),
       alt: description,
-      caption: `${description} ${INPUT_KEY}`,
+      caption: `${description} ${inputKey}`,
       rows: ring.map(({ id, input }, at) => ({ place: at, node: names[id] as string, input })),
     });
   }
@@ -131,7 +136,7 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
   const shown = arcs.find(({ isShown }) => isShown);
   drawing.text(`The run of scenario ${shown?.number}`, { x: 500, y: 40 }, SHARED_VIEW.text);
   drawRealRun(drawing, run, names, createLabeller(options.label ?? formatPayload));
-  const key = `${INPUT_KEY} Number inside the ring: decision.`;
+  const key = `${inputKey} Inner number: decision.`;
   drawing.text(key, { x: WIDTH / 2, y: HEIGHT - 14 }, INK, 'center', 16);
 
   const loyal = [...names.keys()].filter((id) => !run.byzantine.includes(id));
@@ -146,7 +151,8 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
       `Below are their scenarios: ${demands}. ` +
       `On the right is the real run of one arc: ${formatList(traitors) || 'nobody'} as traitor; ${formatList(decisions)}.`,
     caption:
-      'Left: the ring. Circles have input 0 and squares input 1; the inner numbers are decisions. The nodes of each arc cannot distinguish the ring from a real system, which is drawn below. ' +
+      `Left: the ring. Circles have input 0 and squares input 1${hasLieutenants ? ', and hexagons are lieutenants, which have none' : ''}; the inner numbers are decisions. ` +
+      'The nodes of each arc cannot distinguish the ring from a real system, which is drawn below. ' +
       'Right: the real run of the blue arc, with time from left to right. Blue nodes receive the same messages in both.',
     rows: ring.map(({ id, input, decided }, at) => ({
       place: at,
@@ -161,12 +167,10 @@ export function coveringRing(found: Covered, options: CoveringRingOptions = {}):
 /** Lists the scenarios to draw. Of more than three, these are the one whose run is shown and its neighbours. */
 function listArcs({ ring, scenarios }: Covered, shown: number): Arc[] {
   const isWeak = scenarios.length > 3;
-  // Only the commander's form starts with a scenario in which node 0 is loyal.
-  const hasCommander = !isWeak && scenarios[0]?.loyal.includes(0) === true;
   return (isWeak ? [shown - 1, shown, shown + 1] : [...scenarios.keys()]).map((which, i) => {
     const { loyal = [], broken = null } = scenarios.at(which % scenarios.length) ?? {};
     const members = loyal.flatMap((at) => ring[at] ?? []);
-    const inputs = new Set(members.filter(({ id }) => !hasCommander || id === 0).map(({ input }) => input));
+    const inputs = new Set(members.flatMap(({ input }) => input ?? []));
     const demand = !isWeak && inputs.size === 1 ? `must decide ${[...inputs][0]}` : 'must agree';
     return { number: i + 1, places: loyal, isShown: which === shown, isBroken: broken !== null, demand };
   });
@@ -218,11 +222,11 @@ function drawRing(
 function drawCopy(
   drawing: DrawingBuilder,
   at: Point,
-  { input, size, isShown, name }: { input: number; size: number; isShown: boolean; name: string },
+  { input, size, isShown, name }: { input: 0 | 1 | null; size: number; isShown: boolean; name: string },
 ): void {
   const colour = isShown ? SHARED_VIEW.colour : INK;
-  const symbol = input === 1 ? 'square' : 'circle';
-  drawing.mark({ meta: `input ${input}`, colour, symbol, size, fill: PAPER }, at);
+  const symbol = INPUT_SYMBOLS[input ?? 'none'];
+  drawing.mark({ meta: `input ${input ?? 'none'}`, colour, symbol, size, fill: PAPER }, at);
   if (name !== '') drawing.text(name, at, isShown ? SHARED_VIEW.text : INK);
 }
 
