@@ -17,7 +17,7 @@ const HEAD_LENGTH = 100_000;
 
 /** Python's csv module writes the first on Windows, unless the file is opened with newline=''. */
 const LINE_ENDINGS = ['\r\r\n', '\r\n', '\n', '\r'];
-const LINE_ENDING = new RegExp(LINE_ENDINGS.join('|'));
+export const LINE_ENDING = new RegExp(LINE_ENDINGS.join('|'));
 
 /** Matches the first line with which a file names its separator for Excel, without the line ending. */
 export const SEPARATOR_HINT = /^"?sep=([^"\r\n])"?[\t;,]*(?=[\r\n])/i;

@@ -2,7 +2,7 @@
 import { formatValue } from '../../util/argument-checks.js';
 import { groupBy } from '../../util/collections.js';
 import { ArgumentError } from '../../util/errors.js';
-import { type CsvRow, findSeparator, isBlank, splitCsv } from '../../util/split-csv.js';
+import { type CsvRow, findSeparator, isBlank, LINE_ENDING, splitCsv } from '../../util/split-csv.js';
 import { printWarning } from '../../util/warn-in-cell.js';
 import { nameFreeColumn, unescapeFormula } from '../format-csv.js';
 import { checkFieldCount, checkHeadings } from './check-shape.js';
@@ -80,7 +80,7 @@ const UNIT = /^([mµμun]?s|secs?|seconds?|min|[kKMG]i?B|B|bytes?|%)$/;
 /** Returns the records if the header and all rows have as many words, and some column holds numbers that are not followed by their unit. */
 function splitAtSpaces(text: string): CsvRecord[] | undefined {
   const records = dropBlank(
-    text.split(/\r*\n|\r/).map((line, i) => ({
+    text.split(LINE_ENDING).map((line, i) => ({
       line: i + 1,
       // The sign of a comment stays with the word that follows it.
       cells: (line.match(/^ *# +[^ ]+|"[^"]*"|[^ ]+/g) ?? []).map((word) =>
