@@ -90,6 +90,7 @@ type TreeNode = PlacedNode<ReceivedOrder>;
  * @example
  * const liar = (general: AnyRole) => lying(general, (bit) => 1 - bit);
  * const figure = orderTree(run(generals({ nodes: 4, depth: 1, order: 1, traitors: { 3: liar } })), { lieutenant: 1 });
+ * show(figure);
  * figure.rows.map(({ said, by, lie }) => [said, by, lie])   // [[1, '0', 'no'], [1, '0 2', 'no'], [0, '0 3', 'yes']]
  */
 export function orderTree(run: Run, options: OrderTreeOptions): Figure {

@@ -23,7 +23,9 @@ export interface JudgedRunOptions extends FigureOptions, Pick<SpaceTimeOptions, 
  * @throws ArgumentError if there is no such run, because the claim holds or was not judged
  * @example
  * const judged = judge({ 'own bit': ownBit });
- * judgedRun(judged, { candidate: 'own bit', claim: 'consistency' }).name   // 'candidate-run'
+ * const figure = judgedRun(judged, { candidate: 'own bit', claim: 'consistency' });
+ * show(figure);
+ * figure.name   // 'candidate-run'
  */
 export function judgedRun(judged: readonly Judgement[], options: JudgedRunOptions): Figure {
   checkArray('The first argument of judgedRun', judged);

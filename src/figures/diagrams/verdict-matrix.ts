@@ -51,6 +51,7 @@ const SQUARE_SIZE = 40;
  * @throws ArgumentError for an empty or invalid list, or an unknown option
  * @example
  * const figure = verdictMatrix(judge({ 'always 0': alwaysZero, 'own bit': ownBit }));
+ * show(figure);
  * figure.rows.length                                              // 18
  * figure.rows.filter(({ verdict }) => verdict === 'violated').length   // 6
  */

@@ -74,6 +74,7 @@ const MAX_ROUNDS = 12;
  * @throws ArgumentError for messages that it cannot read, no round or more than 12, or an invalid row or option
  * @example
  * const figure = acceptorGrid(run(paxosRound({ nodes: 3, loss: 0 })));
+ * show(figure);
  * figure.rows.filter(({ chosen }) => chosen === 'yes').length   // 3
  */
 export function acceptorGrid(

@@ -44,9 +44,10 @@ const RIGHT_MARGIN = 150;
  * @param found the result of `lastMessage`
  * @throws ArgumentError if `found` has no chain or `names` does not have two items, or for an unknown option
  * @example
- * const found = lastMessage(general(3));
- * chainOfRuns(found).name                               // 'plan-chain'
- * chainOfRuns(found).rows.map(({ attack }) => attack)   // ['A and B', 'A']
+ * const figure = chainOfRuns(lastMessage(general(3)));
+ * show(figure);
+ * figure.name                               // 'plan-chain'
+ * figure.rows.map(({ attack }) => attack)   // ['A and B', 'A']
  */
 export function chainOfRuns(
   found: { readonly chain: readonly ChainedRun[] },

@@ -51,7 +51,9 @@ const EVENT_MARKS: Partial<Record<RunEvent['kind'], { symbol: string; note: stri
  * @example
  * const pair = system({ nodes: 2, role: waitForAll, inputs: [0, 1] });
  * const runs = { 'Nothing is lost': run(pair), 'A vote is lost': run(pair, { lose: [1] }) };
- * compareViews(runs, { names: ['A', 'B'] }).caption   // 'A cannot distinguish (a) from (b).'
+ * const figure = compareViews(runs, { names: ['A', 'B'] });
+ * show(figure);
+ * figure.caption   // 'A cannot distinguish (a) from (b).'
  */
 export function compareViews(
   runs: { readonly [title: string]: Run },

@@ -57,7 +57,9 @@ interface Box extends Point {
  * @throws ArgumentError for an invalid configuration, a step that names an unknown one, or an unknown option
  * @example
  * const configurations = { C: { at: [0, 0], valence: 'bivalent' }, D: { at: [1, 0], valence: '0-valent' } } as const;
- * valenceDiagram({ configurations, steps: [['C', 'e', 'D']] }).rows   // [{ from: 'C', step: 'e', to: 'D' }]
+ * const figure = valenceDiagram({ configurations, steps: [['C', 'e', 'D']] });
+ * show(figure);
+ * figure.rows   // [{ from: 'C', step: 'e', to: 'D' }]
  */
 export function valenceDiagram(argument: DrawnArgument, options: ValenceDiagramOptions = {}): Figure {
   const style = parseOptions('valenceDiagram()', options, { name: {}, ...FIGURE_OPTIONS });

@@ -70,10 +70,12 @@ const KEY_ROW = 23;
  * @throws ArgumentError if `found` has neither configurations nor a schedule, or more than 300
  *   configurations, or for an unknown option
  * @example
- * const found = bivalence(leaderDecides, { nodes: 3 });
- * valences(found).rows[0]                                 // { configuration: 0, valence: '0', path: 'yes' }
- * const undecided = bivalence(paxosLedBy(2), { nodes: 3, steps: 50 });
- * valences(undecided).rows[0].steps                       // 0
+ * const stuck = valences(bivalence(leaderDecides, { nodes: 3 }));
+ * show(stuck);
+ * stuck.rows[0]   // { configuration: 0, valence: '0', path: 'yes' }
+ * const undecided = valences(bivalence(paxosLedBy(2), { nodes: 3, steps: 50 }));
+ * show(undecided);
+ * undecided.rows[0].steps   // 0
  */
 export function valences(found: WithValences, options: ValencesOptions = {}): Figure {
   const style = parseOptions('valences()', options, { names: {}, name: {}, ...FIGURE_OPTIONS });

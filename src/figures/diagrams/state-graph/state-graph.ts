@@ -83,6 +83,7 @@ function checkColouring(name: string, value: unknown): void {
  * @example
  * const all = explore(referencePaxos({ leaders: 1, acceptors: 2 }), { faults: { lose: 'any' } });
  * const figure = stateGraph(all, { names: ['leader', 'acceptor A', 'acceptor B'] });
+ * show(figure);
  * figure.name                                                   // 'reference-paxos-states'
  * figure.rows.filter(({ what }) => what === 'state').length     // 50
  */
