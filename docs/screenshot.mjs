@@ -38,7 +38,7 @@ async function startGame(page) {
  */
 async function playExample(game) {
   const manual = await readFile(join(import.meta.dirname, 'play.md'), 'utf8');
-  const source = `${/^```ts\r?\n(.*?)^```/ms.exec(manual)?.[1]}game;`;
+  const source = /^```ts\r?\n(.*?)^```/ms.exec(manual)?.[1];
   await game.page().evaluate(`{
     jupyterapp.shell.currentWidget.content.activeCell.model.sharedModel.setSource(${JSON.stringify(source)});
     jupyterapp.commands.execute('notebook:run-cell');

@@ -5,6 +5,7 @@ import { parseHTML } from 'linkedom';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import {
   collectDiagnostics,
+  findHiddenFigures,
   instrument,
   type Node,
   parse,
@@ -98,7 +99,7 @@ beforeAll(() => {
       `import type { ${names(true).join(', ')} } from 'quorumlab'; `;
     cells.set(join(repository, 'test', 'examples', `${one.name}.example.ts`), `${imports}\n${example}`);
   }
-  problems = collectDiagnostics(cells);
+  problems = collectDiagnostics(cells, findHiddenFigures);
   // Examples save their files in a temporary folder.
   folder = mkdtempSync(join(tmpdir(), 'quorumlab-examples-'));
   process.chdir(folder);
@@ -149,7 +150,7 @@ test.each(values.map((one) => [one.name, one] as const))('%s has a doc comment',
 });
 
 test.each(values.map((one) => [one.name, one] as const))(
-  '%s has an example that compiles and produces the stated values',
+  '%s has an example that compiles, shows its figures and produces the stated values',
   async (name, one) => {
     const example = exampleOf(one);
     expect(example, `${name} needs an @example`).toBeDefined();

@@ -6,7 +6,13 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Displayable, displaySymbol } from '../../src/jupyter/display.js';
-import { collectDiagnostics, importedBy, parseExpectation, runExample } from './expected-values.js';
+import {
+  collectDiagnostics,
+  findHiddenFigures,
+  importedBy,
+  parseExpectation,
+  runExample,
+} from './expected-values.js';
 import { pages, readPage, repository } from './markdown-pages.js';
 
 interface Example {
@@ -52,7 +58,7 @@ const home = process.cwd();
 
 beforeAll(() => {
   const files = new Map(examples.map(([, one]) => [fileOf(one), one.code]));
-  problems = collectDiagnostics(files);
+  problems = collectDiagnostics(files, findHiddenFigures);
   // Examples save their files in a temporary folder.
   folder = mkdtempSync(join(tmpdir(), 'quorumlab-pages-'));
   process.chdir(folder);
@@ -67,6 +73,22 @@ test('finds examples in the documentation pages', () => {
   expect(examples.length).toBeGreaterThan(10);
 });
 
+test('a figure that is only saved or read counts as hidden', () => {
+  const hidden = ["await lossCurve(rows).save('a.svg');", 'const unused = lossCurve(rows);'];
+  const code = [
+    "import { compare, lossCurve, panels, paxos, show } from 'quorumlab';",
+    'const rows = compare(paxos, { loss: [0, 0.1] });',
+    ...hidden,
+    'const part = lossCurve(rows);',
+    'const whole = panels([part, lossCurve(rows)]);',
+    'show(whole);',
+  ].join('\n');
+  const file = join(repository, 'test', 'examples', 'hidden-figures.ts');
+  expect(collectDiagnostics(new Map([[file, code]]), findHiddenFigures).get(file)).toEqual(
+    hidden.map((line) => expect.stringContaining(line)),
+  );
+});
+
 test('the README quotes the verdict on its sample answer', async () => {
   const [, code = '', quoted] =
     /^```ts\n([^`]*\bcheck\.[^`]*)```\n\n> (.*)$/m.exec(readPage('README.md')) ?? [];
@@ -75,19 +97,22 @@ test('the README quotes the verdict on its sample answer', async () => {
   expect((await (verdict as Displayable)[displaySymbol]())['text/plain']).toBe(quoted);
 });
 
-test.each(examples)('the example at %s compiles and produces the stated results', async (_, one) => {
-  expect(problems.get(fileOf(one))).toEqual([]);
-  const modules = await Promise.all(importedBy(one.code).map(load));
-  const { claims, actualValues, printed } = await runExample(one.code, Object.assign({}, ...modules));
-  expect(actualValues).toHaveLength(claims.length);
-  expect(printed).toContain(one.output);
-  for (const [i, { line, comment }] of claims.entries()) {
-    // A formula is written verbatim, not as a string literal.
-    if (actualValues[i] === comment) continue;
-    try {
-      parseExpectation(comment)(actualValues[i]);
-    } catch (error) {
-      throw new Error(`${line}   // ${comment}\nis ${JSON.stringify(actualValues[i])}`, { cause: error });
+test.each(examples)(
+  'the example at %s compiles, shows its figures and produces the stated results',
+  async (_, one) => {
+    expect(problems.get(fileOf(one))).toEqual([]);
+    const modules = await Promise.all(importedBy(one.code).map(load));
+    const { claims, actualValues, printed } = await runExample(one.code, Object.assign({}, ...modules));
+    expect(actualValues).toHaveLength(claims.length);
+    expect(printed).toContain(one.output);
+    for (const [i, { line, comment }] of claims.entries()) {
+      // A formula is written verbatim, not as a string literal.
+      if (actualValues[i] === comment) continue;
+      try {
+        parseExpectation(comment)(actualValues[i]);
+      } catch (error) {
+        throw new Error(`${line}   // ${comment}\nis ${JSON.stringify(actualValues[i])}`, { cause: error });
+      }
     }
-  }
-});
+  },
+);

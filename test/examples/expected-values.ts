@@ -78,9 +78,35 @@ export function instrument(code: string): { code: string; claims: { line: string
   return { code: output + code.slice(done), claims };
 }
 
-/** The compiler's diagnostics for examples, by path. The files need not exist. */
+const listNodes = (node: Node): Node[] => [node, ...node.getChildren().flatMap(listNodes)];
+
+/** Names each statement that makes a figure which never reaches `show`, so that a reader who pastes it sees no plot. */
+export function findHiddenFigures(source: Node, checker: Node): string[] {
+  const makesFigure = (node: Node): boolean =>
+    (ts.isCallExpression(node) || ts.isNewExpression(node)) &&
+    ['layout', 'save'].every((member) => checker.getTypeAtLocation(node).getProperty(member));
+  const isShow = (node: Node): boolean => ts.isCallExpression(node) && node.expression.getText() === 'show';
+  const shownNames = new Set<string>();
+  const hidden: string[] = [];
+  // Backwards, because a variable is shown after its declaration.
+  for (const statement of [...source.statements].reverse()) {
+    const nodes = listNodes(statement);
+    const declared: Node[] = statement.declarationList?.declarations ?? [];
+    if (nodes.some(isShow) || declared.some(({ name }) => shownNames.has(name.getText()))) {
+      for (const { text } of nodes.filter(ts.isIdentifier)) shownNames.add(text);
+    } else if (nodes.some(makesFigure)) hidden.unshift(`Pass this figure to show(): ${statement.getText()}`);
+  }
+  return hidden;
+}
+
+/**
+ * The compiler's diagnostics for examples, by path. The files need not exist.
+ *
+ * @param lint finds further problems in an example
+ */
 export function collectDiagnostics(
   examples: ReadonlyMap<string, string>,
+  lint: (source: Node, checker: Node) => string[] = () => [],
 ): ReadonlyMap<string, readonly string[]> {
   // As strictly as the kernel compiles cells, with the library found as a program finds it.
   const options = {
@@ -106,7 +132,8 @@ export function collectDiagnostics(
     [...examples.keys()].map((path) => {
       const file = program.getSourceFile(path);
       const found = [...program.getSyntacticDiagnostics(file), ...program.getSemanticDiagnostics(file)];
-      return [path, found.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))];
+      const messages = found.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'));
+      return [path, [...messages, ...lint(file, program.getTypeChecker())]];
     }),
   );
 }
