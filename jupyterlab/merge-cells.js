@@ -18,6 +18,11 @@ import { isPlayedGame } from './stored-widget-plugin.js';
  */
 
 /**
+ * A cell with two versions of some lines, and the lines of both.
+ * @typedef {{ id: string, lines: string[] }} DoubledCell
+ */
+
+/**
  * Gives the cells of an older file the same ids in every tab, and their text as one string.
  * @param {Lab} notebook
  * @returns {Notebook}
@@ -60,18 +65,23 @@ export const isEqual = (a, b) =>
  * @param {Lab} model
  * @param {Notebook} base the file as this tab last read or wrote it
  * @param {Notebook} file the file as it is now
- * @returns {string[]} the ids of the cells that now have two versions of some lines
+ * @param {(id: string) => void} beforeRemoval is told of each cell that is about to be deleted, or replaced by a moved or converted copy
+ * @returns {DoubledCell[]}
  */
-export function mergeFile(model, base, file) {
+export function mergeFile(model, base, file, beforeRemoval) {
   const { sharedModel } = model;
   // Ctrl+Z must not take back another tab's work.
   const apply = (/** @type {() => void} */ change) => sharedModel.transact(change, false);
+  const deleteCell = (/** @type {number} */ index) => {
+    beforeRemoval(sharedModel.cells[index].id);
+    apply(() => sharedModel.deleteCell(index));
+  };
   const [before, after] = [indexCells(base.cells), indexCells(file.cells)];
   const moved = new Set(listChanges([...before.keys()], [...after.keys()]).flatMap(({ items }) => items));
 
   for (const { id, source } of base.cells) {
     const index = after.has(id) ? -1 : findCell(model, id);
-    if (sharedModel.cells[index]?.source === source) apply(() => sharedModel.deleteCell(index));
+    if (sharedModel.cells[index]?.source === source) deleteCell(index);
   }
   const doubled = [];
   let next = 0;
@@ -82,15 +92,15 @@ export function mergeFile(model, base, file) {
     const ours = sharedModel.cells[index];
     // This tab has deleted the cell.
     if (!ours && old?.source === theirs.source && !(hasPlayedGame(theirs) && !hasPlayedGame(old))) continue;
-    const { text, hasBothVersions } = mergeText(
+    const { text, doubled: lines } = mergeText(
       old?.source ?? '',
       ours?.source ?? old?.source ?? '',
       theirs.source,
     );
-    if (hasBothVersions) doubled.push(id);
+    if (lines.length > 0) doubled.push({ id, lines });
 
     if (!ours || ![old?.cell_type, ours.cell_type].includes(cell_type)) {
-      if (ours) apply(() => sharedModel.deleteCell(index));
+      if (ours) deleteCell(index);
       else index = next;
       const metadata = { ...theirs.metadata, trusted: cell_type === 'code' ? true : undefined };
       apply(() => sharedModel.insertCell(index, { id, cell_type, source: text, metadata }));
@@ -98,6 +108,7 @@ export function mergeFile(model, base, file) {
     }
     const place = index < next ? next - 1 : next;
     if (moved.has(id) && index !== place) {
+      beforeRemoval(id);
       apply(() => sharedModel.moveCell(index, place));
       index = place;
     }

@@ -57,23 +57,30 @@ export function listChanges(from, to) {
 }
 
 /**
+ * `doubled` has the lines of both versions, wherever both have stayed.
+ * @typedef {{ text: string, doubled: string[] }} MergedText
+ */
+
+const split = (/** @type {string} */ text) => (text === '' ? [] : text.split('\n'));
+
+/**
  * Applies the changes of both sides. Where they have changed the same lines, both versions stay, and ours comes second.
  * @param {string} base
  * @param {string} ours
  * @param {string} theirs
- * @returns {{ text: string, hasBothVersions: boolean }}
+ * @returns {MergedText}
  */
 export function mergeText(base, ours, theirs) {
-  if (ours === base || ours === theirs) return { text: theirs, hasBothVersions: false };
-  if (theirs === base) return { text: ours, hasBothVersions: false };
-  const split = (/** @type {string} */ text) => (text === '' ? [] : text.split('\n'));
+  if (ours === base || ours === theirs) return { text: theirs, doubled: [] };
+  if (theirs === base) return { text: ours, doubled: [] };
   const lines = split(base);
   const changes = [theirs, ours]
     .flatMap((text, side) => listChanges(lines, split(text)).map((change) => ({ ...change, side })))
     .sort((a, b) => a.start - b.start || a.end - b.end);
 
   const parts = [];
-  let [done, hasBothVersions] = [0, false];
+  const doubled = [];
+  let done = 0;
   for (const { start, end, members } of groupOverlapping(changes)) {
     const [first = [], second = []] = [0, 1].map((side) => {
       const own = members.filter((change) => change.side === side);
@@ -82,10 +89,66 @@ export function mergeText(base, ours, theirs) {
     // The lines with which both versions start or end appear once.
     const change = findChange(first, second);
     parts.push(lines.slice(done, start), first.slice(0, change.end), change.items, first.slice(change.end));
-    hasBothVersions ||= change.end > change.start && change.items.length > 0;
+    if (change.end > change.start && change.items.length > 0)
+      doubled.push(first.slice(change.start, change.end), change.items);
     done = end;
   }
-  return { text: [...parts, lines.slice(done)].flat().join('\n'), hasBothVersions };
+  return { text: [...parts, lines.slice(done)].flat().join('\n'), doubled: doubled.flat() };
+}
+
+/**
+ * Adds the lines of an earlier text that the present one lacks, and removes nothing. Where a line has been replaced, both
+ * versions stay, and the present one comes second.
+ * @param {string} earlier
+ * @param {string} present
+ * @returns {MergedText}
+ */
+export function restoreText(earlier, present) {
+  const lines = split(present);
+  /** @type {string[][]} */
+  const doubled = [];
+  const changes = listChanges(lines, split(earlier)).map((change) => {
+    const [old, later] = [[...change.items], lines.slice(change.start, change.end)];
+    if (!hasLostText(old.join('\n'), later.join('\n'))) return { ...change, items: later };
+    // At either end, a line that contains its other version stands for both.
+    const head = takeLongerLines(old, later);
+    const tail = takeLongerLines(old.reverse(), later.reverse()).reverse();
+    const both = [...old.reverse(), ...later.reverse()];
+    if (old.length > 0 && later.length > 0) doubled.push(both);
+    return { ...change, items: [...head, ...both, ...tail] };
+  });
+  const text = changes.length > 0 ? applyChanges(lines, changes, 0, lines.length).join('\n') : present;
+  return { text, doubled: doubled.flat() };
+}
+
+/**
+ * Removes the first lines of both lists for as long as one contains the other, and returns the longer of each pair.
+ * @param {string[]} old
+ * @param {string[]} later
+ */
+function takeLongerLines(old, later) {
+  const lines = [];
+  while (old[0] !== undefined && later[0] !== undefined) {
+    if (!hasLostText(old[0], later[0])) lines.push(later[0]);
+    else if (!hasLostText(later[0], old[0])) lines.push(old[0]);
+    else break;
+    old.shift();
+    later.shift();
+  }
+  return lines;
+}
+
+/**
+ * Whether a text still has each of these lines, in this order, although they may have been typed on.
+ * @param {string} text
+ * @param {string[]} lines
+ */
+export function hasLines(text, lines) {
+  const wanted = lines.filter((line) => line.trim() !== '');
+  let found = 0;
+  for (const line of split(text))
+    if (found < wanted.length && !hasLostText(wanted[found] ?? '', line)) found++;
+  return found === wanted.length;
 }
 
 /**

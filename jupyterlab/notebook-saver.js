@@ -1,14 +1,18 @@
 /** Keeps one open notebook and its file the same. It takes in the file's changes when its tab comes into view, and before it saves. */
 import { openChannel, runExclusively } from './backups.js';
-import { findCell, indexCells, mergeFile, normalizeNotebook } from './merge-cells.js';
+import { holdCursor, revealCell } from './cursor.js';
+import { indexCells, mergeFile, normalizeNotebook } from './merge-cells.js';
 import { hasSameText, InterferenceError, NotebookFile } from './notebook-file.js';
 import { RemovalFinder } from './removal-finder.js';
 import { RemovalStore } from './removal-store.js';
 import { restoreCells } from './restore-cells.js';
 import { explainFailure, Notice } from './save-notices.js';
+import { extractChanges, findCommonBase } from './unsaved-text.js';
+import { VersionNotice } from './version-notice.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 /** @typedef {import('./merge-cells.js').Notebook} Notebook */
+/** @typedef {import('./merge-cells.js').DoubledCell} DoubledCell */
 
 /** A save waits for this pause in the changes, so that it does not hold up typing. */
 const PAUSE_MS = 1000;
@@ -26,12 +30,20 @@ export class NotebookSaver {
   hasRival = false;
   /** The ids of the cells whose text was changed in this tab. @type {Set<string>} */
   edited = new Set();
-  /** The cells with two versions of some lines, of which the other tabs have not heard yet. @type {string[]} */
+  /** The cells with two versions of some lines, of which the other tabs have not heard yet. @type {DoubledCell[]} */
   doubled = [];
+  /** Such cells of other tabs, whose saves this tab has not taken in yet. @type {DoubledCell[]} */
+  doubledElsewhere = [];
+  /** Whether the page is being closed or reloaded. */
+  isClosing = false;
+  /** Whether the browser's storage has unsaved text of this tab, which a save outdates. */
+  hasKeptText = false;
   /** The time of the last version that another tab of this browser has saved. */
   siblingVersion = '';
   /** The number of tasks on the file that are running or waiting. */
   tasks = 0;
+  /** Whether one of them has yet to start taking in the file's changes. */
+  isWaitingToFollow = false;
   /** Why the last attempt did not save the notebook. @type {string | undefined} */
   obstacle;
   /** When the next save is due, even without a pause. */
@@ -45,8 +57,9 @@ export class NotebookSaver {
    * @param {Lab} context
    * @param {Lab} app
    * @param {{ Dialog: Lab, Notification: Lab, showDialog: Lab, Widget: Lab }} lab
+   * @param {import('./unsaved-text.js').UnsavedTextStore} unsavedTexts
    */
-  constructor(context, { commands, serviceManager: { contents }, shell }, lab) {
+  constructor(context, { commands, serviceManager: { contents }, shell }, lab, unsavedTexts) {
     this.context = context;
     this.commands = commands;
     this.shell = shell;
@@ -54,14 +67,18 @@ export class NotebookSaver {
     this.file = new NotebookFile(contents, context);
     this.finder = new RemovalFinder(context.model);
     this.removals = new RemovalStore(contents, context);
+    this.unsavedTexts = unsavedTexts;
+    this.unsavedKey = unsavedTexts.createKey();
     this.channel = openChannel(contents);
     this.notices = {
       failure: new Notice(lab.Notification, 'error'),
-      doubled: new Notice(lab.Notification, 'warning'),
+      doubled: new VersionNotice(this),
       removal: new Notice(lab.Notification, 'info'),
     };
     this.takeOverSaving();
     this.watchNotebook();
+    // A tab that has crashed, or that a phone has ended, could not say that it was closing.
+    this.run(async () => this.recoverText({ ofOpenTabs: true })).catch(console.warn);
   }
 
   get name() {
@@ -77,6 +94,7 @@ export class NotebookSaver {
       this.run(async () => {
         await revert();
         this.noteRemovals(model.toJSON());
+        this.keepUnsavedText();
         for (const notice of Object.values(this.notices)) notice.hide();
         await this.removals.flush();
       });
@@ -129,16 +147,27 @@ export class NotebookSaver {
     document.documentElement.addEventListener('mouseleave', saveNow, { signal });
     addEventListener('focus', synchronize, { signal });
     document.addEventListener('visibilitychange', synchronize, { signal });
+    const keepText = (/** @type {Event} */ { type }) => {
+      if (type !== 'visibilitychange') this.isClosing = type === 'pagehide';
+      this.keepUnsavedText();
+    };
+    for (const type of ['visibilitychange', 'pagehide', 'pageshow'])
+      addEventListener(type, keepText, { signal });
+    // Another tab may close just after this one has come into view.
+    addEventListener('storage', () => this.listUnsavedTexts().length > 0 && this.follow(), { signal });
     this.channel.onmessage = ({ data: { type, newValue, doubled } }) => {
       if (newValue?.path !== context.path) return;
       if (type === 'merged') {
         this.siblingVersion = newValue.last_modified;
         // The tab that has merged them may be out of view.
-        if (doubled.length > 0) this.announceVersions(doubled);
-      } else this.follow();
+        this.doubledElsewhere.push(...doubled);
+      }
+      if (type !== 'merged' || doubled.length > 0) this.follow();
     };
 
     context.disposed.connect(() => {
+      // JupyterLab has asked, and the student has chosen to discard the changes.
+      this.unsavedTexts.write(this.unsavedKey, undefined);
       listening.abort();
       this.channel.close();
       for (const timer of Object.values(this.timers)) clearTimeout(timer);
@@ -159,7 +188,9 @@ export class NotebookSaver {
   async saveChanges() {
     const { context } = this;
     this.deadline = Number.POSITIVE_INFINITY;
-    if (context.isDisposed || !context.model.dirty || !this.savesItself()) return;
+    if (context.isDisposed) return;
+    this.notices.doubled.update();
+    if (!context.model.dirty || !this.savesItself()) return;
     // On a slow connection, saves would otherwise pile up.
     if (this.tasks > 0) return this.scheduleSave(PAUSE_MS / 10);
     await context.save();
@@ -193,10 +224,14 @@ export class NotebookSaver {
 
   /** Takes in the file's changes, if the tab is in view. */
   follow() {
-    // A task that is still waiting will do that.
-    if (document.hidden || this.tasks > 1) return;
+    if (document.hidden || this.isWaitingToFollow) return;
+    this.isWaitingToFollow = true;
     const task = async () => {
+      this.isWaitingToFollow = false;
       await this.merge(await this.file.find());
+      if (this.context.isDisposed) return;
+      this.notices.doubled.add(this.doubledElsewhere.splice(0));
+      this.recoverText();
       await this.removals.flush();
     };
     this.run(task).catch(console.warn);
@@ -214,6 +249,7 @@ export class NotebookSaver {
         this.obstacle = explainFailure(cause);
         this.context.saveState.emit('failed');
         this.announceUnsaved();
+        this.keepUnsavedText();
         this.deadline = Number.POSITIVE_INFINITY;
         this.scheduleSave(MAX_DELAY_MS);
         throw error;
@@ -241,6 +277,7 @@ export class NotebookSaver {
     this.hasRival = false;
     // JupyterLab overlooks some changes that are made during a save, such as a move in a game.
     if (this.hasChanged) context.model.dirty = true;
+    if (this.hasKeptText) this.keepUnsavedText();
     this.restartPatience();
     // A save from another browser may have crossed this one, and the student may never type again.
     clearTimeout(this.timers.verify);
@@ -270,7 +307,7 @@ export class NotebookSaver {
     const ours = model.toJSON();
     this.noteEdits(ours);
     this.noteRemovals(ours);
-    const doubled = mergeFile(model, file.base.content, version.content);
+    this.applyChanges(file.base.content, version.content);
     model.dirty = dirty;
     file.base = version;
     // Such a tab shares the lock, had taken in this tab's version, and has kept what it removed.
@@ -283,9 +320,68 @@ export class NotebookSaver {
       lost === 'game' || (lost !== 'output' && this.edited.has(cell.id));
     if (version.last_modified !== this.siblingVersion && removals.some(isOwnWork))
       this.offerRestore(`A change from elsewhere has replaced some of your work in ${this.name}.`);
-    this.doubled.push(...doubled);
-    if (doubled.length > 0) this.announceVersions(doubled);
     return true;
+  }
+
+  /**
+   * Applies the changes from one version of the notebook to another. The cursor stays in its cell.
+   * @param {Notebook} base
+   * @param {Notebook} version
+   */
+  applyChanges(base, version) {
+    /** @type {Map<Lab, () => Promise<void>>} */
+    const held = new Map();
+    const doubled = mergeFile(this.context.model, base, version, (id) => {
+      for (const panel of this.listViews())
+        if (panel.content.activeCell?.model.id === id && !held.has(panel)) held.set(panel, holdCursor(panel));
+    });
+    for (const release of held.values()) release().catch(console.warn);
+    this.doubled.push(...doubled);
+    this.notices.doubled.add(doubled);
+  }
+
+  /** Stores the text that is not saved in the browser, in case the page closes. */
+  keepUnsavedText() {
+    const { context, file, isClosing } = this;
+    if (!context.isReady) return;
+    const notebook = context.model.dirty && context.model.toJSON();
+    if (notebook) this.noteRemovals(notebook);
+    const removals = this.removals.pending.filter(({ lost }) => lost === 'text' || lost === 'cell');
+    const changes = notebook && extractChanges(notebook, file.base.content, file.unconfirmed);
+    this.hasKeptText = Boolean(changes) || removals.length > 0;
+    const text = { path: context.path, isClosed: isClosing, changes: changes || undefined, removals };
+    this.unsavedTexts.write(this.unsavedKey, this.hasKeptText ? text : undefined);
+  }
+
+  /** Lists what other tabs have left unsaved in this notebook. */
+  listUnsavedTexts({ ofOpenTabs = false } = {}) {
+    return this.unsavedTexts
+      .list()
+      .filter(
+        ([key, { path, isClosed }]) =>
+          key !== this.unsavedKey && path === this.context.path && (isClosed || ofOpenTabs),
+      );
+  }
+
+  /**
+   * Takes over what other tabs have left unsaved. The caller holds the notebook's lock.
+   * @param {{ ofOpenTabs?: boolean }} [options]
+   */
+  recoverText(options) {
+    const { model } = this.context;
+    for (const [key, { changes, removals }] of this.listUnsavedTexts(options)) {
+      const present = model.toJSON();
+      this.noteRemovals(present);
+      const base = changes && findCommonBase(changes, present);
+      if (base) this.applyChanges(base, changes.notebook);
+      const missing = changes && !base ? this.finder.findMissing(changes.notebook.cells) : [];
+      if (missing.length > 0)
+        this.offerRestore(`${this.name} has changed since a tab was closed with unsaved text.`);
+      this.removals.add([...removals, ...missing]);
+      model.dirty = true;
+      this.unsavedTexts.write(key, undefined);
+      this.keepUnsavedText();
+    }
   }
 
   /**
@@ -338,7 +434,7 @@ export class NotebookSaver {
     const displaced = this.finder.compare(model.toJSON().cells);
     this.removals.add(displaced.map((removal) => ({ ...removal, byRestoring: true })));
     void revealCell(notebook, restored[0], { movesCursor: true });
-    if (doubled.length > 0) this.announceVersions(doubled);
+    this.notices.doubled.add(doubled);
   }
 
   /** Starts to count how long a change has been unsaved, or stops if there is none. */
@@ -368,66 +464,16 @@ export class NotebookSaver {
     this.notices.removal.show(text, 'Restore…', () => this.restore(this.activateView()));
   }
 
-  /**
-   * Tells the student of the cells that have two versions of some lines, and leads through them.
-   * @param {string[]} ids
-   */
-  announceVersions([id, ...others]) {
-    const cells =
-      others.length > 0
-        ? `${others.length + 1} cells in ${this.name} now have`
-        : `A cell in ${this.name} now has`;
-    this.notices.doubled.show(
-      `${cells} two versions of some lines. Delete the one that you do not need.`,
-      'Edit the cell',
-      () => {
-        editCell(this.activateView(), id).catch(console.warn);
-        // The click closes the notice after this call.
-        if (others.length > 0) setTimeout(() => this.announceVersions(others));
-      },
-    );
-    // The keys of a student who is typing must not end up in another cell.
-    for (const { content: notebook } of this.panels)
-      if (!notebook.isDisposed) void revealCell(notebook, id, { movesCursor: notebook.mode !== 'edit' });
+  listViews() {
+    return this.panels.filter(({ isDisposed }) => !isDisposed);
   }
 
   /** Brings the notebook to the front. On the site, the command to open it would open another tab of the browser. */
   activateView() {
-    const panel = this.panels.find(({ isDisposed }) => !isDisposed);
+    const [panel] = this.listViews();
     this.shell.activateById(panel.id);
     return panel.content;
   }
-}
-
-/**
- * Scrolls to a cell, and returns its widget, if it still exists.
- * @param {Lab} notebook
- * @param {string | undefined} id
- * @param {{ movesCursor: boolean }} options
- */
-async function revealCell(notebook, id, { movesCursor }) {
-  const index = findCell(notebook.model, id);
-  if (index < 0) return undefined;
-  if (movesCursor) {
-    notebook.deselectAll();
-    notebook.activeCellIndex = index;
-  }
-  const cell = notebook.widgets[index];
-  await notebook.scrollToItem(index).catch(console.warn);
-  return cell;
-}
-
-/**
- * @param {Lab} notebook
- * @param {string | undefined} id
- */
-async function editCell(notebook, id) {
-  const cell = await revealCell(notebook, id, { movesCursor: true });
-  if (!cell) return;
-  // A cell that is far from the window has no editor yet.
-  await cell.ready;
-  notebook.mode = 'edit';
-  cell.editor.focus();
 }
 
 /**

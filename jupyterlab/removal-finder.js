@@ -104,6 +104,21 @@ export class RemovalFinder {
   }
 
   /**
+   * Returns the texts of another version of the notebook that the present one lacks.
+   * @param {Cell[]} cells
+   * @returns {Removal[]}
+   */
+  findMissing(cells) {
+    return this.assignTimes(
+      cells.flatMap((cell, index) => {
+        const rest = this.compared.get(cell.id)?.cell.source ?? '';
+        const above = cells[index - 1]?.id;
+        return hasLostText(cell.source, rest) ? [{ cell, above, rest, lost: 'text' }] : [];
+      }),
+    );
+  }
+
+  /**
    * Gives all removals one time, except that each further version of a cell is a millisecond later.
    * @param {Omit<Removal, 'time'>[]} removals
    * @returns {Removal[]}

@@ -1,9 +1,10 @@
 /** File > Restore Removed Cells…: lists what a notebook has lost, and puts the chosen part back. Later work stays. */
 import { editText, findCell, indexCells, isEqual, setOutputs } from './merge-cells.js';
-import { findChange, hasLostText, mergeText } from './merge-text.js';
+import { findChange, hasLostText, restoreText } from './merge-text.js';
 
 /** @typedef {any} Lab An object of JupyterLab, whose types are not installed. */
 /** @typedef {import('./removal-finder.js').Removal} Removal */
+/** @typedef {import('./merge-cells.js').DoubledCell} DoubledCell */
 /** @typedef {[Removal, ...Removal[]]} Entry the removals that happened together */
 
 const TITLE = 'Restore Removed Cells';
@@ -19,7 +20,7 @@ const KINDS = {
  * @param {Lab} model
  * @param {Removal[]} removals
  * @param {{ Dialog: Lab, showDialog: Lab, Widget: Lab }} lab
- * @returns {Promise<{ restored: string[], doubled: string[] }>} the ids of the changed cells, and of those with two versions of some lines
+ * @returns {Promise<{ restored: string[], doubled: DoubledCell[] }>} the ids of the changed cells, and the cells with two versions of some lines
  */
 export async function restoreCells(model, removals, { Dialog, showDialog, Widget }) {
   const entries = listEntries(model, removals);
@@ -40,7 +41,9 @@ export async function restoreCells(model, removals, { Dialog, showDialog, Widget
   /** @type {Removal[]} */
   const entry = (button.accept && !model.isDisposed && entries[list.selectedIndex]) || [];
 
-  const doubled = entry.filter((removal) => restore(model, removal, removals)).map(({ cell }) => cell.id);
+  const doubled = entry
+    .map((removal) => ({ id: removal.cell.id, lines: restore(model, removal, removals) }))
+    .filter(({ lines }) => lines.length > 0);
   // A deleted cell's output is kept apart from its text.
   for (const { cell, time } of entry.filter(({ lost }) => lost === 'cell')) {
     const output = removals.find(
@@ -65,9 +68,18 @@ function listEntries(model, removals) {
     if (lost === 'game') return !isEqual(now?.outputs, cell.outputs);
     return hasLostText(cell.source, now?.source ?? '');
   };
+  /** The text of each cell that was listed last. @type {Map<string, string>} */
+  const listed = new Map();
+  // An earlier text adds nothing if a later one contains it.
+  const addsText = (/** @type {Removal} */ { cell: { id, source }, lost }) => {
+    if (lost === 'text' && !hasLostText(source, listed.get(id) ?? '')) return false;
+    if (lost === 'text' || lost === 'cell') listed.set(id, source);
+    return true;
+  };
+  const newestFirst = removals.filter(isMissing).sort((a, b) => b.time.localeCompare(a.time));
   /** @type {Map<string, Entry>} */
   const groups = new Map();
-  for (const removal of removals.filter(isMissing).sort((a, b) => b.time.localeCompare(a.time))) {
+  for (const removal of newestFirst.filter(addsText)) {
     const key = `${removal.time} ${removal.lost}`;
     groups.set(key, [.../** @type {Entry} */ (groups.get(key) ?? []), removal]);
   }
@@ -79,7 +91,7 @@ function listEntries(model, removals) {
     );
     repeats.set(key, [...(repeats.get(key) ?? []), entry]);
   }
-  // What a restore has replaced comes last. Otherwise restoring the first entry twice would undo the first restore.
+  // A game that a restore has replaced comes last. Otherwise restoring the first entry twice would undo the first restore.
   const rank = (/** @type {Entry[]} */ entries) => Number(entries.some(([{ byRestoring }]) => byRestoring));
   return [...repeats.values()].sort((a, b) => rank(a) - rank(b)).flatMap((entries) => entries.slice(0, 1));
 }
@@ -109,7 +121,7 @@ function createChooser(entries) {
   list.selectedIndex = 0;
   showSelected();
   const node = Object.assign(document.createElement('div'), { className: 'ql-removed-cells' });
-  node.append('Choose what to put back. Your later work stays.', list, preview);
+  node.append('Choose what to put back. What you have typed since stays.', list, preview);
   return { node, list };
 }
 
@@ -118,20 +130,37 @@ function summarize(entry) {
   const [{ cell, lost, rest, time }] = entry;
   const when = new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
   const [one, several] = KINDS[lost];
-  // The first line of a cell rarely tells its versions apart.
-  const lines = cell.source.split('\n');
-  const start = lost === 'text' ? findChange(lines, rest.split('\n')).start : 0;
-  const text = lines.slice(start).join(' ').trim().slice(0, 100);
+  const text = (lost === 'text' ? quoteLoss(cell.source, rest) : cell.source)
+    .replace(/\s+/g, ' ')
+    .trim()
+    .slice(0, 100);
   return `${when} · ${entry.length > 1 ? `${several} (${entry.length})` : one}: ${text}`;
+}
+
+/** The words of its line that are quoted before a loss. */
+const CONTEXT_WORDS = 3;
+
+/**
+ * Returns a text from shortly before the first word that it has lost. Its beginning rarely tells its versions apart.
+ * @param {string} before
+ * @param {string} after
+ */
+function quoteLoss(before, after) {
+  const splitWords = (/** @type {string} */ text) => text.match(/\S+|\n/g) ?? [];
+  const words = splitWords(before);
+  const { start } = findChange(words, splitWords(after));
+  const lineStart = words.slice(0, start).lastIndexOf('\n') + 1;
+  const first = Math.max(lineStart, start - CONTEXT_WORDS);
+  return (first > lineStart ? '… ' : '') + words.slice(first).join(' ');
 }
 
 /**
  * @param {Lab} model
  * @param {Removal} removal
  * @param {Removal[]} all
- * @returns {boolean} whether the cell now has two versions of some lines
+ * @returns {string[]} the lines of which the cell now has two versions
  */
-function restore(model, { cell: stored, above, lost, rest }, all) {
+function restore(model, { cell: stored, above, lost }, all) {
   const { id, cell_type, source, metadata, attachments } = stored;
   if (findCell(model, id) < 0)
     model.sharedModel.insertCell(findPlace(model, above, all), {
@@ -144,13 +173,12 @@ function restore(model, { cell: stored, above, lost, rest }, all) {
   const cell = model.cells.get(findCell(model, id));
   if (lost === 'output' || lost === 'game') {
     if (cell.type === 'code') setOutputs(cell, stored);
-    return false;
+    return [];
   }
-  // Restoring takes the removal back, and is merged with what has been typed since.
-  const { text, hasBothVersions } = mergeText(rest, cell.sharedModel.source, source);
+  const { text, doubled } = restoreText(source, cell.sharedModel.source);
   cell.sharedModel.transact(() => editText(cell.sharedModel, text));
   if (attachments) cell.attachments?.fromJSON({ ...attachments, ...cell.toJSON().attachments });
-  return hasBothVersions;
+  return doubled;
 }
 
 /**

@@ -16,6 +16,10 @@ export class Notice {
     this.type = type;
   }
 
+  get isShown() {
+    return this.Notification.manager.has(this.id);
+  }
+
   /**
    * @param {string} text JupyterLab cuts it off after 140 characters
    * @param {string} label
@@ -23,7 +27,7 @@ export class Notice {
    */
   show(text, label, callback) {
     this.callback = callback;
-    if (text === this.text && this.Notification.manager.has(this.id)) return;
+    if (text === this.text && this.isShown) return;
     this.hide();
     this.text = text;
     const actions = [{ label, callback: () => this.callback?.() }];

@@ -9,8 +9,28 @@ import { cellAt, choose } from './notebook-helpers.ts';
 const CONTENTS = 'jupyterapp.serviceManager.contents';
 const CONTEXT = 'jupyterapp.shell.currentWidget.context';
 
-/** Longer than a change waits for its save, for the tests that expect none. */
-export const waitForPossibleSave = () => pause(2500);
+/** A notebook saves without its usual pause when the mouse leaves the page. */
+const moveMouseOut = (page: Page) =>
+  page.evaluate("void document.documentElement.dispatchEvent(new Event('mouseleave'))");
+
+/** Gives a save the time to happen, for the tests that expect none. */
+export async function waitForPossibleSave(page: Page): Promise<void> {
+  await moveMouseOut(page);
+  await pause(1000);
+}
+
+/** Without a graphics card, a blinking cursor keeps a processor busy. A click also waits for a sliding notice. */
+export const stopAnimations = (page: Page) =>
+  page.addStyleTag({
+    content:
+      '.cm-cursorLayer { animation: none !important } .Toastify * { animation-duration: 1ms !important }',
+  });
+
+/** Keeps the open notebook from being saved for as long as its page lives, as a slow save would. */
+export const blockSaves = (page: Page) =>
+  page.evaluate(
+    `new Promise((granted) => navigator.locks.request('quorumlab:' + ${CONTEXT}.path, () => new Promise(() => granted())))`,
+  );
 
 export const createNotebook = (source: string, cell: object = { outputs: [], execution_count: null }) => ({
   cells: [{ cell_type: 'code', id: 'answer', metadata: {}, source, ...cell }],
@@ -54,7 +74,7 @@ export async function typeText(page: Page, text: string, index = 0): Promise<voi
 }
 
 export const waitUntilSaved = (page: Page) =>
-  expect.poll(() => page.evaluate(`${CONTEXT}.model.dirty`)).toBe(false);
+  expect.poll(() => moveMouseOut(page).then(() => page.evaluate(`${CONTEXT}.model.dirty`))).toBe(false);
 
 export const findNotice = (page: Page, text: string | RegExp): Locator =>
   page.locator('.Toastify__toast', { hasText: text });
@@ -104,7 +124,7 @@ export async function download(page: Page, start: () => Promise<unknown>) {
 }
 
 export interface SavingSetup {
-  /** Returns JupyterLab in the browser's first, second or third tab. */
+  /** Returns JupyterLab in the browser's first or second tab. It opens a tab again that has been closed. */
   getTab(index: number): Promise<Page>;
   /** Makes the tab's saves fail for lack of space, and returns the function that frees it. */
   fillStorage(page: Page, path: string): Promise<() => Promise<unknown>>;
@@ -138,18 +158,31 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     await waitUntilSaved(page);
   }
 
-  async function replaceCells(...ids: string[]): Promise<void> {
-    path = `${folder}/cells.ipynb`;
+  /** Opens a new notebook in the first tab. Each cell has its id as a comment. */
+  async function start(...ids: string[]): Promise<void> {
     await write(path, createCells(...ids));
     await open(0);
   }
 
+  /** Changes the first tab's cells and closes its notebook before a save, with the effect of closing the page. */
+  const abandon = (change: string) =>
+    first.evaluate(`{
+      const { sharedModel } = ${CONTEXT}.model;
+      ${change};
+      dispatchEvent(new Event('pagehide'));
+      const kept = { ...localStorage };
+      jupyterapp.shell.currentWidget.dispose();
+      Object.assign(localStorage, kept);
+    }`);
+
   const readSources = async (file = path) => parseSources(await read(file));
+  const expectSaved = (sources: string[], page = first) =>
+    expect.poll(() => moveMouseOut(page).then(() => readSources())).toEqual(sources);
   const countNotices = (page: Page) => page.locator('.Toastify__toast, .jp-Dialog').count();
 
   async function upload(source: string, metadata: object = {}): Promise<void> {
     await first.evaluate(`jupyterapp.commands.execute('filebrowser:go-to-path', { path: '${folder}' })`);
-    const notebook = createNotebook(source, { metadata, outputs: [], execution_count: null });
+    const notebook = createNotebook(source, { id: 'start', metadata, outputs: [], execution_count: null });
     await uploadOver(first, `${folder}.ipynb`, Buffer.from(JSON.stringify(notebook)));
   }
 
@@ -159,14 +192,14 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     path = `${folder}/${folder}.ipynb`;
     first = await getTab(0);
     await callContents(first, 'save', folder, { type: 'directory', format: 'json' });
-    await write(path, createNotebook('// start'));
-    await open(0);
   });
 
   describe('one tab', () => {
     test('saves what is typed, then stops saving, and makes no backup of itself', async () => {
-      await answer(first, ' one');
-      await typeText(first, ' two');
+      await start('start');
+      await typeText(first, ' one');
+      await expect.poll(read).toContain('// start one');
+      await first.keyboard.type(' two');
       await first.evaluate(
         `Promise.all([${CONTEXT}.save(), ${CONTEXT}.save(), ${CONTEXT}.rename('new.ipynb')])`,
       );
@@ -174,12 +207,13 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       const renamed = `${folder}/new.ipynb`;
       expect(await read(renamed)).toContain('// start one two three');
       const saved = await callContents(first, 'get', renamed, { content: false });
-      await waitForPossibleSave();
+      await waitForPossibleSave(first);
       expect(await callContents(first, 'get', renamed, { content: false })).toEqual(saved);
       expect(await listFiles(first, folder)).toEqual([renamed]);
     });
 
     test('saves while the changes never pause', async () => {
+      await start('start');
       const cell = `${CONTEXT}.model.sharedModel.cells[0]`;
       const timer = await first.evaluate(`setInterval(() => ${cell}.updateSource(0, 0, 'x'), 100)`);
       onTestFinished(() => first.evaluate<void>(`clearInterval(${timer})`));
@@ -187,6 +221,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('saves an output that changes silently during a save, as a game does', async () => {
+      await start('start');
       const output = { output_type: 'display_data', metadata: {}, data: { 'text/plain': 'a move' } };
       await first.evaluate(`{
         const { model, saveState } = ${CONTEXT};
@@ -216,12 +251,13 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       const free = await fillStorage(first, unopened);
       onTestFinished(async () => void (await free()));
       await open(0, unopened);
-      await waitForPossibleSave();
+      await waitForPossibleSave(first);
       expect(await first.locator('.jp-Dialog').count()).toBe(0);
       await first.locator('.cm-content', { hasText: 'earlier work' }).waitFor();
     });
 
     test('reports a full storage until a save succeeds, takes no keys for that, and offers a download', async () => {
+      await start('start');
       const free = await fillStorage(first, path);
       onTestFinished(async () => void (await free()));
       await typeText(first, ' one');
@@ -232,7 +268,8 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(copy.name).toBe(`${folder}.ipynb`);
       expect(JSON.parse(String(copy.bytes)).cells[0].source).toBe('// start one two three');
       // The button closes the notice, and the next attempt brings it back.
-      await waitForPossibleSave();
+      await notice.waitFor({ state: 'detached' });
+      await moveMouseOut(first);
       await notice.waitFor();
       expect(await first.locator('.jp-Dialog').count()).toBe(0);
       expect(await first.evaluate(`${CONTEXT}.model.dirty`)).toBe(true);
@@ -246,6 +283,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
 
   describe('Restore Removed Cells', () => {
     test('puts back one replaced digit after a rename and a new visit, and leaves later work alone', async () => {
+      await start('start');
       await answer(first, '\n7');
       await first.keyboard.press('Backspace');
       await waitUntilSaved(first);
@@ -253,13 +291,14 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await first.keyboard.type('// later');
       await first.evaluate(`${CONTEXT}.rename('new.ipynb')`);
       await waitUntilSaved(first);
-      await open(0, `${folder}/new.ipynb`);
+      path = `${folder}/new.ipynb`;
+      await open(0);
       await restore(first, /Text: 7$/);
-      await expect.poll(() => readSources(`${folder}/new.ipynb`)).toEqual(['// later// start\n7']);
+      await expectSaved(['// later// start\n7']);
     });
 
     test('puts deleted cells back in their places, with words that no save has seen', async () => {
-      await replaceCells('a', 'b', 'c', 'd');
+      await start('a', 'b', 'c', 'd');
       await first.evaluate(`{
         const { sharedModel } = ${CONTEXT}.model;
         sharedModel.cells[2].updateSource(4, 4, ' last words');
@@ -268,20 +307,21 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       await answer(first, ' later');
       expect(await readSources()).toEqual(['// a later', '// d']);
       await restore(first, 'Deleted cells (2)');
-      await expect.poll(readSources).toEqual(['// a later', '// b', '// c last words', '// d']);
+      await expectSaved(['// a later', '// b', '// c last words', '// d']);
     });
 
     test('goes further back each time that its first entry is chosen', { tags: ['release'] }, async () => {
-      await replaceCells('a', 'b');
+      await start('a', 'b');
       for (const index of [0, 1])
         await first.evaluate(
           `${CONTEXT}.model.sharedModel.cells[${index}].setSource('slip'), ${CONTEXT}.save()`,
         );
       for (const _ of [0, 1]) await restore(first, /./);
-      await expect.poll(readSources).toEqual(['// a', '// b']);
+      await expectSaved(['// a\nslip', '// b\nslip']);
     });
 
     test('keeps only the last cleared output of a cell, and leaves its text alone', async () => {
+      await start('start');
       for (const text of ['first run', 'second run', 'third run']) {
         const output = { output_type: 'stream', name: 'stdout', text };
         await first.evaluate(
@@ -294,25 +334,50 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect((await readBackups()).map((text) => text.match(/\w+ run/g))).toEqual([['third run']]);
       await answer(first, ' later');
       await restore(first, 'Output: // start');
-      await expect.poll(read).toContain('third run');
+      await waitUntilSaved(first);
+      expect(await read()).toContain('third run');
       expect(await readSources()).toEqual(['// start later']);
+    });
+
+    test('lists each loss once, by its words, and keeps the text that has replaced it', async () => {
+      await start('a');
+      const opening = 'Two generals '.repeat(10);
+      for (const source of [`${opening}never agree`, opening, `${opening}never agree at all`, 'oops'])
+        await first.evaluate(
+          `${CONTEXT}.model.sharedModel.cells[0].setSource('${source}'), ${CONTEXT}.save()`,
+        );
+      await choose(first, 'File', 'quorumlab:restore-removed-cells');
+      const rows = first.locator('.jp-Dialog').getByRole('option');
+      await expect
+        .poll(() => rows.allTextContents())
+        .toEqual([expect.stringContaining('Text: Two generals'), expect.stringMatching(/Text: \/\/ a$/)]);
+      await chooseRemoval(first, 'Two generals');
+      await expectSaved([`${opening}never agree at all\noops`]);
+
+      const notice = findNotice(first, 'two versions of some lines');
+      await notice.waitFor();
+      await first.evaluate(`${CONTEXT}.model.sharedModel.cells[0].setSource('${opening}never agree')`);
+      await waitUntilSaved(first);
+      await notice.waitFor({ state: 'detached' });
+      await restore(first, 'Text: … generals never agree at all oops');
     });
 
     test('has text that was overtyped before any save, and keeps both versions', {
       tags: ['release'],
     }, async () => {
+      await start('start');
       await typeText(first, ' 42');
       await first.keyboard.press('Control+a');
       await first.keyboard.type('oops');
       await restore(first, 'Text: // start 42');
       await findNotice(first, 'two versions of some lines').waitFor();
-      await expect.poll(readSources).toEqual(['// start 42\noops']);
+      await expectSaved(['// start 42\noops']);
     });
   });
 
   describe('several tabs', () => {
     test('that take turns end with every answer in the file, without a notice or a backup', async () => {
-      await replaceCells('a', 'b');
+      await start('a', 'b');
       const second = await open(1);
       await answer(first, ' A1 ä✓😀');
       await second.locator('.cm-content', { hasText: 'A1 ä✓😀' }).waitFor();
@@ -327,24 +392,27 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect(await listBackups()).toEqual([]);
     });
 
-    test('keep both versions of a line, say so, and lead to its cell', async () => {
-      await replaceCells('a', 'b');
+    test('keep both versions of a line, lead to its cell, and say so until one is deleted', async () => {
+      await start('a', 'b');
       const second = await open(1);
       await hideTab(second);
       await answer(first, ' AAA', 1);
       await typeText(second, ' BBB', 1);
-      const notice = findNotice(second, 'A cell in cells.ipynb now has two versions of some lines');
+      const notice = findNotice(second, `A cell in ${folder}.ipynb now has two versions of some lines`);
       await notice.waitFor();
       await second.keyboard.type(' and more');
-      await expect.poll(readSources).toEqual(['// a', '// b AAA\n// b BBB and more']);
+      await expectSaved(['// a', '// b AAA\n// b BBB and more'], second);
       await findNotice(first, 'two versions of some lines').waitFor();
       await answer(second, ' elsewhere');
       await notice.getByText('Edit the cell').click();
       await cellAt(second, 1).locator('.cm-focused').waitFor();
+      for (const key of ['Control+Home', 'Shift+ArrowDown', 'Delete']) await second.keyboard.press(key);
+      await expectSaved(['// a elsewhere', '// b BBB and more'], second);
+      await expect.poll(() => countNotices(first)).toBe(0);
     });
 
     test("follow added, moved and deleted cells, and keep the cursor and each tab's undo history", async () => {
-      await replaceCells('a', 'b', 'c', 'd');
+      await start('a', 'b', 'c', 'd');
       const second = await open(1);
       await answer(first, '\nmine', 2);
       await second.locator('.cm-content', { hasText: 'mine' }).waitFor();
@@ -360,10 +428,39 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
       expect((await listSources(first))[3]).toBe('theirs\n// c\nmine!');
       // On a slow machine, each key is a step of its own.
       for (const _ of '\nmine!') await first.keyboard.press('Control+z');
-      await expect.poll(readSources).toEqual(['// d', 'new', '// b', 'theirs\n// c']);
+      await expectSaved(['// d', 'new', '// b', 'theirs\n// c']);
+    });
+
+    test('keep the cursor in a cell that is moved, converted or deleted while it is edited', async () => {
+      await start('a', 'b', 'c', 'd');
+      await answer(first, ' !', 3);
+      await first.keyboard.press('ArrowLeft');
+      /** Changes the file as another tab would, and types as soon as the first tab has seen that. */
+      async function typeAfter(cells: object[], text: string): Promise<void> {
+        const file = { type: 'notebook', format: 'json', content: { ...createCells(), cells } };
+        await first.evaluate(`new Promise((done) => {
+          ${CONTEXT}.model.cells.changed.connect(() => done());
+          ${CONTENTS}.save('${path}', ${JSON.stringify(file)});
+        })`);
+        await first.keyboard.type(text);
+      }
+      const [a, b, c, d] = createCells('a', 'b', 'c', 'd').cells as [object, object, object, object];
+      // In command mode, x would cut a cell.
+      await typeAfter([a, { ...d, source: 'top\n// d !' }, b, c], 'x1');
+      await expectSaved(['// a', 'top\n// d x1!', '// b', '// c']);
+      await typeAfter(
+        [a, { id: 'd', cell_type: 'markdown', metadata: {}, source: 'top\n// d x1!' }, b, c],
+        'x2',
+      );
+      await expectSaved(['// a', 'top\n// d x1x2!', '// b', '// c']);
+      await typeAfter([a, b, c], '');
+      expect(await listSources(first)).toEqual(['// a', '// b', '// c']);
+      await first.keyboard.type('x3');
+      await expectSaved(['// a', 'top\n// d x1x2x3!', '// b', '// c']);
     });
 
     test('that save at the same moment keep both texts', async () => {
+      await start('start');
       const tabs = [first, await open(1)];
       for (const tab of tabs) await hideTab(tab);
       const save = (i: number) =>
@@ -373,7 +470,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('follow a rename, and bring no old file back', async () => {
-      await replaceCells('a', 'b');
+      await start('a', 'b');
       const second = await open(1);
       await hideTab(second);
       await answer(first, ' AAA');
@@ -385,6 +482,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('download what the tab shows at once', async () => {
+      await start('start');
       await typeText(first, ' AAA');
       const { bytes } = await download(first, () => runCommand(first, 'docmanager:download'));
       expect(parseSources(String(bytes))).toEqual(['// start AAA']);
@@ -392,13 +490,15 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test("save a background tab's output together with the other tab's answer", async () => {
+      await start('start');
       const second = await open(1);
       await hideTab(second);
       await answer(first, ' AAA');
       await second.evaluate(
         `${CONTEXT}.model.cells.get(0).outputs.add({ output_type: 'stream', name: 'stdout', text: 'late' })`,
       );
-      await expect.poll(read).toContain('late');
+      await waitUntilSaved(second);
+      expect(await read()).toContain('late');
       expect(await readSources()).toEqual(['// start AAA']);
     });
 
@@ -416,6 +516,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
 
   describe('a file operation', () => {
     test('that uploads over an open notebook shows the upload, and offers the replaced answer', async () => {
+      await start('start');
       await answer(first, ' AAA');
       await upload('// uploaded ä✓');
       await first.locator('.cm-content', { hasText: '// uploaded ä✓' }).waitFor();
@@ -426,10 +527,11 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
         .getByText('Restore…')
         .click();
       await chooseRemoval(first, 'Text: // start AAA');
-      await expect.poll(readSources).toEqual(['// start AAA']);
+      await expectSaved(['// start AAA\n// uploaded ä✓']);
     });
 
     test('that uploads in chunks survives typing in the open notebook', async () => {
+      await start('start');
       await answer(first, ' AAA');
       const padding = 'x'.repeat(1_200_000);
       await upload('// uploaded', { padding });
@@ -440,6 +542,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('that deletes an open notebook keeps a backup, and typing brings the file back', async () => {
+      await start('start');
       await answer(first, ' AAA');
       await callContents(await getTab(1), 'delete', path);
       expect(await readBackups()).toEqual([expect.stringContaining('// start AAA')]);
@@ -448,6 +551,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('that deletes a blank notebook or a backup keeps nothing', async () => {
+      await write(path, createCells('start'));
       await write(`${folder}/blank.ipynb`, createNotebook(''));
       for (const file of [`${folder}/blank.ipynb`, path]) await callContents(first, 'delete', file);
       const backups = await listBackups();
@@ -457,6 +561,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('that saves as another notebook keeps a backup of that, and opens the new file', async () => {
+      await start('start');
       const other = `${folder}/other.ipynb`;
       await write(other, createNotebook('// other'));
       await choose(first, 'File', 'docmanager:save-as');
@@ -470,6 +575,7 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
     });
 
     test('that reverts to a checkpoint keeps a backup', async () => {
+      await start('start');
       await first.evaluate(`${CONTEXT}.createCheckpoint()`);
       await answer(first, ' AAA');
       await first.evaluate(`${CONTEXT}.restoreCheckpoint().then(() => ${CONTEXT}.revert())`);
@@ -480,6 +586,63 @@ export function describeSaving({ getTab, fillStorage }: SavingSetup): void {
         ['// start AAA'],
         ['// start AAA'],
       ]);
+    });
+  });
+
+  describe('text that a closed page has not saved', () => {
+    test('follows a rename, is merged with later changes, and brings no outputs', async () => {
+      await start('a', 'b', 'c');
+      const output = { output_type: 'stream', name: 'stdout', text: 'printed' };
+      await abandon(`
+        sharedModel.cells[0].setSource('// a slip');
+        sharedModel.cells[0].setSource('// a mine');
+        sharedModel.cells[0].setOutputs([${JSON.stringify(output)}]);
+        sharedModel.deleteCell(1);
+        sharedModel.insertCell(2, { cell_type: 'markdown', source: 'new' })`);
+      await write(path, createCells('first', 'a', 'b', 'c'));
+      await callContents(first, 'rename', folder, `${folder}-moved`);
+      path = `${folder}-moved/${folder}.ipynb`;
+      await open(0);
+      await expectSaved(['// first', '// a mine', '// c', 'new']);
+      expect(await read()).not.toContain('printed');
+      await restore(first, 'Text: // a slip');
+    });
+
+    test('stays out of a notebook that has been reset since, and can be restored', async () => {
+      await start('a');
+      await answer(first, ' saved');
+      await abandon("sharedModel.cells[0].updateSource(10, 10, ' unsaved')");
+      await start('a');
+      const notice = findNotice(first, 'has changed since a tab was closed with unsaved text');
+      await notice.getByText('Restore…').click();
+      expect(await listSources(first)).toEqual(['// a']);
+      await chooseRemoval(first, 'Text: // a saved unsaved');
+      await expectSaved(['// a saved unsaved']);
+    });
+
+    test('does not come back once the student has discarded it', async () => {
+      await start('a');
+      const free = await fillStorage(first, path);
+      onTestFinished(async () => void (await free()));
+      await typeText(first, ' unwanted');
+      await moveMouseOut(first);
+      await findNotice(first, 'is not saved').waitFor();
+      await first.evaluate('jupyterapp.shell.currentWidget.close()');
+      await first.getByRole('button', { name: 'Discard' }).click();
+      await expect.poll(() => first.evaluate('jupyterapp.shell.currentWidget?.context?.path')).not.toBe(path);
+      await free();
+      await answer(await open(0), ' wanted');
+      expect(await readSources()).toEqual(['// a wanted']);
+    });
+
+    test('is saved by another tab that has the notebook open', async () => {
+      await start('a');
+      const second = await open(1);
+      await blockSaves(second);
+      await typeText(second, ' last words');
+      second.once('dialog', (prompt) => prompt.accept());
+      await second.close({ runBeforeUnload: true });
+      await expectSaved(['// a last words']);
     });
   });
 }

@@ -9,6 +9,7 @@ import { requireProgram } from '../support/external-programs.ts';
 import { folderWith } from '../support/temp-folder.js';
 import { openDocument, waitUntilRestored } from './jupyterlab-fixture.ts';
 import {
+  blockSaves,
   callContents,
   createCells,
   listSources,
@@ -121,16 +122,19 @@ export async function workInWindow(getAddress: (workspace: string) => string): P
   await switchTo(right);
   await expect.poll(() => listSources(right)).toEqual([answers[0], '// c']);
 
+  await blockSaves(right);
+  await typeText(right, ' unsaved', 1);
+  right.once('dialog', (prompt) => prompt.accept());
   await right.reload();
   await waitUntilRestored(right);
-  await open(right, 'renamed.ipynb');
-  await right.locator('.cm-content', { hasText: '// c' }).waitFor();
+  await right.evaluate("void jupyterapp.commands.execute('docmanager:open', { path: 'renamed.ipynb' })");
+  await right.locator('.cm-content', { hasText: '// c unsaved' }).waitFor();
   await restore(right, 'Deleted cell: // b');
   await switchTo(left);
   await expect.poll(async () => (await listSources(left)).length).toBe(3);
   await typeText(left, ' last', 2);
   await expect
     .poll(async () => parseSources(await readFile(left, 'renamed.ipynb')))
-    .toEqual([answers[0], `${answers[1]} slip`, '// c last']);
+    .toEqual([answers[0], `${answers[1]} slip`, '// c unsaved last']);
   await expect(readFile(left, 'window.ipynb')).rejects.toThrow();
 }

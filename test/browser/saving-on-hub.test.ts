@@ -13,6 +13,7 @@ import {
   createCells,
   findNotice,
   parseSources,
+  stopAnimations,
   typeText,
   waitForPossibleSave,
   waitUntilSaved,
@@ -35,6 +36,7 @@ async function openProfile(workspace: string): Promise<Page> {
   await page.addInitScript('delete Navigator.prototype.locks');
   await page.goto(`${server.address.origin}/lab/workspaces/${workspace}?${server.address.searchParams}`);
   await waitUntilRestored(page);
+  await stopAnimations(page);
   return page;
 }
 
@@ -109,7 +111,7 @@ test('a forgotten tab that prints saves nothing beside the student, until its ce
     cell.executionState = 'running';
     cell.outputs.add({ output_type: 'stream', name: 'stdout', text: 'printed' });
   }`);
-  await waitForPossibleSave();
+  await waitForPossibleSave(second);
   expect(read()).not.toContain('printed');
   await second.evaluate(`${MODEL}.cells.get(1).executionState = 'idle'`);
   await waitUntilSaved(second);
@@ -141,4 +143,18 @@ test('a file that a full disk has cut off is restored, and saved once there is s
   expect(readSources()).toHaveLength(2);
   await waitUntilSaved(first);
   expect(readSources()).toEqual(['// a AAA', '// b']);
+});
+
+test('a reload during a save keeps the later text, and doubles nothing', async () => {
+  // The server writes the file, but its reply does not reach the page.
+  await interceptSave(first, (route) => route.fetch());
+  await typeText(first, ' sent');
+  await expect.poll(read).toContain('sent');
+  await first.keyboard.type(' unsaved');
+  first.once('dialog', (prompt) => prompt.accept());
+  await first.reload();
+  await waitUntilRestored(first);
+  await first.evaluate(`void jupyterapp.commands.execute('docmanager:open', { path: '${name}' })`);
+  await expect.poll(read).toContain('unsaved');
+  expect(readSources()).toEqual(['// a sent unsaved', '// b']);
 });

@@ -23,6 +23,7 @@ import {
   readWholeNotebook,
   restore,
   runCommand,
+  stopAnimations,
   typeText,
   waitForPossibleSave,
   waitUntilSaved,
@@ -52,10 +53,11 @@ afterAll(async () => {
 });
 
 async function getTab(index: number): Promise<Page> {
-  if (tabs[index]) return tabs[index];
+  if (tabs[index]?.isClosed() === false) return tabs[index];
   const page = await profile.newPage();
   await page.goto(`${server.address.origin}/lab/workspaces/tab${index}?${server.address.searchParams}`);
   await waitUntilRestored(page);
+  await stopAnimations(page);
   tabs[index] = page;
   return page;
 }
@@ -75,12 +77,22 @@ const read = (...path: string[]): string => readFileSync(join(folder, ...path), 
 
 const WITHOUT_KERNEL = { kernelPreference: { shouldStart: false, canStart: false } };
 
-async function openCells(file: string, tab = 0): Promise<Page> {
+async function openCells(file: string): Promise<Page> {
   writeFileSync(join(folder, file), JSON.stringify(createCells('a', 'b')));
-  const page = await getTab(tab);
+  const page = await getTab(0);
   await openDocument(page, file, WITHOUT_KERNEL);
   await page.evaluate('jupyterapp.shell.currentWidget.context.ready');
   return page;
+}
+
+/** Lets the waits of 5 to 15 seconds in a page pass at once. */
+async function skipLongWaits(page: Page): Promise<void> {
+  const original = await page.evaluateHandle('({ setTimeout })');
+  await page.evaluate(`{
+    const wait = setTimeout;
+    globalThis.setTimeout = (task, ms, ...rest) => wait(task, ms >= 5000 && ms <= 15000 ? 500 : ms, ...rest);
+  }`);
+  onTestFinished(() => original.evaluate((members) => void Object.assign(globalThis, members)));
 }
 
 describe('in JupyterLab', () => describeSaving({ getTab, fillStorage }));
@@ -105,7 +117,7 @@ test('opening and reading a chapter does not change its file', async () => {
     },
   );
   await readWholeNotebook(page);
-  await waitForPossibleSave();
+  await waitForPossibleSave(page);
   expect(read(file) === before).toBe(true);
 });
 
@@ -119,7 +131,7 @@ test('an update while the server is away loses nothing that an open tab has', as
     expect((await called(['update', release(text), '--to', 'work/sheet.ipynb'], folder)).code).toBe(0);
   await update('First edition');
   const page = await getTab(0);
-  await openDocument(page, 'work/sheet.ipynb');
+  await openDocument(page, 'work/sheet.ipynb', WITHOUT_KERNEL);
   await typeText(page, ' before');
   await waitUntilSaved(page);
 
@@ -166,10 +178,16 @@ test('a save that hangs is announced, and holds up no other notebook', async () 
   await page.route('**/api/contents/hanging.ipynb*', (route) =>
     route.request().method() === 'PUT' ? held.push(route) : route.continue(),
   );
+  await skipLongWaits(page);
   await typeText(page, ' one');
   await expect.poll(() => held.length).toBe(1);
-  const other = await openCells('other.ipynb', 1);
-  await typeText(other, ' two');
+  writeFileSync(join(folder, 'other.ipynb'), JSON.stringify(createCells('a')));
+  await page.evaluate(`(async () => {
+    const options = { path: 'other.ipynb', ...${JSON.stringify(WITHOUT_KERNEL)} };
+    const { context } = await jupyterapp.commands.execute('docmanager:open', options);
+    await context.ready;
+    context.model.sharedModel.cells[0].setSource('// a two');
+  })()`);
   await expect.poll(() => read('other.ipynb')).toContain('// a two');
   const notice = findNotice(page, 'hanging.ipynb is not saved. Saving takes unusually long.');
   await notice.waitFor();
@@ -184,6 +202,7 @@ test('a change is announced while autosave is off', { tags: ['release'] }, async
   const toggle = () => page.evaluate<void>("jupyterapp.commands.execute('docmanager:toggle-autosave')");
   await toggle();
   onTestFinished(toggle);
+  await skipLongWaits(page);
   await typeText(page, ' one');
   const notice = findNotice(page, 'manual.ipynb is not saved. Autosave is off.');
   await notice.waitFor();
@@ -204,7 +223,8 @@ test('a notebook that was opened read-only is announced, and saved once it is wr
   await typeText(page, ' one');
   await findNotice(page, 'locked.ipynb is not saved. It is read-only.').waitFor();
   await page.unrouteAll({ behavior: 'wait' });
-  await expect.poll(() => read('locked.ipynb')).toContain('// a one');
+  await waitUntilSaved(page);
+  expect(read('locked.ipynb')).toContain('// a one');
 });
 
 test('a save whose reply is lost does not double the line', { tags: ['release'] }, async () => {

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { waitUntilRestored } from '../browser/jupyterlab-fixture.js';
 import { choose, exportAs } from '../browser/notebook-helpers.js';
 import {
+  blockSaves,
   callContents,
   createNotebook,
   describeSaving,
@@ -12,6 +13,7 @@ import {
   listFiles,
   readFile,
   readWholeNotebook,
+  stopAnimations,
   typeText,
   uploadOver,
   waitForPossibleSave,
@@ -46,10 +48,11 @@ export function describeSavingOnSite(): void {
     afterAll(() => site?.close());
 
     async function getTab(index: number): Promise<Page> {
-      if (tabs[index]) return tabs[index];
+      if (tabs[index]?.isClosed() === false) return tabs[index];
       const page = await site.context.newPage();
       await page.goto(`${site.url}/lab/index.html?workspace=tab${index}`);
       await waitUntilRestored(page);
+      await stopAnimations(page);
       tabs[index] = page;
       return page;
     }
@@ -90,15 +93,16 @@ export function describeSavingOnSite(): void {
     test('stores nothing while it is only read', async () => {
       const original = await callContents(page, 'get', PATH);
       await readWholeNotebook(page);
-      await waitForPossibleSave();
+      await waitForPossibleSave(page);
       expect(await callContents(page, 'get', PATH)).toEqual(original);
     });
 
-    test('keeps an answer through a reload, and downloads it under its own name', async () => {
+    test('keeps an unsaved answer through a reload, and downloads it under its own name', async () => {
+      await blockSaves(page);
       await typeText(page, ANSWER);
-      await waitUntilSaved(page);
       await reload();
-      expect(await getSources(page)).toContain(ANSWER);
+      await expect.poll(() => getSources(page)).toContain(ANSWER);
+      await waitUntilSaved(page);
       expect((await exportAs(page, 'Notebook (ipynb)')).name).toBe(NAME);
       const { name, bytes } = await download(page, () => choose(page, 'File', 'docmanager:download'));
       expect(name).toBe(NAME);
