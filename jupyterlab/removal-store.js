@@ -45,9 +45,9 @@ export class RemovalStore {
       await this.write(`${prefix}removed.${all[0]?.time.replaceAll(':', '-')}.ipynb`, all);
       this.written = all;
     }
-    this.pending.splice(0, length);
     // On a nearly full disk, clearing the outputs must make room.
     if (outputs.length > 0) await this.keepOutputs(`${prefix}outputs.ipynb`, outputs).catch(console.warn);
+    this.pending.splice(0, length);
   }
 
   /**
@@ -72,7 +72,9 @@ export class RemovalStore {
   async list() {
     const pending = [...this.pending];
     const paths = await listRemovalFiles(this.contents, this.context.path);
-    return [...(await Promise.all(paths.map((path) => this.read(path)))).flat(), ...pending];
+    const all = [...(await Promise.all(paths.map((path) => this.read(path)))).flat(), ...pending];
+    // During a save, a removal is both pending and in a file.
+    return [...new Map(all.map((one) => [`${one.time} ${one.lost} ${one.cell.id}`, one])).values()];
   }
 
   /**
