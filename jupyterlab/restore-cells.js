@@ -76,7 +76,13 @@ function listEntries(model, removals) {
     if (lost === 'text' || lost === 'cell') listed.set(id, source);
     return true;
   };
-  const newestFirst = removals.filter(isMissing).sort((a, b) => b.time.localeCompare(a.time));
+  // A tab in the background keeps a deleted cell too, but later, and without the words that it has not seen.
+  const deleted = removals.filter(({ lost }) => lost === 'cell').map(({ cell }) => cell);
+  const isPartOfDeleted = (/** @type {Removal} */ { cell: { id, source }, lost }) =>
+    lost === 'cell' && deleted.some((other) => other.id === id && isPartOf(source, other.source));
+  const newestFirst = removals
+    .filter((removal) => isMissing(removal) && !isPartOfDeleted(removal))
+    .sort((a, b) => b.time.localeCompare(a.time));
   /** @type {Map<string, Entry>} */
   const groups = new Map();
   for (const removal of newestFirst.filter(addsText)) {
@@ -95,6 +101,9 @@ function listEntries(model, removals) {
   const rank = (/** @type {Entry[]} */ entries) => Number(entries.some(([{ byRestoring }]) => byRestoring));
   return [...repeats.values()].sort((a, b) => rank(a) - rank(b)).flatMap((entries) => entries.slice(0, 1));
 }
+
+/** @type {(part: string, whole: string) => boolean} */
+const isPartOf = (part, whole) => !hasLostText(part, whole) && hasLostText(whole, part);
 
 /** @param {import('./merge-cells.js').Cell} cell */
 const describeGame = ({ outputs = [] }) =>
