@@ -15,12 +15,24 @@ export function stampOutputs(release: Notebook): Notebook {
   const page = toPage(release.cells);
   const isDue = (cell: Cell, index: number): boolean =>
     page[index]?.stamps.length === 0 && listOutputs(cell).some(({ output_type }) => output_type !== 'error');
-  const stamps = planOrSkip(() => listStamps(page.slice(0, release.cells.findLastIndex(isDue) + 1)));
+  const stamps = planOrSkip(() => findStamps(page.slice(0, release.cells.findLastIndex(isDue) + 1)));
   const cells = release.cells.map((cell, index) => {
     const stamp = stamps?.[index];
     return stamp && isDue(cell, index) ? { ...cell, outputs: addStamp(listOutputs(cell), stamp) } : cell;
   });
   return { ...release, cells };
+}
+
+/** An update plans each notebook twice, and parsing its cells takes most of that time. */
+const knownStamps = new Map<string, readonly string[]>();
+const MAX_KNOWN_PAGES = 100;
+
+function findStamps(page: readonly StampedCell[]): readonly string[] {
+  const key = JSON.stringify(page.map(({ source }) => source));
+  const stamps = knownStamps.get(key) ?? listStamps(page);
+  if (knownStamps.size >= MAX_KNOWN_PAGES) knownStamps.clear();
+  knownStamps.set(key, stamps);
+  return stamps;
 }
 
 function addStamp(outputs: readonly Fields[], stamp: string): Fields[] {
