@@ -1,12 +1,14 @@
 // @module-tag long
-import { describe, expect, test } from 'vitest';
-import { getSource } from '../../src/jupyter/notebook.js';
+import { expect, test } from 'vitest';
+import { type Cell, getSource } from '../../src/jupyter/notebook.js';
 import { splitStatements } from '../../src/syntax/typescript-statements.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
-import { chooseByTier } from '../support/release-tier.js';
-import { listStatedPoints, setUpWorkbookCourse } from './workbook-course.js';
+import { PATIENCE } from '../patience.js';
+import { chooseByTier, runsReleaseTier } from '../support/release-tier.js';
+import { listStatedPoints, type Origin, setUpWorkbookCourse } from './workbook-course.js';
 
-const { listReleased, readRelease, answerCopies } = setUpWorkbookCourse('start', 'whole', 'sheets');
+const ORIGINS = ['start', 'whole', 'sheets'] as const;
+const { listReleased, readRelease, answerCopies } = setUpWorkbookCourse(ORIGINS);
 
 const chapters = notebooks
   .map(({ file }) => file)
@@ -15,41 +17,61 @@ const chapters = notebooks
 const labs = ['lab-1-paxos.ipynb', 'lab-2-byzantine.ipynb'];
 const GENERALS = '04-two-generals.ipynb';
 
-describe.each(['start', 'whole', 'sheets'] as const)('the copies from "%s"', (origin) => {
-  const exported = chooseByTier({ ci: [GENERALS, 'lab-2-byzantine.ipynb'], release: [...chapters, ...labs] });
+/** A course with every chapter takes minutes on a slow machine, which may also be busy. */
+const ALL_CHAPTERS = { timeout: 6 * PATIENCE };
 
-  test("export only the student's cells as the student's, and update, without a warning", async () => {
-    const copies = answerCopies(origin, exported);
+// A sheet has a chapter's assignments without its experiments, which notebooks/outputs.test.ts runs.
+const FOLLOWED: Record<Origin, string[]> = {
+  start: [GENERALS],
+  whole: [],
+  sheets: chooseByTier({ ci: [], release: chapters }),
+};
+
+const GRADED: Record<Origin, string[]> = {
+  start: [],
+  whole: chooseByTier({ ci: ['05-paxos-idea.ipynb'], release: chapters }),
+  sheets: chooseByTier({ ci: chapters.slice(0, 3), release: [] }),
+};
+
+const listOrigins = (files: Record<Origin, string[]>) => ORIGINS.filter((origin) => files[origin].length > 0);
+
+test.each(ORIGINS)(
+  `the copies from "%s" export only the student's cells as the student's, and update, without a warning`,
+  async (origin) => {
+    const files = runsReleaseTier ? [...chapters, ...labs] : [GENERALS, 'lab-2-byzantine.ipynb'];
+    const copies = answerCopies(
+      origin,
+      files.filter((file) => !FOLLOWED[origin].includes(file)),
+    );
     await copies.exportAnswers();
     await copies.update();
-  });
-
-  const followed = chooseByTier({
-    ci: origin === 'start' ? [GENERALS] : [],
-    release: origin === 'whole' ? [GENERALS] : chapters,
-  });
-
-  test.each(followed)(
-    'of %s get the verdicts and diagrams in a course that they get in the kernel',
-    async (file) => {
-      const copies = answerCopies(origin, [file]);
-      await copies.run();
-      await copies.exportAnswers();
-      await copies.update();
-      await copies.grade();
-    },
-  );
-});
-
-test.each([
-  ['whole', chooseByTier({ ci: ['05-paxos-idea.ipynb'], release: chapters })],
-  ['sheets', chapters.slice(0, 3)],
-] as const)(
-  'a course grades untouched, wrong and right answers to the chapters of the "%s" release',
-  async (origin, files) => {
-    await answerCopies(origin, files).grade();
   },
 );
+
+test.each(listOrigins(FOLLOWED))(
+  'the copies from "%s" run, export and update, and get the verdicts and diagrams in a course that they get in the kernel',
+  ALL_CHAPTERS,
+  async (origin) => {
+    const copies = answerCopies(origin, FOLLOWED[origin]);
+    await copies.run();
+    await copies.exportAnswers();
+    await copies.update();
+    await copies.grade();
+  },
+);
+
+test.each(listOrigins(GRADED))(
+  'a course grades untouched, wrong and right answers to the chapters of the "%s" release',
+  ALL_CHAPTERS,
+  (origin) => answerCopies(origin, GRADED[origin]).grade(),
+);
+
+test('the copies from "start" have the code that notebooks/outputs.test.ts runs', () => {
+  const listCode = (cells: readonly Cell[]) =>
+    cells.filter(({ cell_type }) => cell_type === 'code').map(getSource);
+  for (const { file, cells } of notebooks.filter((one) => [...chapters, ...labs].includes(one.file)))
+    expect(listCode(readRelease('start', file).cells), file).toEqual(listCode(cells));
+});
 
 test.each(chapters)('no cell of the sheet for %s declares a name twice', (file) => {
   for (const cell of readRelease('sheets', file).cells.filter(({ cell_type }) => cell_type === 'code')) {

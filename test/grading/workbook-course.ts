@@ -14,6 +14,7 @@ import { joinLines, toFileCells, toRecord } from '../../src/jupyter/parse-ipynb.
 import { VERDICT_TYPE } from '../../src/notebook/display-feedback.js';
 import { called, quorumlab, root } from '../cli/run-cli.js';
 import { notebooks } from '../notebooks/load-notebooks.js';
+import { shareGrader } from '../support/shared-grader.js';
 import { answerCell, STUDENTS, type Student, WRITTEN_ANSWER } from './stub-answers.js';
 
 /** Where a copy comes from: `npm start`, or `course release` without and with `--sheets`. */
@@ -47,8 +48,12 @@ const listPictures = (html: string): string[] =>
     ({ alt }) => alt,
   );
 
-/** Hands out the workbook in each of the given ways before the calling file's tests, and then a correction of it. */
-export function setUpWorkbookCourse(...origins: Origin[]) {
+/** Hands out notebooks in each of the given ways before the calling file's tests, and then a correction of them. */
+export function setUpWorkbookCourse(
+  origins: readonly Origin[],
+  workbook = notebooks.map(({ file }) => file),
+) {
+  shareGrader();
   // Created by beforeAll, which does not run if the tests are skipped.
   let folder: string;
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -62,9 +67,9 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'quorumlab-course-'));
     mkdirSync(join(folder, 'notebooks'));
-    for (const { file } of notebooks) cpSync(join(root, 'notebooks', file), join(folder, 'notebooks', file));
+    for (const file of workbook) cpSync(join(root, 'notebooks', file), join(folder, 'notebooks', file));
     cpSync(join(root, 'data'), join(folder, 'data'), { recursive: true });
-    await succeed('course', 'new', 'course');
+    await succeed('course', 'new', 'course', '--from', 'notebooks');
     for (const origin of origins) await succeed(...HAND_OUT[origin], '--to', origin);
     for (const source of [join(folder, 'notebooks'), join(folder, 'course', 'source')]) {
       const files = readdirSync(source, { recursive: true, encoding: 'utf8' });
@@ -113,7 +118,7 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
         const path = join(mkdtempSync(join(folder, 'run-')), file);
         writeFileSync(path, JSON.stringify({ ...released, cells: joined }));
         const { notebook, failed } = await executeNotebook(path);
-        expect(failed?.message).toBeUndefined();
+        expect(failed?.message, file).toBeUndefined();
         for (const [turn, student] of STUDENTS.entries()) {
           const offset = turn * (released.cells.length - shared);
           const cells = released.cells.map(({ id }, i) => ({
@@ -188,13 +193,13 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
     }
 
     function expectFeedbackOfNotebooks(grades: readonly CourseGrade[]): void {
+      const drawn = new Map(STUDENTS.map((student) => [student, listPictures(readPage(student))]));
       for (const { student, file, path } of copies) {
         const bundles = toFileCells(readJson(path))
           .flatMap(({ outputs = [] }) => outputs.map(({ data }) => toRecord(data)))
           .filter((bundle) => VERDICT_TYPE in bundle && !isWarmUp(bundle[VERDICT_TYPE] as never));
         const graded = grades.filter((one) => one.student === student && `${one.notebook}.ipynb` === file);
-        expect(bundles).toHaveLength(graded.length);
-        const drawn = listPictures(readPage(student));
+        expect(bundles, path).toHaveLength(graded.length);
         for (const bundle of bundles) {
           const { id, verdict, points } = toRecord(bundle[VERDICT_TYPE]);
           expect(graded.find((one) => one.id === id)).toMatchObject({ verdict, points });
@@ -202,7 +207,7 @@ export function setUpWorkbookCourse(...origins: Origin[]) {
           const diagrams = listPictures(joinLines(bundle['text/html'])).filter(
             (alt) => !alt.startsWith('Matrix'),
           );
-          for (const picture of diagrams) expect(drawn, `${id}`).toContain(picture);
+          for (const picture of diagrams) expect(drawn.get(student), `${id}`).toContain(picture);
         }
       }
     }

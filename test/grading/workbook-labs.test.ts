@@ -4,6 +4,7 @@ import { GraderPool } from '../../src/grading/grader-pool.node.js';
 import { buildCell } from '../assignments/paxos-lab/answers.js';
 import { PER_SLOT } from '../assignments/paxos-lab/compacting-designs.js';
 import { PATIENCE } from '../patience.js';
+import { runsReleaseTier } from '../support/release-tier.js';
 import { gradeSources } from './grade-sources.js';
 import { setUpWorkbookCourse } from './workbook-course.js';
 
@@ -13,17 +14,19 @@ const getFeedback = (page: string, number: string): string | undefined =>
 /** Lab 1 takes minutes of CPU time in the sandbox on a slow machine, which may also be busy. */
 const LAB = { timeout: 6 * PATIENCE };
 
-test('the solution to the first stage of lab 1 passes within the sandbox limits', LAB, async () => {
-  const pool = new GraderPool();
-  onTestFinished(() => pool.end());
-  const cells = [buildCell('per-slot-store', PER_SLOT), 'check.storeFailover(myStore);'];
-  const grades = await gradeSources(cells, {}, pool);
-  expect(grades.find(({ id }) => id === 'storeFailover')).toMatchObject({ verdict: 'right' });
-});
+// The release tier grades all stages instead.
+if (!runsReleaseTier)
+  test('the solution to the first stage of lab 1 passes within the sandbox limits', LAB, async () => {
+    const pool = new GraderPool();
+    onTestFinished(() => pool.end());
+    const cells = [buildCell('per-slot-store', PER_SLOT), 'check.storeFailover(myStore);'];
+    const grades = await gradeSources(cells, {}, pool);
+    expect(grades.find(({ id }) => id === 'storeFailover')).toMatchObject({ verdict: 'right' });
+  });
 
 // CI checks the other stages without the sandbox, in store-stages.test.ts and byzantine-lab.test.ts.
 describe('in a course', { ...LAB, tags: ['release'] }, () => {
-  const { answerCopies } = setUpWorkbookCourse('whole');
+  const { answerCopies } = setUpWorkbookCourse(['whole'], ['lab-1-paxos.ipynb', 'lab-2-byzantine.ipynb']);
 
   /** Takes a lab through the course, and returns the feedback page of its solution. */
   async function gradeLab(file: string): Promise<string> {

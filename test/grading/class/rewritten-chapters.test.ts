@@ -7,9 +7,12 @@ import { expect, test } from 'vitest';
 import { executeNotebook } from '../../../src/cli/notebook-runner.js';
 import { type Cell, getSource, type Notebook } from '../../../src/jupyter/notebook.js';
 import { called, root } from '../../cli/run-cli.js';
+import { shareGrader } from '../../support/shared-grader.js';
 import { readOldNotebooks } from '../../updates/sample-notebooks.js';
 import { answerCell } from '../stub-answers.js';
 import { createFolder } from './support.js';
+
+shareGrader();
 
 interface Release {
   readonly version: string;
