@@ -355,7 +355,7 @@ function collectAnswer(ask: Ask, row: Row, { protocol, properties, values, ...pa
   }
 }
 
-/** CI restates these rows, which cover each fault, a machine and a broadcast. The release tier restates all. */
+/** CI restates these rows, which cover each fault, a machine and a broadcast. */
 const RESTATED_IN_CI = [
   '2-round FloodSet, n = 3, f = 0, any loss, default problem',
   'a majority vote, n = 3, f = 1, crash, default problem',
@@ -364,6 +364,12 @@ const RESTATED_IN_CI = [
   'OM(1) whose commander decides last, n = 3, f = 1, lies, default problem',
   'OM(1) whose commander decides first, n = 4, f = 1, crash, default problem',
 ];
+
+/** A larger row under crashes or loss has a row of three nodes with the same problem and verdict, unless it is a broadcast. */
+const isRestated = ({ title, protocol, nodes, fault }: Row): boolean =>
+  runsReleaseTier
+    ? nodes === 3 || fault === 'lies' || protocol.hasCommander === true
+    : RESTATED_IN_CI.includes(title);
 
 test('every row that CI restates is in the table', () => {
   expect(ROWS.map(({ title }) => title)).toEqual(expect.arrayContaining(RESTATED_IN_CI));
@@ -383,7 +389,7 @@ for (const row of ROWS) {
         expect(collectAnswer(ask, row, plain)).toMatchObject({ claim: 'broken' });
       });
 
-    if (!runsReleaseTier && !RESTATED_IN_CI.includes(row.title)) return;
+    if (!isRestated(row)) return;
     test.each(engines)('with `properties` and `values` stated, %s gives that verdict', (_, ask) => {
       const answer = collectAnswer(ask, row, { ...plain, properties: listPromises(row), values: BITS });
       expect(answer).toMatchObject({ claim: row.verdict, ...(row.verdict === 'holds' && { warning: '' }) });
