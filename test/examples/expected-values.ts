@@ -99,6 +99,9 @@ export function findHiddenFigures(source: Node, checker: Node): string[] {
   return hidden;
 }
 
+/** Parsing the declarations of the DOM, Node and the library takes longer than checking most examples. */
+const declarations = new Map<string, unknown>();
+
 /**
  * The compiler's diagnostics for examples, by path. The files need not exist.
  *
@@ -125,7 +128,10 @@ export function collectDiagnostics(
   host.fileExists = (path: string) => examples.has(normalize(path)) || fileExists(path);
   host.getSourceFile = (path: string, ...rest: unknown[]) => {
     const text = examples.get(normalize(path));
-    return text === undefined ? getSourceFile(path, ...rest) : ts.createSourceFile(path, text, rest[0], true);
+    if (text !== undefined) return ts.createSourceFile(path, text, rest[0], true);
+    if (!path.endsWith('.d.ts')) return getSourceFile(path, ...rest);
+    if (!declarations.has(path)) declarations.set(path, getSourceFile(path, ...rest));
+    return declarations.get(path);
   };
   const program = ts.createProgram([...examples.keys()], options, host);
   return new Map(
