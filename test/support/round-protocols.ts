@@ -138,21 +138,22 @@ export const gathering = ({ nodes }: { nodes: number }) =>
   });
 
 /** FloodSet on bits. It needs k + 1 rounds against k crashes. */
+export const floodMinRole = (rounds: number) =>
+  inRounds({
+    rounds,
+    values: [0, 1],
+    state: ({ input }) => ({ least: input }),
+    send: (me) => me.least,
+    receive(me, heard, round, node) {
+      if (heard.includes(0)) me.least = 0;
+      if (round === rounds) node.decide(me.least);
+    },
+  });
+
 export const floodMin =
   (rounds: number) =>
-  ({ nodes }: { nodes: number }) => {
-    const role = inRounds({
-      rounds,
-      values: [0, 1],
-      state: ({ input }) => ({ least: input }),
-      send: (me) => me.least,
-      receive(me, heard, round, node) {
-        if (heard.includes(0)) me.least = 0;
-        if (round === rounds) node.decide(me.least);
-      },
-    });
-    return system({ nodes, role });
-  };
+  ({ nodes }: { nodes: number }) =>
+    system({ nodes, role: floodMinRole(rounds) });
 
 /** Two phases of Paxos, with four rounds each: report, propose, accept and announce. */
 export const paxosInRounds =

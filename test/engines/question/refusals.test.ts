@@ -28,6 +28,7 @@ import {
   uniform,
   validity,
 } from '../../../src/index.js';
+import { floodMinRole } from '../../support/round-protocols.js';
 import { captureWarnings } from '../compare/protocols.js';
 import { paste, readRefusal } from './completed-call.js';
 
@@ -45,18 +46,6 @@ const ownInput = machine<object, never, number>({
   state: () => ({}),
   start: (_me, node) => node.decide(node.input),
 });
-
-const flooding = (rounds: number) =>
-  inRounds({
-    rounds,
-    values: [0, 1],
-    state: ({ input }) => ({ least: input }),
-    send: (me) => me.least,
-    receive(me, heard, round, node) {
-      if (heard.includes(0)) me.least = 0;
-      if (round === rounds) node.decide(me.least);
-    },
-  });
 
 /** Decides the least bit that has arrived when its timer fires. */
 const voter = machine<{ least: number }, { type: 'Vote'; bit: number }, number>({
@@ -173,14 +162,14 @@ describe("a system's own faults", () => {
 
   test('lead tolerance to compare, in which a permanent partition breaks FloodSet', () => {
     const network = { partitions: [{ groups: [[0], [1, 2]], from: 0, until: Infinity }] };
-    const protocol = () => system({ nodes: 3, role: flooding(2), network });
+    const protocol = () => system({ nodes: 3, role: floodMinRole(2), network });
     const refusal = readRefusal(() => tolerance(protocol, { nodes: [3], crashed: [1] }, CONSENSUS));
     expect(paste<Rates>(refusal, { protocol })[0]?.unsafe.rate).toBe(1);
   });
 
   test('lead it to fuzz if compare cannot combine them with traitors', () => {
     const network = { delay: uniform(0.5, 1), lifetime: 0.75 };
-    const protocol = () => system({ nodes: 3, role: flooding(2), network });
+    const protocol = () => system({ nodes: 3, role: floodMinRole(2), network });
     const refusal = readRefusal(() =>
       tolerance(protocol, { nodes: [3], traitors: [1] }, { ...CONSENSUS, ...FEW }),
     );
@@ -246,7 +235,7 @@ describe('tolerance', () => {
 
   test('takes `crashed`, and passes it on: f crashes need f + 1 rounds', () => {
     const ask = (extra: number) =>
-      tolerance(({ nodes, crashed = 0 }) => system({ nodes, role: flooding(crashed + extra) }), {
+      tolerance(({ nodes, crashed = 0 }) => system({ nodes, role: floodMinRole(crashed + extra) }), {
         nodes: [4],
         crashed: [1, 2],
       });
@@ -261,7 +250,7 @@ describe('tolerance', () => {
     const given: number[] = [];
     const build = ({ nodes, traitors }: { nodes: number; traitors: number }) => {
       given.push(traitors);
-      return system({ nodes, role: flooding(1) });
+      return system({ nodes, role: floodMinRole(1) });
     };
     tolerance(build, { nodes: [3] }, { faults: { lose: 'any' } });
     expect(new Set(given)).toEqual(new Set([1]));

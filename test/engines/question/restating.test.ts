@@ -25,23 +25,12 @@ import {
   validity,
 } from '../../../src/index.js';
 import { RoundGame } from '../../../src/play/rounds/round-game.js';
+import { floodMinRole } from '../../support/round-protocols.js';
 import { captureWarnings } from '../compare/protocols.js';
 
 const ANY_LOSS = { faults: { lose: 'any' } } as const;
 const ONE_ASSIGNMENT = /only one assignment of inputs.*second argument.*option `values`/;
 const QUICK = { trials: 20, workers: 1 };
-
-const flooding = (rounds: number) =>
-  inRounds({
-    rounds,
-    values: [0, 1],
-    state: ({ input }) => ({ least: input }),
-    send: (me) => me.least,
-    receive(me, heard, round, node) {
-      if (heard.includes(0)) me.least = 0;
-      if (round === rounds) node.decide(me.least);
-    },
-  });
 
 const success = ({ nodes }: End) =>
   nodes.every((node) => node.crashed || node.byzantine || node.decided !== undefined);
@@ -50,7 +39,7 @@ const unsafe = (end: End) => decisionsIn(end).length > 1;
 const floodSet =
   (rounds: number, parts: object = {}) =>
   () =>
-    system({ nodes: 3, role: flooding(rounds), ...parts });
+    system({ nodes: 3, role: floodMinRole(rounds), ...parts });
 
 const proveUnderLoss = (build: ReturnType<typeof floodSet>, options: object = {}) =>
   tolerance(build, { nodes: [3] }, { ...ANY_LOSS, ...options });
