@@ -1,9 +1,10 @@
 /** Starts Firefox or WebKitGTK as the system has installed them. Playwright drives only its own patched builds of both. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { type AddressInfo, createServer, type Server } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { Builder, type WebDriver } from 'selenium-webdriver';
 import { onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../kernel/test/support/free-ports.js';
 import { PATIENCE } from '../patience.ts';
 import { requireProgram } from '../support/external-programs.ts';
 import { folderWith } from '../support/temp-folder.js';
@@ -64,7 +65,8 @@ export type BrowserName = keyof typeof BROWSERS;
 export async function launchWebDriver(name: BrowserName, downloads: string): Promise<WebDriver> {
   const { command, env, capabilities } = BROWSERS[name](downloads);
   const [program, ...args] = command;
-  const port = await findFreePort();
+  // Not an ephemeral port, which another program could get while the display starts.
+  const [port] = await freePorts(1);
   const server = spawn(program, [...args, `--port=${port}`], {
     env: { ...process.env, ...env },
     // In a process group of its own, so that the display and the browser can be ended with it.
@@ -118,19 +120,8 @@ function awaitReply<Reply>(reply: Promise<Reply>, problem: string, readLog: () =
 /** Returns the settings of a proxy that keeps the browser's own services, such as updates, off the network. */
 async function startRefusingProxy(): Promise<object> {
   const proxy = createServer((socket) => socket.destroy());
-  const address = `127.0.0.1:${await listen(proxy)}`;
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const address = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   onTestFinished(() => void proxy.close());
   return { proxyType: 'manual', httpProxy: address, sslProxy: address, noProxy: ['127.0.0.1'] };
-}
-
-async function findFreePort(): Promise<number> {
-  const server = createServer();
-  const port = await listen(server);
-  await once(server.close(), 'close');
-  return port;
-}
-
-async function listen(server: Server): Promise<number> {
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return (server.address() as AddressInfo).port;
 }
