@@ -36,12 +36,17 @@ const settings = {
     faviconUrl: './notebooks/favicon.ico',
     // The folder that File > Open… shows.
     preferredPath: 'notebooks',
-    settingsOverrides,
+    settingsOverrides: {
+      ...settingsOverrides,
+      '@jupyterlab/application-extension:top-bar': { toolbar: [{ name: 'save-state', rank: 20 }] },
+    },
     disabledExtensions: [
       // This extension requests icons that only a Jupyter server has.
       '@jupyter-notebook/notebook-extension:tab-icon',
       // It puts the file browser's folder into an address that only a Jupyter server serves.
       '@jupyter-notebook/application-extension:tree-updater',
+      // Replaced by web/src/site/document-status.ts.
+      '@jupyter-notebook/notebook-extension:checkpoints',
       // Replaced by ours, which queues cells while the kernel starts.
       '@jupyterlab/notebook-extension:cell-executor',
     ],

@@ -29,6 +29,9 @@ interface Context {
   readonly scripts: Set<string>;
 }
 
+/** In characters of TeX. A browser never wraps a formula, and a longer one may be wider than a phone. */
+const MAX_NARROW_FORMULA = 28;
+
 /** A heading's id as on GitHub. JupyterLab's id for the same heading gives the same result. */
 export const slugify = (heading: string): string =>
   heading
@@ -64,8 +67,11 @@ function writeBlock(block: Block, context: Context, anchorId?: string): string {
   if (isWidget(block)) return `<div class="widget">${omitRepeatedScript(block.html, context)}</div>`;
   switch (block.type) {
     case 'paragraph': {
-      const isFormula = block.content.some((inline) => inline.type === 'equation' && inline.display);
-      return `<p${isFormula ? ' class="scroll" tabindex="0"' : ''}>${writeInlines(block.content, context)}</p>`;
+      const mayScroll = block.content.some(
+        (inline) =>
+          inline.type === 'equation' && (inline.display || inline.source.length > MAX_NARROW_FORMULA),
+      );
+      return `<p${mayScroll ? ' class="scroll" tabindex="0"' : ''}>${writeInlines(block.content, context)}</p>`;
     }
     case 'heading': {
       const text = toPlainText(block.content);

@@ -1,0 +1,38 @@
+/** Shows which document is open, in the title of the browser's tab, and whether it is saved, in the page's header. */
+import type { Application, ToolbarRegistry } from '../page/jupyterlab.js';
+import { getSharedModule } from '../page/shared-modules.js';
+
+export async function createDocumentStatusPlugin(id: string): Promise<object> {
+  const { IToolbarWidgetRegistry } = await getSharedModule<Record<string, unknown>>('@jupyterlab/apputils');
+  const { Widget } = await getSharedModule<{ Widget: new (options: object) => object }>('@lumino/widgets');
+  return {
+    id,
+    autoStart: true,
+    requires: [IToolbarWidgetRegistry],
+    activate({ shell }: Application, toolbars: ToolbarRegistry): void {
+      const node = Object.assign(document.createElement('div'), { className: 'jp-NotebookCheckpoint' });
+      // web/build/site.mjs puts this item in the place of "Last Checkpoint", which automatic saves do not renew.
+      toolbars.addFactory('TopBar', 'save-state', () => new Widget({ node }));
+
+      const update = (): void => {
+        const context = shell.currentWidget?.context;
+        if (context === undefined) return;
+        node.textContent = context.model.dirty ? 'Unsaved changes' : 'All changes saved';
+        // A browser also names a print after the title, and collapses its spaces.
+        const name = context.path.replace(/^.*\/|\.ipynb$/g, '');
+        const title = name.replace(/\s+/g, ' ').trim();
+        if (document.title !== title) document.title = title;
+      };
+      const follow = (): void => {
+        // A signal ignores a second connection of the same function.
+        shell.currentWidget?.context?.pathChanged.connect(update);
+        shell.currentWidget?.context?.model.stateChanged.connect(update);
+        update();
+      };
+      shell.currentChanged.connect(follow);
+      follow();
+      // JupyterLab writes the application's name there whenever it stores its state.
+      new MutationObserver(update).observe(document.querySelector('title') as Node, { childList: true });
+    },
+  };
+}
